@@ -55,7 +55,7 @@ internal sealed class TestClock(DateTimeOffset start) : FakeTimeProvider(start)
                 return found;
             }
 
-            await set.WaitAsync(TimeSpan.FromSeconds(60), System);
+            await set.WaitAsync(Patience.Limit, System);
         }
     }
 
