@@ -32,6 +32,10 @@ internal sealed record CommandEnvironment
     /// <summary>The clock.</summary>
     internal TimeProvider Time { get; init; } = TimeProvider.System;
 
+    /// <summary>How long to wait for others.</summary>
+    /// <exception cref="Reporting.CommandFailedException">The variable for this has a wrong value.</exception>
+    internal Timeouts Timeouts => Timeouts.Parse(Variable(Timeouts.Variable));
+
     /// <summary>The cost of stretching a new secret on this device; null to leave it to the SDK.</summary>
     internal StretchingCost? Stretching { get; init; }
 

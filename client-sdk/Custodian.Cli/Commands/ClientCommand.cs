@@ -94,7 +94,7 @@ internal static class ClientCommand
             }
             catch (Exception error) when (restart is null && StartedOver.MayExplain(error))
             {
-                throw await StartedOver.ExplainAsync(Failure(error), client, command.Name, environment.Time, cancellation);
+                throw await StartedOver.ExplainAsync(Failure(error), client, command.Name, environment, cancellation);
             }
             catch (Exception error) when (StartedOver.MayExplain(error))
             {

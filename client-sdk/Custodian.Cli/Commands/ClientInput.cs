@@ -32,6 +32,7 @@ internal sealed record ClientInput(
             TryByteOrderMark = new MarkQuestion(environment, reporter).AskAsync,
         };
         Login?.ApplyTo(options);
+        environment.Timeouts.ApplyTo(options);
         if (environment.Stretching is { } cost)
         {
             options.Stretching = cost;

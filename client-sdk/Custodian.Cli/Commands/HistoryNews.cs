@@ -28,7 +28,7 @@ internal static class HistoryNews
             return;
         }
 
-        using CancellationTokenSource patience = new(Patience, call.CommandEnvironment.Time);
+        using CancellationTokenSource patience = new(call.CommandEnvironment.Timeouts.For(Patience), call.CommandEnvironment.Time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellation, patience.Token);
         try
         {

@@ -69,7 +69,7 @@ internal static class RecoverCommand
         catch
         {
             // The secret was right: the nodes give the attempt back only if they are told before the client is disposed.
-            _ = await SettlementWait.AwaitAndWarnAsync(call.Reporter, recovered, call.CommandEnvironment.Time, cancellation);
+            _ = await SettlementWait.AwaitAndWarnAsync(call.Reporter, recovered, call.CommandEnvironment, cancellation);
             throw;
         }
 
@@ -91,7 +91,7 @@ internal static class RecoverCommand
         SettlementReport? settlement = await SettlementWait.AwaitAndWarnAsync(
             call.Reporter,
             recovered,
-            call.CommandEnvironment.Time,
+            call.CommandEnvironment,
             cancellation
         );
         Report(call, recovered, settlement, output.Path, others, ownerKeyPath);

@@ -10,19 +10,19 @@ namespace Custodian.Cli.Commands;
 /// </summary>
 internal static class SettlementWait
 {
-    /// <summary>The longest wait when nothing else depends on the confirmations.</summary>
-    internal static readonly TimeSpan Longest = TimeSpan.FromSeconds(10);
+    /// <summary>The usual wait when nothing else depends on the confirmations.</summary>
+    internal static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
-    /// <summary>Waits up to <see cref="Longest"/>, and warns of attempts from other devices.</summary>
+    /// <summary>Waits for a limited time, and warns of attempts from other devices.</summary>
     /// <returns>The report; null if it has not come in time, or the person did not want to wait.</returns>
     internal static async Task<SettlementReport?> AwaitAndWarnAsync(
         Reporter reporter,
         RecoverResult recovered,
-        TimeProvider time,
+        CommandEnvironment environment,
         CancellationToken cancellation
     )
     {
-        SettlementReport? settlement = await AwaitAsync(recovered.Settlement, time, cancellation);
+        SettlementReport? settlement = await AwaitAsync(recovered.Settlement, environment, cancellation);
         ForeignAttempts.Warn(reporter, settlement?.ForeignAttempts ?? recovered.ForeignAttempts, recovered.Record.Threshold);
         return settlement;
     }
@@ -49,13 +49,13 @@ internal static class SettlementWait
     /// <summary>The report; null if it has not come in time, or the person did not want to wait.</summary>
     internal static async Task<SettlementReport?> AwaitAsync(
         Task<SettlementReport> settlement,
-        TimeProvider time,
+        CommandEnvironment environment,
         CancellationToken cancellation
     )
     {
         try
         {
-            return await settlement.WaitAsync(Longest, time, cancellation);
+            return await settlement.WaitAsync(environment.Timeouts.For(Patience), environment.Time, cancellation);
         }
         catch (Exception ended) when (ended is TimeoutException or OperationCanceledException)
         {

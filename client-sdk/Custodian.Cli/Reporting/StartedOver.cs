@@ -21,17 +21,17 @@ internal static class StartedOver
     /// <param name="failure">The failure.</param>
     /// <param name="client">The client of the set itself.</param>
     /// <param name="command">The command that failed.</param>
-    /// <param name="time">The clock.</param>
+    /// <param name="environment">The clock and the time-outs.</param>
     /// <param name="cancellation">Cancels.</param>
     internal static async Task<CommandFailedException> ExplainAsync(
         CommandFailedException failure,
         CustodianClient client,
         string command,
-        TimeProvider time,
+        CommandEnvironment environment,
         CancellationToken cancellation
     )
     {
-        ImmutableArray<(int Number, RecordSummary Record)> found = await FindAsync(client, time, cancellation);
+        ImmutableArray<(int Number, RecordSummary Record)> found = await FindAsync(client, environment, cancellation);
         if (found.IsEmpty)
         {
             return failure;
@@ -66,7 +66,7 @@ internal static class StartedOver
     /// <summary>This is a hint only. So nodes that are slow or fail must not take the place of the failure that it belongs to.</summary>
     private static async Task<ImmutableArray<(int Number, RecordSummary Record)>> FindAsync(
         CustodianClient client,
-        TimeProvider time,
+        CommandEnvironment environment,
         CancellationToken cancellation
     )
     {
@@ -74,7 +74,7 @@ internal static class StartedOver
         {
             IReadOnlyDictionary<int, AccountDescription> restarts = await client
                 .DescribeRestartsAsync(cancellation)
-                .WaitAsync(s_patience, time, cancellation);
+                .WaitAsync(environment.Timeouts.For(s_patience), environment.Time, cancellation);
             return [.. restarts.Where(r => r.Value.Record is not null).Select(r => (r.Key, r.Value.Record!))];
         }
         catch (Exception error) when (error is CustodyException or OperationCanceledException or TimeoutException)

@@ -73,7 +73,8 @@ internal sealed class SetSource(CommandEnvironment environment)
         return await GetAsync(http, address, cancellation) ?? throw Unreadable(address, "there is no such file");
     }
 
-    private HttpClient NewClient() => new(environment.NewWebHandler()) { MaxResponseContentBufferSize = MaxBytes, Timeout = Patience };
+    private HttpClient NewClient() =>
+        new(environment.NewWebHandler()) { MaxResponseContentBufferSize = MaxBytes, Timeout = environment.Timeouts.For(Patience) };
 
     private async Task<SetCopy> FromWebAsync(Uri address, CancellationToken cancellation)
     {
@@ -134,7 +135,7 @@ internal sealed class SetSource(CommandEnvironment environment)
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
-            throw Unreadable(address, $"the server did not answer within {Wording.Duration(Patience)}");
+            throw Unreadable(address, $"the server did not answer within {Wording.Duration(http.Timeout)}");
         }
     }
 

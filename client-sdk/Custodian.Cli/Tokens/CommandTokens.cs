@@ -11,7 +11,7 @@ namespace Custodian.Cli.Tokens;
 /// </summary>
 internal sealed class CommandTokens(string command, CommandEnvironment environment) : TokenSource
 {
-    /// <summary>How long a command may take.</summary>
+    /// <summary>How long a command may usually take.</summary>
     internal static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
     /// <summary>The variable that names the node.</summary>
@@ -22,7 +22,8 @@ internal sealed class CommandTokens(string command, CommandEnvironment environme
     /// <inheritdoc/>
     internal override async ValueTask<string> GetAsync(NodeId node, CancellationToken cancellation)
     {
-        using CancellationTokenSource timeout = new(Timeout, environment.Time);
+        TimeSpan limit = environment.Timeouts.For(Timeout);
+        using CancellationTokenSource timeout = new(limit, environment.Time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellation);
         using Process process = Start(node);
         try
@@ -31,7 +32,7 @@ internal sealed class CommandTokens(string command, CommandEnvironment environme
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
-            throw new IOException($"the token command took more than {Wording.Duration(Timeout)}");
+            throw new IOException($"the token command took more than {Wording.Duration(limit)}");
         }
         finally
         {

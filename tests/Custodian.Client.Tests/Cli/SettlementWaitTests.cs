@@ -11,7 +11,11 @@ public sealed class SettlementWaitTests
         using Console console = new();
         TaskCompletionSource<SettlementReport> never = new();
 
-        SettlementReport? report = await SettlementWait.AwaitAsync(never.Task, new HurriedClock(), default);
+        SettlementReport? report = await SettlementWait.AwaitAsync(
+            never.Task,
+            console.CommandEnvironment(time: new HurriedClock()),
+            default
+        );
         RecoveryReport.Settled(new Reporter(console.CommandEnvironment(), json: false, quiet: true), report, threshold: 2);
 
         Assert.Null(report);

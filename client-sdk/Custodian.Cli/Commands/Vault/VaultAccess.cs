@@ -158,7 +158,7 @@ internal sealed class VaultAccess
     {
         VaultPlace place = Vault(parsed, environment).Place;
         AccountVaultStore? store = Store(place, environment);
-        return new VaultOptions
+        VaultOptions options = new()
         {
             Vault = place.Id,
             Address = place.Address,
@@ -177,6 +177,7 @@ internal sealed class VaultAccess
             TimeProvider = environment.Time,
             ReadingKeyBits = environment.ReadingKeyBits,
         };
+        return environment.Timeouts.AppliedTo(options);
     }
 
     private static async Task<string> TokenAsync(TokenSource tokens, NodeId vault, CancellationToken cancellation)
@@ -243,7 +244,7 @@ internal sealed class VaultAccess
             RecoverCommand.RefuseLocked(session, environment.Time, state);
             using SecretText secret = await secrets.AskAsync("secret of your key", cancellation);
             using RecoverResult recovered = await session.RecoverAsync(secret.Span, cancellation);
-            _ = await SettlementWait.AwaitAndWarnAsync(reporter, recovered, environment.Time, cancellation);
+            _ = await SettlementWait.AwaitAndWarnAsync(reporter, recovered, environment, cancellation);
             RecoveryReport.WarnOfOtherRecords(reporter, recovered.IsOlderRecord, recovered.HasUnreadableRecord, recovered.NewerRecordError);
             RecoveryReport.WarnOfFormerRecord(reporter, recovered.HasFormerRecord);
             if (!recovered.OtherKeys.IsEmpty)
@@ -266,13 +267,7 @@ internal sealed class VaultAccess
                 )
                 : Failures.Of(error);
             throw restart is null
-                ? await StartedOver.ExplainAsync(
-                    failure,
-                    first,
-                    $"vault {parsed.CommandResult.Command.Name}",
-                    environment.Time,
-                    cancellation
-                )
+                ? await StartedOver.ExplainAsync(failure, first, $"vault {parsed.CommandResult.Command.Name}", environment, cancellation)
                 : StartedOver.ExplainRemembered(failure);
         }
     }
