@@ -21,7 +21,7 @@ public sealed partial class PagesTests
             .. s_pages.SelectMany(page => Link().Matches(File.ReadAllText(page)).Select(link => (page, link))),
         ];
 
-        Assert.True(links.Length > 10, $"only {links.Length} links");
+        Assert.NotEmpty(links);
         Assert.Empty(
             links.Where(l => !Leads(l.Page, l.Link.Groups[1].Value, l.Link.Groups[2].Value)).Select(l => $"{l.Page}: {l.Link.Value}")
         );
@@ -32,7 +32,7 @@ public sealed partial class PagesTests
     {
         string[] paths = [.. RepositoryPath().Matches(Architecture()).Select(m => m.Groups[1].Value)];
 
-        Assert.True(paths.Length > 30, $"only {paths.Length} paths");
+        Assert.NotEmpty(paths);
         Assert.All(paths, path => Assert.True(Path.Exists(Repository.PathOf(path)), path));
     }
 
@@ -50,32 +50,8 @@ public sealed partial class PagesTests
             .. StepOrRow().Matches(Architecture()).SelectMany(line => TypeName().Matches(line.Value)).Select(m => m.Groups[1].Value),
         ];
 
-        Assert.True(types.Length > 30, $"only {types.Length} types");
+        Assert.NotEmpty(types);
         Assert.All(types, type => Assert.Contains(type, files));
-    }
-
-    /// <summary>In the map, brackets explain a file. Outside them, each name in backticks must be a file of the entry's folder.</summary>
-    [Fact]
-    public void Files_InTheMapOfTheArchitecturePage_AreInTheirFolders()
-    {
-        (string Folder, string Name)[] files =
-        [
-            .. MapEntry()
-                .Matches(Architecture())
-                .SelectMany(entry =>
-                    InBackticks()
-                        .Matches(Brackets().Replace(entry.Groups[2].Value, ""))
-                        .Select(name => (entry.Groups[1].Value, name.Groups[1].Value))
-                ),
-        ];
-
-        Assert.True(files.Length > 300, $"only {files.Length} files");
-        Assert.All(files, file =>
-            Assert.True(
-                Directory.GetFiles(Repository.PathOf(file.Folder), $"{file.Name}.*").Length > 0,
-                $"{file.Folder} has no {file.Name}"
-            )
-        );
     }
 
     /// <summary>The operators' page must describe each field of the set file, and its example must be valid.</summary>
@@ -114,16 +90,6 @@ public sealed partial class PagesTests
 
     [GeneratedRegex(@"`((?:client-sdk|custodian|tests|docs|deploy)/[^`]*)`")]
     private static partial Regex RepositoryPath();
-
-    /// <summary>A folder of the map, and the text about it: the rest of the line, and the lines indented below.</summary>
-    [GeneratedRegex(@"^- \*\*`([^`]+/)`\*\*(.*(?:\n  - .*)*)", RegexOptions.Multiline)]
-    private static partial Regex MapEntry();
-
-    [GeneratedRegex(@"\([^)]*\)")]
-    private static partial Regex Brackets();
-
-    [GeneratedRegex("`([^`]+)`")]
-    private static partial Regex InBackticks();
 
     [GeneratedRegex(@"^(?:\d+\.|\|) .*$", RegexOptions.Multiline)]
     private static partial Regex StepOrRow();

@@ -59,23 +59,23 @@ internal sealed partial class TestsInSource
 
     private void Read(string source, HashSet<string> attributes)
     {
-        (string? name, bool isTest, bool isLong) = (null, false, false);
+        (string? name, bool isClassLong, bool isTest, bool isLong) = (null, false, false, false);
         foreach (string line in source.Split('\n'))
         {
+            isLong |= line.Contains("Trait(\"Effort\", \"Long\")", StringComparison.Ordinal);
             if (Class().Match(line) is { Success: true } declared)
             {
-                name = declared.Groups[1].Value;
+                (name, isClassLong, isLong) = (declared.Groups[1].Value, isLong, false);
             }
             else if (Attribute().Match(line) is { Success: true } attribute)
             {
                 isTest |= attributes.Contains(attribute.Groups[1].Value) && !line.Contains("Skip =", StringComparison.Ordinal);
-                isLong |= line.Contains("[Trait(\"Effort\", \"Long\")]", StringComparison.Ordinal);
             }
             else if (Method().Match(line) is { Success: true } method)
             {
                 if (isTest && name is not null)
                 {
-                    _tests.Add((name, method.Groups[1].Value, isLong));
+                    _tests.Add((name, method.Groups[1].Value, isLong || isClassLong));
                 }
 
                 (isTest, isLong) = (false, false);
