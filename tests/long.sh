@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Runs all tests with complete searches and a random seed. Also tests the packages, and runs the vault's story. Takes more than an hour.
-# TESTS_SEED=N repeats a run.
+# Runs the tests with complete searches and a new seed. Without arguments, it first tests the packages and runs the vault's story; all that
+# takes more than an hour. It takes the arguments of tests/run.sh. TESTS_SEED=N repeats a run.
 set -euo pipefail
 here=$(dirname "${BASH_SOURCE[0]}")
 if [ $# -eq 0 ]; then

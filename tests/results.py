@@ -1,19 +1,20 @@
 #!/usr/bin/env python3
-"""Sums up the .trx files of a folder for tests/run.sh. Exit status 0 only if every test passed or may be skipped."""
+"""Sums up the results of tests/run.sh. Exit status 0 only if every part ended well, and every test passed or may be skipped.
+
+The folder has a .trx file for each project, and the file "parts" with a line "name status seconds" for each part that ran.
+"""
 import glob
+import os
 import re
 import sys
 import xml.etree.ElementTree as xml
 
-# A test may be skipped for these reasons only. Everything else that a test needs, tests/run.sh installs.
-MAY_SKIP = [
-    "needs root",  # mounting a small or a failing disk
-    "needs node and npm",  # a real OpenID provider
-    "needs a registry",
-    "needs promtool",
-    "needs nginx",
-]
-SLOWEST = 20
+# A test may be skipped for these reasons only. In a container, even root may be unable to mount a small or a failing disk.
+MAY_SKIP = ["needs root"]
+# For root, tests/tools.sh installs these programs. So if one is missing, the run fails.
+if os.geteuid() != 0:
+    MAY_SKIP += ["needs node and npm", "needs promtool", "needs nginx"]
+SLOWEST = 10
 NAMESPACE = {"t": "http://microsoft.com/schemas/VisualStudio/TeamTest/2010"}
 
 
@@ -22,26 +23,59 @@ def seconds(duration):
     return int(hours) * 3600 + int(minutes) * 60 + float(rest)
 
 
-def main(folder):
-    took, passed, failed, skipped, forbidden = [], 0, 0, 0, []
-    for file in glob.glob(f"{folder}/*.trx"):
+def tests_of(folder, part):
+    """Yields the name, outcome, seconds and message of each test of a project."""
+    for file in glob.glob(f"{glob.escape(folder)}/{part}.trx"):
         for result in xml.parse(file).iterfind(".//t:UnitTestResult", NAMESPACE):
-            name, outcome = result.get("testName"), result.get("outcome")
-            took.append((seconds(result.get("duration", "0:0:0")), name))
-            passed += outcome == "Passed"
-            failed += outcome == "Failed"
-            if outcome == "NotExecuted":
-                skipped += 1
-                reason = " ".join(text.strip() for text in result.itertext() if text.strip())
-                if not any(re.search(rf"\b{re.escape(allowed)}\b", reason) for allowed in MAY_SKIP):
-                    forbidden.append(f"{name}: {reason}")
-    print(f"the {SLOWEST} slowest tests:")
-    for duration, name in sorted(took, reverse=True)[:SLOWEST]:
-        print(f"  {duration:6.1f} s  {name.removeprefix('Custodian.')}")
+            message = " ".join(text.strip() for text in result.itertext() if text.strip())
+            name = result.get("testName").removeprefix("Custodian.")
+            yield name, result.get("outcome"), seconds(result.get("duration", "0:0:0")), message
+
+
+def unfinished(folder, part):
+    """The tests that were running when a project's process hung or crashed."""
+    names = {
+        test.get("DisplayName")
+        for file in glob.glob(f"{glob.escape(folder)}/**/Sequence*.xml", recursive=True)
+        for test in xml.parse(file).iter("Test")
+        if test.get("Completed") == "False" and test.get("Source").endswith(f".{part}.Tests.dll")
+    }
+    return sorted(name.removeprefix("Custodian.") for name in names)
+
+
+def results_of(folder, part, status, took):
+    """The tests of a part. A part that ended badly always has one that failed."""
+    if part == "Packages":
+        return [("tests/packages.sh", "Passed" if status == 0 else "Failed", took, "")]
+    tests = list(tests_of(folder, part))
+    tests += [(f"{name} (it hung, or its process crashed)", "Failed", 0, "") for name in unfinished(folder, part)]
+    if status != 0 and all(outcome != "Failed" for _, outcome, _, _ in tests):
+        tests.append((f"{part} (it ended with status {status}; see {part}.log)", "Failed", 0, ""))
+    return tests
+
+
+def main(folder):
+    tests = []
+    if os.path.exists(f"{folder}/parts"):
+        with open(f"{folder}/parts", encoding="utf-8") as parts:
+            for part, status, took in map(str.split, parts):
+                tests += results_of(folder, part, int(status), int(took))
+    if not tests:
+        print("no test matches")
+        return 1
+    skipped = [(name, reason) for name, outcome, _, reason in tests if outcome == "NotExecuted"]
+    failed = [name for name, outcome, _, _ in tests if outcome not in ("Passed", "NotExecuted")]
+    forbidden = [f"{name}: {reason}" for name, reason in skipped if not any(re.search(rf"\b{allowed}\b", reason) for allowed in MAY_SKIP)]
+    passed = len(tests) - len(skipped) - len(failed)
+    print("the slowest tests:")
+    for name, _, took, _ in sorted(tests, key=lambda test: -test[2])[:SLOWEST]:
+        print(f"  {took:6.1f} s  {name}")
+    for test in failed:
+        print(f"failed: {test}")
     for test in forbidden:
         print(f"must not be skipped: {test}")
-    print(f"{passed} passed, {failed} failed, {skipped} skipped")
-    return 0 if passed > 0 and failed == 0 and not forbidden else 1
+    print(f"{passed} passed, {len(failed)} failed, {len(skipped)} skipped")
+    return 0 if passed > 0 and not failed and not forbidden else 1
 
 
 sys.exit(main(sys.argv[1]))

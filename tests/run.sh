@@ -1,122 +1,162 @@
 #!/usr/bin/env bash
-# Installs missing packages, builds once, and runs the tests. Run with --help for details.
+# Installs what the tests need, builds once, and runs the tests. Run with --help for details.
 set -euo pipefail
 
 usage() {
   cat <<'TXT'
-tests/run.sh     all tests; long searches test only a random sample; takes minutes
-tests/long.sh    all tests with complete searches, and some tests that run only here; takes more than an hour
+tests/run.sh  [PART...] [--filter TEXT]    the same cases on every run; long searches test only a sample; takes minutes
+tests/long.sh [PART...] [--filter TEXT]    complete searches with a new seed, and tests that run only here; takes more than an hour
 
-Installs missing packages, builds once, and runs the tests. Ends with "N passed, N failed, N skipped". Exit status 0 only if none failed.
+Installs what is missing, builds once, and runs the tests. Ends with "N passed, N failed, N skipped". Exit status 0 only if none failed.
+A run that fails keeps its logs and results, and says where.
 
-  TESTS_SEED=N   the seed of the random samples. It is printed; set it to repeat a failure. run.sh derives it from the commit, so that
-                 each commit tests other cases. long.sh draws a random one.
-  --help         this text
+  PART             builds and tests only this: client, vault, node, model, pkcs11, endtoend or packages
+  --filter TEXT    runs only the tests with this text in their namespace, class or name
+  --help           this text
+
+  TESTS_SEED=N     the seed of the samples. Default 1; long.sh draws one. Set the printed seed to repeat a failure.
+  TESTS_TZ=ZONE    the time zone of the tests. Default UTC.
+  TESTS_LOCALE=L   their locale. Default C.UTF-8.
 TXT
 }
 
-case "${1:-}" in
-  "") ;;
-  --help | -h) usage; exit 0 ;;
-  *) usage >&2; exit 2 ;;
-esac
+refuse() {
+  echo "$1; see tests/run.sh --help" >&2
+  exit 2
+}
+
+all_parts=(Client Vault Node Model Pkcs11 EndToEnd Packages)
+
+# Prints the part with this name. Letter case does not count, and a project's name or folder works too.
+part_named() {
+  local name part
+  name=$(basename -- "$1" | LC_ALL=C tr '[:upper:]' '[:lower:]')
+  name=${name#custodian.}
+  for part in "${all_parts[@]}"; do
+    [ "${name%.tests}" != "${part,,}" ] || { echo "$part"; return; }
+  done
+  refuse "there is no part $1"
+}
+
+parts=()
+text=
+while [ $# -gt 0 ]; do
+  case "$1" in
+    --help | -h) usage; exit 0 ;;
+    --filter)
+      [[ "${2:-}" =~ ^[[:alnum:]_.]+$ ]] || refuse "--filter needs a part of a test's name"
+      text=$2
+      shift
+      ;;
+    -*) refuse "there is no option $1" ;;
+    *) parts+=("$(part_named "$1")") ;;
+  esac
+  shift
+done
+is_everything=
+[ ${#parts[@]} -gt 0 ] || [ -n "$text" ] || is_everything=yes
+[ ${#parts[@]} -gt 0 ] || parts=("${all_parts[@]}")
+
+# Whether this run has a part. The packages are one test without a name, so no filter matches them.
+has() { [[ " ${parts[*]} " == *" $1 "* ]] && [[ $1 != Packages || -z $text ]]; }
+
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(dirname "$here")
 # shellcheck source=../deploy/prerequisites.sh
 . "$root/deploy/prerequisites.sh"
+# shellcheck source=tools.sh
+. "$here/tools.sh"
 
-export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
+export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 TZ=UTC LC_ALL=C.UTF-8
+export TESTS_SEED=${TESTS_SEED:-1} TESTS_EFFORT=${TESTS_EFFORT:-part}
+echo "seed $TESTS_SEED, $TESTS_EFFORT"
 
-install_prerequisites
-mapfile -t extra < <(lacking softhsm2-util:softhsm2 python3:python3 argon2:argon2 strace:strace /usr/lib/python3/dist-packages/grpc:python3-grpcio \
-  /usr/lib/python3/dist-packages/cryptography:python3-cryptography /usr/lib/python3/dist-packages/argon2:python3-argon2 \
-  /usr/lib/x86_64-linux-gnu/libsoftokn3.so:libnss3 sslscan:sslscan gcore:gdb cc:gcc /usr/include/dlfcn.h:libc6-dev \
-  /usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1:libfaketime \
-  zbarimg:zbar-tools /usr/bin/go:golang-go /usr/share/gocode/src/golang.org/x/mod/sumdb/tlog:golang-golang-x-mod-dev)
-installing=
-if [ "$(id -u)" -eq 0 ]; then
-  # The packages that only the tests need are installed while the build runs.
-  need_packages "${extra[@]}" &
-  installing=$!
+# A test counts as hung if no test of its project has begun or ended for this long. This is more than Patience.Limit, because a test that
+# gives up by itself tells more.
+hung_after=5min
+filter="FullyQualifiedName~${text:-Custodian}"
+if [ "$TESTS_EFFORT" = whole ]; then hung_after=90min; else filter+='&Effort!=Long'; fi
+
+results=$(mktemp -d -t custodian-results.XXXXXX)
+# Builds and tests leave folders in TMPDIR.
+TMPDIR=$(mktemp -d)
+export TMPDIR
+# Databases and tokens wait for the disk at every change, which is half of the time of many tests. In memory, they do not wait. Only the
+# end-to-end tests need a disk.
+if [ "$(df --output=avail /dev/shm 2>/dev/null | tail -n 1)" -gt 1000000 ] 2>/dev/null; then
+  memory=$(mktemp -d -p /dev/shm)
 else
-  [ ${#extra[@]} -eq 0 ] || echo "not installed, so their tests are skipped: ${extra[*]}"
+  memory=$(mktemp -d)
 fi
 
-commit=$(git -C "$root" rev-parse --short=7 HEAD 2>/dev/null || echo 1)
-export TESTS_SEED=${TESTS_SEED:-$((16#$commit))} TESTS_EFFORT=${TESTS_EFFORT:-part}
-echo "seed $TESTS_SEED, $TESTS_EFFORT"
-filter=(--filter 'Effort!=Long')
-[ "$TESTS_EFFORT" != whole ] || filter=()
-
-results=$(mktemp -d)
 lanes=()
 end() {
+  local status=$?
   [ ${#lanes[@]} -eq 0 ] || kill "${lanes[@]}" 2>/dev/null || true
   wait
-  rm -rf "$results"
+  rm -rf "$TMPDIR" "$memory"
+  if [ "$status" -eq 0 ]; then rm -rf "$results"; else rmdir "$results" 2>/dev/null || echo "logs and results are in $results"; fi
 }
 trap end EXIT
 trap 'exit 130' INT
 trap 'exit 143' TERM
-# Builds and tests leave folders in TMPDIR. Here they are deleted with the results.
-mkdir "$results/tmp"
-export TMPDIR="$results/tmp"
 
-# The formatter checks the code while it is built.
-(cd "$root" && dotnet tool restore && dotnet csharpier check .) >"$results/format.log" 2>&1 &
-formatted=$!
+output_of() { echo "$root/tests/Custodian.$1.Tests/bin/Release/net10.0"; }
 
-echo "building"
-quiet_build "$root/Custodian.sln"
-[ -z "$installing" ] || wait "$installing"
-command -v promtool >/dev/null || take_file prometheus /usr/bin/promtool
-[ -e /usr/lib/nginx/modules/ngx_stream_module.so ] || {
-  take_file nginx /usr/sbin/nginx
-  take_file libnginx-mod-stream /usr/lib/nginx/modules/ngx_stream_module.so
+# Builds the solution, while the formatter checks it.
+build_everything() {
+  (cd "$root" && dotnet tool restore && dotnet csharpier check .) >"$TMPDIR/format.log" 2>&1 &
+  local formatter=$!
+  quiet_build "$root/Custodian.sln"
+  wait "$formatter" || {
+    head -n 20 "$TMPDIR/format.log"
+    echo "the code is not formatted; run: dotnet tool restore && dotnet csharpier format ."
+    exit 1
+  }
 }
-export PATH="$PATH:$TMPDIR"
-wait "$formatted" || {
-  head -n 20 "$results/format.log"
-  echo "the code is not formatted; run: dotnet tool restore && dotnet csharpier format ."
-  exit 1
+
+build_parts() {
+  local part
+  for part in "${parts[@]}"; do
+    [ "$part" = Packages ] || quiet_build "$root/tests/Custodian.$part.Tests"
+  done
+  ! has Pkcs11 || quiet_build "$root/custodian/Custodian.Node"
 }
-echo "built in $SECONDS s"
 
-# The tests of Pkcs11 start the HSM's process more than 50 times from their own folder. It starts faster with the libraries that the build
-# compiled ahead for the node.
-cp "$root"/custodian/Custodian.Node/bin/Release/net10.0/{Custodian.Pkcs11,Pkcs11Interop}.dll \
-  "$root/tests/Custodian.Pkcs11.Tests/bin/Release/net10.0/"
-
-# Runs the tests of a project. Then prints the results in one piece, with the messages of failures.
-run_project() {
-  local project=$1 started=$SECONDS log="$results/$1.log" running
-  dotnet test "$root/tests/Custodian.$project.Tests/bin/Release/net10.0/Custodian.$project.Tests.dll" "${filter[@]}" \
-    --logger "console;verbosity=minimal" --logger "trx;LogFileName=$results/$project.trx" --results-directory "$results" >"$log" 2>&1 &
+# Runs the tests of a part with these variables. Then prints its results in one piece, with the messages of failures.
+run() {
+  local part=$1 started=$SECONDS log="$results/$1.log" command running
+  shift
+  has "$part" || return 0
+  command=(
+    dotnet test "$(output_of "$part")/Custodian.$part.Tests.dll" --filter "$filter"
+    --blame-hang-timeout "$hung_after" --blame-hang-dump-type none
+    --logger "console;verbosity=minimal" --logger "trx;LogFileName=$part.trx" --results-directory "$results"
+  )
+  [ "$part" != Packages ] || command=(timeout --verbose 15m "$here/packages.sh")
+  env TZ="${TESTS_TZ:-$TZ}" LC_ALL="${TESTS_LOCALE:-$LC_ALL}" DOTNET_CLI_UI_LANGUAGE=en "$@" "${command[@]}" >"$log" 2>&1 &
   running=$!
   trap 'kill "$running" 2>/dev/null; wait; exit 143' TERM
-  wait "$running" || echo "$project" >>"$results/failed"
-  [ -s "$results/$project.trx" ] || echo "it ended without results" >>"$log"
+  local status=0
+  wait "$running" || status=$?
+  echo "$part $status $((SECONDS - started))" >>"$results/parts"
   {
-    echo "Custodian.$project.Tests took $((SECONDS - started)) s"
-    grep -vE '^(Test run for|A total of|Results File|VSTest version|Starting test|$)' "$log" || true
-  } >"$log.told"
-  flock "$results/tmp" cat "$log.told"
+    echo "$part took $((SECONDS - started)) s"
+    grep -vE '^(Test run for|A total of|Results File|VSTest version|Starting test|No test matches|Data collector .*All tests finished|$)' \
+      "$log" || true
+  } >"$TMPDIR/$part.told"
+  flock "$results" cat "$TMPDIR/$part.told"
 }
 
-# Runs packages.sh as one more test, with a result in the same format.
-run_packages() {
-  local started=$SECONDS outcome=Passed
-  "$root/tests/packages.sh" >"$results/packages.log" 2>&1 || outcome=Failed
-  cat >"$results/packages.trx" <<XML
-<TestRun xmlns="http://microsoft.com/schemas/VisualStudio/TeamTest/2010"><Results>
-  <UnitTestResult testName="tests/packages.sh" outcome="$outcome" duration="0:0:$((SECONDS - started))" />
-</Results></TestRun>
-XML
-  { echo "packages.sh took $((SECONDS - started)) s"; cat "$results/packages.log"; } >"$results/packages.told"
-  flock "$results/tmp" cat "$results/packages.told"
-}
+install_tools
 
-run_projects() { for project in "$@"; do run_project "$project"; done; }
+echo "building"
+started=$SECONDS
+if [ -n "$is_everything" ]; then build_everything; else build_parts; fi
+# The tests of Pkcs11 often start the HSM's process from their own folder. It starts faster with the libraries that the build compiled
+# ahead for the node.
+! has Pkcs11 || cp "$root"/custodian/Custodian.Node/bin/Release/net10.0/{Custodian.Pkcs11,Pkcs11Interop}.dll "$(output_of Pkcs11)"
+echo "built in $((SECONDS - started)) s"
 
 # Some features of .NET make a server faster over hours, but only slow down processes that live for seconds. .NET compiles a method again
 # after 30 calls (here after 0x300), adds counters to methods, maps compiled code twice, collects garbage in a background thread, and lets
@@ -124,22 +164,29 @@ run_projects() { for project in "$@"; do run_project "$project"; done; }
 export DOTNET_TC_CallCountThreshold=300 DOTNET_TieredPGO=0 DOTNET_EnableWriteXorExecute=0 DOTNET_gcConcurrent=0
 export DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0
 
-# Two processors are enough for only two lanes: beside the end-to-end tests, other tests would exceed their time limits. In a short run, the
-# end-to-end tests start when one lane has ended, because the other lane then needs only a few more seconds. In a long run, the other lane
-# may need half an hour, so they wait for both.
 echo "testing"
-run_projects Vault Pkcs11 &
+started=$SECONDS
+# Two lanes of about the same length keep two processors busy.
+{
+  # Most devices have no AVX-512, so the SDK's tests run without it. The end-to-end tests use it if the machine has it.
+  run Client TMPDIR="$memory" DOTNET_EnableAVX512=0
+  run Vault TMPDIR="$memory"
+  run Pkcs11 TMPDIR="$memory"
+} &
 lanes+=($!)
-# Most devices have no AVX-512, so the SDK's tests run without it. The end-to-end tests use it if the machine has it. The models compute for
-# long, so .NET compiles their methods again after 0x1E calls, as usual.
-{ run_packages; DOTNET_EnableAVX512=0 run_projects Client; run_projects Node; DOTNET_TC_CallCountThreshold=1E run_projects Model; } &
+{
+  run Node TMPDIR="$memory"
+  # The models compute for long, so .NET compiles their methods again after 0x1E calls, as usual.
+  run Model TMPDIR="$memory" DOTNET_TC_CallCountThreshold=1E
+  run Packages
+} &
 lanes+=($!)
-if [ "$TESTS_EFFORT" = whole ]; then wait; else wait -n; fi
-# These tests have no long computations, so .NET need not compile any method again.
-DOTNET_TC_CallCounting=0 run_projects EndToEnd &
-lanes+=($!)
+wait
+# The tests with real servers run alone. They have no long computations, so .NET need not compile any method again.
+run EndToEnd DOTNET_TC_CallCounting=0 &
+lanes=($!)
 wait
 lanes=()
 
-echo "took $((SECONDS / 60)) min $((SECONDS % 60)) s"
-python3 "$here/results.py" "$results" && [ ! -e "$results/failed" ]
+echo "tested in $((SECONDS - started)) s; all took $((SECONDS / 60)) min $((SECONDS % 60)) s"
+python3 "$here/results.py" "$results"
