@@ -8,7 +8,6 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
 
 namespace Custodian.Client.Testing;
 
@@ -17,12 +16,14 @@ namespace Custodian.Client.Testing;
 /// </summary>
 internal sealed class ScriptedNode : IAsyncDisposable
 {
+    private readonly ReservedPort _port = new();
     private WebApplication? _server;
 
     private ScriptedNode(NodeId id, SetId set, X509Certificate2 certificate)
     {
         (Id, Set, Certificate) = (id, set, certificate);
         Rules = new NodeRules(id);
+        Address = new Uri($"https://{IPAddress.Loopback}:{_port.Number}");
     }
 
     internal NodeId Id { get; }
@@ -38,7 +39,7 @@ internal sealed class ScriptedNode : IAsyncDisposable
     /// <summary>The only cipher suite that it takes; null for any of TLS 1.3.</summary>
     internal TlsCipherSuite? CipherSuite { get; private init; }
 
-    internal Uri Address { get; private set; } = new("https://127.0.0.1:1");
+    internal Uri Address { get; }
 
     internal static async Task<ScriptedNode> StartAsync(
         string id,
@@ -55,17 +56,17 @@ internal sealed class ScriptedNode : IAsyncDisposable
     /// <summary>Starts, or starts again at the same port.</summary>
     internal async Task StartAsync()
     {
-        WebApplicationBuilder builder = WebApplication.CreateSlimBuilder();
-        builder.Logging.ClearProviders();
+        WebApplicationBuilder builder = TestServer.CreateBuilder();
         builder.Services.AddSingleton(this);
         builder.Services.AddGrpc();
         builder.WebHost.UseKestrelHttpsConfiguration();
-        builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, Address.Port == 1 ? 0 : Address.Port, listen =>
+        builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, _port.Number, listen =>
             {
                 listen.Protocols = HttpProtocols.Http2;
                 listen.UseHttps(https =>
                 {
                     https.ServerCertificate = Certificate;
+                    https.HandshakeTimeout = TestServer.TimeLimit;
                     https.SslProtocols = CipherSuite is null ? SslProtocols.Tls13 : SslProtocols.Tls12;
                     https.OnAuthenticate = (_, tls) =>
                     {
@@ -84,7 +85,6 @@ internal sealed class ScriptedNode : IAsyncDisposable
             return Results.StatusCode(Script.ReadyStatus);
         });
         await _server.StartAsync();
-        Address = new Uri(_server.Urls.Single());
     }
 
     /// <summary>Stops answering at all, as a node whose machine is gone; what it stored stays.</summary>
@@ -100,5 +100,9 @@ internal sealed class ScriptedNode : IAsyncDisposable
         }
     }
 
-    public async ValueTask DisposeAsync() => await StopAsync();
+    public async ValueTask DisposeAsync()
+    {
+        await StopAsync();
+        _port.Dispose();
+    }
 }

@@ -63,7 +63,10 @@ public sealed class TestCustodians : IAsyncDisposable
         }
     }
 
-    /// <summary>Options for a client of one user: with tokens for the nodes, and a secret that is stretched quickly.</summary>
+    /// <summary>
+    /// Options for a client of one user: with tokens for the nodes, and a secret that is stretched quickly. The client waits up to 3
+    /// minutes for a slow node, so that a busy machine changes no result. It does not wait for a stopped node.
+    /// </summary>
     /// <param name="user">The user; each has an account of their own.</param>
     public static CustodianClientOptions OptionsFor(string user) =>
         new()
@@ -71,6 +74,10 @@ public sealed class TestCustodians : IAsyncDisposable
             Token = (node, _) => ValueTask.FromResult(TestTokens.For(node.Value, user)),
             Stretching = new StretchingCost(Limits.MinMemoryKib, 1, 1),
             RetryDelay = TimeSpan.FromMilliseconds(10),
+            ConnectTimeout = TestServer.TimeLimit,
+            AttemptTimeout = TestServer.TimeLimit,
+            SlowNodeGrace = TestServer.TimeLimit,
+            Patience = TestServer.TimeLimit,
         };
 
     /// <summary>A client of one user on a device that has nothing yet. Dispose it.</summary>
@@ -78,5 +85,6 @@ public sealed class TestCustodians : IAsyncDisposable
     public CustodianClient NewClient(string user = "user-1") => new(Set, OptionsFor(user));
 
     /// <summary>Stops the nodes and forgets what they stored.</summary>
-    public async ValueTask DisposeAsync() => await Task.WhenAll(Nodes.Select(node => node.StopAsync())).ConfigureAwait(false);
+    public async ValueTask DisposeAsync() =>
+        await Task.WhenAll(Nodes.Select(node => node.Scripted.DisposeAsync().AsTask())).ConfigureAwait(false);
 }

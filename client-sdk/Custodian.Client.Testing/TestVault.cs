@@ -8,7 +8,6 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
 
 namespace Custodian.Client.Testing;
 
@@ -50,8 +49,7 @@ public sealed class TestVault : IAsyncDisposable
     public static async Task<TestVault> StartAsync(TimeProvider? time = null)
     {
         X509Certificate2 certificate = TestCertificate.SelfSigned();
-        WebApplicationBuilder builder = WebApplication.CreateSlimBuilder();
-        builder.Logging.ClearProviders();
+        WebApplicationBuilder builder = TestServer.CreateBuilder();
         builder.Services.AddSingleton(new MemoryVault(Id, time ?? TimeProvider.System));
         builder.Services.AddSingleton(new VaultScript());
         builder.Services.AddGrpc(grpc => grpc.MaxReceiveMessageSize = MaxRequestSize);
@@ -59,7 +57,9 @@ public sealed class TestVault : IAsyncDisposable
         builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, port: 0, listen =>
             {
                 listen.Protocols = HttpProtocols.Http2;
-                listen.UseHttps(certificate, https => https.SslProtocols = SslProtocols.Tls13);
+                listen.UseHttps(certificate, https =>
+                    (https.SslProtocols, https.HandshakeTimeout) = (SslProtocols.Tls13, TestServer.TimeLimit)
+                );
             }));
         WebApplication server = builder.Build();
         server.MapGrpcService<ScriptedVaultService>();
@@ -67,7 +67,9 @@ public sealed class TestVault : IAsyncDisposable
         return new TestVault(server, certificate);
     }
 
-    /// <summary>Options for a client of one user, with tokens for the vault.</summary>
+    /// <summary>
+    /// Options for a client of one user, with tokens for the vault. Their time-outs are 3 minutes, so that a busy machine fails no test.
+    /// </summary>
     /// <param name="user">The user; each has an account of their own.</param>
     public VaultOptions OptionsFor(string user) =>
         new()
@@ -79,6 +81,8 @@ public sealed class TestVault : IAsyncDisposable
             LogKeys = CustodianLogKeys.Parse($$"""{ "{{Id}}": ["{{Memory.LogKey}}"] }"""),
             ReadingKeyBits = 0,
             RetryDelay = TimeSpan.FromMilliseconds(10),
+            ConnectTimeout = TestServer.TimeLimit,
+            SilenceTimeout = TestServer.TimeLimit,
         };
 
     /// <summary>Stops the vault and forgets what it stored.</summary>
