@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 using Custodian.Cli;
 using Custodian.Cli.Commands;
@@ -9,6 +10,12 @@ namespace Custodian.Client.Tests.Cli;
 /// <summary>Standard input, output and error of a command under test.</summary>
 internal sealed class Console : IDisposable
 {
+    /// <summary>Makes commands wait long for slow servers. A test's own value of this variable comes first.</summary>
+    private static readonly (string Name, string Value) LongTimeout = (
+        "CUSTODY_TIMEOUT",
+        Patience.Limit.TotalSeconds.ToString(CultureInfo.InvariantCulture)
+    );
+
     private readonly MemoryStream _output = new();
     private readonly CuedWriter _messages = new();
 
@@ -41,7 +48,7 @@ internal sealed class Console : IDisposable
             Input = new MemoryStream(Encoding.UTF8.GetBytes(input)),
             Output = _output,
             Messages = _messages,
-            Variable = name => variables.FirstOrDefault(v => v.Name == name).Value,
+            Variable = name => variables.Append(LongTimeout).FirstOrDefault(v => v.Name == name).Value,
             TerminalPath = terminal,
             Redirected = redirected is { } file ? [file] : [],
             Time = time ?? TimeProvider.System,

@@ -79,7 +79,12 @@ internal sealed class CustodyAtNodes : IAsyncDisposable
     )
     {
         using Console console = new() { OnMessage = OnMessage, IsAtFullCost = IsAtFullCost };
-        CommandEnvironment environment = console.CommandEnvironment(input, TerminalPath, variables: [("TOKENS", Tokens()), ("HOME", Home)]);
+        CommandEnvironment environment = console.CommandEnvironment(
+            input,
+            TerminalPath,
+            PatientProfile.Clock,
+            variables: [("TOKENS", Tokens()), ("HOME", Home)]
+        );
         string[] secret = command == "status" ? [] : ["--secret-stdin"];
         int status = await CustodyCommand.RunAsync(
             [command, "--set", Folder["set.json"], "--tokens-env", "TOKENS", .. secret, .. arguments],

@@ -32,8 +32,14 @@ internal static partial class PrintedCodes
         }
 
         await File.WriteAllBytesAsync(picture, [.. Encoding.ASCII.GetBytes($"P5 {size} {size} 255\n"), .. dots]);
+
+        // With other kinds of codes switched on, zbar can see a bar code in the dots.
         using Process zbar = Process.Start(
-            new ProcessStartInfo("zbarimg", ["--raw", "--quiet", picture]) { RedirectStandardOutput = true, RedirectStandardError = true }
+            new ProcessStartInfo("zbarimg", ["--raw", "--quiet", "-Sdisable", "-Sqrcode.enable", picture])
+            {
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+            }
         )!;
         return await zbar.StandardOutput.ReadToEndAsync();
     }

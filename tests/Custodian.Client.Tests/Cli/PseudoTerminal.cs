@@ -52,7 +52,7 @@ internal sealed partial class PseudoTerminal : IDisposable
     {
         try
         {
-            return await Task.Run(() => _person.Read(buffer)).WaitAsync(TimeSpan.FromSeconds(30));
+            return await Task.Run(() => _person.Read(buffer)).WaitAsync(Patience.Limit);
         }
         catch (TimeoutException)
         {

@@ -4,7 +4,6 @@ using System.Security.Cryptography.X509Certificates;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.Logging;
 
 namespace Custodian.Client.Tests.Cli;
 
@@ -17,10 +16,11 @@ internal sealed class TestWebServer : IAsyncDisposable
     private TestWebServer(X509Certificate2 certificate)
     {
         _certificate = certificate;
-        WebApplicationBuilder builder = WebApplication.CreateSlimBuilder();
-        builder.Logging.ClearProviders();
+        WebApplicationBuilder builder = TestServer.CreateBuilder();
         builder.WebHost.UseKestrelHttpsConfiguration();
-        builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, 0, listen => listen.UseHttps(_certificate)));
+        builder.WebHost.ConfigureKestrel(kestrel =>
+            kestrel.Listen(IPAddress.Loopback, 0, listen => listen.UseHttps(_certificate, https => https.HandshakeTimeout = Patience.Limit))
+        );
         _server = builder.Build();
         _server.Run(AnswerAsync);
     }

@@ -145,12 +145,9 @@ public sealed class TransportTests
     [Fact]
     public async Task Describe_NothingListens_IsUnreachable()
     {
-        using TcpListener reserved = new(IPAddress.Loopback, 0);
-        reserved.Start();
-        int port = ((IPEndPoint)reserved.LocalEndpoint).Port;
-        reserved.Stop();
+        using ReservedPort closed = new();
 
-        NodeOutcome outcome = await DescribeAtAsync(new Uri($"https://127.0.0.1:{port}"), node => node);
+        NodeOutcome outcome = await DescribeAtAsync(new Uri($"https://127.0.0.1:{closed.Number}"), node => node);
 
         Assert.Equal(NodeCondition.Unreachable, outcome.Condition);
     }
@@ -175,15 +172,24 @@ public sealed class TransportTests
     {
         await using ScriptedNode node = await ScriptedNode.StartAsync("node-1", Id);
         node.Script.Hang("Describe");
+        TestClock clock = new();
+        TimeSpan timeout = TimeSpan.FromSeconds(10);
 
-        NodeOutcome outcome = await DescribeAtAsync(
+        Task<NodeOutcome> described = DescribeAtAsync(
             node.Address,
             n => n with { Pins = [TestCertificate.Pin(node.Certificate)] },
-            options => (options.AttemptTimeout, options.MaxRetries) = (TimeSpan.FromMilliseconds(300), 1)
+            options =>
+                (options.TimeProvider, options.AttemptTimeout, options.RetryDelay, options.MaxRetries) = (clock, timeout, TimeSpan.Zero, 1)
         );
+        foreach (int attempt in new[] { 1, 2 })
+        {
+            await Eventually.HoldsAsync(() => node.Script.Count("Describe") == attempt);
+            Assert.False(described.IsCompleted);
+            clock.Advance(timeout);
+        }
 
-        Assert.Equal(NodeCondition.TimedOut, outcome.Condition);
-        Assert.InRange(node.Script.Count("Describe"), 1, 2);
+        Assert.Equal(NodeCondition.TimedOut, (await described.WaitAsync(Patience.Limit)).Condition);
+        Assert.Equal(2, node.Script.Count("Describe"));
     }
 
     [Fact]
@@ -227,7 +233,7 @@ public sealed class TransportTests
         CustodianSet set = Custodians(node.Address, n => n with { Pins = [Convert.ToBase64String(new byte[32])] });
         await using ServiceProvider services = new ServiceCollection()
             .AddSingleton<Microsoft.Extensions.Logging.ILoggerFactory>(logs)
-            .AddCustodianClient(set, options => options.Token = Token)
+            .AddCustodianClient(set, options => options.BePatient().Token = Token)
             .BuildServiceProvider();
 
         CustodianClient client = services.GetRequiredService<CustodianClient>();
@@ -281,7 +287,7 @@ public sealed class TransportTests
 
     private static CustodianClient Client(Uri address, Func<CustodianNode, CustodianNode> edit, Action<CustodianClientOptions>? configure)
     {
-        CustodianClientOptions options = new() { Token = Token, RetryDelay = TimeSpan.FromMilliseconds(5) };
+        CustodianClientOptions options = new CustodianClientOptions { Token = Token }.BePatient();
         configure?.Invoke(options);
         return new CustodianClient(Custodians(address, edit), options);
     }

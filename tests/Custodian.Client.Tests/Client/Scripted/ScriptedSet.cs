@@ -63,15 +63,9 @@ internal sealed class ScriptedSet : IAsyncDisposable
         {
             Token = (node, _) => ValueTask.FromResult(TestTokens.For(node.Value, subject)),
             Stretching = new StretchingCost(19456, 1, 1),
-            RetryDelay = TimeSpan.FromMilliseconds(10),
-
-            // The timeouts are long, because the machine may be busy.
-            ConnectTimeout = TimeSpan.FromSeconds(30),
-            AttemptTimeout = TimeSpan.FromSeconds(60),
-            SlowNodeGrace = TimeSpan.FromSeconds(30),
-            Patience = TimeSpan.FromSeconds(60),
             LoggerFactory = _logs,
         };
+        options.BePatient();
         configure?.Invoke(options);
         CustodianClient client = new(custodians ?? Custodians(), options);
         _clients.Add(client);
