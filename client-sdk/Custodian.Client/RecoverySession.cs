@@ -162,11 +162,9 @@ public sealed class RecoverySession : IDisposable
         _isTried = true;
         RecoveryFlow flow = new(_operation, _query);
         ImmutableArray<OpenedRecord> opened = await flow.RunAsync(utf8, cancellation).ConfigureAwait(false);
-
-        // A newer record may have turned up meanwhile: then this is an older one.
         return opened.IsEmpty
             ? throw await ExplainAsync(flow, cancellation).ConfigureAwait(false)
-            : await new RecoveryConclusion(_operation, _query.View(), flow).ConcludeAsync(opened, awaitsSettlement).ConfigureAwait(false);
+            : await new RecoveryConclusion(_operation, _query, flow).ConcludeAsync(opened, awaitsSettlement).ConfigureAwait(false);
     }
 
     /// <summary>

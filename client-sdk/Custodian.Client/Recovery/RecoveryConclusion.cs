@@ -10,10 +10,13 @@ namespace Custodian.Client.Recovery;
 /// counts: only its settlement puts a record into effect or retires others. Every record gets its attempts back.
 /// </summary>
 /// <param name="operation">The calls, for one user.</param>
-/// <param name="view">The account as the nodes showed it.</param>
+/// <param name="query">The nodes' accounts. Slow nodes may still answer.</param>
 /// <param name="flow">The tries, which are over.</param>
-internal sealed class RecoveryConclusion(Operation operation, AccountView view, RecoveryFlow flow)
+internal sealed class RecoveryConclusion(Operation operation, AccountQuery query, RecoveryFlow flow)
 {
+    /// <summary>The account as the nodes have shown it by now. A newer record may have turned up since the tries.</summary>
+    private readonly AccountView _view = query.View();
+
     /// <summary>Takes over the records that the secret opened.</summary>
     /// <param name="opened">At least one, newest first.</param>
     /// <param name="isAwaited">Whether the caller's call waits for the settlement.</param>
@@ -39,27 +42,28 @@ internal sealed class RecoveryConclusion(Operation operation, AccountView view, 
     {
         var foreign = ForeignCount.Of(operation.Core, main.Attempt);
         var foreignAtOthers = others.Select(o => ForeignCount.Of(operation.Core, o.Attempt)).ToImmutableArray();
-        ImmutableArray<Header> spared = flow.Spared(view, main);
+        Func<AccountView, ImmutableArray<Header>> findSpared = flow.SparedBeside(main, _view);
+        ImmutableArray<Header> spared = findSpared(_view);
 
         // The settlements dispose the attempts, so they start last.
         return new RecoverResult(main, others)
         {
-            IsOlderRecord = view.Choice.Chosen?.Header.Generation > main.Header.Generation,
-            IsFallback = view.Choice.Chosen?.Header.IsSameAs(main.Header) != true,
+            IsOlderRecord = _view.Choice.Chosen?.Header.Generation > main.Header.Generation,
+            IsFallback = _view.Choice.Chosen?.Header.IsSameAs(main.Header) != true,
             HasFormerRecord = spared.Any(h =>
                 h.Generation < main.Header.Generation && flow.Tried.Any(h.IsSameAs) && !others.Any(o => o.Header.IsSameAs(h))
             ),
             HasUnreadableRecord = others.Any(o => o.Payload is null),
-            NewerRecordError = flow.ExplainUntried(view, main.Header, isNewer: true),
-            OlderRecordError = flow.ExplainUntried(view, main.Header, isNewer: false),
+            NewerRecordError = flow.ExplainUntried(_view, main.Header, isNewer: true),
+            OlderRecordError = flow.ExplainUntried(_view, main.Header, isNewer: false),
             Nodes = Outcomes(main.Attempt),
             ForeignAttempts = ForeignCount.Sum([foreign, .. foreignAtOthers]),
             Tried = flow.Tried,
-            MissingAt = view.Lacking(operation.Set, main.Header),
+            MissingAt = _view.Lacking(operation.Set, main.Header),
             Settlement = operation.Core.Track(
                 SettleAsync(
-                    SettlementFlow.RunAsync(operation, view, main.Attempt, foreign, spared, isAwaited),
-                    [.. others.Select((o, i) => SettlementFlow.GiveBackAsync(operation, view, o.Attempt, foreignAtOthers[i]))]
+                    SettlementFlow.RunAsync(operation, query, main.Attempt, foreign, findSpared, isAwaited),
+                    [.. others.Select((o, i) => SettlementFlow.GiveBackAsync(operation, _view, o.Attempt, foreignAtOthers[i]))]
                 )
             ),
         };
@@ -72,14 +76,16 @@ internal sealed class RecoveryConclusion(Operation operation, AccountView view, 
         await Task.WhenAll(
                 opened
                     .Select(o => o.Attempt)
-                    .Select(a => operation.Core.Track(SettlementFlow.GiveBackAsync(operation, view, a, ForeignCount.Of(operation.Core, a))))
+                    .Select(a =>
+                        operation.Core.Track(SettlementFlow.GiveBackAsync(operation, _view, a, ForeignCount.Of(operation.Core, a)))
+                    )
             )
             .ConfigureAwait(false);
         return damaged;
     }
 
     private ImmutableDictionary<NodeId, NodeOutcome> Outcomes(RecoveryAttempt attempt) =>
-        view.Outcomes.SetItems(attempt.Header.Participants.Select(p => KeyValuePair.Create(p.Node, attempt.Outcomes[p.Node])));
+        _view.Outcomes.SetItems(attempt.Header.Participants.Select(p => KeyValuePair.Create(p.Node, attempt.Outcomes[p.Node])));
 
     /// <summary>The report of the record that counts, with the foreign attempts at all of them.</summary>
     private static async Task<SettlementReport> SettleAsync(Task<SettlementReport> main, ImmutableArray<Task<SettlementReport>> others)

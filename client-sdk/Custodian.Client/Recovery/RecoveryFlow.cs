@@ -88,22 +88,29 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query)
     }
 
     /// <summary>
-    /// The records that must not be retired when another takes effect, since they may hold the only copy of another key. The others hold
-    /// the same key, have another secret, or can never be opened again.
+    /// Finds the records that must not be retired when another takes effect, since they may hold the only copy of another key. The others
+    /// hold the same key, have another secret, or can never be opened again.
     /// </summary>
-    /// <param name="now">The account as the nodes show it.</param>
     /// <param name="main">The record that takes effect.</param>
-    internal ImmutableArray<Header> Spared(AccountView now, OpenedRecord main) =>
-        [.. RecordChoice.Shown(now.Nodes).Where(r => !r.Header.IsSameAs(main.Header) && !MayBeRetired(now, r, main)).Select(r => r.Header)];
+    /// <param name="before">The account as the nodes showed it before any Confirm.</param>
+    /// <returns>Reads the account as the nodes show it, then or later. Works after the opened records were disposed.</returns>
+    internal Func<AccountView, ImmutableArray<Header>> SparedBeside(OpenedRecord main, AccountView before)
+    {
+        ImmutableArray<Header> sameKey = [.. _opened.Where(o => o == main || o.HasKeyOf(main)).Select(o => o.Header)];
+
+        // Later answers do not count here: a slow node may show the record in effect only because this recovery confirmed it.
+        bool wasInEffect = WasInEffect(before, main.Header);
+        return now => [.. RecordChoice.Shown(now.Nodes).Where(r => !MayBeRetired(now, r, sameKey, wasInEffect)).Select(r => r.Header)];
+    }
 
     internal static Task<SecretBytes> StretchAsync(SecretBytes utf8, StretchParameters kdf, CancellationToken cancellation) =>
         Task.Run(() => UserSecret.Stretch(utf8, kdf, cancellation), cancellation);
 
-    private bool MayBeRetired(AccountView now, HeldRecord record, OpenedRecord main) =>
-        _opened.Find(o => o.Header.IsSameAs(record.Header)) is { } opened
-            ? opened.HasKeyOf(main)
+    private bool MayBeRetired(AccountView now, HeldRecord record, ImmutableArray<Header> sameKey, bool wasInEffect) =>
+        _opened.Exists(o => o.Header.IsSameAs(record.Header))
+            ? sameKey.Any(record.Header.IsSameAs)
             : IsKnownToHoldTheSame(record)
-                || (HasAnotherSecret(record) && WasInEffect(now, main.Header))
+                || (HasAnotherSecret(record) && wasInEffect)
                 || now.IsExhausted(record)
                 || !now.CouldBeHeld(record);
 

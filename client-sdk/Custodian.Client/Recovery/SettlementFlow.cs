@@ -17,11 +17,11 @@ namespace Custodian.Client.Recovery;
 internal sealed class SettlementFlow
 {
     private readonly Operation _operation;
-    private readonly AccountView _view;
     private readonly RecoveryAttempt _attempt;
     private readonly Dictionary<NodeId, int> _foreign;
     private readonly ConcurrentDictionary<NodeId, WireState> _confirmed = [];
     private readonly ConcurrentBag<(NodeId Node, RecordId Record)> _retired = [];
+    private AccountView _view;
     private ImmutableArray<Header> _spared = [];
     private StageProgress? _progress;
 
@@ -34,27 +34,38 @@ internal sealed class SettlementFlow
 
     /// <summary>Settles an attempt that opened its record, and disposes the attempt in the end. Never throws.</summary>
     /// <param name="operation">The calls, for one user.</param>
-    /// <param name="view">The account as the nodes showed it before.</param>
+    /// <param name="query">The nodes' accounts. Slow nodes may still answer.</param>
     /// <param name="attempt">The attempt.</param>
     /// <param name="foreign">Attempts that others made, as far as is known.</param>
-    /// <param name="spared">Records that are not retired.</param>
-    /// <param name="isAwaited">Whether the caller's call waits for it, so that it can report its steps.</param>
+    /// <param name="findSpared">Finds the records that are not retired.</param>
+    /// <param name="isAwaited">
+    /// Whether the caller's call waits for it. Then it can report its steps, and waits for slow nodes to show their records, so that older
+    /// ones are retired there, too.
+    /// </param>
     internal static Task<SettlementReport> RunAsync(
         Operation operation,
-        AccountView view,
+        AccountQuery query,
         RecoveryAttempt attempt,
         IReadOnlyDictionary<NodeId, int> foreign,
-        ImmutableArray<Header> spared,
+        Func<AccountView, ImmutableArray<Header>> findSpared,
         bool isAwaited
     )
     {
-        SettlementFlow settlement = new(operation, view, attempt, foreign) { _spared = spared };
+        SettlementFlow settlement = new(operation, query.View(), attempt, foreign);
         settlement._progress = isAwaited
             ? new StageProgress(operation.Progress, CustodyStage.Confirming, attempt.Header.Participants.Length)
             : null;
         return settlement.RunAsync(async () =>
         {
             await settlement.ConfirmAllAsync(_ => true).ConfigureAwait(false);
+            if (isAwaited)
+            {
+                // Ends soon if the session is disposed.
+                await query.CompleteAsync(CancellationToken.None).ConfigureAwait(false);
+            }
+
+            settlement._view = query.View();
+            settlement._spared = findSpared(settlement._view);
             await settlement.RetireAsync().ConfigureAwait(false);
         });
     }
