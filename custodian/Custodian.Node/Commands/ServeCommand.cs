@@ -54,7 +54,6 @@ internal static class ServeCommand
             cancellation
         );
         await BareServer.ListenAsync(app, configuration.Listen, cancellation);
-        using var ready = ReadyFile.Write(readyFile, BareServer.AddressOf(app));
         ServerLog.Serving(app.Logger, configuration.NodeId, BareServer.AddressOf(app), certificate.Pin);
         await using KeyWatch keys = KeyWatch.Start(runtime, app);
         await using HealthLoop health = HealthLoop.Start(runtime, app.Lifetime, app.Logger);
@@ -65,6 +64,9 @@ internal static class ServeCommand
             app.Logger,
             new HealthPace().Interval
         );
+
+        // The file comes last, so that a script that waits for it never finds the node still starting.
+        using var ready = ReadyFile.Write(readyFile, BareServer.AddressOf(app));
         await app.WaitForShutdownAsync(cancellation);
         return runtime.StoreFailure.IsCompleted || health.HsmIsLost ? ExitCode.Failed : ExitCode.Done;
     }

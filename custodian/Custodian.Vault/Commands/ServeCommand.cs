@@ -50,7 +50,6 @@ internal static partial class ServeCommand
             cancellation
         );
         await BareServer.ListenAsync(app, configuration.Listen, cancellation);
-        using var ready = ReadyFile.Write(readyFile, BareServer.AddressOf(app));
         LogServing(app.Logger, configuration.VaultId.Value, BareServer.AddressOf(app), certificate.Pin);
         runtime.Readiness.Holds(ReadinessPart.Start);
         app.Lifetime.ApplicationStopping.Register(() => runtime.Readiness.Fails(ReadinessPart.Run, "the vault is stopping"));
@@ -61,6 +60,9 @@ internal static partial class ServeCommand
             app.Logger,
             ProbeInterval
         );
+
+        // The file comes last, so that a script that waits for it never finds the vault still starting.
+        using var ready = ReadyFile.Write(readyFile, BareServer.AddressOf(app));
         Task stopped = app.WaitForShutdownAsync(cancellation);
         if (await Task.WhenAny(stopped, runtime.Store.Failed) != stopped)
         {
