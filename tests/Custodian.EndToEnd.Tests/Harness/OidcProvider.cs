@@ -12,15 +12,13 @@ internal sealed class OidcProvider : IAsyncDisposable
 
     private static readonly string Source = Path.Combine(Programs.Root, "tests/oidc-provider");
 
-    private readonly string _folder;
     private readonly ChildProcess _process;
-    private readonly HttpClient _http = new();
+    private readonly HttpClient _http = new() { Timeout = Patience.Limit };
 
-    private OidcProvider(string folder, ChildProcess process, string issuer) => (_folder, _process, Issuer) = (folder, process, issuer);
+    private OidcProvider(ChildProcess process, string issuer) => (_process, Issuer) = (process, issuer);
 
-    /// <summary>The package with its version, in npm's notation.</summary>
-    internal static string Package { get; } =
-        $"oidc-provider@{JsonNode.Parse(File.ReadAllText(Path.Combine(Source, "package.json")))!["dependencies"]!["oidc-provider"]}";
+    /// <summary>Whether <c>npm ci</c> has run in its folder, as <c>tests/run.sh</c> does it.</summary>
+    internal static bool IsInstalled => Directory.Exists(Path.Combine(Source, "node_modules", "oidc-provider"));
 
     /// <summary>The part of its source that docs/identity-providers.md shows.</summary>
     internal static string Shown { get; } =
@@ -46,28 +44,24 @@ internal sealed class OidcProvider : IAsyncDisposable
             ]),
         }.ToJsonString();
 
-    /// <summary>Installs the provider into a temporary folder and starts it.</summary>
+    /// <summary>Starts the provider.</summary>
     /// <param name="clients">The names of its clients. They become the subjects of the tokens.</param>
     internal static async Task<OidcProvider> StartAsync(params string[] clients)
     {
-        string folder = Directory.CreateTempSubdirectory("oidc-provider-").FullName;
-        ChildProcess? process = null;
+        string accounts = JsonSerializer.Serialize(clients.ToDictionary(c => c, _ => ClientSecret));
+        ChildProcess process = ChildProcess.Start(
+            "node",
+            [Path.Combine(Source, "provider.mjs")],
+            new Dictionary<string, string> { ["CLIENTS"] = accounts }
+        );
         try
         {
-            await InstallAsync(folder);
-            string accounts = JsonSerializer.Serialize(clients.ToDictionary(c => c, _ => ClientSecret));
-            process = ChildProcess.Start(
-                "node",
-                [Path.Combine(folder, "provider.mjs")],
-                new Dictionary<string, string> { ["CLIENTS"] = accounts }
-            );
             string printed = await process.Output.UntilAsync(text => text.Contains('\n', StringComparison.Ordinal));
-            return new OidcProvider(folder, process, printed.Trim());
+            return new OidcProvider(process, printed.Trim());
         }
         catch
         {
-            await (process?.DisposeAsync() ?? ValueTask.CompletedTask);
-            Directory.Delete(folder, recursive: true);
+            await process.DisposeAsync();
             throw;
         }
     }
@@ -101,35 +95,5 @@ internal sealed class OidcProvider : IAsyncDisposable
     {
         _http.Dispose();
         await _process.DisposeAsync();
-        Directory.Delete(_folder, recursive: true);
-    }
-
-    private static async Task InstallAsync(string folder)
-    {
-        foreach (string file in new[] { "package.json", "provider.mjs" })
-        {
-            File.Copy(Path.Combine(Source, file), Path.Combine(folder, file));
-        }
-
-        // One stalled download may take five minutes by default.
-        Expect.Success(
-            await ChildProcess.RunAsync(
-                "npm",
-                [
-                    "install",
-                    "--prefix",
-                    folder,
-                    "--ignore-scripts",
-                    "--no-audit",
-                    "--no-fund",
-                    "--no-package-lock",
-                    "--prefer-offline",
-                    "--fetch-timeout=10000",
-                    "--fetch-retries=5",
-                    "--fetch-retry-mintimeout=1000",
-                    "--fetch-retry-maxtimeout=5000",
-                ]
-            )
-        );
     }
 }

@@ -25,25 +25,13 @@ internal sealed class ProgramFactAttribute : FactAttribute
     public ProgramFactAttribute(params string[] programs) => Skip = Requirement.MissingOf(programs);
 }
 
-/// <summary>
-/// A test with npm's oidc-provider. It is skipped with a reason if Node.js is missing or npm cannot download the package.
-/// </summary>
+/// <summary>A test with npm's oidc-provider. It is skipped with a reason if Node.js or the package is not installed.</summary>
 internal sealed class OidcProviderFactAttribute : FactAttribute
 {
-    private static readonly string? Missing = Requirement.MissingOf("node", "npm")
-        ?? (IsPublished() ? null : $"needs a registry where npm finds {OidcProvider.Package}");
+    private static readonly bool Present = OidcProvider.IsInstalled && Requirement.MissingOf("node") is null;
 
     /// <param name="programs">Further programs that the test needs.</param>
-    public OidcProviderFactAttribute(params string[] programs) => Skip = Missing ?? Requirement.MissingOf(programs);
-
-    // If the registry cannot be reached, npm retries for minutes. So this check has its own time limit.
-    private static bool IsPublished() =>
-        Requirement.RunsWithin(
-            TimeSpan.FromSeconds(20),
-            "/bin/sh",
-            "-c",
-            $"exec npm view {OidcProvider.Package} version --fetch-retries=0 --fetch-timeout=15000"
-        );
+    public OidcProviderFactAttribute(params string[] programs) => Skip = Present ? Requirement.MissingOf(programs) : "needs node and npm";
 }
 
 internal static class Requirement
@@ -52,10 +40,8 @@ internal static class Requirement
     internal static string? MissingOf(params string[] programs) =>
         programs.All(p => Runs("/bin/sh", "-c", $"command -v {p}")) ? null : $"needs {string.Join(" and ", programs)}";
 
-    internal static bool Runs(string program, params string[] arguments) => RunsWithin(TimeSpan.FromMinutes(1), program, arguments);
-
-    /// <summary>Whether a program exists and succeeds in time. If it takes too long, it is killed.</summary>
-    internal static bool RunsWithin(TimeSpan patience, string program, params string[] arguments)
+    /// <summary>Whether a program exists and succeeds.</summary>
+    internal static bool Runs(string program, params string[] arguments)
     {
         if (!File.Exists(program))
         {
@@ -67,12 +53,7 @@ internal static class Requirement
         )!;
         process.BeginOutputReadLine();
         process.BeginErrorReadLine();
-        if (process.WaitForExit(patience))
-        {
-            return process.ExitCode == 0;
-        }
-
-        process.Kill(entireProcessTree: true);
-        return false;
+        process.WaitForExit();
+        return process.ExitCode == 0;
     }
 }
