@@ -1,6 +1,8 @@
 using System.CommandLine;
+using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Soak;
 
+Patient.SwitchOff();
 var seconds = new Option<int>("--seconds")
 {
     Description = "the total duration in seconds, including the verification at the end",

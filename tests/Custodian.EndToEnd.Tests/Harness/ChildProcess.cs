@@ -56,6 +56,7 @@ internal sealed class ChildProcess : IAsyncDisposable
 
         // If a process is killed, the runtime leaves its diagnostic sockets in the temporary folder.
         start.Environment["DOTNET_EnableDiagnostics"] = "0";
+        Patient.ApplyToEnvironment(start.Environment);
         foreach ((string name, string value) in environment ?? new Dictionary<string, string>())
         {
             start.Environment[name] = value;
@@ -80,9 +81,30 @@ internal sealed class ChildProcess : IAsyncDisposable
 
     internal async Task<ProcessOutcome> WaitAsync()
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2), TimeProvider.System);
-        await _process.WaitForExitAsync(patience.Token);
+        try
+        {
+            await _process.WaitForExitAsync().WaitAsync(Patience.Limit, TimeProvider.System);
+        }
+        catch (TimeoutException)
+        {
+            throw new TimeoutException($"{_process.StartInfo.FileName} does not end:\n{Error.SoFar}\n{Output.SoFar}");
+        }
+
         return new ProcessOutcome(_process.ExitCode, await Output.Ended, await Error.Ended);
+    }
+
+    /// <summary>Waits until a server has written its <c>--ready-file</c>. Returns the address in it.</summary>
+    /// <exception cref="InvalidOperationException">The server has ended.</exception>
+    internal async Task<string> ServingAsync(string readyFile)
+    {
+        await Eventually.HoldsAsync(() => File.Exists(readyFile) || HasExited);
+        if (File.Exists(readyFile))
+        {
+            return await File.ReadAllTextAsync(readyFile);
+        }
+
+        ProcessOutcome outcome = await WaitAsync();
+        throw new InvalidOperationException($"the server of {readyFile} ended with {outcome.ExitCode}: {outcome.Error}{outcome.Output}");
     }
 
     /// <summary>SIGKILL: the process gets no chance to finish anything.</summary>
@@ -96,7 +118,11 @@ internal sealed class ChildProcess : IAsyncDisposable
     internal void Terminate() => Signal(SigTerm);
 
     /// <summary>SIGSTOP: the process keeps its sockets and answers nothing.</summary>
-    internal void Pause() => Signal(SigStop);
+    internal void Pause()
+    {
+        Signal(SigStop);
+        Threads.WaitUntilStopped(Id);
+    }
 
     /// <summary>SIGCONT.</summary>
     internal void Continue() => Signal(SigCont);

@@ -48,7 +48,12 @@ internal sealed class FailingDisk : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        Expect.Success(await ChildProcess.RunAsync("umount", ["-l", Folder]));
+        if (await ChildProcess.RunAsync("umount", ["-l", Folder]) is { ExitCode: not 0 } failed)
+        {
+            AfterTheTestAttribute.Fail($"{Folder} cannot be unmounted: {failed.All}");
+            return;
+        }
+
         Directory.Delete(Folder);
         File.Delete(_image);
     }

@@ -23,13 +23,11 @@ internal sealed class FaultProxy : IAsyncDisposable
     private FaultProxy(Func<IPEndPoint> node)
     {
         _node = node;
-        _listener = Bind(0);
-        EndPoint = (IPEndPoint)_listener.LocalEndPoint!;
-        _listener.Listen(Backlog);
+        _listener = Listen();
         _accepting = AcceptAsync(_listener);
     }
 
-    internal IPEndPoint EndPoint { get; }
+    internal IPEndPoint EndPoint { get; } = NodeProcess.FreeAddress();
 
     /// <summary>https://127.0.1.1:port, the same for the life of the proxy.</summary>
     internal string Address => $"https://{EndPoint}";
@@ -94,14 +92,13 @@ internal sealed class FaultProxy : IAsyncDisposable
     /// <summary>Refuses new connections until the result is disposed. Existing ones stay open.</summary>
     internal async Task<IAsyncDisposable> RefuseAsync()
     {
+        // A child process that is just starting has a copy of the socket. After a shutdown, that copy does not listen either.
+        _listener.Shutdown(SocketShutdown.Both);
         _listener.Dispose();
         await _accepting;
-
-        // The port is bound, but nobody listens. So connections are refused, and no other process can take the port.
-        _listener = Bind(EndPoint.Port);
         return new Ending(() =>
         {
-            _listener.Listen(Backlog);
+            _listener = Listen();
             _accepting = AcceptAsync(_listener);
         });
     }
@@ -131,11 +128,11 @@ internal sealed class FaultProxy : IAsyncDisposable
 
     private static TaskCompletionSource NewChange() => new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    private static Socket Bind(int port)
+    private Socket Listen()
     {
         var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.ReuseAddress, true);
-        socket.Bind(new IPEndPoint(NodeProcess.Host, port));
+        socket.Bind(EndPoint);
+        socket.Listen(Backlog);
         return socket;
     }
 

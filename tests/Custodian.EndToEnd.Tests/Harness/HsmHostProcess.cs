@@ -38,7 +38,11 @@ internal sealed class HsmHostProcess
 
     internal void Kill() => _ = Send(Id, SigKill);
 
-    internal void Stop() => _ = Send(Id, SigStop);
+    internal void Stop()
+    {
+        _ = Send(Id, SigStop);
+        Threads.WaitUntilStopped(Id);
+    }
 
     internal void Continue() => _ = Send(Id, SigContinue);
 

@@ -1,4 +1,3 @@
-using System.Net.Sockets;
 using Google.Protobuf;
 using Grpc.Core;
 using Grpc.Net.Client;
@@ -21,20 +20,7 @@ internal sealed class LyingNode : IAsyncDisposable
     private LyingNode(Realm realm, NodeProcess real)
     {
         (_realm, Real) = (realm, real);
-        _channel = GrpcChannel.ForAddress(
-            real.Address,
-            new GrpcChannelOptions
-            {
-                // With a ConnectCallback, a call after a failed connection connects again at once. Without it, calls fail for some time.
-                HttpHandler = new SocketsHttpHandler
-                {
-                    EnableMultipleHttp2Connections = true,
-                    SslOptions = RawCaller.Trust(realm.CaFile),
-                    ConnectCallback = ConnectAsync,
-                },
-                DisposeHttpClient = true,
-            }
-        );
+        _channel = RawCaller.ChannelTo(real.Address, realm.CaFile);
         _node = _channel.CreateCallInvoker();
     }
 
@@ -196,21 +182,6 @@ internal sealed class LyingNode : IAsyncDisposable
     }
 
     private static CustodyMethod MethodOf<T>(string suffix) => Enum.Parse<CustodyMethod>(typeof(T).Name[..^suffix.Length]);
-
-    private static async ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken cancellation)
-    {
-        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-        try
-        {
-            await socket.ConnectAsync(context.DnsEndPoint, cancellation);
-            return new NetworkStream(socket, ownsSocket: true);
-        }
-        catch
-        {
-            socket.Dispose();
-            throw;
-        }
-    }
 
     private sealed class LostAnswerException : Exception;
 }

@@ -30,9 +30,24 @@ internal sealed partial class MetricsPage
     /// <summary>Reads the page of a node that was started with <see cref="Setting"/>.</summary>
     internal static async Task<MetricsPage> ReadAsync(NodeProcess node)
     {
-        using var http = new HttpClient();
+        using var http = new HttpClient { Timeout = Patience.Limit };
         return new MetricsPage(await http.GetStringAsync(await AddressAsync(node)));
     }
+
+    /// <summary>Reads the page until a condition holds. A node counts a call after it has answered.</summary>
+    internal static async Task<MetricsPage> UntilAsync(NodeProcess node, Predicate<MetricsPage> holds)
+    {
+        MetricsPage? page = null;
+        await Eventually.HoldsAsync(async () => holds(page = await ReadAsync(node)));
+        return page!;
+    }
+
+    /// <summary>
+    /// Waits until the node has the keys of its OpenID provider. It asks for them in the background, and refuses a call that has waited two
+    /// seconds for them.
+    /// </summary>
+    internal static Task<MetricsPage> WithProviderKeysAsync(NodeProcess node) =>
+        UntilAsync(node, page => page.Names.Contains("custodian_issuer_age_seconds"));
 
     /// <summary>The address of the metrics in the node's log.</summary>
     internal static async Task<Uri> AddressAsync(NodeProcess node) =>

@@ -13,7 +13,7 @@ internal sealed class NodeProcess : IAsyncDisposable
 {
     internal const string SoftHsm = "/usr/lib/softhsm/libsofthsm2.so";
 
-    private static int s_lastPort = 10_000 + (System.Environment.ProcessId % 20 * 1000);
+    private static readonly ConcurrentBag<Socket> Reserved = [];
 
     private static readonly string[] OfInit = ["tokens", "pin", "data"];
 
@@ -28,10 +28,7 @@ internal sealed class NodeProcess : IAsyncDisposable
         _environment = new Dictionary<string, string> { ["SOFTHSM2_CONF"] = Path.Combine(folder, "softhsm2.conf") };
     }
 
-    /// <summary>
-    /// The address on which nodes listen. It is not 127.0.0.1, because every outgoing connection uses a port of that address. Such a
-    /// connection could take the port of a node that is down.
-    /// </summary>
+    /// <summary>The address on which nodes listen. Outgoing connections use the ports of 127.0.0.1.</summary>
     internal static IPAddress Host { get; } = IPAddress.Parse("127.0.1.1");
 
     internal string NodeId { get; }
@@ -61,7 +58,8 @@ internal sealed class NodeProcess : IAsyncDisposable
 
     /// <summary>The log lines of level warning or above, and all lines that are not in the log format.</summary>
     internal IEnumerable<string> Complaints =>
-        Logs.Split('\n', StringSplitOptions.RemoveEmptyEntries)
+        _runs
+            .SelectMany(run => WholeLines(run.Output).Concat(WholeLines(run.Error)))
             .Where(l =>
                 !l.StartsWith("{\"", StringComparison.Ordinal) || !l.Contains("\"LogLevel\":\"Information\"", StringComparison.Ordinal)
             );
@@ -165,8 +163,21 @@ internal sealed class NodeProcess : IAsyncDisposable
 
         arguments.AddRange(overrides.SelectMany(o => new[] { "--override", o }));
         _runs.Add(ChildProcess.Start(Programs.Custodian, arguments, _environment));
-        Assert.Equal(Address, await WaitForFileAsync(ready));
+        Assert.Equal(Address, await Process.ServingAsync(ready));
     }
+
+    /// <summary>Waits until the present process has logged a text. A line is written some time after the event.</summary>
+    internal Task LoggedAsync(string text) => Process.Output.UntilAsync(log => log.Contains(text, StringComparison.Ordinal));
+
+    /// <summary>Waits until the present process uses the key with this label, and has noted that in its database.</summary>
+    internal Task UsesAsync(string label) =>
+        Process.Output.UntilAsync(log =>
+            log.Split('\n')
+                .Any(line =>
+                    line.Contains("new data and signatures are made under", StringComparison.Ordinal)
+                    && line.Contains(label, StringComparison.Ordinal)
+                )
+        );
 
     /// <summary>Kills the process with SIGKILL.</summary>
     internal Task KillAsync() => Process.KillAsync();
@@ -205,26 +216,19 @@ internal sealed class NodeProcess : IAsyncDisposable
     }
 
     /// <summary>
-    /// An address that no other node of these tests uses. Its port is below the range from which the kernel assigns ports. Otherwise
-    /// another listener could get the port while this node is down.
+    /// Reserves an address until this process ends. A socket is bound to it and does not listen, so the kernel gives the port to nobody
+    /// else. A server that names the port can listen there, because .NET and nginx set SO_REUSEADDR. Without one, connections are refused.
     /// </summary>
     internal static IPEndPoint FreeAddress()
     {
-        while (true)
-        {
-            var address = new IPEndPoint(Host, Interlocked.Increment(ref s_lastPort));
-            using var trial = new TcpListener(address);
-            try
-            {
-                trial.Start();
-                return address;
-            }
-            catch (SocketException taken) when (taken.SocketErrorCode == SocketError.AddressAlreadyInUse)
-            {
-                // Another run of the tests uses this port.
-            }
-        }
+        var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        Reserved.Add(socket);
+        socket.Bind(new IPEndPoint(Host, 0));
+        return (IPEndPoint)socket.LocalEndPoint!;
     }
+
+    /// <summary>Leaves out a last line that is still arriving, or that a kill has cut off.</summary>
+    private static IEnumerable<string> WholeLines(Transcript output) => output.SoFar.Split('\n')[..^1].Where(line => line.Length > 0);
 
     /// <summary>
     /// Creates the files that an operator has before <c>custodian init</c>: the configuration, the certificate and the folder for the
@@ -240,6 +244,7 @@ internal sealed class NodeProcess : IAsyncDisposable
         );
         surroundings.Authority.Issue(Folder);
         WriteConfiguration(surroundings);
+        Reconfigure(Patient.ApplyToNode);
     }
 
     private async Task MakeTokenAsync()
@@ -276,24 +281,6 @@ internal sealed class NodeProcess : IAsyncDisposable
                 }
             )
         );
-    }
-
-    private async Task<string> WaitForFileAsync(string path)
-    {
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(60), TimeProvider.System);
-        using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(20), TimeProvider.System);
-        while (!File.Exists(path))
-        {
-            if (Process.HasExited)
-            {
-                ProcessOutcome outcome = await Process.WaitAsync();
-                throw new InvalidOperationException($"{NodeId} ended with {outcome.ExitCode}: {outcome.Error}{outcome.Output}");
-            }
-
-            await poll.WaitForNextTickAsync(patience.Token);
-        }
-
-        return await File.ReadAllTextAsync(path, patience.Token);
     }
 
     private sealed class Outage(Func<ValueTask> end) : IAsyncDisposable

@@ -6,7 +6,7 @@ namespace Custodian.EndToEnd.Tests.Harness;
 /// <summary>Opens a page and fills in the forms of a login server until no form is left.</summary>
 internal sealed partial class PersonAtBrowser(string name, string? code = null) : IDisposable
 {
-    private readonly HttpClient _http = new(new HttpClientHandler { CookieContainer = new CookieContainer() });
+    private readonly HttpClient _http = new(new HttpClientHandler { CookieContainer = new CookieContainer() }) { Timeout = Patience.Limit };
 
     /// <summary>Opens a page. Returns the text of the last page.</summary>
     internal async Task<string> OpenAsync(Uri address)

@@ -35,6 +35,7 @@ internal sealed partial class PersonAtTerminal : IAsyncDisposable
         start.Environment["DISPLAY"] = "a display";
         start.Environment["PATH"] = $"{programs}:{start.Environment["PATH"]}";
         start.Environment.Remove("XDG_STATE_HOME");
+        Patient.ApplyToEnvironment(start.Environment);
         _shell = Process.Start(start)!;
     }
 

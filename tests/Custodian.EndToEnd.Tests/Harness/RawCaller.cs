@@ -1,4 +1,5 @@
 using System.Net.Security;
+using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Custodian.Protocol;
@@ -20,14 +21,7 @@ internal sealed class RawCaller : IDisposable
     internal RawCaller(string address, string caFile, Func<string?> token)
     {
         _token = token;
-        _channel = GrpcChannel.ForAddress(
-            address,
-            new GrpcChannelOptions
-            {
-                HttpHandler = new SocketsHttpHandler { EnableMultipleHttp2Connections = true, SslOptions = Trust(caFile) },
-                DisposeHttpClient = true,
-            }
-        );
+        _channel = ChannelTo(address, caFile);
         Client = new Custody.CustodyClient(_channel);
     }
 
@@ -54,6 +48,22 @@ internal sealed class RawCaller : IDisposable
         }
     }
 
+    internal static GrpcChannel ChannelTo(string address, string caFile) =>
+        GrpcChannel.ForAddress(
+            address,
+            new GrpcChannelOptions
+            {
+                // With a ConnectCallback, a call after a failed connection connects again at once. Without it, calls fail for some time.
+                HttpHandler = new SocketsHttpHandler
+                {
+                    EnableMultipleHttp2Connections = true,
+                    SslOptions = Trust(caFile),
+                    ConnectCallback = ConnectAsync,
+                },
+                DisposeHttpClient = true,
+            }
+        );
+
     internal static SslClientAuthenticationOptions Trust(string caFile)
     {
         var roots = new X509Certificate2Collection();
@@ -64,6 +74,21 @@ internal sealed class RawCaller : IDisposable
     }
 
     public void Dispose() => _channel.Dispose();
+
+    private static async ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken cancellation)
+    {
+        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        try
+        {
+            await socket.ConnectAsync(context.DnsEndPoint, cancellation);
+            return new NetworkStream(socket, ownsSocket: true);
+        }
+        catch
+        {
+            socket.Dispose();
+            throw;
+        }
+    }
 }
 
 /// <summary>A refusal as it arrived.</summary>

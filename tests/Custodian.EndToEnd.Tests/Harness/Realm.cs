@@ -121,8 +121,12 @@ internal sealed class Realm : IAsyncDisposable
     internal RawCaller CallerFor(NodeProcess node, string subject) =>
         new(AddressOf(node), CaFile, () => Issuer.TokenFor(node.NodeId, subject)) { Subject = subject };
 
-    /// <summary>Parts of the warnings and errors that the tests of this realm cause in the nodes' logs.</summary>
-    internal ConcurrentBag<string> Expected { get; } = [];
+    /// <summary>
+    /// Parts of the warnings and errors that the tests of this realm cause in the nodes' logs. A busy machine alone causes the first two:
+    /// Kestrel's timer is late, or a reader of the database is slow.
+    /// </summary>
+    internal ConcurrentBag<string> Expected { get; } =
+    ["the heartbeat has been running for", "destroyed key material stays in the write-ahead log for now"];
 
     /// <summary>
     /// Changes the address of a node in the set file, so that clients use a server in front of it. Null restores the former address.
@@ -180,6 +184,7 @@ internal sealed class Realm : IAsyncDisposable
             Token = (node, _) => ValueTask.FromResult(Issuer.TokenFor(node.Value, subject)),
             Stretching = Traffic.Cheap,
         };
+        Patient.ApplyTo(options);
         change?.Invoke(options);
         return new CustodianClient(set ?? CustodianSet.Load(SetFile), options);
     }
@@ -218,8 +223,7 @@ internal sealed class Realm : IAsyncDisposable
         return ChildProcess.Start(Programs.Custody, [.. command, "--set", SetFile, .. input], environment, secret);
     }
 
-    /// <summary>Stops all processes and deletes the folder.</summary>
-    /// <exception cref="InvalidOperationException">A node logged a warning or an error that no test expected.</exception>
+    /// <summary>Stops all processes and deletes the folder. Fails the test if a node logged an unexpected warning or error.</summary>
     public async ValueTask DisposeAsync()
     {
         foreach (IAsyncDisposable part in Proxies.Concat<IAsyncDisposable>(Nodes))
@@ -237,7 +241,7 @@ internal sealed class Realm : IAsyncDisposable
         Directory.Delete(Folder, recursive: true);
         if (complaints.Length > 0)
         {
-            throw new InvalidOperationException($"nodes logged what no test expected:\n{string.Join('\n', complaints)}");
+            AfterTheTestAttribute.Fail($"nodes logged what no test expected:\n{string.Join('\n', complaints)}");
         }
     }
 

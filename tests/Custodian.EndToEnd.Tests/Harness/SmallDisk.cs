@@ -58,7 +58,12 @@ internal sealed class SmallDisk : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         // The lazy option is needed, because a process that was just killed may still have a file open.
-        Expect.Success(await ChildProcess.RunAsync("umount", ["-l", Folder]));
+        if (await ChildProcess.RunAsync("umount", ["-l", Folder]) is { ExitCode: not 0 } failed)
+        {
+            AfterTheTestAttribute.Fail($"{Folder} cannot be unmounted: {failed.All}");
+            return;
+        }
+
         Directory.Delete(Folder);
     }
 

@@ -10,10 +10,6 @@ public sealed class TrafficTests(ITestOutputHelper output)
     public async Task Traffic_NodeKilledAndRestarted_LosesNothingItWasPromised()
     {
         await using Realm realm = await Realm.StartAsync(3);
-
-        // If somebody reads the database at that moment, a deletion must wait before it can erase the key. On a busy machine this happens
-        // more often.
-        realm.Expected.Add("destroyed key material stays in the write-ahead log for now");
         var options = new TrafficOptions { Subjects = 20 };
         var traffic = new Traffic(realm, options);
         using var stop = new CancellationTokenSource();

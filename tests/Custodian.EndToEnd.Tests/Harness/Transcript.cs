@@ -31,11 +31,10 @@ internal sealed class Transcript
     internal static Transcript Of(StreamReader source) => new(source);
 
     /// <summary>Waits until the output satisfies a condition, and returns it.</summary>
-    /// <exception cref="TimeoutException">The condition is not met within 30 seconds, or before the stream ends. The message contains the
-    /// output.</exception>
+    /// <exception cref="TimeoutException">The condition is not met in time, or the stream ends. The message contains the output.</exception>
     internal async Task<string> UntilAsync(Predicate<string> holds)
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30), TimeProvider.System);
+        using var patience = new CancellationTokenSource(Patience.Limit, TimeProvider.System);
         while (true)
         {
             bool ended = Ended.IsCompleted;

@@ -24,7 +24,10 @@ public sealed partial class WitnessedNodes : IAsyncLifetime, ICollectionFixture<
             {
                 ServerCertificateCustomValidationCallback = HttpClientHandler.DangerousAcceptAnyServerCertificateValidator,
             }
-        );
+        )
+        {
+            Timeout = Patience.Limit,
+        };
 
     internal Realm Realm { get; private set; } = null!;
 
@@ -119,13 +122,8 @@ public sealed partial class WitnessedNodes : IAsyncLifetime, ICollectionFixture<
     /// <summary>Copies a database as SQLite's own tools do it, while other programs use both files.</summary>
     internal static void CopyDatabase(string from, string to)
     {
-        using var source = new SqliteConnection($"Data Source={from};Pooling=False;Default Timeout=30");
-        using var target = new SqliteConnection($"Data Source={to};Pooling=False;Default Timeout=30");
-        source.Open();
-        target.Open();
-        using SqliteCommand wait = target.CreateCommand();
-        wait.CommandText = "PRAGMA busy_timeout = 30000";
-        wait.ExecuteNonQuery();
+        using SqliteConnection source = Database.Open(from);
+        using SqliteConnection target = Database.Open(to);
         source.BackupDatabase(target);
     }
 
@@ -156,20 +154,20 @@ public sealed partial class WitnessedNodes : IAsyncLifetime, ICollectionFixture<
 
     private static object? Read(string database, string sql)
     {
-        using var connection = new SqliteConnection($"Data Source={database};Pooling=False;Default Timeout=30");
-        connection.Open();
+        using SqliteConnection connection = Database.Open(database);
         using SqliteCommand command = connection.CreateCommand();
         command.CommandText = sql;
         return command.ExecuteScalar();
     }
 
-    /// <summary>Waits until a condition holds, for at least half a minute.</summary>
+    /// <summary>Waits until a condition holds. Fails with the problem after <see cref="Patience.Limit"/>.</summary>
     internal static async Task UntilAsync(Func<Task<bool>> holds, Func<string> problem)
     {
         using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(50), TimeProvider.System);
-        for (int i = 0; !await holds(); i++)
+        using var patience = new CancellationTokenSource(Patience.Limit, TimeProvider.System);
+        while (!await holds())
         {
-            Assert.True(i < 600, problem());
+            Assert.False(patience.IsCancellationRequested, problem());
             await poll.WaitForNextTickAsync();
         }
     }

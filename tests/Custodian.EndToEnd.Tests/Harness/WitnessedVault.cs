@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Custodian.Vault;
 using Custodian.Vault.Protocol;
@@ -40,9 +41,8 @@ internal sealed class WitnessedVault : IAsyncDisposable
         var vault = new WitnessedVault(realm);
         realm.Surroundings.Authority.Issue(vault._folder);
         File.WriteAllText(Path.Combine(vault._folder, "jwks.json"), realm.Issuer.Jwks);
-        File.WriteAllText(
-            vault.ConfigFile,
-            JsonSerializer.Serialize(
+        JsonObject configuration = JsonSerializer
+            .SerializeToNode(
                 new
                 {
                     vault_id = Name,
@@ -54,8 +54,10 @@ internal sealed class WitnessedVault : IAsyncDisposable
                     witness = nodesKeys is null ? null : new { set_files = new[] { realm.SetFile }, keys = nodesKeys },
                 },
                 s_withoutNulls
-            )
-        );
+            )!
+            .AsObject();
+        Patient.ApplyToServer(configuration);
+        File.WriteAllText(vault.ConfigFile, configuration.ToJsonString());
         Expect.Success(await vault.RunAsync("init"));
         await File.WriteAllTextAsync(vault.KeysFile, Expect.Success(await vault.RunAsync("log", "keys", "--json")).Output);
         return vault;
@@ -70,11 +72,7 @@ internal sealed class WitnessedVault : IAsyncDisposable
         string ready = Path.Combine(_folder, "address");
         File.Delete(ready);
         _process = ChildProcess.Start(Programs.Vault, ["serve", "--config", ConfigFile, "--ready-file", ready]);
-        await WitnessedNodes.UntilAsync(
-            () => Task.FromResult(File.Exists(ready)),
-            () => $"the vault does not serve: {_process.Output.SoFar}{_process.Error.SoFar}"
-        );
-        Address = await File.ReadAllTextAsync(ready);
+        Address = await _process.ServingAsync(ready);
     }
 
     internal async Task StopAsync()
@@ -99,7 +97,7 @@ internal sealed class WitnessedVault : IAsyncDisposable
             Store = store,
             DiscardStore = discard,
         };
-        VaultClient device = await VaultClient.OpenAsync(SHA256.HashData("anna"u8), options);
+        VaultClient device = await VaultClient.OpenAsync(SHA256.HashData("anna"u8), Patient.AppliedTo(options));
         _devices.Add(device);
         return device;
     }
