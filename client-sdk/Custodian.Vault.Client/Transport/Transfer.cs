@@ -89,10 +89,11 @@ internal static class Transfer
 
             await upload.RequestStream.CompleteAsync().ConfigureAwait(false);
         }
-        catch (Exception failure) when (failure is RpcException or InvalidOperationException or IOException)
+        catch (Exception failure)
+            when (failure is RpcException or InvalidOperationException or IOException or HttpRequestException or NullReferenceException)
         {
             // If the vault has more bytes than the device knew, it answers before the upload ends. If the connection is broken, the line
-            // below throws.
+            // below throws. .NET's HTTP/2 stream can throw a NullReferenceException if the connection breaks during a write.
         }
 
         return (await upload.ResponseAsync.ConfigureAwait(false)).Received;
