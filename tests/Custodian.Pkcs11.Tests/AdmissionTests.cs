@@ -175,12 +175,17 @@ public sealed class AdmissionTests : IDisposable
         var gate = Gate(places: 1, line: 100);
         var served = await QueueAsync(gate, count: 30);
         await ServeAsync(gate, served, count: 20, each: TimeSpan.FromMilliseconds(1));
-        Assert.False(EnterAsync(gate).IsCompleted);
+        var last = EnterAsync(gate);
+        Assert.False(last.IsCompleted);
 
-        time.Advance(TimeSpan.FromSeconds(3));
+        // After this silence, the pace is 3 s for each place, and a call may wait 2 s. The calls that waited leave on other threads.
+        time.Advance(TimeSpan.FromMinutes(1));
+        Assert.All(await Task.WhenAll(served.Skip(1).Append(last)), Assert.Null);
 
-        Assert.False(EnterAsync(gate).IsCompleted);
-        Assert.True(EnterAsync(gate).IsCompleted);
+        var (first, second) = (EnterAsync(gate), EnterAsync(gate));
+        Assert.False(first.IsCompleted);
+        Assert.True(second.IsCompleted);
+        Assert.Null(await second);
     }
 
     [Fact]
