@@ -22,7 +22,7 @@ public sealed class HsmAdmissionTests(SoftHsmWithKeys token) : IClassFixture<Sof
         using var only = await hsm.AdmitAsync(CancellationToken.None);
         var waiting = hsm.AdmitAsync(CancellationToken.None).AsTask();
 
-        time.Advance(TimeSpan.FromSeconds(2));
+        time.Advance(Patience.Limit);
 
         Assert.Null(await waiting);
     }

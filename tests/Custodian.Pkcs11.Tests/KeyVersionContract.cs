@@ -263,7 +263,7 @@ public abstract class KeyVersionContract(IHsm hsm)
     [Fact]
     public async Task Everything_WhileVersionsCome_AllRight()
     {
-        var records = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => NewRecordAsync()));
+        var records = await Task.WhenAll(Enumerable.Range(0, Effort.Times(3, 8)).Select(_ => NewRecordAsync()));
         using var stop = new CancellationTokenSource();
 
         var load = Task.WhenAll(

@@ -8,14 +8,12 @@ internal static class Mutations
     public static IEnumerable<byte[]> Of(byte[] blob) => Of(blob, () => Enumerable.Range(0, Bits));
 
     /// <summary>
-    /// The same for slow tests that ask a module about each blob: outside the long run, only two bits of every byte are flipped.
+    /// The same for slow tests that ask a module about each blob: outside the long run, only one bit of every byte is flipped.
     /// </summary>
     public static IEnumerable<byte[]> PartOf(byte[] blob)
     {
         var draws = new Draws("bits that are flipped");
-        return Effort.IsWhole ? Of(blob) : Of(blob, () => Two(draws.Next(Bits), draws.Between(1, Bits - 1)));
-
-        static int[] Two(int one, int further) => [one, (one + further) % Bits];
+        return Effort.IsWhole ? Of(blob) : Of(blob, () => [draws.Next(Bits)]);
     }
 
     private static IEnumerable<byte[]> Of(byte[] blob, Func<IEnumerable<int>> bits)

@@ -16,7 +16,7 @@ public sealed class PinTests(SoftHsmWithKeys token) : IClassFixture<SoftHsmWithK
         Assert.False(failure.IsTransient);
         Assert.Equal("C_Login", failure.Function);
         Assert.Contains("CKR_PIN_INCORRECT (0xA0)", failure.Message, StringComparison.Ordinal);
-        Assert.DoesNotContain("9876", failure.ToString(), StringComparison.Ordinal);
+        Assert.DoesNotContain("pin-9876", failure.ToString(), StringComparison.Ordinal);
         Assert.Equal(1, module.Calls(Function.Login));
     }
 

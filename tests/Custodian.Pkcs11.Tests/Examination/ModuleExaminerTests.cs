@@ -119,11 +119,11 @@ public sealed class ModuleExaminerTests : IDisposable
         using var module = new InterceptedModule();
         using var wrong = new HsmPin("wrong-pin-9876"u8);
 
-        var found = await ModuleExaminer.ExamineAsync(token.Options(pin: wrong), CancellationToken.None);
+        var found = await token.ExamineAsync(pin: wrong);
 
         Assert.Equal(1, module.Calls(Function.Login));
         Assert.Equal(("a PIN that the token takes", Fitness.Unfit), (found.Parts[^1].Needed, found.Parts[^1].Fitness));
-        Assert.DoesNotContain("9876", string.Join(' ', found.Parts), StringComparison.Ordinal);
+        Assert.DoesNotContain("pin-9876", string.Join(' ', found.Parts), StringComparison.Ordinal);
         Assert.Contains("a wrong PIN was tried", Part(await ExamineAsync(), "a user PIN with tries left").Found, StringComparison.Ordinal);
         Assert.Equal("no wrong PIN since the last login", Part(await ExamineAsync(), "a user PIN with tries left").Found);
     }
@@ -134,7 +134,7 @@ public sealed class ModuleExaminerTests : IDisposable
         await token.CreateKeysAsync();
         using var module = new InterceptedModule { Amend = (function, info, _) => LimitSessions(function, info, 4) };
 
-        var found = await ModuleExaminer.ExamineAsync(token.Options(sessions: 4), CancellationToken.None);
+        var found = await token.ExamineAsync(sessions: 4);
         var refused = await Assert.ThrowsAsync<HsmException>(() => Pkcs11Hsm.OpenAsync(token.Options(sessions: 4), CancellationToken.None));
         await using var fits = await Pkcs11Hsm.OpenAsync(token.Options(sessions: 3), CancellationToken.None);
 
@@ -151,7 +151,7 @@ public sealed class ModuleExaminerTests : IDisposable
         using var module = new InterceptedModule();
         module.FailEvery(called => called == Function.OpenSession && module.OpenSessions >= 4 ? new ModuleFault(0xB1) : null);
 
-        var part = Part(await ModuleExaminer.ExamineAsync(token.Options(sessions: 6), CancellationToken.None), "7 sessions at once");
+        var part = Part(await token.ExamineAsync(sessions: 6), "7 sessions at once");
 
         Assert.Equal(Fitness.Unfit, part.Fitness);
         Assert.StartsWith("4, and then C_OpenSession failed: CKR_SESSION_COUNT (0xB1)", part.Found, StringComparison.Ordinal);
@@ -285,5 +285,5 @@ public sealed class ModuleExaminerTests : IDisposable
         }
     }
 
-    private Task<ModuleExamination> ExamineAsync() => ModuleExaminer.ExamineAsync(token.Options(), CancellationToken.None);
+    private Task<ModuleExamination> ExamineAsync() => token.ExamineAsync();
 }

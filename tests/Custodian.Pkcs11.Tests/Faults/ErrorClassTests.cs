@@ -170,7 +170,8 @@ public sealed class ErrorClassTests : IClassFixture<SoftHsmWithKeys>, IAsyncLife
         // Decrypt and UnwrapKey are left out: after the recovery they handle the blob itself, which may be bad.
         foreach (var call in cure.Index().Where(c => c.Item is not (Function.CloseSession or Function.Decrypt or Function.UnwrapKey)))
         {
-            foreach (var code in SampledCodes(draws).Where(c => ErrorCodes.ClassOf(c) != HsmErrorClass.Pin))
+            ulong[] codes = [.. ErrorCodes.Sample(draws).Where(c => ErrorCodes.ClassOf(c) != HsmErrorClass.Pin)];
+            foreach (var code in Effort.IsWhole ? codes : [draws.Pick(codes)])
             {
                 await CureFailsAsync(call.Index + 1, call.Item, code);
             }
@@ -239,20 +240,13 @@ public sealed class ErrorClassTests : IClassFixture<SoftHsmWithKeys>, IAsyncLife
         Assert.NotEqual(0, taken);
     }
 
-    /// <summary>One return value of each class; in the long run, all of them.</summary>
-    private static IEnumerable<ulong> SampledCodes(Draws draws) =>
-        Effort.IsWhole ? ErrorCodes.All : ErrorCodes.ByClass.Values.Select(codes => draws.Pick(codes));
-
+    /// <summary>Faults instead of the call and after it. Outside the long run, each return value comes in one of these two ways.</summary>
     private static IEnumerable<ModuleFault> FaultsAt(Function function, Draws draws)
     {
-        foreach (var code in SampledCodes(draws))
-        {
-            yield return new ModuleFault(code);
-            if (function is not (Function.OpenSession or Function.CloseSession))
-            {
-                yield return new ModuleFault(code, IsAfterwards: true);
-            }
-        }
+        bool[] ways = function is Function.OpenSession or Function.CloseSession ? [false] : [false, true];
+        return ErrorCodes
+            .Sample(draws)
+            .SelectMany(code => (Effort.IsWhole ? ways : [draws.Pick(ways)]).Select(isAfterwards => new ModuleFault(code, isAfterwards)));
     }
 
     private static HsmErrorClass ClassAt(KnownOperation operation, Function function, ulong code) =>

@@ -25,8 +25,6 @@ public sealed class IsolatedErrorClassTests : IAsyncLifetime, IDisposable
         (Function.Sign, "Sign"),
     ];
 
-    private static readonly TimeSpan StartDeadline = TimeSpan.FromSeconds(60);
-
     private readonly SoftHsmToken token = new();
     private readonly SeenEvents events = new();
     private readonly HangDeadline deadline;
@@ -169,9 +167,9 @@ public sealed class IsolatedErrorClassTests : IAsyncLifetime, IDisposable
         Order(new ModuleOrder(Function.Login, null));
         var starting = OpenAsync(deadline.Clock);
         await HangsAsync();
-        await deadline.Clock.WaitsAsync(wait => wait == StartDeadline);
+        await deadline.Clock.WaitsAsync(wait => wait == Patience.Limit);
 
-        deadline.Clock.Advance(StartDeadline - TimeSpan.FromTicks(1));
+        deadline.Clock.Advance(Patience.Limit - TimeSpan.FromTicks(1));
         Assert.Single(deadline.Clock.Waits, TimeSpan.FromTicks(1));
         deadline.Clock.Advance(TimeSpan.FromTicks(1));
         var failure = await Assert.ThrowsAsync<HsmException>(() => starting);
@@ -204,7 +202,7 @@ public sealed class IsolatedErrorClassTests : IAsyncLifetime, IDisposable
     [InlineData(nameof(Function.Login), 0x5, true)]
     public async Task Canary_PassesAfterFailedLogins_EndsTheirPauseOnlyIfTheProcessLoggedInAgain(string at, uint code, bool losesLogin)
     {
-        var isolation = new IsolationOptions { Program = TestHosts.Ordered(token), Observer = events.See };
+        var isolation = TestHosts.Isolation(TestHosts.Ordered(token), events.See);
         var assignment = new HostAssignment(token.Options(sessions: 2), token.Pin, isolation);
         var child = await HostChild.StartAsync(assignment, CancellationToken.None);
         for (var i = 0; i < UnexplainedLogins.Most; i++)
@@ -278,14 +276,7 @@ public sealed class IsolatedErrorClassTests : IAsyncLifetime, IDisposable
     private Task<IsolatedHsm> OpenAsync(TestClock? hangs = null, long recycleAfter = 0) =>
         IsolatedHsm.OpenAsync(
             token.Options(sessions: 2, timeProvider: hangs),
-            new IsolationOptions
-            {
-                Program = TestHosts.Ordered(token),
-                Deadline = hangs is null ? TimeSpan.FromSeconds(20) : HangDeadline.Length,
-                StartDeadline = StartDeadline,
-                RecycleAfter = recycleAfter,
-                Observer = events.See,
-            },
+            TestHosts.Isolation(TestHosts.Ordered(token), events.See, recycleAfter, hangs is null ? null : HangDeadline.Length),
             CancellationToken.None
         );
 }

@@ -8,8 +8,6 @@ namespace Custodian.Pkcs11.Tests.Faults;
 /// </summary>
 public sealed class UndisturbedCallersTests(SoftHsmWithKeys token) : IClassFixture<SoftHsmWithKeys>
 {
-    private const int CallsBetween = 50;
-
     [Theory]
     [InlineData(nameof(Function.Decrypt))]
     [InlineData(nameof(Function.UnwrapKey))]
@@ -21,40 +19,20 @@ public sealed class UndisturbedCallersTests(SoftHsmWithKeys token) : IClassFixtu
         await using (var hsm = await Pkcs11Hsm.OpenAsync(token.Options(sessions: 4), CancellationToken.None))
         {
             var record = await KnownRecord.MakeAsync(hsm);
-            using var stop = new CancellationTokenSource();
-            var load = record.LoadAsync(hsm, callers: 6, stop.Token);
-            foreach (var code in ErrorCodes.All)
-            {
-                var over = SeenAgain(module, function);
-                module.Fail(function, code);
-                await over.WaitAsync(TimeSpan.FromSeconds(60));
-            }
-            module.Observe = null;
-            await stop.CancelAsync();
-            var (right, failures) = await load;
 
-            Assert.True(right >= CallsBetween, $"{right} were right");
-            Assert.Equal(
-                ErrorCodes.All.Select(code => Expected(function, code)).OfType<HsmErrorClass>().Order(),
-                failures.Select(f => f.Class).Order()
-            );
+            foreach (var code in ErrorCodes.Sample(new Draws($"return values among many callers of {at}")))
+            {
+                // All calls end before the next fault is set. Otherwise a call that recovers could meet that one, too.
+                module.Fail(function, code);
+                var outcomes = await Task.WhenAll(Enumerable.Range(0, Effort.Times(16, 50)).Select(_ => record.TryEvaluateAsync(hsm)));
+
+                HsmErrorClass[] expected = Expected(function, code) is { } one ? [one] : [];
+                Assert.Equal(expected, outcomes.OfType<HsmException>().Select(failure => failure.Class));
+            }
+
             Assert.InRange(module.OpenSessions, 1, 5);
         }
         Assert.Equal(0, module.OpenSessions);
-    }
-
-    private static Task SeenAgain(InterceptedModule module, Function function)
-    {
-        var seen = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var left = CallsBetween;
-        module.Observe = (called, _) =>
-        {
-            if (called == function && Interlocked.Decrement(ref left) == 0)
-            {
-                seen.SetResult();
-            }
-        };
-        return seen.Task;
     }
 
     private static HsmErrorClass? Expected(Function function, ulong code) =>

@@ -8,7 +8,13 @@ namespace Custodian.Pkcs11.Tests.Isolation;
 /// <summary>The real host with the real module, but with one fault in its output.</summary>
 internal static class FaultyHost
 {
-    /// <summary>The memory in bytes that a growing process reaches: a little over three quarters of its limit of 256 MiB.</summary>
+    /// <summary>The limit in bytes for a process that grows or leaks.</summary>
+    internal const long MemoryLimit = 256L << 20;
+
+    /// <summary>The memory in bytes that a leaking process reaches: well over its limit.</summary>
+    internal const long Leaked = 280L << 20;
+
+    /// <summary>The memory in bytes that a growing process reaches: a little over three quarters of its limit.</summary>
     internal const long Grown = 205L << 20;
 
     /// <summary>The suffix of the file in which a host counts its frames. The marker's name comes before it.</summary>
@@ -84,7 +90,7 @@ internal static class FaultyHost
                     HostProcess.ExitAtOnce(0);
                     break;
                 case HostFaultKind.Leak:
-                    Take(long.MaxValue);
+                    Take(Leaked);
                     break;
                 case HostFaultKind.Counted:
                     Counted(frame);

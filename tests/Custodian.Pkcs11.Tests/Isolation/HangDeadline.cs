@@ -2,9 +2,7 @@ using Custodian.Pkcs11.Isolation;
 
 namespace Custodian.Pkcs11.Tests.Isolation;
 
-/// <summary>
-/// The deadline for calls that hang, on a clock that only the test moves. <see cref="IsolatedHsmTests"/> has the same on the real clock.
-/// </summary>
+/// <summary>The deadline for calls that hang, on a clock that only the test moves.</summary>
 /// <param name="events">The events of the HSM's processes.</param>
 internal sealed class HangDeadline(SeenEvents events)
 {
@@ -15,13 +13,16 @@ internal sealed class HangDeadline(SeenEvents events)
 
     internal TestClock Clock { get; } = new();
 
+    /// <summary>Lets the supervisor look at the process once.</summary>
+    internal void LookOnce() => Clock.Advance(Look);
+
     /// <summary>Lets the deadline of a call pass that hangs already.</summary>
     /// <param name="serves">Uses the process at the last moment. It must still work then.</param>
-    internal async Task PassAsync(Func<Task> serves)
+    internal async Task PassAsync(Func<Task>? serves = null)
     {
         Clock.Advance(Look);
         Clock.Advance(Length);
-        await serves();
+        await (serves?.Invoke() ?? Task.CompletedTask);
         Assert.Empty(events.Of<HostFailed>());
         Clock.Advance(Look);
     }

@@ -18,7 +18,7 @@ public sealed class HostChildTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Retire_ProcessThatIsGone_ChangesNothing()
     {
-        var isolation = new IsolationOptions { Program = TestHosts.Sound(token) };
+        var isolation = TestHosts.Isolation(TestHosts.Sound(token));
         var child = await HostChild.StartAsync(new HostAssignment(token.Options(), token.Pin, isolation), CancellationToken.None);
 
         HostSignals.Send(child.Id, HostSignals.Kill);
@@ -34,7 +34,7 @@ public sealed class HostChildTests : IAsyncLifetime, IDisposable
     public async Task Recycle_ProcessNearItsMemoryLimit_IsDueOnceItHasSettled()
     {
         var time = new TestClock();
-        var isolation = new IsolationOptions { Program = TestHosts.Faulty(token, HostFaultKind.Grow), MemoryLimit = 256L << 20 };
+        var isolation = TestHosts.Isolation(TestHosts.Faulty(token, HostFaultKind.Grow), memoryLimit: FaultyHost.MemoryLimit);
         var child = await HostChild.StartAsync(
             new HostAssignment(token.Options(timeProvider: time), token.Pin, isolation),
             CancellationToken.None

@@ -39,7 +39,7 @@ public enum HostFaultKind
     /// <summary>Exits with status 0.</summary>
     Exit,
 
-    /// <summary>Takes memory until it is killed.</summary>
+    /// <summary>Takes more memory than its limit, and answers no more.</summary>
     Leak,
 
     /// <summary>Has no fault. Counts its frames in a file.</summary>

@@ -43,11 +43,19 @@ public sealed class HostFaultTests : IAsyncLifetime, IDisposable
         var record = await KnownRecord.MakeAsync(hsm);
         var broken = (await events.NextAsync<HostStarted>()).ProcessId;
 
+        // The process gets all calls before it answers any, so that some are open when it fails.
+        await HostSignals.StopAsync(broken);
         Task<HsmException?>[] calls = [.. Enumerable.Range(0, Callers).Select(_ => record.TryEvaluateAsync(hsm))];
+        HostSignals.Send(broken, HostSignals.Continue);
         if (fault == HostFaultKind.Silence)
         {
             await Eventually.HoldsAsync(() => calls.Count(call => !call.IsCompleted) == 1);
             await deadline.PassAsync(() => record.EvaluateAsync(hsm));
+        }
+        else if (fault == HostFaultKind.Leak)
+        {
+            await ResidentAsync(broken, FaultyHost.Leaked - (8 << 20));
+            deadline.LookOnce();
         }
         var outcomes = await Task.WhenAll(calls);
         var failure = await events.NextAsync<HostFailed>();
@@ -65,15 +73,14 @@ public sealed class HostFaultTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Host_GrownNearItsMemoryLimit_IsReplacedAndFailsNoCall()
     {
-        var time = new TestClock();
-        await using var hsm = await OpenAsync(HostFaultKind.Grow, time);
+        await using var hsm = await OpenAsync(HostFaultKind.Grow);
         var record = await KnownRecord.MakeAsync(hsm);
         var grown = await events.NextAsync<HostStarted>();
         using var stop = new CancellationTokenSource();
         var load = record.LoadAsync(hsm, callers: 4, stop.Token);
         await ResidentAsync(grown.ProcessId, FaultyHost.Grown);
 
-        time.Advance(TimeSpan.FromSeconds(11));
+        deadline.Clock.Advance(TimeSpan.FromSeconds(11));
         var recycled = await events.NextAsync<HostRecycled>();
         await record.EvaluateAsync(hsm);
         await stop.CancelAsync();
@@ -107,7 +114,7 @@ public sealed class HostFaultTests : IAsyncLifetime, IDisposable
 
         await Task.WhenAll(Enumerable.Range(0, Callers).Select(_ => record.TryEvaluateAsync(hsm)));
 
-        Assert.True(await served.Task.WaitAsync(TimeSpan.FromSeconds(60), TimeProvider.System));
+        Assert.True(await served.Task.WaitAsync(Patience.Limit, TimeProvider.System));
     }
 
     /// <summary>
@@ -148,22 +155,16 @@ public sealed class HostFaultTests : IAsyncLifetime, IDisposable
 
     private static Task ResidentAsync(int processId, long least) => Eventually.HoldsAsync(() => ResidentMemory.Of(processId) >= least);
 
-    private Task<IsolatedHsm> OpenAsync(
-        HostFaultKind fault,
-        TimeProvider? time = null,
-        long recycleAfter = 0,
-        Action<IsolationEvent>? observer = null
-    ) =>
+    private Task<IsolatedHsm> OpenAsync(HostFaultKind fault, long recycleAfter = 0, Action<IsolationEvent>? observer = null) =>
         IsolatedHsm.OpenAsync(
-            token.Options(sessions: 2, timeProvider: fault == HostFaultKind.Silence ? deadline.Clock : time),
-            new IsolationOptions
-            {
-                Program = TestHosts.Faulty(token, fault),
-                Deadline = fault == HostFaultKind.Silence ? HangDeadline.Length : TimeSpan.FromSeconds(20),
-                MemoryLimit = fault is HostFaultKind.Leak or HostFaultKind.Grow ? 256L << 20 : 1L << 30,
-                RecycleAfter = recycleAfter,
-                Observer = observer ?? events.See,
-            },
+            token.Options(sessions: 2, timeProvider: deadline.Clock),
+            TestHosts.Isolation(
+                TestHosts.Faulty(token, fault),
+                observer ?? events.See,
+                recycleAfter,
+                fault == HostFaultKind.Grow ? null : HangDeadline.Length,
+                fault is HostFaultKind.Leak or HostFaultKind.Grow ? FaultyHost.MemoryLimit : 1L << 30
+            ),
             CancellationToken.None
         );
 }

@@ -29,12 +29,7 @@ public sealed class HostMemoryTests(ITestOutputHelper output) : IAsyncLifetime, 
         var each = Effort.Times(4000, 20_000);
         await using var hsm = await IsolatedHsm.OpenAsync(
             token.Options(sessions: 4),
-            new IsolationOptions
-            {
-                Program = TestHosts.Sound(token),
-                RecycleAfter = each,
-                Observer = events.See,
-            },
+            TestHosts.Isolation(TestHosts.Sound(token), events.See, recycleAfter: each),
             CancellationToken.None
         );
         var record = await KnownRecord.MakeAsync(hsm);

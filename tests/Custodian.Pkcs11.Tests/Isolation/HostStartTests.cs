@@ -37,9 +37,15 @@ public sealed class HostStartTests : IAsyncLifetime, IDisposable
     [InlineData("/bin/sleep", "not ready within")]
     public async Task Open_ProgramThatIsNoHost_IsFatal(string program, string why)
     {
-        string[] arguments = program == "/bin/sleep" ? ["3600"] : [];
+        var time = new TestClock();
+        var sleeps = program == "/bin/sleep";
+        var opening = OpenAsync(new HostProgram(program, sleeps ? ["3600"] : []), time: time);
+        if (sleeps)
+        {
+            await PassAsync(time, Patience.Limit);
+        }
 
-        var failure = await Assert.ThrowsAsync<HsmException>(() => OpenAsync(new HostProgram(program, arguments)));
+        var failure = await Assert.ThrowsAsync<HsmException>(() => opening);
 
         Assert.Equal(HsmErrorClass.Fatal, failure.Class);
         Assert.Contains(why, failure.Message, StringComparison.Ordinal);
@@ -54,8 +60,7 @@ public sealed class HostStartTests : IAsyncLifetime, IDisposable
         ChangePin();
 
         HostSignals.Send(host.ProcessId, HostSignals.Kill);
-        await AdvanceUntilAsync(time, events.NextAsync<HostNotStarted>());
-        var refused = events.Of<HostNotStarted>().Single();
+        var refused = await events.NextAsync<HostNotStarted>();
         for (var i = 0; i < 100; i++)
         {
             time.Advance(TimeSpan.FromMinutes(1));
@@ -80,18 +85,17 @@ public sealed class HostStartTests : IAsyncLifetime, IDisposable
         var host = await events.NextAsync<HostStarted>();
 
         HostSignals.Send(host.ProcessId, HostSignals.Kill);
-        HostNotStarted? last = null;
-        for (var i = 0; i < 3; i++)
+        var last = await events.NextAsync<HostNotStarted>();
+        for (var i = 1; i < 3; i++)
         {
-            var next = events.NextAsync<HostNotStarted>();
-            await AdvanceUntilAsync(time, next);
-            last = await next;
+            await PassAsync(time, last.NextTry!.Value);
+            last = await events.NextAsync<HostNotStarted>();
         }
         await time.WaitsAsync(wait => wait > TimeSpan.FromMinutes(9));
         time.Advance(TimeSpan.FromMinutes(9));
 
         Assert.Equal((3, 3), (TestHosts.LoginsOf(token), events.Of<HostLoginFailed>().Count));
-        Assert.InRange(last!.NextTry!.Value, TimeSpan.FromMinutes(9), TimeSpan.FromMinutes(10));
+        Assert.Equal(TimeSpan.FromMinutes(10), last.NextTry);
         Assert.Contains("the HSM is away, or the PIN is wrong", last.Failure.Message, StringComparison.Ordinal);
         await Assert.ThrowsAsync<HsmException>(async () => await hsm.AdmitAsync(CancellationToken.None));
         Assert.Single(events.Of<HostStarted>());
@@ -116,15 +120,11 @@ public sealed class HostStartTests : IAsyncLifetime, IDisposable
         await Assert.ThrowsAsync<HsmException>(async () => await hsm.ProbeAsync(CancellationToken.None));
     }
 
-    private static async Task AdvanceUntilAsync(TestClock time, Task happened)
+    /// <summary>Waits until a timer is set to this time, and lets the time pass.</summary>
+    private static async Task PassAsync(TestClock time, TimeSpan length)
     {
-        using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(20), TimeProvider.System);
-        while (!happened.IsCompleted)
-        {
-            time.Advance(TimeSpan.FromMilliseconds(20));
-            await poll.WaitForNextTickAsync();
-        }
-        await happened;
+        await time.WaitsAsync(wait => wait == length);
+        time.Advance(length);
     }
 
     private static void ChangePin()
@@ -155,12 +155,7 @@ public sealed class HostStartTests : IAsyncLifetime, IDisposable
     private Task<IsolatedHsm> OpenAsync(HostProgram program, HsmPin? pin = null, TimeProvider? time = null) =>
         IsolatedHsm.OpenAsync(
             token.Options(sessions: 1, pin: pin, timeProvider: time),
-            new IsolationOptions
-            {
-                Program = program,
-                StartDeadline = program.Path == "/bin/sleep" ? TimeSpan.FromMilliseconds(200) : TimeSpan.FromSeconds(30),
-                Observer = events.See,
-            },
+            TestHosts.Isolation(program, events.See),
             CancellationToken.None
         );
 }

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Custodian.Pkcs11.Isolation;
 using Custodian.Pkcs11.Tests.SoftHsm;
 
@@ -31,16 +30,19 @@ public sealed class IsolatedHsmTests : IAsyncLifetime, IDisposable
         for (var i = 0; i < 3; i++)
         {
             var host = await events.NextAsync<HostStarted>();
-            await record.TryEvaluateAsync(hsm);
+            await record.UnderLoadAsync();
+
+            // A stopped process answers nothing, so at least one call is open when it dies.
+            await HostSignals.StopAsync(host.ProcessId);
+            var lost = record.TryEvaluateAsync(hsm);
             HostSignals.Send(host.ProcessId, HostSignals.Kill);
+            Assert.Equal(HsmErrorClass.Fatal, (await lost)?.Class);
         }
         await events.NextAsync<HostStarted>();
         await record.EvaluateAsync(hsm);
         await stop.CancelAsync();
-        var (right, failures) = await load;
+        var (_, failures) = await load;
 
-        Assert.NotEqual(0, right);
-        Assert.NotEmpty(failures);
         Assert.All(failures, failure => Assert.Equal(HsmErrorClass.Fatal, failure.Class));
         Assert.All(events.Of<HostFailed>(), failed => Assert.Equal((HostEndCause.Died, 137), (failed.Cause, failed.ExitStatus)));
         Assert.Equal(3, events.Of<HostFailed>().Count);
@@ -49,25 +51,20 @@ public sealed class IsolatedHsmTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Host_Stopped_IsKilledAtTheDeadlineBeforeItsCallsFail()
     {
-        await using var hsm = await OpenAsync(deadline: TimeSpan.FromSeconds(2));
+        var deadline = new HangDeadline(events);
+        await using var hsm = await OpenAsync(deadline.Clock);
         var record = await KnownRecord.MakeAsync(hsm);
         var host = await events.NextAsync<HostStarted>();
-        HostSignals.Send(host.ProcessId, HostSignals.Stop);
-        var began = Stopwatch.GetTimestamp();
+        await HostSignals.StopAsync(host.ProcessId);
 
-        var calls = await Task.WhenAll(
+        var calls = Task.WhenAll(
             Enumerable
                 .Range(0, 32)
-                .Select(async _ =>
-                {
-                    var failure = await record.TryEvaluateAsync(hsm);
-                    return (failure, HostLived: HostSignals.Exists(host.ProcessId));
-                })
+                .Select(async _ => (Failure: await record.TryEvaluateAsync(hsm), HostLived: HostSignals.Exists(host.ProcessId)))
         );
+        await deadline.PassAsync();
 
-        Assert.All(calls, call => Assert.Equal(HsmErrorClass.Fatal, call.failure!.Class));
-        Assert.All(calls, call => Assert.False(call.HostLived));
-        Assert.True(Stopwatch.GetElapsedTime(began) >= TimeSpan.FromSeconds(2));
+        Assert.All(await calls, call => Assert.Equal((HsmErrorClass.Fatal, false), (call.Failure!.Class, call.HostLived)));
         Assert.Equal((HostEndCause.Hung, 32), ((await events.NextAsync<HostFailed>()) is { } f ? (f.Cause, f.AbandonedCalls) : default));
         await events.NextAsync<HostStarted>();
         await record.EvaluateAsync(hsm);
@@ -76,11 +73,17 @@ public sealed class IsolatedHsmTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Host_StoppedWithAPipeFullOfRequests_IsKilledAtTheDeadline()
     {
-        await using var hsm = await OpenAsync(deadline: TimeSpan.FromSeconds(2));
+        var deadline = new HangDeadline(events);
+        await using var hsm = await OpenAsync(deadline.Clock);
         var host = await events.NextAsync<HostStarted>();
-        HostSignals.Send(host.ProcessId, HostSignals.Stop);
+        await HostSignals.StopAsync(host.ProcessId);
 
-        var calls = Enumerable.Range(0, 8).Select(_ => Task.Run(async () => await hsm.SealAsync(new byte[65536], new byte[1]))).ToArray();
+        var sent = 0;
+        Task[] calls = [.. Enumerable.Range(0, 8).Select(_ => Task.Run(SealAsync))];
+
+        // The other caller waits for the pipe.
+        await Eventually.HoldsAsync(() => Volatile.Read(ref sent) == 7);
+        await deadline.PassAsync();
 
         foreach (var call in calls)
         {
@@ -88,6 +91,13 @@ public sealed class IsolatedHsmTests : IAsyncLifetime, IDisposable
         }
         await events.NextAsync<HostStarted>();
         await hsm.ProbeAsync(CancellationToken.None);
+
+        async Task SealAsync()
+        {
+            var call = hsm.SealAsync(new byte[65536], new byte[1]);
+            Interlocked.Increment(ref sent);
+            await call;
+        }
     }
 
     [Fact]
@@ -108,7 +118,9 @@ public sealed class IsolatedHsmTests : IAsyncLifetime, IDisposable
         var (right, failures) = await load;
 
         Assert.Empty(failures);
-        Assert.True(right >= times * recycleAfter, $"{right} evaluations");
+
+        // Making the record used one key, too.
+        Assert.True(right + 1 >= times * recycleAfter, $"{right} evaluations");
         Assert.Empty(events.Of<HostFailed>());
     }
 
@@ -167,14 +179,9 @@ public sealed class IsolatedHsmTests : IAsyncLifetime, IDisposable
         var record = await KnownRecord.MakeAsync(hsm);
         await Task.WhenAll(Enumerable.Range(0, 64).Select(_ => Task.Run(() => record.EvaluateAsync(hsm))));
 
-        Assert.All(PoliciesOf(host.ProcessId, "hsm "), policy => Assert.Equal(Batch, policy));
-        Assert.True(
-            SpinWait.SpinUntil(
-                () => PoliciesOf(Environment.ProcessId, "hsm answers").TrueForAll(policy => policy == Batch),
-                TimeSpan.FromSeconds(10)
-            ),
-            "what reads the answers does not wait for them as batch"
-        );
+        // Each thread sets its own policy when it gets a processor.
+        await Eventually.HoldsAsync(() => PoliciesOf(host.ProcessId, "hsm ").TrueForAll(policy => policy == Batch));
+        await Eventually.HoldsAsync(() => PoliciesOf(Environment.ProcessId, "hsm answers").TrueForAll(policy => policy == Batch));
         Assert.All(PoliciesOf(Environment.ProcessId, ".NET TP Worker"), policy => Assert.Equal(Ordinary, policy));
     }
 
@@ -217,16 +224,10 @@ public sealed class IsolatedHsmTests : IAsyncLifetime, IDisposable
         Assert.Empty(events.Of<HostFailed>());
     }
 
-    private Task<IsolatedHsm> OpenAsync(TimeSpan? deadline = null, long recycleAfter = 0) =>
+    private Task<IsolatedHsm> OpenAsync(TestClock? hangs = null, long recycleAfter = 0) =>
         IsolatedHsm.OpenAsync(
-            token.Options(sessions: 2),
-            new IsolationOptions
-            {
-                Program = TestHosts.Sound(token),
-                Deadline = deadline ?? TimeSpan.FromSeconds(20),
-                RecycleAfter = recycleAfter,
-                Observer = events.See,
-            },
+            token.Options(sessions: 2, timeProvider: hangs),
+            TestHosts.Isolation(TestHosts.Sound(token), events.See, recycleAfter, hangs is null ? null : HangDeadline.Length),
             CancellationToken.None
         );
 

@@ -14,7 +14,7 @@ public sealed class IsolatedKeyVersionTests(OpenIsolatedHsm fixture) : KeyVersio
         await token.CreateKeysAsync();
         await using var hsm = await IsolatedHsm.OpenAsync(
             token.Options(),
-            new IsolationOptions { Program = TestHosts.Sound(token), Observer = events.See },
+            TestHosts.Isolation(TestHosts.Sound(token), events.See),
             CancellationToken.None
         );
         var record = await KnownRecord.MakeAsync(hsm);
@@ -48,12 +48,7 @@ public sealed class IsolatedKeyVersionTests(OpenIsolatedHsm fixture) : KeyVersio
         await token.CreateKeysAsync();
         await using var hsm = await IsolatedHsm.OpenAsync(
             token.Options(),
-            new IsolationOptions
-            {
-                Program = TestHosts.Sound(token),
-                Observer = events.See,
-                RecycleAfter = 20,
-            },
+            TestHosts.Isolation(TestHosts.Sound(token), events.See, recycleAfter: 20),
             CancellationToken.None
         );
         var record = await KnownRecord.MakeAsync(hsm);
@@ -66,7 +61,7 @@ public sealed class IsolatedKeyVersionTests(OpenIsolatedHsm fixture) : KeyVersio
             }
         });
         List<TokenKey> authorised = [.. token.Made!];
-        for (uint version = 2; version <= 5; version++)
+        for (uint version = 2; version <= Effort.Times(3, 5); version++)
         {
             authorised.Add(
                 (await TokenKeys.RotateAsync(token.Options(authorised: authorised), KeyPurpose.Seal, 0, CancellationToken.None)).Key
@@ -93,7 +88,7 @@ public sealed class IsolatedKeyVersionTests(OpenIsolatedHsm fixture) : KeyVersio
         await token.CreateKeysAsync();
         await using var hsm = await IsolatedHsm.OpenAsync(
             token.OpenOnly(),
-            new IsolationOptions { Program = TestHosts.Sound(token), Observer = events.See },
+            TestHosts.Isolation(TestHosts.Sound(token), events.See),
             CancellationToken.None
         );
         var host = await events.NextAsync<HostStarted>();

@@ -9,6 +9,7 @@ internal sealed class KnownRecord
     private readonly byte[] sealedRecord;
     private readonly byte[] point;
     private readonly byte[] expected;
+    private int loaded;
 
     private KnownRecord(byte[] sealedRecord, byte[] point, byte[] expected) =>
         (this.sealedRecord, this.point, this.expected) = (sealedRecord, point, expected);
@@ -56,6 +57,13 @@ internal sealed class KnownRecord
         return (results.Sum(r => r.Right), [.. results.SelectMany(r => r.Failures)]);
     }
 
+    /// <summary>Waits until the callers of <see cref="LoadAsync"/> get another right answer.</summary>
+    internal Task UnderLoadAsync()
+    {
+        var before = Volatile.Read(ref loaded);
+        return Eventually.HoldsAsync(() => Volatile.Read(ref loaded) > before);
+    }
+
     private async Task<(int Right, List<HsmException> Failures)> CallAsync(IHsm hsm, CancellationToken stop)
     {
         var right = 0;
@@ -65,11 +73,14 @@ internal sealed class KnownRecord
             if (await TryEvaluateAsync(hsm) is { } failure)
             {
                 failures.Add(failure);
-                await Task.Yield();
+
+                // While no process is ready, calls fail at once. Without a pause, they would take the processors from the one that starts.
+                await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, CancellationToken.None);
             }
             else
             {
                 right++;
+                Interlocked.Increment(ref loaded);
             }
         }
         return (right, failures);

@@ -13,11 +13,7 @@ public sealed class OpenIsolatedHsm : SoftHsmToken, IAsyncLifetime
     public async Task InitializeAsync()
     {
         await CreateKeysAsync();
-        hsm = await IsolatedHsm.OpenAsync(
-            Options(sessions: 4),
-            new IsolationOptions { Program = TestHosts.Sound(this) },
-            CancellationToken.None
-        );
+        hsm = await IsolatedHsm.OpenAsync(Options(sessions: 4), TestHosts.Isolation(TestHosts.Sound(this)), CancellationToken.None);
     }
 
     public async Task DisposeAsync() => await Hsm.DisposeAsync();

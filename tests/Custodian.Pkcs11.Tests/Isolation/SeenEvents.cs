@@ -31,7 +31,7 @@ internal sealed class SeenEvents
     internal async Task<T> NextAsync<T>()
         where T : IsolationEvent
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(60), TimeProvider.System);
+        using var patience = new CancellationTokenSource(Patience.Limit, TimeProvider.System);
         while (true)
         {
             if (await events.Reader.ReadAsync(patience.Token) is T awaited)

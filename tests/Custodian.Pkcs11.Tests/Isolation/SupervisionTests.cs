@@ -64,7 +64,7 @@ public sealed class SupervisionTests
         Assert.False(calls.Drained.IsCompleted);
         calls.Remove(id);
 
-        await calls.Drained.WaitAsync(TimeSpan.FromSeconds(10));
+        await calls.Drained.WaitAsync(Patience.Limit);
     }
 
     [Fact]

@@ -6,6 +6,25 @@ namespace Custodian.Pkcs11.Tests.Isolation;
 /// <summary>Starts this test assembly as the HSM's process.</summary>
 internal static class TestHosts
 {
+    /// <summary>The settings for a program's processes. The deadlines are so long that a busy machine does not reach them.</summary>
+    /// <param name="deadline">Another deadline for calls. Only for a clock that the test moves.</param>
+    internal static IsolationOptions Isolation(
+        HostProgram program,
+        Action<IsolationEvent>? observer = null,
+        long recycleAfter = 0,
+        TimeSpan? deadline = null,
+        long memoryLimit = 1L << 30
+    ) =>
+        new()
+        {
+            Program = program,
+            Deadline = deadline ?? Patience.Limit,
+            StartDeadline = Patience.Limit,
+            MemoryLimit = memoryLimit,
+            RecycleAfter = recycleAfter,
+            Observer = observer ?? (_ => { }),
+        };
+
     internal static HostProgram Sound(SoftHsmToken token) => Host(token, "hsm-host");
 
     internal static HostProgram Faulty(SoftHsmToken token, HostFaultKind fault) =>

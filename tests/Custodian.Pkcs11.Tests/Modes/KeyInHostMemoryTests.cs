@@ -27,7 +27,7 @@ public sealed class KeyInHostMemoryTests : IDisposable
         await token.CreateKeysAsync(EvaluationMode.Memory);
         await using var hsm = await IsolatedHsm.OpenAsync(
             token.Options(sessions: 2, evaluation: EvaluationMode.Memory),
-            new IsolationOptions { Program = TestHosts.Sound(token), Observer = events.See },
+            TestHosts.Isolation(TestHosts.Sound(token), events.See),
             CancellationToken.None
         );
         var host = (await events.NextAsync<HostStarted>()).ProcessId;

@@ -216,6 +216,5 @@ public sealed class ModeTests : IDisposable
 
     private Task<Pkcs11Hsm> OpenAsync(EvaluationMode mode) => Pkcs11Hsm.OpenAsync(token.Options(evaluation: mode), CancellationToken.None);
 
-    private Task<ModuleExamination> ExamineAsync(EvaluationMode mode) =>
-        ModuleExaminer.ExamineAsync(token.Options(evaluation: mode), CancellationToken.None);
+    private Task<ModuleExamination> ExamineAsync(EvaluationMode mode) => token.ExamineAsync(evaluation: mode);
 }

@@ -32,7 +32,7 @@ public sealed class OpenIsolatedInMemory : SoftHsmToken, IAsyncLifetime
         await CreateKeysAsync(EvaluationMode.Memory);
         hsm = await IsolatedHsm.OpenAsync(
             Options(sessions: 4, evaluation: EvaluationMode.Memory),
-            new IsolationOptions { Program = TestHosts.Sound(this) },
+            TestHosts.Isolation(TestHosts.Sound(this)),
             CancellationToken.None
         );
     }

@@ -56,7 +56,7 @@ public sealed class HostPinTests : IDisposable
         if (Environment.IsPrivilegedProcess)
         {
             // Runs the host as another user. The capabilities let it read program and token in any folder, because the test cannot know
-            // where they are.
+            // where they are. Without the secure bit they would not count in access(2), with which .NET looks for the program.
             const string anyFile = "+dac_override,+dac_read_search";
             program = new HostProgram(
                 "/usr/bin/setpriv",
@@ -64,6 +64,7 @@ public sealed class HostPinTests : IDisposable
                     $"--reuid={nobody}",
                     $"--regid={nobody}",
                     "--clear-groups",
+                    "--securebits=+no_setuid_fixup",
                     $"--inh-caps={anyFile}",
                     $"--ambient-caps={anyFile}",
                     program.Path,
@@ -116,5 +117,5 @@ public sealed class HostPinTests : IDisposable
     }
 
     private Task<IsolatedHsm> OpenAsync(HostProgram program) =>
-        IsolatedHsm.OpenAsync(Options, new IsolationOptions { Program = program, Observer = events.See }, CancellationToken.None);
+        IsolatedHsm.OpenAsync(Options, TestHosts.Isolation(program, events.See), CancellationToken.None);
 }

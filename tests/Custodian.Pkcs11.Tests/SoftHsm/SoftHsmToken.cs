@@ -1,3 +1,5 @@
+using Custodian.Pkcs11.Examination;
+
 namespace Custodian.Pkcs11.Tests.SoftHsm;
 
 /// <summary>One token with a user PIN in its own SoftHSM. It has no keys until <see cref="CreateKeysAsync()"/>.</summary>
@@ -44,6 +46,7 @@ public class SoftHsmToken : IDisposable
             MaxAdmitted = maxAdmitted,
             Authorised = authorised ?? Made,
             MaxWaiting = maxWaiting,
+            AdmissionWait = Patience.Limit,
             TimeProvider = timeProvider ?? TimeProvider.System,
         };
 
@@ -59,6 +62,13 @@ public class SoftHsmToken : IDisposable
             Pin = Pin,
             Sessions = 2,
         };
+
+    /// <summary>Examines the module. The clock jumps ahead whenever it is read, so the trial of speed makes only a few evaluations.</summary>
+    public Task<ModuleExamination> ExamineAsync(int sessions = 2, HsmPin? pin = null, EvaluationMode evaluation = EvaluationMode.Hsm)
+    {
+        var time = new TestClock { AutoAdvanceAmount = TimeSpan.FromMilliseconds(100) };
+        return ModuleExaminer.ExamineAsync(Options(sessions, timeProvider: time, pin: pin, evaluation: evaluation), CancellationToken.None);
+    }
 
     public Task<IReadOnlyList<TokenKeyDescription>> CreateKeysAsync() => CreateKeysAsync(EvaluationMode.Hsm);
 

@@ -71,12 +71,11 @@ public sealed class VendorExaminationTests
         using var token = new VendorToken(VendorToken.CloudHsm);
         using var wrong = new HsmPin("wrong-pin-9876"u8);
 
-        var found = await ModuleExaminer.ExamineAsync(token.Options(pin: wrong), CancellationToken.None);
+        var found = await token.ExamineAsync(pin: wrong);
 
         Assert.Equal(PinTaken, found.Parts[^1].Needed);
         Assert.Contains("USER:PASSWORD", found.Parts[^1].Meaning, StringComparison.Ordinal);
     }
 
-    private static Task<ModuleExamination> ExamineAsync(VendorToken token) =>
-        ModuleExaminer.ExamineAsync(token.Options(), CancellationToken.None);
+    private static Task<ModuleExamination> ExamineAsync(VendorToken token) => token.ExamineAsync();
 }
