@@ -14,6 +14,11 @@ namespace Custodian.Vault.Tests.Service;
 /// </summary>
 public sealed class CrashTests(ITestOutputHelper output) : IDisposable
 {
+    /// <summary>
+    /// Steps that every run reaches, whichever threads do the work: the first file that becomes a content, and a commit in the middle.
+    /// </summary>
+    private static readonly (string Call, int Number)[] CertainSteps = [("rename", 1), ("fsync", 6)];
+
     private readonly VaultFolder _folder = new();
 
     /// <summary>
@@ -22,10 +27,10 @@ public sealed class CrashTests(ITestOutputHelper output) : IDisposable
     /// </summary>
     public static TheoryData<string, int> Steps()
     {
-        (string Call, int Number)[] files = [.. Each("rename", 3), .. Each("unlink", 3), .. Each("fsync", 4)];
-        (string Call, int Number)[] database = [.. Each("fdatasync", 8), .. Each("pwrite64", 40)];
+        (string Call, int Number)[] files = [.. Each("rename", 3), .. Each("unlink", 3)];
+        (string Call, int Number)[] database = [.. Each("fsync", 8), .. Each("pwrite64", 40)];
         var steps = new TheoryData<string, int>();
-        foreach ((string call, int number) in Effort.Some(files).Concat(Effort.Some(database)))
+        foreach ((string call, int number) in Effort.IsWhole ? files.Concat(database) : CertainSteps)
         {
             steps.Add(call, number);
         }
@@ -50,19 +55,22 @@ public sealed class CrashTests(ITestOutputHelper output) : IDisposable
                 "/usr/bin/strace",
                 ["-f", "-e", $"trace={call}", "-e", inject, "-o", "/dev/null", "-p", $"{vault.Id}"]
             );
-            await Tracing.AttachedAsync(vault.Id);
+
             bool wasKilled = false;
             try
             {
+                // The vault also writes without a call. So it can be killed before strace is seen in all its threads.
+                await Tracing.AttachedAsync(vault.Id);
                 await work.RunAsync(vault);
             }
-            catch (RpcException)
+            catch (Exception failure) when (failure is RpcException or IOException)
             {
                 wasKilled = true;
-                await vault.WaitAsync();
+                Expect.ExitCode(137, await vault.WaitAsync());
             }
 
             output.WriteLine($"{call} {number}: {(wasKilled ? $"killed after step {work.Done}" : "was never reached")}");
+            Assert.True(wasKilled || !CertainSteps.Contains((call, number)), "the vault was not killed");
             if (!wasKilled)
             {
                 strace.Terminate();
