@@ -15,7 +15,7 @@ internal sealed class People : IAsyncDisposable
 
     internal TestVault Vault { get; }
 
-    internal static DateTimeOffset Tomorrow => TimeProvider.System.GetUtcNow().AddDays(1);
+    internal static DateTimeOffset Tomorrow { get; } = TimeProvider.System.GetUtcNow().AddDays(1);
 
     internal static async Task<People> StartAsync(TimeProvider? time = null) => new(await TestVault.StartAsync(time));
 

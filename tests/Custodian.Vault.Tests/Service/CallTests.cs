@@ -190,9 +190,10 @@ public sealed class CallTests : IAsyncLifetime, IDisposable
     public async Task Asks_OfManyStrangers_LeaveThoseOfAContactAndAreBounded()
     {
         await AskAsync(_bank.Client, "the bank's");
+        Stub[] strangers = [.. Enumerable.Range(0, 14).Select(i => _vault.ClientFor($"stranger {i}"))];
         for (int i = 0; i < 140; i++)
         {
-            await AskAsync(_vault.ClientFor($"stranger {i % 14}"), $"{i} ".PadRight(64 * 1024, 'x'));
+            await AskAsync(strangers[i % strangers.Length], $"{i} ".PadRight(64 * 1024, 'x'));
         }
 
         List<ReceivedAsk> asks = await AsksAsync();
@@ -212,7 +213,7 @@ public sealed class CallTests : IAsyncLifetime, IDisposable
     {
         using var folder = new VaultFolder();
         string[] limits = ["limits:account_writes_per_minute=1", "limits:account_writes_burst=1"];
-        await using ServedVault vault = await ServedVault.StartAsync(folder, clock: null, limits);
+        await using ServedVault vault = await ServedVault.StartAsync(folder, new TestClock(), limits);
         await new Device(vault.ClientFor("anna"), _anna.Person).BeginAsync();
         Stub bank = vault.ClientFor("bank");
         await AskAsync(bank, "first");

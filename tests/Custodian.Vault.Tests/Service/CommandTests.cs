@@ -223,7 +223,7 @@ public sealed class CommandTests : IDisposable
         ProcessOutcome status = Expect.Success(await ChildProcess.RunAsync(VaultProcess.Program, ["status", .. options]));
         JsonElement shown = JsonDocument.Parse(status.Output).RootElement;
         Assert.Equal(("ready", 1), (shown.GetProperty("serving").GetString(), shown.GetProperty("accounts").GetInt32()));
-        Expect.Success(await ChildProcess.RunAsync(VaultProcess.Program, ["doctor", .. options]));
+        AssertFitButForSpeed(await ChildProcess.RunAsync(VaultProcess.Program, ["doctor", .. options]));
 
         ProcessOutcome second = Expect.ExitCode(1, await ChildProcess.RunAsync(VaultProcess.Program, ["serve", "--config", config]));
         Expect.Says("custodian-vault: another process serves or restores", second);
@@ -267,6 +267,21 @@ public sealed class CommandTests : IDisposable
     }
 
     public void Dispose() => _folder.Dispose();
+
+    /// <summary>The doctor also measures the disk, which may be slow on the machine of a test.</summary>
+    private static void AssertFitButForSpeed(ProcessOutcome doctor)
+    {
+        JsonElement report = JsonDocument.Parse(doctor.Output).RootElement;
+        var parts = report
+            .GetProperty("parts")
+            .EnumerateArray()
+            .ToDictionary(part => part.GetProperty("needed").GetString()!, part => part.GetProperty("is_good").GetBoolean());
+        Assert.True(parts.Remove("syncs within 50 ms", out bool isFast), doctor.All);
+        Assert.NotEmpty(parts);
+        Assert.All(parts, part => Assert.True(part.Value, doctor.All));
+        Assert.Equal(isFast, report.GetProperty("can_serve").GetBoolean());
+        Expect.ExitCode(isFast ? 0 : 5, doctor);
+    }
 
     private void Edit(string sql)
     {

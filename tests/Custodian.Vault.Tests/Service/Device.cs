@@ -71,13 +71,22 @@ internal sealed class Device(Stub client, Person person)
     internal async Task<long> UploadAsync(byte[] ciphertext, int offset = 0, int? until = null)
     {
         using AsyncClientStreamingCall<UploadRequest, UploadResponse> call = client.Upload();
-        await call.RequestStream.WriteAsync(StartOf(ciphertext, offset));
-        foreach (byte[] part in ciphertext[offset..(until ?? ciphertext.Length)].Chunk(256 * 1024))
+        try
         {
-            await call.RequestStream.WriteAsync(new UploadRequest { Data = UnsafeByteOperations.UnsafeWrap(part) });
+            await call.RequestStream.WriteAsync(StartOf(ciphertext, offset));
+            foreach (byte[] part in ciphertext[offset..(until ?? ciphertext.Length)].Chunk(256 * 1024))
+            {
+                await call.RequestStream.WriteAsync(new UploadRequest { Data = UnsafeByteOperations.UnsafeWrap(part) });
+            }
+
+            await call.RequestStream.CompleteAsync();
+        }
+        catch (Exception failure)
+            when (failure is RpcException or InvalidOperationException or IOException or HttpRequestException or NullReferenceException)
+        {
+            // The call ended during a write. The write's exception depends on the moment; the answer below does not.
         }
 
-        await call.RequestStream.CompleteAsync();
         return (long)(await call).Received;
     }
 

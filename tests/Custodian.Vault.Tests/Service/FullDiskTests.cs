@@ -9,6 +9,9 @@ namespace Custodian.Vault.Tests.Service;
 /// <summary>When the disk is full, the vault refuses new contents, and the stored ones stay intact.</summary>
 public sealed class FullDiskTests
 {
+    /// <summary>A reserve that is larger than any disk.</summary>
+    private const string ReserveAll = "quota:reserve_mib=2000000000";
+
     [SmallDiskFact]
     public async Task Disk_Full_RefusesAndHarmsNothing_AndGoesOnWithRoom()
     {
@@ -35,8 +38,8 @@ public sealed class FullDiskTests
     public async Task Upload_IntoTheReserve_IsRefused_AndChangesAreNot()
     {
         using var folder = new VaultFolder();
-        long free = new DriveInfo(folder.Path).AvailableFreeSpace >> 20;
-        await using ServedVault vault = await ServedVault.StartAsync(folder, clock: null, $"quota:reserve_mib={free + 1000}");
+
+        await using ServedVault vault = await ServedVault.StartAsync(folder, clock: null, ReserveAll);
         Device anna = await new Device(vault.ClientFor("anna"), new Person("anna")).BeginAsync();
 
         Assert.Equal("STORAGE_UNAVAILABLE", await Device.RefusalOf(() => anna.PutAsync(Encoding.UTF8.GetBytes("content"))));
@@ -60,8 +63,7 @@ public sealed class FullDiskTests
             grant = await device.GrantAsync(new Person("bank"), passport);
         }
 
-        long free = new DriveInfo(folder.Path).AvailableFreeSpace >> 20;
-        await using ServedVault full = await ServedVault.StartAsync(folder, clock: null, $"quota:reserve_mib={free + 1000}");
+        await using ServedVault full = await ServedVault.StartAsync(folder, clock: null, ReserveAll);
         device = new Device(full.ClientFor("anna"), anna) { Counter = device.Counter, Last = device.Last };
         Assert.Equal("STORAGE_UNAVAILABLE", await Device.RefusalOf(() => device.GrantAsync(new Person("landlord"), passport)));
         await device.WithdrawAsync(grant);

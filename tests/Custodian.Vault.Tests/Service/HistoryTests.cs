@@ -75,6 +75,7 @@ public sealed class HistoryTests
     /// <summary>The history once a checkpoint covers that many entries of the account, which takes a second.</summary>
     internal static async Task<HistoryResponse> WaitForAsync(Device device, int entries)
     {
+        using var patience = new CancellationTokenSource(Patience.Limit);
         while (true)
         {
             try
@@ -90,7 +91,7 @@ public sealed class HistoryTests
                 // After a start, the vault has yet to sign its log.
             }
 
-            await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System);
+            await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, patience.Token);
         }
     }
 

@@ -6,6 +6,7 @@ using Custodian.Vault.Service.Calls;
 using Custodian.Vault.Service.Rules;
 using Custodian.Vault.Service.Store;
 using Custodian.Vault.Tests.Formats;
+using Microsoft.Data.Sqlite;
 
 namespace Custodian.Vault.Tests.Service;
 
@@ -169,16 +170,26 @@ public sealed class QuotaTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task File_ListedForRemovalTwice_IsRemovedOnce()
     {
-        await _vault.Runtime.Store.WriteAsync(
+        VaultStore store = _vault.Runtime.Store;
+        string file = store.Contents.PathOf("forgotten");
+        await File.WriteAllTextAsync(file, "a content");
+        long listed = await store.WriteAsync(
             connection =>
             {
                 UploadTable.Remove(connection, "forgotten");
                 UploadTable.Remove(connection, "forgotten");
-                return true;
+                return Listed(connection);
             },
             CancellationToken.None
         );
+
         await _anna.ApplyAsync(_anna.Next());
+
+        Assert.Equal(1, listed);
+        Assert.False(File.Exists(file));
+        Assert.Equal(0, await store.ReadAsync(Listed, CancellationToken.None));
+
+        static long Listed(SqliteConnection connection) => connection.Number("SELECT count(*) FROM removals");
     }
 
     [Fact]

@@ -3,6 +3,7 @@ using Custodian.Hosting;
 using Custodian.Hosting.Health;
 using Custodian.Hosting.Tls;
 using Custodian.Vault.Service.Server;
+using Custodian.Witnessing;
 using Grpc.Core;
 using Grpc.Net.Client;
 using Microsoft.AspNetCore.Builder;
@@ -59,6 +60,13 @@ internal sealed class ServedVault : IAsyncDisposable
     /// <summary>Takes the errors in the vault's log. A test must take those that it expects; others fail it.</summary>
     internal IReadOnlyList<string> TakeErrors() => _log.TakeWarnings(LogLevel.Error);
 
+    /// <summary>Waits until a checkpoint covers all entries that the log has now.</summary>
+    internal async Task WaitForCheckpointAsync()
+    {
+        long newest = await _runtime.Store.ReadNewestEntryAsync(CancellationToken.None);
+        await Eventually.HoldsAsync(() => Services.GetRequiredService<CheckpointLoop>().Newest?.Checkpoint.Size >= newest);
+    }
+
     /// <summary>A client with a token for a user.</summary>
     internal Stub ClientFor(string subject) => Connect(Folder, Address, () => Folder.TokenFor(subject), _channels);
 
@@ -75,6 +83,8 @@ internal sealed class ServedVault : IAsyncDisposable
             Token = _ => ValueTask.FromResult(Folder.TokenFor(subject)),
             Pins = [OwnCertificate.PinOf(certificate)],
             ReadingKeyBits = 0,
+            ConnectTimeout = Patience.Limit,
+            SilenceTimeout = Patience.Limit,
             TimeProvider = clock ?? TimeProvider.System,
         };
     }
@@ -121,7 +131,6 @@ internal sealed class ServedVault : IAsyncDisposable
         await _app.StopAsync();
         await _app.DisposeAsync();
         await _runtime.DisposeAsync();
-        string errors = string.Join("\n", TakeErrors());
-        Assert.True(errors.Length == 0, errors);
+        Folder.UnexpectedErrors.AddRange(TakeErrors());
     }
 }

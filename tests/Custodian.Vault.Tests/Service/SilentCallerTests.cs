@@ -18,7 +18,7 @@ namespace Custodian.Vault.Tests.Service;
 public sealed class SilentCallerTests : IAsyncLifetime, IDisposable
 {
     private readonly VaultFolder _folder = new();
-    private readonly ShiftedClock _clock = new();
+    private readonly TestClock _clock = new();
     private string _login = "";
     private ServedVault _vault = null!;
     private Device _anna = null!;
@@ -50,6 +50,7 @@ public sealed class SilentCallerTests : IAsyncLifetime, IDisposable
         byte[] content = RandomNumberGenerator.GetBytes(1000);
         using AsyncClientStreamingCall<UploadRequest, UploadResponse> slow = _anna.Client.Upload();
         await slow.RequestStream.WriteAsync(Device.StartOf(content));
+        await _folder.WaitForUploadAsync(0);
         await BeginUploadsAsync(LoginOf("thief"), count: 60, ended: 45);
         await slow.RequestStream.WriteAsync(new UploadRequest { Data = ByteString.CopyFrom(content) });
         await slow.RequestStream.CompleteAsync();
@@ -63,6 +64,9 @@ public sealed class SilentCallerTests : IAsyncLifetime, IDisposable
         using AsyncClientStreamingCall<UploadRequest, UploadResponse> first = _anna.Client.Upload();
         await first.RequestStream.WriteAsync(Device.StartOf(content));
         await first.RequestStream.WriteAsync(new UploadRequest { Data = ByteString.CopyFrom(content[..400_000]) });
+
+        // Only the oldest call loses its place, so the others must come later.
+        await _folder.WaitForUploadAsync(400_000);
         await BeginUploadsAsync(_login, count: 16, ended: 0);
         Assert.Equal("OVERLOADED", await Device.RefusalOf(async () => await first));
         await _anna.UploadRestAsync(content);
@@ -152,7 +156,7 @@ public sealed class SilentCallerTests : IAsyncLifetime, IDisposable
 
             held.AddRange(Hold("trudy"));
             await Eventually.HoldsAsync(() => Volatile.Read(ref running) >= 6);
-            Assert.True(await store.ReadAsync(_ => true, CancellationToken.None).WaitAsync(TimeSpan.FromSeconds(60)));
+            Assert.True(await store.ReadAsync(_ => true, CancellationToken.None).WaitAsync(Patience.Limit));
         }
         finally
         {
@@ -161,7 +165,7 @@ public sealed class SilentCallerTests : IAsyncLifetime, IDisposable
         }
 
         Task<bool> ReadAsync(string subject) =>
-            reads.ReadAsync(new Caller("issuer", subject), _ => true, CancellationToken.None).WaitAsync(TimeSpan.FromSeconds(60));
+            reads.ReadAsync(new Caller("issuer", subject), _ => true, CancellationToken.None).WaitAsync(Patience.Limit);
 
         // The reads block their threads, so each gets its own.
         IEnumerable<Task> Hold(string subject) =>

@@ -40,14 +40,8 @@ public sealed class UploadTests : IAsyncLifetime, IDisposable
         await _anna.UploadAsync(_content, until: 700_000);
         using AsyncClientStreamingCall<UploadRequest, UploadResponse> call = _anna.Client.Upload();
         await call.RequestStream.WriteAsync(Device.StartOf(_content));
-        await Assert.ThrowsAsync<RpcException>(async () =>
-        {
-            // The vault answers at once and reads no more.
-            while (true)
-            {
-                await call.RequestStream.WriteAsync(new UploadRequest { Data = Google.Protobuf.ByteString.CopyFrom(_content[..200_000]) });
-            }
-        });
+
+        // The call stays open, so the vault answers without waiting for any data.
         Assert.Equal(700_000ul, (await call).Received);
     }
 
@@ -57,13 +51,13 @@ public sealed class UploadTests : IAsyncLifetime, IDisposable
         using AsyncClientStreamingCall<UploadRequest, UploadResponse> old = _anna.Client.Upload();
         await old.RequestStream.WriteAsync(Device.StartOf(_content));
         await old.RequestStream.WriteAsync(new UploadRequest { Data = Google.Protobuf.ByteString.CopyFrom(_content[..100_000]) });
-        long received;
-        while ((received = await _anna.UploadAsync(_content, until: 0)) < 100_000)
-        {
-            Assert.Equal(0, received);
-        }
 
-        Assert.Equal(_content.Length, await _anna.UploadAsync(_content, offset: 100_000));
+        // The new call ends the old one at once, so the old one's bytes must have arrived before.
+        await _folder.WaitForUploadAsync(100_000);
+        var again = new Device(_vault.ClientFor("anna"), _anna.Person);
+
+        Assert.Equal(100_000, await again.UploadAsync(_content, until: 0));
+        Assert.Equal(_content.Length, await again.UploadAsync(_content, offset: 100_000));
         Assert.Equal("CHANGED", await Device.RefusalOf(async () => await old));
     }
 

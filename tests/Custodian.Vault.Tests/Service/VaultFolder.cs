@@ -1,6 +1,7 @@
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 using Custodian.EndToEnd.Tests.Harness;
+using Custodian.Hosting.Limits;
 using Custodian.Hosting.Settings;
 using Custodian.Vault.Service.Commands;
 using Custodian.Vault.Service.Server;
@@ -31,6 +32,7 @@ internal sealed class VaultFolder : IDisposable
                     tls = new { certificate = "tls.pem", key = "tls.key" },
                     issuers = new[] { new { issuer = Issuer.Name, jwks_file = "jwks.json" } },
                     quota = new { reserve_mib = 0 },
+                    limits = PatientLimits(),
                 }
             )
         );
@@ -41,6 +43,12 @@ internal sealed class VaultFolder : IDisposable
     internal string Data => At("data");
 
     internal TokenIssuer Issuer { get; } = new() { Name = "https://login.example" };
+
+    /// <summary>
+    /// The errors that vaults in this folder logged and that the test did not take. They fail the test when the folder is disposed. If the
+    /// vault's disposal failed the test, it would hide the test's own failure.
+    /// </summary>
+    internal List<string> UnexpectedErrors { get; } = [];
 
     internal string At(string name) => System.IO.Path.Combine(Path, name);
 
@@ -54,6 +62,10 @@ internal sealed class VaultFolder : IDisposable
         Array.ForEach(Directory.GetFiles(Data, "vault.db*"), File.Delete);
         Assert.Equal(0, await RunAsync("restore", "--from", backup));
     }
+
+    /// <summary>Waits until the vault has written so many bytes of an unfinished upload.</summary>
+    internal Task WaitForUploadAsync(long length) =>
+        Eventually.HoldsAsync(() => new DirectoryInfo(At("data/uploads")).EnumerateFiles().Any(file => file.Length == length));
 
     internal VaultConfiguration Load(params string[] settings)
     {
@@ -70,5 +82,23 @@ internal sealed class VaultFolder : IDisposable
         {
             Directory.Delete(Path, recursive: true);
         }
+
+        Assert.True(UnexpectedErrors.Count == 0, string.Join("\n", UnexpectedErrors));
+    }
+
+    /// <summary>The vault's time-outs. They are so long that a busy machine does not reach them.</summary>
+    private static object PatientLimits()
+    {
+        int seconds = (int)Patience.Limit.TotalSeconds;
+        return new
+        {
+            call_wait_s = (int)DeadlineSettings.MostCallWait.TotalSeconds,
+            handshake_s = seconds,
+            headers_s = seconds,
+            keep_alive_s = seconds,
+            ping_s = seconds,
+            ping_answer_s = seconds,
+            lowest_bytes_per_second = 1,
+        };
     }
 }

@@ -28,7 +28,7 @@ internal sealed class VaultProcess : IAsyncDisposable
         string ready = folder.At("ready");
         File.Delete(ready);
         ChildProcess process = ChildProcess.Start(Program, ["serve", "--config", folder.At("vault.json"), "--ready-file", ready]);
-        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(1), TimeProvider.System);
+        using var patience = new CancellationTokenSource(Patience.Limit, TimeProvider.System);
         using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(20), TimeProvider.System);
         while (!File.Exists(ready))
         {

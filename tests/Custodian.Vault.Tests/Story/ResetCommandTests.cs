@@ -33,8 +33,9 @@ public sealed class ResetCommandTests : IAsyncLifetime, IDisposable
         // Without a terminal, the command cannot ask for a confirmation.
         Assert.Equal(2, (await _anna.SayAsync(["reset"])).Status);
         Assert.DoesNotContain("undo-reset", (await _anna.SayAsync(["list"])).Messages, StringComparison.Ordinal);
+        DateTimeOffset before = _clock.GetUtcNow().AddSeconds(-1);
         DateTimeOffset time = (await _anna.DoAsync("reset", "--yes")).GetProperty("reset").GetDateTimeOffset();
-        Assert.Equal(_clock.GetUtcNow().AddDays(30), time, TimeSpan.FromMinutes(5));
+        Assert.InRange(time.AddDays(-30), before, _clock.GetUtcNow());
         Assert.Contains("undo-reset", (await _anna.SayAsync(["list"])).Messages, StringComparison.Ordinal);
 
         Assert.Equal(1, (await _anna.DoAsync("undo-reset")).GetProperty("items").GetInt32());

@@ -37,14 +37,9 @@ public sealed class SdkStoryTests : IAsyncLifetime, IDisposable
         VaultException ended = await Assert.ThrowsAsync<VaultException>(() => bank.GetSharedAsync(shared, Stream.Null));
         Assert.Equal(VaultFailure.GrantEnded, ended.Failure);
 
+        // The history ends at the log's newest checkpoint.
+        await _vault.WaitForCheckpointAsync();
         VaultHistory history = await anna.HistoryAsync();
-        while (history.Events is not [{ Event: VaultEvent.Withdrawn }, ..])
-        {
-            // The log's next checkpoint takes a second.
-            await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System);
-            history = await anna.HistoryAsync();
-        }
-
         Assert.Equal([VaultEvent.Withdrawn, VaultEvent.Read, VaultEvent.Granted], history.Events.Select(entry => entry.Event).Take(3));
     }
 
