@@ -1,4 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
+using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Hosting;
 using Custodian.Hosting.Health;
 using Custodian.Hosting.Tls;
@@ -76,17 +77,16 @@ internal sealed class ServedVault : IAsyncDisposable
     internal VaultOptions OptionsFor(string subject, TimeProvider? clock = null)
     {
         using var certificate = X509CertificateLoader.LoadCertificateFromFile(Folder.At("tls.pem"));
-        return new VaultOptions
+        var options = new VaultOptions
         {
             Vault = Formats.Person.Vault,
             Address = Address,
             Token = _ => ValueTask.FromResult(Folder.TokenFor(subject)),
             Pins = [OwnCertificate.PinOf(certificate)],
             ReadingKeyBits = 0,
-            ConnectTimeout = Patience.Limit,
-            SilenceTimeout = Patience.Limit,
             TimeProvider = clock ?? TimeProvider.System,
         };
+        return Patient.AppliedTo(options);
     }
 
     /// <summary>A client with any token.</summary>
@@ -131,6 +131,9 @@ internal sealed class ServedVault : IAsyncDisposable
         await _app.StopAsync();
         await _app.DisposeAsync();
         await _runtime.DisposeAsync();
-        Folder.UnexpectedErrors.AddRange(TakeErrors());
+        if (TakeErrors() is { Count: > 0 } errors)
+        {
+            AfterTheTestAttribute.Fail(string.Join("\n", errors));
+        }
     }
 }

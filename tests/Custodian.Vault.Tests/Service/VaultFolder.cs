@@ -1,7 +1,7 @@
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Hosting.Limits;
 using Custodian.Hosting.Settings;
 using Custodian.Vault.Service.Commands;
 using Custodian.Vault.Service.Server;
@@ -21,21 +21,19 @@ internal sealed class VaultFolder : IDisposable
         using X509Certificate2 certificate = OwnCertificate.Make("vault", TimeSpan.FromDays(400));
         OwnCertificate.Write(certificate, Path);
         File.WriteAllText(At("jwks.json"), Issuer.Jwks);
-        File.WriteAllText(
-            At("vault.json"),
-            JsonSerializer.Serialize(
-                new
-                {
-                    vault_id = Person.Vault.Value,
-                    listen = "127.0.0.1:0",
-                    data = "data",
-                    tls = new { certificate = "tls.pem", key = "tls.key" },
-                    issuers = new[] { new { issuer = Issuer.Name, jwks_file = "jwks.json" } },
-                    quota = new { reserve_mib = 0 },
-                    limits = PatientLimits(),
-                }
-            )
-        );
+        JsonNode configuration = JsonSerializer.SerializeToNode(
+            new
+            {
+                vault_id = Person.Vault.Value,
+                listen = "127.0.0.1:0",
+                data = "data",
+                tls = new { certificate = "tls.pem", key = "tls.key" },
+                issuers = new[] { new { issuer = Issuer.Name, jwks_file = "jwks.json" } },
+                quota = new { reserve_mib = 0 },
+            }
+        )!;
+        Patient.ApplyToServer(configuration.AsObject());
+        File.WriteAllText(At("vault.json"), configuration.ToJsonString());
     }
 
     internal string Path { get; }
@@ -43,12 +41,6 @@ internal sealed class VaultFolder : IDisposable
     internal string Data => At("data");
 
     internal TokenIssuer Issuer { get; } = new() { Name = "https://login.example" };
-
-    /// <summary>
-    /// The errors that vaults in this folder logged and that the test did not take. They fail the test when the folder is disposed. If the
-    /// vault's disposal failed the test, it would hide the test's own failure.
-    /// </summary>
-    internal List<string> UnexpectedErrors { get; } = [];
 
     internal string At(string name) => System.IO.Path.Combine(Path, name);
 
@@ -82,23 +74,5 @@ internal sealed class VaultFolder : IDisposable
         {
             Directory.Delete(Path, recursive: true);
         }
-
-        Assert.True(UnexpectedErrors.Count == 0, string.Join("\n", UnexpectedErrors));
-    }
-
-    /// <summary>The vault's time-outs. They are so long that a busy machine does not reach them.</summary>
-    private static object PatientLimits()
-    {
-        int seconds = (int)Patience.Limit.TotalSeconds;
-        return new
-        {
-            call_wait_s = (int)DeadlineSettings.MostCallWait.TotalSeconds,
-            handshake_s = seconds,
-            headers_s = seconds,
-            keep_alive_s = seconds,
-            ping_s = seconds,
-            ping_answer_s = seconds,
-            lowest_bytes_per_second = 1,
-        };
     }
 }
