@@ -1,0 +1,208 @@
+using System.Net;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using System.Text.Json.Nodes;
+using Custodian.EndToEnd.Tests.Harness;
+
+namespace Custodian.EndToEnd.Tests.Released;
+
+/// <summary>
+/// Runs today's programs on a copy of what a release stored. Their clocks show a time just after that, because asks and grants expire.
+/// </summary>
+internal sealed class Release : IAsyncDisposable
+{
+    private const string VaultName = "vault.example";
+
+    private readonly string _folder = Directory.CreateTempSubdirectory("custodian-release-").FullName;
+    private readonly List<ChildProcess> _servers = [];
+    private readonly TokenIssuer _issuer;
+
+    private Release(string commit, DateTimeOffset time)
+    {
+        long ahead = time.ToUnixTimeSeconds() - TimeProvider.System.GetUtcNow().ToUnixTimeSeconds();
+        _issuer = new TokenIssuer { Name = "https://login.vault.example", Ahead = TimeSpan.FromSeconds(ahead) };
+        Copy(Repository.PathOf($"tests/Custodian.EndToEnd.Tests/Released/{commit}"));
+        Write("issuer/jwks.json", _issuer.Jwks);
+        Certify(time);
+    }
+
+    /// <summary>The names of the nodes whose data is there.</summary>
+    internal string[] Nodes =>
+        [.. Directory.GetDirectories(this["nodes"]).Select(node => Path.GetFileName(node)).Order(StringComparer.Ordinal)];
+
+    /// <summary>The path of a file in the copy.</summary>
+    internal string this[string name] => Path.Combine(_folder, name);
+
+    /// <summary>Copies the data of a release into a temporary folder.</summary>
+    /// <param name="commit">The name of the release's folder.</param>
+    /// <param name="time">What the clocks show at first.</param>
+    internal static Release CopyOf(string commit, DateTimeOffset time) => new(commit, time);
+
+    /// <summary>Starts the nodes, and writes their addresses into the set file. The set's other nodes refuse connections.</summary>
+    internal async Task StartNodesAsync()
+    {
+        foreach (string node in Nodes)
+        {
+            Write($"nodes/{node}/softhsm2.conf", $"directories.tokendir = {this[$"nodes/{node}/tokens"]}\nlog.level = ERROR\n");
+            Edit($"nodes/{node}/node.json", Patient.ApplyToNode);
+        }
+
+        string[] addresses = await Task.WhenAll(Nodes.Select(node => ServeAsync(Programs.Custodian, $"nodes/{node}/node.json")));
+        Dictionary<string, string> serving = Nodes.Zip(addresses).ToDictionary();
+        Edit("custodians.json", set =>
+        {
+            foreach (JsonNode? node in set["nodes"]!.AsArray())
+            {
+                node!["address"] = serving.GetValueOrDefault((string)node["node_id"]!) ?? $"https://{NodeProcess.FreeAddress()}";
+            }
+        });
+    }
+
+    internal async Task StartVaultAsync()
+    {
+        Edit("vault/vault.json", vault =>
+        {
+            Patient.ApplyToServer(vault);
+            vault["quota"] = new JsonObject { ["reserve_mib"] = 0 };
+        });
+        string address = await ServeAsync(Programs.Vault, "vault/vault.json");
+        Write("vault.json", $$"""{ "vault_id": "{{VaultName}}", "address": "{{address}}", "ca_file": "ca.pem" }""");
+    }
+
+    /// <summary>Runs a command of <c>custodian</c>, which must succeed.</summary>
+    internal async Task<JsonNode> AtNodeAsync(string node, params string[] command) =>
+        Json(await OperateAsync(Programs.Custodian, $"nodes/{node}/node.json", [.. command, "--json"]));
+
+    /// <summary>Runs a command of <c>custodian-vault</c>.</summary>
+    internal Task<ProcessOutcome> AtVaultAsync(params string[] command) => OperateAsync(Programs.Vault, "vault/vault.json", command);
+
+    /// <summary>Runs a command of <c>custody</c> that asks the nodes.</summary>
+    /// <param name="device">A folder in <c>devices</c>. If there is none of this name, the device is new.</param>
+    /// <param name="user">The subject of the tokens.</param>
+    /// <param name="input">The standard input.</param>
+    internal Task<ProcessOutcome> CustodyAsync(string device, string user, string[] command, string? input = null)
+    {
+        foreach (JsonNode? node in JsonNode.Parse(File.ReadAllText(this["custodians.json"]))!["nodes"]!.AsArray())
+        {
+            string name = (string)node!["node_id"]!;
+            Write($"tokens/{name}.jwt", _issuer.TokenFor(name, user));
+        }
+
+        return OnDeviceAsync(device, [.. command, "--set", this["custodians.json"]], input);
+    }
+
+    /// <summary>Runs a command of <c>custody vault</c>. See <see cref="CustodyAsync"/>.</summary>
+    /// <param name="root">The file with the user's root secret.</param>
+    internal Task<ProcessOutcome> CustodyVaultAsync(string device, string user, string root, string[] command, string? input = null)
+    {
+        Write($"tokens/{VaultName}.jwt", _issuer.TokenFor(VaultName, user, claims => claims["scope"] = "vault"));
+        return OnDeviceAsync(device, ["vault", .. command, "--vault", this["vault.json"], "--root", this[root]], input);
+    }
+
+    /// <summary>The output of a command, which must have succeeded.</summary>
+    internal static JsonNode Json(ProcessOutcome outcome) => JsonNode.Parse(Expect.Success(outcome).Output)!;
+
+    /// <summary>Stops the servers, and asserts that they logged no warning and no error.</summary>
+    internal async Task StopAsync()
+    {
+        _servers.ForEach(server => server.Terminate());
+        foreach (ChildProcess server in _servers)
+        {
+            string[] lines = Expect.Success(await server.WaitAsync()).All.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+
+            // On a busy machine, Kestrel warns that its timer is late.
+            Assert.All(lines, line => Assert.Matches("\"LogLevel\":\"Information\"|the heartbeat has been running for", line));
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (ChildProcess server in _servers)
+        {
+            await server.DisposeAsync();
+        }
+
+        _issuer.Dispose();
+        Directory.Delete(_folder, recursive: true);
+    }
+
+    private Task<string> ServeAsync(string program, string configuration)
+    {
+        string ready = Beside(configuration, "address");
+        _servers.Add(Operate(program, configuration, ["serve", "--ready-file", ready]));
+        return _servers[^1].ServingAsync(ready);
+    }
+
+    private async Task<ProcessOutcome> OperateAsync(string program, string configuration, string[] command)
+    {
+        await using ChildProcess process = Operate(program, configuration, command);
+        return await process.WaitAsync();
+    }
+
+    private ChildProcess Operate(string program, string configuration, string[] command) =>
+        Start([$"SOFTHSM2_CONF={Beside(configuration, "softhsm2.conf")}", program, .. command, "--config", this[configuration]]);
+
+    private async Task<ProcessOutcome> OnDeviceAsync(string device, string[] command, string? input)
+    {
+        await using ChildProcess custody = Start(
+            [$"XDG_STATE_HOME={this[$"devices/{device}"]}", Programs.Custody, .. command, "--tokens", this["tokens/{node_id}.jwt"]],
+            input
+        );
+        return await custody.WaitAsync();
+    }
+
+    /// <param name="line">Environment variables, a program and its arguments.</param>
+    private ChildProcess Start(string[] line, string? input = null) =>
+        ChildProcess.Start("env", [.. FakeClock.Shifted(_issuer.Ahead).Split(' '), .. line], input: input);
+
+    private string Beside(string file, string name) => Path.Combine(Path.GetDirectoryName(this[file])!, name);
+
+    /// <summary>Git keeps no file modes, and the programs refuse secrets that others can read.</summary>
+    private void Copy(string stored)
+    {
+        foreach (string file in Directory.EnumerateFiles(stored, "*", SearchOption.AllDirectories))
+        {
+            string copy = Place(Path.GetRelativePath(stored, file));
+            File.Copy(file, copy);
+            File.SetUnixFileMode(copy, UnixFileMode.UserRead | UnixFileMode.UserWrite);
+        }
+    }
+
+    /// <summary>Gives all servers one certificate that is valid at this time, and makes the clients trust it.</summary>
+    private void Certify(DateTimeOffset time)
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var request = new CertificateRequest("CN=server", key, HashAlgorithmName.SHA256);
+        var names = new SubjectAlternativeNameBuilder();
+        names.AddIpAddress(IPAddress.Loopback);
+        request.CertificateExtensions.Add(names.Build());
+        using X509Certificate2 certificate = request.CreateSelfSigned(time.AddDays(-1), time.AddDays(365));
+        Write("ca.pem", certificate.ExportCertificatePem());
+        foreach (string server in Nodes.Select(node => $"nodes/{node}").Append("vault"))
+        {
+            OwnCertificate.Write(certificate, this[server]);
+        }
+    }
+
+    private void Edit(string name, Action<JsonObject> change)
+    {
+        JsonObject json = JsonNode.Parse(File.ReadAllText(this[name]))!.AsObject();
+        change(json);
+        Write(name, json.ToJsonString());
+    }
+
+    private void Write(string name, string text) => File.WriteAllText(Place(name), text);
+
+    /// <summary>Makes the folders of a file, each for its owner alone. Returns the file's path.</summary>
+    private string Place(string name)
+    {
+        string folder = _folder;
+        foreach (string part in name.Split('/')[..^1])
+        {
+            folder = Path.Combine(folder, part);
+            Directory.CreateDirectory(folder, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        }
+
+        return this[name];
+    }
+}
