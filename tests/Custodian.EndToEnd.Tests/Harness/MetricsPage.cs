@@ -38,7 +38,7 @@ internal sealed partial class MetricsPage
     internal static async Task<MetricsPage> UntilAsync(NodeProcess node, Predicate<MetricsPage> holds)
     {
         MetricsPage? page = null;
-        await Eventually.HoldsAsync(async () => holds(page = await ReadAsync(node)));
+        await WitnessedNodes.UntilAsync(async () => holds(page = await ReadAsync(node)), () => page!.Text);
         return page!;
     }
 

@@ -38,7 +38,7 @@ public sealed class BackupTests(SingleNode one)
             Assert.Equal("STORAGE_UNAVAILABLE", (await WireRefusal.OfAsync(there.EvaluateAsync(attempt))).Reason);
             ProcessOutcome accepted = Expect.Success(await twin.RunAsync("restore", "--accept", words, "--json"));
             Assert.Contains((string?)JsonNode.Parse(accepted.Output)!["behind_since"] ?? "nothing", words, StringComparison.Ordinal);
-            await twin.Process.Output.UntilAsync(log => log.Contains("the node answers Evaluate again", StringComparison.Ordinal));
+            await twin.LoggedAsync("the node answers Evaluate again");
 
             EvaluateResponse answer = await there.EvaluateAsync(attempt);
             WireRefusal second = await WireRefusal.OfAsync(there.EvaluateAsync(there.NewAttempt()));
@@ -71,7 +71,7 @@ public sealed class BackupTests(SingleNode one)
         JsonNode status = JsonNode.Parse(outcome.Output)!;
         Assert.Contains("is a copy", (string?)status["serving"], StringComparison.Ordinal);
         Assert.Contains("custodian restore --accept", (string?)status["restored"]!["next"], StringComparison.Ordinal);
-        Assert.Contains("custodian restore --accept", node.Logs, StringComparison.Ordinal);
+        await node.LoggedAsync("custodian restore --accept");
         return $"attempts made since {(string?)status["restored"]!["behind_since"]} are forgotten";
     }
 

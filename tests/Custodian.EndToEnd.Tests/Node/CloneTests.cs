@@ -84,6 +84,7 @@ public sealed class CloneTests
 
     /// <summary>An HSM is lost and there is no clone. The node loses its records, but no user loses a key.</summary>
     [Fact]
+    [Trait("Effort", "Long")]
     public async Task Hsm_LostWithoutAClone_TheOtherNodesGiveTheKeyAndTheClientEnrolsAgainWithAll()
     {
         await using Realm realm = await Realm.StartAsync(3);

@@ -33,6 +33,7 @@ public sealed partial class DurabilityTests(DurabilityTests.OpenNode open, ITest
     }
 
     [ProgramFact("strace")]
+    [Trait("Effort", "Long")]
     public async Task Evaluate_SixtyFourAtOnce_SharesFsyncs()
     {
         const int callers = 64;

@@ -124,7 +124,7 @@ internal sealed class EvaluateLoad : IAsyncDisposable
 
         for (int i = 0; i < further; i++)
         {
-            Assert.True(await counted.WaitAsync(TimeSpan.FromSeconds(60)), $"{i} of {further} came");
+            Assert.True(await counted.WaitAsync(Patience.Limit), $"{i} of {further} came");
         }
     }
 

@@ -79,18 +79,9 @@ public sealed class HsmWeatherTests(ITestOutputHelper output)
             {
                 ((JsonObject)c["hsm"]!)["deadline_ms"] = 2000;
                 ((JsonObject)c["hsm"]!)["reseal_rate"] = 200;
-                c["limits"] = new JsonObject { ["account_writes_per_minute"] = 0 };
+                c["limits"]!["account_writes_per_minute"] = 0;
             }));
-        foreach (
-            string expected in new[]
-            {
-                "the HSM process ",
-                "the HSM failed",
-                "waited too long for the HSM",
-                "resealing pauses",
-                "destroyed key material stays in the write-ahead log for now",
-            }
-        )
+        foreach (string expected in new[] { "the HSM process ", "the HSM failed", "waited too long for the HSM", "resealing pauses" })
         {
             realm.Expected.Add(expected);
         }

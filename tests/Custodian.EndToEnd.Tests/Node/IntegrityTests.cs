@@ -77,8 +77,7 @@ public sealed class IntegrityTests(IntegrityTests.Edited edited) : IClassFixture
         using Enrolled victim = await EnrolAsync();
         Edit($"UPDATE records SET charges = randomblob(68) WHERE account = {victim.RowId}");
         await AssertRefusedAsync(victim);
-        JsonNode before = await StatusAsync();
-        Assert.Contains(victim.RowPrefix, before["tampered"]!["accounts"]!.AsArray().Select(a => (string?)a));
+        await UntilInStatusAsync(victim);
 
         string[] named = ["--set", edited.Realm.SetId, "--issuer", edited.Realm.Issuer.Name, "--subject", victim.Subject];
         Expect.Says("--tampered", Expect.ExitCode(1, await Node.RunAsync(["account", "destroy", "--yes", .. named])));
@@ -126,11 +125,23 @@ public sealed class IntegrityTests(IntegrityTests.Edited edited) : IClassFixture
     private async Task AssertFoundAsync(string what, params Enrolled[] victims)
     {
         ProcessOutcome outcome = Expect.ExitCode(5, await Node.RunAsync("verify", "--json"));
-        JsonNode tampered = (await StatusAsync())["tampered"]!;
-        string?[] refused = [.. tampered["accounts"]!.AsArray().Select(a => (string?)a)];
         string?[] named = [.. JsonNode.Parse(outcome.Output)!["findings"]!.AsArray().Select(f => (string?)f!["account"])];
         Assert.All(victims, v => Assert.True(named.Contains(v.RowPrefix), $"{what}: not found\n{outcome.Output}"));
-        Assert.All(victims, v => Assert.True(refused.Contains(v.RowPrefix), $"{what}: not in the status\n{tampered}"));
+        await UntilInStatusAsync(victims);
+    }
+
+    /// <summary>The node records a refused account after it has answered.</summary>
+    private Task UntilInStatusAsync(params Enrolled[] victims)
+    {
+        string?[] refused = [];
+        return WitnessedNodes.UntilAsync(
+            async () =>
+            {
+                refused = [.. (await StatusAsync())["tampered"]!["accounts"]!.AsArray().Select(a => (string?)a)];
+                return victims.All(v => refused.Contains(v.RowPrefix));
+            },
+            () => $"the status names only {string.Join(", ", refused)}"
+        );
     }
 
     private async Task IsLoggedAsync(WireRefusal refusal)
@@ -166,10 +177,9 @@ public sealed class IntegrityTests(IntegrityTests.Edited edited) : IClassFixture
 
     private object Ask(string sql)
     {
-        using var connection = new SqliteConnection($"Data Source={Node.DatabaseFile};Pooling=False;Foreign Keys=False;Default Timeout=30");
-        connection.Open();
+        using SqliteConnection connection = Database.Open(Node.DatabaseFile);
         using SqliteCommand command = connection.CreateCommand();
-        command.CommandText = sql;
+        command.CommandText = $"PRAGMA foreign_keys = OFF; {sql}";
         return command.ExecuteScalar()!;
     }
 

@@ -11,27 +11,35 @@ public sealed class IsolationTests
     private const int Callers = 8;
     private const string ShortDeadline = "hsm:deadline_ms=2000";
 
-    [Fact]
+    [ProgramFact("cc")]
     public async Task Evaluate_HostKilledAgainAndAgain_RefundsWhatWasNotEvaluated()
     {
-        await using Realm realm = await StartAsync(ShortDeadline);
+        using SlowHsm hsm = await SlowHsm.MakeAsync(TimeSpan.Zero);
+        await using Realm realm = await StartAsync($"hsm:module={hsm.Module}", "hsm:sessions=4");
         NodeProcess node = realm.Nodes[0];
-        await using EvaluateLoad load = await EvaluateLoad.StartAsync(realm, Callers);
+        using SoloUser user = await SoloUser.EnrolAsync(realm, node);
+        int callers = Effort.Times(2, Callers);
+        await using EvaluateLoad load = await EvaluateLoad.StartAsync(realm, callers);
 
-        // The loop goes on until a kill has interrupted an evaluation. Usually the first one does.
         HsmHostProcess host = await HsmHostProcess.OfAsync(node);
-        for (int kill = 0; kill < 3 || (kill < 20 && !node.Logs.Contains("charge was REFUNDED", StringComparison.Ordinal)); kill++)
+        for (int kill = 0; kill < Effort.Times(2, 5); kill++)
         {
-            await load.AnsweredAsync(20);
+            HeldEvaluation interrupted = await hsm.HoldAsync(user.Record);
+            Assert.Equal(1U, (await user.Record.StatusAsync()).AttemptsUsed);
+
             host.Kill();
+
+            Assert.Equal("HSM_UNAVAILABLE", (await WireRefusal.OfAsync(interrupted.Call)).Reason);
+            Assert.Equal(0U, (await user.Record.StatusAsync()).AttemptsUsed);
             host = await HsmHostProcess.OfAsync(node, host);
+
+            // Each caller may still get one answer from the killed process.
+            await load.AnsweredAsync(callers + 1);
         }
 
-        await load.AnsweredAsync(20);
         await load.EndAsync();
-
-        Assert.NotEqual(0, load.Refused);
-        Assert.NotEqual(0, await load.AssertChargedAsAnsweredAsync());
+        await user.AssertRecoversAsync();
+        await load.AssertChargedAsAnsweredAsync();
     }
 
     [Fact]
@@ -61,6 +69,7 @@ public sealed class IsolationTests
     /// Only one call into the module hangs, while a stopped process hangs completely. Other calls are served until the deadline.
     /// </summary>
     [ProgramFact("cc")]
+    [Trait("Effort", "Long")]
     public async Task Evaluate_CallOfTheModuleHangsOrTakesTooMuchMemory_IsRefusedAndRefunded()
     {
         using SlowHsm hsm = await SlowHsm.MakeAsync(TimeSpan.Zero);
@@ -80,7 +89,7 @@ public sealed class IsolationTests
         await load.AnsweredAsync(20);
         await load.EndAsync();
 
-        Assert.Contains("OutOfMemory: it took", node.Logs, StringComparison.Ordinal);
+        await node.LoggedAsync("OutOfMemory: it took");
         Assert.NotEqual(0, load.Refused);
         Assert.NotEqual(0, await load.AssertChargedAsAnsweredAsync());
     }
@@ -110,9 +119,10 @@ public sealed class IsolationTests
     }
 
     [Fact]
+    [Trait("Effort", "Long")]
     public async Task Token_AwayAndBack_IsUnreadyMeanwhileAndServesAgainWithoutARestart()
     {
-        await using Realm realm = await StartAsync(ShortDeadline);
+        await using Realm realm = await StartAsync();
         NodeProcess node = realm.Nodes[0];
         await using EvaluateLoad load = await EvaluateLoad.StartAsync(realm, 2);
         await load.AnsweredAsync(10);

@@ -22,6 +22,7 @@ public sealed partial class KeyAdoptionTests
         string backup = realm.NewFile("backup.db");
         Expect.Success(await node.RunAsync("backup", "--to", backup));
         Expect.Success(await node.RunAsync("keys", "rotate", "--purpose", "audit"));
+        await node.UsesAsync("custodian/audit/2");
         ProcessOutcome asked = Expect.ExitCode(2, await node.RunAsync("keys", "retire", "--purpose", "audit", "--version", "1"));
         Expect.Says("needs 'custodian keys adopt' before a node serves", asked);
         Expect.Success(await node.RunAsync("keys", "retire", "--purpose", "audit", "--version", "1", "--yes"));
@@ -77,7 +78,7 @@ public sealed partial class KeyAdoptionTests
         await user.AssertEvaluatesAsync();
 
         Expect.Success(await AdoptAsync(node, "seal", 2, "--yes"));
-        await UsedAsync(node, "custodian/seal/2");
+        await node.UsesAsync("custodian/seal/2");
         using SoloUser later = await SoloUser.EnrolAsync(realm, node);
         await later.AssertEvaluatesAsync();
         Expect.Says("custodian/seal/3", Expect.Success(await node.RunAsync("keys", "rotate", "--purpose", "seal")));
@@ -118,11 +119,10 @@ public sealed partial class KeyAdoptionTests
     [Fact]
     public async Task KeyLock_HeldByAnotherCommand_RestoreRotateAndBackupAreRefused()
     {
-        await using Realm realm = await Realm.StartAsync(1);
+        await using Realm realm = await Realm.CreateAsync(1);
         NodeProcess node = realm.Nodes[0];
         string backup = realm.NewFile("backup.db");
         Expect.Success(await node.RunAsync("backup", "--to", backup));
-        Expect.Success(await node.StopAsync());
         byte[] before = await File.ReadAllBytesAsync(node.DatabaseFile);
         using (new FileStream(Path.Combine(node.Folder, "data", "keys.lock"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None))
         {
@@ -145,6 +145,7 @@ public sealed partial class KeyAdoptionTests
         foreach (string purpose in (string[])["wrap", "audit"])
         {
             Expect.Success(await node.RunAsync("keys", "rotate", "--purpose", purpose));
+            await node.UsesAsync($"custodian/{purpose}/2");
         }
 
         Expect.Success(await node.RunAsync("keys", "retire", "--purpose", "audit", "--version", "1", "--yes"));
@@ -192,9 +193,6 @@ public sealed partial class KeyAdoptionTests
     private static async Task<IEnumerable<string>> KeysAsync(NodeProcess node) =>
         (await ListAsync(node))["keys"]!.AsArray().Select(k => $"{(string?)k!["label"]} {(string?)k["state"]}");
 
-    private static Task<string> UsedAsync(NodeProcess node, string label) =>
-        node.Process.Output.UntilAsync(said => IsUsed().Matches(said).Any(m => m.Value.Contains(label)));
-
     private static void Execute(NodeProcess node, string sql)
     {
         using var connection = new SqliteConnection($"Data Source={node.DatabaseFile};Pooling=False");
@@ -206,7 +204,4 @@ public sealed partial class KeyAdoptionTests
 
     [GeneratedRegex("--accept \"([^\"]+)\"")]
     private static partial Regex Words();
-
-    [GeneratedRegex("new data and signatures are made under [^\"]+")]
-    private static partial Regex IsUsed();
 }

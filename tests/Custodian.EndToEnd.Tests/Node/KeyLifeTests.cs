@@ -15,9 +15,6 @@ public sealed class KeyLifeTests(ITestOutputHelper output)
     public async Task Rotate_EveryKeyOfEveryNodeUnderTraffic_LosesRefusesAndChargesNothingForIt()
     {
         await using Realm realm = await Realm.StartAsync(3, prepare: node => Pace(node, 200));
-
-        // While a command reads the database, deleted key material stays in the write-ahead log.
-        realm.Expected.Add("destroyed key material stays in the write-ahead log for now");
         var traffic = new Traffic(realm, new TrafficOptions { Subjects = 12, Workers = 2 });
         using var stop = new CancellationTokenSource();
         Task run = traffic.RunAsync(stop: stop.Token);
@@ -61,10 +58,11 @@ public sealed class KeyLifeTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Effort", "Long")]
     public async Task Reseal_NodeAndHsmHostAreKilled_ContinuesAndLosesNothing()
     {
-        int count = Effort.Times(24, 40);
-        await using Realm realm = await Realm.StartAsync(1, prepare: node => Pace(node, 4));
+        const int count = 40;
+        await using Realm realm = await Realm.StartAsync(1, prepare: node => Pace(node, 1));
         realm.Expected.Add("the HSM process ");
         realm.Expected.Add("the HSM failed its test");
         realm.Expected.Add("resealing pauses");
@@ -76,13 +74,15 @@ public sealed class KeyLifeTests(ITestOutputHelper output)
         }
 
         Json(await node.RunAsync("keys", "rotate", "--purpose", "seal", "--json"));
-        Assert.Equal(count, (long)Json(await node.RunAsync("keys", "reseal", "--json"))["records_to_reseal"]!);
+
+        // The node may reseal the first records before the command has counted them.
+        Assert.InRange((long)Json(await node.RunAsync("keys", "reseal", "--json"))["records_to_reseal"]!, 1, count);
         long first = await LeftAsync(node, left => left < count);
         (await HsmHostProcess.OfAsync(node)).Kill();
         long afterHost = await LeftAsync(node, left => left < first);
 
         // The rate is low only as long as something interrupts the resealing.
-        foreach (string rate in (string[])["4", "200"])
+        foreach (string rate in (string[])["1", "200"])
         {
             await node.KillAsync();
             Assert.NotEqual(0, await LeftAsync(node, _ => true));
@@ -159,6 +159,7 @@ public sealed class KeyLifeTests(ITestOutputHelper output)
         await using Realm realm = await Realm.StartAsync(1);
         NodeProcess node = realm.Nodes[0];
         Expect.Success(await node.RunAsync("keys", "rotate", "--purpose", "audit"));
+        await node.UsesAsync("custodian/audit/2");
         string answer = realm.NewFile("answer");
         Expect.Success(await ChildProcess.RunAsync("mkfifo", [answer]));
 
@@ -181,6 +182,7 @@ public sealed class KeyLifeTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Effort", "Long")]
     public async Task Retire_RowsEditedToNameAnotherKey_IsRefusedAndTheKeyStays()
     {
         await using Realm realm = await Realm.StartAsync(1);
@@ -231,12 +233,11 @@ public sealed class KeyLifeTests(ITestOutputHelper output)
     /// <summary>Waits until the number of records under the first seal key meets a condition. Returns that number.</summary>
     private static async Task<long> LeftAsync(NodeProcess node, Func<long, bool> enough)
     {
-        using var connection = new SqliteConnection($"Data Source={node.DatabaseFile};Pooling=False");
-        connection.Open();
+        using SqliteConnection connection = Database.Open(node.DatabaseFile);
         using SqliteCommand command = connection.CreateCommand();
         command.CommandText =
             "SELECT count(*) FROM records r JOIN sealed_parts s ON s.slot = r.slot WHERE substr(s.part, 9, 4) = x'00000001'";
-        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2), TimeProvider.System);
+        using var patience = new CancellationTokenSource(Patience.Limit, TimeProvider.System);
         using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(20), TimeProvider.System);
         while (true)
         {
@@ -257,7 +258,7 @@ public sealed class KeyLifeTests(ITestOutputHelper output)
         await node.Process.Output.UntilAsync(said =>
             said.Contains("own secrets were resealed under custodian/seal/2", StringComparison.Ordinal)
         );
-        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(3), TimeProvider.System);
+        using var patience = new CancellationTokenSource(Patience.Limit, TimeProvider.System);
         while (true)
         {
             JsonNode listed = Json(await node.RunAsync("keys", "list", "--json"));
@@ -284,8 +285,7 @@ public sealed class KeyLifeTests(ITestOutputHelper output)
 
     private static void Execute(NodeProcess node, string sql)
     {
-        using var connection = new SqliteConnection($"Data Source={node.DatabaseFile};Pooling=False");
-        connection.Open();
+        using SqliteConnection connection = Database.Open(node.DatabaseFile);
         using SqliteCommand command = connection.CreateCommand();
         command.CommandText = sql;
         Assert.NotEqual(0, command.ExecuteNonQuery());

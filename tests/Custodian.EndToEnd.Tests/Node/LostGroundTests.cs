@@ -1,5 +1,6 @@
 using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Protocol.Wire;
+using Microsoft.Data.Sqlite;
 
 namespace Custodian.EndToEnd.Tests.Node;
 
@@ -44,14 +45,13 @@ public sealed class LostGroundTests
         NodeProcess node = realm.Nodes[0];
         using SoloUser user = await SoloUser.EnrolAsync(realm, node);
         await user.Record.EvaluateAsync(user.Record.NewAttempt());
-        Expect.Success(await node.StopAsync());
-        byte[] older = await File.ReadAllBytesAsync(node.DatabaseFile);
-        await node.StartAsync();
+        string older = realm.NewFile("older.db");
+        WitnessedNodes.CopyDatabase(node.DatabaseFile, older);
         await user.Record.EvaluateAsync(user.Record.NewAttempt());
         await user.Record.EvaluateAsync(user.Record.NewAttempt());
         Assert.Equal(3U, (await user.Record.StatusAsync()).AttemptsUsed);
         Expect.Success(await node.StopAsync());
-        await File.WriteAllBytesAsync(node.DatabaseFile, older);
+        File.Copy(older, node.DatabaseFile, overwrite: true);
         await node.StartAsync();
 
         Assert.Equal(1U, (await user.Record.StatusAsync()).AttemptsUsed);
@@ -130,6 +130,10 @@ public sealed class LostGroundTests
 
         using SoloUser user = await SoloUser.EnrolAsync(realm, node);
         await user.Record.EvaluateAsync(user.Record.NewAttempt());
+
+        // If a write in the background met the failure first, the node would stop before the call.
+        await node.UsesAsync("custodian/seal/1");
+        await Eventually.HoldsAsync(() => IsLogSigned(Path.Combine(disk.Folder, "custodian.db")));
         await disk.FailAsync();
         WireRefusal refusal = await WireRefusal.OfAsync(user.Record.EvaluateAsync(user.Record.NewAttempt()));
         Assert.Equal("STORAGE_UNAVAILABLE", refusal.Reason);
@@ -141,6 +145,15 @@ public sealed class LostGroundTests
         await user.AssertRecoversAsync();
         Expect.Success(await node.RunAsync("verify"));
         Expect.Success(await node.StopAsync());
+    }
+
+    /// <summary>Whether the node has stored a checkpoint of its whole audit log. The second line of a checkpoint is the log's size.</summary>
+    private static bool IsLogSigned(string database)
+    {
+        using SqliteConnection connection = Database.Open(database);
+        using SqliteCommand command = connection.CreateCommand();
+        command.CommandText = "SELECT count(*) FROM log_checkpoint WHERE instr(note, char(10) || (SELECT max(id) FROM audit) || char(10))";
+        return command.ExecuteScalar() is 1L;
     }
 
     private static async Task ServesRightOrRefusesAsync(NodeProcess node, SoloUser user, string what)

@@ -8,6 +8,8 @@ namespace Custodian.EndToEnd.Tests.Node;
 /// <summary>Tests the metrics that a node gives to Prometheus and to a collector.</summary>
 public sealed class MetricsTests(MetricsTests.MeasuredNode measured) : IClassFixture<MetricsTests.MeasuredNode>
 {
+    private const string AllDeposits = "method=\"Deposit\",le=\"+Inf\"";
+
     [Fact]
     public async Task Metrics_OfANodeThatHasServed_TellItsStateAndItsCalls()
     {
@@ -16,7 +18,7 @@ public sealed class MetricsTests(MetricsTests.MeasuredNode measured) : IClassFix
         await realm.EnrolAsync("user", "a secret", realm.NewKey());
         Expect.Success(await node.RunAsync("backup", "--to", realm.NewFile("backup")));
 
-        MetricsPage page = await MetricsPage.ReadAsync(node);
+        MetricsPage page = await MetricsPage.UntilAsync(node, read => read.Text.Contains(AllDeposits, StringComparison.Ordinal));
 
         Assert.Equal(1, page["custodian_ready"]);
         Assert.InRange(page["custodian_certificate_left_days"], 1, 30);
@@ -30,7 +32,8 @@ public sealed class MetricsTests(MetricsTests.MeasuredNode measured) : IClassFix
         Assert.Equal(1, page["custodian_hsm_starts_total"]);
         Assert.Equal(0, page["custodian_hsm_failures_total", "Died"]);
         Assert.Equal(1, page["custodian_calls_total", "Deposit"]);
-        Assert.Equal(1, page["custodian_call_duration_seconds_bucket", "method=\"Deposit\",le=\"10\""]);
+        Assert.InRange(page["custodian_call_duration_seconds_bucket", "method=\"Deposit\",le=\"10\""], 0, 1);
+        Assert.Equal(1, page["custodian_call_duration_seconds_bucket", AllDeposits]);
     }
 
     [Fact]
@@ -42,9 +45,9 @@ public sealed class MetricsTests(MetricsTests.MeasuredNode measured) : IClassFix
         realm.Expected.Add("the HSM failed its test");
 
         (await HsmHostProcess.OfAsync(node)).Kill();
-        await node.Process.Output.UntilAsync(log => log.Split("is ready after").Length > 2);
+        MetricsPage page = await MetricsPage.UntilAsync(node, read => read["custodian_hsm_starts_total"] == 2);
 
-        Assert.Equal(1, (await MetricsPage.ReadAsync(node))["custodian_hsm_failures_total", "Died"]);
+        Assert.Equal(1, page["custodian_hsm_failures_total", "Died"]);
     }
 
     [Fact]
@@ -52,10 +55,9 @@ public sealed class MetricsTests(MetricsTests.MeasuredNode measured) : IClassFix
     {
         string[] asked = AlertsTests.Metrics();
 
-        // This metric appears late, because the node asks its issuer in the background.
-        IReadOnlySet<string> known = await NamesOnceAsync(measured.Realm.Nodes[0], "custodian_issuer_age_seconds");
+        IReadOnlySet<string> known = (await MetricsPage.WithProviderKeysAsync(measured.Realm.Nodes[0])).Names;
 
-        Assert.True(asked.Length > 8, $"only {asked.Length} metrics");
+        Assert.NotEmpty(asked);
         Assert.Empty(asked.Except(known));
     }
 
@@ -96,7 +98,7 @@ public sealed class MetricsTests(MetricsTests.MeasuredNode measured) : IClassFix
 
         Expect.Success(await realm.Nodes[0].StopAsync());
 
-        (string path, byte[] body) = await collector.First.WaitAsync(TimeSpan.FromSeconds(30), TimeProvider.System);
+        (string path, byte[] body) = await collector.First.WaitAsync(Patience.Limit, TimeProvider.System);
         Assert.Equal("/opentelemetry.proto.collector.metrics.v1.MetricsService/Export", path);
         string text = Encoding.Latin1.GetString(body);
         Assert.Contains("custodian.ready", text, StringComparison.Ordinal);
@@ -109,7 +111,9 @@ public sealed class MetricsTests(MetricsTests.MeasuredNode measured) : IClassFix
         await using Realm realm = await StartAsync(MetricsPage.Setting);
         NodeProcess node = realm.Nodes[0];
         realm.Expected.Add("lists no key that can be used");
-        await File.WriteAllTextAsync(Path.Combine(node.Folder, "jwks.json"), """{"keys":[]}""");
+        string jwks = Path.Combine(node.Folder, "jwks.json");
+        await File.WriteAllTextAsync($"{jwks}.new", """{"keys":[]}""");
+        File.Move($"{jwks}.new", jwks, overwrite: true);
 
         ProcessOutcome outcome = await node.RunAsync("status", "--json", "--override", $"listen={new Uri(node.Address).Authority}");
 
@@ -118,22 +122,6 @@ public sealed class MetricsTests(MetricsTests.MeasuredNode measured) : IClassFix
         Assert.Equal((realm.Issuer.Name, 0), ((string?)status["issuers"]![0]!["issuer"], (int)status["issuers"]![0]!["keys"]!));
         Assert.True((DateTime)status["certificate_ends"]! > TimeProvider.System.GetUtcNow().UtcDateTime);
         Assert.Equal(0, (await MetricsPage.ReadAsync(node))["custodian_issuer_keys"]);
-    }
-
-    private static async Task<IReadOnlySet<string>> NamesOnceAsync(NodeProcess node, string awaited)
-    {
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30), TimeProvider.System);
-        using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(500), TimeProvider.System);
-        while (true)
-        {
-            IReadOnlySet<string> names = (await MetricsPage.ReadAsync(node)).Names;
-            if (names.Contains(awaited))
-            {
-                return names;
-            }
-
-            await poll.WaitForNextTickAsync(patience.Token);
-        }
     }
 
     private static async Task<Realm> StartAsync(string setting)

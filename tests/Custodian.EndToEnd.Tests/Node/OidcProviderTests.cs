@@ -26,8 +26,13 @@ public sealed class OidcProviderTests(LoginServer server)
     {
         OidcProvider provider = server.Provider;
         JsonArray issuers = IssuersOfThePage(provider.Issuer);
-        await using Realm realm = await Realm.StartAsync(1, prepare: n => n.Reconfigure(c => c["issuers"] = issuers));
+        await using Realm realm = await Realm.StartAsync(
+            1,
+            prepare: n => n.Reconfigure(c => c["issuers"] = issuers),
+            settings: [MetricsPage.Setting]
+        );
         NodeProcess node = realm.Nodes[0];
+        await MetricsPage.WithProviderKeysAsync(node);
 
         using RawCaller good = Caller(realm, await provider.TokenAsync(User, node.NodeId));
         using SoloRecord record = await SoloRecord.EnrolAsync(good, realm.SetId, node.NodeId, provider.Issuer, User);

@@ -19,6 +19,8 @@ public sealed class OperatorTests(SingleNode one)
 
     private static readonly Method<byte[], byte[]> HealthCheck = new(MethodType.Unary, "grpc.health.v1.Health", "Check", Bytes, Bytes);
 
+    private static readonly string Nowhere = $"listen={NodeProcess.FreeAddress()}";
+
     private string Listen => $"listen={new Uri(one.Node.Address).Authority}";
 
     [Fact]
@@ -39,7 +41,7 @@ public sealed class OperatorTests(SingleNode one)
     [Fact]
     public async Task Status_NothingAnswers_ExitsWith4()
     {
-        ProcessOutcome outcome = await one.Node.RunAsync("status", "--override", "listen=127.0.1.1:1");
+        ProcessOutcome outcome = await one.Node.RunAsync("status", "--override", Nowhere);
 
         Expect.ExitCode(4, outcome);
         Expect.Says("no answer", outcome);
@@ -83,7 +85,7 @@ public sealed class OperatorTests(SingleNode one)
     {
         ProcessOutcome outcome = Expect.ExitCode(
             4,
-            await one.Node.RunAsync("status", "--override", "listen=127.0.1.1:1", "--override", "hsm:token=elsewhere")
+            await one.Node.RunAsync("status", "--override", Nowhere, "--override", "hsm:token=elsewhere")
         );
 
         Expect.Says("serving: no answer", outcome);

@@ -12,7 +12,7 @@ namespace Custodian.EndToEnd.Tests.Node;
 /// </summary>
 public sealed class OverloadTests(ITestOutputHelper output)
 {
-    /// <summary>How long a call may wait for a place at the HSM, in milliseconds. A refusal may also take that long.</summary>
+    /// <summary>How long a call may wait for a place at the HSM, in milliseconds.</summary>
     private const int WaitMs = 200;
 
     /// <summary>The places at the HSM. An admitted call waits for at most this many others.</summary>
@@ -21,15 +21,45 @@ public sealed class OverloadTests(ITestOutputHelper output)
     /// <summary>How long the HSM takes for a call.</summary>
     private static readonly TimeSpan Delay = TimeSpan.FromMilliseconds(40);
 
-    /// <summary>The time that a busy machine may add to a call.</summary>
-    private static readonly TimeSpan Floor = TimeSpan.FromMilliseconds(100);
-
-    /// <summary>The longest time that a refusal may take.</summary>
-    private static readonly TimeSpan AtOnce = TimeSpan.FromMilliseconds(300);
-
     private static readonly TimeSpan Duration = TimeSpan.FromSeconds(4);
 
+    /// <summary>The HSM answers nothing until the test allows it. So a refusal that comes before has waited for no place.</summary>
     [ProgramFact("cc")]
+    public async Task Evaluate_EveryPlaceAndTheLineAreFull_IsRefusedAtOnceUnchargedAndTheOthersAreServed()
+    {
+        using SlowHsm hsm = await SlowHsm.MakeAsync(TimeSpan.Zero);
+        await using Realm realm = await Realm.StartAsync(
+            1,
+            settings: [$"hsm:module={hsm.Module}", "hsm:sessions=4", "hsm:max_admitted=1", "hsm:max_waiting=1"]
+        );
+        List<SoloUser> users = [];
+        while (users.Count < 5)
+        {
+            users.Add(await SoloUser.EnrolAsync(realm, realm.Nodes[0]));
+        }
+
+        HeldEvaluation admitted = await hsm.HoldAsync(users[0].Record);
+        Dictionary<Task<EvaluateResponse>, SoloRecord> open = users[1..]
+            .ToDictionary(user => user.Record.EvaluateAsync(user.Record.NewAttempt()).ResponseAsync, user => user.Record);
+        while (open.Count > 1)
+        {
+            Task<EvaluateResponse> ended = await Task.WhenAny(open.Keys);
+            WireRefusal refusal = WireRefusal.Of(await Assert.ThrowsAsync<RpcException>(() => ended));
+            Assert.Equal((StatusCode.ResourceExhausted, "OVERLOADED"), (refusal.Status, refusal.Reason));
+            Assert.True(refusal.RetryAfter > TimeSpan.Zero);
+            Assert.Equal(0U, (await open[ended].StatusAsync()).AttemptsUsed);
+            open.Remove(ended);
+        }
+
+        admitted.Release();
+
+        Assert.Equal(users[0].Record.Mask, admitted.Attempt.Blinded.MaskOf((await admitted.Call).Evaluated));
+        Assert.Equal(9U, (await open.Keys.Single()).AttemptsRemaining);
+        users.ForEach(user => user.Dispose());
+    }
+
+    [ProgramFact("cc")]
+    [Trait("Effort", "Long")]
     public async Task Load_FourTimesWhatTheNodeCanDo_RefusesAtOnceAndServesTheRestAsBefore()
     {
         using SlowHsm hsm = await SlowHsm.MakeAsync(Delay);
@@ -38,19 +68,12 @@ public sealed class OverloadTests(ITestOutputHelper output)
         using var load = new Load(realm, accounts: 64);
         long before = Load.MemoryOf(realm.Nodes[0].Process);
 
-        // Other programs may spoil a single measurement, but a fast node passes at least one of several.
-        Overload measured;
-        int tries = 0;
-        do
-        {
-            measured = await OverloadAsync(realm, load);
-            output.WriteLine(measured.ToString());
-        } while (!measured.IsFast && ++tries < 3);
+        Overload measured = await OverloadAsync(realm, load);
 
         long grown = Load.MemoryOf(realm.Nodes[0].Process) - before;
-        output.WriteLine($"memory grew by {grown >> 20} MiB");
-        Assert.True(measured.ServedP95 < measured.ServedBound, "those admitted are slow");
-        Assert.True(measured.RefusedP95 < AtOnce, "those refused are not refused at once");
+        output.WriteLine($"{measured}; memory grew by {grown >> 20} MiB");
+        Assert.True(measured.InLine < measured.InFullLine * 2, "those admitted are slow");
+        Assert.True(measured.InLine > measured.InFullLine / 4, "those refused are not refused at once");
         Assert.True(grown < 256L << 20, "the memory grows with the load");
     }
 
@@ -80,7 +103,10 @@ public sealed class OverloadTests(ITestOutputHelper output)
         return measured;
     }
 
-    /// <summary>The measurements of a node at its capacity and beyond it.</summary>
+    /// <summary>
+    /// The measurements of a node at its capacity and beyond it. A busy machine delays all calls alike, so only differences between calls
+    /// count.
+    /// </summary>
     /// <param name="Full">The calls of two seconds at full capacity.</param>
     private sealed record Overload(IReadOnlyList<LoadedCall> Full)
     {
@@ -92,18 +118,16 @@ public sealed class OverloadTests(ITestOutputHelper output)
 
         internal LoadedCall[] Refused => [.. Calls.Where(c => c.Failure is not null)];
 
-        internal TimeSpan ServedP95 => Load.Percentile(Served, 0.95);
+        /// <summary>The time that the HSM and the line in front of it add to a call: a refused call has neither.</summary>
+        internal TimeSpan InLine => Median(Served) - Median(Refused);
 
-        internal TimeSpan ServedBound => (2 * Load.Percentile(Full, 0.95)) + Floor;
-
-        internal TimeSpan RefusedP95 => Load.Percentile(Refused, 0.95);
-
-        internal bool IsFast => ServedP95 < ServedBound && RefusedP95 < AtOnce;
+        internal TimeSpan InFullLine => Median(Full);
 
         public override string ToString() =>
-            $"capacity {Capacity:0}/s, p95 {Load.Percentile(Full, 0.95).TotalMilliseconds:0} ms; of {Calls.Count} calls {Served.Length} served, "
-            + $"p50 {Load.Percentile(Served, 0.5).TotalMilliseconds:0} ms, p95 {ServedP95.TotalMilliseconds:0} ms, bound {ServedBound.TotalMilliseconds:0} ms; "
-            + $"{Refused.Length} refused, p50 {Load.Percentile(Refused, 0.5).TotalMilliseconds:0} ms, p95 {RefusedP95.TotalMilliseconds:0} ms";
+            $"capacity {Capacity:0}/s, median {InFullLine.TotalMilliseconds:0} ms; of {Calls.Count} calls {Served.Length} served, "
+            + $"median {Median(Served).TotalMilliseconds:0} ms; {Refused.Length} refused, median {Median(Refused).TotalMilliseconds:0} ms";
+
+        private static TimeSpan Median(IEnumerable<LoadedCall> calls) => Load.Percentile(calls, 0.5);
     }
 
     [ProgramFact("cc")]
@@ -147,7 +171,7 @@ public sealed class OverloadTests(ITestOutputHelper output)
             await RecoverAsync(realm, "patient", maxRetries: 2);
         }
 
-        Assert.Contains("refused: OVERLOADED", realm.Nodes[0].Logs, StringComparison.Ordinal);
+        await realm.Nodes[0].LoggedAsync("refused: OVERLOADED");
         using var hasty = new RawCaller(realm.Nodes[0].Address, realm.CaFile, () => realm.Issuer.TokenFor(realm.Nodes[0].NodeId, "hasty"));
         await hasty.Client.DescribeAsync(new DescribeRequest { SetId = realm.SetId }, hasty.Headers);
         WireRefusal refusal = await WireRefusal.OfAsync(

@@ -45,8 +45,10 @@ public sealed class TlsTests(SingleNode one)
         await node.StartAsync();
         await TakesOnlyAsync(WithRsa, node);
 
+        // The node may look at the files between the writes of certificate and key.
+        realm.Expected.Add("the renewed TLS certificate cannot be loaded");
         realm.Surroundings.Authority.Issue(node.Folder);
-        await node.Process.Output.UntilAsync(log => log.Contains("the renewed certificate", StringComparison.Ordinal));
+        await node.LoggedAsync("new connections get the renewed certificate");
         await TakesOnlyAsync(WithEcdsa, node);
     }
 

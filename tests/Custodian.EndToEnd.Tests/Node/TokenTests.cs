@@ -21,7 +21,7 @@ public sealed class TokenTests(SingleNode one)
         ["garbage"] = _ => "not.a.token",
         ["expired"] = s => Changed(s, c => Times(c, -4000, -1000)),
         ["of a life above an hour"] = s => Changed(s, c => Times(c, -10, 3591)),
-        ["issued in the future"] = s => Changed(s, c => Times(c, 120, 600)),
+        ["issued in the future"] = s => Changed(s, c => Times(c, 1200, 1800)),
         ["without exp"] = s => Changed(s, c => c.Remove("exp")),
         ["without iat"] = s => Changed(s, c => c.Remove("iat")),
         ["without sub"] = s => Changed(s, c => c.Remove("sub")),
@@ -43,7 +43,7 @@ public sealed class TokenTests(SingleNode one)
         ["with a list as scope"] = s => Changed(s, c => c["scope"] = new[] { "custody" }),
         ["with sub twice"] = s => Signed(s, Header, GoodClaims(s).Replace("{", """{"sub":"somebody-else",""", StringComparison.Ordinal)),
         ["with sub twice, once escaped"] = s =>
-            Signed(s, Header, GoodClaims(s).Replace("{", """{"sub":"somebody-else",""", StringComparison.Ordinal)),
+            Signed(s, Header, GoodClaims(s).Replace("{", """{"\u0073ub":"somebody-else",""", StringComparison.Ordinal)),
         ["with aud twice"] = s => Signed(s, Header, GoodClaims(s).Replace("{", """{"aud":"node-9.eu-west",""", StringComparison.Ordinal)),
         ["with alg twice"] = s => Signed(s, """{"alg":"none","alg":"ES256","typ":"JWT","kid":"test"}""", GoodClaims(s)),
         ["of five parts"] = s => Changed(s, _ => { }) + ".e30.e30",
@@ -113,11 +113,16 @@ public sealed class TokenTests(SingleNode one)
     [Fact]
     public async Task Call_WithinTheLeeway_IsTaken()
     {
-        using RawCaller caller = one.CallerWith(() => Changed(one, c => Times(c, -3000, -20)));
+        long expired = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds() - 20;
+        using RawCaller caller = one.CallerWith(() => Changed(one, c => (c["iat"], c["exp"]) = (expired - 600, expired)));
 
-        DescribeResponse described = await caller.Client.DescribeAsync(new DescribeRequest { SetId = one.Realm.SetId }, caller.Headers);
+        Exception? refused = await Record.ExceptionAsync(async () =>
+            await caller.Client.DescribeAsync(new DescribeRequest { SetId = one.Realm.SetId }, caller.Headers)
+        );
 
-        Assert.Equal(one.Node.NodeId, described.NodeId);
+        // On a very slow machine, the leeway of 30 s may be over before the call arrives.
+        bool isOver = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds() >= expired + 30;
+        Assert.True(refused is null || isOver, refused?.Message);
     }
 
     [Fact]

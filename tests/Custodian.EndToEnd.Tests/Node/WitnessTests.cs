@@ -15,12 +15,11 @@ public sealed class WitnessTests(WitnessedNodes nodes)
     {
         NodeProcess node = Realm.Nodes[0];
         using SoloUser user = await SoloUser.EnrolAsync(Realm, node);
-        Expect.Success(await node.StopAsync());
-        byte[] older = await File.ReadAllBytesAsync(node.DatabaseFile);
-        await node.StartAsync();
+        string older = Realm.NewFile("older.db");
+        WitnessedNodes.CopyDatabase(node.DatabaseFile, older);
         await TryTwiceAsync(node, user);
         Expect.Success(await node.StopAsync());
-        await File.WriteAllBytesAsync(node.DatabaseFile, older);
+        File.Copy(older, node.DatabaseFile, overwrite: true);
 
         await node.StartAsync();
 

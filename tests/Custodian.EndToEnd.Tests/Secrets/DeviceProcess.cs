@@ -31,7 +31,7 @@ internal sealed class DeviceProcess : IAsyncDisposable
                 [setFile, tokenPattern, path],
                 new Dictionary<string, string> { ["TMPDIR"] = folder }
             );
-            return new DeviceProcess(process, await listener.AcceptAsync().WaitAsync(TimeSpan.FromMinutes(1), TimeProvider.System));
+            return new DeviceProcess(process, await listener.AcceptAsync().WaitAsync(Patience.Limit, TimeProvider.System));
         }
         finally
         {
@@ -72,7 +72,7 @@ internal sealed class DeviceProcess : IAsyncDisposable
         BinaryPrimitives.WriteInt32BigEndian(head.AsSpan(1), bytes?.Length ?? 0);
         await _orders.SendAsync((byte[])[.. head, .. bytes ?? []]);
         byte[] answer = new byte[1];
-        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(2), TimeProvider.System);
+        using var patience = new CancellationTokenSource(Patience.Limit, TimeProvider.System);
         int read = await _orders.ReceiveAsync(answer, patience.Token);
         Assert.True(
             read == 1 && answer[0] == 'y',

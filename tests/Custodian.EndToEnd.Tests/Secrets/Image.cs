@@ -44,12 +44,25 @@ internal static class Image
     internal static void SearchOpenFiles(this MarkSearch search, ChildProcess process)
     {
         string[] elsewhere = ["/dev/", "/memfd:"];
-        foreach (string link in Directory.GetFiles($"/proc/{process.Id}/fd"))
+
+        // A running process may close a file at any moment.
+        process.Pause();
+        try
         {
-            if (new FileInfo(link).LinkTarget is ['/', ..] target && !elsewhere.Any(e => target.StartsWith(e, StringComparison.Ordinal)))
+            foreach (string link in Directory.GetFiles($"/proc/{process.Id}/fd"))
             {
-                SearchFile(search, link);
+                if (
+                    new FileInfo(link).LinkTarget is ['/', ..] target
+                    && !elsewhere.Any(e => target.StartsWith(e, StringComparison.Ordinal))
+                )
+                {
+                    SearchFile(search, link);
+                }
             }
+        }
+        finally
+        {
+            process.Continue();
         }
     }
 

@@ -49,8 +49,9 @@ public sealed class MarkedRealm : IAsyncLifetime
     /// <inheritdoc/>
     public async Task InitializeAsync()
     {
-        // A search stops the HSM's process. On a busy machine, that takes longer than an operation normally may.
-        Realm = await Realm.StartAsync(3, prepare: n => n.Reconfigure(c => ((JsonObject)c["hsm"]!)["deadline_ms"] = 600_000));
+        Realm = await Realm.StartAsync(3);
+
+        // A search stops the HSM's process. On a busy machine, that takes longer than the node's test of the HSM may.
         Realm.Expected.Add("the HSM did not answer its test");
         string subject = Realm.NewSubject();
         TokenPattern = Realm.WriteTokens(subject);

@@ -25,7 +25,9 @@ public sealed class PinNowhereTests(SingleNode one)
             .. new[] { one.Node.Process.Id, host.Id }.SelectMany(id =>
                 new[] { File.ReadAllText($"/proc/{id}/cmdline"), File.ReadAllText($"/proc/{id}/environ") }
             ),
-            .. Directory.EnumerateFiles(Path.GetDirectoryName(one.Node.DatabaseFile)!).Select(f => Encoding.Latin1.GetString(Read(f))),
+            .. Directory
+                .EnumerateFiles(Path.GetDirectoryName(one.Node.DatabaseFile)!)
+                .Select(f => Encoding.Latin1.GetString(FileInUse.Read(f))),
         ];
         Assert.All(texts[..7], text => Assert.NotEmpty(text));
         string utf16 = Encoding.Latin1.GetString(Encoding.Unicode.GetBytes(Pin));
@@ -62,10 +64,9 @@ public sealed class PinNowhereTests(SingleNode one)
     [Trait("Effort", "Long")]
     public async Task Core_OfANodeOrItsHsmProcess_HoldsNoPin()
     {
-        // Writing a core dump stops the process for longer than an operation normally may take.
-        await using Realm realm = await Realm.StartAsync(1, prepare: n =>
-            n.Reconfigure(c => ((JsonObject)c["hsm"]!)["deadline_ms"] = 600_000)
-        );
+        await using Realm realm = await Realm.StartAsync(1);
+
+        // Writing a core dump stops the process for longer than the node's test of the HSM may take.
         realm.Expected.Add("the HSM did not answer its test");
         NodeProcess node = realm.Nodes[0];
         byte[] pin = await File.ReadAllBytesAsync(Path.Combine(node.Folder, "pin"));
@@ -85,14 +86,6 @@ public sealed class PinNowhereTests(SingleNode one)
             Assert.Equal(-1, IndexIn($"{core}.{id}", Encoding.Unicode.GetBytes(Encoding.ASCII.GetString(pin))));
             File.Delete($"{core}.{id}");
         }
-    }
-
-    private static byte[] Read(string file)
-    {
-        using var stream = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
-        byte[] bytes = new byte[stream.Length];
-        stream.ReadExactly(bytes);
-        return bytes;
     }
 
     private static long IndexIn(string file, byte[] wanted)

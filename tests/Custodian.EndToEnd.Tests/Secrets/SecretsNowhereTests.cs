@@ -104,7 +104,8 @@ public sealed class SecretsNowhereTests(MarkedRealm marked, ITestOutputHelper ou
     public async Task Custody_TheKeyIsWrittenAndANodeIsSilent_HoldsKeyAndSecretNoLonger()
     {
         string recovered = marked.Realm.NewFile("recovered");
-        await using (marked.Realm.Nodes[2].Paused())
+        await using LyingNode silent = await LyingNode.StartAsync(marked.Realm, marked.Realm.Nodes[2]);
+        silent.Hold(CustodyMethod.Evaluate);
         await using (
             ChildProcess custody = marked.Realm.StartCustody(
                 marked.Typed,

@@ -26,9 +26,9 @@ public sealed class ScannerTests(SingleNode one)
     [ProgramFact("sslscan")]
     public async Task Scan_OfANode_FindsStrongTlsAloneAndNoRenegotiation()
     {
-        ProcessOutcome scan = Expect.Success(
-            await ChildProcess.RunAsync("sslscan", ["--xml=-", "--no-cipher-details", "--no-groups", new Uri(one.Node.Address).Authority])
-        );
+        int seconds = (int)Patience.Limit.TotalSeconds;
+        string[] options = ["--xml=-", "--no-cipher-details", "--no-groups", "--no-heartbleed", $"--timeout={seconds}"];
+        ProcessOutcome scan = Expect.Success(await ChildProcess.RunAsync("sslscan", [.. options, new Uri(one.Node.Address).Authority]));
         XElement found = XDocument.Parse(scan.Output).Descendants("ssltest").Single();
 
         Assert.Equal(
