@@ -14,6 +14,9 @@ internal sealed record FailedAttempt
     /// <summary>How many answers were good.</summary>
     internal required int Good { get; init; }
 
+    /// <summary>How many participants may hold the record, of those that have answered anything.</summary>
+    internal required int Holders { get; init; }
+
     /// <summary>How each participant fared.</summary>
     internal required ImmutableDictionary<NodeId, NodeOutcome> Outcomes { get; init; }
 
@@ -24,10 +27,10 @@ internal sealed record FailedAttempt
     internal bool IsComplete => Good >= Header.Threshold;
 
     /// <summary>Whether the record has another secret, even if some nodes lied.</summary>
-    internal bool ProvesAnotherSecret => Good >= Majority.ToRefute(Header.Participants.Length, Header.Threshold, Record.Reports.Length);
+    internal bool ProvesAnotherSecret => Good >= Majority.ToRefute(Header.Participants.Length, Header.Threshold, Holders);
 
     /// <summary>Whether answers were lost that could have made the secret fit, if a node lied.</summary>
-    internal bool IsInDoubt => IsComplete && Good < Math.Min(Majority.ToBlameTheSecret(Header.Threshold), Record.Reports.Length);
+    internal bool IsInDoubt => IsComplete && Good < Math.Min(Majority.ToBlameTheSecret(Header.Threshold), Holders);
 
     /// <summary>The t-th highest count over the participants.</summary>
     internal int AttemptsLeft => Ranking.Highest(Remaining.Values, Header.Threshold);
@@ -54,13 +57,29 @@ internal sealed record FailedAttempt
 
     private Header Header => Record.Header;
 
-    internal static FailedAttempt Of(RecoveryAttempt attempt) =>
+    /// <param name="attempt">The attempt, which is over.</param>
+    /// <param name="now">The account as the nodes have shown it by now.</param>
+    internal static FailedAttempt Of(RecoveryAttempt attempt, AccountView now) =>
         new(attempt.Record)
         {
             Good = attempt.Good,
+            Holders = attempt.Header.Participants.Count(p => MayHold(attempt, now, p.Node)),
             Outcomes = attempt.Header.Participants.ToImmutableDictionary(p => p.Node, p => attempt.Outcomes[p.Node]),
             Remaining = attempt.Header.Participants.ToImmutableDictionary(p => p.Node, p => RemainingAt(attempt, p.Node)),
         };
+
+    /// <summary>
+    /// A node that is slow to show its records counts if it has answered the attempt, and has not denied the record. Otherwise the speed of
+    /// the nodes would decide whether a lost answer matters.
+    /// </summary>
+    private static bool MayHold(RecoveryAttempt attempt, AccountView now, NodeId node) =>
+        now.Outcomes.GetValueOrDefault(node)?.Condition == NodeCondition.Unanswered
+            ? attempt.Outcomes[node]
+                is {
+                    Condition: NodeCondition.Answered or NodeCondition.Refused or NodeCondition.Faulty,
+                    Refusal: null or { Reason: not (RefusalReason.RecordNotFound or RefusalReason.RecordDestroyed) },
+                }
+            : (now.Find(attempt.Record) ?? attempt.Record).Reports.Any(s => s.Node == node);
 
     private static int RemainingAt(RecoveryAttempt attempt, NodeId node) =>
         attempt.Outcomes[node].Refusal?.Reason == RefusalReason.AttemptsExhausted ? 0

@@ -96,7 +96,7 @@ internal sealed class RecoveryFailure(Operation operation, AccountView seen, Acc
     }
 
     private Obstacle InDoubt(FailedAttempt failed) =>
-        new(failed.Record, new TooFewNodesException(failed.Record.Reports.Length, failed.Good, OutcomesOf(failed)));
+        new(failed.Record, new TooFewNodesException(failed.Holders, failed.Good, OutcomesOf(failed)));
 
     private LockedException Locked(TimeSpan? delay, int attemptsLeft, IReadOnlyDictionary<NodeId, NodeOutcome> outcomes) =>
         new(delay, operation.Core.Options.TimeProvider.GetUtcNow() + delay, attemptsLeft, outcomes)

@@ -161,7 +161,7 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query)
             }
             else
             {
-                _failed.Add(FailedAttempt.Of(attempt));
+                _failed.Add(FailedAttempt.Of(attempt, query.View()));
             }
         }
         finally

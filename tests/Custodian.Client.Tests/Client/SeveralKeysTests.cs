@@ -187,8 +187,11 @@ public sealed class SeveralKeysTests
     /// <summary>
     /// One node evaluates falsely at the older record, and two do not answer. That does not prove that its secret is another.
     /// </summary>
-    [Fact]
-    public async Task Recover_OtherRecordWasTriedAtTooFewHonestNodes_KeepsItsKey()
+    /// <param name="areSlow">Whether these two have not even shown their records when the secret is tried.</param>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Recover_OtherRecordWasTriedAtTooFewHonestNodes_KeepsItsKey(bool areSlow)
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
         set.ExpectedWarnings.Add("Attempts at record");
@@ -210,8 +213,14 @@ public sealed class SeveralKeysTests
             };
         }
 
+        if (areSlow)
+        {
+            Array.ForEach([3, 4], i => set[i].Script.Hang("Describe"));
+        }
+
         using (RecoverResult cut = await set.NewClient(o => o.MaxRetries = 0).RecoverAsync("secret"))
         {
+            set.Heal();
             Assert.Empty((await cut.Settlement).Retired);
             Assert.Empty(cut.OtherKeys);
             await Assert.ThrowsAsync<TooFewNodesException>(() => set.NewClient().ReplaceAsync(cut, DyingDevice.NewerKey, "secret"));
@@ -232,7 +241,7 @@ public sealed class SeveralKeysTests
         await set.EnrolAndDieInAChangeAsync("Retire", 0);
         int evaluated = set.Nodes[0].Script.Count("Evaluate");
 
-        using RecoverySession session = await set.NewClient(o => o.SlowNodeGrace = TimeSpan.FromMinutes(1)).PrepareRecoveryAsync();
+        using RecoverySession session = await set.NewClient().PrepareRecoveryAsync();
         using RecoverResult recovered = await session.RecoverAsync("new");
 
         Assert.Equal(5, (await recovered.Settlement).Retired.Length);
