@@ -11,16 +11,18 @@ internal sealed class Argon2Filling
     private readonly Argon2Cost _cost;
     private readonly Argon2Memory _memory;
     private readonly BlockMixing _mixing;
+    private readonly Action? _sliceFilled;
     private readonly CancellationToken _cancellation;
     private Argon2Position _position;
     private int _lanesTaken;
     private bool _ended;
 
-    private Argon2Filling(Argon2Cost cost, Argon2Memory memory, BlockMixing mixing, CancellationToken cancellation)
+    private Argon2Filling(Argon2Cost cost, Argon2Memory memory, BlockMixing mixing, Action? sliceFilled, CancellationToken cancellation)
     {
         _cost = cost;
         _memory = memory;
         _mixing = mixing;
+        _sliceFilled = sliceFilled;
         _cancellation = cancellation;
     }
 
@@ -32,9 +34,9 @@ internal sealed class Argon2Filling
     /// <see cref="Argon2Lane.ScratchBlocks"/> more for each worker behind the lanes.
     /// </summary>
     /// <exception cref="OperationCanceledException">Cancelled, noticed between two slices; no helper runs any more.</exception>
-    internal static void Run(Argon2Cost cost, Argon2Memory memory, BlockMixing mixing, CancellationToken cancellation)
+    internal static void Run(Argon2Cost cost, Argon2Memory memory, BlockMixing mixing, Action? sliceFilled, CancellationToken cancellation)
     {
-        var filling = new Argon2Filling(cost, memory, mixing, cancellation);
+        var filling = new Argon2Filling(cost, memory, mixing, sliceFilled, cancellation);
         filling.Run(Workers(cost));
         cancellation.ThrowIfCancellationRequested();
     }
@@ -94,6 +96,7 @@ internal sealed class Argon2Filling
                 }
                 : new Argon2Position(_position.Pass + 1, 0);
         _lanesTaken = 0;
+        _sliceFilled?.Invoke();
         _ended = _position.Pass == _cost.Iterations || _cancellation.IsCancellationRequested;
     }
 }

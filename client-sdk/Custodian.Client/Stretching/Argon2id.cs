@@ -37,10 +37,14 @@ internal static class Argon2id
             new Argon2Cost(memoryKib, iterations, parallelism),
             output,
             BlockMixer.Best,
+            sliceFilled: null,
             cancellation
         );
 
-    /// <summary>Derives from all four inputs of RFC 9106, with the given instructions.</summary>
+    /// <summary>
+    /// Derives from all four inputs of RFC 9106, with the given instructions. Calls <paramref name="sliceFilled"/> after each slice.
+    /// That function must not throw.
+    /// </summary>
     /// <exception cref="ArgumentException">An argument is outside its form.</exception>
     /// <exception cref="PlatformNotSupportedException">The machine lacks the instructions.</exception>
     /// <exception cref="OperationCanceledException">Cancelled; the memory was zeroed before.</exception>
@@ -50,6 +54,7 @@ internal static class Argon2id
         Argon2Cost cost,
         Span<byte> output,
         BlockMixing mixing,
+        Action? sliceFilled = null,
         CancellationToken cancellation = default
     )
     {
@@ -57,7 +62,7 @@ internal static class Argon2id
         cancellation.ThrowIfCancellationRequested();
         using var memory = new Argon2Memory(cost.BlockCount + Argon2Filling.Workers(cost) * Argon2Lane.ScratchBlocks);
         FillFirstBlocks(input, cost, output.Length, memory);
-        Argon2Filling.Run(cost, memory, mixing, cancellation);
+        Argon2Filling.Run(cost, memory, mixing, sliceFilled, cancellation);
         HashLastBlocks(cost, memory, output);
     }
 

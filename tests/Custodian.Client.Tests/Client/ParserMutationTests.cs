@@ -34,23 +34,18 @@ public sealed class ParserMutationTests
                 })
         );
         byte[] good = GoodDescription();
-        int read = 0;
-        foreach (byte[] mutated in Mutations(good))
+        List<bool> wasRead = [];
+
+        foreach (DescribeResponse response in Parsed(DescribeResponse.Parser, Mutations(good)))
         {
-            if (
-                TryParse(DescribeResponse.Parser, mutated) is { } response
-                && ViewReading.TryRead(response, SampleRecord.Node(1), set, SampleRecord.Account, out NodeView? view, out _)
-            )
-            {
-                read++;
-                Assert.All(view.Live, s => Assert.InRange(s.AttemptsRemaining, 0, s.Header.MaxAttempts));
-            }
+            wasRead.Add(ViewReading.TryRead(response, SampleRecord.Node(1), set, SampleRecord.Account, out NodeView? view, out _));
+            Assert.All(view?.Live ?? [], s => Assert.InRange(s.AttemptsRemaining, 0, s.Header.MaxAttempts));
         }
 
         Assert.True(
             ViewReading.TryRead(DescribeResponse.Parser.ParseFrom(good), SampleRecord.Node(1), set, SampleRecord.Account, out _, out _)
         );
-        Assert.InRange(read, 0, Rounds - 1);
+        AssertSomeReadAndSomeRefused(wasRead);
     }
 
     [Fact]
@@ -61,18 +56,19 @@ public sealed class ParserMutationTests
         Assert.Null(
             AnswerCheck.WhyFaulty(EvaluateResponse.Parser.ParseFrom(good), record.Header, SampleRecord.Node(1), SampleRecord.Account)
         );
-        foreach (byte[] mutated in Mutations(good).Take(Rounds / 4))
+        EvaluateResponse honest = EvaluateResponse.Parser.ParseFrom(good);
+        List<bool> wasRead = [];
+        foreach (EvaluateResponse answer in Parsed(EvaluateResponse.Parser, Mutations(good).Take(Rounds / 4)))
         {
-            if (
-                TryParse(EvaluateResponse.Parser, mutated) is { } answer
-                && AnswerCheck.WhyFaulty(answer, record.Header, SampleRecord.Node(1), SampleRecord.Account) is null
-            )
+            wasRead.Add(AnswerCheck.WhyFaulty(answer, record.Header, SampleRecord.Node(1), SampleRecord.Account) is null);
+            if (wasRead[^1])
             {
-                EvaluateResponse honest = EvaluateResponse.Parser.ParseFrom(good);
                 Assert.Equal(honest.MaskedShare, answer.MaskedShare);
                 Assert.Equal(honest.Envelope, answer.Envelope);
             }
         }
+
+        AssertSomeReadAndSomeRefused(wasRead);
     }
 
     [Fact]
@@ -84,6 +80,7 @@ public sealed class ParserMutationTests
             "INVALID_REQUEST: header.kdf should be present, again in 3 s (request r-1)",
             FailureReading.ReadRefusal(refusal)!.ToString()
         );
+        List<bool> wasRead = [];
         foreach (byte[] mutated in Mutations(good))
         {
             RpcException broken = new(new Status(StatusCode.InvalidArgument, ""), new Metadata { { "grpc-status-details-bin", mutated } });
@@ -91,7 +88,10 @@ public sealed class ParserMutationTests
             Assert.True(read?.RetryAfter is null || read.RetryAfter >= TimeSpan.Zero);
             Assert.False(read?.ToString().Any(char.IsControl) ?? false);
             Assert.NotNull(FailureReading.Outcome(broken));
+            wasRead.Add(read is not null);
         }
+
+        AssertSomeReadAndSomeRefused(wasRead);
     }
 
     [Fact]
@@ -99,12 +99,19 @@ public sealed class ParserMutationTests
     {
         string good = TestTokens.For("node-1", "user-1");
         Assert.Equal(new TokenClaims(TestTokens.Issuer, "user-1", "node-1", null, null), TokenClaims.Read(good));
+        List<bool> wasRead = [];
         foreach (byte[] mutated in Mutations(System.Text.Encoding.ASCII.GetBytes(good)))
         {
             TokenClaims? read = TokenClaims.Read(System.Text.Encoding.Latin1.GetString(mutated));
             Assert.True(read is null or { Issuer.Length: > 0, Subject.Length: > 0 });
+            wasRead.Add(read is not null);
         }
+
+        AssertSomeReadAndSomeRefused(wasRead);
     }
+
+    /// <summary>Otherwise the mutants have not reached the checks, and the test shows nothing.</summary>
+    private static void AssertSomeReadAndSomeRefused(List<bool> wasRead) => Assert.Equal([false, true], wasRead.Distinct().Order());
 
     private static byte[] GoodDescription()
     {
@@ -150,6 +157,9 @@ public sealed class ParserMutationTests
             ),
         }.ToByteArray();
     }
+
+    private static IEnumerable<T> Parsed<T>(MessageParser<T> parser, IEnumerable<byte[]> mutants)
+        where T : class, IMessage<T> => mutants.Select(bytes => TryParse(parser, bytes)).OfType<T>();
 
     private static T? TryParse<T>(MessageParser<T> parser, byte[] bytes)
         where T : class, IMessage<T>

@@ -112,16 +112,25 @@ public sealed class Argon2idTests
     }
 
     [Fact]
-    public async Task Derive_CancelledWhileItRuns_StopsLongBeforeItsEnd()
+    public void Derive_CancelledWhileItRuns_StopsLongBeforeItsEnd()
     {
         byte[] output = new byte[32];
         using var source = new CancellationTokenSource();
+        int slices = 0;
 
-        // Without the cancellation, 200000 passes would take minutes.
-        Task running = Task.Run(() => Argon2id.Derive("password"u8, "saltsalt"u8, 8192, 200_000, 4, output, source.Token));
-        await source.CancelAsync();
+        // 100 passes have 400 slices. The sixth is in the second pass.
+        void CancelAfterSix()
+        {
+            if (++slices == 6)
+            {
+                source.Cancel();
+            }
+        }
 
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running.WaitAsync(TimeSpan.FromMinutes(1)));
+        Assert.Throws<OperationCanceledException>(() =>
+            Argon2id.Derive(RfcInput(), new Argon2Cost(256, 100, 4), output, BlockMixer.Best, CancelAfterSix, source.Token)
+        );
+        Assert.Equal(6, slices);
         Assert.Equal(new byte[32], output);
     }
 
