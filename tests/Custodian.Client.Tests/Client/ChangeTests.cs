@@ -116,7 +116,7 @@ public sealed class ChangeTests
             node.Rules.PendingHold = TimeSpan.FromSeconds(60);
         }
 
-        for (int round = 0; round < 4; round++)
+        for (int round = 1; round <= Effort.Times(1, 8); round++)
         {
             set.Subject = $"user-{round}";
             await set.EnrolAsync(Key, "old");

@@ -13,19 +13,19 @@ public sealed class InterruptedChangeTests
     /// The device dies when k calls of the change have reached a node, for every k. Afterwards the old or the new secret must recover the
     /// key, and another change must work.
     /// </summary>
+    /// <param name="step">The step in which it dies.</param>
+    /// <param name="sample">The values of k for a short run.</param>
     [Theory]
-    [InlineData("Prepare")]
-    [InlineData("Deposit")]
-    [InlineData("Activate")]
-    [InlineData("Retire")]
-    public async Task ChangeSecret_DeviceDiesInAStep_OldOrNewSecretRecoversAndChangingAgainWorks(string step)
+    [InlineData("Prepare", 4)]
+    [InlineData("Deposit", 2, 3)]
+    [InlineData("Activate", 2)]
+    [InlineData("Retire", 2)]
+    public async Task ChangeSecret_DeviceDiesInAStep_OldOrNewSecretRecoversAndChangingAgainWorks(string step, params int[] sample)
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        set.ExpectedWarnings.Add("Attempts at record");
-        for (int calls = 0; calls <= 4; calls++)
+        foreach (int calls in Effort.IsWhole ? All : sample)
         {
-            set.Subject = $"user-{calls}";
-            set.Heal();
+            await using ScriptedSet set = await ScriptedSet.StartAsync();
+            set.ExpectedWarnings.Add("Attempts at record");
             await set.EnrolAndDieInAChangeAsync(step, calls);
 
             string secret = await WorkingSecretAsync(set);

@@ -84,8 +84,9 @@ public sealed class LiarTests
         await set.EnrolAsync(Key, "secret");
         set[Liar].Script.Describe = answer => LieIn(lie, answer);
 
-        AccountDescription described = await set.NewClient().DescribeAsync();
-        using RecoverResult recovered = await set.NewClient().RecoverAsync("secret");
+        CustodianClient client = set.NewClient();
+        AccountDescription described = await client.DescribeAsync();
+        using RecoverResult recovered = await client.RecoverAsync("secret");
 
         await recovered.Settlement;
         Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));

@@ -1,3 +1,5 @@
+using Custodian.Client.Accounts;
+using Custodian.Client.Operations;
 using Custodian.Protocol;
 using Wire = Custodian.Protocol.Wire;
 
@@ -21,7 +23,7 @@ public sealed class PartialViewTests
                     Generation = 1UL << 16,
                 }
             );
-        await set.EnrolAsync(Key, "secret");
+        (await set.NewClient().EnrollAsync(Key, "secret")).Dispose();
         set[0].Script.Describe = answer => answer.Records.Clear();
         TaskCompletionSource others = new();
         set[2].Script.Before = (method, _) => method == "Describe" ? others.Task : Task.CompletedTask;
@@ -69,7 +71,7 @@ public sealed class PartialViewTests
 
         using RecoverResult recovered = await set.NewClient(o => o.TimeProvider = clock)
             .RecoverAsync("secret")
-            .WaitAsync(TimeSpan.FromSeconds(30), TimeProvider.System);
+            .WaitAsync(Patience.Limit, TimeProvider.System);
 
         Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
     }
@@ -84,11 +86,16 @@ public sealed class PartialViewTests
             set[i].Script.Describe = answer => answer.Records[0].RetryAfterMs = seconds * 1000L;
         }
 
-        Steps progress = HoldBackTheThird(set);
+        TaskCompletionSource third = HoldBackTheThird(set);
+        TestClock clock = new();
+        TimeSpan grace = TimeSpan.FromHours(1);
 
-        var locked = await Assert.ThrowsAsync<LockedException>(() => set.NewClient().RecoverAsync("secret", progress));
+        Task<RecoverResult> recovering = set.NewClient(o => (o.TimeProvider, o.SlowNodeGrace) = (clock, grace)).RecoverAsync("secret");
+        await clock.WaitsAsync(wait => wait == grace);
+        third.SetResult();
 
-        Assert.InRange(locked.Delay!.Value, TimeSpan.FromSeconds(20), TimeSpan.FromSeconds(30));
+        var locked = await Assert.ThrowsAsync<LockedException>(() => recovering);
+        Assert.Equal(TimeSpan.FromSeconds(30), locked.Delay);
     }
 
     [Fact]
@@ -102,11 +109,21 @@ public sealed class PartialViewTests
             set.At(i).In(Wire.RecordState.Superseded)!.Delay = TimeSpan.FromSeconds(oldDelay);
         }
 
-        Steps progress = HoldBackTheThird(set);
+        TaskCompletionSource third = HoldBackTheThird(set);
+        CustodianClientOptions options = TestCustodians.OptionsFor(set.Subject).BePatient();
+        options.SlowNodeGrace = TimeSpan.Zero;
+        await using ClientCore core = new(set.Custodians(), options);
+        using AccountQuery query = AccountQuery.Start(new Operation(core, new GuardedProgress(null, core.Log)));
+        await Eventually.HoldsAsync(() => query.View().Nodes.Length == 2);
 
-        using RecoverySession session = await set.NewClient(o => o.SlowNodeGrace = TimeSpan.Zero).PrepareRecoveryAsync(progress);
+        // Without a grace, this returns at once if the two answers are enough.
+        Task enough = query.EnoughAsync(isShown: true, default);
+        Assert.False(enough.IsCompleted);
+        third.SetResult();
+        await enough;
 
-        Assert.Equal((1UL, TimeSpan.Zero), (session.Record.Generation, session.Delay));
+        HeldRecord next = query.View().Next!;
+        Assert.Equal((1UL, TimeSpan.Zero), (next.Header.Generation, next.Wait));
     }
 
     [Fact]
@@ -216,20 +233,12 @@ public sealed class PartialViewTests
         Assert.False(wrong.IsCertain);
     }
 
-    /// <summary>The third node answers only some time after the client has heard the other two.</summary>
-    private static Steps HoldBackTheThird(ScriptedSet set)
+    /// <summary>The third node describes the account only when the test releases it.</summary>
+    private static TaskCompletionSource HoldBackTheThird(ScriptedSet set)
     {
-        TaskCompletionSource released = new();
-        int described = 0;
+        TaskCompletionSource released = new(TaskCreationOptions.RunContinuationsAsynchronously);
         set[2].Script.Before = (method, _) => method == "Describe" ? released.Task : Task.CompletedTask;
-        return new Steps(step =>
-        {
-            if (step is { Stage: CustodyStage.Describing, Node: not null } && Interlocked.Increment(ref described) == 2)
-            {
-                Task pause = Task.Delay(TimeSpan.FromMilliseconds(300), TimeProvider.System);
-                _ = pause.ContinueWith(_ => released.SetResult(), TaskScheduler.Default);
-            }
-        });
+        return released;
     }
 
     /// <summary>Nodes 1 to 3 hold the old record, because its deletion failed. Nodes 4 to 6 hold the new one.</summary>

@@ -74,11 +74,12 @@ public sealed class TwoSecretsTests
         set.ExpectedWarnings.Add("Attempts at record");
         await set.EnrolAndDieInAKeyChangeAsync(step, 0);
         HeldState state = HeldState.Of(set);
+        CustodianClient client = set.NewClient();
         List<string> lines = ["new  | old  | the secret gives               | a change after that"];
         foreach ((string newLock, string oldLock) in Locks.SelectMany(_ => Locks, (newLock, oldLock) => (newLock, oldLock)))
         {
             state.Restore(newLock, oldLock);
-            (string gives, string change) = await RecoverAndChangeAsync(set.NewClient());
+            (string gives, string change) = await RecoverAndChangeAsync(client);
             lines.Add($"{newLock} | {oldLock} | {gives, -30} | {change}");
         }
 
@@ -134,6 +135,7 @@ public sealed class TwoSecretsTests
         set.ExpectedWarnings.Add("Attempts at record");
         await set.EnrolAndDieInAChangeAsync(step, 0);
         HeldState state = HeldState.Of(set);
+        CustodianClient client = set.NewClient();
         List<string> lines = ["new  | old  | shown           | new secret              | old secret              | another secret"];
         foreach (string newLock in Locks)
         {
@@ -144,7 +146,7 @@ public sealed class TwoSecretsTests
                 for (int i = 0; i < Secrets.Length; i++)
                 {
                     state.Restore(newLock, oldLock);
-                    using RecoverySession session = await set.NewClient().PrepareRecoveryAsync();
+                    using RecoverySession session = await client.PrepareRecoveryAsync();
                     shown = session.Delay is { } wait ? $"{session.AttemptsLeft} left{(wait > TimeSpan.Zero ? " in 30 s" : "")}" : "none";
                     results[i] = await RecoverAsync(session, Secrets[i]);
                 }

@@ -11,7 +11,7 @@ public sealed class HeaderMalleabilityTests
     public void TryParse_RandomMutations_AreRefusedOrAreTheirOwnOnlySerialisation()
     {
         int accepted = 0;
-        int rounds = Effort.Times(6_000, 60_000);
+        int rounds = Effort.Times(2_000, 60_000);
         foreach (byte[] mutated in Mutants.Of(Good, rounds, "header mutations", mostChanges: 1))
         {
             if (Header.TryParse(mutated, out Header? header, out FieldFault? fault))
@@ -33,7 +33,7 @@ public sealed class HeaderMalleabilityTests
     public void TryParse_RandomBytes_AreRefused()
     {
         Draws random = new("random headers");
-        for (int i = 0; i < Effort.Times(5_000, 50_000); i++)
+        for (int i = 0; i < Effort.Times(1_000, 50_000); i++)
         {
             Assert.False(Header.TryParse(random.Bytes(random.Next(3000)), out _, out _));
         }

@@ -11,21 +11,17 @@ internal static class DyingDevice
     /// <summary>The new key for a change of the key.</summary>
     internal static byte[] NewerKey { get; } = RepeatableBytes.Of("newer private key", 64);
 
-    /// <summary>Blocks all calls after this many calls of a step have taken effect.</summary>
+    /// <summary>The call of a step takes effect at this many nodes, the first ones. No later call takes effect.</summary>
     private static void DieAt(this ScriptedSet set, string step, int calls)
     {
-        int made = 0;
-        bool isDead = false;
-        Lock counting = new();
-        foreach (ScriptedNode node in set.Nodes)
+        foreach ((int number, ScriptedNode node) in set.Nodes.Index())
         {
+            bool isDead = false;
             node.Script.Before = (method, _) =>
             {
-                lock (counting)
-                {
-                    isDead |= method == step && made++ >= calls;
-                    return isDead ? throw RefusedCall.Because(RefusalReason.StorageUnavailable) : Task.CompletedTask;
-                }
+                bool arrives = !isDead && (method != step || number < calls);
+                isDead |= method == step;
+                return arrives ? Task.CompletedTask : throw RefusedCall.Because(RefusalReason.StorageUnavailable);
             };
         }
     }
@@ -41,13 +37,8 @@ internal static class DyingDevice
     /// <summary>
     /// Enrols the key with the secret "old". Then the device dies during the change to "new". Afterwards all nodes work again.
     /// </summary>
-    internal static async Task EnrolAndDieInAChangeAsync(this ScriptedSet set, string step, int calls)
-    {
-        (await set.EnrolAsync(Key, "old")).Dispose();
-        set.DieAt(step, calls);
-        await set.ChangeOnADyingDeviceAsync(client => client.ChangeSecretAsync("old", "new"));
-        set.Heal();
-    }
+    internal static Task EnrolAndDieInAChangeAsync(this ScriptedSet set, string step, int calls) =>
+        set.EnrolAndDieAsync("old", step, calls, "change the secret", client => client.ChangeSecretAsync("old", "new"));
 
     /// <summary>The key is enrolled, and the device dies in the change to the newer key, which keeps the secret.</summary>
     /// <param name="set">The nodes.</param>
@@ -55,23 +46,32 @@ internal static class DyingDevice
     /// <param name="calls">How many of its calls have taken effect.</param>
     /// <param name="key">Another key in the place of the newer one.</param>
     /// <param name="newSecret">Another secret for the newer key.</param>
-    internal static async Task EnrolAndDieInAKeyChangeAsync(
+    internal static Task EnrolAndDieInAKeyChangeAsync(
         this ScriptedSet set,
         string step,
         int calls,
         byte[]? key = null,
         string newSecret = "secret"
-    )
-    {
-        (await set.EnrolAsync(Key, "secret")).Dispose();
-        set.DieAt(step, calls);
-        await set.ChangeOnADyingDeviceAsync(async client =>
+    ) => set.EnrolAndDieAsync("secret", step, calls, $"change to {Convert.ToHexString(key ?? NewerKey)} with {newSecret}", async client =>
         {
             using RecoverResult recovered = await client.RecoverAsync("secret");
             return await client.ReplaceAsync(recovered, key ?? NewerKey, newSecret);
         });
-        set.Heal();
-    }
+
+    private static async Task EnrolAndDieAsync(
+        this ScriptedSet set,
+        string secret,
+        string step,
+        int calls,
+        string name,
+        Func<CustodianClient, Task<EnrollResult>> change
+    ) => await StartingPoint.ReachAsync(set, $"die after {calls} of {step}: {name}", async own =>
+        {
+            (await own.EnrolAsync(Key, secret)).Dispose();
+            own.DieAt(step, calls);
+            await own.ChangeOnADyingDeviceAsync(change);
+            return [];
+        });
 
     private static async Task ChangeOnADyingDeviceAsync(this ScriptedSet set, Func<CustodianClient, Task<EnrollResult>> change)
     {
@@ -88,11 +88,12 @@ internal static class DyingDevice
     internal static async Task<List<string>> WorkingSecretsAsync(this ScriptedSet set, params string[] secrets)
     {
         List<string> working = [];
+        CustodianClient client = set.NewClient();
         foreach (string secret in secrets)
         {
             try
             {
-                using RecoverResult recovered = await set.NewClient().RecoverAsync(secret);
+                using RecoverResult recovered = await client.RecoverAsync(secret);
                 await recovered.Settlement;
                 Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
                 working.Add(secret);

@@ -72,15 +72,15 @@ internal sealed class ScriptedSet : IAsyncDisposable
         return client;
     }
 
-    /// <summary>Enrols with a separate client. Returns the owner key.</summary>
-    internal async Task<SecretBytes> EnrolAsync(byte[] key, string secret)
-    {
-        await using CustodianClient client = NewClient();
-        using EnrollResult enrolled = await client.EnrollAsync(key, secret, new EnrollOptions { Label = "test key" });
-        byte[] ownerKey = new byte[enrolled.OwnerKey.Length];
-        enrolled.OwnerKey.CopyTo(ownerKey);
-        return new SecretBytes(ownerKey);
-    }
+    /// <summary>Gives the nodes an enrolment by another device, as a <see cref="StartingPoint"/>. Returns the owner key.</summary>
+    internal async Task<SecretBytes> EnrolAsync(byte[] key, string secret) =>
+        new(await StartingPoint.ReachAsync(this, $"enrol {Convert.ToHexString(key)} with {secret}", async set =>
+            {
+                using EnrollResult enrolled = await set.NewClient().EnrollAsync(key, secret, new EnrollOptions { Label = "test key" });
+                byte[] ownerKey = new byte[enrolled.OwnerKey.Length];
+                enrolled.OwnerKey.CopyTo(ownerKey);
+                return ownerKey;
+            }));
 
     /// <summary>The user's records at a node.</summary>
     internal AccountAtNode At(int node) => Nodes[node].Rules.Account(Account);
