@@ -24,7 +24,7 @@ public sealed class DevelopmentTests : IDisposable
             "set.json",
             """{ "nodes": [ { "node_id": "node-1.eu" }, { "node_id": "node-2.us", "address": "not yet" } ] }"""
         );
-        long before = DateTimeOffset.FromUnixTimeSeconds(TimeProvider.System.GetUtcNow().ToUnixTimeSeconds()).ToUnixTimeSeconds();
+        long before = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds();
 
         int status = await new Console().RunAsync(
             "dev-token",
@@ -51,7 +51,7 @@ public sealed class DevelopmentTests : IDisposable
             Assert.Equal("@user", claims.GetProperty("sub").GetString());
             Assert.Equal("custody", claims.GetProperty("scope").GetString());
             Assert.Equal(900, claims.GetProperty("exp").GetInt64() - claims.GetProperty("iat").GetInt64());
-            Assert.InRange(claims.GetProperty("iat").GetInt64(), before, before + 60);
+            Assert.InRange(claims.GetProperty("iat").GetInt64(), before, TimeProvider.System.GetUtcNow().ToUnixTimeSeconds());
         }
     }
 

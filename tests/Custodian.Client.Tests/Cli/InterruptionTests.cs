@@ -104,14 +104,30 @@ public sealed class InterruptionTests : IAsyncLifetime
         Assert.Contains(hint, messages, StringComparison.Ordinal);
     }
 
-    /// <summary>Runs a command. Interrupts it when a call of this method reaches the last node.</summary>
+    /// <summary>
+    /// Runs a command. Interrupts it when a call of this method has taken effect at all nodes, and before any of them answers. So no such
+    /// call arrives after the command has ended.
+    /// </summary>
     private async Task<(int Status, string Messages)> InterruptAsync(string method, string input, string command, params string[] arguments)
     {
         using CancellationTokenSource interruption = new();
-        NodeScript script = _custody.Set[4].Script;
-        script.Before = (called, _) => called == method ? interruption.CancelAsync() : Task.CompletedTask;
+        TaskCompletionSource interrupted = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        int missing = _custody.Set.Nodes.Count;
+        foreach (ScriptedNode node in _custody.Set.Nodes)
+        {
+            node.Script.After = called =>
+            {
+                if (called == method && Interlocked.Decrement(ref missing) == 0)
+                {
+                    interruption.Cancel();
+                    interrupted.SetResult();
+                }
+
+                return called == method ? interrupted.Task : Task.CompletedTask;
+            };
+        }
+
         (int status, _, string messages) = await _custody.SayAsync(input, command, arguments, interruption.Token);
-        script.Before = (_, _) => Task.CompletedTask;
         return (status, messages);
     }
 }

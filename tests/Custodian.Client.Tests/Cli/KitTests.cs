@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Custodian.Cli;
@@ -16,6 +15,7 @@ public sealed class KitTests : IDisposable
 {
     private readonly CustodyAtHome _home = new();
     private readonly CustodyAtHome _newDevice = new();
+    private readonly Draws _pins = new("pins of a kit");
 
     private string Page => _home.Folder["kit.html"];
 
@@ -36,9 +36,9 @@ public sealed class KitTests : IDisposable
         await MakePageAsync();
 
         await AssertLeadsBackAsync(Page);
-        await File.AppendAllTextAsync(Page, "older");
+        await File.AppendAllTextAsync(Page, "an older page");
         Assert.Equal(ExitCode.Done, (await _home.RunAsync(["kit", "--out", Page])).Status);
-        Assert.DoesNotContain("older", await File.ReadAllTextAsync(Page), StringComparison.Ordinal);
+        Assert.DoesNotContain("an older page", await File.ReadAllTextAsync(Page), StringComparison.Ordinal);
         await File.WriteAllTextAsync(Page, "<!DOCTYPE html>\n<title>Another page</title>");
         Assert.Equal(ExitCode.Output, (await _home.RunAsync(["kit", Page])).Status);
         Assert.Equal(ExitCode.Done, (await _home.RunAsync(["kit", "--out", Page, "--force"])).Status);
@@ -150,7 +150,7 @@ public sealed class KitTests : IDisposable
         Assert.Contains(unfolded, line => line.EndsWith($"those of {longName}.", StringComparison.Ordinal));
     }
 
-    private static string Pin() => Convert.ToBase64String(RandomNumberGenerator.GetBytes(32));
+    private string Pin() => Convert.ToBase64String(_pins.Bytes(32));
 
     /// <summary>A kit whose content needs several codes.</summary>
     private static KitContent Kit() =>

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Custodian.Cli.Commands.Vault;
 using Custodian.Vault;
 using Custodian.Vault.Protocol;
@@ -86,6 +87,6 @@ public sealed class ProposalTests
     public void LastDay_OfAText_EndsWithTheDay(string text, string? end)
     {
         var clock = new TestClock(new DateTimeOffset(2026, 12, 20, 1, 0, 0, default));
-        Assert.Equal(end, LastDay.Parse(text, clock)?.ToString("yyyy-MM-dd", null));
+        Assert.Equal(end, LastDay.Parse(text, clock)?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture));
     }
 }

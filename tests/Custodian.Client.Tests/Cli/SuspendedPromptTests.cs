@@ -45,7 +45,7 @@ public sealed class SuspendedPromptTests : IDisposable
         _terminal.Type("something else\n");
         Assert.Contains("the two secrets differ", await _terminal.SeeAsync(Prompt), StringComparison.Ordinal);
         _terminal.Type("exit\n");
-        await shell.WaitForExitAsync();
+        await shell.WaitForExitAsync().WaitAsync(Patience.Limit);
     }
 
     [Fact]
@@ -64,7 +64,7 @@ public sealed class SuspendedPromptTests : IDisposable
 
         Assert.Contains("nothing was deleted", await _terminal.SeeAsync(Prompt), StringComparison.Ordinal);
         _terminal.Type("exit\n");
-        await shell.WaitForExitAsync();
+        await shell.WaitForExitAsync().WaitAsync(Patience.Limit);
     }
 
     /// <summary>Starts a shell that controls its own terminal, as after a login. Ctrl-Z works only there.</summary>

@@ -162,18 +162,14 @@ public sealed class TokenSourceTests : IDisposable
             $"echo $$ >'{started}.part'; mv '{started}.part' '{started}'; exec tail -f /dev/null",
             new Console().CommandEnvironment()
         );
-        using FileSystemWatcher watcher = new(_folder.Path);
-        TaskCompletionSource seen = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        watcher.Renamed += (_, _) => seen.TrySetResult();
-        watcher.EnableRaisingEvents = true;
         Task<string> asking = tokens.GetAsync(Node, cancel.Token).AsTask();
-        await seen.Task.WaitAsync(TimeSpan.FromSeconds(30));
+        await Eventually.HoldsAsync(() => File.Exists(started));
 
         using var process = Process.GetProcessById(int.Parse(await File.ReadAllTextAsync(started), CultureInfo.InvariantCulture));
 
         await cancel.CancelAsync();
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => asking);
-        await process.WaitForExitAsync().WaitAsync(TimeSpan.FromSeconds(30));
+        await process.WaitForExitAsync().WaitAsync(Patience.Limit);
     }
 }

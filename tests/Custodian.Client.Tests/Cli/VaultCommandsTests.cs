@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Custodian.Cli.Commands;
@@ -9,6 +10,12 @@ namespace Custodian.Client.Tests.Cli;
 public sealed class VaultCommandsTests : IAsyncLifetime
 {
     private const string Birth = "1990-04-17";
+
+    // A date, because "30d" would mean another day if midnight came between the question and the consent.
+    private static readonly string NextMonth = TimeProvider
+        .System.GetUtcNow()
+        .AddDays(30)
+        .ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 
     private TestVault _vault = null!;
     private CustodyWithVault _anna = null!;
@@ -133,7 +140,7 @@ public sealed class VaultCommandsTests : IAsyncLifetime
     public async Task Share_AfterAnAsk_IsReadLoggedAndWithdrawn()
     {
         await AskForBirthAsync();
-        string[] share = ["share", "Date of birth", "--ask", "1", "--until", "30d"];
+        string[] share = ["share", "Date of birth", "--ask", "1", "--until", NextMonth];
         (int status, string output, _) = await _anna.SayAsync([.. share, "--json"]);
         Assert.Equal(1, status);
         JsonElement question = JsonDocument.Parse(output).RootElement;
@@ -160,7 +167,7 @@ public sealed class VaultCommandsTests : IAsyncLifetime
     {
         await AskForBirthAsync();
         await _bank.DoAsync("ask", "anna", "address", "--for", "to write to you", "--by", "Example Bank, 1 High Street");
-        string[] share = ["share", "Date of birth", "--ask", "1", "--until", "30d", "--json"];
+        string[] share = ["share", "Date of birth", "--ask", "1", "--until", NextMonth, "--json"];
         string code = JsonDocument.Parse((await _anna.SayAsync(share)).Output).RootElement.GetProperty("agree").GetString()!;
         Assert.Equal(0, (await _anna.SayAsync([.. share, "--agree", code])).Status);
         JsonElement left = Assert.Single((await _anna.DoAsync("asks")).GetProperty("asks").EnumerateArray());
@@ -268,7 +275,7 @@ public sealed class VaultCommandsTests : IAsyncLifetime
     public async Task ContactRemove_OfAContactWhoMayReadSomething_EndsThat()
     {
         await AskForBirthAsync();
-        string[] share = ["share", "Date of birth", "--ask", "1", "--until", "30d", "--json"];
+        string[] share = ["share", "Date of birth", "--ask", "1", "--until", NextMonth, "--json"];
         string code = JsonDocument.Parse((await _anna.SayAsync(share)).Output).RootElement.GetProperty("agree").GetString()!;
         Assert.Equal(0, (await _anna.SayAsync([.. share, "--agree", code])).Status);
 

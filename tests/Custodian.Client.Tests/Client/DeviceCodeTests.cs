@@ -6,7 +6,6 @@ using Custodian.Protocol;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.Logging;
 
 namespace Custodian.Client.Tests;
 
@@ -18,8 +17,7 @@ public sealed class DeviceCodeTests : IAsyncLifetime
 
     public DeviceCodeTests()
     {
-        WebApplicationBuilder builder = WebApplication.CreateSlimBuilder();
-        builder.Logging.ClearProviders();
+        WebApplicationBuilder builder = TestServer.CreateBuilder();
         builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, 0));
         _server = builder.Build();
         _server.Run(AnswerAsync);

@@ -157,16 +157,12 @@ public sealed class EnrolTests
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
         using CancellationTokenSource cancelling = new();
-        set[3].Script.Before = async (called, _) =>
+        set[3].Script.After = async called =>
         {
-            // Waits until all other nodes have begun their Deposit. Otherwise a Deposit could arrive after the Delete.
-            while (called == "Deposit" && All.Any(i => i != 3 && set.At(i).Records.Count == 0))
-            {
-                await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, CancellationToken.None);
-            }
-
             if (called == method)
             {
+                // Waits until all nodes have stored their Deposit. Otherwise a Deposit could arrive after the Delete.
+                await Eventually.HoldsAsync(() => called != "Deposit" || All.All(i => set.At(i).Records.Count > 0));
                 await cancelling.CancelAsync();
             }
         };

@@ -45,7 +45,7 @@ public sealed class HostileBytesTests
         await set.EnrolAsync(Key, "secret");
         set[0].Script.Refuse(Refusal(Convert.FromHexString("1AFFFFFFFF07")), method);
 
-        CheckResult check = await set.NewClient().CheckAsync("secret").WaitAsync(TimeSpan.FromMinutes(2));
+        CheckResult check = await set.NewClient().CheckAsync("secret").WaitAsync(Patience.Limit);
 
         Assert.Equal(method == "Describe" ? 3 : 2, check.Settlement.Confirmed.Length);
     }
@@ -58,7 +58,7 @@ public sealed class HostileBytesTests
         await set.EnrolAsync(Key, "secret");
         set[0].Script.Evaluate = (_, answer) => answer.MergeFrom(Groups(100));
 
-        CheckResult check = await set.NewClient().CheckAsync("secret").WaitAsync(TimeSpan.FromMinutes(2));
+        CheckResult check = await set.NewClient().CheckAsync("secret").WaitAsync(Patience.Limit);
 
         Assert.Equal([set[0].Id], check.Settlement.Faulty.ToArray());
     }

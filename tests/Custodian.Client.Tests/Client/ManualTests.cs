@@ -14,7 +14,7 @@ public sealed class ManualTests
 
         await using CustodianClient client = new(
             custodians,
-            new CustodianClientOptions { Token = (node, ct) => TokenAsync(node.Value, ct) }
+            new CustodianClientOptions { Token = (node, ct) => TokenAsync(node.Value, ct) }.BePatient()
         );
         using EnrollResult enrolled = await client.EnrollAsync(privateKey, pin, new EnrollOptions { Label = "signing key" });
 

@@ -157,7 +157,7 @@ public sealed class MarkedSecretTests : IAsyncLifetime
             Stretching = new StretchingCost(19456, 1, 1),
             MaxAttempts = maxAttempts,
         };
-        await using ClientCore core = new(_set.Custodians(), options);
+        await using ClientCore core = new(_set.Custodians(), options.BePatient());
 
         // The connections already use the real time, because the nodes' certificates are valid today.
         core.Options.TimeProvider = new TestClock(DateTimeOffset.Parse(created + "Z", CultureInfo.InvariantCulture));

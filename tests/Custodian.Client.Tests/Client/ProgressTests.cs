@@ -72,7 +72,7 @@ public sealed class ProgressTests
         Task<bool> call = progress.DuringAsync(() =>
         {
             _ = Task.Run(() => ReportAsync(progress, CustodyStage.Describing));
-            held.Begun.Wait();
+            Assert.True(held.Begun.Wait(Patience.Limit));
             return Task.FromResult(true);
         });
 
@@ -97,7 +97,7 @@ public sealed class ProgressTests
         public void Report(CustodyProgress value)
         {
             Begun.Set();
-            Released.Wait();
+            Assert.True(Released.Wait(Patience.Limit));
         }
 
         public void Dispose()

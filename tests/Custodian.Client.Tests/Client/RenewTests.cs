@@ -19,7 +19,9 @@ public sealed class RenewTests
         set.At(1).Records.Clear();
         await set[4].StopAsync();
 
-        using RecoverResult recovered = await set.NewClient().RecoverAsync(Secret);
+        // A session waits until all nodes have answered or failed.
+        using RecoverySession session = await set.NewClient().PrepareRecoveryAsync();
+        using RecoverResult recovered = await session.RecoverAsync(Secret);
         await recovered.Settlement;
 
         Assert.Equal(set[1].Id, Assert.Single(recovered.MissingAt));

@@ -125,7 +125,7 @@ public sealed class RecordChoiceTests
     /// Two liars sign each record with the owner keys of the two records before it. So the number of paths grows like the Fibonacci
     /// numbers.
     /// </summary>
-    [Fact(Timeout = 120_000)]
+    [Fact]
     public async Task Choose_RecordsTiedTogetherInManyWays_TakesNoLongerForIt()
     {
         SampleRecord[] chain = [.. Enumerable.Range(1, 32).Select(g => SampleRecord.Create((ulong)g + 1, nodes: 2, threshold: 2))];
@@ -139,7 +139,7 @@ public sealed class RecordChoiceTests
                 ),
         ];
 
-        RecordChoice choice = await Task.Run(() => RecordChoice.Choose(SampleRecord.Views(2, shown)));
+        RecordChoice choice = await Task.Run(() => RecordChoice.Choose(SampleRecord.Views(2, shown))).WaitAsync(Patience.Limit);
 
         Assert.Equal(stranger.Header.RecordId, choice.Chosen?.Header.RecordId);
     }

@@ -124,7 +124,9 @@ public sealed class ProxyTests : IAsyncLifetime
         string host = Host
     )
     {
-        CustodianClientOptions options = new() { MaxRetries = 0, ConnectTimeout = TimeSpan.FromSeconds(30) };
+        // The clock stands still, so the head start of the direct way never ends.
+        CustodianClientOptions options = new CustodianClientOptions().BePatient();
+        (options.MaxRetries, options.TimeProvider) = (0, _clock);
         using NodeConnection connection = new(Node(host), options, NullLogger.Instance, new DeviceNetwork(resolve, proxy));
         Reply<DescribeResponse> reply = await connection.CallAsync(
             (stub, call) => stub.DescribeAsync(new DescribeRequest { SetId = _node.Set.Value }, call),
