@@ -4,8 +4,8 @@ using Custodian.EndToEnd.Tests.Harness;
 namespace Custodian.EndToEnd.Tests.Clients;
 
 /// <summary>
-/// An independent gRPC client (Debian's python3-grpcio) calls a real node: a value, a refusal with details, and a deadline. This shows that
-/// the node follows the gRPC standard. A client with the same library as the node could share its mistakes.
+/// An independent gRPC client (Debian's python3-grpcio) calls a real node: a value, and refusals with details. This shows that the node
+/// follows the gRPC standard. A client with the same library as the node could share its mistakes.
 /// </summary>
 [Collection(SingleNode.Collection)]
 public sealed class IndependentClientTests(SingleNode one)
@@ -39,14 +39,6 @@ public sealed class IndependentClientTests(SingleNode one)
         Assert.Equal("INVALID_REQUEST", (string?)answer["reason"]);
     }
 
-    [PythonFact]
-    public async Task Deadline_ByPython_IsExceeded()
-    {
-        JsonNode answer = await ProbeAsync("--token", TokenFile(), "deadline");
-
-        Assert.Equal("DEADLINE_EXCEEDED", (string?)answer["status"]);
-    }
-
     private async Task<JsonNode> ProbeAsync(params string[] arguments)
     {
         ProcessOutcome outcome = await ChildProcess.RunAsync(
@@ -59,6 +51,8 @@ public sealed class IndependentClientTests(SingleNode one)
                 one.Realm.CaFile,
                 "--set-id",
                 one.Realm.SetId,
+                "--timeout",
+                $"{(int)Patience.Limit.TotalSeconds}",
                 .. arguments,
             ]
         );

@@ -46,6 +46,14 @@ public sealed class AttackedNode : IAsyncLifetime, ICollectionFixture<AttackedNo
     /// <inheritdoc/>
     public async Task DisposeAsync() => await Realm.DisposeAsync();
 
+    /// <summary>Starts the node again with its usual time-outs for clients that stop, and with further settings.</summary>
+    internal async Task RestartImpatientAsync(params string[] settings)
+    {
+        await Node.KillAsync();
+        Node.Reconfigure(configuration => configuration.Remove("limits"));
+        await Node.StartAsync(settings);
+    }
+
     /// <summary>Recovers the user's key on a new device.</summary>
     internal async Task RecoverAsync()
     {

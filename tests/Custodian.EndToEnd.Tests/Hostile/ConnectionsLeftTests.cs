@@ -18,8 +18,7 @@ public sealed class ConnectionsLeftTests : IAsyncLifetime
     public async Task InitializeAsync()
     {
         await _attacked.InitializeAsync();
-        await _attacked.Node.KillAsync();
-        await _attacked.Node.StartAsync($"limits:connections={ConcurrencyLimit}");
+        await _attacked.RestartImpatientAsync($"limits:connections={ConcurrencyLimit}");
     }
 
     public async Task DisposeAsync() => await _attacked.DisposeAsync();
@@ -47,7 +46,7 @@ public sealed class ConnectionsLeftTests : IAsyncLifetime
     /// <summary>Whether the user can recover again. The node needs its timeouts to clear the attackers' connections.</summary>
     private async Task<bool> RecoversInTimeAsync()
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(45), TimeProvider.System);
+        using var patience = new CancellationTokenSource(Patience.Limit, TimeProvider.System);
         while (!patience.IsCancellationRequested)
         {
             try

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Sockets;
 
 namespace Custodian.EndToEnd.Tests.Hostile;
@@ -33,10 +34,15 @@ internal sealed class Floods(string address, string caFile, string token, int vo
 
     private readonly byte[] _block = Http2Connection.Call(Describe, ("authorization", $"Bearer {token}"));
     private readonly Draws _draws = new("hostile/floods");
+    private readonly IPAddress _from = Http2Connection.NewAttacker();
     private int _sent;
+    private int _holding;
 
     /// <summary>The number of frames or connections sent so far.</summary>
     internal int Sent => Volatile.Read(ref _sent);
+
+    /// <summary>The number of attackers whose whole volume has reached the node, and who now only keep their connections open.</summary>
+    internal int Holding => Volatile.Read(ref _holding);
 
     /// <summary>Every attack by name.</summary>
     internal static IReadOnlyDictionary<string, Func<Floods, CancellationToken, Task>> All { get; } =
@@ -93,15 +99,17 @@ internal sealed class Floods(string address, string caFile, string token, int vo
     {
         try
         {
-            await using Http2Connection connection = await Http2Connection.OpenAsync(address, caFile, settings);
+            await using Http2Connection connection = await Http2Connection.OpenAsync(_from, address, caFile, settings);
             await connection.WriteAsync(first);
             for (int sent = 0; sent < volume; sent += Batch)
             {
-                await connection.WriteAsync(Frames(sent, frame)).WaitAsync(ended);
+                // The batch counts first, because the node may hang up in the middle of it.
                 Interlocked.Add(ref _sent, Batch);
+                await connection.WriteAsync(Frames(sent, frame)).WaitAsync(ended);
             }
 
-            await connection.DrainAsync(ended);
+            await connection.CatchUpAsync(ended);
+            await HoldOnAsync(connection.DrainAsync(ended));
         }
         catch (Exception over) when (over is IOException or SocketException or OperationCanceledException)
         {
@@ -131,13 +139,14 @@ internal sealed class Floods(string address, string caFile, string token, int vo
         {
             for (int i = 0; i < HeldConnections; i++)
             {
-                Http2Connection connection = await Http2Connection.OpenAsync(address, caFile);
+                Http2Connection connection = await Http2Connection.OpenAsync(_from, address, caFile);
                 held.Add(connection);
                 await fill(connection, ended);
                 Interlocked.Add(ref _sent, StreamsOfAConnection);
             }
 
-            await Task.WhenAll(held.Select(c => c.DrainAsync(ended)));
+            await Task.WhenAll(held.Select(c => c.CatchUpAsync(ended)));
+            await HoldOnAsync(Task.WhenAll(held.Select(c => c.DrainAsync(ended))));
         }
         catch (Exception over) when (over is IOException or SocketException or OperationCanceledException)
         {
@@ -149,6 +158,19 @@ internal sealed class Floods(string address, string caFile, string token, int vo
             {
                 await connection.DisposeAsync();
             }
+        }
+    }
+
+    private async Task HoldOnAsync(Task end)
+    {
+        Interlocked.Increment(ref _holding);
+        try
+        {
+            await end;
+        }
+        finally
+        {
+            Interlocked.Decrement(ref _holding);
         }
     }
 
@@ -170,13 +192,13 @@ internal sealed class Floods(string address, string caFile, string token, int vo
         {
             for (int i = 0; i < volume / 10; i++)
             {
-                TcpClient socket = await Http2Connection.DialAsync(address);
+                TcpClient socket = await Http2Connection.DialAsync(_from, address);
                 held.Add(socket);
-                await socket.GetStream().WriteAsync(first, ended);
                 Interlocked.Increment(ref _sent);
+                await socket.GetStream().WriteAsync(first, ended);
             }
 
-            await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, ended);
+            await HoldOnAsync(Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, ended));
         }
         catch (Exception over) when (over is IOException or SocketException or OperationCanceledException)
         {

@@ -32,14 +32,17 @@ public sealed class Http2AbuseTests(AttackedNode attacked, ITestOutputHelper out
         using var ending = new CancellationTokenSource();
         Task[] attackers = [.. Enumerable.Range(0, Attackers).Select(_ => Task.Run(() => Floods.All[name](floods, ending.Token)))];
 
+        // The user recovers while the flood arrives, and again when the node has all of it. The long run also floods for a fixed time.
         long started = Stopwatch.GetTimestamp();
         int recoveries = 0;
-        int least = name is Floods.Held or Floods.HeldChecks ? Attackers * Floods.StreamsHeld : 1;
-        bool Arms() => floods.Sent < least && !attackers.All(a => a.IsCompleted);
-        for (; recoveries < 2 || Arms() || Stopwatch.GetElapsedTime(started) < TimeSpan.FromSeconds(Effort.Times(1, 30)); recoveries++)
+        do
         {
             await attacked.RecoverAsync();
-        }
+            recoveries++;
+        } while (Stopwatch.GetElapsedTime(started) < TimeSpan.FromSeconds(Effort.Times(0, 30)));
+
+        await Eventually.HoldsAsync(() => attackers.Count(a => a.IsCompleted) + floods.Holding == Attackers);
+        await attacked.RecoverAsync();
 
         int peak = attacked.Peak;
         bool over = attackers.All(a => a.IsCompleted);
@@ -47,9 +50,10 @@ public sealed class Http2AbuseTests(AttackedNode attacked, ITestOutputHelper out
         await Task.WhenAll(attackers);
         await attacked.RecoverAsync();
         output.WriteLine(
-            $"seed {Effort.Seed}: {floods.Sent} sent, {recoveries} recoveries in {Stopwatch.GetElapsedTime(started).TotalSeconds:0.0} s, attack over {over}; "
+            $"seed {Effort.Seed}: {floods.Sent} sent, {recoveries + 1} recoveries in {Stopwatch.GetElapsedTime(started).TotalSeconds:0.0} s, attack over {over}; "
                 + $"{before} MiB before, {peak} at most, {attacked.Resident} after"
         );
+        int least = name is Floods.Held or Floods.HeldChecks ? Attackers * Floods.StreamsHeld : 1;
         Assert.True(floods.Sent >= least, $"the attack itself failed: {floods.Sent} sent");
         Assert.False(attacked.Node.Process.HasExited);
         Assert.InRange(peak, 0, attacked.AtRest + Bound);

@@ -30,7 +30,10 @@ internal sealed class Http2Connection : IAsyncDisposable
     internal const byte EndStream = 1;
     internal const byte EndHeaders = 4;
 
-    private static readonly IPAddress Attackers = IPAddress.Parse("127.66.6.6");
+    /// <summary>The content of the ping that <see cref="CatchUpAsync"/> sends. No flood sends it.</summary>
+    private static readonly byte[] Mark = "all read"u8.ToArray();
+
+    private static int s_addresses;
 
     private readonly TcpClient _socket;
     private readonly SslStream _tls;
@@ -40,22 +43,33 @@ internal sealed class Http2Connection : IAsyncDisposable
 
     private Http2Connection(TcpClient socket, SslStream tls) => (_socket, _tls) = (socket, tls);
 
+    /// <summary>
+    /// A loopback address for one attack. The node limits each address, and may still count the connections of the attack before.
+    /// </summary>
+    internal static IPAddress NewAttacker() => new([127, 66, 6, (byte)(Interlocked.Increment(ref s_addresses) % 256)]);
+
     /// <summary>Connects without TLS.</summary>
-    internal static async Task<TcpClient> DialAsync(string address)
+    internal static async Task<TcpClient> DialAsync(IPAddress attacker, string address)
     {
         var node = new Uri(address);
-        var socket = new TcpClient(new IPEndPoint(Attackers, 0));
+        var socket = new TcpClient(new IPEndPoint(attacker, 0));
         await socket.ConnectAsync(IPAddress.Parse(node.Host), node.Port);
         return socket;
     }
 
     /// <summary>Connects, and sends the preface and the settings.</summary>
+    /// <param name="attacker">The address to connect from.</param>
     /// <param name="address">The node's address.</param>
     /// <param name="caFile">The node's certificate authority.</param>
     /// <param name="settings">The identifiers and values of the settings.</param>
-    internal static async Task<Http2Connection> OpenAsync(string address, string caFile, params (ushort Id, uint Value)[] settings)
+    internal static async Task<Http2Connection> OpenAsync(
+        IPAddress attacker,
+        string address,
+        string caFile,
+        params (ushort Id, uint Value)[] settings
+    )
     {
-        TcpClient socket = await DialAsync(address);
+        TcpClient socket = await DialAsync(attacker, address);
         var tls = new SslStream(socket.GetStream());
         SslClientAuthenticationOptions options = RawCaller.Trust(caFile);
         options.TargetHost = new Uri(address).Host;
@@ -118,6 +132,13 @@ internal sealed class Http2Connection : IAsyncDisposable
         }
     }
 
+    /// <summary>Waits until the node has handled all frames so far, or has hung up. A node handles frames in their order.</summary>
+    internal async Task CatchUpAsync(CancellationToken cancellation)
+    {
+        await SendAsync(FrameType.Ping, 0, 0, Mark).WaitAsync(cancellation);
+        while (await ReadAsync(cancellation) is { } frame && !(frame.Type == FrameType.Ping && frame.Payload.SequenceEqual(Mark))) { }
+    }
+
     /// <summary>Reads and drops what comes, until the node has hung up.</summary>
     internal async Task DrainAsync(CancellationToken cancellation)
     {
@@ -138,7 +159,7 @@ internal sealed class Http2Connection : IAsyncDisposable
         return null;
     }
 
-    private async Task<(FrameType Type, int Stream)?> ReadAsync(CancellationToken cancellation)
+    private async Task<(FrameType Type, int Stream, byte[] Payload)?> ReadAsync(CancellationToken cancellation)
     {
         byte[] head = new byte[9];
         try
@@ -152,7 +173,7 @@ internal sealed class Http2Connection : IAsyncDisposable
                 _window += BinaryPrimitives.ReadInt32BigEndian(payload);
             }
 
-            return (type, stream);
+            return (type, stream, payload);
         }
         catch (IOException)
         {

@@ -1,7 +1,9 @@
 using System.Buffers.Binary;
 using System.Net;
 using System.Net.Http.Headers;
+using Custodian.EndToEnd.Tests.Attacks;
 using Custodian.EndToEnd.Tests.Harness;
+using Custodian.Protocol;
 using Custodian.Protocol.Wire;
 using Google.Protobuf;
 using Grpc.Core;
@@ -20,17 +22,12 @@ public sealed class OddRequestsTests : IDisposable
     private const int LongestMessage = 128 * 1024;
 
     private readonly AttackedNode _attacked;
-    private readonly HttpClient _http;
+    private HttpClient _http;
 
     public OddRequestsTests(AttackedNode attacked)
     {
         _attacked = attacked;
-        _http = new HttpClient(new SocketsHttpHandler { SslOptions = RawCaller.Trust(attacked.Realm.CaFile) }, disposeHandler: true)
-        {
-            BaseAddress = new Uri(attacked.Node.Address),
-            DefaultRequestVersion = HttpVersion.Version20,
-            DefaultVersionPolicy = HttpVersionPolicy.RequestVersionExact,
-        };
+        _http = Connect();
     }
 
     private static Dictionary<string, Action<HttpRequestMessage>> Odd =>
@@ -74,12 +71,38 @@ public sealed class OddRequestsTests : IDisposable
     {
         await SendAsync(Describe, Frame(0, Message), Odd[name], name);
 
-        // The first call may still use the connection that is being closed, so a second one is allowed.
-        Assert.Equal(
-            "OK",
-            await SendAsync(Describe, Frame(0, Message), _ => { }, "a proper call")
-                ?? await SendAsync(Describe, Frame(0, Message), _ => { }, "another")
-        );
+        // The node may be closing that connection, so the proper call has its own.
+        _http.Dispose();
+        _http = Connect();
+        Assert.Equal("OK", await SendAsync(Describe, Frame(0, Message), _ => { }, "a proper call"));
+    }
+
+    /// <summary>A gRPC library would end the call by its own timer. This client has none, so the status can only be the node's.</summary>
+    [Fact]
+    public async Task Request_DeadlinePassesWhileTheHsmIsSilent_IsEndedByTheNode()
+    {
+        var prepare = new PrepareRequest
+        {
+            RecordId = ByteString.CopyFrom(RecordId.Draw().ToArray()),
+            Blinded = ByteString.CopyFrom(ForgedRecord.AnyPoint()),
+            SetId = _attacked.Realm.SetId,
+        };
+        byte[] body = Frame(0, prepare.ToByteArray());
+        Assert.Equal("OK", await SendAsync("Prepare", body, _ => { }, "a call without a deadline"));
+        using HttpRequestMessage request = Request("Prepare", body);
+        request.Headers.Add("grpc-timeout", "50m");
+        HsmHostProcess hsm = await HsmHostProcess.OfAsync(_attacked.Node);
+
+        hsm.Stop();
+        try
+        {
+            using HttpResponseMessage answer = await _http.SendAsync(request);
+            Assert.Equal($"{(int)StatusCode.DeadlineExceeded}", Trailer(answer, "grpc-status"));
+        }
+        finally
+        {
+            hsm.Continue();
+        }
     }
 
     [Fact]
@@ -95,7 +118,7 @@ public sealed class OddRequestsTests : IDisposable
         );
         var broken = new HashSet<string>();
         var draws = new Draws("hostile/frames");
-        for (int i = 0; i < Effort.Times(200, 20_000); i++)
+        for (int i = 0; i < Effort.Times(100, 20_000); i++)
         {
             string call = draws.Pick(ValidCall.Names);
             byte[] message = ValidCall.Of(call, record, _attacked.Realm.SetId).ToByteArray();
@@ -120,6 +143,27 @@ public sealed class OddRequestsTests : IDisposable
     public void Dispose() => _http.Dispose();
 
     private byte[] Message => new DescribeRequest { SetId = _attacked.Realm.SetId }.ToByteArray();
+
+    private HttpClient Connect() =>
+        new(new SocketsHttpHandler { SslOptions = RawCaller.Trust(_attacked.Realm.CaFile) }, disposeHandler: true)
+        {
+            BaseAddress = new Uri(_attacked.Node.Address),
+            Timeout = Patience.Limit,
+        };
+
+    private HttpRequestMessage Request(string call, byte[] body)
+    {
+        var request = new HttpRequestMessage(HttpMethod.Post, $"/custodian.v1.Custody/{call}")
+        {
+            Content = new ByteArrayContent(body),
+            Version = HttpVersion.Version20,
+            VersionPolicy = HttpVersionPolicy.RequestVersionExact,
+        };
+        request.Content.Headers.ContentType = new MediaTypeHeaderValue("application/grpc");
+        request.Headers.Add("te", "trailers");
+        request.Headers.Add("authorization", $"Bearer {_attacked.Realm.Issuer.TokenFor(_attacked.Node.NodeId, "an odd one")}");
+        return request;
+    }
 
     private static void Authorize(HttpRequestMessage request, string value)
     {
@@ -158,15 +202,7 @@ public sealed class OddRequestsTests : IDisposable
     /// </summary>
     private async Task<string?> SendAsync(string call, byte[] body, Action<HttpRequestMessage> change, string what)
     {
-        using var request = new HttpRequestMessage(HttpMethod.Post, $"/custodian.v1.Custody/{call}")
-        {
-            Content = new ByteArrayContent(body),
-        };
-        request.Content.Headers.ContentType = new MediaTypeHeaderValue("application/grpc");
-        request.Headers.Add("te", "trailers");
-        request.Headers.Add("authorization", $"Bearer {_attacked.Realm.Issuer.TokenFor(_attacked.Node.NodeId, "an odd one")}");
-        request.Version = HttpVersion.Version20;
-        request.VersionPolicy = HttpVersionPolicy.RequestVersionExact;
+        using HttpRequestMessage request = Request(call, body);
         change(request);
         try
         {

@@ -4,18 +4,29 @@ namespace Custodian.EndToEnd.Tests.Hostile;
 
 /// <summary>The node must close connections that make no progress. Otherwise an attacker could use up all of its connections.</summary>
 [Trait("Effort", "Long")]
-[Collection(AttackedNode.Collection)]
-public sealed class SlowConnectionsTests(AttackedNode attacked)
+public sealed class SlowConnectionsTests : IAsyncLifetime
 {
-    /// <summary>Longer than the node's timeout for any unfinished connection.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    /// <summary>
+    /// Longer than the node's time-out for any unfinished connection. Shorter than the time after which it closes an idle one.
+    /// </summary>
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(100);
+
+    private readonly AttackedNode _attacked = new();
+
+    public async Task InitializeAsync()
+    {
+        await _attacked.InitializeAsync();
+        await _attacked.RestartImpatientAsync();
+    }
+
+    public async Task DisposeAsync() => await _attacked.DisposeAsync();
 
     [Theory]
     [InlineData("")]
     [InlineData("160301")]
     public async Task Connection_StopsInItsHello_IsClosed(string hello)
     {
-        using TcpClient socket = await Http2Connection.DialAsync(attacked.Node.Address);
+        using TcpClient socket = await Http2Connection.DialAsync(Http2Connection.NewAttacker(), _attacked.Node.Address);
         await socket.GetStream().WriteAsync(Convert.FromHexString(hello));
         using var patience = new CancellationTokenSource(Patience, TimeProvider.System);
 
@@ -48,7 +59,8 @@ public sealed class SlowConnectionsTests(AttackedNode attacked)
         Assert.Contains(await connection.NextOnStreamAsync(patience.Token), new FrameType?[] { FrameType.Headers, FrameType.Reset, null });
     }
 
-    private Task<Http2Connection> OpenAsync() => Http2Connection.OpenAsync(attacked.Node.Address, attacked.Realm.CaFile);
+    private Task<Http2Connection> OpenAsync() =>
+        Http2Connection.OpenAsync(Http2Connection.NewAttacker(), _attacked.Node.Address, _attacked.Realm.CaFile);
 
     private static async Task<int> EndAsync(TcpClient socket, CancellationToken cancellation)
     {
