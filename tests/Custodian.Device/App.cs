@@ -9,6 +9,9 @@ namespace Custodian.Device;
 /// </summary>
 internal sealed class App(string setFile, string tokenPattern) : IAsyncDisposable
 {
+    /// <summary>For all time-outs of the SDK, so that none fires on a busy machine.</summary>
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
+
     private readonly List<byte[]> _held = [];
     private readonly List<IDisposable> _results = [];
     private readonly List<CustodianClient> _clients = [];
@@ -113,6 +116,10 @@ internal sealed class App(string setFile, string tokenPattern) : IAsyncDisposabl
                 Token = async (node, cancellation) =>
                     await File.ReadAllTextAsync(tokenPattern.Replace("{node_id}", node.Value, StringComparison.Ordinal), cancellation),
                 Stretching = new StretchingCost(19456, 1, 1),
+                ConnectTimeout = Patience,
+                AttemptTimeout = Patience,
+                SlowNodeGrace = Patience,
+                Patience = Patience,
             }
         );
         _clients.Add(client);

@@ -104,7 +104,7 @@ public sealed class GuessBudgetTests(AttackedNodes nodes, ITestOutputHelper outp
         Header header = await thief.HeaderAsync(Realm.Nodes[4]);
 
         using SecretBytes right = Thief.Stretch(AttackedNodes.Secret, header);
-        bool opened = await TryAsync(thief, header, right, own, [.. Realm.Nodes.Skip(whole)]) == true;
+        bool opened = await TryAsync(thief, header, right, own, new Queue<NodeProcess>(Realm.Nodes.Skip(whole))) == true;
 
         Assert.True(opened, "what is counted here is no guess: the right secret does not open the record");
     }
@@ -115,10 +115,10 @@ public sealed class GuessBudgetTests(AttackedNodes nodes, ITestOutputHelper outp
     private static async Task<int> GuessAsync(Thief thief, Header header, WholeNode[] own, NodeProcess[] others, string wrong)
     {
         using SecretBytes stretched = Thief.Stretch(wrong, header);
-        var left = new Queue<NodeProcess>(others);
+        var inTurn = new Queue<NodeProcess>(others);
         for (int guesses = 0; ; guesses++)
         {
-            if (await TryAsync(thief, header, stretched, own, left) is not { } opened)
+            if (await TryAsync(thief, header, stretched, own, inTurn) is not { } opened)
             {
                 return guesses;
             }
@@ -128,30 +128,23 @@ public sealed class GuessBudgetTests(AttackedNodes nodes, ITestOutputHelper outp
     }
 
     /// <summary>
-    /// Makes one guess with the attacker's own nodes and as many others as the threshold requires. The least-used nodes are asked first,
+    /// Makes one guess with the attacker's own nodes and as many others as the threshold requires. The others are asked in turn,
     /// because that order allows the most guesses. Returns null if too few nodes have an attempt left.
     /// </summary>
-    private static async Task<bool?> TryAsync(
-        Thief thief,
-        Header header,
-        SecretBytes stretched,
-        WholeNode[] own,
-        IReadOnlyCollection<NodeProcess> others
-    )
+    private static async Task<bool?> TryAsync(Thief thief, Header header, SecretBytes stretched, WholeNode[] own, Queue<NodeProcess> others)
     {
         List<(NodeProcess Node, byte[] Share)> shares = [.. own.Select(n => (n.Real, n.ShareOf(thief.Account, header, stretched)))];
-        uint[] used = await thief.UsedAsync(header);
-        foreach (NodeProcess node in others.OrderBy(n => used[IndexOf(n)]))
+        for (int asked = 0; asked < others.Count && shares.Count < header.Threshold; asked++)
         {
-            if (shares.Count < header.Threshold && await thief.ShareAsync(node, header, stretched) is { } share)
+            NodeProcess node = others.Dequeue();
+            others.Enqueue(node);
+            if (await thief.ShareAsync(node, header, stretched) is { } share)
             {
                 shares.Add((node, share));
             }
         }
 
         return shares.Count == header.Threshold ? Thief.Opens(header, shares) : null;
-
-        int IndexOf(NodeProcess node) => header.Participants.Single(p => p.Node.Value == node.NodeId).Index - 1;
     }
 
     private static async Task EvaluateAsync(Thief thief, NodeProcess node, Header header, int times)

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Custodian.Client;
 using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Protocol;
@@ -32,23 +33,30 @@ public sealed class LiesBesideAnOlderRecordTests(AttackedNodes nodes)
             await using CustodianClient device = Realm.Client(subject);
             (await device.ChangeSecretAsync(AttackedNodes.Secret, NewSecret)).Dispose();
             await AssertTheNewerIsChosenAsync(device, NodeId.Parse(fronts[Liar].NodeId));
-            byte[] anothers = NewestFirst(fronts[Liar + 1].CallsOf(CustodyMethod.Describe)[^1].Answer!);
 
-            int told = 0;
+            // A recovery cancels the Describe of a slow node, so the last one may have no answer.
+            byte[] anothers = NewestFirst(fronts[Liar + 1].CallsOf(CustodyMethod.Describe).Last(c => c.Answer is not null).Answer!);
+
+            ConcurrentBag<Lie> told = [];
             Lie lie = new(CustodyMethod.Describe, field, default);
             fronts[Liar]
                 .Add(CustodyMethod.Describe, async (_, next) =>
                 {
+                    Lie telling = lie;
                     byte[] honest = NewestFirst(await next());
-                    byte[]? lied = lie.Tell(honest, anothers);
-                    told += lied is null ? 0 : 1;
+                    byte[]? lied = telling.Tell(honest, anothers);
+                    if (lied is not null)
+                    {
+                        told.Add(telling);
+                    }
+
                     return lied ?? honest;
                 });
             foreach (Lie made in Lie.In(CustodyMethod.Describe).Where(l => l.Path == field))
             {
-                (lie, told) = (made, 0);
+                lie = made;
                 await AssertTheNewerIsChosenAsync(device, NodeId.Parse(fronts[Liar].NodeId));
-                Assert.Equal(made.Falsehood == Falsehood.Anothers && field == "records.replaces_record_id", told == 0);
+                Assert.Equal(made.Falsehood == Falsehood.Anothers && field == "records.replaces_record_id", !told.Contains(made));
             }
         }
         finally

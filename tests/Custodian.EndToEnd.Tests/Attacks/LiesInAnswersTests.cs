@@ -242,7 +242,7 @@ public sealed class LiesInAnswersTests(AttackedNodes nodes, ITestOutputHelper ou
     /// </summary>
     private async Task<(NodeOutcome InView, NodeOutcome InTheEnd)> RecoverAsync(string subject, NodeId liar)
     {
-        await using CustodianClient device = Realm.Client(subject, o => o.AttemptTimeout = TimeSpan.FromMinutes(2));
+        await using CustodianClient device = Realm.Client(subject);
         AccountDescription described = await device.DescribeAsync();
         using RecoverResult recovered = await device.RecoverAsync(AttackedNodes.Secret);
         SettlementReport settled = await recovered.Settlement;

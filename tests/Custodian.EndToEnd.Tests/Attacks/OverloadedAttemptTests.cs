@@ -14,14 +14,24 @@ namespace Custodian.EndToEnd.Tests.Attacks;
 public sealed class OverloadedAttemptTests(ITestOutputHelper output)
 {
     private const int Max = 100;
-    private const int Rounds = 8;
     private const int Copies = 24;
+
+    /// <summary>How many calls of one user may be at the HSM.</summary>
+    private const int Places = 4;
 
     [Fact]
     public async Task Evaluate_SameAttemptManyTimesWhileTheHsmIsFull_IsChargedOnceIfItIsEverAnswered()
     {
         // Rate limits are off, so only a full HSM refuses calls.
-        string[] settings = ["hsm:sessions=1", "hsm:wait_ms=1", "hsm:max_waiting=1", "limits:account_rate=0", "limits:address_rate=0"];
+        string[] settings =
+        [
+            "hsm:sessions=1",
+            "hsm:wait_ms=1",
+            "hsm:max_waiting=1",
+            $"limits:account_hsm_places={Places}",
+            "limits:account_rate=0",
+            "limits:address_rate=0",
+        ];
         await using Realm realm = await Realm.StartAsync(1, settings: settings);
         NodeProcess node = realm.Nodes[0];
         using var caller = new RawCaller(node.Address, realm.CaFile, () => realm.Issuer.TokenFor(node.NodeId, "thief"));
@@ -33,30 +43,48 @@ public sealed class OverloadedAttemptTests(ITestOutputHelper output)
             "thief",
             maxAttempts: Max
         );
-        int answered = 0,
-            turnedAway = 0,
-            rounds = 0;
+        HsmHostProcess hsm = await HsmHostProcess.OfAsync(node);
 
-        // The machine's speed decides how full the HSM gets. So the loop goes on until a call was refused.
-        for (; rounds < Rounds || (turnedAway == 0 && rounds < Max); rounds++)
+        // The stopped HSM keeps the calls that it has admitted. First these are other calls, and then copies of the attempt.
+        SoloRecord.Attempt refused = record.NewAttempt();
+        hsm.Stop();
+        Task[] filling = [.. Enumerable.Range(0, Copies).Select(_ => PrepareAsync(realm, caller, refused))];
+        await Eventually.HoldsAsync(() => filling.Count(call => !call.IsCompleted) == Places);
+        Outcome[] none = await Task.WhenAll(SendCopies(record, refused));
+        hsm.Continue();
+        await Task.WhenAll(filling);
+        Assert.Equal((0, 0U), (Answered(none), (await record.StatusAsync()).AttemptsUsed));
+
+        hsm.Stop();
+        Task<Outcome>[] copies = SendCopies(record, record.NewAttempt());
+        await Eventually.HoldsAsync(() => copies.Count(call => !call.IsCompleted) == Places);
+        hsm.Continue();
+        Assert.Equal((Places, 1U), (Answered(await Task.WhenAll(copies)), (await record.StatusAsync()).AttemptsUsed));
+
+        // Now the calls race. The machine decides which are refused, and the charge must be right in any case.
+        uint charged = 1;
+        for (int round = 0; round < Effort.Times(2, 50); round++)
         {
             SoloRecord.Attempt attempt = record.NewAttempt();
             Task[] others = [.. Enumerable.Range(0, 3 * Copies).Select(_ => PrepareAsync(realm, caller, attempt))];
-            (string Reason, ulong Sequence)[] outcomes = await Task.WhenAll(
-                Enumerable.Range(0, Copies).Select(_ => OutcomeAsync(record, attempt))
-            );
+            int answered = Answered(await Task.WhenAll(SendCopies(record, attempt)));
             await Task.WhenAll(others);
-            ulong[] sequences = [.. outcomes.Where(o => o.Reason == "OK").Select(o => o.Sequence)];
-            answered += sequences.Length > 0 ? 1 : 0;
-            turnedAway += outcomes.Count(o => o.Reason == "OVERLOADED");
-
-            Assert.All(outcomes, o => Assert.Contains(o.Reason, new[] { "OK", "OVERLOADED" }));
-            Assert.True(sequences.Distinct().Count() <= 1, "one attempt was charged twice");
-            Assert.Equal((uint)answered, (await record.StatusAsync()).AttemptsUsed);
+            charged += answered > 0 ? 1U : 0;
+            output.WriteLine($"round {round}: {answered} of {Copies} copies were answered");
+            Assert.Equal(charged, (await record.StatusAsync()).AttemptsUsed);
         }
+    }
 
-        output.WriteLine($"{rounds} attempts, each sent {Copies} times: {answered} were answered, {turnedAway} calls were turned away");
-        Assert.True(turnedAway > 0, "the HSM was never full");
+    private static Task<Outcome>[] SendCopies(SoloRecord record, SoloRecord.Attempt attempt) =>
+        [.. Enumerable.Range(0, Copies).Select(_ => OutcomeAsync(record, attempt))];
+
+    /// <summary>The number of answered copies of one attempt. Checks that they share one charge, and why the others were refused.</summary>
+    private static int Answered(Outcome[] outcomes)
+    {
+        ulong[] sequences = [.. outcomes.Where(o => o.Reason == "OK").Select(o => o.Sequence)];
+        Assert.All(outcomes, o => Assert.Contains(o.Reason, new[] { "OK", "OVERLOADED" }));
+        Assert.True(sequences.Distinct().Count() <= 1, "one attempt was charged twice");
+        return sequences.Length;
     }
 
     /// <summary>Gives the HSM work that costs no attempt.</summary>
@@ -78,15 +106,17 @@ public sealed class OverloadedAttemptTests(ITestOutputHelper output)
         }
     }
 
-    private static async Task<(string Reason, ulong Sequence)> OutcomeAsync(SoloRecord record, SoloRecord.Attempt attempt)
+    private static async Task<Outcome> OutcomeAsync(SoloRecord record, SoloRecord.Attempt attempt)
     {
         try
         {
-            return ("OK", (await record.EvaluateAsync(attempt)).Sequence);
+            return new Outcome("OK", (await record.EvaluateAsync(attempt)).Sequence);
         }
         catch (RpcException refused)
         {
-            return (WireRefusal.Of(refused).Reason, 0);
+            return new Outcome(WireRefusal.Of(refused).Reason, 0);
         }
     }
+
+    private sealed record Outcome(string Reason, ulong Sequence);
 }

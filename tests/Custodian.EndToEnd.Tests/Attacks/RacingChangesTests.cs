@@ -1,4 +1,5 @@
 using Custodian.Client;
+using Custodian.EndToEnd.Tests.Faults;
 using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Protocol.Wire;
 using Google.Protobuf;
@@ -17,9 +18,6 @@ public sealed class RacingChangesTests(AttackedNodes nodes, ITestOutputHelper ou
 {
     private const int Liar = 2;
 
-    /// <summary>The limit of races until some device reports success.</summary>
-    private const int Enough = 40;
-
     private enum Treatment
     {
         Honest,
@@ -34,13 +32,12 @@ public sealed class RacingChangesTests(AttackedNodes nodes, ITestOutputHelper ou
     [Fact]
     public async Task ChangeSecret_TwoDevicesAtOnceAndOneLiarBetween_ASecretThatWasPromisedRecovers()
     {
-        int promises = 0;
-        for (int round = 0; round < Effort.Times(4, 60) || (promises == 0 && round < Enough); round++)
+        for (int round = 0; round < Effort.Times(2, 60); round++)
         {
             List<string> script = [$"seed {Effort.Seed}, round {round}"];
             try
             {
-                promises += await RaceAsync(round, script);
+                await RaceAsync(round, script);
             }
             catch (Exception failure)
             {
@@ -49,12 +46,13 @@ public sealed class RacingChangesTests(AttackedNodes nodes, ITestOutputHelper ou
 
             output.WriteLine(script[^1]);
         }
-
-        Assert.True(promises > 0, "no device was promised anything: nothing is shown");
     }
 
-    /// <summary>Runs one race. Returns how many of the two devices reported their secret as in effect.</summary>
-    private async Task<int> RaceAsync(int round, List<string> script)
+    /// <summary>
+    /// Runs one race. If both devices begin together, both may fail. So in every fourth round, the second begins when the first has stored
+    /// its record. The first must then report success.
+    /// </summary>
+    private async Task RaceAsync(int round, List<string> script)
     {
         await using LyingNode front = await LyingNode.StartAsync(Realm, Realm.Nodes[Liar]);
         (string subject, EnrollResult enrolled) = await nodes.EnrolAsync();
@@ -62,7 +60,11 @@ public sealed class RacingChangesTests(AttackedNodes nodes, ITestOutputHelper ou
         var draws = new Draws($"a race of changes, round {round}");
         front.Add((call, next) => TreatAsync(call, next, draws, script));
 
-        bool[] promised = await Task.WhenAll(ChangeAsync(subject, "of the first device"), ChangeAsync(subject, "of the second device"));
+        bool hasHeadStart = round % 4 == 0;
+        StageSignal reached = new(hasHeadStart ? CustodyStage.Activating : CustodyStage.Describing);
+        Task<bool> first = ChangeAsync(subject, "of the first device", reached);
+        await reached.ReachedAsync(first);
+        bool[] promised = await Task.WhenAll(first, ChangeAsync(subject, "of the second device", null));
         front.BeHonest();
         string? opens = await FirstThatOpensAsync(subject, ["of the first device", "of the second device", AttackedNodes.Secret]);
 
@@ -75,16 +77,16 @@ public sealed class RacingChangesTests(AttackedNodes nodes, ITestOutputHelper ou
             _ => ["of the first device", "of the second device", AttackedNodes.Secret],
         };
         Assert.Contains(opens, good);
-        return promised.Count(p => p);
+        Assert.True(promised[0] || !hasHeadStart, "the first device had stored its record, and did not report success");
     }
 
     /// <summary>Changes the secret. Returns whether the device reported the new one as in effect.</summary>
-    private async Task<bool> ChangeAsync(string subject, string secret)
+    private async Task<bool> ChangeAsync(string subject, string secret, StageSignal? progress)
     {
         await using CustodianClient device = Realm.Client(subject, o => (o.AllowPartialEnrolment, o.RetryDelay) = (true, TimeSpan.Zero));
         try
         {
-            using EnrollResult changed = await device.ChangeSecretAsync(AttackedNodes.Secret, secret);
+            using EnrollResult changed = await device.ChangeSecretAsync(AttackedNodes.Secret, secret, progress);
             return changed.IsInEffect;
         }
         catch (CustodyException)

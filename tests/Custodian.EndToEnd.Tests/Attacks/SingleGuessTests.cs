@@ -15,7 +15,6 @@ namespace Custodian.EndToEnd.Tests.Attacks;
 public sealed class SingleGuessTests(AttackedNodes nodes)
 {
     private const int Liar = 1;
-    private static readonly TimeSpan LongPatience = TimeSpan.FromMinutes(2);
 
     private Realm Realm => nodes.Realm;
 
@@ -97,13 +96,9 @@ public sealed class SingleGuessTests(AttackedNodes nodes)
             }
         );
 
-        long began = TimeProvider.System.GetTimestamp();
-        (string outcome, bool isNamed) = await RecoverAsync(subject, honestOthers, own.Real);
-        bool waited = TimeProvider.System.GetElapsedTime(began) > LongPatience / 2;
+        (string outcome, bool isNamed) = await RecoverAsync(subject, honestOthers, own.Real).WaitAsync(Patience.Limit, TimeProvider.System);
         isLying = false;
-
-        // A slow Describe and the Evaluate can overlap, whatever the guess. So their order says nothing.
-        return new Seen(outcome, isNamed, string.Join(' ', front.Calls.Skip(before).Select(c => c.Method).Order()), waited);
+        return new Seen(outcome, isNamed, string.Join(' ', front.Calls.Skip(before).Select(c => c.Method)));
     }
 
     private static void Forge(GuessTest test, EvaluateResponse answer, byte[] rightForTheGuess)
@@ -125,7 +120,9 @@ public sealed class SingleGuessTests(AttackedNodes nodes)
         NodeId id = NodeId.Parse(liar.NodeId);
         try
         {
-            using RecoverResult recovered = await device.RecoverAsync(AttackedNodes.Secret);
+            // The session waits for every Describe. So the calls that the node sees do not depend on which node is faster.
+            using RecoverySession session = await device.PrepareRecoveryAsync();
+            using RecoverResult recovered = await session.RecoverAsync(AttackedNodes.Secret);
             Assert.True(recovered.PrivateKey.FixedTimeEquals(AttackedNodes.Key));
             return (nameof(RecoverResult), (await recovered.Settlement).Faulty.Contains(id));
         }
@@ -135,13 +132,16 @@ public sealed class SingleGuessTests(AttackedNodes nodes)
         }
     }
 
-    /// <summary>A device that has tokens only for the lying node and this many others.</summary>
+    /// <summary>
+    /// A device that has tokens only for the lying node and this many others. Its clock stands still: if it waited for some time after one
+    /// of the guesses, it would never return.
+    /// </summary>
     private CustodianClient Device(string subject, int honestOthers)
     {
         string[] silent = [.. Realm.Nodes.Where((_, i) => i != Liar).Skip(honestOthers).Select(n => n.NodeId)];
         return Realm.Client(subject, options =>
         {
-            options.Patience = LongPatience;
+            options.TimeProvider = new TestClock();
             options.Token = (node, _) =>
                 silent.Contains(node.Value)
                     ? throw new InvalidOperationException("no token for this node")
@@ -150,7 +150,7 @@ public sealed class SingleGuessTests(AttackedNodes nodes)
     }
 
     /// <summary>The result of a recovery, and the behaviour that the node could observe.</summary>
-    private sealed record Seen(string Outcome, bool IsNamed, string Calls, bool WaitedForOthers)
+    private sealed record Seen(string Outcome, bool IsNamed, string Calls)
     {
         internal bool WasConfirmed => Calls.Contains("Confirm", StringComparison.Ordinal);
     }

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Custodian.Client;
 using Custodian.EndToEnd.Tests.Harness;
 
 namespace Custodian.EndToEnd.Tests.Clients;
@@ -9,38 +10,45 @@ public sealed class HistoryTests(FiveNodes five)
 {
     private const string Secret = "four words make sense";
 
+    /// <summary>Keeps the questions for the history below the nodes' rate for one user.</summary>
+    private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);
+
     private Realm Realm => five.Realm;
 
     [Fact]
     public async Task History_AfterARecoveryAndAWrongSecret_TellsBothAndProvesThem()
     {
-        (string subject, string key) = (Realm.NewSubject(), Realm.NewFile("key"));
-        await File.WriteAllTextAsync(key, "a private key");
-        Expect.Success(await Realm.CustodyAsync(subject, Secret, "enroll", "--key", key));
-        Expect.Success(await Realm.CustodyAsync(subject, Secret, "check"));
-        Expect.ExitCode(3, await Realm.CustodyAsync(subject, "not it", "check"));
-        string keys = Realm.NewFile("log-keys.json");
-        foreach (NodeProcess node in Realm.Nodes)
-        {
-            await File.AppendAllTextAsync(keys, Expect.Success(await node.RunAsync("log", "keys", "--json")).Output);
-        }
+        string subject = Realm.NewSubject();
+        await using CustodianClient device = Realm.Client(subject);
+        (await device.EnrollAsync("a private key"u8, "a former secret")).Dispose();
 
-        JsonNode? history = null;
+        // The change begins with a recovery. The wrong secret is tried at the next record: at one record, only their times would tell the
+        // two attempts apart.
+        (await device.ChangeSecretAsync("a former secret", Secret)).Dispose();
+        await Assert.ThrowsAsync<WrongSecretException>(() => device.CheckAsync("not it"));
+        (string keys, string evidence) = (Realm.NewFile("log-keys.json"), Realm.NewFile("evidence"));
+        ProcessOutcome[] printed = await Task.WhenAll(Realm.Nodes.Select(node => node.RunAsync("log", "keys", "--json")));
+        await File.WriteAllTextAsync(keys, string.Concat(printed.Select(outcome => Expect.Success(outcome).Output)));
+
+        string[] expected = ["attempt", "removed", "enrolled", "stored", "recovered", "enrolled", "stored"];
+
+        // A node shows an event when it has signed its next checkpoint.
         await Eventually.HoldsAsync(async () =>
         {
-            string evidence = Realm.NewFile("evidence");
-            history = JsonNode.Parse(
-                Expect.Success(await Realm.CustodyAsync(subject, null, "history", "--json", "--keys", keys, "--save", evidence)).Output
-            )!;
-            bool isWhole = Events(history).SequenceEqual(["attempt", "recovered", "enrolled", "stored"]);
-            return isWhole && await IsProvenAsync(evidence, keys);
+            await Task.Delay(Poll, TimeProvider.System);
+            return (await device.HistoryAsync()).Events.Sum(e => e.Nodes.Length) >= expected.Length * 5;
         });
 
-        Assert.Equal(5, history!["signed_by"]!.AsArray().Count);
-        Assert.All(history["events"]!.AsArray(), entry => Assert.InRange(entry!["nodes"]!.AsArray().Count, 3, 5));
-    }
+        JsonNode history = JsonNode.Parse(
+            Expect.Success(await Realm.CustodyAsync(subject, null, "history", "--json", "--keys", keys, "--save", evidence)).Output
+        )!;
 
-    private static IEnumerable<string> Events(JsonNode history) => history["events"]!.AsArray().Select(entry => (string)entry!["event"]!);
+        JsonArray events = history["events"]!.AsArray();
+        Assert.Equal(expected, events.Select(entry => (string)entry!["event"]!));
+        Assert.All(events, entry => Assert.Equal(5, entry!["nodes"]!.AsArray().Count));
+        Assert.Equal(5, history["signed_by"]!.AsArray().Count);
+        await AssertProvenAsync(evidence, keys);
+    }
 
     private static async Task<ProcessOutcome> VerifyAsync(string evidence, string keys, params string[] further)
     {
@@ -51,8 +59,8 @@ public sealed class HistoryTests(FiveNodes five)
         return await custody.WaitAsync();
     }
 
-    /// <summary>Whether the evidence verifies, and fails to verify after a node's checkpoint was changed.</summary>
-    private static async Task<bool> IsProvenAsync(string evidence, string keys)
+    /// <summary>Checks that the evidence verifies, and fails to verify after a node's checkpoint was changed.</summary>
+    private static async Task AssertProvenAsync(string evidence, string keys)
     {
         ProcessOutcome verified = await VerifyAsync(evidence, keys);
         string text = await File.ReadAllTextAsync(evidence);
@@ -61,6 +69,6 @@ public sealed class HistoryTests(FiveNodes five)
         Expect.Success(verified);
         Expect.ExitCode(1, altered);
         Assert.Equal("evidence", (string?)JsonNode.Parse(altered.Output)!["error"]);
-        return verified.Output.Contains("there are no others", StringComparison.Ordinal);
+        Expect.Says("there are no others", verified);
     }
 }

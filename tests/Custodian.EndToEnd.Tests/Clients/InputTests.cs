@@ -17,6 +17,7 @@ public sealed class InputTests(FiveNodes five)
     private Realm Realm => five.Realm;
 
     [Fact]
+    [Trait("Effort", "Long")]
     public async Task Tokens_FromAVariable_AreTaken()
     {
         string subject = await EnrolAsync();
@@ -26,6 +27,7 @@ public sealed class InputTests(FiveNodes five)
     }
 
     [Fact]
+    [Trait("Effort", "Long")]
     public async Task Tokens_AsTheTokenEndpointAnswered_AreTaken()
     {
         string subject = await EnrolAsync();
@@ -58,6 +60,7 @@ public sealed class InputTests(FiveNodes five)
     }
 
     [Fact]
+    [Trait("Effort", "Long")]
     public async Task Tokens_Expired_ExitWith6AndSpendNothing()
     {
         string subject = await EnrolAsync();
@@ -130,6 +133,7 @@ public sealed class InputTests(FiveNodes five)
     }
 
     [Fact]
+    [Trait("Effort", "Long")]
     public async Task Secret_OtherFormOfTheSameCharacters_IsTheSameSecret()
     {
         string subject = Realm.NewSubject();
@@ -185,7 +189,7 @@ public sealed class InputTests(FiveNodes five)
     {
         (string subject, string key, string recovered) = (Realm.NewSubject(), Realm.NewKey(60 * 1024), Realm.NewFile("recovered"));
 
-        Expect.Success(await Realm.CustodyAsync(subject, Secret, "enroll", "--key", key));
+        await Realm.EnrolAsync(subject, Secret, key);
         Expect.Success(await Realm.CustodyAsync(subject, Secret, "recover", "--out", recovered));
 
         Assert.Equal(await File.ReadAllBytesAsync(key), await File.ReadAllBytesAsync(recovered));

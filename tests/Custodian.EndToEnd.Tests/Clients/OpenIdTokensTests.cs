@@ -90,7 +90,7 @@ public sealed class OpenIdTokensTests : IDisposable
         TaskCompletionSource<DeviceCode> shown = new();
 
         Task<OpenIdUser> login = tokens.LogInWithCodeAsync(shown.SetResult);
-        DeviceCode code = await shown.Task;
+        DeviceCode code = await shown.Task.WaitAsync(Patience.Limit, TimeProvider.System);
         TimeSpan pause = (await clock.WaitsAsync(_ => true))[0];
         clock.Advance(pause);
         await clock.WaitsAsync(_ => true);

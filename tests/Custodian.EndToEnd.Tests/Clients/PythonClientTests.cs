@@ -1,3 +1,4 @@
+using Custodian.Client;
 using Custodian.EndToEnd.Tests.Harness;
 
 namespace Custodian.EndToEnd.Tests.Clients;
@@ -17,12 +18,19 @@ public sealed class PythonClientTests(FiveNodes five)
     public async Task Recover_ByPython_GivesWhatTheSdkEnrolled()
     {
         (string subject, string key, string recovered) = (Realm.NewSubject(), Realm.NewKey(), Realm.NewFile("by-python"));
-        Expect.Success(await Realm.CustodyAsync(subject, Secret, "enroll", "--key", key));
+        await using CustodianClient device = Realm.Client(subject, o => o.Stretching = new StretchingCost(19456, 2, 4));
+        (await device.EnrollAsync(await File.ReadAllBytesAsync(key), Secret)).Dispose();
 
-        await using (await Realm.Nodes[0].DownAsync())
-        await using (await Realm.Nodes[3].DownAsync())
+        // Python finds two nodes at addresses where nobody listens.
+        NodeProcess[] gone = [Realm.Nodes[0], Realm.Nodes[3]];
+        try
         {
+            Array.ForEach(gone, node => Realm.Route(node, $"https://{NodeProcess.FreeAddress()}"));
             Expect.Success(await PythonAsync(subject, "recover", "--out", recovered, "--secret-stdin"));
+        }
+        finally
+        {
+            Array.ForEach(gone, node => Realm.Route(node, null));
         }
 
         Assert.Equal(await File.ReadAllBytesAsync(key), await File.ReadAllBytesAsync(recovered));
@@ -55,7 +63,7 @@ public sealed class PythonClientTests(FiveNodes five)
                 "--tokens",
                 Realm.WriteTokens(subject),
                 "--timeout",
-                "5",
+                $"{(int)Patience.Limit.TotalSeconds}",
                 .. command,
             ],
             input: Secret

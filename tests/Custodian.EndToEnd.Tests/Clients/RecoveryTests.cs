@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Custodian.Client;
+using Custodian.EndToEnd.Tests.Faults;
 using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Protocol;
 
@@ -53,6 +54,7 @@ public sealed class RecoveryTests(FiveNodes five)
     }
 
     [Fact]
+    [Trait("Effort", "Long")]
     public async Task Recover_AllAttemptsUsed_IsLockedUntilTheOwnerKeyReplacesTheRecord()
     {
         string owner = Realm.NewFile("owner");
@@ -98,16 +100,23 @@ public sealed class RecoveryTests(FiveNodes five)
     public async Task Recover_OneNodeStoppedForLong_CallsItLateAndNotFalse()
     {
         (string subject, _) = await EnrolAsync();
-        await using CustodianClient device = Realm.Client(subject, o =>
-            (o.ConnectTimeout, o.AttemptTimeout, o.MaxRetries) = (TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(2), 1)
-        );
+        TestClock clock = new();
+        await using CustodianClient device = Realm.Client(subject, o => (o.TimeProvider, o.MaxRetries) = (clock, 0));
         NodeProcess stopped = Realm.Nodes[3];
 
         SettlementReport settlement;
         await using (stopped.Paused())
         {
-            using RecoverResult recovered = await device.RecoverAsync(Secret);
-            settlement = await recovered.Settlement;
+            // A check is a recovery that also reports its Confirms. The time begins to pass when the other nodes have answered theirs.
+            StageSignal othersDone = new(CustodyStage.Confirming, done: 4);
+            Task<CheckResult> checking = device.CheckAsync(Secret, othersDone);
+            await othersDone.ReachedAsync(checking);
+            await Eventually.HoldsAsync(() =>
+            {
+                clock.Advance(Patience.Limit);
+                return checking.IsCompleted;
+            });
+            settlement = (await checking).Settlement;
         }
 
         Assert.Equal(NodeCondition.TimedOut, settlement.Nodes[NodeId.Parse(stopped.NodeId)].Condition);
@@ -120,10 +129,12 @@ public sealed class RecoveryTests(FiveNodes five)
     {
         (string subject, string key) = await EnrolAsync();
         string recovered = Realm.NewFile("recovered");
-        NodeProcess stopped = Realm.Nodes[1];
+
+        // The node stops after its Describe. Before that, custody would wait for it as long as CUSTODY_TIMEOUT says.
+        await using LyingNode stopped = await LyingNode.StartAsync(Realm, Realm.Nodes[1]);
+        HeldCalls held = stopped.Hold(CustodyMethod.Evaluate);
 
         ProcessOutcome outcome;
-        await using (stopped.Paused())
         await using (
             ChildProcess custody = Realm.StartCustody(Secret, null, "recover", "--out", recovered, "--tokens", Realm.WriteTokens(subject))
         )
@@ -131,7 +142,7 @@ public sealed class RecoveryTests(FiveNodes five)
             await custody.Error.UntilAsync(text => text.Contains("the key is written", StringComparison.Ordinal));
             Assert.False(custody.HasExited, "it ended although a node had not answered");
             Assert.Equal(await File.ReadAllBytesAsync(key), await File.ReadAllBytesAsync(recovered));
-            outcome = await AfterAsync(stopped.Process.Continue, custody.WaitAsync());
+            outcome = await AfterAsync(held.Release, custody.WaitAsync());
         }
 
         Expect.Success(outcome);

@@ -16,6 +16,7 @@ public sealed class TrustTests(FiveNodes five)
     private Realm Realm => five.Realm;
 
     [Fact]
+    [Trait("Effort", "Long")]
     public async Task Recover_OneNodesCertificateIsBad_LeavesItOutAndSaysWhy()
     {
         (string subject, string key) = (Realm.NewSubject(), Realm.NewKey());

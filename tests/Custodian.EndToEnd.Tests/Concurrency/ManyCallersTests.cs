@@ -8,15 +8,13 @@ using Xunit.Abstractions;
 namespace Custodian.EndToEnd.Tests.Concurrency;
 
 /// <summary>
-/// Sixty-four callers use one record. Each sends its own attempt until it is answered or finally refused, while the node is killed several
-/// times. Without a Confirm, exactly max_attempts of them may get an evaluation.
+/// Sixty-four callers use one record. Each sends its own attempt until it is answered or finally refused, while the node is killed.
+/// Without a Confirm, exactly max_attempts of them may get an evaluation.
 /// </summary>
 public sealed class ManyCallersTests(ITestOutputHelper output)
 {
     private const int Callers = 64;
     private const int Max = 20;
-    private const int Kills = 2;
-    private const int MostRuns = 20;
 
     [Fact]
     public async Task Evaluate_SixtyFourCallersAndAKilledNode_GivesExactlyMaxAttemptsEvaluations()
@@ -25,33 +23,44 @@ public sealed class ManyCallersTests(ITestOutputHelper output)
         NodeProcess node = realm.Nodes[0];
         using RawCaller first = Caller(realm, node);
         using SoloRecord record = await SoloRecord.EnrolAsync(first, realm.SetId, node.NodeId, realm.Issuer.Name, "many", maxAttempts: Max);
-        int resent = 0;
-
-        // A kill may come after all calls were answered. So the loop goes on until a kill interrupted some calls.
-        for (int run = 0; run < Effort.Times(1, 10) || (resent == 0 && run < MostRuns); run++)
+        for (int run = 0; run < Effort.Times(1, 10); run++)
         {
-            resent += await RunAsync(realm, node, record);
+            await RunAsync(realm, node, record);
         }
-
-        Assert.True(resent > 0, "no kill ever found a call under way");
     }
 
-    /// <summary>
-    /// Runs the callers without a Confirm. Then confirms, so that the next run can begin. Returns how many calls were sent again.
-    /// </summary>
-    private async Task<int> RunAsync(Realm realm, NodeProcess node, SoloRecord record)
+    /// <summary>Runs the callers without a Confirm. Then confirms, so that the next run can begin.</summary>
+    private async Task RunAsync(Realm realm, NodeProcess node, SoloRecord record)
     {
-        using var crowd = new Crowd(record, () => Caller(realm, node));
-        Task callers = crowd.RunAsync();
-        for (int kill = 1; kill <= Kills; kill++)
+        await using var line = FaultProxy.Start(node);
+        using RawCaller direct = Caller(realm, node);
+        using RawCaller proxied = new(line.Address, realm.CaFile, () => realm.Issuer.TokenFor(node.NodeId, "many"));
+        using var crowd = new Crowd(record, proxied, () => Caller(realm, node));
+        await record.Through(proxied).StatusAsync();
+
+        // The line holds all answers back. So the first kill always falls between a charge and its answer.
+        Task callers;
+        using (line.With(new LineFaults { StallsReplies = true }))
         {
-            await crowd.AnsweredAsync(Math.Min(Max, crowd.Answered.Count + 1));
+            callers = crowd.RunAsync();
+            await Eventually.HoldsAsync(async () => (await record.Through(direct).StatusAsync()).AttemptsUsed > 0);
+            await node.KillAsync();
+            line.Reset();
+        }
+
+        Assert.Empty(crowd.Answered);
+        await node.StartAsync();
+        crowd.NodeIsBack();
+        if (Effort.IsWhole)
+        {
+            // This kill falls wherever the calls happen to be.
+            await Eventually.HoldsAsync(() => !crowd.Answered.IsEmpty);
             await node.KillAsync();
             await node.StartAsync();
             crowd.NodeIsBack();
         }
 
-        await callers;
+        await callers.WaitAsync(Patience.Limit, TimeProvider.System);
         output.WriteLine($"{crowd.Answered.Count} of {Callers} were answered, {crowd.Resent} calls that a kill had ended were sent again");
         Assert.Equal(Max, crowd.Answered.Count);
         Assert.Equal(Callers - Max, crowd.Refused);
@@ -70,19 +79,17 @@ public sealed class ManyCallersTests(ITestOutputHelper output)
         SoloRecord.Attempt last = crowd.Answered.Keys.First();
         EvaluateResponse charged = await after.EvaluateAsync(last);
         Assert.Equal((uint)Max, (await after.ConfirmAsync(last, charged.Sequence)).AttemptsRemaining);
-        return crowd.Resent;
     }
 
     private static RawCaller Caller(Realm realm, NodeProcess node) =>
         new(node.Address, realm.CaFile, () => realm.Issuer.TokenFor(node.NodeId, "many"));
 
     /// <summary>The callers, and the outcomes of their attempts.</summary>
-    private sealed class Crowd(SoloRecord record, Func<RawCaller> newCaller) : IDisposable
+    private sealed class Crowd(SoloRecord record, RawCaller first, Func<RawCaller> newCaller) : IDisposable
     {
-        private readonly ConcurrentBag<RawCaller> _former = [];
-        private readonly ConcurrentDictionary<int, TaskCompletionSource> _milestones = [];
+        private readonly List<RawCaller> _made = [];
         private TaskCompletionSource _back = NewSignal();
-        private RawCaller _caller = newCaller();
+        private RawCaller _caller = first;
         private int _resent;
         private int _refused;
 
@@ -94,35 +101,22 @@ public sealed class ManyCallersTests(ITestOutputHelper output)
 
         internal Task RunAsync() => Task.WhenAll(Enumerable.Range(0, Callers).Select(_ => Task.Run(CallAsync)));
 
-        /// <summary>Completes when this many callers were answered.</summary>
-        internal Task AnsweredAsync(int count)
-        {
-            Task reached = _milestones.GetOrAdd(count, _ => NewSignal()).Task;
-            Announce();
-            return reached;
-        }
-
         /// <summary>Wakes the callers that have found the node gone.</summary>
         internal void NodeIsBack()
         {
-            _former.Add(Interlocked.Exchange(ref _caller, newCaller()));
+            _made.Add(newCaller());
+            Volatile.Write(ref _caller, _made[^1]);
             Interlocked.Exchange(ref _back, NewSignal()).SetResult();
         }
 
-        public void Dispose()
-        {
-            _caller.Dispose();
-            foreach (RawCaller caller in _former)
-            {
-                caller.Dispose();
-            }
-        }
+        public void Dispose() => _made.ForEach(caller => caller.Dispose());
 
         private async Task CallAsync()
         {
             SoloRecord.Attempt attempt = record.NewAttempt();
             while (true)
             {
+                // The signal is read before the caller. So if a kill ends this call, the signal follows, or has come already.
                 Task back = Volatile.Read(ref _back).Task;
                 StatusCode outcome = await TryAsync(record.Through(Volatile.Read(ref _caller)), attempt);
                 if (outcome is StatusCode.OK or StatusCode.FailedPrecondition)
@@ -132,8 +126,7 @@ public sealed class ManyCallersTests(ITestOutputHelper output)
 
                 if (outcome == StatusCode.Unavailable)
                 {
-                    // If a connection breaks late, the node may already be back, and no further signal comes. So the wait is limited.
-                    await Task.WhenAny(back, Task.Delay(TimeSpan.FromSeconds(2), TimeProvider.System));
+                    await back;
                     Interlocked.Increment(ref _resent);
                 }
             }
@@ -144,7 +137,6 @@ public sealed class ManyCallersTests(ITestOutputHelper output)
             try
             {
                 Answered[attempt] = (await through.EvaluateAsync(attempt)).Evaluated;
-                Announce();
                 return StatusCode.OK;
             }
             catch (RpcException refused) when (refused.StatusCode == StatusCode.FailedPrecondition)
@@ -161,17 +153,6 @@ public sealed class ManyCallersTests(ITestOutputHelper output)
             catch (RpcException)
             {
                 return StatusCode.Unavailable;
-            }
-        }
-
-        private void Announce()
-        {
-            foreach ((int at, TaskCompletionSource milestone) in _milestones)
-            {
-                if (at <= Answered.Count)
-                {
-                    milestone.TrySetResult();
-                }
             }
         }
 

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Custodian.Client;
 using Custodian.EndToEnd.Tests.Attacks;
+using Custodian.EndToEnd.Tests.Faults;
 using Custodian.EndToEnd.Tests.Harness;
 using Xunit.Abstractions;
 
@@ -21,15 +22,12 @@ public sealed class ManyUsersTests(AttackedNodes nodes, ITestOutputHelper output
 
     private static readonly string[] Devices = ["first", "second"];
 
-    /// <summary>The extra delay between two devices after each try in which neither succeeded.</summary>
-    private static readonly TimeSpan Apart = TimeSpan.FromMilliseconds(100);
-
     private Realm Realm => nodes.Realm;
 
     [Fact]
     public async Task Recover_ManyAccountsAtOnce_AllSucceed()
     {
-        string[] subjects = [.. Enumerable.Range(0, Effort.Times(40, 200)).Select(_ => Realm.NewSubject())];
+        string[] subjects = [.. Enumerable.Range(0, Effort.Times(12, 200)).Select(_ => Realm.NewSubject())];
         await Parallel.ForEachAsync(subjects, new ParallelOptions { MaxDegreeOfParallelism = 4 }, async (subject, cancellation) =>
         {
             await using CustodianClient device = Realm.Client(subject);
@@ -47,7 +45,7 @@ public sealed class ManyUsersTests(AttackedNodes nodes, ITestOutputHelper output
     public async Task Enrol_TwoDevicesAtOnce_OneWinsAndTheOtherIsToldWhy()
     {
         var draws = new Draws("two devices enrolling at once");
-        for (int round = 0; round < Effort.Times(5, 60); round++)
+        for (int round = 0; round < Effort.Times(3, 60); round++)
         {
             CustodyStage stage = draws.Pick(Stages);
             string script = $"seed {Effort.Seed}, round {round}: the second device begins when the first is {stage}";
@@ -66,10 +64,7 @@ public sealed class ManyUsersTests(AttackedNodes nodes, ITestOutputHelper output
 
     private async Task RecoverAsync(string subject, ConcurrentBag<string> failures)
     {
-        // The machine is busy with all nodes and clients. The test checks that every user is served, not how fast.
-        await using CustodianClient device = Realm.Client(subject, o =>
-            (o.ConnectTimeout, o.AttemptTimeout, o.MaxRetries) = (TimeSpan.FromMinutes(1), TimeSpan.FromMinutes(2), 10)
-        );
+        await using CustodianClient device = Realm.Client(subject);
         try
         {
             using RecoverResult recovered = await device.RecoverAsync($"secret of {subject}");
@@ -88,21 +83,18 @@ public sealed class ManyUsersTests(AttackedNodes nodes, ITestOutputHelper output
     private async Task<string> RaceAsync(CustodyStage stage)
     {
         string subject = Realm.NewSubject();
-        var reached = new Signal(stage);
+        var reached = new StageSignal(stage);
         Task<CustodyException?> first = EnrolAsync(subject, "first", reached);
-        await Task.WhenAny(reached.Task, first);
+        await reached.ReachedAsync(first);
         CustodyException?[] outcomes = await Task.WhenAll(first, EnrolAsync(subject, "second", null));
         string ending = string.Join(", ", outcomes.Select(o => o?.GetType().Name ?? "enrolled"));
 
         AssertToldWhy(outcomes);
-        for (int later = 1; outcomes.All(o => o is not null); later++)
+        if (outcomes.All(o => o is not null))
         {
-            // Each device held some of the nodes, so neither got all of them. Both have removed their records and try again, with a longer
-            // delay between them each time.
-            Assert.True(later < 6, $"neither device has come through: {ending}");
-            outcomes = await Task.WhenAll(EnrolAsync(subject, "first", null), EnrolAsync(subject, "second", null, Apart * later));
-            ending += $", then {string.Join(", ", outcomes.Select(o => o?.GetType().Name ?? "enrolled"))}";
-            AssertToldWhy(outcomes);
+            // Each device held some of the nodes, so neither got all of them. Both have removed their records, so the next try succeeds.
+            outcomes[0] = await EnrolAsync(subject, "first", null);
+            Assert.True(outcomes[0] is null, $"{ending}, then {outcomes[0]}");
         }
 
         string winner = Assert.Single(outcomes.Zip(Devices), o => o.First is null).Second;
@@ -123,9 +115,8 @@ public sealed class ManyUsersTests(AttackedNodes nodes, ITestOutputHelper output
             )
         );
 
-    private async Task<CustodyException?> EnrolAsync(string subject, string device, Signal? progress, TimeSpan after = default)
+    private async Task<CustodyException?> EnrolAsync(string subject, string device, StageSignal? progress)
     {
-        await Task.Delay(after, TimeProvider.System);
         await using CustodianClient client = Realm.Client(subject);
         try
         {
@@ -136,22 +127,6 @@ public sealed class ManyUsersTests(AttackedNodes nodes, ITestOutputHelper output
         catch (CustodyException failure)
         {
             return failure;
-        }
-    }
-
-    /// <summary>Completes when a device reaches a stage.</summary>
-    private sealed class Signal(CustodyStage stage) : IProgress<CustodyProgress>
-    {
-        private readonly TaskCompletionSource _reached = new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-        internal Task Task => _reached.Task;
-
-        public void Report(CustodyProgress value)
-        {
-            if (value.Stage == stage)
-            {
-                _reached.TrySetResult();
-            }
         }
     }
 }

@@ -6,14 +6,15 @@ namespace Custodian.EndToEnd.Tests.Faults;
 /// <summary>The clock of a real node is set back while it serves. An operator or a false time server can do that.</summary>
 public sealed class ClockSetBackTests
 {
-    private static readonly TimeSpan FirstDelay = TimeSpan.FromSeconds(30);
+    /// <summary>So long that it ends only when the test steps the clock.</summary>
+    private static readonly TimeSpan FirstDelay = TimeSpan.FromMinutes(10);
 
     [FakeClockFact]
+    [Trait("Effort", "Long")]
     public async Task Evaluate_ClockSetBackAfterThreeAttempts_KeepsThemAndWaitsTheDelayFromNow()
     {
         List<FakeClock> clocks = [];
-        await using Realm realm = await Realm.StartAsync(1, firstDelaySeconds: 30, prepare: node => clocks.Add(FakeClock.For(node)));
-        realm.Expected.Add("the heartbeat has been running for");
+        await using Realm realm = await Realm.StartAsync(1, firstDelaySeconds: 600, prepare: node => clocks.Add(FakeClock.For(node)));
         string subject = realm.NewSubject();
         NodeProcess node = realm.Nodes[0];
         using RawCaller caller = realm.CallerFor(node, subject);

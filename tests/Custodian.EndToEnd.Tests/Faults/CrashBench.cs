@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Custodian.Client.Access;
 using Custodian.EndToEnd.Tests.Harness;
+using Custodian.Protocol;
 
 namespace Custodian.EndToEnd.Tests.Faults;
 
@@ -41,9 +42,6 @@ internal sealed class CrashBench : IAsyncDisposable
     {
         List<FakeClock> clocks = [];
         Realm realm = await Realm.StartAsync(nodes, threshold, prepare: node => clocks.Add(FakeClock.For(node)));
-
-        // Kestrel logs this if the machine is too busy. Many clients and nodes on one machine can cause it.
-        realm.Expected.Add("the heartbeat has been running for");
         var bench = new CrashBench(realm, clocks, await Fronts.StartAsync(realm));
         for (int i = 0; i < nodes; i++)
         {
@@ -58,7 +56,7 @@ internal sealed class CrashBench : IAsyncDisposable
     internal (string Subject, CrashScript Script) NewSubject()
     {
         string subject = Realm.NewSubject();
-        return (subject, _scripts[subject] = new CrashScript());
+        return (subject, _scripts[subject] = new CrashScript(Realm.Nodes.Count));
     }
 
     /// <summary>Waits for a free place. While a case has its place, the clocks are not stepped.</summary>
@@ -72,6 +70,10 @@ internal sealed class CrashBench : IAsyncDisposable
     /// </summary>
     internal async Task PassAsync(TimeSpan time)
     {
+        // No node asks for a longer wait than this. So one step serves all cases that wait now.
+        TimeSpan step = Limits.PendingProtection + TimeSpan.FromSeconds(1);
+        Assert.InRange(time, TimeSpan.Zero, step);
+        TimeSpan wanted = _ahead + step;
         Leave();
         await _stepping.WaitAsync();
         for (int i = 0; i < ConcurrencyLimit; i++)
@@ -81,9 +83,12 @@ internal sealed class CrashBench : IAsyncDisposable
 
         try
         {
-            _ahead += time;
-            await FakeClock.StepAsync(_clocks, _ahead);
-            Realm.Issuer.Ahead = _ahead;
+            if (_ahead < wanted)
+            {
+                _ahead = wanted;
+                await FakeClock.StepAsync(_clocks, _ahead);
+                Realm.Issuer.Ahead = _ahead;
+            }
         }
         finally
         {
@@ -110,5 +115,5 @@ internal sealed class CrashBench : IAsyncDisposable
     private Task<byte[]> PassAsync(int node, LyingCall call, Func<Task<byte[]>> next) =>
         _scripts[Subject(call)].PassAsync(node, call, next);
 
-    private static string Subject(LyingCall call) => TokenClaims.Read(call.Headers.GetValue("authorization")!["Bearer ".Length..])!.Subject;
+    private static string Subject(LyingCall call) => TokenClaims.Read(CrashScript.TokenOf(call))!.Subject;
 }

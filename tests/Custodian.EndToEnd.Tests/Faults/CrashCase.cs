@@ -273,13 +273,5 @@ internal sealed partial class CrashCase : IDisposable
         });
     }
 
-    /// <summary>
-    /// A client with long timeouts, because a busy machine makes nodes slow. Only the crashed node may be missing. Otherwise a record that
-    /// exists would look as if it did not recover.
-    /// </summary>
-    private CustodianClient Device(Action<CustodianClientOptions>? change = null) => _bench.Realm.Client(Subject, o =>
-        {
-            o.ConnectTimeout = o.AttemptTimeout = o.Patience = TimeSpan.FromMinutes(5);
-            change?.Invoke(o);
-        });
+    private CustodianClient Device(Action<CustodianClientOptions>? change = null) => _bench.Realm.Client(Subject, change);
 }

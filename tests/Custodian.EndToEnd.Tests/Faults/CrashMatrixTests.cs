@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Text.Json;
 using Custodian.EndToEnd.Tests.Harness;
 using Xunit.Abstractions;
 
@@ -36,7 +37,7 @@ public sealed class CrashMatrixTests(ThreeNodesThatCrash three, ITestOutputHelpe
     public async Task AnyOperation_NodeKilledAtEveryPoint_LosesNothingThatWasPromised()
     {
         var failures = new ConcurrentQueue<string>();
-        foreach (CrashOperation operation in SomeOf("node", Enum.GetValues<CrashOperation>()))
+        foreach (CrashOperation operation in SomeOf(Enum.GetValues<CrashOperation>()))
         {
             // These cases run one at a time, because the others would miss the killed node.
             foreach ((int index, CrashPoint point) in Sample($"node/{operation}", await PointsAsync(Bench, operation), 1).Index())
@@ -53,9 +54,7 @@ public sealed class CrashMatrixTests(ThreeNodesThatCrash three, ITestOutputHelpe
     public async Task AnyCommand_KilledBySigkillAtAPoint_LosesNothingThatWasPromised()
     {
         var failures = new ConcurrentQueue<string>();
-        foreach (
-            CrashOperation operation in SomeOf("custody", Enum.GetValues<CrashOperation>().Where(o => o != CrashOperation.DeleteByOwnerKey))
-        )
+        foreach (CrashOperation operation in SomeOf(Enum.GetValues<CrashOperation>().Where(o => o != CrashOperation.DeleteByOwnerKey)))
         {
             foreach (CrashPoint point in Sample($"custody/{operation}", await PointsAsync(Bench, operation), 1))
             {
@@ -104,9 +103,12 @@ public sealed class CrashMatrixTests(ThreeNodesThatCrash three, ITestOutputHelpe
     /// <summary>Every other case runs the same command again first, before any recovery.</summary>
     private static bool IsRunAgain(int index) => index % 2 == 0;
 
-    /// <summary>Two random operations, because each killed process must be started again. In the long run, all of them.</summary>
-    private static IEnumerable<CrashOperation> SomeOf(string purpose, IEnumerable<CrashOperation> operations) =>
-        Shuffled(purpose, operations).Take(Effort.Times(2, int.MaxValue));
+    /// <summary>
+    /// Only the change of the secret, because each killed process must be started again. It makes the calls of a recovery and of an
+    /// enrolment. In the long run, all operations.
+    /// </summary>
+    private static IEnumerable<CrashOperation> SomeOf(IEnumerable<CrashOperation> operations) =>
+        operations.Where(operation => Effort.IsWhole || operation == CrashOperation.ChangeSecret);
 
     private static IEnumerable<T> Shuffled<T>(string purpose, IEnumerable<T> all)
     {
@@ -183,14 +185,13 @@ public sealed class CrashMatrixTests(ThreeNodesThatCrash three, ITestOutputHelpe
         (string input, string[] command) = person.Command(person.WriteKey());
         var started = new TaskCompletionSource<ChildProcess>();
         person.Script.Arm(point, async () => await (await started.Task).KillAsync(), isClient: true);
-        await using ChildProcess custody = Bench.Realm.StartCustody(
-            input,
-            null,
-            [.. command, "--tokens", Bench.Realm.WriteTokens(person.Subject)]
-        );
+        IReadOnlyDictionary<string, string> tokens = Bench.Realm.TokensFor(person.Subject);
+        Dictionary<string, string> environment = new() { ["TOKENS"] = JsonSerializer.Serialize(tokens) };
+        await using ChildProcess custody = Bench.Realm.StartCustody(input, environment, [.. command, "--tokens-env", "TOKENS"]);
         started.SetResult(custody);
         ProcessOutcome outcome = await custody.WaitAsync();
         Assert.True(person.Script.HasCrashed, $"the point was not reached\n{outcome.All}");
+        person.Script.ShutOut(tokens.Values);
         await person.VerifyAsync(reported: false, () => person.RunAgainAsync(input, command));
     }
 }

@@ -24,11 +24,13 @@ internal readonly record struct CrashPoint(CrashStep Step, bool IsAfter)
 /// same two calls for all nodes. It also counts the attempts that each node has evaluated, so that a test can compare them with the nodes'
 /// counters.
 /// </summary>
-internal sealed class CrashScript : IDisposable
+/// <param name="nodes">The number of nodes.</param>
+internal sealed class CrashScript(int nodes) : IDisposable
 {
     private readonly SemaphoreSlim _turn = new(1);
     private readonly ConcurrentDictionary<(int Node, ByteString Record), HashSet<ByteString>> _charged = [];
-    private volatile Run _run = new(null, () => Task.CompletedTask, false);
+    private volatile Run _run = Run.Unarmed();
+    private volatile string[] _shutOut = [];
 
     /// <summary>The calls since the script was armed, in order.</summary>
     internal IReadOnlyCollection<CrashStep> Steps => _run.Steps;
@@ -40,14 +42,22 @@ internal sealed class CrashScript : IDisposable
     /// <param name="point">The point of the crash.</param>
     /// <param name="crash">Causes the crash.</param>
     /// <param name="isClient">Whether the client crashes. If so, no call that it has sent or will send gets through.</param>
-    internal void Arm(CrashPoint? point, Func<Task> crash, bool isClient) => _run = new Run(point, crash, isClient);
+    internal void Arm(CrashPoint? point, Func<Task> crash, bool isClient) => _run = new Run(point, crash, isClient, nodes);
 
     /// <summary>Lets calls pass again, except those of a crashed client.</summary>
     internal void Disarm()
     {
         _run.IsOver = true;
-        _run = new Run(null, () => Task.CompletedTask, false);
+        _run = Run.Unarmed();
     }
+
+    /// <summary>
+    /// Refuses these tokens from now on. The last calls of a killed process may still be in a socket's buffer, and arrive after
+    /// <see cref="Disarm"/>.
+    /// </summary>
+    internal void ShutOut(IEnumerable<string> tokens) => _shutOut = [.. tokens];
+
+    internal static string TokenOf(LyingCall call) => call.Headers.GetValue("authorization")!["Bearer ".Length..];
 
     /// <summary>The number of attempts at a record that a node has evaluated since the last Confirm.</summary>
     internal int ChargedAt(int node, ByteString record) =>
@@ -56,6 +66,17 @@ internal sealed class CrashScript : IDisposable
     internal async Task<byte[]> PassAsync(int node, LyingCall call, Func<Task<byte[]>> next)
     {
         Run run = _run;
+        if (_shutOut.Contains(TokenOf(call)))
+        {
+            throw Fronts.Gone();
+        }
+
+        if (call.Method == CustodyMethod.Evaluate)
+        {
+            // A recovery cancels the Describe of a slow node when it has the key. A crash point at that call would never be reached.
+            await run.Described.WaitAsync(call.Cancelled);
+        }
+
         await _turn.WaitAsync(call.Cancelled);
         try
         {
@@ -103,9 +124,10 @@ internal sealed class CrashScript : IDisposable
     }
 
     /// <summary>The calls of one client.</summary>
-    private sealed class Run(CrashPoint? point, Func<Task> crash, bool isClient)
+    private sealed class Run(CrashPoint? point, Func<Task> crash, bool isClient, int awaitedNodes)
     {
         private readonly ConcurrentDictionary<(CustodyMethod, int), int> _numbers = [];
+        private readonly TaskCompletionSource _described = new(TaskCreationOptions.RunContinuationsAsynchronously);
         private volatile bool _isOver;
 
         internal CrashPoint? Point => point;
@@ -121,10 +143,20 @@ internal sealed class CrashScript : IDisposable
 
         internal bool HasCrashed { get; private set; }
 
+        /// <summary>Completes when the first Describe of every node has had its turn.</summary>
+        internal Task Described => awaitedNodes == 0 ? Task.CompletedTask : _described.Task;
+
+        internal static Run Unarmed() => new(null, () => Task.CompletedTask, isClient: false, awaitedNodes: 0);
+
         internal CrashStep Note(CustodyMethod method, int node)
         {
             var step = new CrashStep(method, node, _numbers.AddOrUpdate((method, node), 1, (_, before) => before + 1));
             Steps.Enqueue(step);
+            if (Steps.Count(s => s is { Method: CustodyMethod.Describe, Number: 1 }) == awaitedNodes)
+            {
+                _described.TrySetResult();
+            }
+
             return step;
         }
 

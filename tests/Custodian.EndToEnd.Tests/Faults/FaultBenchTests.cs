@@ -8,8 +8,6 @@ namespace Custodian.EndToEnd.Tests.Faults;
 /// <summary>Tests the test tools: both ends of a line see each fault, and each fault ends when it should.</summary>
 public sealed class FaultBenchTests : IAsyncLifetime, IDisposable
 {
-    private static readonly TimeSpan Long = TimeSpan.FromSeconds(30);
-
     private readonly TcpListener _echo = new(NodeProcess.Host, 0);
     private FaultProxy _proxy = null!;
 
@@ -100,20 +98,17 @@ public sealed class FaultBenchTests : IAsyncLifetime, IDisposable
         (TcpClient client, TcpClient node) = await ConnectAsync();
         using (client)
         using (node)
+        using (_proxy.With(LineFaults.RepliesLost))
         {
             LineRecording recording = _proxy.Record();
-            Task<string> read = ReadAsync(client, 5);
-            using (_proxy.With(LineFaults.RepliesLost))
-            {
-                await SendAsync(client, "request");
-                Assert.Equal("request", await ReadAsync(node, 7));
-                await SendAsync(node, "reply");
-                await Eventually.HoldsAsync(() => recording.Replies.Length == 5);
-            }
+            await SendAsync(client, "request");
+            Assert.Equal("request", await ReadAsync(node, 7));
+            await SendAsync(node, "reply");
 
-            Assert.False(read.IsCompleted, "a reply passed");
-            _proxy.Cut();
-            Assert.Equal("", await read);
+            // The end of the stream comes behind the reply, so the client would read the reply first.
+            node.Client.Shutdown(SocketShutdown.Send);
+            Assert.Equal("", await ReadAsync(client, 5));
+            Assert.Equal("reply"u8.ToArray(), recording.Replies);
         }
     }
 
@@ -188,7 +183,7 @@ public sealed class FaultBenchTests : IAsyncLifetime, IDisposable
     /// <summary>Reads this many characters, or fewer if the line ends first.</summary>
     private static async Task<string> ReadAsync(TcpClient from, int length)
     {
-        using var patience = new CancellationTokenSource(Long, TimeProvider.System);
+        using var patience = new CancellationTokenSource(Patience.Limit, TimeProvider.System);
         byte[] bytes = new byte[length];
         return Encoding.ASCII.GetString(
             bytes,

@@ -7,7 +7,8 @@ namespace Custodian.EndToEnd.Tests.Faults;
 /// The most similar existing system locked out people who knew their secret, because a reset of the counters was lost. Here, the next
 /// recovery that reaches the nodes resets the counters.
 /// </summary>
-public sealed class LostConfirmTests
+[Collection(FiveNodes.Collection)]
+public sealed class LostConfirmTests(FiveNodes five)
 {
     private const string Secret = "four words make sense";
     private const int Recoveries = 5;
@@ -15,7 +16,7 @@ public sealed class LostConfirmTests
     [Fact]
     public async Task Recover_FiveTimesWhileConfirmFailsAtMostNodes_LocksNobodyOutAndTheNextSettlesThem()
     {
-        await using Realm realm = await Realm.StartAsync(5);
+        Realm realm = five.Realm;
         string subject = await EnrolAsync(realm);
         await using Fronts fronts = await Fronts.StartAsync(realm);
         FailConfirms(fronts, 4);
@@ -38,9 +39,6 @@ public sealed class LostConfirmTests
     {
         List<FakeClock> clocks = [];
         await using Realm realm = await Realm.StartAsync(3, firstDelaySeconds: 30, prepare: node => clocks.Add(FakeClock.For(node)));
-
-        // Kestrel logs this if the machine is too busy. A node under libfaketime uses more processor time.
-        realm.Expected.Add("the heartbeat has been running for");
         string subject = await EnrolAsync(realm);
         await using Fronts fronts = await Fronts.StartAsync(realm);
         FailConfirms(fronts, 2);

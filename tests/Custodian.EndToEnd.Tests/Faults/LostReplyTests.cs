@@ -1,4 +1,5 @@
 using Custodian.Client;
+using Custodian.EndToEnd.Tests.Attacks;
 using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Protocol;
 
@@ -8,6 +9,7 @@ namespace Custodian.EndToEnd.Tests.Faults;
 /// In the most similar existing system, a lost reply cost the user an attempt. Here the client asks again under the same attempt, and that
 /// is free.
 /// </summary>
+[Trait("Effort", "Long")]
 [Collection(FaultyNodes.Collection)]
 public sealed class LostReplyTests(FaultyNodes faulty)
 {
@@ -39,37 +41,35 @@ public sealed class LostReplyTests(FaultyNodes faulty)
     public async Task Recover_ConnectionsBreakWithTheRepliesOfEvaluateOnThem_CostsOneAttemptAndNotTwo()
     {
         string subject = await EnrolAsync();
-        await using CustodianClient device = Realm.Client(subject);
+        using var observer = new Thief(Realm, subject);
+        Header header = await observer.HeaderAsync(Realm.Nodes[0]);
+
+        // The clock stands still, so the session stays fresh, and its next call is the Evaluate.
+        await using CustodianClient device = Realm.Client(subject, o => (o.TimeProvider, o.RetryDelay) = (new TestClock(), TimeSpan.Zero));
         using RecoverySession session = await device.PrepareRecoveryAsync();
-        LineRecording[] recordings = [.. Realm.Proxies.Select(p => p.Record())];
 
         Task<RecoverResult> recovering;
         try
         {
-            SetAll(LineFaults.RepliesLost);
+            SetAll(new LineFaults { StallsReplies = true });
             recovering = session.RecoverAsync(Secret);
-            await WaitForEvaluationsAsync(recordings);
+            await Eventually.HoldsAsync(async () => (await observer.UsedAsync(header)).All(used => used == 1));
+            Assert.False(recovering.IsCompleted, "a reply came through");
+            foreach (FaultProxy proxy in Realm.Proxies)
+            {
+                proxy.Reset();
+            }
         }
         finally
         {
             SetAll(LineFaults.None);
         }
 
-        Assert.False(recovering.IsCompleted, "a reply came through");
-        foreach (FaultProxy proxy in Realm.Proxies)
-        {
-            proxy.Reset();
-        }
-
-        using RecoverResult recovered = await recovering;
+        using RecoverResult recovered = await recovering.WaitAsync(Patience.Limit, TimeProvider.System);
         Assert.Empty(recovered.ForeignAttempts);
         Assert.Equal(5, (await recovered.Settlement).Confirmed.Length);
         await AssertAttemptsLeftEverywhereAsync(device, 10);
     }
-
-    /// <summary>Waits until every node has sent at least as many bytes as the envelope in an Evaluate answer has.</summary>
-    private static Task WaitForEvaluationsAsync(LineRecording[] recordings) =>
-        Eventually.HoldsAsync(() => recordings.All(r => r.Replies.Length > Limits.MinEnvelopeSize));
 
     private static void LoseFirst(LyingNode front, CustodyMethod method) => front.Add(method, async (call, next) =>
         {

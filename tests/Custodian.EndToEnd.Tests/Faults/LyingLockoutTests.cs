@@ -11,12 +11,12 @@ namespace Custodian.EndToEnd.Tests.Faults;
 /// <summary>
 /// In the most similar existing system, one lying node could make a client report a locked record. Here the other nodes decide.
 /// </summary>
-[Collection(FaultyNodes.Collection)]
-public sealed class LyingLockoutTests(FaultyNodes faulty)
+[Collection(FiveNodes.Collection)]
+public sealed class LyingLockoutTests(FiveNodes five)
 {
     private const string Secret = "four words make sense";
 
-    private Realm Realm => faulty.Realm;
+    private Realm Realm => five.Realm;
 
     /// <summary>All ways in which a node can claim a lockout.</summary>
     public static TheoryData<string> Lies =>

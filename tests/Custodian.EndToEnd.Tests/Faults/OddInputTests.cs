@@ -9,15 +9,15 @@ namespace Custodian.EndToEnd.Tests.Faults;
 /// In the most similar existing system, odd input crashed the app. Here, every input of an app or its user leads to a result or a
 /// documented exception.
 /// </summary>
-[Collection(FaultyNodes.Collection)]
-public sealed class OddInputTests(FaultyNodes faulty)
+[Collection(FiveNodes.Collection)]
+public sealed class OddInputTests(FiveNodes five)
 {
     private const string Secret = "four words make sense";
     private const string Text = "System.ReadOnlySpan{System.Char}";
     private const string Change = $"CustodianClient.ChangeSecretAsync({Text},{Text},System.IProgress{{Custodian.Client.CustodyProgress}}";
     private const string ChangeMore = $"CustodianClient.ChangeSecretAsync({Text},{Text},Custodian.Client.EnrollOptions";
 
-    private Realm Realm => faulty.Realm;
+    private Realm Realm => five.Realm;
 
     /// <summary>Unusual and unsuitable secrets.</summary>
     private static readonly string[] Secrets =
@@ -91,6 +91,15 @@ public sealed class OddInputTests(FaultyNodes faulty)
         o => o.Stretching = new StretchingCost(int.MaxValue, 1, 1),
     ];
 
+    /// <summary>Options that no record takes, each with its exception.</summary>
+    private static readonly (EnrollOptions Options, Type Refusal)[] RefusedEnrollOptions =
+    [
+        (new() { Label = null! }, typeof(ArgumentException)),
+        (new() { ContentType = null! }, typeof(ArgumentException)),
+        (new() { Label = "\ud800" }, typeof(ArgumentException)),
+        (new() { Label = new('x', 70_000) }, typeof(KeyTooLargeException)),
+    ];
+
     /// <summary>Extreme options that a client accepts.</summary>
     private static readonly Action<CustodianClientOptions>[] TakenOptions =
     [
@@ -101,6 +110,15 @@ public sealed class OddInputTests(FaultyNodes faulty)
         o => (o.SlowNodeGrace, o.Patience) = (TimeSpan.Zero, TimeSpan.Zero),
         o => (o.MaxRetries, o.RetryDelay) = (0, TimeSpan.FromHours(1)),
         o => o.SlowNodeGrace = TimeSpan.FromHours(24),
+    ];
+
+    /// <summary>The moments of a check: a stage, and how many nodes are done with it.</summary>
+    private static readonly (CustodyStage Stage, int Done)[] Moments =
+    [
+        (CustodyStage.Stretching, 0),
+        .. from stage in new[] { CustodyStage.Describing, CustodyStage.Evaluating, CustodyStage.Confirming }
+        from done in Enumerable.Range(0, 3)
+        select (stage, done),
     ];
 
     [Fact]
@@ -160,32 +178,40 @@ public sealed class OddInputTests(FaultyNodes faulty)
     public async Task AnyCall_OddKeysAndOptions_ThrowsOnlyWhatIsDocumented()
     {
         await using CustodianClient device = Realm.Client(Realm.NewSubject());
-        foreach (int length in new[] { 0, 64 * 1024, 10_000_000 })
-        {
-            await OnlyAsync("CustodianClient.EnrollAsync", () => device.EnrollAsync(new byte[length], Secret));
-        }
+        Assert.IsType<ArgumentException>(await EnrolAsync(0));
+        Assert.IsType<KeyTooLargeException>(await EnrolAsync(64 * 1024));
+        Assert.IsType<KeyTooLargeException>(await EnrolAsync(10_000_000));
 
-        foreach (
-            EnrollOptions options in new EnrollOptions[]
-            {
-                new() { Label = null! },
-                new() { ContentType = null! },
-                new() { Label = "\ud800" },
-                new() { Label = new('x', 70_000) },
-                new() { ContentType = "\0\n" },
-            }
-        )
+        // Control characters are text, so this record is stored. All later calls must leave it as it is.
+        EnrollOptions odd = new() { ContentType = "\0\n" };
+        Assert.Null(await EnrolAsync(3, odd));
+        Assert.Null(await OnlyAsync(ChangeMore, () => device.ChangeSecretAsync(Secret, Secret, odd)));
+
+        foreach ((EnrollOptions options, Type refusal) in RefusedEnrollOptions)
         {
-            await OnlyAsync("CustodianClient.EnrollAsync", () => device.EnrollAsync("key"u8, Secret, options));
-            await OnlyAsync(ChangeMore, () => device.ChangeSecretAsync(Secret, "other", options));
+            Assert.IsAssignableFrom(refusal, await EnrolAsync(3, options));
+            Assert.IsAssignableFrom(refusal, await OnlyAsync(ChangeMore, () => device.ChangeSecretAsync(Secret, "other", options)));
         }
 
         foreach (int length in new[] { 0, 1, 31, 32, 33, 100_000 })
         {
             using var owner = new SecretBytes(new byte[length]);
-            await OnlyAsync("CustodianClient.DeleteAsync(Custodian.Client.SecretBytes", () => device.DeleteAsync(owner));
-            await OnlyAsync("CustodianClient.ReplaceAsync(Custodian.Client.SecretBytes", () => device.ReplaceAsync(owner, "key"u8, Secret));
+            Assert.IsType<OwnerKeyRejectedException>(
+                await OnlyAsync("CustodianClient.DeleteAsync(Custodian.Client.SecretBytes", () => device.DeleteAsync(owner))
+            );
+            Assert.IsType<OwnerKeyRejectedException>(
+                await OnlyAsync("CustodianClient.ReplaceAsync(Custodian.Client.SecretBytes", () =>
+                    device.ReplaceAsync(owner, "key"u8, Secret)
+                )
+            );
         }
+
+        using RecoverResult recovered = await device.RecoverAsync(Secret);
+        Assert.Equal((2UL, odd.ContentType), (recovered.Record.Generation, recovered.ContentType));
+        Assert.True(recovered.PrivateKey.FixedTimeEquals(new byte[3]));
+
+        Task<Exception?> EnrolAsync(int keyLength, EnrollOptions? options = null) =>
+            OnlyAsync("CustodianClient.EnrollAsync", () => device.EnrollAsync(new byte[keyLength], Secret, options));
     }
 
     [Fact]
@@ -214,10 +240,17 @@ public sealed class OddInputTests(FaultyNodes faulty)
         await Realm.EnrolAsync(subject, Secret, Realm.NewKey());
         await using CustodianClient device = Realm.Client(subject);
         RecoverySession session = await device.PrepareRecoveryAsync();
-        Assert.Equal(
-            new[] { null, typeof(InvalidOperationException) },
-            (await Task.WhenAll(RecoverAsync(session), RecoverAsync(session))).Select(thrown => thrown?.GetType()).OrderBy(t => t?.Name)
-        );
+        Task<Exception?> first;
+        await using (Realm.Nodes[0].Paused())
+        await using (Realm.Nodes[1].Paused())
+        await using (Realm.Nodes[2].Paused())
+        {
+            // Too few nodes answer, so the first recovery still runs.
+            first = RecoverAsync(session);
+            Assert.IsType<InvalidOperationException>(await RecoverAsync(session));
+        }
+
+        Assert.Null(await first);
         Assert.Null(await RecoverAsync(session));
         session.Dispose();
         session.Dispose();
@@ -241,7 +274,12 @@ public sealed class OddInputTests(FaultyNodes faulty)
         static Task<Exception?> RecoverAsync(RecoverySession session) =>
             OnlyAsync(
                 "RecoverySession.RecoverAsync(System.ReadOnlySpan{System.Char}",
-                () => session.RecoverAsync(Secret),
+                async () =>
+                {
+                    RecoverResult result = await session.RecoverAsync(Secret);
+                    await result.Settlement;
+                    return result;
+                },
                 typeof(ObjectDisposedException)
             );
     }
@@ -257,13 +295,15 @@ public sealed class OddInputTests(FaultyNodes faulty)
         {
             using var cancellation = new CancellationTokenSource();
             CustodianClient device = Realm.Client(subject);
+            (CustodyStage stage, int done) = draws.Pick(Moments);
+            StageSignal moment = new(stage, done);
             Task<Exception?>[] calls =
             [
                 OnlyAsync("CustodianClient.RecoverAsync", () => device.RecoverAsync(Secret, cancellation: cancellation.Token), ended),
-                OnlyAsync("CustodianClient.CheckAsync", () => device.CheckAsync(Secret, cancellation: cancellation.Token), ended),
+                OnlyAsync("CustodianClient.CheckAsync", () => device.CheckAsync(Secret, moment, cancellation.Token), ended),
                 OnlyAsync("CustodianClient.DescribeAsync", () => device.DescribeAsync(cancellation: cancellation.Token), ended),
             ];
-            await Task.Delay(TimeSpan.FromMilliseconds(draws.Next(120)), TimeProvider.System);
+            await moment.ReachedAsync(calls[1]);
             if (draws.Chance(50))
             {
                 await cancellation.CancelAsync();

@@ -8,12 +8,9 @@ namespace Custodian.EndToEnd.Tests.Faults;
 /// In the most similar existing system, a set could be configured so that too few nodes stored a record, and it did not survive. Here, such
 /// a set is refused before anything is stored, and a record goes into effect only when enough nodes hold it.
 /// </summary>
-[Collection(FaultyNodes.Collection)]
-public sealed class ThresholdTests(FaultyNodes faulty)
+public sealed class ThresholdTests
 {
     private const string Secret = "four words make sense";
-
-    private Realm Realm => faulty.Realm;
 
     [Theory]
     [InlineData(1, 0)]
@@ -50,26 +47,28 @@ public sealed class ThresholdTests(FaultyNodes faulty)
         );
 
     [Fact]
+    [Trait("Effort", "Long")]
     public async Task Enrol_FewerNodesThanMustStore_IsRefusedAndLeavesNothing()
     {
-        string subject = Realm.NewSubject();
-        await using CustodianClient all = Realm.Client(subject, o => o.MaxRetries = 0);
-        await using CustodianClient most = Realm.Client(subject, o => (o.MaxRetries, o.AllowPartialEnrolment) = (0, true));
+        await using Realm realm = await Realm.StartAsync(5, proxied: true);
+        string subject = realm.NewSubject();
+        await using CustodianClient all = realm.Client(subject, o => o.MaxRetries = 0);
+        await using CustodianClient most = realm.Client(subject, o => (o.MaxRetries, o.AllowPartialEnrolment) = (0, true));
 
         EnrollmentRefusedException one;
         EnrollmentRefusedException two;
-        await using (await Realm.Proxies[0].RefuseAsync())
+        await using (await realm.Proxies[0].RefuseAsync())
         {
             one = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => all.EnrollAsync("key"u8, Secret));
-            await using (await Realm.Proxies[1].RefuseAsync())
+            await using (await realm.Proxies[1].RefuseAsync())
             {
                 two = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => most.EnrollAsync("key"u8, Secret));
             }
         }
 
-        Assert.Contains(Realm.Nodes[0].NodeId, one.Message, StringComparison.Ordinal);
-        Assert.Contains(Realm.Nodes[1].NodeId, two.Message, StringComparison.Ordinal);
-        await using CustodianClient after = Realm.Client(subject);
+        Assert.Contains(realm.Nodes[0].NodeId, one.Message, StringComparison.Ordinal);
+        Assert.Contains(realm.Nodes[1].NodeId, two.Message, StringComparison.Ordinal);
+        await using CustodianClient after = realm.Client(subject);
         Assert.All((await after.DescribeAsync()).AtNodes.Values, held => Assert.Empty(held));
     }
 
