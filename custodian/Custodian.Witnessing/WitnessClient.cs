@@ -18,11 +18,12 @@ internal sealed class WitnessClient : IDisposable
 
     /// <param name="prefix">The address to which the names of the requests are appended.</param>
     /// <param name="handler">Sends the requests.</param>
-    internal WitnessClient(Uri prefix, HttpMessageHandler handler) =>
+    /// <param name="patience">How long the witness may take for an answer; null for five seconds.</param>
+    internal WitnessClient(Uri prefix, HttpMessageHandler handler, TimeSpan? patience = null) =>
         _http = new HttpClient(handler)
         {
             BaseAddress = prefix,
-            Timeout = Patience,
+            Timeout = patience ?? Patience,
             MaxResponseContentBufferSize = LongestAnswer,
         };
 

@@ -62,7 +62,7 @@ internal static class ReadyProbe
             isOtherServer = warning is null && !presented!.GetRawCertData().AsSpan().SequenceEqual(own!.Certificate.RawDataMemory.Span);
             return !isOtherServer;
         };
-        using var http = new HttpClient(handler) { Timeout = TimeSpan.FromSeconds(5), MaxResponseContentBufferSize = MaxAnswerBytes };
+        using var http = new HttpClient(handler) { Timeout = server.ProbeWait, MaxResponseContentBufferSize = MaxAnswerBytes };
         try
         {
             using HttpResponseMessage response = await http.GetAsync(AddressOf(server), cancellation);

@@ -36,4 +36,7 @@ internal sealed record ServerSettings(
     /// faster over long distances, and lets strangers take more memory.
     /// </summary>
     internal int Window { get; init; } = 128 * 1024;
+
+    /// <summary>How long a command waits for the server to say whether it is ready. Default 5 s.</summary>
+    internal TimeSpan ProbeWait { get; init; } = TimeSpan.FromSeconds(5);
 }

@@ -14,6 +14,9 @@ internal sealed record IssuerSettings(string Issuer, string? JwksFile, string? C
     /// <summary>The rules for its tokens.</summary>
     internal TokenProfile Tokens { get; init; } = new();
 
+    /// <summary>How long the provider may take for a document. Default 5 s.</summary>
+    internal TimeSpan DocumentWait { get; init; } = TimeSpan.FromSeconds(5);
+
     /// <summary>Why the keys cannot be read from the file now; null if they can, or come from discovery.</summary>
     /// <remarks>A running node goes on with the last good keys. It does not start without any.</remarks>
     internal string? FindJwksProblem()

@@ -10,9 +10,6 @@ internal static class OpenIdDiscovery
 {
     private const string WellKnown = "/.well-known/openid-configuration";
 
-    /// <summary>How long the provider may take for a document.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
-
     private const int LongestDocument = 1024 * 1024;
 
     /// <summary>Reads from the provider's metadata where its key set is. Throws if the provider gives anything else.</summary>
@@ -26,7 +23,11 @@ internal static class OpenIdDiscovery
     internal static async Task<string> ReadAsync(IssuerSettings issuer, string address, CancellationToken cancellation)
     {
         // A new client for each document: it takes up changes of DNS and of the CA file.
-        using var http = new HttpClient(Connection(issuer.CaFile)) { Timeout = Patience, MaxResponseContentBufferSize = LongestDocument };
+        using var http = new HttpClient(Connection(issuer.CaFile))
+        {
+            Timeout = issuer.DocumentWait,
+            MaxResponseContentBufferSize = LongestDocument,
+        };
         var documents = new HttpDocumentRetriever(http) { RequireHttps = !new Uri(issuer.Issuer).IsLoopback };
         return await documents.GetDocumentAsync(address, cancellation);
     }

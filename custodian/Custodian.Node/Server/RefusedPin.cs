@@ -27,11 +27,13 @@ internal sealed class RefusedPin(NodeConfiguration configuration, TimeProvider t
 {
     private const string FileName = "refused-pin";
     private const int SaltSize = 16;
-    private const int Iterations = 600_000;
 
     private readonly Lock _turn = new();
     private string _digest = "";
     private int _unexplained;
+
+    /// <summary>The iterations of PBKDF2. A file fits only if it was written with the same number. Default 600,000.</summary>
+    internal int Iterations { get; init; } = 600_000;
 
     /// <summary>Opens the HSM, unless this PIN must not be tried now.</summary>
     /// <exception cref="RefusedPinException">The HSM refused this PIN before. It was not asked.</exception>
@@ -164,7 +166,7 @@ internal sealed class RefusedPin(NodeConfiguration configuration, TimeProvider t
     }
 
     /// <summary>The salt, and the digest of the PIN at this token under it.</summary>
-    private static string Digest(HsmSettings hsm, HsmPin pin, string salt)
+    private string Digest(HsmSettings hsm, HsmPin pin, string salt)
     {
         byte[] place = Encoding.UTF8.GetBytes($"{salt} {hsm.Module} {hsm.TokenName}");
         byte[] digest = Rfc2898DeriveBytes.Pbkdf2(pin.Bytes, place, Iterations, HashAlgorithmName.SHA256, SHA256.HashSizeInBytes);
