@@ -1,27 +1,38 @@
 using System.Net;
-using System.Net.Sockets;
-using System.Text;
+using Custodian.Hosting.Tokens;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Hosting;
 
 namespace Custodian.Node.Tests.Access;
 
 /// <summary>An OpenID provider on loopback whose answers a test controls.</summary>
 internal sealed class LoopbackProvider : IDisposable
 {
-    private readonly HttpListener _listener = new();
+    private readonly WebApplication _app;
     private TaskCompletionSource _asked = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private int _asks;
     private int _keyAsks;
 
     internal LoopbackProvider()
     {
-        Address = $"http://127.0.0.1:{FreePort()}";
-        _listener.Prefixes.Add(Address + "/");
-        _listener.Start();
-        _ = AnswerAsync();
+        WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
+        builder
+            .WebHost.UseKestrelCore()
+            .ConfigureKestrel(Patient.Kestrel)
+            .ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, 0));
+        _app = builder.Build();
+        _app.Run(AnswerAsync);
+        _app.Start();
+        Address = _app.Urls.Single();
     }
 
     /// <summary>Its issuer name.</summary>
     internal string Address { get; }
+
+    /// <summary>The settings of a server that discovers its keys.</summary>
+    internal IssuerSettings Issuer => Patient.Issuer(new IssuerSettings(Address, null, null));
 
     /// <summary>Its JWKS. If null, it answers every request with status 500.</summary>
     internal string? Keys { get; set; }
@@ -44,33 +55,14 @@ internal sealed class LoopbackProvider : IDisposable
     /// <summary>Completes at the next request for its configuration.</summary>
     internal Task NextAsk() => (_asked = new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
 
-    public void Dispose() => _listener.Close();
+    public void Dispose() => ((IDisposable)_app).Dispose();
 
-    private static int FreePort()
+    private async Task AnswerAsync(HttpContext call)
     {
-        using var probe = new TcpListener(IPAddress.Loopback, 0);
-        probe.Start();
-        return ((IPEndPoint)probe.LocalEndpoint).Port;
-    }
-
-    private async Task AnswerAsync()
-    {
-        try
-        {
-            while (true)
-            {
-                HttpListenerContext call = await _listener.GetContextAsync();
-                await Ready;
-                string text = Answer(call.Request.Url!.AbsolutePath);
-                call.Response.StatusCode = Keys is null ? 500 : 200;
-                await call.Response.OutputStream.WriteAsync(Encoding.UTF8.GetBytes(text));
-                call.Response.Close();
-            }
-        }
-        catch (Exception end) when (end is HttpListenerException or ObjectDisposedException)
-        {
-            // The test is over.
-        }
+        await Ready.WaitAsync(call.RequestAborted);
+        string text = Answer(call.Request.Path.Value!);
+        call.Response.StatusCode = Keys is null ? 500 : 200;
+        await call.Response.WriteAsync(text);
     }
 
     private string Answer(string path)

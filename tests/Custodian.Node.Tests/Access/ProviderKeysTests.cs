@@ -10,8 +10,7 @@ public sealed class ProviderKeysTests : IDisposable
     private readonly TestLog _log = new();
     private readonly ProviderKeys _keys;
 
-    public ProviderKeysTests() =>
-        _keys = new ProviderKeys(new IssuerSettings(_provider.Address, null, null), _clock, _log.CreateLogger("access"));
+    public ProviderKeysTests() => _keys = new ProviderKeys(_provider.Issuer, _clock, _log.CreateLogger("access"));
 
     [Fact]
     public async Task GetConfiguration_ProviderExchangedItsKey_CountsTheNewOneAloneAfterTenMinutes()
@@ -58,7 +57,9 @@ public sealed class ProviderKeysTests : IDisposable
     [Fact]
     public async Task Look_AtAProvider_CountsItsKeysOrSaysWhyThereAreNone()
     {
-        var issuer = new IssuerSettings(_provider.Address, null, null);
+        // The ask that began in the constructor must be over before the provider fails.
+        await _keys.AskAsync();
+        IssuerSettings issuer = _provider.Issuer;
         IssuerLook found = await IssuerLook.TakeAsync(issuer, CancellationToken.None);
         Assert.Equal((new IssuerLook(_provider.Address, 1, null), "1 usable key"), (found, found.Text));
 
@@ -169,15 +170,15 @@ public sealed class ProviderKeysTests : IDisposable
     [Fact]
     public async Task Find_ProviderNamesNoKeys_AsksNotForEachToken()
     {
-        _provider.Keys = TestKeys.Jwks("a").Replace("\"kid\":\"a\",", "", StringComparison.Ordinal);
-        _clock.Advance(TimeSpan.Zero);
-        await _keys.FindAsync("a", CancellationToken.None);
+        using var provider = new LoopbackProvider { Keys = TestKeys.Jwks("a").Replace("\"kid\":\"a\",", "", StringComparison.Ordinal) };
+        using var keys = new ProviderKeys(provider.Issuer, _clock, _log.CreateLogger("access"));
+        await keys.FindAsync("a", CancellationToken.None);
         _clock.Advance(TimeSpan.FromSeconds(1));
 
-        OpenIdConnectConfiguration? found = await _keys.FindAsync("a", CancellationToken.None);
+        OpenIdConnectConfiguration? found = await keys.FindAsync("a", CancellationToken.None);
 
-        Assert.Single(found!.SigningKeys);
-        Assert.Equal(1, _provider.KeyAsks);
+        Assert.True(string.IsNullOrEmpty(Assert.Single(found!.SigningKeys).KeyId));
+        Assert.Equal(1, provider.KeyAsks);
     }
 
     [Fact]
@@ -187,7 +188,7 @@ public sealed class ProviderKeysTests : IDisposable
         _provider.Ready = ready.Task;
 
         // This is created only now, because it asks the provider at once.
-        using var keys = new ProviderKeys(new IssuerSettings(_provider.Address, null, null), _clock, _log.CreateLogger("access"));
+        using var keys = new ProviderKeys(_provider.Issuer, _clock, _log.CreateLogger("access"));
 
         Task<OpenIdConnectConfiguration?>[] waiting = [.. Enumerable.Range(0, 32).Select(_ => keys.FindAsync("a", CancellationToken.None))];
         Assert.Null(await keys.FindAsync("a", CancellationToken.None));
@@ -216,7 +217,7 @@ public sealed class ProviderKeysTests : IDisposable
     {
         Task asked = _provider.NextAsk();
         _clock.Advance(time);
-        await asked.WaitAsync(TimeSpan.FromSeconds(30));
+        await asked.WaitAsync(Patience.Limit);
         await _keys.AskAsync();
     }
 }

@@ -195,7 +195,7 @@ public sealed class TokenAccessTests : IDisposable
         services.AddLogging(logging => logging.AddProvider(_log));
         NodeConfiguration configuration = _settings.Load(overrides);
         services.AddSingleton<TimeProvider>(_clock);
-        TokenAccess.Add(services, configuration.Issuers, configuration.NodeId.Value, _clock);
+        TokenAccess.Add(services, [.. configuration.Issuers.Select(Patient.Issuer)], configuration.NodeId.Value, _clock);
         return services.BuildServiceProvider();
     }
 

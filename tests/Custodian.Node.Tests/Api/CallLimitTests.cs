@@ -111,13 +111,15 @@ public sealed class CallLimitTests
         TestUser user = node.NewUser();
         ClientRecord record = await user.EnrolAsync();
         DeleteRequest delete = record.DeleteMessage(RecordState.Active);
-        using (var backup = new SqliteConnection($"Data Source={node.DatabaseFile};Pooling=False"))
+        using (SqliteConnection backup = Patient.Connect(node.DatabaseFile))
         {
-            backup.Open();
             backup.Run("BEGIN");
             backup.Number("SELECT count(*) FROM records");
+            int checks = node.Access.Checks;
             Task<Refused>[] deletes = [.. Enumerable.Range(0, 3).Select(_ => Refused.ByAsync(user.Node.DeleteAsync(delete, user.Token)))];
-            await node.Clock.WaitsAsync(wait => wait == TimeSpan.FromSeconds(30), count: 3);
+
+            // The time of a call runs when its token is checked.
+            await Eventually.HoldsAsync(() => node.Access.Checks == checks + 3);
             await Eventually.HoldsAsync(async () => (await user.StoredAsync()).Records.IsEmpty);
             node.Clock.Advance(TimeSpan.FromSeconds(30));
 

@@ -133,25 +133,6 @@ public sealed class CustodyFailureTests(TestNode node) : IClassFixture<TestNode>
     }
 
     [Fact]
-    public async Task Call_DeadlineOver_IsDeadlineExceeded()
-    {
-        TestUser user = node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
-        node.Hsm.StallAdmission();
-
-        RpcException late = await Assert.ThrowsAsync<RpcException>(async () =>
-            await user.Node.EvaluateAsync(
-                record.Evaluate(AttemptId.Draw()),
-                user.Token,
-                TimeProvider.System.GetUtcNow().UtcDateTime.AddMilliseconds(200)
-            )
-        );
-
-        Assert.Equal(StatusCode.DeadlineExceeded, late.StatusCode);
-        Assert.Equal([AuditKind.Deposited, AuditKind.Activated], await user.AuditedAsync());
-    }
-
-    [Fact]
     public async Task Hsm_Full_IsOverloadedAndNothingIsStoredOrCharged()
     {
         TestUser user = node.NewUser();

@@ -79,8 +79,7 @@ public sealed class CustodyStorageTests
 
     private static async Task EditAsync(TestNode node, string sql)
     {
-        await using var connection = new SqliteConnection($"Data Source={node.DatabaseFile};Pooling=False");
-        await connection.OpenAsync();
+        await using SqliteConnection connection = Patient.Connect(node.DatabaseFile);
         await using SqliteCommand command = connection.CreateCommand();
         command.CommandText = sql;
         Assert.Equal(1, await command.ExecuteNonQueryAsync());

@@ -4,8 +4,6 @@ using Custodian.Node.Tests.Records;
 using Custodian.Node.Tests.Storage;
 using Custodian.Protocol;
 using Custodian.Protocol.Wire;
-using Custodian.Witnessing;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Custodian.Node.Tests.Api;
 
@@ -25,12 +23,10 @@ public sealed class LostHistoryTests
         StoreFolder.Copy(own.DatabaseFile, older);
         await user.EvaluateAsync(record, AttemptId.Draw());
         var request = new HistoryRequest { SetId = ClientRecord.Set.Value };
-        await Eventually.HoldsAsync(async () =>
-        {
-            own.Clock.Advance(TimeSpan.FromSeconds(1));
-            return own.Services.GetRequiredService<CheckpointLoop>().Newest is not null
-                && (await user.Node.HistoryAsync(request, user.Token)).Entries.Count == 3;
-        });
+
+        // One turn of the loop signs all entries. No other turn may read the log while it is exchanged.
+        own.Clock.Advance(TimeSpan.FromSeconds(1));
+        await Eventually.HoldsAsync(async () => (await user.Node.HistoryAsync(request, user.Token)).Entries.Count == 3);
 
         StoreFolder.Copy(older, own.DatabaseFile);
 

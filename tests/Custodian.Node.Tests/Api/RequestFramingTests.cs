@@ -150,7 +150,7 @@ public sealed class RequestFramingTests(TestNode node) : IClassFixture<TestNode>
         Assert.Equal(InvalidArgument, Trailer(answer, "grpc-status"));
     }
 
-    private static byte[] Frame(byte[] message, byte flag = 0)
+    internal static byte[] Frame(byte[] message, byte flag = 0)
     {
         byte[] frame = [flag, 0, 0, 0, 0, .. message];
         BinaryPrimitives.WriteInt32BigEndian(frame.AsSpan(1), message.Length);
@@ -197,7 +197,7 @@ public sealed class RequestFramingTests(TestNode node) : IClassFixture<TestNode>
         return await node.Http.SendAsync(request);
     }
 
-    private static string Trailer(HttpResponseMessage answer, string name) =>
+    internal static string Trailer(HttpResponseMessage answer, string name) =>
         (answer.TrailingHeaders.TryGetValues(name, out IEnumerable<string>? values) ? values : answer.Headers.GetValues(name)).Single();
 
     private static ErrorInfo Details(HttpResponseMessage answer)

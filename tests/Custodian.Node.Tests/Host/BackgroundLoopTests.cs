@@ -25,7 +25,7 @@ public sealed class BackgroundLoopTests : IDisposable
             _log.CreateLogger("loop")
         );
 
-        await third.Task.WaitAsync(TimeSpan.FromSeconds(30));
+        await third.Task.WaitAsync(Patience.Limit);
 
         Assert.Contains("another type", Assert.Single(_log.TakeWarnings()), StringComparison.Ordinal);
     }

@@ -39,7 +39,9 @@ public sealed class CertificateWatchTests : IDisposable
     public void Load_KeyOfAnotherKindOrEncrypted_SaysWhatIsWrong(bool isPlain, string why)
     {
         using X509Certificate2 certificate = Make("node");
-        using var key = RSA.Create(2048);
+
+        // Only the kind of the key matters, and a long one can take seconds to make.
+        using var key = RSA.Create(1024);
         var encryption = new PbeParameters(PbeEncryptionAlgorithm.Aes256Cbc, HashAlgorithmName.SHA256, 1);
         RenewPem(
             certificate.ExportCertificatePem(),

@@ -1,5 +1,4 @@
 using System.Security.Authentication;
-using Custodian.Hosting.CommandLine;
 
 namespace Custodian.Node.Tests.Host;
 
@@ -30,6 +29,6 @@ public sealed class ConnectionsTests
     {
         await using ServedNode node = await ServedNode.StartAsync($"listen={listen}");
 
-        Assert.True((await ReadyProbe.AskAsync(node.Configuration.Server, TimeProvider.System, CancellationToken.None)).IsReady);
+        Assert.True((await node.ProbeAsync()).IsReady);
     }
 }

@@ -23,7 +23,7 @@ public sealed class FileBackedTests : IDisposable
         }
 
         Task<string>[] reads = [Task.Run(file.Read), Task.Run(file.Read)];
-        Task<string> answered = await Task.WhenAny(reads).WaitAsync(TimeSpan.FromSeconds(30));
+        Task<string> answered = await Task.WhenAny(reads).WaitAsync(Patience.Limit);
 
         Assert.Equal("good", await answered);
         Assert.Equal("good", file.Read());

@@ -12,7 +12,18 @@ public sealed class HealthLoopTests : IDisposable
     {
         Interval = TimeSpan.FromMilliseconds(1),
         IntervalWhenFailing = TimeSpan.FromMilliseconds(1),
-        ProbeLimit = TimeSpan.FromMilliseconds(20),
+        ProbeLimit = Patience.Limit,
+    };
+
+    /// <summary>For a probe that never answers by itself.</summary>
+    private static readonly HealthPace Impatient = Fast with { ProbeLimit = TimeSpan.FromMilliseconds(20) };
+
+    /// <summary>No pause and no limit ends during a test.</summary>
+    private static readonly HealthPace Slow = new()
+    {
+        Interval = TimeSpan.FromDays(1),
+        IntervalWhenFailing = TimeSpan.FromDays(1),
+        ProbeLimit = TimeSpan.FromDays(1),
     };
 
     private readonly Readiness _readiness = new();
@@ -26,7 +37,7 @@ public sealed class HealthLoopTests : IDisposable
     public async Task Database_FailsWhileAProbeHangs_StopsTheNodeAtOnce()
     {
         var never = new TaskCompletionSource();
-        await using HealthLoop loop = Start(_ => new ValueTask(never.Task), new HealthPace());
+        await using HealthLoop loop = Start(_ => new ValueTask(never.Task), Slow);
         _storeFailure.SetResult();
         await StoppedAsync();
         Assert.True(_readiness.Current.Faults.ContainsKey(ReadinessPart.Storage));
@@ -40,7 +51,7 @@ public sealed class HealthLoopTests : IDisposable
         int probes = 0;
         await using HealthLoop loop = Start(
             _ => Interlocked.Increment(ref probes) == 1 ? new ValueTask(answer.Task) : default,
-            Fast with
+            Impatient with
             {
                 FatalProbesToStop = null,
             }
@@ -70,7 +81,7 @@ public sealed class HealthLoopTests : IDisposable
     public async Task Probe_NeverAnswers_StopsTheNode()
     {
         var never = new TaskCompletionSource();
-        await using HealthLoop loop = Start(_ => new ValueTask(never.Task), Fast);
+        await using HealthLoop loop = Start(_ => new ValueTask(never.Task), Impatient);
 
         await StoppedAsync();
 
@@ -81,15 +92,19 @@ public sealed class HealthLoopTests : IDisposable
     [Fact]
     public async Task Probe_FatalAgainAndAgainFromAnHsmThatHeals_WaitsForItUnready()
     {
+        var healed = new TaskCompletionSource();
         int probes = 0;
         await using HealthLoop loop = Start(
-            _ => ++probes <= 10 ? throw Failure(HsmErrorClass.Fatal) : default,
-            HealthPace.OfHealingHsm with
+            _ => ++probes <= 10 ? throw Failure(HsmErrorClass.Fatal) : new ValueTask(healed.Task),
+            Slow with
             {
                 IntervalWhenFailing = TimeSpan.FromMilliseconds(1),
+                FatalProbesToStop = HealthPace.OfHealingHsm.FatalProbesToStop,
             }
         );
+        await Eventually.HoldsAsync(() => probes == 11);
         Assert.False(_readiness.Current.IsReady);
+        healed.SetResult();
         await UntilAsync(state => state.IsReady);
         Assert.Equal(11, probes);
         Assert.False(loop.HsmIsLost);
@@ -100,10 +115,7 @@ public sealed class HealthLoopTests : IDisposable
     public async Task Hsm_SeenFailingBySomebodyElse_IsAskedAtOnce()
     {
         int probes = 0;
-        await using HealthLoop loop = Start(
-            _ => ++probes == 1 ? default : throw Failure(HsmErrorClass.Pin),
-            new HealthPace { Interval = TimeSpan.FromDays(1) }
-        );
+        await using HealthLoop loop = Start(_ => ++probes == 1 ? default : throw Failure(HsmErrorClass.Pin), Slow);
         _readiness.Fails(ReadinessPart.Hsm, "its process died");
         await UntilAsync(state =>
             state.Faults.GetValueOrDefault(ReadinessPart.Hsm) is { } why && !why.Contains("died", StringComparison.Ordinal)
@@ -128,7 +140,7 @@ public sealed class HealthLoopTests : IDisposable
             },
             Fast
         );
-        await fifth.Task.WaitAsync(TimeSpan.FromSeconds(30));
+        await fifth.Task.WaitAsync(Patience.Limit);
         Assert.False(_readiness.Current.IsReady);
         Assert.False(_lifetime.ApplicationStopping.IsCancellationRequested);
         Assert.False(loop.HsmIsLost);
@@ -137,15 +149,14 @@ public sealed class HealthLoopTests : IDisposable
     [Fact]
     public async Task Probe_UnforeseenException_IsLoggedAndTheLoopGoesOn()
     {
+        var second = new TaskCompletionSource();
         int probes = 0;
         await using HealthLoop loop = Start(
-            _ => ++probes == 1 ? throw new InvalidOperationException("odd") : default,
-            Fast with
-            {
-                IntervalWhenFailing = TimeSpan.FromMilliseconds(50),
-            }
+            _ => ++probes == 1 ? throw new InvalidOperationException("odd") : new ValueTask(second.Task),
+            Fast
         );
         Assert.False(_readiness.Current.IsReady);
+        second.SetResult();
         await UntilAsync(state => state.IsReady);
         Assert.Contains(_log.TakeWarnings(), line =>
             line.Contains("unforeseen", StringComparison.Ordinal) && line.Contains("odd", StringComparison.Ordinal)
@@ -163,14 +174,14 @@ public sealed class HealthLoopTests : IDisposable
     {
         var stopped = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         _lifetime.ApplicationStopping.Register(stopped.SetResult);
-        return stopped.Task.WaitAsync(TimeSpan.FromSeconds(30));
+        return stopped.Task.WaitAsync(Patience.Limit);
     }
 
     private async Task UntilAsync(Func<ReadinessState, bool> condition)
     {
         for (ReadinessState state = _readiness.Current; !condition(state); state = _readiness.Current)
         {
-            await state.Changed.WaitAsync(TimeSpan.FromSeconds(30));
+            await state.Changed.WaitAsync(Patience.Limit);
         }
     }
 }

@@ -61,7 +61,7 @@ public sealed class ModeTests : IDisposable
 
     private string ConfigFile => Path.Combine(_folder, "node.json");
 
-    private SqliteStoreOptions Database => new() { Path = Path.Combine(_folder, "data", "custodian.db") };
+    private SqliteStoreOptions Database => Patient.Store(Path.Combine(_folder, "data", "custodian.db"));
 
     [Fact]
     public async Task Init_ModuleWithoutRawEcdh_IsRefusedWithTheOptionAndItsCostAndServesWithIt()

@@ -36,7 +36,8 @@ internal sealed partial class Nginx : IAsyncDisposable
 
     internal static async Task<Nginx> StartAsync(IPEndPoint node)
     {
-        IPEndPoint address = FreeAddress();
+        using Socket reserved = ReservePort();
+        var address = (IPEndPoint)reserved.LocalEndPoint!;
         string folder = Directory.CreateTempSubdirectory("custodian-nginx-").FullName;
         string file = Path.Combine(folder, "nginx.conf");
         await File.WriteAllTextAsync(
@@ -58,7 +59,7 @@ internal sealed partial class Nginx : IAsyncDisposable
         process.ErrorDataReceived += (_, line) => nginx.See(line.Data);
         process.Start();
         process.BeginErrorReadLine();
-        if (await nginx._isListening.Task)
+        if (await nginx._isListening.Task.WaitAsync(Patience.Limit))
         {
             return nginx;
         }
@@ -93,11 +94,13 @@ internal sealed partial class Nginx : IAsyncDisposable
         return changed;
     }
 
-    private static IPEndPoint FreeAddress()
+    /// <summary>Keeps a port from others. nginx can still listen at it, because this socket allows reuse and does not listen.</summary>
+    private static Socket ReservePort()
     {
-        using var trial = new TcpListener(IPAddress.Loopback, 0);
-        trial.Start();
-        return (IPEndPoint)trial.LocalEndpoint;
+        var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.ReuseAddress, true);
+        return socket;
     }
 
     private static string[] Folders() => (Environment.GetEnvironmentVariable("PATH") ?? "").Split(':');

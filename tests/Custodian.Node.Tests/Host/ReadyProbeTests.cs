@@ -77,8 +77,10 @@ public sealed class ReadyProbeTests : IDisposable
     {
         OwnCertificate.Write(_former, _settings.Path);
         await using WebApplication node = await ServeAsync(_ => _former);
+        using var deaf = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        deaf.Bind(new IPEndPoint(IPAddress.Loopback, 0));
         IWebProxy usual = HttpClient.DefaultProxy;
-        HttpClient.DefaultProxy = new ProxyFor(new Uri(node.Urls.Single()).Port);
+        HttpClient.DefaultProxy = new ProxyFor(new Uri(node.Urls.Single()).Port, deaf.LocalEndPoint!);
         try
         {
             Assert.Equal(new ReadyAnswer("ready", IsReady: true), await AskAsync(node));
@@ -109,18 +111,18 @@ public sealed class ReadyProbeTests : IDisposable
     }
 
     /// <summary>A proxy for one port, at which nobody answers. Other tests of this process are not concerned.</summary>
-    private sealed class ProxyFor(int port) : IWebProxy
+    private sealed class ProxyFor(int port, EndPoint proxy) : IWebProxy
     {
         public ICredentials? Credentials { get; set; }
 
-        public Uri GetProxy(Uri destination) => new("http://127.0.0.1:1");
+        public Uri GetProxy(Uri destination) => new($"http://{proxy}");
 
         public bool IsBypassed(Uri host) => host.Port != port;
     }
 
     private Task<ReadyAnswer> AskAsync(WebApplication node, params string[] settings) =>
         ReadyProbe.AskAsync(
-            _settings.Load([.. settings, $"listen={new Uri(node.Urls.Single()).Authority}"]).Server,
+            Patient.Server(_settings.Load([.. settings, $"listen={new Uri(node.Urls.Single()).Authority}"]).Server),
             new HurriedClock(),
             CancellationToken.None
         );
@@ -132,6 +134,7 @@ public sealed class ReadyProbeTests : IDisposable
         WebApplicationBuilder builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
         builder.WebHost.UseKestrelHttpsConfiguration();
+        builder.WebHost.ConfigureKestrel(Patient.Kestrel);
         builder.WebHost.ConfigureKestrel(kestrel =>
             kestrel.Listen(IPAddress.Loopback, 0, listen =>
                 listen.UseHttps(https => https.ServerCertificateSelector = (_, _) => certificate(Interlocked.Increment(ref handshakes)))

@@ -35,8 +35,25 @@ public sealed class RefusedPinTests : IDisposable
 
         Assert.Equal(1, _tries);
         string note = Directory.GetFiles(_node.DataFolder).Single();
-        Assert.DoesNotContain("1234", File.ReadAllText(note)[32..], StringComparison.Ordinal);
+
+        // A salt and a digest, and nothing else.
+        Assert.Matches("^[0-9a-f]{96}$", File.ReadAllText(note));
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(note));
+    }
+
+    /// <summary>The digest is PBKDF2 with SHA-256 and 600,000 iterations. Python's hashlib computed this one.</summary>
+    [Fact]
+    public async Task Guard_NoteWithTheSlowDigestOfThePin_DoesNotAskTheHsm()
+    {
+        NodeConfiguration node = _node with { Hsm = _node.Hsm with { Module = "/usr/lib/softhsm/libsofthsm2.so" } };
+        File.WriteAllText(
+            Path.Combine(node.DataFolder, "refused-pin"),
+            "000102030405060708090a0b0c0d0e0f2bbfc265ab3a48a579f1937139bfd0abf32287d1371e5dd9c449ffe6a3eb8e80"
+        );
+        using var pin = new HsmPin("1234"u8);
+        var guard = new RefusedPin(node, _clock, NullLogger.Instance, serves: true);
+
+        await Assert.ThrowsAsync<RefusedPinException>(() => guard.GuardAsync(pin, () => Task.FromResult(true)));
     }
 
     [Fact]
@@ -105,7 +122,7 @@ public sealed class RefusedPinTests : IDisposable
     public async Task Watch_PinRefusedWhileServing_IsKnownToTheNextStart()
     {
         using var pin = new HsmPin("1234"u8);
-        var served = new RefusedPin(_node, _clock, NullLogger.Instance, serves: true);
+        RefusedPin served = Guard(_node, serves: true);
         Assert.True(await served.GuardAsync(pin, () => Task.FromResult(true)));
         using ServiceProvider metering = new ServiceCollection().AddMetrics().BuildServiceProvider();
         var metrics = new HsmMetrics(metering.GetRequiredService<IMeterFactory>());
@@ -123,7 +140,7 @@ public sealed class RefusedPinTests : IDisposable
     public async Task Watch_CanaryPassesAfterThreeFailedLogins_ForgetsThemOnlyIfItProvesALogin(string failed, bool isNoted)
     {
         using var pin = new HsmPin("1234"u8);
-        var served = new RefusedPin(_node, _clock, NullLogger.Instance, serves: true);
+        RefusedPin served = Guard(_node, serves: true);
         Assert.True(await served.GuardAsync(pin, () => Task.FromResult(true)));
         using ServiceProvider metering = new ServiceCollection().AddMetrics().BuildServiceProvider();
         var metrics = new HsmMetrics(metering.GetRequiredService<IMeterFactory>());
@@ -170,6 +187,8 @@ public sealed class RefusedPinTests : IDisposable
 
     public void Dispose() => _settings.Dispose();
 
+    private RefusedPin Guard(NodeConfiguration node, bool serves) => new(node, _clock, NullLogger.Instance, serves) { Iterations = 1 };
+
     private async Task<bool> OpenAsync(
         string pin,
         bool accepts,
@@ -179,12 +198,13 @@ public sealed class RefusedPinTests : IDisposable
     )
     {
         using var given = new HsmPin(System.Text.Encoding.UTF8.GetBytes(pin));
-        return await new RefusedPin(node ?? _node, _clock, NullLogger.Instance, serves).GuardAsync(given, () =>
-        {
-            _tries++;
-            return accepts
-                ? Task.FromResult(true)
-                : Task.FromException<bool>(new HsmException(@class, 0xA0, Pkcs11Session.LoginFunction, "no"));
-        });
+        return await Guard(node ?? _node, serves)
+            .GuardAsync(given, () =>
+            {
+                _tries++;
+                return accepts
+                    ? Task.FromResult(true)
+                    : Task.FromException<bool>(new HsmException(@class, 0xA0, Pkcs11Session.LoginFunction, "no"));
+            });
     }
 }

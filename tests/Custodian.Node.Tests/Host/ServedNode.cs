@@ -4,6 +4,7 @@ using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Custodian.Hosting;
+using Custodian.Hosting.CommandLine;
 using Custodian.Hosting.Health;
 using Custodian.Hosting.Server;
 using Custodian.Hosting.Tls;
@@ -37,10 +38,10 @@ internal sealed class ServedNode : IAsyncDisposable
         var folder = new SettingsFolder();
         using X509Certificate2 certificate = OwnCertificate.Make("node-1", TimeSpan.FromDays(365));
         OwnCertificate.Write(certificate, folder.Path);
-        NodeConfiguration configuration = folder.Load(settings);
+        NodeConfiguration configuration = folder.Load([.. Patient.Settings, .. settings]);
         var log = new TestLog();
         WebApplicationBuilder builder = WebServer.CreateBuilder(configuration.Server, ServerCertificate.Load(configuration.Tls));
-        builder.Logging.ClearProviders().AddProvider(log);
+        builder.Logging.ClearProviders().AddProvider(Patient.Log(log));
         builder.Services.AddSingleton(new ServiceProfile("test", "test", "test"));
         WebApplication app = builder.Build();
         app.MapGet("/address", (HttpContext context) => context.Connection.RemoteIpAddress!.ToString());
@@ -58,7 +59,7 @@ internal sealed class ServedNode : IAsyncDisposable
     /// <param name="to">The address to connect to; by default the node's.</param>
     internal async Task<string> AskAsync(byte[]? header = null, string from = "127.0.0.1", IPEndPoint? to = null)
     {
-        using var http = new HttpClient(
+        using HttpClient http = Patient.Http(
             new SocketsHttpHandler
             {
                 SslOptions = { RemoteCertificateValidationCallback = IsOwn },
@@ -79,6 +80,18 @@ internal sealed class ServedNode : IAsyncDisposable
         return await answer.Content.ReadAsStringAsync();
     }
 
+    /// <summary>Asks the node whether it is ready, as <c>custodian status</c> does.</summary>
+    internal Task<ReadyAnswer> ProbeAsync() =>
+        ReadyProbe.AskAsync(Patient.Server(Configuration.Server), TimeProvider.System, CancellationToken.None);
+
+    /// <summary>Makes a TLS handshake. Afterwards the node certainly counts the connection.</summary>
+    internal async Task<SslStream> HoldAsync(TcpClient connected)
+    {
+        var tls = new SslStream(connected.GetStream(), leaveInnerStreamOpen: false, IsOwn);
+        await tls.AuthenticateAsClientAsync("node-1");
+        return tls;
+    }
+
     /// <summary>The TLS version that the node accepts.</summary>
     internal async Task<SslProtocols> HandshakeAsync(SslProtocols offered)
     {
@@ -93,7 +106,7 @@ internal sealed class ServedNode : IAsyncDisposable
     {
         await _app.DisposeAsync();
         _settings.Dispose();
-        Assert.Empty(Log.TakeWarnings());
+        LeftWarningsAttribute.Take(Log);
         Log.Dispose();
     }
 

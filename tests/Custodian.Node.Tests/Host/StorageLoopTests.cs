@@ -42,7 +42,7 @@ public sealed class StorageLoopTests : IDisposable
         await Task.WhenAll(stored.Select(s => store.DestroyAsync(s.Key, s.Value)));
 
         await ReadyAsync();
-        Assert.Contains("the database takes writes again; the node is ready", _log.Lines);
+        await Eventually.HoldsAsync(() => _log.Lines.Contains("the database takes writes again; the node is ready"));
     }
 
     [Fact]
@@ -67,7 +67,7 @@ public sealed class StorageLoopTests : IDisposable
             Fast
         );
 
-        await probed.Task.WaitAsync(TimeSpan.FromSeconds(30));
+        await probed.Task.WaitAsync(Patience.Limit);
 
         Assert.False(_readiness.Current.IsReady);
     }
@@ -121,7 +121,7 @@ public sealed class StorageLoopTests : IDisposable
     {
         for (ReadinessState state = _readiness.Current; !state.IsReady; state = _readiness.Current)
         {
-            await state.Changed.WaitAsync(TimeSpan.FromSeconds(30));
+            await state.Changed.WaitAsync(Patience.Limit);
         }
     }
 }

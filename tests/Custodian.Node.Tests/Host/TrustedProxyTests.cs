@@ -1,6 +1,6 @@
 using System.Net;
+using System.Net.Security;
 using System.Net.Sockets;
-using Custodian.Hosting.CommandLine;
 
 namespace Custodian.Node.Tests.Host;
 
@@ -74,7 +74,7 @@ public sealed class TrustedProxyTests
     {
         await using ServedNode node = await ServedNode.StartAsync("limits:trusted_proxies=127.0.0.1");
 
-        Assert.True((await ReadyProbe.AskAsync(node.Configuration.Server, TimeProvider.System, CancellationToken.None)).IsReady);
+        Assert.True((await node.ProbeAsync()).IsReady);
     }
 
     [NginxFact]
@@ -84,6 +84,7 @@ public sealed class TrustedProxyTests
         await using Nginx nginx = await Nginx.StartAsync(node.Configuration.Listen);
         using var held = new TcpClient(new IPEndPoint(IPAddress.Parse("127.0.0.7"), 0));
         await held.ConnectAsync(nginx.Address);
+        await using SslStream counted = await node.HoldAsync(held);
         Assert.Equal("127.0.0.8", await node.AskAsync(from: "127.0.0.8", to: nginx.Address));
 
         await Assert.ThrowsAsync<HttpRequestException>(() => node.AskAsync(from: "127.0.0.7", to: nginx.Address));

@@ -27,7 +27,7 @@ public sealed class KeyListWatchTests : IAsyncLifetime
         await using (_node.Watch(interval: TimeSpan.FromMilliseconds(10)))
         {
             await Eventually.HoldsAsync(() => _node.Log.Lines.Any(l => l.Contains("check the key", StringComparison.Ordinal)));
-            await Task.Delay(TimeSpan.FromMilliseconds(300), TimeProvider.System);
+            await _node.CheckedAgainAsync();
         }
 
         string said = Assert.Single(_node.Log.TakeWarnings());

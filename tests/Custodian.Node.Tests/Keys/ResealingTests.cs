@@ -1,11 +1,13 @@
 using Custodian.Core;
 using Custodian.Node.Keys;
+using Custodian.Node.Tests.Api.Node;
 using Custodian.Node.Tests.Storage;
 using Custodian.Pkcs11;
 using Custodian.Pkcs11.Tests;
 using Custodian.Protocol.Log;
 using Custodian.Storage;
 using Custodian.Storage.Sqlite;
+using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Keys;
 
@@ -69,6 +71,7 @@ public sealed class ResealingTests : IAsyncLifetime
         await using (_node.Watch())
         {
             await Eventually.HoldsAsync(async () => (await _node.UseAsync()).FirstUseMs.Count == 3);
+            await Eventually.HoldsAsync(() => _node.Log.Lines.Any(l => l.Contains("are made under", StringComparison.Ordinal)));
         }
 
         // The entry that began the log, and one for each record.
@@ -135,6 +138,8 @@ public sealed class ResealingTests : IAsyncLifetime
 
         for (long left = 40; left > 0; )
         {
+            // The watch is stopped at any moment. However late that is, it has resealed at most ten more records.
+            _node.Hsm.GrantOnly(10);
             await using (_node.Watch(rate: 400))
             {
                 long before = left;
@@ -145,6 +150,7 @@ public sealed class ResealingTests : IAsyncLifetime
             await _node.ReopenAsync();
         }
 
+        _node.Hsm.GrantOnly(null);
         foreach (SealedRecord record in records)
         {
             await _node.AssertEvaluatesAsync(record);
@@ -235,10 +241,10 @@ public sealed class ResealingTests : IAsyncLifetime
         uint version = await _node.RotateSealAsync(mayReseal: false);
         await _node.AddAsync(1);
 
-        await using (_node.Watch())
+        await using (_node.Watch(interval: TimeSpan.FromMilliseconds(10)))
         {
             await Eventually.HoldsAsync(async () => (await _node.UseAsync()).FirstUseMs.ContainsKey((KeyPurpose.Seal, version)));
-            await Task.Delay(TimeSpan.FromMilliseconds(300), TimeProvider.System);
+            await _node.CheckedAgainAsync();
             KeyUse before = await _node.UseAsync();
             Assert.Equal(
                 (3L, 1L, true),
@@ -257,25 +263,33 @@ public sealed class ResealingTests : IAsyncLifetime
     [Fact]
     public async Task Watch_RotatedAgainDuringAPass_NothingMovesToTheNewestKeyBeforeItIsAllowed()
     {
-        await _node.AddAsync(30);
+        await _node.AddAsync(12);
         uint second = await _node.RotateSealAsync();
-        await using KeyWatch watch = _node.Watch(rate: 40, TimeSpan.FromSeconds(1));
-        await Eventually.HoldsAsync(async () => (await _node.UseAsync()).Under(KeyPurpose.Seal, second) > 2);
+        _node.Hsm.GrantOnly(5);
+        await using KeyWatch watch = _node.Watch(interval: TimeSpan.FromMilliseconds(10));
+        await Eventually.HoldsAsync(async () => (await _node.UseAsync()).Under(KeyPurpose.Seal, second) == 5);
 
-        // The HSM uses the new key before the watch notices it.
+        // The HSM uses the new key before the watch notices it. The pass goes on, and tries its records again and again.
+        Stall check = _node.Hsm.StallRefresh();
+        await check.Reached;
         uint third = await _node.RotateSealAsync(mayReseal: false);
+        _node.Hsm.GrantOnly(null);
+        int asked = _node.Hsm.Admissions;
+        await Eventually.HoldsAsync(() => _node.Hsm.Admissions > asked + 20);
+        check.LetGo();
+
         await Eventually.HoldsAsync(async () => (await _node.UseAsync()).FirstUseMs.ContainsKey((KeyPurpose.Seal, third)));
-        await Task.Delay(TimeSpan.FromMilliseconds(200), TimeProvider.System);
+        await _node.CheckedAgainAsync();
         KeyUse held = await _node.UseAsync();
         Assert.Equal(
-            (30L, 0L, false),
-            (held.SealedBefore(third), held.Under(KeyPurpose.Seal, third), held.HoldsSecrets(KeyPurpose.Seal, third))
+            (7L, 5L, 0L),
+            (held.Under(KeyPurpose.Seal, 1), held.Under(KeyPurpose.Seal, second), held.Under(KeyPurpose.Seal, third))
         );
-        Assert.InRange(held.Under(KeyPurpose.Seal, 1), 1, 27);
+        Assert.False(held.HoldsSecrets(KeyPurpose.Seal, third));
 
         await _node.ListAsync((await _node.Hsm.RefreshKeysAsync()).Used(KeyPurpose.Seal), mayReseal: true);
         await _node.ResealedAsync(third);
-        await _node.AssertSoundAsync(30);
+        await _node.AssertSoundAsync(12);
     }
 
     [Fact]
@@ -284,8 +298,7 @@ public sealed class ResealingTests : IAsyncLifetime
         await _node.AddAsync(3);
         uint version = await _node.RotateSealAsync();
         byte[][] former = [.. (await _node.Store.ReadPartsAsync(long.MinValue, CancellationToken.None)).Select(p => p.Part)];
-        using var reader = new Microsoft.Data.Sqlite.SqliteConnection($"Data Source={_node.Options.Path};Pooling=False");
-        reader.Open();
+        using SqliteConnection reader = Patient.Connect(_node.Options.Path);
         reader.Run("BEGIN");
         reader.Number("SELECT count(*) FROM sealed_parts");
 
@@ -316,12 +329,7 @@ public sealed class ResealingTests : IAsyncLifetime
                 """,
         };
         await _node.Store.DisposeAsync();
-        using (var connection = new Microsoft.Data.Sqlite.SqliteConnection($"Data Source={_node.Options.Path};Pooling=False"))
-        {
-            connection.Open();
-            connection.Run(sql);
-        }
-
+        _node.Tamper(sql);
         await _node.ReopenAsync();
     }
 }

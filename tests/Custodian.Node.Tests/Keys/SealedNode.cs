@@ -33,7 +33,7 @@ internal sealed class SealedNode : IAsyncDisposable
     private readonly string _folder = Directory.CreateTempSubdirectory("custodian-sealed-").FullName;
     private readonly ServiceProvider _services = new ServiceCollection().AddMetrics().BuildServiceProvider();
 
-    private SealedNode() => Options = new SqliteStoreOptions { Path = Path.Combine(_folder, "custodian.db") };
+    private SealedNode() => Options = Patient.Store(Path.Combine(_folder, "custodian.db"));
 
     internal SqliteStoreOptions Options { get; }
 
@@ -154,6 +154,13 @@ internal sealed class SealedNode : IAsyncDisposable
             interval
         );
 
+    /// <summary>Waits until a <see cref="Watch"/> has checked the keys so often that it would warn again.</summary>
+    internal Task CheckedAgainAsync()
+    {
+        int before = Hsm.Refreshes;
+        return Eventually.HoldsAsync(() => Hsm.Refreshes > before + 30);
+    }
+
     /// <summary>Verifies the database and counts what is under each key. Fails if there are findings, unless they are expected.</summary>
     internal Task<KeyReport> ReadVerifiedAsync(Action<VerificationReport>? checkFindings = null, TimeProvider? time = null) =>
         KeyReport.ReadVerifiedAsync(
@@ -217,12 +224,7 @@ internal sealed class SealedNode : IAsyncDisposable
         return (string)command.ExecuteScalar()!;
     }
 
-    private SqliteConnection Connect()
-    {
-        var connection = new SqliteConnection($"Data Source={Options.Path};Pooling=False");
-        connection.Open();
-        return connection;
-    }
+    private SqliteConnection Connect() => Patient.Connect(Options.Path);
 
     private async Task<T> AdmittedAsync<T>(Func<HsmAdmission, ValueTask<T>> operation)
     {

@@ -67,7 +67,7 @@ public sealed class BehindTests : IDisposable
             reader.Number("SELECT count(*) FROM records");
             destroyed = store.DestroyAsync(_account, _record.Id);
 
-            await store.MarkBehindAsync(0, CancellationToken.None).WaitAsync(TimeSpan.FromSeconds(60));
+            await store.MarkBehindAsync(0, CancellationToken.None).WaitAsync(Patience.Limit);
 
             Assert.False(destroyed.IsCompleted);
         }

@@ -34,7 +34,7 @@ public sealed class DataLockTests : IDisposable
     public async Task Take_OtherCommandEndsSoon_WaitsForItsEnd()
     {
         DataLock status = DataLock.TryShare(_folder)!;
-        Task<DataLock?> waiting = DataLock.TryTakeAloneAsync(_folder, TimeSpan.FromMinutes(1), CancellationToken.None);
+        Task<DataLock?> waiting = DataLock.TryTakeAloneAsync(_folder, Patience.Limit, CancellationToken.None);
         Assert.False(waiting.IsCompleted);
 
         status.Dispose();

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Custodian.Protocol;
 using Custodian.Protocol.Log;
@@ -15,7 +16,9 @@ public sealed class EntrySizeTests
     private const int Entries = 3000;
     private const int MostGrowth = 125;
 
-    private static readonly Draws Draws = new("sizes of audit entries");
+    private static readonly long[] Accounts = MemoryMarshal
+        .Cast<byte, long>(new Draws("sizes of audit entries").Bytes(Entries * sizeof(long)))
+        .ToArray();
 
     /// <summary>SQLite puts whole rows on a page, so a longer name can cost more than its own bytes.</summary>
     [Fact]
@@ -41,9 +44,9 @@ public sealed class EntrySizeTests
         database.Run("BEGIN");
         using (var insert = new Statement(database, "INSERT INTO audit (account, entry, mac, chain) VALUES (?1, ?2, ?3, ?4)"))
         {
-            for (int i = 0; i < Entries; i++)
+            foreach (long account in Accounts)
             {
-                insert.Write(BitConverter.ToInt64(Draws.Bytes(sizeof(long))), entry, new byte[macSize], new byte[macSize]);
+                insert.Write(account, entry, new byte[macSize], new byte[macSize]);
             }
         }
 

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Custodian.Core;
 using Custodian.Protocol;
 using Custodian.Protocol.Wire;
@@ -43,6 +42,7 @@ public sealed class ErasureTests : IDisposable
         await using SqliteAccountStore store = _folder.Open();
         Dictionary<AccountId, StoredRecord> live = [];
         List<StoredRecord> gone = [];
+        var draws = new Draws("erased records");
         for (int round = 0; round < 20; round++)
         {
             StoredRecord[] added = await Task.WhenAll(
@@ -51,7 +51,7 @@ public sealed class ErasureTests : IDisposable
                     .Select(async _ =>
                     {
                         AccountId id = Samples.NewAccount();
-                        StoredRecord record = Samples.Record(id, maxAttempts: 100, sealedSize: 250 + RandomNumberGenerator.GetInt32(20));
+                        StoredRecord record = Samples.Record(id, maxAttempts: 100, sealedSize: 250 + draws.Next(20));
                         await store.AddAsync(id, record);
                         return record;
                     })
@@ -61,8 +61,8 @@ public sealed class ErasureTests : IDisposable
                 live.Add(record.Header.AccountId, record);
             }
 
-            await Task.WhenAll(Some(live, 20).Select(r => store.EvaluateAsync(r.Key, r.Value.Id)));
-            KeyValuePair<AccountId, StoredRecord>[] destroyed = Some(live, 8);
+            await Task.WhenAll(Some(live, 20, draws).Select(r => store.EvaluateAsync(r.Key, r.Value.Id)));
+            KeyValuePair<AccountId, StoredRecord>[] destroyed = Some(live, 8, draws);
             await Task.WhenAll(destroyed.Select(r => store.DestroyAsync(r.Key, r.Value.Id)));
             gone.AddRange(destroyed.Select(r => r.Value));
             Array.ForEach(destroyed, r => live.Remove(r.Key));
@@ -217,7 +217,7 @@ public sealed class ErasureTests : IDisposable
 
             foreach (Task call in calls)
             {
-                await Assert.ThrowsAnyAsync<OperationCanceledException>(() => call.WaitAsync(TimeSpan.FromSeconds(60)));
+                await Assert.ThrowsAnyAsync<OperationCanceledException>(() => call.WaitAsync(Patience.Limit));
             }
 
             Assert.Empty((await store.ReadAsync(id)).Records);
@@ -289,12 +289,8 @@ public sealed class ErasureTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    private static KeyValuePair<AccountId, StoredRecord>[] Some(Dictionary<AccountId, StoredRecord> from, int count)
-    {
-        KeyValuePair<AccountId, StoredRecord>[] all = [.. from];
-        RandomNumberGenerator.Shuffle<KeyValuePair<AccountId, StoredRecord>>(all);
-        return all[..Math.Min(count, all.Length)];
-    }
+    private static KeyValuePair<AccountId, StoredRecord>[] Some(Dictionary<AccountId, StoredRecord> from, int count, Draws draws) =>
+        [.. from.OrderBy(_ => draws.Next(int.MaxValue)).Take(count)];
 
     private static int Count(ReadOnlySpan<byte> needle, ReadOnlySpan<byte> haystack)
     {

@@ -63,7 +63,7 @@ public sealed class ForcedDestructionTests : IDisposable
         reader.Run("BEGIN");
         reader.Number("SELECT count(*) FROM records");
 
-        Destruction? done = await Task.Run(() => _parts.DestroyAsync(store, _victim)).WaitAsync(TimeSpan.FromSeconds(30));
+        Destruction? done = await Task.Run(() => _parts.DestroyAsync(store, _victim)).WaitAsync(Patience.Limit);
 
         Assert.Equal(new Destruction(1, 1, LogIsErased: false), done);
     }

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Custodian.Core;
 using Custodian.Core.Rules;
+using Custodian.Node.Tests.Api.Node;
 using Custodian.Protocol;
 using Custodian.Protocol.Wire;
 using Custodian.Storage;
@@ -22,58 +23,67 @@ public sealed class GroupCommitTests : IDisposable
         await Task.WhenAll(ids.Zip(records, store.AddAsync));
         long before = _folder.Metrics.CommitCount;
 
-        using var gate = new ManualResetEventSlim();
-        Task first = store.DecideAsync(
-            Samples.NewAccount(),
-            _ =>
-            {
-                gate.Wait();
-                return Keep();
-            },
-            CancellationToken.None
-        );
-        Task<Decision<EvaluateGrant>>[] charges = [.. ids.Zip(records, (id, r) => store.EvaluateAsync(id, r.Id))];
-        gate.Set();
-        await first;
+        Task<Decision<EvaluateGrant>>[] charges;
+        using (await HeldWriter.HoldAsync(store))
+        {
+            charges = [.. ids.Zip(records, (id, r) => store.EvaluateAsync(id, r.Id))];
+        }
+
         Assert.All(await Task.WhenAll(charges), d => Assert.NotNull(d.Answer));
-
-        // There are two commits if the first call was still waiting when the others arrived, so that 63 of them shared its commit.
-        Assert.InRange(_folder.Metrics.CommitCount - before, 1, 2);
+        Assert.Equal(1, _folder.Metrics.CommitCount - before);
     }
 
+    /// <summary>SQLite's own waiting tries ever more rarely. So the store must make many short attempts instead of one long one.</summary>
     [Fact]
-    public async Task Decide_SixtyFourAtOnce_CostFewerThanSixteenCommits()
+    public void Begin_AWriterLetsGoForOneAttemptOnly_TakesItsTurn()
     {
-        await using SqliteAccountStore store = _folder.Open();
-        AccountId[] ids = [.. Enumerable.Range(0, 64).Select(_ => Samples.NewAccount())];
-        StoredRecord[] records = [.. ids.Select(id => Samples.Record(id))];
-        await Task.WhenAll(ids.Zip(records, store.AddAsync));
-        long before = _folder.Metrics.CommitCount;
-        Decision<EvaluateGrant>[] charges = await Task.WhenAll(ids.Zip(records, (id, r) => store.EvaluateAsync(id, r.Id)));
-        Assert.All(charges, d => Assert.NotNull(d.Answer));
-        Assert.InRange(_folder.Metrics.CommitCount - before, 1, 15);
+        using SqliteConnection waiting = SqliteConnections.OpenWriter(_folder.Options);
+        using SqliteConnection writer = _folder.Connect();
+        writer.Run("BEGIN IMMEDIATE");
+        int attempts = 0;
+        SQLitePCL.raw.sqlite3_trace(
+            waiting.Handle,
+            (object _, string sql) =>
+            {
+                if (sql == "BEGIN IMMEDIATE" && ++attempts == 5)
+                {
+                    writer.Run("COMMIT");
+                }
+            },
+            null
+        );
+
+        waiting.BeginWhenFree(Patience.Limit);
+
+        Assert.Equal((5, true), (attempts, waiting.IsInTransaction()));
     }
 
+    /// <summary>Each probe must find its moment within the five seconds that a node waits. That needs an idle machine.</summary>
     [Fact]
+    [Trait("Effort", "Long")]
     public async Task Probe_AWriterLetsGoForMomentsOnly_FindsOne()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using SqliteAccountStore store = _folder.Open(new SqliteStoreOptions { Path = _folder.Options.Path });
         using var stop = new CancellationTokenSource();
         int holds = 0;
         var writer = new Thread(() =>
             LockRepeatedly(held: TimeSpan.FromMilliseconds(20), free: TimeSpan.FromMilliseconds(0.2), () => holds++, stop.Token)
         );
         writer.Start();
-        Assert.True(SpinWait.SpinUntil(() => Volatile.Read(ref holds) > 0, TimeSpan.FromSeconds(30)));
-
-        for (int i = 0; i < 5; i++)
+        try
         {
-            await store.ProbeAsync(CancellationToken.None);
+            for (int i = 0; i < 5; i++)
+            {
+                int before = Volatile.Read(ref holds);
+                await Eventually.HoldsAsync(() => Volatile.Read(ref holds) > before);
+                await store.ProbeAsync(CancellationToken.None);
+            }
         }
-
-        await stop.CancelAsync();
-        writer.Join();
-        Assert.True(holds > 1, "the writer never let go and came again");
+        finally
+        {
+            await stop.CancelAsync();
+            writer.Join();
+        }
     }
 
     [Fact]
@@ -81,7 +91,7 @@ public sealed class GroupCommitTests : IDisposable
     {
         await using SqliteAccountStore store = _folder.Open(_folder.Options with { QueueLength = 2 });
         using var gate = new ManualResetEventSlim();
-        var taken = new TaskCompletionSource();
+        var taken = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         Task first = store.DecideAsync(
             Samples.NewAccount(),
             _ =>

@@ -36,7 +36,7 @@ internal sealed class StoreFolder : IDisposable
         _root = parent is null
             ? Directory.CreateTempSubdirectory("custodian-store-").FullName
             : Directory.CreateDirectory(Path.Combine(parent, "custodian-store-" + Path.GetRandomFileName())).FullName;
-        Options = new SqliteStoreOptions { Path = Path.Combine(_root, "custodian.db") };
+        Options = Patient.Store(Path.Combine(_root, "custodian.db"));
         NodeDatabase.Create(Options, new NodeIdentity(Node, new byte[] { 1, 2, 3 }, 1_790_000_000_000));
     }
 
@@ -74,12 +74,7 @@ internal sealed class StoreFolder : IDisposable
     }
 
     /// <summary>Opens another connection to the database, as another program would.</summary>
-    internal SqliteConnection Connect()
-    {
-        var connection = new SqliteConnection($"Data Source={Options.Path};Pooling=False");
-        connection.Open();
-        return connection;
-    }
+    internal SqliteConnection Connect() => Patient.Connect(Options.Path);
 
     /// <summary>Edits the database directly.</summary>
     internal int Tamper(string sql)
@@ -106,10 +101,8 @@ internal sealed class StoreFolder : IDisposable
     /// <summary>Replaces the contents of a database with SQLite's own backup function, while a node may use it.</summary>
     internal static void Copy(string from, string to)
     {
-        using var source = new SqliteConnection($"Data Source={from};Pooling=False");
-        using var target = new SqliteConnection($"Data Source={to};Pooling=False");
-        source.Open();
-        target.Open();
+        using SqliteConnection source = Patient.Connect(from);
+        using SqliteConnection target = Patient.Connect(to);
         source.BackupDatabase(target);
     }
 

@@ -202,7 +202,7 @@ public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
         var signer = new CheckpointSigner(_node.Store, _node.Hsm, peers, _clock);
         _log = new OwnLog(_node.Store, peers, _clock);
         _checkpoints = new CheckpointLoop(_node.Store, _log, signer, _clock, _loggers.CreateLogger<CheckpointLoop>());
-        _client = new WitnessClient(new Uri("https://node-b.example/witness/"), new Line(this));
+        _client = new WitnessClient(new Uri("https://node-b.example/witness/"), new Line(this), Patience.Limit);
         _loop = new WitnessLoop(
             new AskedWitness(Peer.Value, Peer, _client, () => [_peersStore.WitnessKey]),
             _log,

@@ -84,14 +84,11 @@ public sealed class WitnessedNodeTests : IDisposable
         await Eventually.HoldsAsync(() =>
         {
             node.Clock.Advance(TimeSpan.FromSeconds(1));
-            return node.Log.Lines.Any(line => line.Contains("audit key: The key is disabled", StringComparison.Ordinal));
+            return node.Log.Lines.Any(line => line.Contains("audit key: The key is disabled", StringComparison.Ordinal))
+                && node.Readiness.Current.Faults[ReadinessPart.Peers]
+                    .StartsWith("the audit log cannot be read or signed", StringComparison.Ordinal);
         });
 
-        Assert.StartsWith(
-            "the audit log cannot be read or signed",
-            node.Readiness.Current.Faults[ReadinessPart.Peers],
-            StringComparison.Ordinal
-        );
         Assert.Single(node.Log.TakeWarnings());
     }
 

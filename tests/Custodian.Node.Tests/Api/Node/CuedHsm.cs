@@ -8,6 +8,8 @@ internal sealed class CuedHsm(IHsm inner) : IHsm
     private Exception? _failure;
     private Stall? _admission;
     private Stall? _evaluation;
+    private Stall? _refresh;
+    private int _places = int.MaxValue;
 
     /// <summary>
     /// The latest results of <see cref="PrepareAsync"/> and <see cref="EvaluateAsync"/>. These are the original arrays, so that tests can
@@ -25,6 +27,11 @@ internal sealed class CuedHsm(IHsm inner) : IHsm
     /// <summary>How many times the HSM was tested.</summary>
     internal int Probes => _probes;
 
+    private int _refreshes;
+
+    /// <summary>How many times the keys were refreshed.</summary>
+    internal int Refreshes => _refreshes;
+
     /// <summary>The exception of every signature; null for none.</summary>
     internal Exception? SignFailure { get; set; }
 
@@ -40,6 +47,12 @@ internal sealed class CuedHsm(IHsm inner) : IHsm
     /// <summary>Makes the next operation throw this exception. The HSM does nothing.</summary>
     internal void FailNext(Exception failure) => _failure = failure;
 
+    /// <summary>Grants only this many more places. Null lifts that limit.</summary>
+    internal void GrantOnly(int? places) => Volatile.Write(ref _places, places ?? int.MaxValue);
+
+    /// <summary>Makes the result of the next refresh of the keys wait until it is released.</summary>
+    internal Stall StallRefresh() => _refresh = new Stall();
+
     /// <summary>Makes the next admission wait until it is released or cancelled.</summary>
     internal Stall StallAdmission() => _admission = new Stall();
 
@@ -54,7 +67,7 @@ internal sealed class CuedHsm(IHsm inner) : IHsm
             await stall.PassAsync(cancellationToken);
         }
 
-        return IsFull ? null : await inner.AdmitAsync(cancellationToken);
+        return IsFull || Interlocked.Decrement(ref _places) < 0 ? null : await inner.AdmitAsync(cancellationToken);
     }
 
     public async ValueTask<PreparedKey> PrepareAsync(
@@ -116,8 +129,15 @@ internal sealed class CuedHsm(IHsm inner) : IHsm
 
     public async ValueTask<KeyInventory> RefreshKeysAsync(IReadOnlyList<TokenKey>? authorised = null)
     {
+        Interlocked.Increment(ref _refreshes);
         OnRefresh?.Invoke();
-        return await inner.RefreshKeysAsync(authorised);
+        KeyInventory keys = await inner.RefreshKeysAsync(authorised);
+        if (Interlocked.Exchange(ref _refresh, null) is { } stall)
+        {
+            await stall.PassAsync(CancellationToken.None);
+        }
+
+        return keys;
     }
 
     public ValueTask ProbeAsync(CancellationToken cancellationToken)
@@ -144,7 +164,7 @@ internal sealed class Stall
     private readonly TaskCompletionSource _go = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Completes when the operation has reached this point.</summary>
-    internal Task Reached => _reached.Task;
+    internal Task Reached => _reached.Task.WaitAsync(Patience.Limit);
 
     internal void LetGo() => _go.SetResult();
 

@@ -5,12 +5,20 @@ using Custodian.Storage.Sqlite;
 
 namespace Custodian.Node.Tests.Api.Node;
 
-/// <summary>Keeps a database's writer busy with one call until disposal. One more call waits in the queue.</summary>
+/// <summary>Keeps a database's writer busy with one call until disposal.</summary>
 internal sealed class HeldWriter : IDisposable
 {
     private readonly ManualResetEventSlim _gate = new();
 
+    /// <summary>Also puts one call into the queue.</summary>
     internal static async Task<HeldWriter> FillAsync(SqliteAccountStore store)
+    {
+        HeldWriter held = await HoldAsync(store);
+        _ = store.DecideAsync(Samples.NewAccount(), _ => Keep(), CancellationToken.None);
+        return held;
+    }
+
+    internal static async Task<HeldWriter> HoldAsync(SqliteAccountStore store)
     {
         var held = new HeldWriter();
         var taken = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -25,7 +33,6 @@ internal sealed class HeldWriter : IDisposable
             CancellationToken.None
         );
         await taken.Task;
-        _ = store.DecideAsync(Samples.NewAccount(), _ => Keep(), CancellationToken.None);
         return held;
     }
 

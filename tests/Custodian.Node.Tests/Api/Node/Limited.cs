@@ -21,7 +21,7 @@ internal sealed class Limited : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        Assert.Empty(Node.Log.TakeWarnings());
+        LeftWarningsAttribute.Take(Node.Log);
         await Node.DisposeAsync();
         Node.Dispose();
     }

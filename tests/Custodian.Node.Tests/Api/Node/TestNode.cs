@@ -77,6 +77,8 @@ public sealed class TestNode : IAsyncLifetime, IDisposable
 
     internal Readiness Readiness => _app!.Services.GetRequiredService<Readiness>();
 
+    internal CheckpointLoop Checkpoints => _app!.Services.GetRequiredService<CheckpointLoop>();
+
     internal IServiceProvider Services => _app!.Services;
 
     /// <summary>Creates a user whose account no other test uses.</summary>
@@ -86,24 +88,22 @@ public sealed class TestNode : IAsyncLifetime, IDisposable
     {
         await _token.CreateKeysAsync();
         Hsm = new CuedHsm(await Pkcs11Hsm.OpenAsync(_token.Options(sessions: 4), CancellationToken.None));
-        var options = new SqliteStoreOptions
-        {
-            Path = DatabaseFile,
-            MaxPageCount = MaxPages,
-            QueueLength = StoreQueue,
-        };
+        SqliteStoreOptions options = Patient.Store(DatabaseFile) with { MaxPageCount = MaxPages, QueueLength = StoreQueue };
         await NodeDatabase.CreateAsync(options, ClientRecord.Node, Hsm, Clock);
         Hsm.SignFailure = SignFailure;
         _app = Build(options);
         Store = (SqliteAccountStore)_app.Services.GetRequiredService<IAccountStore>();
         await _app.StartAsync();
         Channel = ChannelOver(Handler());
-        Http = new HttpClient(Handler())
+        Http = Patient.Http(Handler());
+        Http.BaseAddress = new Uri(Address);
+        Http.DefaultRequestVersion = HttpVersion.Version20;
+        Http.DefaultVersionPolicy = HttpVersionPolicy.RequestVersionExact;
+        if (SignFailure is null && Witnesses.Answers == 0)
         {
-            BaseAddress = new Uri(Address),
-            DefaultRequestVersion = HttpVersion.Version20,
-            DefaultVersionPolicy = HttpVersionPolicy.RequestVersionExact,
-        };
+            // The node signs its first checkpoint in the background. Until then it refuses History.
+            await Eventually.HoldsAsync(() => Checkpoints.Newest is not null);
+        }
     }
 
     public async Task DisposeAsync()
@@ -125,8 +125,9 @@ public sealed class TestNode : IAsyncLifetime, IDisposable
     private WebApplication Build(SqliteStoreOptions options)
     {
         WebApplicationBuilder builder = WebApplication.CreateSlimBuilder();
-        builder.Logging.ClearProviders().AddProvider(Log).SetMinimumLevel(LogLevel.Debug);
+        builder.Logging.ClearProviders().AddProvider(Patient.Log(Log)).SetMinimumLevel(LogLevel.Debug);
         builder.WebHost.UseKestrelHttpsConfiguration();
+        builder.WebHost.ConfigureKestrel(Patient.Kestrel);
         builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, 0, listen => listen.UseHttps(https =>
                 {
                     https.ServerCertificate = _certificate;

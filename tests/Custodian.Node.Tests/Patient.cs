@@ -1,0 +1,78 @@
+using System.Globalization;
+using Custodian.Hosting.Server;
+using Custodian.Hosting.Tokens;
+using Custodian.Storage.Sqlite;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.Data.Sqlite;
+using Microsoft.Extensions.Logging;
+
+namespace Custodian.Node.Tests;
+
+/// <summary>
+/// Sets the time-outs that run on the real clock to <see cref="Patience.Limit"/>, so that none ends on a busy machine. Time-outs that run
+/// on a <see cref="TestClock"/> keep their defaults.
+/// </summary>
+internal static class Patient
+{
+    private static readonly string Seconds = Patience.Limit.TotalSeconds.ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>The settings of a node's web server, as <c>name=value</c>.</summary>
+    internal static IEnumerable<string> Settings =>
+        from limit in (string[])["handshake", "headers", "keep_alive", "ping_answer"]
+        select $"limits:{limit}_s={Seconds}";
+
+    internal static SqliteStoreOptions Store(string path) => new() { Path = path, BusyTimeout = Patience.Limit };
+
+    /// <summary>Opens a connection to a database, as another program would.</summary>
+    internal static SqliteConnection Connect(string path)
+    {
+        var connection = new SqliteConnection($"Data Source={path};Pooling=False;Default Timeout={Seconds}");
+        connection.Open();
+        return connection;
+    }
+
+    internal static IssuerSettings Issuer(IssuerSettings issuer) => issuer with { DocumentWait = Patience.Limit };
+
+    internal static ServerSettings Server(ServerSettings server) => server with { ProbeWait = Patience.Limit };
+
+    /// <summary>For a web server that has no <see cref="Settings"/>. It must be called before the endpoints are added.</summary>
+    internal static void Kestrel(KestrelServerOptions kestrel)
+    {
+        kestrel.ConfigureHttpsDefaults(https => https.HandshakeTimeout = Patience.Limit);
+        kestrel.Limits.RequestHeadersTimeout = Patience.Limit;
+        kestrel.Limits.KeepAliveTimeout = Patience.Limit;
+        kestrel.Limits.MinRequestBodyDataRate = null;
+        kestrel.Limits.MinResponseDataRate = null;
+    }
+
+    internal static HttpClient Http(HttpMessageHandler handler) => new(handler) { Timeout = Patience.Limit };
+
+    /// <summary>Leaves out Kestrel's warning that its heartbeat was slow. Only a busy machine causes it.</summary>
+    internal static ILoggerProvider Log(TestLog log) => new WithoutHeartbeat(log.CreateLogger("server"));
+
+    private sealed class WithoutHeartbeat(ILogger log) : ILoggerProvider, ILogger
+    {
+        public ILogger CreateLogger(string categoryName) => this;
+
+        public IDisposable? BeginScope<TState>(TState state)
+            where TState : notnull => null;
+
+        public bool IsEnabled(LogLevel logLevel) => true;
+
+        public void Log<TState>(
+            LogLevel logLevel,
+            EventId eventId,
+            TState state,
+            Exception? exception,
+            Func<TState, Exception?, string> formatter
+        )
+        {
+            if (eventId.Name != "HeartbeatSlow")
+            {
+                log.Log(logLevel, eventId, state, exception, formatter);
+            }
+        }
+
+        public void Dispose() { }
+    }
+}
