@@ -3,8 +3,9 @@ using Xunit.Abstractions;
 namespace Custodian.Model.Tests.Exhaustive;
 
 /// <summary>
-/// Checks protocol.md section 14: in every reachable state, the old or the new secret recovers. A normal run explores all sets of up to
-/// three nodes and a random larger one; the long run explores all sets of up to five.
+/// Checks protocol.md section 14: in every reachable state, the old or the new secret recovers. With one device, a normal run explores all
+/// sets of up to three nodes and a random larger one. With two devices, it explores the set of two nodes, and one case with three. The long
+/// run explores all sets of up to five.
 /// </summary>
 public sealed class EveryStateTests(ITestOutputHelper output)
 {
@@ -26,6 +27,9 @@ public sealed class EveryStateTests(ITestOutputHelper output)
     private static readonly string[] s_bringing = ["BringingForward Activate", "SecondQuery Describe"];
 
     public static TheoryData<int, int> WalkedSizes => Sizes(Effort.Times(3, 5));
+
+    /// <summary>Two devices reach about ten times as many states with three nodes as with two.</summary>
+    public static TheoryData<int, int> SizesForTwoDevices => Effort.IsWhole ? WalkedSizes : new() { { 2, 2 } };
 
     [Theory]
     [MemberData(nameof(WalkedSizes))]
@@ -51,13 +55,12 @@ public sealed class EveryStateTests(ITestOutputHelper output)
     }
 
     [Theory]
-    [MemberData(nameof(WalkedSizes))]
+    [MemberData(nameof(SizesForTwoDevices))]
     public void TwoDevices_EveryFaultAtEveryStep_OldOrNewSecretRecovers(int n, int t)
     {
         foreach (
             (Operation first, Operation second) in from i in Enumerable.Range(0, s_changes.Length)
             from j in Enumerable.Range(i, s_changes.Length - i)
-            where Effort.IsWhole || n < 3 || i != 1 || j > 2
             select (s_changes[i], s_changes[j])
         )
         {
@@ -65,21 +68,21 @@ public sealed class EveryStateTests(ITestOutputHelper output)
         }
     }
 
+    /// <summary>The smallest set whose threshold is below its number of nodes.</summary>
+    [Fact]
+    public void TwoDevices_TwoOfThreeNodes_OldOrNewSecretRecovers() =>
+        AssertKept(3, 2, new ClientRules(), Operation.Replace, Operation.Replace);
+
     /// <summary>
     /// Somebody may use the new secret or owner key while the change is still running, or after its device died. A recovery then finishes
     /// the change, and another change follows it.
     /// </summary>
     [Theory]
-    [MemberData(nameof(WalkedSizes))]
+    [MemberData(nameof(SizesForTwoDevices))]
     public void ChangeAndOneGivenItsNewRecord_EveryFaultAtEveryStep_OldOrNewSecretRecovers(int n, int t)
     {
         HashSet<string> calls = [];
-        foreach (
-            (Operation first, Operation second) in from first in s_changes.Take(2)
-            from second in s_changes
-            where Effort.IsWhole || n < 3 || first != Operation.Change
-            select (first, second)
-        )
+        foreach ((Operation first, Operation second) in from first in s_changes.Take(2) from second in s_changes select (first, second))
         {
             calls.UnionWith(AssertKept(n, t, new ClientRules(), givesNew: true, first, second).Calls);
         }
@@ -93,7 +96,7 @@ public sealed class EveryStateTests(ITestOutputHelper output)
     /// recovers until the new one is in effect at so many nodes that the change retires the former one.
     /// </summary>
     [Theory]
-    [MemberData(nameof(WalkedSizes))]
+    [MemberData(nameof(SizesForTwoDevices))]
     public void KeyChangeBesideAnother_EveryFaultAtEveryStep_KeyThatNobodyGaveUpRecovers(int n, int t)
     {
         AssertKept(n, t, new ClientRules(), Operation.NewKey);
@@ -119,10 +122,10 @@ public sealed class EveryStateTests(ITestOutputHelper output)
     /// before the enrolment was done.
     /// </summary>
     [Theory]
-    [MemberData(nameof(WalkedSizes))]
+    [MemberData(nameof(SizesForTwoDevices))]
     public void FirstEnrolmentAndOneGivenItsRecord_EveryFaultAtEveryStep_WhatIsReportedInEffectRecovers(int n, int t)
     {
-        foreach (Operation second in s_changes.Where(w => Effort.IsWhole || n < 3 || w != Operation.Change))
+        foreach (Operation second in s_changes)
         {
             AssertKept(n, t, new ClientRules(), givesNew: true, Operation.Enrol, second);
         }
@@ -145,7 +148,7 @@ public sealed class EveryStateTests(ITestOutputHelper output)
         );
 
     [Theory]
-    [MemberData(nameof(WalkedSizes))]
+    [MemberData(nameof(SizesForTwoDevices))]
     public void TwoFirstEnrolments_EveryFaultAtEveryStep_WhatIsInEffectRecoversAndTheNextIsPossible(int n, int t) =>
         AssertKept(n, t, new ClientRules(), Operation.Enrol, Operation.Enrol);
 
@@ -154,7 +157,7 @@ public sealed class EveryStateTests(ITestOutputHelper output)
     /// them took effect at some node, nobody without its owner key can enrol. But a record that was reported to be in effect stays.
     /// </summary>
     [Theory]
-    [MemberData(nameof(WalkedSizes))]
+    [MemberData(nameof(SizesForTwoDevices))]
     public void FirstEnrolmentAndOneThatReplacesPending_EveryFaultAtEveryStep_WhatIsReportedInEffectRecovers(int n, int t) =>
         AssertKept(n, t, new ClientRules(), Operation.Enrol, Operation.EnrolDisplacing);
 
@@ -188,8 +191,8 @@ public sealed class EveryStateTests(ITestOutputHelper output)
     [Fact]
     public void TwoDevices_RetireAsSoonAsOneNodeActivated_IsCaught() =>
         AssertCaught(
-            3,
-            3,
+            2,
+            2,
             new ClientRules { ToRetire = (_, _) => 1 },
             "neither the old nor a new secret recovers",
             Operation.Replace,

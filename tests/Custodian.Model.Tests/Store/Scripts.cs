@@ -28,6 +28,35 @@ internal static class Scripts
 
     internal static Arbitrary<Script> Arbitrary { get; } = Arb.From(Gen.Sized(Draw), script => script.Shrink());
 
+    /// <summary>The life of one account, with each kind of step.</summary>
+    internal static Script Fixed { get; } =
+        new([
+            new Deposit('A', null, null, OtherShare: false, Signed: false),
+            new Deposit('A', null, null, OtherShare: false, Signed: true),
+            new Deposit('B', null, null, OtherShare: false, Signed: true),
+            new Activate('A', Signed: true),
+            new Deposit('B', Replacing: 'A', null, OtherShare: false, Signed: true),
+            new Activate('B', Signed: true),
+            new Activate('A', Signed: true),
+            new Deposit('C', Replacing: 'B', null, OtherShare: false, Signed: true),
+            new Retire('A', By: 'B'),
+            new Evaluate('B', Attempt: 0, Point: 0, HsmFails: true),
+            new Evaluate('B', Attempt: 0, Point: 0, HsmFails: false),
+            new Evaluate('B', Attempt: 0, Point: 0, HsmFails: false),
+            new Clock(TimeSpan.FromDays(-2)),
+            new Evaluate('B', Attempt: 0, Point: 0, HsmFails: false),
+            new Crash(),
+            new Confirm('B', Attempt: 1, OtherSequence: false, Signed: true),
+            new Confirm('B', Attempt: 0, OtherSequence: false, Signed: true),
+            new Backup(),
+            new CrashIn(new Evaluate('B', Attempt: 1, Point: 0, HsmFails: false)),
+            new Restart(),
+            new Restore(),
+            new Evaluate('B', Attempt: 2, Point: 0, HsmFails: false),
+            new Evaluate('B', Attempt: 3, Point: 0, HsmFails: false),
+            new Delete('B', Believed: 'A', Signed: true),
+        ]);
+
     private static Gen<Script> Draw(int size) => from rows in Row().ArrayOf(4 + size) select new Script([.. rows.SelectMany(r => r)]);
 
     /// <summary>The first records are drawn most often, because many steps must affect the same few records.</summary>

@@ -15,7 +15,7 @@ public sealed class StoreModelTests(ITestOutputHelper output)
 {
     private const int MostRows = 40;
 
-    /// <summary>The scripts must produce all of these results, or the test would prove too little.</summary>
+    /// <summary>The fixed script and the long run must produce all of these results, or they would prove too little.</summary>
     private static readonly string[] s_common =
     [
         "Deposit P",
@@ -37,7 +37,7 @@ public sealed class StoreModelTests(ITestOutputHelper output)
         "Clock",
     ];
 
-    /// <summary>Only the long run must produce these: a shorter one may miss them.</summary>
+    /// <summary>Only the long run must produce these.</summary>
     private static readonly string[] s_rare =
     [
         "Evaluate DELAYED",
@@ -58,15 +58,39 @@ public sealed class StoreModelTests(ITestOutputHelper output)
     public void AnyScript_StoreAndReference_AgreeOnAnswersAccountsAndAuditLog()
     {
         ConcurrentDictionary<string, int> answers = [];
-        int scripts = Effort.Times(25, 3000);
+        int scripts = Effort.Times(4, 3000);
         Findings findings = Check(scripts, Flaw.None, answer => answers.AddOrUpdate(answer, 1, (_, before) => before + 1));
         output.WriteLine($"seed {Effort.Seed}: {scripts} scripts, {answers.Values.Sum()} steps");
         output.WriteLine(string.Join("; ", answers.OrderBy(a => a.Key, StringComparer.Ordinal).Select(a => $"{a.Key} {a.Value}")));
         Assert.True(findings.Difference is null, $"seed {Effort.Seed}, script {findings.Tests}:\n{findings.Script}\n{findings.Difference}");
-        Assert.Empty((Effort.IsWhole ? [.. s_common, .. s_rare] : s_common).Except(answers.Keys));
+        if (Effort.IsWhole)
+        {
+            Assert.Empty(s_common.Concat(s_rare).Except(answers.Keys));
+        }
     }
 
+    /// <summary>A few random scripts may miss a common result. This script has each of them.</summary>
     [Fact]
+    public void FixedScript_StoreAndReference_AgreeOnEveryCommonResult()
+    {
+        HashSet<string> answers = [];
+
+        Assert.Null(StoreRun.FirstDifference(Scripts.Fixed, new PlainNode(), answer => answers.Add(answer)));
+
+        Assert.Empty(s_common.Except(answers));
+    }
+
+    [Theory]
+    [InlineData(Flaw.OneAttemptTooMany)]
+    [InlineData(Flaw.ResendIsNotCounted)]
+    [InlineData(Flaw.PendingIsNotHeld)]
+    [InlineData(Flaw.RestoreGivesAttemptsBack)]
+    [InlineData(Flaw.TimesInTheFutureStay)]
+    public void FixedScript_ReferenceWithAFlaw_IsCaught(Flaw flaw) =>
+        Assert.NotNull(StoreRun.FirstDifference(Scripts.Fixed, new PlainNode(flaw), _ => { }));
+
+    [Fact]
+    [Trait("Effort", "Long")]
     public void AnyScript_ReferenceThatAllowsAnAttemptTooMany_IsCaughtByAFewSteps() => AssertCaught(Flaw.OneAttemptTooMany, 12);
 
     [Theory]

@@ -77,7 +77,7 @@ internal sealed record WitnessWorld(string Log, bool Awaits, int Answered, long 
 
     internal IEnumerable<WitnessWorld> Next(WitnessScenario scenario)
     {
-        if (Log.Count(char.IsLetter) < (scenario.Peers > 2 ? 2 : 3))
+        if (Log.Count(char.IsLetter) < (scenario.Peers > Effort.Times(1, 2) ? 2 : 3))
         {
             yield return this with
             {
