@@ -73,25 +73,26 @@ public sealed class IsolationTests
     public async Task Evaluate_CallOfTheModuleHangsOrTakesTooMuchMemory_IsRefusedAndRefunded()
     {
         using SlowHsm hsm = await SlowHsm.MakeAsync(TimeSpan.Zero);
-        await using Realm realm = await StartAsync("hsm:deadline_ms=5000", "hsm:memory_mb=256", $"hsm:module={hsm.Module}");
-        NodeProcess node = realm.Nodes[0];
-        await using EvaluateLoad load = await EvaluateLoad.StartAsync(realm, Callers);
 
-        HsmHostProcess? host = null;
-        foreach (Action misbehave in Enumerable.Repeat(hsm.FallSilent, Effort.Times(1, 2)).Append(hsm.TakeMemory))
+        // Each fault has its own node. On a busy machine, taking the memory may last longer than a short deadline.
+        await AssertRefundedAsync(hsm.FallSilent, "hsm:deadline_ms=5000", "Hung: an operation took longer");
+        await AssertRefundedAsync(hsm.TakeMemory, "hsm:memory_mb=256", "OutOfMemory: it took");
+
+        async Task AssertRefundedAsync(Action misbehave, string limit, string cause)
         {
-            host = await HsmHostProcess.OfAsync(node, host);
+            await using Realm realm = await StartAsync(limit, $"hsm:module={hsm.Module}");
+            NodeProcess node = realm.Nodes[0];
+            await using EvaluateLoad load = await EvaluateLoad.StartAsync(realm, Callers);
             await load.AnsweredAsync(20);
+
             misbehave();
-            await host.GoneAsync();
+
+            await node.LoggedAsync(cause);
+            await load.AnsweredAsync(20);
+            await load.EndAsync();
+            Assert.NotEqual(0, load.Refused);
+            Assert.NotEqual(0, await load.AssertChargedAsAnsweredAsync());
         }
-
-        await load.AnsweredAsync(20);
-        await load.EndAsync();
-
-        await node.LoggedAsync("OutOfMemory: it took");
-        Assert.NotEqual(0, load.Refused);
-        Assert.NotEqual(0, await load.AssertChargedAsAnsweredAsync());
     }
 
     [Fact]
