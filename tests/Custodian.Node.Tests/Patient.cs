@@ -4,7 +4,6 @@ using Custodian.Hosting.Tokens;
 using Custodian.Storage.Sqlite;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Data.Sqlite;
-using Microsoft.Extensions.Logging;
 
 namespace Custodian.Node.Tests;
 
@@ -46,33 +45,4 @@ internal static class Patient
     }
 
     internal static HttpClient Http(HttpMessageHandler handler) => new(handler) { Timeout = Patience.Limit };
-
-    /// <summary>Leaves out Kestrel's warning that its heartbeat was slow. Only a busy machine causes it.</summary>
-    internal static ILoggerProvider Log(TestLog log) => new WithoutHeartbeat(log.CreateLogger("server"));
-
-    private sealed class WithoutHeartbeat(ILogger log) : ILoggerProvider, ILogger
-    {
-        public ILogger CreateLogger(string categoryName) => this;
-
-        public IDisposable? BeginScope<TState>(TState state)
-            where TState : notnull => null;
-
-        public bool IsEnabled(LogLevel logLevel) => true;
-
-        public void Log<TState>(
-            LogLevel logLevel,
-            EventId eventId,
-            TState state,
-            Exception? exception,
-            Func<TState, Exception?, string> formatter
-        )
-        {
-            if (eventId.Name != "HeartbeatSlow")
-            {
-                log.Log(logLevel, eventId, state, exception, formatter);
-            }
-        }
-
-        public void Dispose() { }
-    }
 }

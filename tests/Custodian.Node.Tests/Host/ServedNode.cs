@@ -41,7 +41,7 @@ internal sealed class ServedNode : IAsyncDisposable
         NodeConfiguration configuration = folder.Load([.. Patient.Settings, .. settings]);
         var log = new TestLog();
         WebApplicationBuilder builder = WebServer.CreateBuilder(configuration.Server, ServerCertificate.Load(configuration.Tls));
-        builder.Logging.ClearProviders().AddProvider(Patient.Log(log));
+        builder.Logging.ClearProviders().AddProvider(log);
         builder.Services.AddSingleton(new ServiceProfile("test", "test", "test"));
         WebApplication app = builder.Build();
         app.MapGet("/address", (HttpContext context) => context.Connection.RemoteIpAddress!.ToString());

@@ -45,6 +45,13 @@ internal sealed class TestLog : ILoggerProvider, ILoggerFactory
             TState state,
             Exception? exception,
             Func<TState, Exception?, string> formatter
-        ) => log._lines.Enqueue((logLevel, exception is null ? formatter(state, null) : $"{formatter(state, exception)} {exception}"));
+        )
+        {
+            // Kestrel warns if its heartbeat was slow. Only a busy machine causes that.
+            if (eventId.Name != "HeartbeatSlow")
+            {
+                log._lines.Enqueue((logLevel, exception is null ? formatter(state, null) : $"{formatter(state, exception)} {exception}"));
+            }
+        }
     }
 }

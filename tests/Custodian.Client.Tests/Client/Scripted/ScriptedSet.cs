@@ -98,6 +98,9 @@ internal sealed class ScriptedSet : IAsyncDisposable
         }
 
         string[] unexpected = [.. _logs.TakeWarnings().Where(w => !ExpectedWarnings.Any(w.Contains))];
-        Assert.True(unexpected.Length == 0, "unexpected warnings: " + string.Join("; ", unexpected));
+        if (unexpected.Length > 0)
+        {
+            AfterTheTestAttribute.Fail("unexpected warnings: " + string.Join("; ", unexpected));
+        }
     }
 }

@@ -1,11 +1,10 @@
 using System.Collections.Concurrent;
 using System.Reflection;
-using Custodian.EndToEnd.Tests.Harness;
 using Xunit.Sdk;
 
 [assembly: AfterTheTest]
 
-namespace Custodian.EndToEnd.Tests.Harness;
+namespace Custodian.Testing;
 
 /// <summary>
 /// Reports the failures that a disposal finds. An exception from <c>await using</c> would replace the test's own failure. An exception
