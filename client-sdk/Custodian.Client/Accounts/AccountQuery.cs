@@ -18,7 +18,7 @@ internal sealed class AccountQuery : IDisposable
     private readonly ConcurrentDictionary<NodeId, NodeView> _views = [];
     private readonly OutcomeTable _outcomes = new();
     private readonly CancellationTokenSource _ending;
-    private readonly ImmutableArray<Task> _tasks;
+    private readonly ImmutableDictionary<NodeId, Task> _tasks;
     private int _isDisposed;
 
     private AccountQuery(Operation operation)
@@ -27,7 +27,7 @@ internal sealed class AccountQuery : IDisposable
         _progress = new StageProgress(operation.Progress, CustodyStage.Describing, operation.Set.Nodes.Length);
         _ending = CancellationTokenSource.CreateLinkedTokenSource(operation.Core.Closing);
         Started = operation.Core.Options.TimeProvider.GetTimestamp();
-        _tasks = [.. operation.Set.Nodes.Select(n => DescribeAsync(n.Id, _ending.Token))];
+        _tasks = operation.Set.Nodes.ToImmutableDictionary(n => n.Id, n => DescribeAsync(n.Id, _ending.Token));
     }
 
     /// <summary>When it began, as the time provider's timestamp.</summary>
@@ -41,7 +41,10 @@ internal sealed class AccountQuery : IDisposable
 
     /// <summary>Waits for every node to answer or fail, which the timeouts of the calls bound.</summary>
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
-    internal Task CompleteAsync(CancellationToken cancellation) => Task.WhenAll(_tasks).WaitAsync(cancellation);
+    internal Task CompleteAsync(CancellationToken cancellation) => Task.WhenAll(_tasks.Values).WaitAsync(cancellation);
+
+    /// <summary>Waits for one node to answer or fail.</summary>
+    internal Task CompleteAtAsync(NodeId node) => _tasks[node];
 
     /// <summary>
     /// Waits until silent nodes cannot change the choice of the record. Then waits up to <see
@@ -54,7 +57,7 @@ internal sealed class AccountQuery : IDisposable
     {
         using CancellationTokenSource ending = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         CustodianClientOptions options = _operation.Core.Options;
-        List<Task> waiting = [.. _tasks];
+        List<Task> waiting = [.. _tasks.Values];
         Task? grace = null;
         while (waiting.Count > 0 && grace?.IsCompleted != true)
         {
@@ -91,7 +94,7 @@ internal sealed class AccountQuery : IDisposable
     /// <summary>Calls that are just ending still look at the token.</summary>
     private async Task EndAsync()
     {
-        await Task.WhenAll(_tasks).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Task.WhenAll(_tasks.Values).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _ending.Dispose();
     }
 

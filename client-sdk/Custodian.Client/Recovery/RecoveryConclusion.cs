@@ -63,7 +63,7 @@ internal sealed class RecoveryConclusion(Operation operation, AccountQuery query
             Settlement = operation.Core.Track(
                 SettleAsync(
                     SettlementFlow.RunAsync(operation, query, main.Attempt, foreign, findSpared, isAwaited),
-                    [.. others.Select((o, i) => SettlementFlow.GiveBackAsync(operation, _view, o.Attempt, foreignAtOthers[i]))]
+                    [.. others.Select((o, i) => SettlementFlow.GiveBackAsync(operation, query, o.Attempt, foreignAtOthers[i]))]
                 )
             ),
         };
@@ -73,14 +73,12 @@ internal sealed class RecoveryConclusion(Operation operation, AccountQuery query
     private async Task<DamagedRecordException> DamagedAsync(ImmutableArray<OpenedRecord> opened)
     {
         DamagedRecordException damaged = new(Outcomes(opened[0].Attempt));
-
-        // A node gets its attempt back only if it has shown that the record is not PENDING there. So slow nodes must be heard first.
-        await query.CompleteAsync(CancellationToken.None).ConfigureAwait(false);
-        AccountView view = query.View();
         await Task.WhenAll(
                 opened
                     .Select(o => o.Attempt)
-                    .Select(a => operation.Core.Track(SettlementFlow.GiveBackAsync(operation, view, a, ForeignCount.Of(operation.Core, a))))
+                    .Select(a =>
+                        operation.Core.Track(SettlementFlow.GiveBackAsync(operation, query, a, ForeignCount.Of(operation.Core, a)))
+                    )
             )
             .ConfigureAwait(false);
         return damaged;

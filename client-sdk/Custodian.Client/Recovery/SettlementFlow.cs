@@ -57,7 +57,7 @@ internal sealed class SettlementFlow
             : null;
         return settlement.RunAsync(async () =>
         {
-            await settlement.ConfirmAllAsync(_ => true).ConfigureAwait(false);
+            await settlement.ConfirmAllAsync(settlement.ConfirmAsync).ConfigureAwait(false);
             if (isAwaited)
             {
                 // Ends soon if the session is disposed.
@@ -75,13 +75,13 @@ internal sealed class SettlementFlow
     /// </summary>
     internal static Task<SettlementReport> GiveBackAsync(
         Operation operation,
-        AccountView view,
+        AccountQuery query,
         RecoveryAttempt attempt,
         IReadOnlyDictionary<NodeId, int> foreign
     )
     {
-        SettlementFlow settlement = new(operation, view, attempt, foreign);
-        return settlement.RunAsync(() => settlement.ConfirmAllAsync(settlement.HasSettled));
+        SettlementFlow settlement = new(operation, query.View(), attempt, foreign);
+        return settlement.RunAsync(() => settlement.ConfirmAllAsync(answer => settlement.ConfirmIfSettledAsync(query, answer)));
     }
 
     private async Task<SettlementReport> RunAsync(Func<Task> steps)
@@ -95,17 +95,26 @@ internal sealed class SettlementFlow
         }
     }
 
-    /// <summary>Whether a node has shown the record in effect, or replaced. Then a Confirm leaves its state as it is.</summary>
-    private bool HasSettled(NodeId node) =>
-        _view.At(node)?.Live.Any(s => s.State != WireState.Pending && s.Header.IsSameAs(Header)) == true;
-
-    private async Task ConfirmAllAsync(Func<NodeId, bool> isWanted)
+    /// <summary>
+    /// Confirms if the node shows the record in effect, or replaced. Then a Confirm leaves its state as it is. A node that is slow to show
+    /// its records delays only its own Confirm.
+    /// </summary>
+    private async Task ConfirmIfSettledAsync(AccountQuery query, NodeAnswer answer)
     {
-        List<Task> confirms = [.. _attempt.Answers.Where(a => isWanted(a.Node)).Select(ConfirmAsync)];
+        await query.CompleteAtAsync(answer.Node).ConfigureAwait(false);
+        if (query.View().At(answer.Node)?.Live.Any(s => s.State != WireState.Pending && s.Header.IsSameAs(Header)) == true)
+        {
+            await ConfirmAsync(answer).ConfigureAwait(false);
+        }
+    }
+
+    private async Task ConfirmAllAsync(Func<NodeAnswer, Task> confirm)
+    {
+        List<Task> confirms = [.. _attempt.Answers.Select(confirm)];
         await foreach (NodeAnswer answer in _attempt.LateAsync().ConfigureAwait(false))
         {
             ForeignCount.Update(_foreign, _operation.Core, _attempt, answer.Node);
-            confirms.Add(isWanted(answer.Node) ? ConfirmAsync(answer) : Task.CompletedTask);
+            confirms.Add(confirm(answer));
         }
 
         await Task.WhenAll(confirms).ConfigureAwait(false);

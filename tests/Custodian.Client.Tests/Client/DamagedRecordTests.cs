@@ -71,18 +71,17 @@ public sealed class DamagedRecordTests
         set.ExpectedWarnings.Add("Attempts at record");
         await EnrolAndDamageAsync(set, "Retire", "new");
 
-        // One node shows its records only when the client has tried the secret at both records.
-        TaskCompletionSource evaluated = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        set[4].Script.Before = (method, _) => method == "Describe" ? evaluated.Task : Task.CompletedTask;
-        RecordedProgress progress = new();
+        // One node shows its records only when the others have got their attempts back.
+        TaskCompletionSource givenBack = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        set[4].Script.Before = (method, _) => method == "Describe" ? givenBack.Task : Task.CompletedTask;
 
         // A program may end at once, so the attempts must have been given back by then.
         int confirmed = set.Nodes.Sum(n => n.Script.Count("Confirm"));
         using (CustodianClient client = set.NewClient())
         {
-            Task recovering = client.RecoverAsync("new", progress);
-            await Eventually.HoldsAsync(() => progress.Steps.Any(s => s is { Stage: CustodyStage.Evaluating, Done: 5 }));
-            evaluated.SetResult();
+            Task recovering = client.RecoverAsync("new");
+            await Eventually.HoldsAsync(() => set.Nodes.Sum(n => n.Script.Count("Confirm")) == confirmed + 4);
+            givenBack.SetResult();
             await Assert.ThrowsAsync<DamagedRecordException>(() => recovering);
             Assert.Equal(confirmed + 5, set.Nodes.Sum(n => n.Script.Count("Confirm")));
         }
