@@ -76,27 +76,40 @@ internal static class Transfer
         using AsyncClientStreamingCall<UploadRequest, UploadResponse> upload = call.Stub.Upload(call.Options);
         try
         {
-            await upload.RequestStream.WriteAsync(new UploadRequest { Start = start }).ConfigureAwait(false);
+            await WrittenAsync(upload.RequestStream.WriteAsync(new UploadRequest { Start = start })).ConfigureAwait(false);
             ciphertext.Position = (long)start.Offset;
             byte[] part = new byte[PartSize];
             while (await ciphertext.ReadAsync(part, call.Guard.Token).ConfigureAwait(false) is > 0 and int length)
             {
                 var data = new UploadRequest { Data = UnsafeByteOperations.UnsafeWrap(part.AsMemory(0, length)) };
-                await upload.RequestStream.WriteAsync(data).ConfigureAwait(false);
+                await WrittenAsync(upload.RequestStream.WriteAsync(data)).ConfigureAwait(false);
                 call.Guard.Moved();
                 progress?.Report(ciphertext.Position);
             }
 
-            await upload.RequestStream.CompleteAsync().ConfigureAwait(false);
+            await WrittenAsync(upload.RequestStream.CompleteAsync()).ConfigureAwait(false);
         }
-        catch (Exception failure)
-            when (failure is RpcException or InvalidOperationException or IOException or HttpRequestException or NullReferenceException)
+        catch (Exception failure) when (failure is RpcException or InvalidOperationException or IOException)
         {
             // If the vault has more bytes than the device knew, it answers before the upload ends. If the connection is broken, the line
-            // below throws. .NET's HTTP/2 stream can throw a NullReferenceException if the connection breaks during a write.
+            // below throws.
         }
 
         return (await upload.ResponseAsync.ConfigureAwait(false)).Received;
+    }
+
+    /// <summary>Waits for a write. If the connection breaks meanwhile, .NET's HTTP/2 stream may throw a NullReferenceException.</summary>
+    /// <exception cref="IOException">The connection broke.</exception>
+    private static async Task WrittenAsync(Task write)
+    {
+        try
+        {
+            await write.ConfigureAwait(false);
+        }
+        catch (Exception failure) when (failure is HttpRequestException or NullReferenceException)
+        {
+            throw new IOException("the connection broke during a write", failure);
+        }
     }
 
     /// <summary>Receives the rest of the ciphertext. False if the connection broke after some data had arrived.</summary>
