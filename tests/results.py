@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """Sums up the results of tests/run.sh. Exit status 0 only if every part ended well, and every test passed or may be skipped.
 
-The folder has a .trx file for each project, and the file "parts" with a line "name status seconds" for each part that ran.
+Arguments: the folder, the filter's text or "", and the parts that were to run. The folder has PART.trx for each project, and PART.status
+with the exit status and the seconds of each part that has ended.
 """
 import glob
 import os
@@ -43,23 +44,25 @@ def unfinished(folder, part):
     return sorted(name.removeprefix("Custodian.") for name in names)
 
 
-def results_of(folder, part, status, took):
+def results_of(folder, part, is_filtered):
     """The tests of a part. A part that ended badly always has one that failed."""
+    if not os.path.exists(f"{folder}/{part}.status"):
+        return [(f"{part} (it did not run to its end)", "Failed", 0, "")]
+    with open(f"{folder}/{part}.status", encoding="utf-8") as file:
+        status, took = map(int, file.read().split())
     if part == "Packages":
         return [("tests/packages.sh", "Passed" if status == 0 else "Failed", took, "")]
     tests = list(tests_of(folder, part))
     tests += [(f"{name} (it hung, or its process crashed)", "Failed", 0, "") for name in unfinished(folder, part)]
     if status != 0 and all(outcome != "Failed" for _, outcome, _, _ in tests):
         tests.append((f"{part} (it ended with status {status}; see {part}.log)", "Failed", 0, ""))
+    if not tests and not is_filtered:
+        tests.append((f"{part} (it has no results; see {part}.log)", "Failed", 0, ""))
     return tests
 
 
-def main(folder):
-    tests = []
-    if os.path.exists(f"{folder}/parts"):
-        with open(f"{folder}/parts", encoding="utf-8") as parts:
-            for part, status, took in map(str.split, parts):
-                tests += results_of(folder, part, int(status), int(took))
+def main(folder, text, *parts):
+    tests = [test for part in dict.fromkeys(parts) for test in results_of(folder, part, is_filtered=text != "")]
     if not tests:
         print("no test matches")
         return 1
@@ -78,4 +81,4 @@ def main(folder):
     return 0 if passed > 0 and not failed and not forbidden else 1
 
 
-sys.exit(main(sys.argv[1]))
+sys.exit(main(*sys.argv[1:]))

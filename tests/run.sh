@@ -56,9 +56,10 @@ done
 is_everything=
 [ ${#parts[@]} -gt 0 ] || [ -n "$text" ] || is_everything=yes
 [ ${#parts[@]} -gt 0 ] || parts=("${all_parts[@]}")
+# The packages are one test without a name, so no filter matches them.
+[ -z "$text" ] || mapfile -t parts < <(printf '%s\n' "${parts[@]}" | grep -vx Packages)
 
-# Whether this run has a part. The packages are one test without a name, so no filter matches them.
-has() { [[ " ${parts[*]} " == *" $1 "* ]] && [[ $1 != Packages || -z $text ]]; }
+has() { [[ " ${parts[*]} " == *" $1 "* ]]; }
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(dirname "$here")
@@ -82,8 +83,8 @@ results=$(mktemp -d -t custodian-results.XXXXXX)
 TMPDIR=$(mktemp -d)
 export TMPDIR
 # Databases and tokens wait for the disk at every change, which is half of the time of many tests. In memory, they do not wait. Only the
-# end-to-end tests need a disk.
-if [ "$(df --output=avail /dev/shm 2>/dev/null | tail -n 1)" -gt 1000000 ] 2>/dev/null; then
+# end-to-end tests need a disk. Some tests load libraries from their folders, which "noexec" forbids.
+if [ "$(df --output=avail /dev/shm 2>/dev/null | tail -n 1)" -gt 1000000 ] 2>/dev/null && ! grep -q ' /dev/shm .*noexec' /proc/mounts; then
   memory=$(mktemp -d -p /dev/shm)
 else
   memory=$(mktemp -d)
@@ -139,7 +140,7 @@ run() {
   trap 'kill "$running" 2>/dev/null; wait; exit 143' TERM
   local status=0
   wait "$running" || status=$?
-  echo "$part $status $((SECONDS - started))" >>"$results/parts"
+  echo "$status $((SECONDS - started))" >"$results/$part.status"
   {
     echo "$part took $((SECONDS - started)) s"
     grep -vE '^(Test run for|A total of|Results File|VSTest version|Starting test|No test matches|Data collector .*All tests finished|$)' \
@@ -170,14 +171,14 @@ started=$SECONDS
 {
   # Most devices have no AVX-512, so the SDK's tests run without it. The end-to-end tests use it if the machine has it.
   run Client TMPDIR="$memory" DOTNET_EnableAVX512=0
-  run Vault TMPDIR="$memory"
   run Pkcs11 TMPDIR="$memory"
+  # The models compute for long, so .NET compiles their methods again after 0x1E calls, as usual.
+  run Model TMPDIR="$memory" DOTNET_TC_CallCountThreshold=1E
 } &
 lanes+=($!)
 {
   run Node TMPDIR="$memory"
-  # The models compute for long, so .NET compiles their methods again after 0x1E calls, as usual.
-  run Model TMPDIR="$memory" DOTNET_TC_CallCountThreshold=1E
+  run Vault TMPDIR="$memory"
   run Packages
 } &
 lanes+=($!)
@@ -189,4 +190,4 @@ wait
 lanes=()
 
 echo "tested in $((SECONDS - started)) s; all took $((SECONDS / 60)) min $((SECONDS % 60)) s"
-python3 "$here/results.py" "$results"
+python3 "$here/results.py" "$results" "$text" "${parts[@]}"

@@ -14,7 +14,7 @@ install_debian_packages() {
     install_prerequisites "${missing[@]}"
   else
     install_prerequisites
-    [ ${#missing[@]} -eq 0 ] || echo "not installed, so their tests are skipped: ${missing[*]}"
+    [ ${#missing[@]} -eq 0 ] || echo "not installed, so their tests are skipped, and a whole run may fail for that: ${missing[*]}"
   fi
 }
 
