@@ -246,7 +246,7 @@ public sealed class RecoverTests
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
         set.ExpectedWarnings.Add("");
-        await set.EnrolAsync(Key, "tell-tale secret");
+        using EnrollResult enrolled = await set.NewClient().EnrollAsync(Key, "tell-tale secret");
         await set[0].StopAsync();
         CustodianClient client = set.NewClient();
         await Assert.ThrowsAsync<WrongSecretException>(() => client.RecoverAsync("tell-tale guess"));

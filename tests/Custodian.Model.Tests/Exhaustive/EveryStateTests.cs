@@ -107,6 +107,10 @@ public sealed class EveryStateTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void KeyChangeBesideARecovery_TwoOfThreeNodes_KeyThatNobodyGaveUpRecovers() =>
+        AssertKept(3, 2, new ClientRules(), Operation.NewKey, Operation.Recover);
+
+    [Fact]
     public void KeyChangeBesideARecovery_RecoveryRetiresWhateverIsOlder_IsCaught() =>
         AssertCaught(
             2,
