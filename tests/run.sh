@@ -49,11 +49,12 @@ filter=(--filter 'Effort!=Long')
 [ "$TESTS_EFFORT" != whole ] || filter=()
 
 results=$(mktemp -d)
+memory=
 lanes=()
 end() {
   [ ${#lanes[@]} -eq 0 ] || kill "${lanes[@]}" 2>/dev/null || true
   wait
-  rm -rf "$results"
+  rm -rf "$results" "$memory"
 }
 trap end EXIT
 trap 'exit 130' INT
@@ -124,15 +125,28 @@ run_projects() { for project in "$@"; do run_project "$project"; done; }
 export DOTNET_TC_CallCountThreshold=300 DOTNET_TieredPGO=0 DOTNET_EnableWriteXorExecute=0 DOTNET_gcConcurrent=0
 export DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0
 
-# Two processors are enough for only two lanes: beside the end-to-end tests, other tests would exceed their time limits. In a short run, the
-# end-to-end tests start when one lane has ended, because the other lane then needs only a few more seconds. In a long run, the other lane
-# may need half an hour, so they wait for both.
+# The databases and tokens of the node's tests wait for the disk at every change, which took half of the time of many tests. In memory, they
+# do not wait. These tests do not depend on the disk: a crash is a copy of the files, never a loss of power.
+of_node=$TMPDIR
+if [ "$(df --output=avail /dev/shm 2>/dev/null | tail -n 1)" -gt 1000000 ] 2>/dev/null; then
+  memory=$(mktemp -d -p /dev/shm)
+  of_node=$memory
+fi
+
+# Two processors are enough for only two lanes: with a third one, tests would exceed their time limits. In a short run, the end-to-end tests
+# follow the first lane, and both lanes then take about equally long. In a long run, the other lane may need half an hour, so they wait for
+# both.
 echo "testing"
-run_projects Vault Pkcs11 &
+{ run_packages; run_projects Pkcs11; } &
 lanes+=($!)
 # Most devices have no AVX-512, so the SDK's tests run without it. The end-to-end tests use it if the machine has it. The models compute for
 # long, so .NET compiles their methods again after 0x1E calls, as usual.
-{ run_packages; DOTNET_EnableAVX512=0 run_projects Client; run_projects Node; DOTNET_TC_CallCountThreshold=1E run_projects Model; } &
+{
+  DOTNET_EnableAVX512=0 run_projects Client
+  run_projects Vault
+  TMPDIR=$of_node run_projects Node
+  DOTNET_TC_CallCountThreshold=1E run_projects Model
+} &
 lanes+=($!)
 if [ "$TESTS_EFFORT" = whole ]; then wait; else wait -n; fi
 # These tests have no long computations, so .NET need not compile any method again.

@@ -17,7 +17,6 @@ internal sealed class WitnessClient : IDisposable
     private readonly HttpClient _http;
 
     /// <param name="prefix">The address to which the names of the requests are appended.</param>
-    /// <param name="handler">Sends the requests.</param>
     internal WitnessClient(Uri prefix, HttpMessageHandler handler) =>
         _http = new HttpClient(handler)
         {
@@ -56,7 +55,6 @@ internal sealed class WitnessClient : IDisposable
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose() => _http.Dispose();
 
     private static SocketsHttpHandler HandlerFor(CertificateCheck check) =>

@@ -1,10 +1,8 @@
-using System.Collections.Immutable;
 using System.Threading.Channels;
 using Custodian.Client.Accounts;
 using Custodian.Client.Operations;
 using Custodian.Client.Sharing;
 using Custodian.Client.Transport;
-using Custodian.Protocol;
 
 namespace Custodian.Client.Recovery;
 
@@ -27,7 +25,6 @@ internal sealed class RecoveryAttempt : IDisposable
         _operation = operation;
         Record = record;
         ForeignBefore = record.ForeignAttempts;
-        Stretched = new SecretBytes(stretched.Span);
         _ending = CancellationTokenSource.CreateLinkedTokenSource(operation.Core.Closing);
         _search = new SubsetSearch(record.Header.Threshold, IsRecoveryKey);
         _progress = new StageProgress(operation.Progress, CustodyStage.Evaluating, record.Header.Participants.Length);
@@ -44,9 +41,6 @@ internal sealed class RecoveryAttempt : IDisposable
 
     /// <summary>Attempts that others made, by what the nodes showed before this try.</summary>
     internal Dictionary<NodeId, int> ForeignBefore { get; }
-
-    /// <summary>The stretched secret that is tried.</summary>
-    internal SecretBytes Stretched { get; }
 
     /// <summary>How each participant fared so far.</summary>
     internal OutcomeTable Outcomes { get; } = new();
@@ -111,7 +105,6 @@ internal sealed class RecoveryAttempt : IDisposable
     public void Dispose()
     {
         _ending.Cancel();
-        Stretched.Dispose();
         _keys?.Dispose();
         _search.Dispose();
         foreach (NodeAnswer answer in _answers)

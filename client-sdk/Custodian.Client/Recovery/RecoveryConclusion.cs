@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using Custodian.Client.Accounts;
 using Custodian.Client.Operations;
-using Custodian.Protocol;
 
 namespace Custodian.Client.Recovery;
 
@@ -40,6 +38,7 @@ internal sealed class RecoveryConclusion(Operation operation, AccountView view, 
         var foreign = ForeignCount.Of(operation.Core, main.Attempt);
         var foreignAtOthers = others.Select(o => ForeignCount.Of(operation.Core, o.Attempt)).ToImmutableArray();
         ImmutableArray<Header> spared = flow.Spared(view, main);
+        CustodyException? newerError = flow.ExplainUntried(view, main.Header, isNewer: true);
 
         // The settlements dispose the attempts, so they start last.
         return new RecoverResult(main, others)
@@ -49,8 +48,9 @@ internal sealed class RecoveryConclusion(Operation operation, AccountView view, 
             HasFormerRecord = spared.Any(h =>
                 h.Generation < main.Header.Generation && flow.Tried.Any(h.IsSameAs) && !others.Any(o => o.Header.IsSameAs(h))
             ),
+            HasNewerKey = newerError is null && HasNewerKey(main, others),
             HasUnreadableRecord = others.Any(o => o.Payload is null),
-            NewerRecordError = flow.ExplainUntried(view, main.Header, isNewer: true),
+            NewerRecordError = newerError,
             OlderRecordError = flow.ExplainUntried(view, main.Header, isNewer: false),
             Nodes = Outcomes(main.Attempt),
             ForeignAttempts = ForeignCount.Sum([foreign, .. foreignAtOthers]),
@@ -64,6 +64,22 @@ internal sealed class RecoveryConclusion(Operation operation, AccountView view, 
             ),
         };
     }
+
+    /// <summary>
+    /// Whether a newer record, which only another secret can open, says that it may hold another key. If this client reported the change to
+    /// it as failed, the app goes on with the former key, and may make the change again.
+    /// </summary>
+    private bool HasNewerKey(OpenedRecord main, ImmutableArray<OpenedRecord> others) =>
+        RecordChoice
+            .Shown(view.Nodes)
+            .Any(r =>
+                r.Header.Generation > main.Header.Generation
+                && !others.Any(o => o.Header.IsSameAs(r.Header))
+                && view.CouldBeInUse(r)
+                && (r.IsActiveSomewhere || !operation.Core.Made.GetValueOrDefault(r.Header.RecordId))
+                && !view.IsExhausted(r)
+                && KeyChangeMark.IsIn(r.Header, main.Attempt.Keys!.OwnerPrivateKey)
+            );
 
     /// <summary>Gives the attempts back first: after the exception, a program may end at once.</summary>
     private async Task<DamagedRecordException> DamagedAsync(ImmutableArray<OpenedRecord> opened)

@@ -2,7 +2,6 @@ using Custodian.Client.Access;
 using Custodian.Client.Accounts;
 using Custodian.Client.Recovery;
 using Custodian.Client.Transport;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
 using Google.Protobuf;
 using Grpc.Core;
@@ -20,22 +19,10 @@ public sealed class ParserMutationTests
     [Fact]
     public void Describe_MutatedAnswer_IsReadOrFaulty()
     {
-        CustodianSet set = CustodianSet.Create(
-            SampleRecord.Set,
-            3,
-            Enumerable
-                .Range(1, 5)
-                .Select(i => new CustodianNode
-                {
-                    Id = SampleRecord.Node(i),
-                    Region = $"{i}",
-                    Operator = $"{i}",
-                    Address = new Uri($"https://node-{i}:1"),
-                })
-        );
+        var set = CustodianSet.Parse(SampleSet.Json(set => set["set_id"] = ScriptedSet.Id.Value).ToJsonString());
         byte[] good = GoodDescription();
         int read = 0;
-        foreach (byte[] mutated in Mutations(good))
+        foreach (byte[] mutated in Mutants.Of(good, Rounds, "answers to Describe"))
         {
             if (
                 TryParse(DescribeResponse.Parser, mutated) is { } response
@@ -61,7 +48,7 @@ public sealed class ParserMutationTests
         Assert.Null(
             AnswerCheck.WhyFaulty(EvaluateResponse.Parser.ParseFrom(good), record.Header, SampleRecord.Node(1), SampleRecord.Account)
         );
-        foreach (byte[] mutated in Mutations(good).Take(Rounds / 4))
+        foreach (byte[] mutated in Mutants.Of(good, Rounds / 4, "answers to Evaluate"))
         {
             if (
                 TryParse(EvaluateResponse.Parser, mutated) is { } answer
@@ -84,7 +71,7 @@ public sealed class ParserMutationTests
             "INVALID_REQUEST: header.kdf should be present, again in 3 s (request r-1)",
             FailureReading.ReadRefusal(refusal)!.ToString()
         );
-        foreach (byte[] mutated in Mutations(good))
+        foreach (byte[] mutated in Mutants.Of(good, Rounds, "details of a refusal"))
         {
             RpcException broken = new(new Status(StatusCode.InvalidArgument, ""), new Metadata { { "grpc-status-details-bin", mutated } });
             NodeRefusal? read = FailureReading.ReadRefusal(broken);
@@ -99,9 +86,9 @@ public sealed class ParserMutationTests
     {
         string good = TestTokens.For("node-1", "user-1");
         Assert.Equal(new TokenClaims(TestTokens.Issuer, "user-1", "node-1", null, null), TokenClaims.Read(good));
-        foreach (byte[] mutated in Mutations(System.Text.Encoding.ASCII.GetBytes(good)))
+        foreach (string mutated in Mutants.OfText(good, Rounds, "tokens"))
         {
-            TokenClaims? read = TokenClaims.Read(System.Text.Encoding.Latin1.GetString(mutated));
+            TokenClaims? read = TokenClaims.Read(mutated);
             Assert.True(read is null or { Issuer.Length: > 0, Subject.Length: > 0 });
         }
     }
@@ -110,25 +97,15 @@ public sealed class ParserMutationTests
     {
         SampleRecord first = SampleRecord.Create(1);
         SampleRecord second = SampleRecord.Create(2);
-        DescribeResponse response = new() { NodeId = "node-1", SetId = SampleRecord.Set.Value };
-        response.Records.Add(Status(first, Protocol.Wire.RecordState.Superseded));
-        response.Records.Add(Status(second, Protocol.Wire.RecordState.Active));
+        DescribeResponse response = new() { NodeId = "node-1", SetId = ScriptedSet.Id.Value };
+        response.Records.Add(first.Status(Protocol.Wire.RecordState.Superseded));
+        response.Records.Add(second.Status(Protocol.Wire.RecordState.Active));
         return response.ToByteArray();
     }
 
-    private static RecordStatus Status(SampleRecord record, Protocol.Wire.RecordState state) =>
-        new()
-        {
-            Header = ByteString.CopyFrom(record.Header.Bytes.Span),
-            State = state,
-            AttemptsRemaining = 10,
-            RecordId = ByteString.CopyFrom(record.Header.RecordId.ToArray()),
-            Generation = record.Header.Generation,
-        };
-
     private static byte[] GoodAnswer(SampleRecord record)
     {
-        byte[] masked = RepeatableBytes.Of("masked", 32);
+        byte[] masked = Draws.Bytes("masked", 32);
         byte[] body = SignatureBody.Deposit(record.Header.Hash.Span, masked);
         return new EvaluateResponse
         {
@@ -162,35 +139,6 @@ public sealed class ParserMutationTests
         {
             // gRPC would not have passed this message on either.
             return null;
-        }
-    }
-
-    /// <summary>Changes, removes or inserts one to four bytes. The places are the same in every run.</summary>
-    private static IEnumerable<byte[]> Mutations(byte[] good)
-    {
-        for (int round = 0; round < Rounds; round++)
-        {
-            byte[] dice = RepeatableBytes.Of($"mutation {round}", 13);
-            List<byte> bytes = [.. good];
-            for (int i = 0; i <= dice[12] % 4; i++)
-            {
-                int place = ((dice[i * 3] << 8) | dice[(i * 3) + 1]) % bytes.Count;
-                byte value = dice[(i * 3) + 2];
-                switch (value % 3)
-                {
-                    case 0:
-                        bytes[place] = value;
-                        break;
-                    case 1:
-                        bytes.RemoveAt(place);
-                        break;
-                    default:
-                        bytes.Insert(place, value);
-                        break;
-                }
-            }
-
-            yield return [.. bytes];
         }
     }
 }

@@ -1,5 +1,3 @@
-using Custodian.Protocol;
-
 namespace Custodian.Client.Tests;
 
 /// <summary>Tests that the client names nodes without the record, and that a renewal gives them a share again.</summary>
@@ -9,18 +7,16 @@ public sealed class RenewTests
 
     private static readonly NodeId[] TwoThatForgot = [NodeId.Parse("node-2"), NodeId.Parse("node-4")];
 
-    private static byte[] Key => DyingDevice.Key;
-
     [Fact]
     public async Task Recover_ANodeThatForgotAndOneThatIsDown_NamesTheFirstAlone()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        (await set.EnrolAsync(Key, Secret)).Dispose();
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync(Secret);
         set.At(1).Records.Clear();
         await set[4].StopAsync();
 
-        using RecoverResult recovered = await set.NewClient().RecoverAsync(Secret);
-        await recovered.Settlement;
+        // A session waits until all nodes have answered or failed.
+        using RecoverySession session = await set.NewClient().PrepareRecoveryAsync();
+        using RecoverResult recovered = await session.RecoverAsync(Secret);
 
         Assert.Equal(set[1].Id, Assert.Single(recovered.MissingAt));
     }
@@ -43,20 +39,17 @@ public sealed class RenewTests
     public async Task Check_RenewalWasCutOff_StillNamesTheNodes()
     {
         await using ScriptedSet set = await ForgetfulAsync();
-        using (RecoverResult recovered = await set.NewClient().RecoverAsync(Secret))
+        foreach (ScriptedNode node in set.Nodes.Where(n => !TwoThatForgot.Contains(n.Id)))
         {
-            foreach (ScriptedNode node in set.Nodes.Where(n => !TwoThatForgot.Contains(n.Id)))
-            {
-                node.Script.Refuse(RefusedCall.Because(RefusalReason.StorageUnavailable), "Deposit");
-            }
-
-            foreach (ScriptedNode node in set.Nodes.Where(n => TwoThatForgot.Contains(n.Id)))
-            {
-                node.Script.Refuse(RefusedCall.Because(RefusalReason.StorageUnavailable), "Delete");
-            }
-
-            await Assert.ThrowsAsync<EnrollmentRefusedException>(() => set.NewClient(o => o.MaxRetries = 0).RenewAsync(recovered, Secret));
+            node.Script.Refuse(RefusedCall.Because(RefusalReason.StorageUnavailable), "Deposit");
         }
+
+        foreach (ScriptedNode node in set.Nodes.Where(n => TwoThatForgot.Contains(n.Id)))
+        {
+            node.Script.Refuse(RefusedCall.Because(RefusalReason.StorageUnavailable), "Delete");
+        }
+
+        await Assert.ThrowsAsync<EnrollmentRefusedException>(() => set.NewClient(o => o.MaxRetries = 0).RenewAsync(Secret));
 
         set.Heal();
         CheckResult check = await set.NewClient().CheckAsync(Secret);
@@ -68,8 +61,7 @@ public sealed class RenewTests
     [Fact]
     public async Task Check_ANodeThatForgotAnswersAfterTheKeyIsThere_IsNamed()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        (await set.EnrolAsync(Key, Secret)).Dispose();
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync(Secret);
         set.At(1).Records.Clear();
         TaskCompletionSource opened = new(TaskCreationOptions.RunContinuationsAsynchronously);
         set.Nodes[0].Script.Before = (method, _) =>
@@ -89,48 +81,56 @@ public sealed class RenewTests
     }
 
     [Fact]
-    public async Task Recover_EveryNodeHasTheRecord_NamesNone()
-    {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        (await set.EnrolAsync(Key, Secret)).Dispose();
-
-        using RecoverResult recovered = await set.NewClient().RecoverAsync(Secret);
-        await recovered.Settlement;
-
-        Assert.Empty(recovered.MissingAt);
-    }
-
-    [Fact]
     public async Task Renew_AfterNodesForgot_EveryThreeOfThemRecover()
     {
         await using ScriptedSet set = await ForgetfulAsync();
+        foreach (ScriptedNode node in set.Nodes)
+        {
+            // Until the recovery has given its attempt back, the nodes take no other.
+            node.Rules.Delay = used => used >= 1 ? TimeSpan.FromSeconds(30) : TimeSpan.Zero;
+        }
+
         CustodianClient client = set.NewClient();
         using RecoverResult recovered = await client.RecoverAsync(Secret);
 
-        using EnrollResult renewed = await client.RenewAsync(recovered, Secret);
+        using EnrollResult renewed = await client.RenewAsync(Secret);
         await set[0].StopAsync();
         await set[2].StopAsync();
         using RecoverResult again = await set.NewClient().RecoverAsync(Secret);
         await again.Settlement;
 
         Assert.True(renewed.IsComplete);
-        Assert.True(again.PrivateKey.FixedTimeEquals(Key));
+        Assert.True(again.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
         Assert.Equal("test key", again.Label);
         Assert.NotEqual(recovered.Record.Id, renewed.Record.Id);
         Assert.False(renewed.OwnerKey.FixedTimeEquals(recovered.OwnerKey));
         Assert.True(renewed.OwnerKey.FixedTimeEquals(again.OwnerKey));
     }
 
+    /// <summary>
+    /// A node went back to a backup in which another record had replaced this one. That other record was destroyed since, and stays so.
+    /// </summary>
+    [Fact]
+    public async Task Renew_NodeHasTheRecordAsReplacedByNothing_TakesTheNewOne()
+    {
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync(Secret);
+        Assert.Single(set.At(1).Records).State = Protocol.Wire.RecordState.Superseded;
+
+        using EnrollResult renewed = await set.NewClient().RenewAsync(Secret);
+
+        Assert.True(renewed.IsComplete);
+        Assert.All(set.Nodes, node =>
+            Assert.Equal(renewed.Record.Id, Assert.Single(node.Rules.Account(set.Account).Records).Header.RecordId)
+        );
+    }
+
     [Fact]
     public async Task Renew_WithAnotherSecret_IsRefusedAndChangesNothing()
     {
         await using ScriptedSet set = await ForgetfulAsync();
-        CustodianClient client = set.NewClient();
-        using RecoverResult recovered = await client.RecoverAsync(Secret);
 
-        await Assert.ThrowsAsync<ArgumentException>(() => client.RenewAsync(recovered, "another secret"));
+        await Assert.ThrowsAsync<WrongSecretException>(() => set.NewClient().RenewAsync("another secret"));
 
-        await recovered.Settlement;
         Assert.All(set.Nodes, node => Assert.Equal(1, node.Script.Count("Prepare")));
     }
 
@@ -141,10 +141,8 @@ public sealed class RenewTests
     public async Task Renew_SecretWithAByteOrderMark_IsTheSame()
     {
         await using ScriptedSet set = await ForgetfulAsync();
-        CustodianClient client = set.NewClient();
-        using RecoverResult recovered = await client.RecoverAsync("\uFEFF" + Secret);
 
-        using EnrollResult renewed = await client.RenewAsync(recovered, "\uFEFF" + Secret);
+        using EnrollResult renewed = await set.NewClient().RenewAsync("\uFEFF" + Secret);
 
         using RecoverResult again = await set.NewClient().RecoverAsync(Secret);
         await again.Settlement;
@@ -153,8 +151,7 @@ public sealed class RenewTests
 
     private static async Task<ScriptedSet> ForgetfulAsync()
     {
-        ScriptedSet set = await ScriptedSet.StartAsync();
-        (await set.EnrolAsync(Key, Secret)).Dispose();
+        ScriptedSet set = await ScriptedSet.EnrolledAsync(Secret);
         set.At(1).Records.Clear();
         set.At(3).Records.Clear();
         return set;

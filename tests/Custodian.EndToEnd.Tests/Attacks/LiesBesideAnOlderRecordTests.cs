@@ -1,7 +1,4 @@
 using Custodian.Client;
-using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Protocol;
-using Google.Protobuf;
 using Wire = Custodian.Protocol.Wire;
 
 namespace Custodian.EndToEnd.Tests.Attacks;
@@ -27,8 +24,7 @@ public sealed class LiesBesideAnOlderRecordTests(AttackedNodes nodes)
         try
         {
             Array.ForEach(fronts, f => f.Add(CustodyMethod.Retire, (_, _) => Task.FromResult(new Wire.RetireResponse().ToByteArray())));
-            (string subject, EnrollResult enrolled) = await nodes.EnrolAsync();
-            enrolled.Dispose();
+            string subject = await nodes.EnrolAsync();
             await using CustodianClient device = Realm.Client(subject);
             (await device.ChangeSecretAsync(AttackedNodes.Secret, NewSecret)).Dispose();
             await AssertTheNewerIsChosenAsync(device, NodeId.Parse(fronts[Liar].NodeId));

@@ -1,5 +1,3 @@
-using Custodian.EndToEnd.Tests.Harness;
-
 namespace Custodian.EndToEnd.Tests.Clients;
 
 /// <summary>
@@ -22,7 +20,7 @@ public sealed class PythonClientTests(FiveNodes five)
         await using (await Realm.Nodes[0].DownAsync())
         await using (await Realm.Nodes[3].DownAsync())
         {
-            Expect.Success(await PythonAsync(subject, "recover", "--out", recovered, "--secret-stdin"));
+            Expect.Success(await PythonAsync(subject, Secret, "recover", recovered));
         }
 
         Assert.Equal(await File.ReadAllBytesAsync(key), await File.ReadAllBytesAsync(recovered));
@@ -30,10 +28,11 @@ public sealed class PythonClientTests(FiveNodes five)
 
     [PythonFact]
     [Trait("Effort", "Long")]
-    public async Task Recover_BySdk_GivesWhatPythonEnrolled()
+    public async Task Recover_BySdk_GivesWhatPythonEnrolledAndPutUnderAnotherSecret()
     {
         (string subject, string key, string recovered) = (Realm.NewSubject(), Realm.NewKey(), Realm.NewFile("by-sdk"));
-        Expect.Success(await PythonAsync(subject, "enroll", "--key-file", key, "--secret-stdin"));
+        Expect.Success(await PythonAsync(subject, "a former secret", "enroll", key));
+        Expect.Success(await PythonAsync(subject, Secret, "enroll", key, "--old-secret", "a former secret"));
 
         await using (await Realm.Nodes[2].DownAsync())
         {
@@ -43,7 +42,7 @@ public sealed class PythonClientTests(FiveNodes five)
         Assert.Equal(await File.ReadAllBytesAsync(key), await File.ReadAllBytesAsync(recovered));
     }
 
-    private Task<ProcessOutcome> PythonAsync(string subject, params string[] command) =>
+    private Task<ProcessOutcome> PythonAsync(string subject, string secret, params string[] command) =>
         ChildProcess.RunAsync(
             PythonFactAttribute.Python,
             [
@@ -58,6 +57,6 @@ public sealed class PythonClientTests(FiveNodes five)
                 "5",
                 .. command,
             ],
-            input: Secret
+            input: secret
         );
 }

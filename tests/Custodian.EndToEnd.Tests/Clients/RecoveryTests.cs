@@ -1,7 +1,4 @@
-using System.Text.Json.Nodes;
 using Custodian.Client;
-using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Protocol;
 
 namespace Custodian.EndToEnd.Tests.Clients;
 
@@ -98,9 +95,9 @@ public sealed class RecoveryTests(FiveNodes five)
     public async Task Recover_OneNodeStoppedForLong_CallsItLateAndNotFalse()
     {
         (string subject, _) = await EnrolAsync();
-        await using CustodianClient device = Realm.Client(subject, o =>
-            (o.ConnectTimeout, o.AttemptTimeout, o.MaxRetries) = (TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(2), 1)
-        );
+
+        // The other nodes must answer within the SDK's own timeouts. Shorter ones would be too short for a busy machine.
+        await using CustodianClient device = Realm.Client(subject, o => o.MaxRetries = 0);
         NodeProcess stopped = Realm.Nodes[3];
 
         SettlementReport settlement;

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Custodian.Client.Access;
-using Custodian.EndToEnd.Tests.Harness;
 
 namespace Custodian.EndToEnd.Tests.Faults;
 

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Custodian.EndToEnd.Tests.Harness;
 using Xunit.Abstractions;
 
 namespace Custodian.EndToEnd.Tests.Faults;

@@ -1,6 +1,4 @@
 using Custodian.Client;
-using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Protocol;
 using Xunit.Abstractions;
 
 namespace Custodian.EndToEnd.Tests.Faults;
@@ -32,32 +30,25 @@ public sealed class SlowNodeTests(FaultyNodes faulty, ITestOutputHelper output)
             return () => slow.Faults = silent.Faults = LineFaults.None;
         });
 
-    [Fact]
-    public async Task RecoverFromASession_OneOfFiveSlow_ComesBackInOneRoundTripOfTheOthers()
+    /// <summary>The nodes answer only when the test lets them, so the speed of this machine does not matter.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Recover_TwoOfFiveAreSilent_GivesTheKeyBeforeEitherAnswersAndSettlesThemLater(bool isPrepared)
     {
         string subject = await EnrolAsync();
-        await using CustodianClient device = Realm.Client(subject);
-        using IDisposable slow = Realm.Proxies[0].With(new LineFaults { Latency = Slow });
-        using RecoverySession session = await device.PrepareRecoveryAsync();
+        await using CustodianClient device = Realm.Client(subject, o => o.ConnectTimeout = o.AttemptTimeout = TimeSpan.FromMinutes(2));
+        using IDisposable first = Realm.Proxies[1].With(LineFaults.Stalled);
+        using IDisposable second = Realm.Proxies[3].With(LineFaults.Stalled);
+        using RecoverySession? session = isPrepared ? await device.PrepareRecoveryAsync() : null;
 
-        using RecoverResult recovered = await session.RecoverAsync(Secret);
-
-        Assert.Equal(NodeCondition.Unanswered, recovered.Nodes[NodeId.Parse(Realm.Nodes[0].NodeId)].Condition);
-        Assert.False(recovered.Settlement.IsCompleted, "the slow node had answered already");
-    }
-
-    [Fact]
-    public async Task Recover_OneOfFiveSlowAndAnotherNeverAnswers_ReturnsBeforeEitherAnswers()
-    {
-        string subject = await EnrolAsync();
-        await using CustodianClient device = Realm.Client(subject);
-        using IDisposable slow = Realm.Proxies[1].With(new LineFaults { Latency = Slow });
-        using IDisposable silent = Realm.Proxies[3].With(LineFaults.Stalled);
-
-        using RecoverResult recovered = await device.RecoverAsync(Secret);
+        using RecoverResult recovered = await (session?.RecoverAsync(Secret) ?? device.RecoverAsync(Secret));
 
         Assert.All([1, 3], i => Assert.Equal(NodeCondition.Unanswered, recovered.Nodes[NodeId.Parse(Realm.Nodes[i].NodeId)].Condition));
         Assert.False(recovered.Settlement.IsCompleted, "nothing was left to be answered");
+        first.Dispose();
+        second.Dispose();
+        Assert.Equal(5, (await recovered.Settlement).Confirmed.Length);
     }
 
     /// <summary>Alternates recoveries with five healthy nodes and with one bad node, and compares the medians.</summary>

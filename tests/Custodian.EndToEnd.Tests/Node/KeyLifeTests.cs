@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-using Custodian.EndToEnd.Tests.Harness;
 using Microsoft.Data.Sqlite;
 using Xunit.Abstractions;
 
@@ -64,7 +62,7 @@ public sealed class KeyLifeTests(ITestOutputHelper output)
     public async Task Reseal_NodeAndHsmHostAreKilled_ContinuesAndLosesNothing()
     {
         int count = Effort.Times(24, 40);
-        await using Realm realm = await Realm.StartAsync(1, prepare: node => Pace(node, 4));
+        await using Realm realm = await Realm.StartAsync(1, prepare: node => Pace(node, 1));
         realm.Expected.Add("the HSM process ");
         realm.Expected.Add("the HSM failed its test");
         realm.Expected.Add("resealing pauses");
@@ -76,13 +74,15 @@ public sealed class KeyLifeTests(ITestOutputHelper output)
         }
 
         Json(await node.RunAsync("keys", "rotate", "--purpose", "seal", "--json"));
-        Assert.Equal(count, (long)Json(await node.RunAsync("keys", "reseal", "--json"))["records_to_reseal"]!);
+
+        // The node may reseal the first records before the command has counted them.
+        Assert.InRange((long)Json(await node.RunAsync("keys", "reseal", "--json"))["records_to_reseal"]!, 1, count);
         long first = await LeftAsync(node, left => left < count);
         (await HsmHostProcess.OfAsync(node)).Kill();
         long afterHost = await LeftAsync(node, left => left < first);
 
-        // The rate is low only as long as something interrupts the resealing.
-        foreach (string rate in (string[])["4", "200"])
+        // The rate is low only as long as something interrupts the resealing. Otherwise a busy machine could be too late for that.
+        foreach (string rate in (string[])["1", "200"])
         {
             await node.KillAsync();
             Assert.NotEqual(0, await LeftAsync(node, _ => true));

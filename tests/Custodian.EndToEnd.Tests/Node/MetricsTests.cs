@@ -1,7 +1,4 @@
 using System.Net;
-using System.Text;
-using System.Text.Json.Nodes;
-using Custodian.EndToEnd.Tests.Harness;
 
 namespace Custodian.EndToEnd.Tests.Node;
 
@@ -53,7 +50,12 @@ public sealed class MetricsTests(MetricsTests.MeasuredNode measured) : IClassFix
         string[] asked = AlertsTests.Metrics();
 
         // This metric appears late, because the node asks its issuer in the background.
-        IReadOnlySet<string> known = await NamesOnceAsync(measured.Realm.Nodes[0], "custodian_issuer_age_seconds");
+        IReadOnlySet<string> known = new HashSet<string>();
+        await Eventually.HoldsAsync(async () =>
+        {
+            known = (await MetricsPage.ReadAsync(measured.Realm.Nodes[0])).Names;
+            return known.Contains("custodian_issuer_age_seconds");
+        });
 
         Assert.True(asked.Length > 8, $"only {asked.Length} metrics");
         Assert.Empty(asked.Except(known));
@@ -81,8 +83,9 @@ public sealed class MetricsTests(MetricsTests.MeasuredNode measured) : IClassFix
     {
         Realm realm = measured.Realm;
         Uri taken = await MetricsPage.AddressAsync(realm.Nodes[0]);
+        string copy = await realm.Nodes[0].CopyDataAsync();
 
-        ProcessOutcome outcome = await realm.Nodes[0].RunAsync("serve", "--override", $"metrics:listen={taken.Authority}");
+        ProcessOutcome outcome = await realm.Nodes[0].RunWithAsync(copy, "serve", "--override", $"metrics:listen={taken.Authority}");
 
         Expect.ExitCode(1, outcome);
         Expect.Says($"another process listens at {taken.Authority}; name another address as 'metrics:listen'", outcome);
@@ -111,29 +114,12 @@ public sealed class MetricsTests(MetricsTests.MeasuredNode measured) : IClassFix
         realm.Expected.Add("lists no key that can be used");
         await File.WriteAllTextAsync(Path.Combine(node.Folder, "jwks.json"), """{"keys":[]}""");
 
-        ProcessOutcome outcome = await node.RunAsync("status", "--json", "--override", $"listen={new Uri(node.Address).Authority}");
+        JsonNode status = JsonNode.Parse(Expect.Success(await node.StatusAsync("--json")).Output)!;
 
-        JsonNode status = JsonNode.Parse(Expect.Success(outcome).Output)!;
         Assert.Equal("ready", (string?)status["serving"]);
         Assert.Equal((realm.Issuer.Name, 0), ((string?)status["issuers"]![0]!["issuer"], (int)status["issuers"]![0]!["keys"]!));
         Assert.True((DateTime)status["certificate_ends"]! > TimeProvider.System.GetUtcNow().UtcDateTime);
         Assert.Equal(0, (await MetricsPage.ReadAsync(node))["custodian_issuer_keys"]);
-    }
-
-    private static async Task<IReadOnlySet<string>> NamesOnceAsync(NodeProcess node, string awaited)
-    {
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30), TimeProvider.System);
-        using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(500), TimeProvider.System);
-        while (true)
-        {
-            IReadOnlySet<string> names = (await MetricsPage.ReadAsync(node)).Names;
-            if (names.Contains(awaited))
-            {
-                return names;
-            }
-
-            await poll.WaitForNextTickAsync(patience.Token);
-        }
     }
 
     private static async Task<Realm> StartAsync(string setting)

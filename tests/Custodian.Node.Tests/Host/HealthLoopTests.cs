@@ -1,6 +1,5 @@
 using Custodian.Hosting.Health;
 using Custodian.Node.Server;
-using Custodian.Pkcs11;
 using Microsoft.Extensions.Hosting.Internal;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -17,21 +16,9 @@ public sealed class HealthLoopTests : IDisposable
 
     private readonly Readiness _readiness = new();
     private readonly ApplicationLifetime _lifetime = new(NullLogger<ApplicationLifetime>.Instance);
-    private readonly TaskCompletionSource _storeFailure = new();
     private readonly TestLog _log = new();
 
     public HealthLoopTests() => _readiness.Holds(ReadinessPart.Start);
-
-    [Fact]
-    public async Task Database_FailsWhileAProbeHangs_StopsTheNodeAtOnce()
-    {
-        var never = new TaskCompletionSource();
-        await using HealthLoop loop = Start(_ => new ValueTask(never.Task), new HealthPace());
-        _storeFailure.SetResult();
-        await StoppedAsync();
-        Assert.True(_readiness.Current.Faults.ContainsKey(ReadinessPart.Storage));
-        Assert.False(loop.HsmIsLost);
-    }
 
     [Fact]
     public async Task Probe_Hangs_MakesTheNodeUnreadyAndIsNotAskedAgainUntilItAnswers()
@@ -81,17 +68,20 @@ public sealed class HealthLoopTests : IDisposable
     [Fact]
     public async Task Probe_FatalAgainAndAgainFromAnHsmThatHeals_WaitsForItUnready()
     {
-        int probes = 0;
+        List<bool> wasReady = [];
         await using HealthLoop loop = Start(
-            _ => ++probes <= 10 ? throw Failure(HsmErrorClass.Fatal) : default,
+            _ =>
+            {
+                wasReady.Add(_readiness.Current.IsReady);
+                return wasReady.Count <= 10 ? throw Failure(HsmErrorClass.Fatal) : default;
+            },
             HealthPace.OfHealingHsm with
             {
                 IntervalWhenFailing = TimeSpan.FromMilliseconds(1),
             }
         );
-        Assert.False(_readiness.Current.IsReady);
         await UntilAsync(state => state.IsReady);
-        Assert.Equal(11, probes);
+        Assert.Equal([true, .. Enumerable.Repeat(false, 10)], wasReady);
         Assert.False(loop.HsmIsLost);
         Assert.Single(_log.TakeWarnings());
     }
@@ -137,15 +127,17 @@ public sealed class HealthLoopTests : IDisposable
     [Fact]
     public async Task Probe_UnforeseenException_IsLoggedAndTheLoopGoesOn()
     {
+        var second = new TaskCompletionSource();
         int probes = 0;
         await using HealthLoop loop = Start(
-            _ => ++probes == 1 ? throw new InvalidOperationException("odd") : default,
+            _ => ++probes == 1 ? throw new InvalidOperationException("odd") : new ValueTask(second.Task),
             Fast with
             {
-                IntervalWhenFailing = TimeSpan.FromMilliseconds(50),
+                ProbeLimit = TimeSpan.FromMinutes(1),
             }
         );
         Assert.False(_readiness.Current.IsReady);
+        second.SetResult();
         await UntilAsync(state => state.IsReady);
         Assert.Contains(_log.TakeWarnings(), line =>
             line.Contains("unforeseen", StringComparison.Ordinal) && line.Contains("odd", StringComparison.Ordinal)
@@ -157,7 +149,7 @@ public sealed class HealthLoopTests : IDisposable
     private static HsmException Failure(HsmErrorClass kind) => new(kind, 5, "C_Test", "it does not work");
 
     private HealthLoop Start(Func<CancellationToken, ValueTask> probe, HealthPace pace) =>
-        new(probe, _storeFailure.Task, _readiness, _lifetime, _log.CreateLogger("health"), pace);
+        new(probe, _readiness, _lifetime, _log.CreateLogger("health"), pace);
 
     private Task StoppedAsync()
     {

@@ -1,10 +1,7 @@
 using System.Diagnostics.Metrics;
 using Custodian.Hosting;
-using Custodian.Hosting.CommandLine;
 using Custodian.Hosting.Health;
 using Custodian.Node.Server;
-using Custodian.Pkcs11;
-using Custodian.Pkcs11.Binding;
 using Custodian.Pkcs11.Isolation;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -30,13 +27,25 @@ public sealed class RefusedPinTests : IDisposable
     {
         await Assert.ThrowsAsync<HsmException>(() => OpenAsync("1234", accepts: false));
 
-        await Assert.ThrowsAsync<RefusedPinException>(() => OpenAsync("1234", accepts: false));
-        await Assert.ThrowsAsync<RefusedPinException>(() => OpenAsync("1234", accepts: true));
+        Assert.Equal(ExitCode.PinRefused, (await RefusalAsync(accepts: false)).ExitCode);
+        Assert.Equal(ExitCode.PinRefused, (await RefusalAsync(accepts: true)).ExitCode);
 
         Assert.Equal(1, _tries);
         string note = Directory.GetFiles(_node.DataFolder).Single();
         Assert.DoesNotContain("1234", File.ReadAllText(note)[32..], StringComparison.Ordinal);
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(note));
+    }
+
+    /// <summary>
+    /// While the HSM is away, the file is about the right PIN. Whoever copies it must not be able to compute a short PIN.
+    /// </summary>
+    [Fact]
+    public async Task Guard_LoginFailsWithoutAReason_NotesTwoBytesOfTheDigest()
+    {
+        await Assert.ThrowsAsync<HsmException>(() => OpenAsync("1234", accepts: false, @class: HsmErrorClass.Fatal));
+
+        string noted = File.ReadAllText(Directory.GetFiles(_node.DataFolder).Single()).Split(' ')[0];
+        Assert.Equal(16 + 2, Convert.FromHexString(noted).Length);
     }
 
     [Fact]
@@ -75,14 +84,15 @@ public sealed class RefusedPinTests : IDisposable
         }
 
         _clock.Advance(TimeSpan.FromMinutes(9));
-        StartException paused = await Assert.ThrowsAsync<StartException>(() => OpenAsync("1234", accepts: true));
+        OperatorException paused = await RefusalAsync(accepts: true);
+        Assert.Equal(ExitCode.Failed, paused.ExitCode);
         Assert.Contains("the HSM is away, or the PIN is wrong", paused.Message, StringComparison.Ordinal);
         Assert.Equal(3, _tries);
 
         _clock.Advance(TimeSpan.FromMinutes(1));
         await Assert.ThrowsAsync<HsmException>(() => OpenAsync("1234", accepts: false, @class: HsmErrorClass.Fatal));
         _clock.Advance(TimeSpan.FromMinutes(19));
-        await Assert.ThrowsAsync<StartException>(() => OpenAsync("1234", accepts: true));
+        Assert.Equal(ExitCode.Failed, (await RefusalAsync(accepts: true)).ExitCode);
         _clock.Advance(TimeSpan.FromMinutes(1));
         Assert.True(await OpenAsync("1234", accepts: true));
         Assert.Empty(Directory.GetFiles(_node.DataFolder));
@@ -113,7 +123,7 @@ public sealed class RefusedPinTests : IDisposable
 
         watch.See(new HostLoginFailed(1, new HsmException(HsmErrorClass.Pin, 0xA0, Pkcs11Session.LoginFunction, "no")));
 
-        await Assert.ThrowsAsync<RefusedPinException>(() => OpenAsync("1234", accepts: true));
+        Assert.Equal(ExitCode.PinRefused, (await RefusalAsync(accepts: true)).ExitCode);
     }
 
     /// <summary>The serving process may have logged in before somebody changed the PIN. Its canary then says nothing of the PIN.</summary>
@@ -169,6 +179,8 @@ public sealed class RefusedPinTests : IDisposable
     }
 
     public void Dispose() => _settings.Dispose();
+
+    private Task<OperatorException> RefusalAsync(bool accepts) => Assert.ThrowsAsync<OperatorException>(() => OpenAsync("1234", accepts));
 
     private async Task<bool> OpenAsync(
         string pin,

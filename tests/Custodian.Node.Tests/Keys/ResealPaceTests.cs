@@ -1,23 +1,8 @@
-using System.Diagnostics.Metrics;
-using Custodian.Pkcs11;
-using Custodian.Storage;
-
 namespace Custodian.Node.Tests.Keys;
 
 /// <summary>The rate of resealing, and its metrics.</summary>
-public sealed class ResealPaceTests : IAsyncLifetime
+public sealed class ResealPaceTests : SealedNodeTests
 {
-    private SealedNode _node = null!;
-
-    public async Task InitializeAsync() => _node = await SealedNode.OpenAsync();
-
-    public async Task DisposeAsync()
-    {
-        string[] warnings = [.. _node.Log.TakeWarnings()];
-        await _node.DisposeAsync();
-        Assert.Empty(warnings);
-    }
-
     [Fact]
     public async Task Watch_Rate_IsKept()
     {
@@ -52,37 +37,15 @@ public sealed class ResealPaceTests : IAsyncLifetime
     {
         await _node.AddAsync(5);
         uint version = await _node.RotateSealAsync();
-        long done = 0;
-        long left = -1;
-        using var listener = new MeterListener
-        {
-            InstrumentPublished = (instrument, listening) =>
-            {
-                if (
-                    instrument.Meter.Name == StoreMetrics.MeterName
-                    && instrument.Name.StartsWith("custodian.reseal", StringComparison.Ordinal)
-                )
-                {
-                    listening.EnableMeasurementEvents(instrument);
-                }
-            },
-        };
-        listener.SetMeasurementEventCallback<long>(
-            (instrument, value, _, _) =>
-            {
-                done += instrument.Name == "custodian.reseal.records" ? value : 0;
-                left = instrument.Name == "custodian.reseal.left" ? value : left;
-            }
-        );
-        listener.Start();
+        using var measured = new Measured(_node.Meters);
 
         await using (_node.Watch())
         {
             await _node.ResealedAsync(version);
-            await Eventually.HoldsAsync(() => Interlocked.Read(ref done) == 5);
-            listener.RecordObservableInstruments();
+            await Eventually.HoldsAsync(() => measured.All.Count(m => m.What == "custodian.reseal.records") == 5);
+            measured.Observe();
         }
 
-        Assert.Equal((5L, 0L), (done, left));
+        Assert.Equal(0, measured.All.Last(m => m.What == "custodian.reseal.left").Value);
     }
 }

@@ -1,36 +1,19 @@
-using Custodian.Core;
 using Custodian.Node.Keys;
+using Custodian.Node.Tests.Api.Node;
 using Custodian.Node.Tests.Storage;
-using Custodian.Pkcs11;
 using Custodian.Pkcs11.Tests;
-using Custodian.Protocol.Log;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 
 namespace Custodian.Node.Tests.Keys;
 
 /// <summary>Moving records and the node's secrets to a new seal key, while other things happen.</summary>
-public sealed class ResealingTests : IAsyncLifetime
+public sealed class ResealingTests : SealedNodeTests
 {
-    private SealedNode _node = null!;
-
-    public async Task InitializeAsync() => _node = await SealedNode.OpenAsync();
-
-    public async Task DisposeAsync()
-    {
-        string[] warnings = [.. _node.Log.TakeWarnings()];
-        await _node.DisposeAsync();
-        Assert.Empty(warnings);
-    }
-
     [Theory]
     [InlineData(EvaluationMode.Hsm)]
     [InlineData(EvaluationMode.Memory)]
     public async Task Watch_NewSealKey_MovesRecordsAndSecretsAndKeepsTheirContent(EvaluationMode mode)
     {
-        // A process can open only one SoftHSM token at a time.
-        await _node.DisposeAsync();
-        _node = await SealedNode.OpenAsync(mode);
+        await OpenAnewAsync(mode);
         List<SealedRecord> records = await _node.AddAsync(12);
         await _node.Store.EvaluateAsync(records[0].Account, records[0].Record.Id);
         StoredRecord charged = (await _node.Store.ReadAsync(records[0].Account)).Records[0];
@@ -235,10 +218,10 @@ public sealed class ResealingTests : IAsyncLifetime
         uint version = await _node.RotateSealAsync(mayReseal: false);
         await _node.AddAsync(1);
 
-        await using (_node.Watch())
+        await using (_node.Watch(interval: TimeSpan.FromMilliseconds(10)))
         {
             await Eventually.HoldsAsync(async () => (await _node.UseAsync()).FirstUseMs.ContainsKey((KeyPurpose.Seal, version)));
-            await Task.Delay(TimeSpan.FromMilliseconds(300), TimeProvider.System);
+            await _node.CheckedAgainAsync();
             KeyUse before = await _node.UseAsync();
             Assert.Equal(
                 (3L, 1L, true),
@@ -257,25 +240,45 @@ public sealed class ResealingTests : IAsyncLifetime
     [Fact]
     public async Task Watch_RotatedAgainDuringAPass_NothingMovesToTheNewestKeyBeforeItIsAllowed()
     {
-        await _node.AddAsync(30);
+        await _node.AddAsync(10);
         uint second = await _node.RotateSealAsync();
-        await using KeyWatch watch = _node.Watch(rate: 40, TimeSpan.FromSeconds(1));
-        await Eventually.HoldsAsync(async () => (await _node.UseAsync()).Under(KeyPurpose.Seal, second) > 2);
+        Stall next = _node.Hsm.StallAdmission();
 
-        // The HSM uses the new key before the watch notices it.
-        uint third = await _node.RotateSealAsync(mayReseal: false);
-        await Eventually.HoldsAsync(async () => (await _node.UseAsync()).FirstUseMs.ContainsKey((KeyPurpose.Seal, third)));
-        await Task.Delay(TimeSpan.FromMilliseconds(200), TimeProvider.System);
+        // At this rate, one record is resealed after another.
+        await using KeyWatch watch = _node.Watch(rate: 40, TimeSpan.FromMinutes(10));
+        for (int resealed = 0; resealed < 3; resealed++)
+        {
+            await next.Reached;
+            Stall former = next;
+            next = _node.Hsm.StallAdmission();
+            former.LetGo();
+        }
+
+        // The HSM uses the new key before the watch notices it in the list. So the next record comes out under that key, and is tried
+        // again.
+        await next.Reached;
+        TokenKey third = TokenVersions.MakeInSoftHsm(KeyPurpose.Seal, second + 1);
+        await _node.Hsm.RefreshKeysAsync([.. (await _node.Store.ReadKeyListAsync(CancellationToken.None))!.Authorised, third]);
+        int asked = _node.Hsm.Admissions;
+        next.LetGo();
+        await Eventually.HoldsAsync(() => _node.Hsm.Admissions > asked + 1);
+
+        await _node.ListAsync(third, mayReseal: false);
+        await Eventually.HoldsAsync(async () => (await _node.UseAsync()).FirstUseMs.ContainsKey((KeyPurpose.Seal, third.Version)));
         KeyUse held = await _node.UseAsync();
         Assert.Equal(
-            (30L, 0L, false),
-            (held.SealedBefore(third), held.Under(KeyPurpose.Seal, third), held.HoldsSecrets(KeyPurpose.Seal, third))
+            (7L, 3L, 0L, false),
+            (
+                held.Under(KeyPurpose.Seal, 1),
+                held.Under(KeyPurpose.Seal, second),
+                held.Under(KeyPurpose.Seal, third.Version),
+                held.HoldsSecrets(KeyPurpose.Seal, third.Version)
+            )
         );
-        Assert.InRange(held.Under(KeyPurpose.Seal, 1), 1, 27);
 
-        await _node.ListAsync((await _node.Hsm.RefreshKeysAsync()).Used(KeyPurpose.Seal), mayReseal: true);
-        await _node.ResealedAsync(third);
-        await _node.AssertSoundAsync(30);
+        await _node.ListAsync(third, mayReseal: true);
+        await _node.ResealedAsync(third.Version);
+        await _node.AssertSoundAsync(10);
     }
 
     [Fact]

@@ -1,15 +1,8 @@
 using System.Diagnostics.Metrics;
-using System.Security.Cryptography;
-using Custodian.Core;
 using Custodian.Node.Keys;
 using Custodian.Node.Tests.Api.Node;
 using Custodian.Node.Tests.Storage;
-using Custodian.Pkcs11;
 using Custodian.Pkcs11.Tests;
-using Custodian.Pkcs11.Tests.SoftHsm;
-using Custodian.Protocol;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Custodian.Storage.Sqlite.Verification;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
@@ -153,6 +146,13 @@ internal sealed class SealedNode : IAsyncDisposable
             new LoggerFactory([Log]).CreateLogger("keys"),
             interval
         );
+
+    /// <summary>Waits until a <see cref="Watch"/> has checked the keys so often that it would warn again.</summary>
+    internal Task CheckedAgainAsync()
+    {
+        int before = Hsm.Refreshes;
+        return Eventually.HoldsAsync(() => Hsm.Refreshes > before + 30);
+    }
 
     /// <summary>Verifies the database and counts what is under each key. Fails if there are findings, unless they are expected.</summary>
     internal Task<KeyReport> ReadVerifiedAsync(Action<VerificationReport>? checkFindings = null, TimeProvider? time = null) =>

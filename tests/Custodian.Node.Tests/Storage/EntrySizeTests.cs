@@ -1,7 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Storage.Sqlite;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;

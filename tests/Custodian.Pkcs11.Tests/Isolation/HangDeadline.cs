@@ -1,9 +1,7 @@
-using Custodian.Pkcs11.Isolation;
-
 namespace Custodian.Pkcs11.Tests.Isolation;
 
 /// <summary>
-/// The deadline for calls that hang, on a clock that only the test moves. <see cref="IsolatedHsmTests"/> has the same on the real clock.
+/// The deadline for calls that hang, on a clock that only the test moves. The tests of real nodes have the same on the real clock.
 /// </summary>
 /// <param name="events">The events of the HSM's processes.</param>
 internal sealed class HangDeadline(SeenEvents events)
@@ -16,12 +14,12 @@ internal sealed class HangDeadline(SeenEvents events)
     internal TestClock Clock { get; } = new();
 
     /// <summary>Lets the deadline of a call pass that hangs already.</summary>
-    /// <param name="serves">Uses the process at the last moment. It must still work then.</param>
-    internal async Task PassAsync(Func<Task> serves)
+    /// <param name="serves">Uses the process at the last moment, if other calls must still work then.</param>
+    internal async Task PassAsync(Func<Task>? serves = null)
     {
         Clock.Advance(Look);
         Clock.Advance(Length);
-        await serves();
+        await (serves?.Invoke() ?? Task.CompletedTask);
         Assert.Empty(events.Of<HostFailed>());
         Clock.Advance(Look);
     }

@@ -1,24 +1,11 @@
-using System.Diagnostics;
-using Custodian.Pkcs11.Isolation;
-using Custodian.Pkcs11.Tests.SoftHsm;
-
 namespace Custodian.Pkcs11.Tests.Isolation;
 
 /// <summary>Tests a sound process of the HSM, and signals that reach it from outside.</summary>
-public sealed class IsolatedHsmTests : IAsyncLifetime, IDisposable
+public sealed class IsolatedHsmTests : HostTests
 {
     // The scheduling policies SCHED_OTHER and SCHED_BATCH (sched(7)).
     private const string Ordinary = "0";
     private const string Batch = "3";
-
-    private readonly SoftHsmToken token = new();
-    private readonly SeenEvents events = new();
-
-    public Task InitializeAsync() => token.CreateKeysAsync();
-
-    public Task DisposeAsync() => Task.CompletedTask;
-
-    public void Dispose() => token.Dispose();
 
     [Fact]
     public async Task Host_KilledAgainAndAgainUnderLoad_GivesNoWrongAnswerAndServesAgain()
@@ -49,25 +36,20 @@ public sealed class IsolatedHsmTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Host_Stopped_IsKilledAtTheDeadlineBeforeItsCallsFail()
     {
-        await using var hsm = await OpenAsync(deadline: TimeSpan.FromSeconds(2));
+        var deadline = new HangDeadline(events);
+        await using var hsm = await OpenAsync(deadline.Clock);
         var record = await KnownRecord.MakeAsync(hsm);
         var host = await events.NextAsync<HostStarted>();
         HostSignals.Send(host.ProcessId, HostSignals.Stop);
-        var began = Stopwatch.GetTimestamp();
 
-        var calls = await Task.WhenAll(
+        var calls = Task.WhenAll(
             Enumerable
                 .Range(0, 32)
-                .Select(async _ =>
-                {
-                    var failure = await record.TryEvaluateAsync(hsm);
-                    return (failure, HostLived: HostSignals.Exists(host.ProcessId));
-                })
+                .Select(async _ => (Failure: await record.TryEvaluateAsync(hsm), HostLived: HostSignals.Exists(host.ProcessId)))
         );
+        await deadline.PassAsync();
 
-        Assert.All(calls, call => Assert.Equal(HsmErrorClass.Fatal, call.failure!.Class));
-        Assert.All(calls, call => Assert.False(call.HostLived));
-        Assert.True(Stopwatch.GetElapsedTime(began) >= TimeSpan.FromSeconds(2));
+        Assert.All(await calls, call => Assert.Equal((HsmErrorClass.Fatal, false), (call.Failure!.Class, call.HostLived)));
         Assert.Equal((HostEndCause.Hung, 32), ((await events.NextAsync<HostFailed>()) is { } f ? (f.Cause, f.AbandonedCalls) : default));
         await events.NextAsync<HostStarted>();
         await record.EvaluateAsync(hsm);
@@ -76,11 +58,17 @@ public sealed class IsolatedHsmTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Host_StoppedWithAPipeFullOfRequests_IsKilledAtTheDeadline()
     {
-        await using var hsm = await OpenAsync(deadline: TimeSpan.FromSeconds(2));
+        var deadline = new HangDeadline(events);
+        await using var hsm = await OpenAsync(deadline.Clock);
         var host = await events.NextAsync<HostStarted>();
         HostSignals.Send(host.ProcessId, HostSignals.Stop);
 
-        var calls = Enumerable.Range(0, 8).Select(_ => Task.Run(async () => await hsm.SealAsync(new byte[65536], new byte[1]))).ToArray();
+        var sent = 0;
+        Task[] calls = [.. Enumerable.Range(0, 8).Select(_ => Task.Run(SealAsync))];
+
+        // The other caller waits for the pipe.
+        await Eventually.HoldsAsync(() => Volatile.Read(ref sent) == 7);
+        await deadline.PassAsync();
 
         foreach (var call in calls)
         {
@@ -88,6 +76,13 @@ public sealed class IsolatedHsmTests : IAsyncLifetime, IDisposable
         }
         await events.NextAsync<HostStarted>();
         await hsm.ProbeAsync(CancellationToken.None);
+
+        async Task SealAsync()
+        {
+            var call = hsm.SealAsync(new byte[65536], new byte[1]);
+            Interlocked.Increment(ref sent);
+            await call;
+        }
     }
 
     [Fact]
@@ -217,13 +212,16 @@ public sealed class IsolatedHsmTests : IAsyncLifetime, IDisposable
         Assert.Empty(events.Of<HostFailed>());
     }
 
-    private Task<IsolatedHsm> OpenAsync(TimeSpan? deadline = null, long recycleAfter = 0) =>
+    /// <summary>Opens an HSM with a process of its own.</summary>
+    /// <param name="hangs">The clock if calls hang in the test. Without it, the deadline is long, because a machine may be slow.</param>
+    /// <param name="recycleAfter">How many keys a process uses before it is replaced.</param>
+    private Task<IsolatedHsm> OpenAsync(TestClock? hangs = null, long recycleAfter = 0) =>
         IsolatedHsm.OpenAsync(
-            token.Options(sessions: 2),
+            token.Options(sessions: 2, timeProvider: hangs),
             new IsolationOptions
             {
                 Program = TestHosts.Sound(token),
-                Deadline = deadline ?? TimeSpan.FromSeconds(20),
+                Deadline = hangs is null ? TimeSpan.FromSeconds(20) : HangDeadline.Length,
                 RecycleAfter = recycleAfter,
                 Observer = events.See,
             },

@@ -1,20 +1,19 @@
-using Custodian.Pkcs11.Isolation;
-using Custodian.Pkcs11.Tests.SoftHsm;
-
 namespace Custodian.Pkcs11.Tests.Isolation;
 
 /// <summary>A token with keys, opened with four sessions in a separate process. One test class shares it.</summary>
-public sealed class OpenIsolatedHsm : SoftHsmToken, IAsyncLifetime
+public class OpenIsolatedHsm : SoftHsmToken, IAsyncLifetime
 {
     private IsolatedHsm? hsm;
 
-    public IsolatedHsm Hsm => hsm ?? throw new InvalidOperationException("The fixture is not initialised.");
+    internal IsolatedHsm Hsm => hsm ?? throw new InvalidOperationException("The fixture is not initialised.");
+
+    private protected virtual EvaluationMode Mode => EvaluationMode.Hsm;
 
     public async Task InitializeAsync()
     {
-        await CreateKeysAsync();
+        await CreateKeysAsync(Mode);
         hsm = await IsolatedHsm.OpenAsync(
-            Options(sessions: 4),
+            Options(sessions: 4, evaluation: Mode),
             new IsolationOptions { Program = TestHosts.Sound(this) },
             CancellationToken.None
         );

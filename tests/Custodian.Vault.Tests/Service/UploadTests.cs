@@ -1,29 +1,13 @@
-using System.Security.Cryptography;
-using System.Text;
 using Custodian.Storage.Sqlite;
 using Custodian.Vault.Protocol.Wire;
-using Custodian.Vault.Tests.Formats;
 using Grpc.Core;
 
 namespace Custodian.Vault.Tests.Service;
 
 /// <summary>Uploads that break off, lie or are too large.</summary>
-public sealed class UploadTests : IAsyncLifetime, IDisposable
+public sealed class UploadTests() : ServedVaultTests("quota:version_mib=4", "quota:account_mib=6", "quota:attributes=2")
 {
-    private readonly VaultFolder _folder = new();
     private readonly byte[] _content = RandomNumberGenerator.GetBytes(2_000_000);
-    private ServedVault _vault = null!;
-    private Device _anna = null!;
-
-    public async Task InitializeAsync()
-    {
-        _vault = await ServedVault.StartAsync(_folder, clock: null, "quota:version_mib=4", "quota:account_mib=6", "quota:attributes=2");
-        _anna = await new Device(_vault.ClientFor("anna"), new Person("anna")).BeginAsync();
-    }
-
-    public async Task DisposeAsync() => await _vault.DisposeAsync();
-
-    public void Dispose() => _folder.Dispose();
 
     [Fact]
     public async Task Upload_BrokenOff_GoesOnWhereItEnded()
@@ -57,12 +41,10 @@ public sealed class UploadTests : IAsyncLifetime, IDisposable
         using AsyncClientStreamingCall<UploadRequest, UploadResponse> old = _anna.Client.Upload();
         await old.RequestStream.WriteAsync(Device.StartOf(_content));
         await old.RequestStream.WriteAsync(new UploadRequest { Data = Google.Protobuf.ByteString.CopyFrom(_content[..100_000]) });
-        long received;
-        while ((received = await _anna.UploadAsync(_content, until: 0)) < 100_000)
-        {
-            Assert.Equal(0, received);
-        }
+        var uploads = new DirectoryInfo(Path.Combine(_folder.Data, "uploads"));
+        await Eventually.HoldsAsync(() => uploads.EnumerateFiles().Any(file => file.Length == 100_000));
 
+        Assert.Equal(100_000, await _anna.UploadAsync(_content, until: 0));
         Assert.Equal(_content.Length, await _anna.UploadAsync(_content, offset: 100_000));
         Assert.Equal("CHANGED", await Device.RefusalOf(async () => await old));
     }
@@ -126,7 +108,7 @@ public sealed class UploadTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task Uploads_ThatMakeRoom_LeaveTheDisk()
+    public async Task Uploads_DisplacedByNewerOnes_LeaveTheDisk()
     {
         for (int i = 0; i < 5; i++)
         {
@@ -138,7 +120,7 @@ public sealed class UploadTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task Upload_FilesOfOthersCannotBeDeleted_IsTaken()
+    public async Task Upload_AnOlderFileCannotBeDeleted_IsTaken()
     {
         await _anna.UploadAsync(RandomNumberGenerator.GetBytes(2 << 20));
         string first = Assert.Single(Directory.GetFiles(Path.Combine(_folder.Data, "content")));
@@ -152,7 +134,7 @@ public sealed class UploadTests : IAsyncLifetime, IDisposable
 
     /// <summary>A Change can delete the row just before the vault notes that a call writes to the upload.</summary>
     [Fact]
-    public async Task Upload_ThatLostItsRowMeanwhile_IsChangedAndBeginsAnew()
+    public async Task Upload_ThatLostItsRowMeanwhile_IsRefusedAndBeginsAnew()
     {
         using (AsyncClientStreamingCall<UploadRequest, UploadResponse> call = _anna.Client.Upload())
         {

@@ -1,18 +1,13 @@
-using Custodian.Protocol;
-
 namespace Custodian.Client.Tests;
 
 /// <summary>A device that dies during a change of the secret from "old" to "new". Finds the secrets that work afterwards.</summary>
 internal static class DyingDevice
 {
-    /// <summary>The key that is enrolled.</summary>
-    internal static byte[] Key { get; } = RepeatableBytes.Of("private key", 64);
-
     /// <summary>The new key for a change of the key.</summary>
-    internal static byte[] NewerKey { get; } = RepeatableBytes.Of("newer private key", 64);
+    internal static byte[] NewerKey { get; } = Draws.Bytes("newer private key", 64);
 
     /// <summary>Blocks all calls after this many calls of a step have taken effect.</summary>
-    private static void DieAt(this ScriptedSet set, string step, int calls)
+    internal static void DieAt(this ScriptedSet set, string step, int calls)
     {
         int made = 0;
         bool isDead = false;
@@ -30,20 +25,12 @@ internal static class DyingDevice
         }
     }
 
-    internal static void Heal(this ScriptedSet set)
-    {
-        foreach (ScriptedNode node in set.Nodes)
-        {
-            node.Script.Before = (_, _) => Task.CompletedTask;
-        }
-    }
-
     /// <summary>
     /// Enrols the key with the secret "old". Then the device dies during the change to "new". Afterwards all nodes work again.
     /// </summary>
     internal static async Task EnrolAndDieInAChangeAsync(this ScriptedSet set, string step, int calls)
     {
-        (await set.EnrolAsync(Key, "old")).Dispose();
+        (await set.EnrolAsync(ScriptedSet.Key, "old")).Dispose();
         set.DieAt(step, calls);
         await set.ChangeOnADyingDeviceAsync(client => client.ChangeSecretAsync("old", "new"));
         set.Heal();
@@ -63,7 +50,7 @@ internal static class DyingDevice
         string newSecret = "secret"
     )
     {
-        (await set.EnrolAsync(Key, "secret")).Dispose();
+        (await set.EnrolAsync(ScriptedSet.Key, "secret")).Dispose();
         set.DieAt(step, calls);
         await set.ChangeOnADyingDeviceAsync(async client =>
         {
@@ -73,7 +60,18 @@ internal static class DyingDevice
         set.Heal();
     }
 
-    private static async Task ChangeOnADyingDeviceAsync(this ScriptedSet set, Func<CustodianClient, Task<EnrollResult>> change)
+    /// <summary>
+    /// Starts a set of nodes on which the device died in a change of the key. See <see cref="EnrolAndDieInAKeyChangeAsync"/>.
+    /// </summary>
+    internal static async Task<ScriptedSet> CutOffAKeyChangeAsync(string step, int calls, byte[]? key = null, string newSecret = "secret")
+    {
+        ScriptedSet set = await ScriptedSet.StartAsync();
+        set.ExpectedWarnings.Add("Attempts at record");
+        await set.EnrolAndDieInAKeyChangeAsync(step, calls, key, newSecret);
+        return set;
+    }
+
+    internal static async Task ChangeOnADyingDeviceAsync(this ScriptedSet set, Func<CustodianClient, Task<EnrollResult>> change)
     {
         try
         {
@@ -92,9 +90,7 @@ internal static class DyingDevice
         {
             try
             {
-                using RecoverResult recovered = await set.NewClient().RecoverAsync(secret);
-                await recovered.Settlement;
-                Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
+                await set.AssertRecoversAsync(secret);
                 working.Add(secret);
             }
             catch (WrongSecretException)

@@ -1,5 +1,3 @@
-using Custodian.Pkcs11;
-
 namespace Custodian.Node.Tests.Api.Node;
 
 /// <summary>The real HSM. Tests can make it fail, hang or be full, as an HSM behind a network may be.</summary>
@@ -33,6 +31,11 @@ internal sealed class CuedHsm(IHsm inner) : IHsm
 
     /// <summary>Whether no place is free.</summary>
     internal bool IsFull { get; set; }
+
+    private int _refreshes;
+
+    /// <summary>How many times the keys were refreshed.</summary>
+    internal int Refreshes => _refreshes;
 
     /// <summary>Runs before each refresh of the keys.</summary>
     internal Action? OnRefresh { get; set; }
@@ -116,6 +119,7 @@ internal sealed class CuedHsm(IHsm inner) : IHsm
 
     public async ValueTask<KeyInventory> RefreshKeysAsync(IReadOnlyList<TokenKey>? authorised = null)
     {
+        Interlocked.Increment(ref _refreshes);
         OnRefresh?.Invoke();
         return await inner.RefreshKeysAsync(authorised);
     }
