@@ -70,8 +70,15 @@ public sealed class ResealPaceTests : IAsyncLifetime
         listener.SetMeasurementEventCallback<long>(
             (instrument, value, _, _) =>
             {
-                done += instrument.Name == "custodian.reseal.records" ? value : 0;
-                left = instrument.Name == "custodian.reseal.left" ? value : left;
+                // Several records are resealed at once, so their counts come on several threads.
+                if (instrument.Name == "custodian.reseal.records")
+                {
+                    Interlocked.Add(ref done, value);
+                }
+                else if (instrument.Name == "custodian.reseal.left")
+                {
+                    left = value;
+                }
             }
         );
         listener.Start();
@@ -80,9 +87,9 @@ public sealed class ResealPaceTests : IAsyncLifetime
         {
             await _node.ResealedAsync(version);
             await Eventually.HoldsAsync(() => Interlocked.Read(ref done) == 5);
-            listener.RecordObservableInstruments();
         }
 
+        listener.RecordObservableInstruments();
         Assert.Equal((5L, 0L), (done, left));
     }
 }
