@@ -110,6 +110,7 @@ internal static class Oprf
         {
             CryptographicOperations.ZeroMemory(material);
             CryptographicOperations.ZeroMemory(key);
+            StackMemory.Scrub();
         }
     }
 

@@ -12,9 +12,22 @@ internal static class StackMemory
     // The deepest chain of optimised frames, hash-to-curve down to a multiplication, takes under 3 KB on x64.
     private const int Depth = 16384;
 
-    /// <summary>Overwrites the stack below the caller's frame.</summary>
+    /// <summary>Overwrites the stack below the caller's frame, and the vector registers that carry arguments.</summary>
+    /// <remarks>
+    /// A copy leaves its bytes in these registers, and the runtime saves them on the stack whenever it prepares a method. The parameters
+    /// make the caller fill all eight with zeros.
+    /// </remarks>
     [MethodImpl(MethodImplOptions.NoInlining | MethodImplOptions.NoOptimization)]
-    internal static void Scrub()
+    internal static void Scrub(
+        double v0 = 0,
+        double v1 = 0,
+        double v2 = 0,
+        double v3 = 0,
+        double v4 = 0,
+        double v5 = 0,
+        double v6 = 0,
+        double v7 = 0
+    )
     {
         Span<byte> frames = stackalloc byte[Depth];
         CryptographicOperations.ZeroMemory(frames);
