@@ -58,7 +58,7 @@ public sealed class ParserMutationTests
         );
         EvaluateResponse honest = EvaluateResponse.Parser.ParseFrom(good);
         List<bool> wasRead = [];
-        foreach (EvaluateResponse answer in Parsed(EvaluateResponse.Parser, Mutations(good).Take(Rounds / 4)))
+        foreach (EvaluateResponse answer in Parsed(EvaluateResponse.Parser, Mutations(good).Take(good.Length + (Rounds / 4))))
         {
             wasRead.Add(AnswerCheck.WhyFaulty(answer, record.Header, SampleRecord.Node(1), SampleRecord.Account) is null);
             if (wasRead[^1])
@@ -175,9 +175,17 @@ public sealed class ParserMutationTests
         }
     }
 
-    /// <summary>Changes, removes or inserts one to four bytes. The places are the same in every run.</summary>
+    /// <summary>
+    /// First flips one bit in each byte. So every field is changed alone, whatever the length of a new signature is. Then changes, removes
+    /// or inserts one to four bytes.
+    /// </summary>
     private static IEnumerable<byte[]> Mutations(byte[] good)
     {
+        for (int place = 0; place < good.Length; place++)
+        {
+            yield return [.. good[..place], (byte)(good[place] ^ 1), .. good[(place + 1)..]];
+        }
+
         for (int round = 0; round < Rounds; round++)
         {
             byte[] dice = RepeatableBytes.Of($"mutation {round}", 13);
