@@ -1,4 +1,4 @@
-# Alerts of a node for Prometheus. The scrape job must be named custodian. Each alert's runbook is a section of docs/operating.md.
+# Alerts of nodes and vaults for Prometheus. The scrape job must be named custodian. Each alert's runbook is a section of docs/operating.md.
 groups:
   - name: custodian
     rules:
@@ -8,6 +8,14 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.instance }} does not answer Prometheus"
+          runbook: docs/operating.md#not-ready
+
+      - alert: CustodianMissing
+        expr: absent(up{job="custodian"})
+        for: 2m
+        labels: { severity: page }
+        annotations:
+          summary: "Prometheus finds no node"
           runbook: docs/operating.md#not-ready
 
       - alert: CustodianNotReady
@@ -33,7 +41,8 @@ groups:
           runbook: docs/operating.md#pin-refused
 
       - alert: CustodianDiskSpace
-        expr: custodian_disk_free_bytes < 1e9 or predict_linear(custodian_disk_free_bytes[6h], 24 * 3600) < 0
+        # A vault refuses uploads below its setting quota:reserve_mib, by default 1.07e9 bytes.
+        expr: custodian_disk_free_bytes < 1.5e9 or predict_linear(custodian_disk_free_bytes[6h], 24 * 3600) < 0
         for: 15m
         labels: { severity: page }
         annotations:
@@ -56,6 +65,8 @@ groups:
 
       - alert: CustodianLogNotWitnessed
         expr: custodian_log_unconfirmed_seconds > 5 * 60
+        # A node that was down for longer gets its first confirmation seconds after its start.
+        for: 1m
         labels: { severity: ticket }
         annotations:
           summary: "most peers of {{ $labels.instance }} have not confirmed its audit log for {{ $value | humanizeDuration }}"

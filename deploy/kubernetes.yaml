@@ -26,6 +26,22 @@ metadata: { name: custodian }
 spec:
   selector: { app: custodian }
   ports: [{ name: grpc, port: 8443 }]
+  # For users outside the cluster, add "type: LoadBalancer" and "externalTrafficPolicy: Local". Without the latter, all users have the
+  # address of the cluster's machines, and one of them can use up the limits of all.
+  # A node that is not ready still answers other nodes and most calls. Nodes that witness one another wait for these answers at their start.
+  publishNotReadyAddresses: true
+---
+# Metrics need no token, so only the namespace of Prometheus reaches them.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: custodian }
+spec:
+  podSelector: { matchLabels: { app: custodian } }
+  policyTypes: [Ingress]
+  ingress:
+    - ports: [{ port: 8443 }]
+    - ports: [{ port: 9464 }]
+      from: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: MONITORING } } }]
 ---
 apiVersion: apps/v1
 kind: StatefulSet

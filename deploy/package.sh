@@ -72,7 +72,7 @@ else
   libc=GLIBC_2.31
   put 0755 vault/custodian-vault usr/bin/custodian-vault
   put 0644 vault/custodian-vault.service usr/lib/systemd/system/custodian-vault.service
-  install -D -m 0644 -t "$docs" "$root/docs/vault-operating.md"
+  install -D -m 0644 -t "$docs" "$root"/docs/{vault-operating,operating}.md "$root/deploy/alerts.yml"
   install -D -m 0644 -t "$docs/examples" "$parts/vault/vault.json"
   suggests="certbot, prometheus"
   description="vault for data that only its owners can read

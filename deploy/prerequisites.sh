@@ -74,7 +74,8 @@ take_file() {
 quiet_build() {
   local log status=0
   log=$(mktemp)
-  MSBUILDDISABLENODEREUSE=1 dotnet build "$@" -c Release -v q -nologo >"$log" 2>&1 || status=$?
+  # With TieredPGO, .NET counts the calls of the compiler's methods, which takes a third of the processor time of a build.
+  MSBUILDDISABLENODEREUSE=1 DOTNET_TieredPGO=0 dotnet build "$@" -c Release -v q -nologo >"$log" 2>&1 || status=$?
   # One compiler server for all projects saves a third of the time. It would keep running for ten minutes, so stop it.
   dotnet build-server shutdown --vbcscompiler >/dev/null 2>&1 || true
   if [ "$status" -ne 0 ]; then

@@ -16,7 +16,7 @@ makes a private key, enrols it under a secret, kills N-T nodes, and recovers the
 
   --nodes N      nodes to start, 2 to 16 (default 5)
   --threshold T  nodes that a recovery needs; more than half of N, at most N (default: the smallest such number)
-  --keep         leave all nodes running at the end, also the killed ones, and print the commands to use and to stop them
+  --keep         start the killed nodes again, leave all nodes running, and print the commands to use and to stop them
   --help         this text
 
 Exit status 0 only if the recovered key is identical to the one enrolled.
@@ -43,7 +43,7 @@ threshold=${threshold:-$((nodes / 2 + 1))}
   fail "--threshold must be more than half of $nodes and at most $nodes"
 
 make_work_folder
-step "installing what is missing and building"
+step "installing what is missing and building; the first time takes some minutes"
 build "$root/deploy/quickstart.slnf"
 took "node and client are built"
 
@@ -122,6 +122,10 @@ As the user, whose secret is "$secret":
   change:   custody change-secret $user_files
   history:  custody history $user_files --save evidence.json
   verify:   custody history verify evidence.json --keys log-keys.json --issuer $issuer --subject $user
+
+With a key of your own, as another user:
+  log in:   custody dev-token --dir issuer --set custodians.json --subject anna --out 'anna/{node_id}.jwt'
+  enrol:    custody enroll YOUR_KEY --set custodians.json --tokens 'anna/{node_id}.jwt'
 
 As the operator of $node:
   set up:   export SOFTHSM2_CONF=$work/$node/softhsm2.conf

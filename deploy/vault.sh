@@ -52,7 +52,7 @@ expect_refusal() {
 }
 
 make_work_folder
-step "installing what is missing and building"
+step "installing what is missing and building; the first time takes some minutes"
 build "$root/deploy/vault.slnf"
 server="$root/custodian/Custodian.Vault/bin/Release/net10.0/custodian-vault"
 took "custodians, vault and client are built"

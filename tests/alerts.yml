@@ -22,6 +22,18 @@ tests:
           - exp_labels: { severity: page, instance: b }
             exp_annotations: { summary: b is not ready, runbook: docs/operating.md#not-ready }
 
+  - name: a single node that service discovery no longer lists, because its pod is gone
+    interval: 1m
+    input_series:
+      - { series: 'up{job="custodian",instance="b"}', values: "1x5 stale" }
+    alert_rule_test:
+      - { eval_time: 4m, alertname: CustodianMissing, exp_alerts: [] }
+      - eval_time: 10m
+        alertname: CustodianMissing
+        exp_alerts:
+          - exp_labels: { severity: page, job: custodian }
+            exp_annotations: { summary: Prometheus finds no node, runbook: docs/operating.md#not-ready }
+
   - name: an HSM process that fails once, and one that fails again and again
     interval: 1m
     input_series:
@@ -49,6 +61,8 @@ tests:
       - { series: 'custodian_disk_free_bytes{instance="a"}', values: "50000000000-1000000x90" }
       - { series: 'custodian_disk_free_bytes{instance="b"}', values: "50000000000-250000000x90" }
       - { series: 'custodian_disk_free_bytes{instance="c"}', values: "900000000x90" }
+      # A vault that refuses uploads, to keep quota:reserve_mib free.
+      - { series: 'custodian_disk_free_bytes{instance="v"}', values: "1080000000x90" }
     alert_rule_test:
       - eval_time: 7h
         alertname: CustodianDiskSpace
@@ -57,6 +71,8 @@ tests:
             exp_annotations: { summary: "the disk of b is almost full, or will be within a day", runbook: docs/operating.md#disk-space }
           - exp_labels: { severity: page, instance: c }
             exp_annotations: { summary: "the disk of c is almost full, or will be within a day", runbook: docs/operating.md#disk-space }
+          - exp_labels: { severity: page, instance: v }
+            exp_annotations: { summary: "the disk of v is almost full, or will be within a day", runbook: docs/operating.md#disk-space }
 
   - name: a node that a failed commit ended is missing until its supervisor has started it again
     interval: 1m

@@ -111,9 +111,24 @@ touch "$work/renewed"
 wait "${callers[@]}"
 ! grep -q 'a call failed' "$work/failures" || fail "calls failed: $(head -n 5 "$work/failures")"
 
+echo "renewing the certificate without its key"
+mkdir "$system/root/half"
+cp "$system/root/issued/ca.pem" "$system/root/half/fullchain.pem"
+! inside env RENEWED_LINEAGE=/root/half /usr/lib/custodian/certbot-hook 2>/dev/null || fail "the hook did not notice the missing key"
+cmp "$system/root/issued/fullchain.pem" "$system/etc/custodian/tls/fullchain.pem"
+
 echo "backing up, upgrading"
 inside custodian backup --config /etc/custodian/node.json --to /var/backups/custodian/first.db
+cp "$system/var/backups/custodian/first.db" "$system/root/"
+! inside custodian restore --config /etc/custodian/node.json --from /root/first.db 2>"$work/restore" || fail "it restored over a database"
+grep -q 'the user custodian may not look into the folder of /root/first.db' "$work/restore" || fail "$(cat "$work/restore")"
 inside dpkg -i /root/custodian.deb >/dev/null
+until_true is_ready
+
+echo "failing to upgrade"
+inside sh -c 'cd /root && dpkg-deb -R custodian.deb broken && printf "#!/bin/sh\nexit 1\n" >broken/DEBIAN/preinst &&
+  chmod 0755 broken/DEBIAN/preinst && dpkg-deb -b broken broken.deb' >/dev/null
+! inside dpkg -i /root/broken.deb >/dev/null 2>&1 || fail "the broken package was installed"
 until_true is_ready
 
 echo "keeping a document in a vault"
@@ -123,22 +138,30 @@ inside env RENEWED_LINEAGE=/root/issued /usr/lib/custodian-vault/certbot-hook
 cp "$system/root/issuer/jwks.json" "$system/etc/custodian-vault/"
 sed 's#0\.0\.0\.0:8444#127.0.0.1:8444#; s#"https://login.example"#&, "jwks_file": "jwks.json"#' \
   "$system/usr/share/doc/custodian-vault/examples/vault.json" >"$system/etc/custodian-vault/vault.json"
-vault=(custodian-vault --config /etc/custodian-vault/vault.json)
-inside "${vault[0]}" init "${vault[@]:1}" >/dev/null
+vault() { inside custodian-vault "$1" --config /etc/custodian-vault/vault.json "${@:2}"; }
+vault init >/dev/null
 inside systemctl enable --now custodian-vault 2>/dev/null
-until_true inside "${vault[0]}" status "${vault[@]:1}"
+until_true vault status
 [ "$(inside systemctl show -P User custodian-vault)" = custodian-vault ] || fail "the vault runs as another user"
 printf '{ "vault_id": "vault.example", "address": "https://127.0.0.1:8444", "ca_file": "/root/issued/ca.pem" }\n' >"$system/root/vault.json"
 inside custody dev-token --dir /root/issuer --vault /root/vault.json --subject user --out /root/vault.jwt >/dev/null
 document=(--vault /root/vault.json --root /root/private.key --tokens /root/vault.jwt)
 inside env HOME=/root custody vault put /root/issued/ca.pem --name certificate "${document[@]}" >/dev/null
-inside "${vault[0]}" backup "${vault[@]:1}" --to /var/backups/custodian-vault/first >/dev/null
+vault backup --to /var/backups/custodian-vault/first >/dev/null
 inside dpkg -i /root/custodian-vault.deb >/dev/null
-until_true inside "${vault[0]}" status "${vault[@]:1}"
+until_true vault status
 inside env HOME=/root custody vault get certificate --out /root/again.pem "${document[@]}" >/dev/null
 cmp "$system/root/issued/ca.pem" "$system/root/again.pem"
 inside dpkg --purge custodian-vault 2>/dev/null
 [ -e "$system/var/lib/custodian-vault/vault.db" ] || fail "purging the package deleted the vault's database"
+
+echo "starting while a file of the settings is missing"
+mv "$system/etc/custodian/jwks.json" "$system/root/"
+inside systemctl restart custodian
+is_tried_again() { [ "$(property NRestarts)" -gt 0 ]; }
+until_true is_tried_again
+mv "$system/root/jwks.json" "$system/etc/custodian/"
+until_true is_ready
 
 echo "starting with a wrong PIN"
 (umask 077 && printf 87654321 >"$system/etc/custodian/pin")

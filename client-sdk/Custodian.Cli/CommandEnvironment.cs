@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using Custodian.Cli.Files;
-using Custodian.Client;
-
 namespace Custodian.Cli;
 
 /// <summary>All that a command touches besides files and nodes, so that a test can give its own.</summary>
@@ -33,11 +29,11 @@ internal sealed record CommandEnvironment
     internal TimeProvider Time { get; init; } = TimeProvider.System;
 
     /// <summary>How long to wait for others.</summary>
-    /// <exception cref="Reporting.CommandFailedException">The variable for this has a wrong value.</exception>
+    /// <exception cref="CommandFailedException">The variable for this has a wrong value.</exception>
     internal Timeouts Timeouts => Timeouts.Parse(Variable(Timeouts.Variable));
 
-    /// <summary>The cost of stretching a new secret on this device; null to leave it to the SDK.</summary>
-    internal StretchingCost? Stretching { get; init; }
+    /// <summary>Changes settings of the SDK. A test stretches secrets less.</summary>
+    internal Action<CustodianClientOptions> Adjust { get; init; } = _ => { };
 
     /// <summary>The length of a new vault account's RSA key in bits; 0 for a key on P-256.</summary>
     internal int ReadingKeyBits { get; init; } = 3072;

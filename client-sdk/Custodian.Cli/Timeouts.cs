@@ -1,6 +1,4 @@
 using System.Globalization;
-using Custodian.Cli.Reporting;
-using Custodian.Client;
 using Custodian.Vault;
 
 namespace Custodian.Cli;

@@ -1,7 +1,5 @@
 using System.Security.Cryptography;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
-using Google.Protobuf;
 
 namespace Custodian.Client.Testing;
 
@@ -115,14 +113,13 @@ internal sealed partial class NodeRules(NodeId node)
         );
         lock (_lock)
         {
-            bool isRepeated =
-                record.ConfirmedAttempt == attempt && record.ConfirmedSequence == request.Sequence && record.Charges.Count == 0;
+            bool isRepeated = record.ConfirmedAttempt == attempt && record.ConfirmedSequence == request.Sequence;
             if (!isRepeated && !record.Charges.Any(c => c.Attempt == attempt && c.Sequence == request.Sequence))
             {
                 throw RefusedCall.Because(RefusalReason.AttemptUnknown);
             }
 
-            record.Charges.Clear();
+            record.Charges.RemoveAll(c => c.Sequence <= request.Sequence);
             (record.ConfirmedAttempt, record.ConfirmedSequence) = (attempt, request.Sequence);
             if (record.State == Protocol.Wire.RecordState.Pending)
             {

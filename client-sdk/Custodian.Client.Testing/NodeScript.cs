@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
-using Google.Protobuf;
 
 namespace Custodian.Client.Testing;
 

@@ -1,6 +1,4 @@
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
-using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 

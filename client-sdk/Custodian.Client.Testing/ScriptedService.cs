@@ -1,4 +1,3 @@
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
 using Grpc.Core;
 

@@ -1,4 +1,3 @@
-using Custodian.Protocol;
 using Wire = Custodian.Protocol.Wire;
 
 namespace Custodian.Client.Testing;

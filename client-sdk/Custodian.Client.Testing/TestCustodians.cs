@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Custodian.Protocol;
 
 namespace Custodian.Client.Testing;
 

@@ -1,6 +1,7 @@
 using System.Buffers.Text;
 using System.Text;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 
 namespace Custodian.Client.Testing;
 
@@ -9,7 +10,10 @@ internal static class TestTokens
 {
     internal const string Issuer = "https://login.test";
 
-    internal static string For(string node, string subject, string issuer = Issuer) =>
+    private static readonly JsonSerializerOptions s_form = new() { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
+
+    /// <param name="oid">Names the user in place of <c>sub</c>, as with Entra ID; null for a token without it.</param>
+    internal static string For(string node, string subject, string issuer = Issuer, string? oid = null) =>
         string.Join(
             '.',
             Base64Url.EncodeToString("{}"u8),
@@ -21,7 +25,9 @@ internal static class TestTokens
                             iss = issuer,
                             sub = subject,
                             aud = node,
-                        }
+                            oid,
+                        },
+                        s_form
                     )
                 )
             ),
@@ -37,7 +43,8 @@ internal static class TestTokens
         }
 
         using var payload = JsonDocument.Parse(Base64Url.DecodeFromChars(parts[1]));
-        return new Claims(Text(payload, "iss"), Text(payload, "sub"), Text(payload, "aud"));
+        string subject = payload.RootElement.TryGetProperty("oid", out _) ? "oid" : "sub";
+        return new Claims(Text(payload, "iss"), Text(payload, subject), Text(payload, "aud"));
     }
 
     private static string Text(JsonDocument payload, string claim) => payload.RootElement.GetProperty(claim).GetString()!;

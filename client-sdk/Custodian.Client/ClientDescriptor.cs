@@ -1,4 +1,3 @@
-using Custodian.Protocol;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 

@@ -1,9 +1,9 @@
+using System.Security.Cryptography;
 using Custodian.Client.Accounts;
 using Custodian.Client.Enrolment;
 using Custodian.Client.History;
 using Custodian.Client.Operations;
 using Custodian.Client.Recovery;
-using Custodian.Protocol;
 
 namespace Custodian.Client;
 
@@ -46,7 +46,7 @@ internal sealed class ClientFlows(ClientCore core)
         Operation operation = new(core, progress);
         AccountView view = await QueryAccountAsync(operation, cancellation).ConfigureAwait(false);
         using OwnerKeyRing owners = OwnerKeyRing.None();
-        EnrolmentFlow enrolment = new(operation, view, owners, former: null);
+        EnrolmentFlow enrolment = new(operation, view, owners, opened: null);
         ThrowIfEnrolled(view, enrolment.HasEnoughNodes, key.Options);
         try
         {
@@ -79,11 +79,48 @@ internal sealed class ClientFlows(ClientCore core)
             _ = OwnedChoice(operation, view, ownerKey);
         }
 
-        // An owner key does not prove the header, as a recovery does. If the set allows lower thresholds, a few liars could have made it
-        // up, with many attempts and little stretching.
+        // An owner key does not prove who made the record, as a recovery does. Whoever has a copy of the key can ask for stretching that no
+        // device of the user could do. So only a lower number of attempts is kept, unless a few liars could have made it up.
         HeldRecord present = view.Choice.Chosen!;
-        Header? former = present.Reports.Length >= core.Set.Threshold ? present.Header : null;
-        return await new EnrolmentFlow(operation, view, owners, former).RunAsync(key, utf8, cancellation).ConfigureAwait(false);
+        if (present.Reports.Length >= core.Set.Threshold)
+        {
+            key.Options = key.Options with { MaxAttempts = key.Options.MaxAttempts ?? core.Options.MaxAttemptsFor(present.Header) };
+        }
+
+        return await new EnrolmentFlow(operation, view, owners, opened: null).RunAsync(key, utf8, cancellation).ConfigureAwait(false);
+    }
+
+    /// <summary>A change that keeps key and secret, so that every node has a share again.</summary>
+    internal async Task<EnrollResult> RenewAsync(
+        RecoverResult recovered,
+        OwnerKeyRing ring,
+        KeyMaterial material,
+        SecretBytes secret,
+        GuardedProgress progress,
+        CancellationToken cancellation
+    )
+    {
+        using OwnerKeyRing owners = ring;
+        using KeyMaterial key = material;
+        using SecretBytes given = secret;
+        ThrowIfSeveralKeys(recovered);
+        if (recovered is { IsOlderRecord: true, NewerRecordError: null })
+        {
+            throw EnrollmentRefusedException.OfOldSecret(recovered.Nodes);
+        }
+
+        Operation operation = new(core, progress);
+        using SecretBytes? unmarked = MarkedSecret.WithoutMark(given);
+        bool isSame =
+            (unmarked is not null && await HasOpenedAsync(operation, recovered, unmarked, cancellation).ConfigureAwait(false))
+            || await HasOpenedAsync(operation, recovered, given, cancellation).ConfigureAwait(false);
+        return isSame
+            ? await ReplaceAsync(recovered, owners, key, new SecretBytes((unmarked ?? given).Span), progress, cancellation)
+                .ConfigureAwait(false)
+            : throw new ArgumentException(
+                "the secret is not the one that recovered the key; to set another, change the secret",
+                nameof(secret)
+            );
     }
 
     internal async Task<EnrollResult> ChangeSecretAsync(
@@ -142,33 +179,6 @@ internal sealed class ClientFlows(ClientCore core)
         }
     }
 
-    /// <summary>A change that keeps key and secret, so that every node has a share again.</summary>
-    internal async Task<EnrollResult> RenewAsync(
-        RecoverResult recovered,
-        OwnerKeyRing ring,
-        KeyMaterial material,
-        SecretBytes secret,
-        GuardedProgress progress,
-        CancellationToken cancellation
-    )
-    {
-        using OwnerKeyRing owners = ring;
-        using KeyMaterial key = material;
-        using SecretBytes given = secret;
-        ThrowIfSeveralKeys(recovered);
-        using SecretBytes? unmarked = MarkedSecret.WithoutMark(given);
-        bool isSame =
-            (unmarked is not null && await HasOpenedAsync(recovered, unmarked, cancellation).ConfigureAwait(false))
-            || await HasOpenedAsync(recovered, given, cancellation).ConfigureAwait(false);
-        return isSame
-            ? await ReplaceAsync(recovered, owners, key, new SecretBytes((unmarked ?? given).Span), progress, cancellation)
-                .ConfigureAwait(false)
-            : throw new ArgumentException(
-                "the secret is not the one that recovered the key; to set another, change the secret",
-                nameof(secret)
-            );
-    }
-
     /// <param name="utf8">The secret.</param>
     /// <param name="awaitsSettlement">Whether the caller's call waits for the settlement too.</param>
     /// <param name="progress">Where the steps are told.</param>
@@ -194,9 +204,11 @@ internal sealed class ClientFlows(ClientCore core)
         return new CheckResult
         {
             Record = recovered.Record,
+            PrivateKeySha256 = SHA256.HashData(recovered.PrivateKey.Span),
             OtherKeys = [.. recovered.OtherKeys.Select(k => k.Record)],
             IsOlderRecord = recovered.IsOlderRecord,
             HasFormerRecord = recovered.HasFormerRecord,
+            HasNewerKey = recovered.HasNewerKey,
             HasUnreadableRecord = recovered.HasUnreadableRecord,
             NewerRecordError = recovered.NewerRecordError,
             ForeignAttempts = settlement.ForeignAttempts,
@@ -213,12 +225,6 @@ internal sealed class ClientFlows(ClientCore core)
         Operation operation = new(core, progress);
         AccountView view = await QueryAccountAsync(operation, cancellation).ConfigureAwait(false);
         return await new Removal(operation, view, owners).RunAsync(cancellation).ConfigureAwait(false);
-    }
-
-    private static async Task<bool> HasOpenedAsync(RecoverResult recovered, SecretBytes utf8, CancellationToken cancellation)
-    {
-        using SecretBytes stretched = await RecoveryFlow.StretchAsync(utf8, recovered.Header.Kdf, cancellation).ConfigureAwait(false);
-        return stretched.FixedTimeEquals(recovered.Stretched);
     }
 
     /// <summary>
@@ -247,6 +253,19 @@ internal sealed class ClientFlows(ClientCore core)
     private static bool WasOvertaken(NodeOutcome outcome) =>
         outcome == EnrolmentFlow.OtherOwner || outcome.Refusal?.Reason is RefusalReason.StaleGeneration or RefusalReason.BadSignature;
 
+    private static async Task<bool> HasOpenedAsync(
+        Operation operation,
+        RecoverResult recovered,
+        SecretBytes utf8,
+        CancellationToken cancellation
+    )
+    {
+        using SecretBytes stretched = await RecoveryFlow
+            .StretchAsync(operation, utf8, recovered.Header.Kdf, cancellation)
+            .ConfigureAwait(false);
+        return stretched.FixedTimeEquals(recovered.Stretched);
+    }
+
     /// <summary>A change that does not name the key would destroy the others.</summary>
     private static void ThrowIfSeveralKeys(RecoverResult recovered)
     {
@@ -258,6 +277,11 @@ internal sealed class ClientFlows(ClientCore core)
         if (!recovered.OtherKeys.IsEmpty)
         {
             throw new SeveralKeysException(1 + recovered.OtherKeys.Length, recovered.Nodes);
+        }
+
+        if (recovered.HasNewerKey)
+        {
+            throw SeveralKeysException.OfNewerKey(recovered.Nodes);
         }
     }
 

@@ -1,5 +1,5 @@
 using System.Collections.Concurrent;
-using Custodian.Protocol;
+using Custodian.Client.Stretching;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -9,12 +9,6 @@ namespace Custodian.Client;
 public sealed class CustodianClientOptions
 {
     private const int DefaultMaxAttempts = 10;
-
-    /// <summary>
-    /// Equal to the default, but another object. So an app that sets <see cref="StretchingCost.Default"/> differs from one that sets
-    /// nothing, also if something copies the options one by one.
-    /// </summary>
-    private static readonly StretchingCost s_unsetStretching = StretchingCost.Default with { };
 
     /// <summary>Longer ones are refused here, and not by a timer in the middle of an operation.</summary>
     private static readonly TimeSpan s_longestTime = TimeSpan.FromHours(24);
@@ -77,15 +71,14 @@ public sealed class CustodianClientOptions
     public TimeSpan Patience { get; set; } = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// How the user's secret of a new record is stretched. Default Argon2id with 64 MiB, 3 passes, 4 lanes (protocol.md section 5). If you
-    /// do not set it, a record that replaces another one is stretched as that one was. If you set <see cref="StretchingCost.Default"/>, it
-    /// is stretched as that one was or by the default, whichever costs more.
+    /// How the user's secret of a new record is stretched. Default Argon2id with 64 MiB, 3 passes, 4 lanes (protocol.md section 5). With
+    /// the default, a change after a recovery keeps the stretching of the former record if that costs more.
     /// </summary>
-    public StretchingCost Stretching { get; set; } = s_unsetStretching;
+    public StretchingCost Stretching { get; set; } = StretchingCost.Default;
 
     /// <summary>
     /// How many wrong secrets in a row a new record takes before every node refuses. Default 10; 1..100. With 10, a record that replaces
-    /// another one takes as many as that one did. <see cref="EnrollOptions.MaxAttempts"/> sets the number for one record, also to 10.
+    /// another one keeps a lower number. <see cref="EnrollOptions.MaxAttempts"/> sets the number for one record, also to 10.
     /// </summary>
     public int MaxAttempts { get; set; } = DefaultMaxAttempts;
 
@@ -131,21 +124,27 @@ public sealed class CustodianClientOptions
     /// <summary>Where the client logs. Default nowhere. No secret, token, share or account name is ever logged.</summary>
     public ILoggerFactory LoggerFactory { get; set; } = NullLoggerFactory.Instance;
 
-    /// <summary>How the secret of a new record is stretched, given the record that it replaces; null for a first enrolment.</summary>
-    internal StretchingCost StretchingFor(Header? replaced)
-    {
-        if (replaced is null || Stretching != StretchingCost.Default)
-        {
-            return Stretching;
-        }
+    /// <summary>Stretches a secret. Tests exchange it, for a device with little memory.</summary>
+    internal Func<SecretBytes, StretchParameters, CancellationToken, SecretBytes> Stretch { get; set; } = UserSecret.Stretch;
 
-        StretchingCost present = StretchingCost.Of(replaced.Kdf);
-        return ReferenceEquals(Stretching, s_unsetStretching) || present.Work > Stretching.Work ? present : Stretching;
-    }
+    /// <summary>
+    /// How the secret of a new record is stretched, given the record that it replaces; null for a first enrolment. Somebody who knew the
+    /// former secret may have made that record, with little stretching. So only more than the default is kept.
+    /// </summary>
+    internal StretchingCost StretchingFor(Header? replaced) =>
+        replaced is not null
+        && Stretching == StretchingCost.Default
+        && StretchingCost.Of(replaced.Kdf) is var former
+        && former.Work > Stretching.Work
+            ? former
+            : Stretching;
 
-    /// <summary>How many attempts a new record has, given the record that it replaces; null for a first enrolment.</summary>
+    /// <summary>
+    /// How many attempts a new record has, given the record that it replaces; null for a first enrolment. Only fewer than the default are
+    /// kept, for the same reason.
+    /// </summary>
     internal int MaxAttemptsFor(Header? replaced) =>
-        replaced is null || MaxAttempts != DefaultMaxAttempts ? MaxAttempts : replaced.MaxAttempts;
+        replaced is not null && MaxAttempts == DefaultMaxAttempts ? Math.Min(MaxAttempts, replaced.MaxAttempts) : MaxAttempts;
 
     /// <summary>A copy for a few calls at once, which asks the app once for the token of each node.</summary>
     internal CustodianClientOptions WithTokensAskedOnce()

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
 using Custodian.Client.History;
-using Custodian.Protocol;
 using Custodian.Protocol.Log;
 
 namespace Custodian.Client;

@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using Custodian.Client.Accounts;
 using Custodian.Client.Operations;
 using Custodian.Client.Recovery;
-using Custodian.Protocol;
 
 namespace Custodian.Client;
 
@@ -56,6 +54,7 @@ public sealed class RecoverySession : IDisposable
     /// <exception cref="RecordNotFoundException">The record was deleted meanwhile.</exception>
     /// <exception cref="TooFewNodesException">Too few nodes answered.</exception>
     /// <exception cref="TokenRejectedException">Too few nodes took the tokens.</exception>
+    /// <exception cref="TooLittleMemoryException">This device cannot try the secret at a record.</exception>
     /// <exception cref="DamagedRecordException">The secret is right, and no record that it opens can be read.</exception>
     /// <exception cref="InvalidOperationException">Another call of this session still runs.</exception>
     public Task<RecoverResult> RecoverAsync(ReadOnlySpan<char> secret, CancellationToken cancellation = default)

@@ -1,5 +1,3 @@
-using Custodian.Protocol;
-
 namespace Custodian.Client;
 
 /// <summary>The cost of stretching the user's secret with Argon2id (protocol.md section 5).</summary>

@@ -4,22 +4,21 @@ namespace Custodian.Protocol;
 internal static class Misspelling
 {
     /// <summary>
-    /// Says in one line what is wrong with a command line. If a known name is near an unknown word, it asks whether that was meant, and
-    /// leaves out the mistakes that name unknown words.
+    /// Says in one line what is wrong with a command line. If a known name is near an unknown word, it only asks whether that was meant:
+    /// most other mistakes follow from this one.
     /// </summary>
     /// <param name="mistakes">The parser's messages.</param>
     /// <param name="unknown">Words of the command line that are no command or option.</param>
     /// <param name="names">The commands and options that there are.</param>
     internal static string Explain(IEnumerable<string> mistakes, IReadOnlyCollection<string> unknown, IReadOnlyCollection<string> names) =>
-        Question(unknown, names) is { } question
-            ? string.Join("; ", [.. mistakes.Where(m => !unknown.Any(u => m.Contains($"'{u}'", StringComparison.Ordinal))), question])
-            : string.Join("; ", mistakes);
+        Question(unknown, names) ?? string.Join("; ", mistakes);
 
-    private static string? Question(IEnumerable<string> unknown, IReadOnlyCollection<string> names)
+    /// <summary>The word after an unknown option is probably its value.</summary>
+    private static string? Question(IReadOnlyCollection<string> unknown, IReadOnlyCollection<string> names)
     {
         string[] questions =
         [
-            .. from word in unknown
+            .. from word in unknown.Where((word, i) => i == 0 || IsOption(word) || !IsOption(unknown.ElementAt(i - 1)))
             let name = Nearest(word, names)
             where name is not null
             select $"'{word}' is not known, did you mean '{name}'?",
@@ -36,6 +35,8 @@ internal static class Misspelling
             .ThenBy(n => n.Name, StringComparer.Ordinal)
             .Select(n => n.Name)
             .FirstOrDefault();
+
+    private static bool IsOption(string word) => word.StartsWith('-');
 
     private static int Letters(string name) => name.Count(char.IsLetter);
 

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Custodian.Protocol;
 
 /// <summary>The one table of protocol.md section 13: reason, wire name, gRPC status code.</summary>

@@ -1,7 +1,5 @@
 using Custodian.Client;
 using Custodian.Client.Transport;
-using Custodian.Protocol;
-using Custodian.Vault.Protocol;
 
 namespace Custodian.Vault;
 
@@ -50,11 +48,19 @@ public enum VaultFailure
     /// <see cref="VaultClient.UndoResetAsync"/> brings the account back.
     /// </summary>
     Replaced,
+
+    /// <summary>
+    /// Another device of the user has changed the account, and the user does not know that yet. Nothing was done. Show the user the newest
+    /// state, and ask again.
+    /// </summary>
+    Outdated,
 }
 
 /// <summary>An operation of a <see cref="VaultClient"/> did not succeed.</summary>
 public sealed class VaultException : Exception
 {
+    private const int MostNames = 20;
+
     internal VaultException(VaultFailure failure, string message, Exception? cause = null)
         : base(message, cause) => Failure = failure;
 
@@ -63,6 +69,18 @@ public sealed class VaultException : Exception
 
     /// <summary>Whether the same call may succeed soon, although nobody changes anything.</summary>
     public bool IsTransient => Failure is VaultFailure.Unavailable or VaultFailure.Contended;
+
+    /// <summary>
+    /// Whether the vault may have made the change, although the operation failed: the vault's answer was lost. Call
+    /// <see cref="VaultClient.RefreshAsync"/>, and look before you repeat the operation.
+    /// </summary>
+    public bool MayHaveChanged { get; private init; }
+
+    /// <summary>
+    /// Whether only some parts of the operation failed, and all others succeeded. The message names those that failed. False if the
+    /// operation ended before its last part.
+    /// </summary>
+    public bool IsPartial { get; private init; }
 
     /// <summary>Why the vault refused; null if it did not.</summary>
     internal RefusalReason? Reason { get; private init; }
@@ -76,6 +94,20 @@ public sealed class VaultException : Exception
         return new VaultException(MeaningOf(outcome), message, failure) { Reason = outcome.Refusal?.Reason };
     }
 
+    /// <summary>Explains which parts of an operation failed. The others succeeded.</summary>
+    /// <param name="what">What did not happen, such as "not stored".</param>
+    /// <param name="failures">The parts.</param>
+    internal static VaultException OfSome(string what, IReadOnlyList<(string Name, VaultException Reason)> failures)
+    {
+        string names = string.Join("; ", failures.Take(MostNames).Select(failure => $"{failure.Name} ({failure.Reason.Message})"));
+        string others = failures.Count > MostNames ? $"; and {failures.Count - MostNames} more" : "";
+        return new VaultException(failures[0].Reason.Failure, $"{what}: {names}{others}", failures[0].Reason) { IsPartial = true };
+    }
+
+    /// <summary>Explains that nobody knows whether the vault has applied a Change.</summary>
+    internal static VaultException Unknown(VaultException failure) =>
+        new(failure.Failure, $"{failure.Message}; it may have made the change all the same", failure) { MayHaveChanged = true };
+
     /// <summary>Explains that an object from the vault is malformed or wrong.</summary>
     internal static VaultException Of(VaultFormatException wrong) =>
         new(VaultFailure.Untrustworthy, $"the vault shows something wrong: {wrong.Message}", wrong);
@@ -88,6 +120,7 @@ public sealed class VaultException : Exception
                 RefusalReason.Overloaded or RefusalReason.StorageUnavailable => VaultFailure.Unavailable,
                 RefusalReason.RecordNotFound => VaultFailure.NotFound,
                 RefusalReason.NotGranted or RefusalReason.GrantEnded => VaultFailure.GrantEnded,
+                RefusalReason.Changed => VaultFailure.Contended,
                 RefusalReason.TooLarge or RefusalReason.QuotaExceeded => VaultFailure.TooLarge,
                 _ => VaultFailure.Refused,
             };

@@ -1,8 +1,6 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography.X509Certificates;
 using Custodian.Client;
-using Custodian.Protocol;
-using Custodian.Vault.Protocol;
 
 namespace Custodian.Vault;
 

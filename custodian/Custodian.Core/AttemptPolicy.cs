@@ -1,5 +1,3 @@
-using Custodian.Protocol;
-
 namespace Custodian.Core;
 
 /// <summary>The delays between attempts at a record until the next Confirm (protocol.md section 11).</summary>

@@ -1,7 +1,3 @@
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Protocol.Wire;
-
 namespace Custodian.Core;
 
 /// <summary>Makes audit events from records.</summary>
@@ -11,6 +7,12 @@ internal static class AuditEvents
     {
         internal static AuditEvent Of(AuditKind kind, StoredRecord record, AttemptId? attempt = null) =>
             new(kind, record.Id, record.Header.Generation, attempt, record.AttemptsUsed);
+
+        /// <summary>An event about a whole account. It names the newest record, if there is one.</summary>
+        internal static AuditEvent OfAccount(AuditKind kind, Account account) =>
+            account.Records.MaxBy(r => r.Header.Generation) is { } newest
+                ? Of(kind, newest)
+                : new AuditEvent(kind, default, account.HighestGeneration, null, 0);
     }
 }
 

@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using Custodian.Protocol;
-using Custodian.Protocol.Wire;
 
 namespace Custodian.Core;
 

@@ -1,5 +1,3 @@
-using Custodian.Protocol;
-
 namespace Custodian.Core;
 
 /// <summary>Why a record was destroyed. The values are stored: never renumber.</summary>

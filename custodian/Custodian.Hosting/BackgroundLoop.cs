@@ -13,7 +13,6 @@ internal sealed partial class BackgroundLoop : IAsyncDisposable
     private readonly Task _running;
 
     /// <param name="turn">Waits until there is work, and does it. The token is cancelled when the loop is disposed.</param>
-    /// <param name="logger">Takes unforeseen failures.</param>
     internal BackgroundLoop(Func<CancellationToken, Task> turn, ILogger logger)
     {
         (_turn, _logger) = (turn, logger);

@@ -21,11 +21,9 @@ internal static class BareServer
     }
 
     /// <summary>Starts to take connections.</summary>
-    /// <param name="app">The server.</param>
-    /// <param name="listen">Its address.</param>
     /// <param name="cancellation">Gives up the start.</param>
     /// <param name="setting">The setting that has the address, for messages.</param>
-    /// <exception cref="StartException">The server cannot listen there.</exception>
+    /// <exception cref="OperatorException">The server cannot listen there.</exception>
     internal static async Task ListenAsync(WebApplication app, IPEndPoint listen, CancellationToken cancellation, string setting = "listen")
     {
         try
@@ -34,11 +32,14 @@ internal static class BareServer
         }
         catch (IOException taken) when (taken.InnerException is AddressInUseException)
         {
-            throw new StartException($"another process listens at {listen}; name another address as '{setting}', or stop it", taken);
+            throw new OperatorException(
+                $"another process listens at {listen}; name another address as '{setting}', or stop it",
+                inner: taken
+            );
         }
         catch (SocketException failure)
         {
-            throw new StartException($"listening at {listen} is not possible: {failure.Message}; check '{setting}'", failure);
+            throw new OperatorException($"listening at {listen} is not possible: {failure.Message}; check '{setting}'", inner: failure);
         }
     }
 

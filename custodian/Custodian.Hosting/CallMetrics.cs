@@ -29,7 +29,8 @@ internal sealed class CallMetrics
         _overloads = meter.CreateCounter<long>(
             "custodian.overloads",
             "{call}",
-            "Calls that met a limit, by which: address, account, account_writes, issuer, calls, address_calls, account_hsm_calls, hsm or store."
+            "Calls that met a limit, by which: address, account, account_writes, issuer, calls, address_calls, account_calls, "
+                + "plain_calls, account_hsm_calls, hsm or store."
         );
     }
 

@@ -1,5 +1,3 @@
-using Custodian.Protocol;
-
 namespace Custodian.Hosting;
 
 /// <summary>The caller's identity, from the verified token and never from the request (protocol.md section 3).</summary>

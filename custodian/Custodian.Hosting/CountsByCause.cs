@@ -12,10 +12,8 @@ internal sealed class CountsByCause
     private readonly ConcurrentDictionary<string, long> _counts;
 
     /// <param name="meter">The meter of the counter.</param>
-    /// <param name="name">Its name.</param>
     /// <param name="unit">The unit, in braces, such as <c>{process}</c>.</param>
     /// <param name="description">The description of the counter.</param>
-    /// <param name="causes">All possible causes.</param>
     internal CountsByCause(Meter meter, string name, string unit, string description, IEnumerable<string> causes)
     {
         _counts = new ConcurrentDictionary<string, long>(causes.Select(cause => KeyValuePair.Create(cause, 0L)));

@@ -11,7 +11,6 @@ namespace Custodian.Hosting;
 /// Compares the content, and not the time and length. The time of a symbolic link does not change with its target, and new content is often
 /// as long as the old. Reading a small file takes about 10 µs. Only a digest is kept, since a file may hold a private key.
 /// </remarks>
-/// <param name="paths">The files.</param>
 /// <param name="parse">Makes the value from the contents of the files, in their order.</param>
 /// <param name="initial">The value until there is a good one.</param>
 /// <param name="report">Gets the reason if the files give no value; once for each content.</param>

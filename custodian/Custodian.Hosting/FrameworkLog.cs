@@ -3,8 +3,8 @@ using System.Collections.Concurrent;
 namespace Custodian.Hosting;
 
 /// <summary>
-/// Writes each kind of line of the framework once a second at most, and says in the next one how many were left out. Kestrel and the token
-/// handler write a line for each connection or call that goes wrong, so anybody could fill the disk without a token.
+/// Writes each kind of line of the framework once a second at most, and says in the next one how many were left out. Kestrel writes
+/// a line for each connection that goes wrong, so anybody could fill the disk without a token.
 /// </summary>
 /// <remarks>Does not limit the lines of Custodian's own code, because that code limits them itself.</remarks>
 internal sealed class FrameworkLog(ILoggerProvider console, TimeProvider time) : ILoggerProvider, ISupportExternalScope
@@ -13,17 +13,14 @@ internal sealed class FrameworkLog(ILoggerProvider console, TimeProvider time) :
 
     private readonly ConcurrentDictionary<(string Category, EventId Event), Throttle> _kinds = [];
 
-    /// <inheritdoc/>
     public ILogger CreateLogger(string categoryName) =>
         categoryName.StartsWith(Own, StringComparison.OrdinalIgnoreCase)
             ? console.CreateLogger(categoryName)
             : new Throttled(console.CreateLogger(categoryName), kind => _kinds.GetOrAdd((categoryName, kind), _ => new Throttle(time)));
 
-    /// <inheritdoc/>
     public void SetScopeProvider(IExternalScopeProvider scopeProvider) =>
         (console as ISupportExternalScope)?.SetScopeProvider(scopeProvider);
 
-    /// <inheritdoc/>
     public void Dispose() => console.Dispose();
 
     private sealed class Throttled(ILogger log, Func<EventId, Throttle> throttleOf) : ILogger

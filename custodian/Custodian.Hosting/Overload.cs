@@ -1,5 +1,3 @@
-using Custodian.Protocol;
-
 namespace Custodian.Hosting;
 
 /// <summary>OVERLOADED: no place in time, nothing charged (protocol.md section 11).</summary>

@@ -7,6 +7,17 @@ internal sealed class ReadyFile : IDisposable
 
     private ReadyFile(string? path) => _path = path;
 
+    /// <summary>
+    /// Deletes the file that a crash of the last process left. Otherwise a script would not wait until this one serves.
+    /// </summary>
+    internal static void Forget(string? path)
+    {
+        if (path is not null)
+        {
+            File.Delete(path);
+        }
+    }
+
     internal static ReadyFile Write(string? path, string address)
     {
         if (path is not null)
@@ -19,11 +30,5 @@ internal sealed class ReadyFile : IDisposable
         return new ReadyFile(path);
     }
 
-    public void Dispose()
-    {
-        if (_path is not null)
-        {
-            File.Delete(_path);
-        }
-    }
+    public void Dispose() => Forget(_path);
 }

@@ -1,7 +1,7 @@
 namespace Custodian.Pkcs11;
 
 /// <summary>How <see cref="IHsm.AdoptAsync"/> ended.</summary>
-public enum AdoptOutcome
+internal enum AdoptOutcome
 {
     /// <summary>The record's secret part is sealed.</summary>
     Adopted,
@@ -17,6 +17,5 @@ public enum AdoptOutcome
 }
 
 /// <summary>The answer of <see cref="IHsm.AdoptAsync"/>.</summary>
-/// <param name="Outcome">How it ended.</param>
 /// <param name="SealedRecord">The record's secret part: wrapped k, its public point, the masked share. Null unless adopted.</param>
-public sealed record AdoptedKey(AdoptOutcome Outcome, byte[]? SealedRecord);
+internal sealed record AdoptedKey(AdoptOutcome Outcome, byte[]? SealedRecord);

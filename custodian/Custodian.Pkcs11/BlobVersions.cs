@@ -5,14 +5,13 @@ namespace Custodian.Pkcs11;
 /// <summary>The key versions that a sealed blob names. Everybody can read them. They are authenticated when the blob is opened.</summary>
 /// <param name="Seal">The seal key's version.</param>
 /// <param name="Wrap">The wrap key's version; null if the blob holds no wrapped key, as at a node that evaluates in memory.</param>
-public readonly record struct BlobVersions(uint Seal, uint? Wrap)
+internal readonly record struct BlobVersions(uint Seal, uint? Wrap)
 {
     /// <summary>How many bytes of a blob are enough for <see cref="TryRead"/>.</summary>
     public const int HeaderLength = BlobHeader.MaxLength;
 
     /// <summary>Reads the versions without opening the blob.</summary>
     /// <param name="blob">The blob, or its first <see cref="HeaderLength"/> bytes.</param>
-    /// <param name="versions">The versions.</param>
     /// <returns>False if no blob begins with these bytes.</returns>
     public static bool TryRead(ReadOnlySpan<byte> blob, out BlobVersions versions)
     {

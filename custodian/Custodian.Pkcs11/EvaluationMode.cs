@@ -19,18 +19,16 @@ public enum EvaluationMode : byte
 }
 
 /// <summary>Lists, names and reads the modes.</summary>
-public static class EvaluationModes
+internal static class EvaluationModes
 {
     /// <summary>All modes.</summary>
     public static IReadOnlyList<EvaluationMode> All { get; } = [EvaluationMode.Hsm, EvaluationMode.Memory];
 
     /// <summary>The mode in words, as in "this node evaluates …".</summary>
-    /// <param name="mode">The mode.</param>
     public static string Words(this EvaluationMode mode) => mode == EvaluationMode.Memory ? "in memory" : "in the HSM";
 
     /// <summary>Reads the mode that a sealed blob names. It is authentic only once the blob has opened.</summary>
     /// <param name="blob">The blob, or its first bytes.</param>
-    /// <param name="mode">The mode.</param>
     /// <returns>False if no blob begins with these bytes.</returns>
     public static bool TryRead(ReadOnlySpan<byte> blob, out EvaluationMode mode)
     {

@@ -4,7 +4,7 @@ namespace Custodian.Pkcs11;
 /// A place for one operation of an <see cref="IHsm"/>, from <see cref="IHsm.AdmitAsync"/>. Disposing it gives the place back. If its
 /// operation still runs then, the end of the operation gives the place back.
 /// </summary>
-public sealed class HsmAdmission : IDisposable
+internal sealed class HsmAdmission : IDisposable
 {
     private readonly object owner;
     private readonly Action release;

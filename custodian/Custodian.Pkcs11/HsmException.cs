@@ -1,24 +1,17 @@
 namespace Custodian.Pkcs11;
 
 /// <summary>A failed operation of the HSM. It contains no PIN, no key and no data of the request.</summary>
-public sealed class HsmException : Exception
+/// <param name="message">A description of the failure, without secrets.</param>
+internal sealed class HsmException(
+    HsmErrorClass @class,
+    ulong returnValue,
+    string function,
+    string message,
+    Exception? innerException = null
+) : Exception(message, innerException)
 {
-    /// <summary>A failure that the module reported.</summary>
-    /// <param name="class">The class of the failure.</param>
-    /// <param name="returnValue">The CK_RV; 0 if the failure was found outside a call.</param>
-    /// <param name="function">The PKCS#11 function, or the check that failed.</param>
-    /// <param name="message">A description of the failure, without secrets.</param>
-    /// <param name="innerException">The exception that caused this one; null if there is none.</param>
-    public HsmException(HsmErrorClass @class, ulong returnValue, string function, string message, Exception? innerException = null)
-        : base(message, innerException)
-    {
-        Class = @class;
-        ReturnValue = returnValue;
-        Function = function;
-    }
-
     /// <summary>The class of the failure. It tells the caller whether a retry can help.</summary>
-    public HsmErrorClass Class { get; }
+    public HsmErrorClass Class { get; } = @class;
 
     /// <summary>Whether the same call may succeed without any repair.</summary>
     public bool IsTransient => Class is HsmErrorClass.Session or HsmErrorClass.Login or HsmErrorClass.Handle;
@@ -35,10 +28,10 @@ public sealed class HsmException : Exception
     public bool IsOfAmbiguousToken => Function == Keys.TokenChoice.Check;
 
     /// <summary>The module's CK_RV; 0 if the failure was found outside a call.</summary>
-    public ulong ReturnValue { get; }
+    public ulong ReturnValue { get; } = returnValue;
 
     /// <summary>The PKCS#11 function that failed, or the name of the check.</summary>
-    public string Function { get; }
+    public string Function { get; } = function;
 
     /// <summary>Whether a blob belongs to a node of the other evaluation mode.</summary>
     public bool IsOfOtherMode => Function == Sealing.SealedBlob.ModeCheck;

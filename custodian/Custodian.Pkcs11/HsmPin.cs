@@ -1,7 +1,7 @@
 namespace Custodian.Pkcs11;
 
 /// <summary>A token's PIN, in memory of its own that is in no core dump. Dispose zeroes it. Prints as <c>[secret]</c>.</summary>
-public sealed unsafe class HsmPin : IDisposable
+internal sealed unsafe class HsmPin : IDisposable
 {
     private readonly nint page;
     private readonly int length;

@@ -14,7 +14,7 @@ namespace Custodian.Pkcs11;
 /// <para><c>aad</c> is the caller's context, of any length. It must be unambiguous. A blob opens only with the aad that it was sealed with,
 /// and only for its own purpose: a prepared key does not open as a record, nor as a secret of <see cref="SealAsync"/>.</para>
 /// </remarks>
-public interface IHsm : IAsyncDisposable
+internal interface IHsm : IAsyncDisposable
 {
     /// <summary>Reserves a place for one operation. Disposing the admission gives the place back.</summary>
     /// <param name="cancellationToken">Ends the wait.</param>
@@ -23,7 +23,6 @@ public interface IHsm : IAsyncDisposable
     ValueTask<HsmAdmission?> AdmitAsync(CancellationToken cancellationToken);
 
     /// <summary>Makes a new P-256 key k and evaluates it at a point. Nothing stays in the HSM.</summary>
-    /// <param name="admission">An unused admission of this HSM.</param>
     /// <param name="point">65 bytes, 04 || X || Y, already checked to be on the curve.</param>
     /// <param name="expiresUnixMs">The Unix time in milliseconds from which <see cref="AdoptAsync"/> refuses the sealed key.</param>
     /// <param name="aad">The context that <see cref="AdoptAsync"/> must name again.</param>
@@ -33,7 +32,6 @@ public interface IHsm : IAsyncDisposable
     /// Opens a sealed key, and seals it together with the masked share as the secret part of the stored record. Before that, it checks that
     /// the wrap key unwraps it; in memory, nothing is wrapped.
     /// </summary>
-    /// <param name="admission">An unused admission of this HSM.</param>
     /// <param name="sealedKey">The bytes that the client sent back as the answer of <see cref="PrepareAsync"/>. They can be
     /// anything.</param>
     /// <param name="nowUnixMs">The present time, to compare with the key's expiry.</param>
@@ -51,7 +49,6 @@ public interface IHsm : IAsyncDisposable
     );
 
     /// <summary>Evaluates a record's key at a point. This takes one open, one unwrap and one derive; in memory one open.</summary>
-    /// <param name="admission">An unused admission of this HSM.</param>
     /// <param name="sealedRecord">A blob that <see cref="AdoptAsync"/> made.</param>
     /// <param name="aad">The context that it was sealed with.</param>
     /// <param name="point">65 bytes, 04 || X || Y, already checked to be on the curve.</param>
@@ -67,7 +64,6 @@ public interface IHsm : IAsyncDisposable
     /// Seals a record's secret part, or one of the node's own secrets, again with the newest seal key. The content stays in the HSM's
     /// process. A record's key stays wrapped with its wrap key.
     /// </summary>
-    /// <param name="admission">An unused admission of this HSM.</param>
     /// <param name="sealedBlob">A blob that <see cref="AdoptAsync"/>, <see cref="SealAsync"/> or this method made.</param>
     /// <param name="aad">The context that it was sealed with. The new blob has the same.</param>
     /// <returns>The new blob, which was opened once as a check. The same bytes if they have the newest key already.</returns>
@@ -80,7 +76,6 @@ public interface IHsm : IAsyncDisposable
     ValueTask<byte[]> SealAsync(ReadOnlyMemory<byte> plaintext, ReadOnlyMemory<byte> aad);
 
     /// <summary>Opens a blob of <see cref="SealAsync"/>. The returned array is pinned, and the caller zeroes it.</summary>
-    /// <param name="sealedBlob">The blob.</param>
     /// <param name="aad">The context that it was sealed with.</param>
     /// <exception cref="HsmException">The blob does not open with this aad: class <see cref="HsmErrorClass.Data"/>.</exception>
     ValueTask<byte[]> OpenAsync(ReadOnlyMemory<byte> sealedBlob, ReadOnlyMemory<byte> aad);

@@ -4,7 +4,7 @@ namespace Custodian.Pkcs11;
 /// <param name="Fit">All usable keys in the token, whoever made them, by purpose and version. The node can open data that was sealed with
 /// any of them. An audit key is here only with both halves. A node that evaluates in memory has no wrap keys.</param>
 /// <param name="InUse">The keys for new data and signatures, one for each purpose; empty if no keys were authorised.</param>
-public sealed record KeyInventory(IReadOnlyList<TokenKey> Fit, IReadOnlyList<TokenKey> InUse)
+internal sealed record KeyInventory(IReadOnlyList<TokenKey> Fit, IReadOnlyList<TokenKey> InUse)
 {
     /// <summary>Keys with a label of the node's that are not used, and why. There are at most some dozens.</summary>
     public IReadOnlyList<UnusedKey> Unused { get; init; } = [];
@@ -14,18 +14,15 @@ public sealed record KeyInventory(IReadOnlyList<TokenKey> Fit, IReadOnlyList<Tok
     public ReadOnlyMemory<byte> SigningPoint => Convert.FromHexString(Used(KeyPurpose.Audit).Identity);
 
     /// <summary>The key for new data.</summary>
-    /// <param name="purpose">The purpose of the key.</param>
     /// <exception cref="InvalidOperationException">There is none.</exception>
     public TokenKey Used(KeyPurpose purpose) =>
         InUse.FirstOrDefault(key => key.Purpose == purpose) ?? throw new InvalidOperationException($"No {purpose} key is in use.");
 
     /// <summary>The version of the key for new data.</summary>
-    /// <param name="purpose">The purpose of the key.</param>
     /// <exception cref="InvalidOperationException">There is none.</exception>
     public uint Newest(KeyPurpose purpose) => Used(purpose).Version;
 
     /// <summary>The usable versions of a purpose, from the oldest to the newest.</summary>
-    /// <param name="purpose">The purpose.</param>
     public IReadOnlyList<uint> Of(KeyPurpose purpose) =>
         [.. Fit.Where(key => key.Purpose == purpose).Select(key => key.Version).Distinct().Order()];
 

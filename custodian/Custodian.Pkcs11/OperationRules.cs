@@ -1,4 +1,3 @@
-using Custodian.Pkcs11.Binding;
 using Custodian.Pkcs11.Sealing;
 
 namespace Custodian.Pkcs11;

@@ -1,7 +1,5 @@
-using Custodian.Pkcs11.Binding;
 using Custodian.Pkcs11.Isolation.Host;
-using Custodian.Pkcs11.Keys;
-using Custodian.Pkcs11.Sessions;
+using Custodian.Pkcs11.Operations;
 
 namespace Custodian.Pkcs11;
 
@@ -11,18 +9,16 @@ namespace Custodian.Pkcs11;
 /// </summary>
 /// <remarks>After a failure of class <see cref="HsmErrorClass.Fatal"/>, dispose it, wait, and open another one. Disposing waits for running
 /// operations. The last user in this process also finalises the module, which brings back vanished tokens and restarted devices.</remarks>
-public sealed class Pkcs11Hsm : IHsm
+internal sealed class Pkcs11Hsm : Hsm
 {
     private readonly KeyRing ring;
     private readonly SessionPool pool;
-    private readonly AdmissionGate gate;
-    private int disposed;
 
     private Pkcs11Hsm(Pkcs11HsmOptions options)
+        : base(options)
     {
         ring = KeyRing.Open(options);
         pool = new SessionPool(ring, options.Sessions);
-        gate = new AdmissionGate(options);
     }
 
     /// <summary>The token in use.</summary>
@@ -44,7 +40,6 @@ public sealed class Pkcs11Hsm : IHsm
     /// <exception cref="PlatformNotSupportedException">Not 64-bit Linux.</exception>
     public static Task<Pkcs11Hsm> OpenAsync(Pkcs11HsmOptions options, CancellationToken cancellationToken)
     {
-        ArgumentNullException.ThrowIfNull(options);
         options.Validate();
         if (options.Evaluation == EvaluationMode.Memory)
         {
@@ -53,105 +48,15 @@ public sealed class Pkcs11Hsm : IHsm
         return Task.Run(() => ReturnValue.Guard(() => new Pkcs11Hsm(options)), cancellationToken);
     }
 
-    /// <inheritdoc/>
-    public ValueTask<HsmAdmission?> AdmitAsync(CancellationToken cancellationToken)
-    {
-        ObjectDisposedException.ThrowIf(Volatile.Read(ref disposed) != 0, this);
-        return gate.EnterAsync(this, cancellationToken);
-    }
-
-    /// <inheritdoc/>
-    public ValueTask<PreparedKey> PrepareAsync(
-        HsmAdmission admission,
-        ReadOnlyMemory<byte> point,
-        long expiresUnixMs,
-        ReadOnlyMemory<byte> aad
-    )
-    {
-        OperationRules.RequirePoint(point);
-        return RunAsync(admission, HsmOperations.Prepare(point, expiresUnixMs, aad));
-    }
-
-    /// <inheritdoc/>
-    public ValueTask<AdoptedKey> AdoptAsync(
-        HsmAdmission admission,
-        ReadOnlyMemory<byte> sealedKey,
-        long nowUnixMs,
-        ReadOnlyMemory<byte> prepareAad,
-        ReadOnlyMemory<byte> maskedShare,
-        ReadOnlyMemory<byte> recordAad
-    )
-    {
-        OperationRules.RequireMaskedShare(maskedShare);
-        return RunAsync(admission, HsmOperations.Adopt(sealedKey, nowUnixMs, prepareAad, maskedShare, recordAad));
-    }
-
-    /// <inheritdoc/>
-    public ValueTask<Evaluation> EvaluateAsync(
-        HsmAdmission admission,
-        ReadOnlyMemory<byte> sealedRecord,
-        ReadOnlyMemory<byte> aad,
-        ReadOnlyMemory<byte> point
-    )
-    {
-        OperationRules.RequirePoint(point);
-        return RunAsync(admission, HsmOperations.Evaluate(sealedRecord, aad, point));
-    }
-
-    /// <inheritdoc/>
-    public ValueTask<byte[]> ResealAsync(HsmAdmission admission, ReadOnlyMemory<byte> sealedBlob, ReadOnlyMemory<byte> aad) =>
-        RunAsync(admission, HsmOperations.Reseal(sealedBlob, aad));
-
-    /// <inheritdoc/>
-    public ValueTask<byte[]> SealAsync(ReadOnlyMemory<byte> plaintext, ReadOnlyMemory<byte> aad)
-    {
-        OperationRules.RequirePlaintext(plaintext);
-        return new(pool.RunAsync(HsmOperations.Seal(plaintext, aad)));
-    }
-
-    /// <inheritdoc/>
-    public ValueTask<byte[]> OpenAsync(ReadOnlyMemory<byte> sealedBlob, ReadOnlyMemory<byte> aad) =>
-        new(pool.RunAsync(HsmOperations.Open(sealedBlob, aad)));
-
-    /// <inheritdoc/>
-    public ValueTask<HsmSignature> SignAsync(ReadOnlyMemory<byte> message, uint version = 0) =>
-        new(pool.RunAsync(HsmOperations.Sign(message, version)));
-
-    /// <inheritdoc/>
-    public ValueTask<KeyInventory> RefreshKeysAsync(IReadOnlyList<TokenKey>? authorised = null) =>
-        new(pool.RunAsync(HsmOperations.RefreshKeys(authorised)));
-
-    /// <inheritdoc/>
-    public ValueTask ProbeAsync(CancellationToken cancellationToken) =>
-        new(pool.RunAsync(HsmOperations.Probe()).WaitAsync(cancellationToken));
-
     /// <summary>Runs work that needs no admission. The work handles its own result.</summary>
     /// <exception cref="ObjectDisposedException">The HSM was closed.</exception>
     internal void Post(IHsmWork work) => pool.Add(work);
 
-    /// <summary>Waits for running operations, logs out, and lets go of the module.</summary>
-    public async ValueTask DisposeAsync()
+    protected override Task<T> StartAsync<T>(HsmOperation<T> operation) => pool.RunAsync(operation.Run);
+
+    protected override async ValueTask CloseAsync()
     {
-        if (Interlocked.Exchange(ref disposed, 1) != 0)
-        {
-            return;
-        }
-        gate.Close();
         await pool.DisposeAsync().ConfigureAwait(false);
         ring.Dispose();
-    }
-
-    private async ValueTask<T> RunAsync<T>(HsmAdmission admission, HsmOperation<T> operation)
-    {
-        ArgumentNullException.ThrowIfNull(admission);
-        admission.Begin(this);
-        try
-        {
-            return await pool.RunAsync(operation).ConfigureAwait(false);
-        }
-        finally
-        {
-            admission.End();
-        }
     }
 }

@@ -1,7 +1,7 @@
 namespace Custodian.Pkcs11;
 
 /// <summary>The token, and how many operations it gets. Immutable.</summary>
-public sealed class Pkcs11HsmOptions
+internal sealed class Pkcs11HsmOptions
 {
     /// <summary>Absolute path of the PKCS#11 module, for example <c>/usr/lib/softhsm/libsofthsm2.so</c>.</summary>
     public required string ModulePath { get; init; }
@@ -30,8 +30,8 @@ public sealed class Pkcs11HsmOptions
     public string? ModuleParameters { get; init; }
 
     /// <summary>
-    /// Where records' keys are evaluated. The node's database names the mode that the node was made for. Default in the HSM. Keys and blobs
-    /// of one mode cannot be used in the other.
+    /// Whether records' keys are evaluated in the HSM or in memory. The node's database names the mode that the node was made for. Default
+    /// in the HSM. Keys and blobs of one mode cannot be used in the other.
     /// </summary>
     public EvaluationMode Evaluation { get; init; } = EvaluationMode.Hsm;
 

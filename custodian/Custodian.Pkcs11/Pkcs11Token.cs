@@ -1,15 +1,11 @@
 using System.Text;
-using Custodian.Pkcs11.Binding;
-using Custodian.Pkcs11.Keys;
-using Net.Pkcs11Interop.Common;
 
 namespace Custodian.Pkcs11;
 
 /// <summary>Lists a module's tokens, and makes a new one in a free slot.</summary>
-public static class Pkcs11Token
+internal static class Pkcs11Token
 {
     /// <summary>All tokens that the module shows, and its free slots.</summary>
-    /// <param name="modulePath">Absolute path of the module.</param>
     /// <param name="moduleParameters">As <see cref="Pkcs11HsmOptions.ModuleParameters"/>.</param>
     /// <exception cref="HsmException">The module does not load or does not initialise.</exception>
     public static IReadOnlyList<TokenDescription> List(string modulePath, string? moduleParameters = null) =>
@@ -21,17 +17,13 @@ public static class Pkcs11Token
 
     /// <summary>Initialises a token in a free slot and sets its user PIN. Never touches a token that was initialised before.</summary>
     /// <remarks>A crash can leave a token with this label, but without a user PIN. Remove it with the module's own tools.</remarks>
-    /// <param name="modulePath">Absolute path of the module.</param>
     /// <param name="label">1 to 32 bytes of UTF-8. No other token of the module may have it.</param>
     /// <param name="securityOfficerPin">The security officer's PIN. The node never needs it again.</param>
-    /// <param name="userPin">The PIN that the node logs in with.</param>
     /// <returns>The token, with its new serial number.</returns>
     /// <exception cref="ArgumentException">The label is of the wrong length, or another token bears it.</exception>
     /// <exception cref="HsmException">No slot is free, or the module refused (class Pin: a PIN's length).</exception>
     public static TokenDescription Initialise(string modulePath, string label, HsmPin securityOfficerPin, HsmPin userPin)
     {
-        ArgumentNullException.ThrowIfNull(securityOfficerPin);
-        ArgumentNullException.ThrowIfNull(userPin);
         if (Encoding.UTF8.GetByteCount(label) is 0 or > 32)
         {
             throw new ArgumentException("A token's label is 1 to 32 bytes.", nameof(label));

@@ -2,8 +2,5 @@ namespace Custodian.Pkcs11;
 
 /// <summary>A token as its module describes it, without padding.</summary>
 /// <param name="Label">The label; empty if the token is not initialised.</param>
-/// <param name="Serial">The serial number.</param>
-/// <param name="Manufacturer">The maker.</param>
-/// <param name="Model">The model.</param>
 /// <param name="Initialised">Whether it is initialised. If not, it is a free slot.</param>
-public sealed record TokenDescription(string Label, string Serial, string Manufacturer, string Model, bool Initialised);
+internal sealed record TokenDescription(string Label, string Serial, string Manufacturer, string Model, bool Initialised);

@@ -4,12 +4,9 @@ namespace Custodian.Pkcs11;
 /// A key in a token. Its identity distinguishes it from others with the same label, because anybody who reaches a token can make keys there
 /// with any label.
 /// </summary>
-/// <param name="Purpose">The purpose.</param>
-/// <param name="Version">The version.</param>
 /// <param name="Identity">In hexadecimal: for a seal or wrap key its random CKA_ID, for an audit key its public point.</param>
-public sealed record TokenKey(KeyPurpose Purpose, uint Version, string Identity);
+internal sealed record TokenKey(KeyPurpose Purpose, uint Version, string Identity);
 
 /// <summary>A key with a label of the node's that the node does not use, or not for new data.</summary>
-/// <param name="Label">Its label.</param>
 /// <param name="Why">The reason, in words for an operator.</param>
-public sealed record UnusedKey(string Label, string Why);
+internal sealed record UnusedKey(string Label, string Why);

@@ -1,10 +1,7 @@
-using Custodian.Pkcs11.Binding;
-using Custodian.Pkcs11.Keys;
-
 namespace Custodian.Pkcs11;
 
 /// <summary>Makes, finds and destroys the node's keys in a token. The node may serve meanwhile.</summary>
-public static class TokenKeys
+internal static class TokenKeys
 {
     /// <summary>
     /// Makes <c>custodian/seal/1</c> (AES-256, encrypt and decrypt only), <c>custodian/wrap/1</c> (AES-256, wrap and unwrap only, what it
@@ -20,12 +17,8 @@ public static class TokenKeys
     /// made.</exception>
     /// <exception cref="HsmException">The token is missing, the PIN was refused, or the module does not make such keys.</exception>
     /// <exception cref="InvalidOperationException">This process uses the token already.</exception>
-    public static Task<IReadOnlyList<TokenKeyDescription>> CreateAsync(Pkcs11HsmOptions options, CancellationToken cancellationToken)
-    {
-        ArgumentNullException.ThrowIfNull(options);
-        options.Validate();
-        return Task.Run(() => Create(options), cancellationToken);
-    }
+    public static Task<IReadOnlyList<TokenKeyDescription>> CreateAsync(Pkcs11HsmOptions options, CancellationToken cancellationToken) =>
+        RunAsync(options, connection => Create(connection, options.Evaluation), cancellationToken);
 
     /// <summary>The labels of the first version of all keys.</summary>
     public static IReadOnlyList<string> Labels { get; } =
@@ -47,24 +40,16 @@ public static class TokenKeys
     /// <param name="cancellationToken">Checked before the module is touched.</param>
     /// <exception cref="HsmException">The token is missing, or the PIN was refused.</exception>
     /// <exception cref="InvalidOperationException">This process uses the token already.</exception>
-    public static Task<IReadOnlyList<string>> FindAsync(Pkcs11HsmOptions options, CancellationToken cancellationToken)
-    {
-        ArgumentNullException.ThrowIfNull(options);
-        options.Validate();
-        return Task.Run(() => OfTheModule(options, connection => KeyFinder.Present(connection.Anchor)), cancellationToken);
-    }
+    public static Task<IReadOnlyList<string>> FindAsync(Pkcs11HsmOptions options, CancellationToken cancellationToken) =>
+        RunAsync(options, connection => KeyFinder.Present(connection.Anchor), cancellationToken);
 
     /// <summary>All keys in a token with the node's labels: the usable ones, and why the others are not.</summary>
     /// <param name="options">The token. Sessions and admissions do not matter.</param>
     /// <param name="cancellationToken">Checked before the module is touched.</param>
     /// <exception cref="HsmException">The token is missing, has no usable seal or wrap key, or refused the PIN.</exception>
     /// <exception cref="InvalidOperationException">This process uses the token already.</exception>
-    public static Task<KeyInventory> ReadAsync(Pkcs11HsmOptions options, CancellationToken cancellationToken)
-    {
-        ArgumentNullException.ThrowIfNull(options);
-        options.Validate();
-        return Task.Run(() => OfTheModule(options, connection => KeysOf(connection, options.Evaluation).Inventory), cancellationToken);
-    }
+    public static Task<KeyInventory> ReadAsync(Pkcs11HsmOptions options, CancellationToken cancellationToken) =>
+        RunAsync(options, connection => KeyFinder.Find(connection, options.Evaluation, authorised: null).Inventory, cancellationToken);
 
     /// <summary>
     /// Makes the next version of a key. The node uses it for new data after the caller has added <see cref="TokenKeyDescription.Key"/> to
@@ -73,7 +58,6 @@ public static class TokenKeys
     /// <remarks>A crash before the key is on the list leaves an unused key, or a part of one. The next call makes another
     /// version.</remarks>
     /// <param name="options">The token and its authorised keys. Sessions and admissions do not matter.</param>
-    /// <param name="purpose">The purpose of the key.</param>
     /// <param name="above">The new version is above this one and above every authorised one, and no label in the token has it. So a version
     /// that ever sealed a record is never made again.</param>
     /// <param name="cancellationToken">Checked before the module is touched.</param>
@@ -88,13 +72,11 @@ public static class TokenKeys
         CancellationToken cancellationToken
     )
     {
-        ArgumentNullException.ThrowIfNull(options);
-        options.Validate();
         if (!TokenKeyNames.PurposesOf(options.Evaluation).Contains(purpose))
         {
             throw new ArgumentException("A node that evaluates in memory has no wrap key.", nameof(purpose));
         }
-        return Task.Run(() => OfTheModule(options, connection => Rotate(connection, options, purpose, above)), cancellationToken);
+        return RunAsync(options, connection => Rotate(connection, options, purpose, above), cancellationToken);
     }
 
     /// <summary>
@@ -102,46 +84,31 @@ public static class TokenKeys
     /// must make sure that no data needs it.
     /// </summary>
     /// <param name="options">The token and its authorised keys. Sessions and admissions do not matter.</param>
-    /// <param name="key">The key.</param>
     /// <param name="cancellationToken">Checked before the module is touched.</param>
     /// <exception cref="ArgumentException">The key is not there, or cannot be distinguished from another; or there is no newer authorised
     /// key.</exception>
     /// <exception cref="HsmException">The token is missing or lacks keys, the PIN was refused, or the module does not destroy
     /// it.</exception>
     /// <exception cref="InvalidOperationException">This process uses the token already.</exception>
-    public static Task RetireAsync(Pkcs11HsmOptions options, TokenKey key, CancellationToken cancellationToken)
-    {
-        ArgumentNullException.ThrowIfNull(options);
-        ArgumentNullException.ThrowIfNull(key);
-        options.Validate();
-        return Task.Run(() => OfTheModule(options, connection => Retire(connection, options, key)), cancellationToken);
-    }
+    public static Task RetireAsync(Pkcs11HsmOptions options, TokenKey key, CancellationToken cancellationToken) =>
+        RunAsync(options, connection => Retire(connection, options, key), cancellationToken);
 
-    /// <summary>The label of a version of a key.</summary>
-    /// <param name="purpose">The purpose of the key.</param>
-    /// <param name="version">The version.</param>
     public static string LabelOf(KeyPurpose purpose, uint version) => TokenKeyNames.Of(purpose, version);
 
-    /// <summary>The label of a key.</summary>
-    /// <param name="key">The key.</param>
-    public static string LabelOf(TokenKey key)
+    public static string LabelOf(TokenKey key) => TokenKeyNames.Of(key.Purpose, key.Version);
+
+    private static IReadOnlyList<TokenKeyDescription> Create(TokenConnection connection, EvaluationMode mode)
     {
-        ArgumentNullException.ThrowIfNull(key);
-        return TokenKeyNames.Of(key.Purpose, key.Version);
-    }
-
-    private static IReadOnlyList<TokenKeyDescription> Create(Pkcs11HsmOptions options) => OfTheModule(options, connection =>
+        var present = KeyFinder.Present(connection.Anchor);
+        if (present.Count > 0)
         {
-            var present = KeyFinder.Present(connection.Anchor);
-            if (present.Count > 0)
-            {
-                throw new TokenKeysExistException(present);
-            }
+            throw new TokenKeysExistException(present);
+        }
 
-            // This comes first, so that a module that a node cannot use gets no keys.
-            Ability.ProveAll(connection, options.Evaluation);
-            return new KeyMaker(connection).MakeAll(options.Evaluation);
-        });
+        // This comes first, so that a module that a node cannot use gets no keys.
+        Ability.ProveAll(connection, mode);
+        return new KeyMaker(connection).MakeAll(mode);
+    }
 
     private static TokenKeyDescription Rotate(TokenConnection connection, Pkcs11HsmOptions options, KeyPurpose purpose, uint above)
     {
@@ -185,20 +152,22 @@ public static class TokenKeys
         return true;
     }
 
-    private static TokenKeySet KeysOf(TokenConnection connection, EvaluationMode mode) =>
-        KeyFinder.Find(connection, mode, authorised: null);
+    private static Task<T> RunAsync<T>(Pkcs11HsmOptions options, Func<TokenConnection, T> act, CancellationToken cancellationToken)
+    {
+        options.Validate();
+        return Task.Run(() => ReturnValue.Guard(() => Run(options, act)), cancellationToken);
+    }
 
-    private static T OfTheModule<T>(Pkcs11HsmOptions options, Func<TokenConnection, T> act) =>
-        ReturnValue.Guard(() =>
+    private static T Run<T>(Pkcs11HsmOptions options, Func<TokenConnection, T> act)
+    {
+        using var connection = TokenConnection.Open(options);
+        try
         {
-            using var connection = TokenConnection.Open(options);
-            try
-            {
-                return act(connection);
-            }
-            catch (HsmException e)
-            {
-                throw e.OfTheModule();
-            }
-        });
+            return act(connection);
+        }
+        catch (HsmException e)
+        {
+            throw e.OfTheModule();
+        }
+    }
 }

@@ -1,6 +1,3 @@
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-
 namespace Custodian.Storage;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using Custodian.Protocol;
-
 namespace Custodian.Storage;
 
 /// <summary>Asks the HSM whether a sealed part belongs to a record of this account.</summary>

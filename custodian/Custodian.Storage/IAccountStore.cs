@@ -1,6 +1,3 @@
-using Custodian.Core;
-using Custodian.Protocol;
-
 namespace Custodian.Storage;
 
 /// <summary>
@@ -39,7 +36,6 @@ internal interface IAccountStore : IAsyncDisposable
     /// <summary>Reads the audit log in its order, without delaying the writer. Includes entries that are appended meanwhile.</summary>
     /// <param name="from">The key of the first entry to read; <see cref="long.MinValue"/> for all.</param>
     /// <param name="accountRow">Selects one account, by its <see cref="RowOf"/>. Null for all accounts.</param>
-    /// <param name="cancellationToken">Ends the reading.</param>
     /// <exception cref="StorageException">The log cannot be read.</exception>
     IAsyncEnumerable<AuditRow> ReadAuditAsync(long from, ReadOnlyMemory<byte>? accountRow, CancellationToken cancellationToken);
 }

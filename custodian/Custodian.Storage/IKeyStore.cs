@@ -1,7 +1,3 @@
-using Custodian.Core;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
-
 namespace Custodian.Storage;
 
 /// <summary>
@@ -37,7 +33,6 @@ internal interface IKeyStore
 
     /// <summary>Reads a page of the records' sealed parts, in the order of their <see cref="StoredPart.Id"/>.</summary>
     /// <param name="from">The lowest id of the page; <see cref="long.MinValue"/> for the first page.</param>
-    /// <param name="cancellationToken">Ends the reading.</param>
     /// <exception cref="StorageException">The database cannot be read.</exception>
     Task<List<StoredPart>> ReadPartsAsync(long from, CancellationToken cancellationToken);
 

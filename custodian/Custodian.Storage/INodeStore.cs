@@ -1,6 +1,3 @@
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-
 namespace Custodian.Storage;
 
 /// <summary>
@@ -8,12 +5,6 @@ namespace Custodian.Storage;
 /// </summary>
 internal interface INodeStore : IAccountStore, IKeyStore, IWitnessedStore, IWitnessStore
 {
-    /// <summary>
-    /// Completes if a commit failed and its outcome is unknown. From then on the store refuses every call, and the node must stop. At its
-    /// next start it continues with the data on the disk.
-    /// </summary>
-    Task<StorageException> Failed { get; }
-
     /// <summary>Counts what the store holds.</summary>
     /// <exception cref="StorageException">The database cannot be read.</exception>
     Task<StoreStatus> ReadStatusAsync(CancellationToken cancellationToken);
@@ -27,12 +18,7 @@ internal interface INodeStore : IAccountStore, IKeyStore, IWitnessedStore, IWitn
     /// <exception cref="StorageException">The database cannot be read.</exception>
     Task BackupAsync(string path, CancellationToken cancellationToken);
 
-    /// <summary>Tests whether the store accepts writes, and writes nothing.</summary>
-    /// <exception cref="StorageException">It accepts no writes.</exception>
-    Task ProbeAsync(CancellationToken cancellationToken);
-
     /// <summary>Destroys an account whose rows do not authenticate: its key material and its records.</summary>
-    /// <param name="account">The account.</param>
     /// <param name="opens">Asks the HSM whether a sealed part belongs to the account.</param>
     /// <param name="cancellationToken">Ends the search for its parts.</param>
     /// <exception cref="StorageException">Nothing was changed.</exception>
@@ -42,9 +28,13 @@ internal interface INodeStore : IAccountStore, IKeyStore, IWitnessedStore, IWitn
     /// <param name="accountRow">The name of the account's row, as <see cref="IAccountStore.RowOf"/> gives it.</param>
     /// <param name="before">Only entries with a lower key.</param>
     /// <param name="count">How many at most.</param>
-    /// <param name="cancellationToken">Cancels.</param>
     /// <exception cref="StorageException">The log cannot be read, or an entry is not the node's own.</exception>
-    Task<List<AuditRow>> ReadHistoryAsync(ReadOnlyMemory<byte> accountRow, long before, int count, CancellationToken cancellationToken);
+    Task<List<(long Id, byte[] Entry)>> ReadHistoryAsync(
+        ReadOnlyMemory<byte> accountRow,
+        long before,
+        int count,
+        CancellationToken cancellationToken
+    );
 
     /// <summary>The public half of the node's Ed25519 log key, under the name of its log.</summary>
     NoteKey LogKey { get; }

@@ -32,9 +32,7 @@ internal interface ITreeStore
     Task<IReadOnlyList<byte[]>> ReadLogBlocksAsync(CancellationToken cancellationToken);
 
     /// <summary>Keeps a signed checkpoint, and the hashes of blocks that have become whole. A crash leaves both or none.</summary>
-    /// <param name="checkpoint">The checkpoint.</param>
     /// <param name="first">The number of the first of these blocks.</param>
-    /// <param name="blocks">Their hashes.</param>
     /// <param name="cancellationToken">Gives up waiting for the writer.</param>
     /// <exception cref="StorageException">Nothing was written.</exception>
     Task KeepCheckpointAsync(string checkpoint, long first, IReadOnlyList<byte[]> blocks, CancellationToken cancellationToken);

@@ -1,10 +1,6 @@
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-
 namespace Custodian.Storage;
 
 /// <summary>Two checkpoints that a node signed, of one origin and size, with different roots.</summary>
-/// <param name="Node">The node.</param>
 /// <param name="FoundMs">When they were found, in Unix milliseconds.</param>
 /// <param name="One">The first signed checkpoint.</param>
 /// <param name="Other">The second.</param>

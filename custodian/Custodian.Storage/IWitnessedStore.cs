@@ -1,11 +1,21 @@
 namespace Custodian.Storage;
 
 /// <summary>
-/// The part of a store that a signed log needs, and that follows what witnesses say of it (docs/audit.md). Both a node's and a vault's
-/// store have it.
+/// The part of a store that every server needs: for its start and stop, for its signed log, and to follow what witnesses say of that log
+/// (docs/audit.md). Both a node's and a vault's store have it.
 /// </summary>
 internal interface IWitnessedStore : ITreeStore
 {
+    /// <summary>
+    /// Completes if a commit failed and its outcome is unknown. From then on the store takes no writes, and the server must stop. At its
+    /// next start it continues with the data on the disk.
+    /// </summary>
+    Task<StorageException> Failed { get; }
+
+    /// <summary>Tests whether the store accepts writes, and writes nothing.</summary>
+    /// <exception cref="StorageException">It accepts no writes.</exception>
+    Task ProbeAsync(CancellationToken cancellationToken);
+
     /// <summary>
     /// Whether the database is older than it was, and the operator has not yet accepted what it has forgotten. Then the server refuses the
     /// calls that rely on that.

@@ -1,13 +1,10 @@
 using System.Buffers.Binary;
 using System.Collections.Immutable;
 using System.Text;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
 
 namespace Custodian.Storage;
 
 /// <summary>A key that the operator made or accepted, and whether data may move to it.</summary>
-/// <param name="Key">The key.</param>
 /// <param name="MayReseal">Whether the operator has allowed moving older data to this seal key.</param>
 internal sealed record ListedKey(TokenKey Key, bool MayReseal);
 

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Custodian.Pkcs11;
 
 namespace Custodian.Storage;
 

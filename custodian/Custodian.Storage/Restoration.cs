@@ -1,5 +1,4 @@
 using System.Globalization;
-using Custodian.Protocol;
 
 namespace Custodian.Storage;
 

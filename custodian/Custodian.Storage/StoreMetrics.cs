@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 
 namespace Custodian.Storage;
 
-/// <summary>The store's metrics (meter <c>Custodian.Node</c>). No tag names an account or a record.</summary>
+/// <summary>A store's metrics. No tag names an account or a record.</summary>
 internal sealed class StoreMetrics
 {
     /// <summary>The name of the node's meter.</summary>
@@ -15,11 +15,9 @@ internal sealed class StoreMetrics
     private long _commitCount;
     private long _tamperedCount;
 
-    /// <param name="meters">Creates the meter.</param>
     internal StoreMetrics(IMeterFactory meters)
         : this(meters.Create(MeterName)) { }
 
-    /// <param name="meter">The meter.</param>
     internal StoreMetrics(Meter meter)
     {
         _commits = meter.CreateCounter<long>(

@@ -1,10 +1,8 @@
-using Custodian.Protocol.Log;
 using Custodian.Protocol.Wire;
 
 namespace Custodian.Storage;
 
 /// <summary>Counts of a store's content.</summary>
-/// <param name="SchemaVersion">The database's schema.</param>
 /// <param name="Accounts">Accounts, also those with only tombstones.</param>
 /// <param name="Records">How many records are in which state.</param>
 /// <param name="AuditEntries">Entries of the audit log.</param>
@@ -39,5 +37,4 @@ internal sealed record AuditRow(long Id, ReadOnlyMemory<byte> Bytes, AuditEntry?
 /// <summary>An account that the node refused because one of its rows does not authenticate.</summary>
 /// <param name="Row">The name of the account's row.</param>
 /// <param name="FirstMs">When it was first refused, in Unix milliseconds.</param>
-/// <param name="What">The reason.</param>
 internal sealed record RefusedAccount(byte[] Row, long FirstMs, string What);

@@ -1,13 +1,8 @@
-using Custodian.Pkcs11;
-using Custodian.Protocol;
-
 namespace Custodian.Storage;
 
 /// <summary>A record's sealed part as stored. Nothing in it has been authenticated.</summary>
 /// <param name="Id">The record row's key. Keys increase.</param>
 /// <param name="Row">The name of the account's row.</param>
-/// <param name="Record">The record.</param>
-/// <param name="Part">The HSM's blob.</param>
 internal sealed record StoredPart(long Id, byte[] Row, RecordId Record, byte[] Part)
 {
     /// <summary>The version of the seal key that the part names; 0 if it names none.</summary>

@@ -1,5 +1,4 @@
 using System.Buffers;
-using Custodian.Protocol.Log;
 
 namespace Custodian.Storage;
 

@@ -1,6 +1,5 @@
 using Custodian.Hosting;
 using Custodian.Hosting.Health;
-using Custodian.Storage;
 
 namespace Custodian.Witnessing;
 
@@ -34,7 +33,6 @@ internal sealed class AcceptanceWatch : IAsyncDisposable
         CancellationToken cancellation
     ) => new(store, readiness, logger, await store.ReadRestorationAsync(cancellation));
 
-    /// <inheritdoc/>
     public ValueTask DisposeAsync() => _loop.DisposeAsync();
 
     private async Task WatchAsync(CancellationToken stop)

@@ -1,5 +1,4 @@
-using Custodian.Hosting.CommandLine;
-using Custodian.Storage;
+using Custodian.Hosting;
 
 namespace Custodian.Witnessing;
 
@@ -10,7 +9,7 @@ namespace Custodian.Witnessing;
 internal static class AcceptanceWords
 {
     /// <summary>Checks the sentence from the command line, or asks for it.</summary>
-    /// <exception cref="CommandException">The sentence is missing or wrong.</exception>
+    /// <exception cref="OperatorException">The sentence is missing or wrong.</exception>
     internal static void Require(string? given, Restoration restoration)
     {
         string consequence = restoration.Texts.Consequence;
@@ -27,11 +26,11 @@ internal static class AcceptanceWords
 
         if (given != restoration.Words)
         {
-            throw new CommandException(
-                ExitCode.Usage,
+            throw new OperatorException(
                 $"{(given is null ? "the restore needs your acceptance" : "the acceptance has other words")}, and nothing was changed; "
                     + $"this copy{made} has forgotten everything that happened after its newest entry, at {time}, so {consequence}; "
-                    + $"to accept that, add --accept \"{restoration.Words}\""
+                    + $"to accept that, add --accept \"{restoration.Words}\"",
+                ExitCode.Usage
             );
         }
     }

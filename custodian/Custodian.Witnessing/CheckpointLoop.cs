@@ -1,26 +1,23 @@
 using System.Text;
-using Custodian.Protocol.Log;
-using Custodian.Storage;
 
 namespace Custodian.Witnessing;
 
 /// <summary>The log's tree, and a signed checkpoint of it.</summary>
 /// <param name="Tree">The tree. It may have grown since the checkpoint.</param>
-/// <param name="Checkpoint">The checkpoint.</param>
 /// <param name="Note">The checkpoint with its signatures.</param>
 /// <param name="Signed">The text that this process signed; null if an earlier process signed it.</param>
 /// <param name="SignedAt">When this process signed or read it, as a timestamp of the server's clock.</param>
 internal sealed record SignedTree(AuditTree Tree, Checkpoint Checkpoint, SignedNote Note, SignedText? Signed, long SignedAt);
 
 /// <summary>
-/// Signs a checkpoint of the log once a second, if the log grew. No call waits for this. A crash loses at most the newest
-/// checkpoint; the next start signs another.
+/// Signs a checkpoint of the log once a second, if the log grew. No call waits for this, but if it fails for long, the server refuses
+/// those that the log must show. A crash loses at most the newest checkpoint; the next start signs another.
 /// </summary>
 internal sealed class CheckpointLoop : IAsyncDisposable
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
-    /// <summary>The key must fail for a minute before the log reports it.</summary>
+    /// <summary>About a minute. The HSM or the disk may fail for a moment, and entries that wait are signed afterwards.</summary>
     private const int FailuresBeforeReport = 60;
 
     private readonly IWitnessedStore _store;
@@ -32,7 +29,7 @@ internal sealed class CheckpointLoop : IAsyncDisposable
     private readonly Task _ended;
     private SignedTree? _newest;
     private volatile string? _failure;
-    private int _keyFailures;
+    private int _failures;
 
     public CheckpointLoop(IWitnessedStore store, OwnLog log, ILogSigner signer, TimeProvider time, ILogger<CheckpointLoop> logger)
     {
@@ -43,10 +40,12 @@ internal sealed class CheckpointLoop : IAsyncDisposable
     /// <summary>The newest signed state; null until there is one.</summary>
     internal SignedTree? Newest => Volatile.Read(ref _newest);
 
-    /// <summary>Whether the log is damaged, or its key does not sign. The server's log has the reason.</summary>
+    /// <summary>
+    /// Whether the log is damaged, or could not be read or signed for a minute. The server's log has the reason. An HSM that is away does
+    /// not count: the calls that need it fail anyway.
+    /// </summary>
     internal bool Fails => _failure is not null;
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync();
@@ -62,7 +61,7 @@ internal sealed class CheckpointLoop : IAsyncDisposable
             try
             {
                 await SignAsync(await _log.GrowAsync(_stop.Token));
-                (_failure, _keyFailures) = (null, 0);
+                (_failure, _failures) = (null, 0);
             }
             catch (StorageException tampered) when (tampered.Fault == StorageFault.Tampered)
             {
@@ -70,14 +69,11 @@ internal sealed class CheckpointLoop : IAsyncDisposable
             }
             catch (LogSigningException failure)
             {
-                if (++_keyFailures % FailuresBeforeReport == 0 && failure.Problem is { } problem)
-                {
-                    Report(problem);
-                }
+                ReportIfLasting(failure.Problem);
             }
-            catch (StorageException)
+            catch (StorageException failure)
             {
-                // Other parts of the server watch the database, and report that it fails.
+                ReportIfLasting(failure.Message.TrimEnd('.'));
             }
             catch (Exception unforeseen) when (!_stop.IsCancellationRequested)
             {
@@ -124,6 +120,14 @@ internal sealed class CheckpointLoop : IAsyncDisposable
         && await _signer.HasSignedAsync(note, _stop.Token)
             ? new SignedTree(tree, signed, note, null, _time.GetTimestamp())
             : null;
+
+    private void ReportIfLasting(string? failure)
+    {
+        if (++_failures % FailuresBeforeReport == 0 && failure is not null)
+        {
+            Report(failure);
+        }
+    }
 
     private void Report(string failure)
     {

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Custodian.Protocol.Log;
 
 namespace Custodian.Witnessing;
 
@@ -8,7 +7,6 @@ namespace Custodian.Witnessing;
 /// it. Otherwise, fast and slow witnesses might never sign the same one. Thread-safe.
 /// </summary>
 /// <param name="majority">How many peers make a checkpoint safe; 0 if there are none.</param>
-/// <param name="time">The clock.</param>
 internal sealed class Cosignatures(int majority, TimeProvider time)
 {
     /// <summary>
@@ -23,6 +21,7 @@ internal sealed class Cosignatures(int majority, TimeProvider time)
     private SignedTree? _target;
     private SignedTree? _safe;
     private long _since;
+    private TimeSpan _ageAtStart;
 
     /// <summary>The newest checkpoint that a majority of the peers cosigned, with all cosignatures; null if there is none.</summary>
     internal SignedTree? Safe
@@ -36,6 +35,18 @@ internal sealed class Cosignatures(int majority, TimeProvider time)
         }
     }
 
+    /// <summary>The age of the last confirmation when this server started. So restarts do not hide that nobody confirms the log.</summary>
+    internal TimeSpan AgeAtStart
+    {
+        set
+        {
+            lock (_lock)
+            {
+                _ageAtStart = value;
+            }
+        }
+    }
+
     /// <summary>The time since a majority of the peers last confirmed the log.</summary>
     internal TimeSpan Age
     {
@@ -44,7 +55,9 @@ internal sealed class Cosignatures(int majority, TimeProvider time)
             lock (_lock)
             {
                 long[] newest = [.. _confirmed.Values.OrderDescending().Take(majority)];
-                return time.GetElapsedTime(newest.Length == majority && majority > 0 ? newest[^1] : _start);
+                return newest.Length == majority && majority > 0
+                    ? time.GetElapsedTime(newest[^1])
+                    : _ageAtStart + time.GetElapsedTime(_start);
             }
         }
     }
@@ -77,7 +90,6 @@ internal sealed class Cosignatures(int majority, TimeProvider time)
 
     /// <summary>Takes a cosignature that was verified.</summary>
     /// <param name="signed">The checkpoint that the witness was asked for.</param>
-    /// <param name="line">The cosignature.</param>
     /// <param name="isPeer">Whether the witness counts for the majority.</param>
     internal void Add(SignedTree signed, NoteSignature line, bool isPeer)
     {

@@ -1,5 +1,4 @@
 using Custodian.Protocol;
-using Custodian.Protocol.Log;
 
 namespace Custodian.Witnessing;
 
@@ -33,7 +32,6 @@ internal interface ILogSigner
 
 /// <summary>The newest key did not sign.</summary>
 /// <param name="problem">The problem with the key; null if another part of the server reports the failure.</param>
-/// <param name="cause">The failure.</param>
 internal sealed class LogSigningException(string? problem, Exception cause) : Exception(cause.Message, cause)
 {
     internal string? Problem => problem;

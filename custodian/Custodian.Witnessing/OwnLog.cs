@@ -1,7 +1,5 @@
 using Custodian.Core.Log;
 using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Storage;
 
 namespace Custodian.Witnessing;
 
@@ -63,9 +61,7 @@ internal sealed class OwnLog(IWitnessedStore store, LogPeers peers, TimeProvider
     }
 
     /// <summary>Compares this log with the newest checkpoint that a peer holds of it.</summary>
-    /// <param name="peer">The peer.</param>
     /// <param name="shown">Its newest checkpoint, which this server itself signed; null if it holds none.</param>
-    /// <param name="cancellation">Ends the comparison.</param>
     /// <returns>Whether the log contains that checkpoint.</returns>
     /// <exception cref="StorageException">The log could not be read, or the database could not be marked. Ask the peer again.</exception>
     internal async Task<bool> HearAsync(NodeId peer, Checkpoint? shown, CancellationToken cancellation)
@@ -93,8 +89,6 @@ internal sealed class OwnLog(IWitnessedStore store, LogPeers peers, TimeProvider
     /// entries that such a database lacks. They would make the log look forged from then on.
     /// </summary>
     /// <param name="tree">The tree that the checkpoint was made from.</param>
-    /// <param name="checkpoint">The signed checkpoint.</param>
-    /// <param name="cancellation">Cancels the wait.</param>
     /// <returns>Whether the checkpoint was kept.</returns>
     /// <exception cref="StorageException">Nothing was written.</exception>
     internal async Task<bool> TryKeepAsync(AuditTree tree, string checkpoint, CancellationToken cancellation)
@@ -116,7 +110,6 @@ internal sealed class OwnLog(IWitnessedStore store, LogPeers peers, TimeProvider
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose() => _one.Dispose();
 
     /// <summary>

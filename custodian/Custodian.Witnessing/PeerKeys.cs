@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Text;
 using Custodian.Hosting;
 using Custodian.Protocol;
-using Custodian.Protocol.Log;
 using Custodian.Protocol.Sets;
 
 namespace Custodian.Witnessing;
@@ -41,7 +40,6 @@ internal sealed class PeerKeys(WitnessSettings settings, ILogger<PeerKeys> logge
         _keys.Read().GetValueOrDefault(node, []).Where(key => key.Type == NoteKeyType.Cosignature);
 
     /// <summary>Says why a file cannot be used; null if it can.</summary>
-    /// <param name="file">The file.</param>
     /// <param name="peers">The nodes that must have a key for their log and one to cosign with.</param>
     /// <param name="logs">The servers that must have a key for their log.</param>
     internal static string? FindProblem(string file, ImmutableArray<NodeDraft> peers, ImmutableArray<NodeId> logs)

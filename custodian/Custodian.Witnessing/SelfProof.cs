@@ -1,6 +1,4 @@
 using System.Text;
-using Custodian.Protocol.Log;
-using Custodian.Storage;
 
 namespace Custodian.Witnessing;
 

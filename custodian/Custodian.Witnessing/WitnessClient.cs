@@ -17,7 +17,6 @@ internal sealed class WitnessClient : IDisposable
     private readonly HttpClient _http;
 
     /// <param name="prefix">The address to which the names of the requests are appended.</param>
-    /// <param name="handler">Sends the requests.</param>
     /// <param name="patience">How long the witness may take for an answer; null for five seconds.</param>
     internal WitnessClient(Uri prefix, HttpMessageHandler handler, TimeSpan? patience = null) =>
         _http = new HttpClient(handler)
@@ -57,7 +56,6 @@ internal sealed class WitnessClient : IDisposable
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose() => _http.Dispose();
 
     private static SocketsHttpHandler HandlerFor(CertificateCheck check) =>

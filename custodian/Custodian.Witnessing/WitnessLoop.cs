@@ -2,15 +2,12 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
 using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Storage;
 
 namespace Custodian.Witnessing;
 
 /// <summary>A witness that this server asks: a peer, or a public one.</summary>
 /// <param name="Name">Its name for the log.</param>
 /// <param name="Peer">The peer; null for a public witness.</param>
-/// <param name="Client">Sends the requests.</param>
 /// <param name="Keys">Returns the keys with which it may cosign now.</param>
 internal sealed record AskedWitness(string Name, NodeId? Peer, WitnessClient Client, Func<IEnumerable<NoteKey>> Keys);
 

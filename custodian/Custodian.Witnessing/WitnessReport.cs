@@ -1,8 +1,6 @@
 using System.Buffers.Binary;
 using System.Text;
 using System.Text.Json.Serialization;
-using Custodian.Protocol.Log;
-using Custodian.Storage;
 
 namespace Custodian.Witnessing;
 
@@ -21,7 +19,6 @@ internal sealed record WitnessReport(bool IsWitnessed, long? Entries, DateTimeOf
     private static readonly TimeSpan Fresh = TimeSpan.FromMinutes(3);
 
     /// <param name="kept">The newest safe checkpoint in the store; null if there is none.</param>
-    /// <param name="now">The time.</param>
     internal static WitnessReport Of(string? kept, DateTimeOffset now)
     {
         if (
@@ -43,7 +40,7 @@ internal sealed record WitnessReport(bool IsWitnessed, long? Entries, DateTimeOf
     internal string Text =>
         (Entries, IsWitnessed) switch
         {
-            (null, _) => "not yet; if it stays so for some minutes, see docs/audit.md, Witnesses",
+            (null, _) => "not yet, or no witnesses are set up; see docs/audit.md, Witnesses",
             (_, true) => $"{Entries} entries by {string.Join(", ", By)} at {Restoration.FormatTime(At!.Value.ToUnixTimeMilliseconds())}",
             _ => $"not witnessed since {Restoration.FormatTime(At!.Value.ToUnixTimeMilliseconds())}",
         };

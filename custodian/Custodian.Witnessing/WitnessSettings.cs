@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Custodian.Hosting.Settings;
 using Custodian.Protocol;
-using Custodian.Protocol.Log;
 using Custodian.Protocol.Sets;
 
 namespace Custodian.Witnessing;
@@ -20,6 +19,7 @@ internal sealed record WitnessSettings
     private const string SetFiles = "witness:set_files";
     private const string Nodes = "witness:nodes";
     private const string Keys = "witness:keys";
+    private const string AnswersNeeded = "witness:answers";
     private const string LogsOfOthers = "witness:logs";
     private const string LogKeys = "witness:log_keys";
 
@@ -62,7 +62,6 @@ internal sealed record WitnessSettings
     internal int Majority => MajorityOf(Peers.Length);
 
     /// <summary>Reads <c>witness:*</c> and <c>log:public</c>.</summary>
-    /// <param name="settings">The settings.</param>
     /// <param name="witness">This node; null for a vault, which is in no set and witnesses no logs.</param>
     /// <param name="vault">The vault's name, which no node may have; null for a node.</param>
     internal static WitnessSettings Read(SettingsReader settings, NodeId? witness, string? vault)
@@ -86,6 +85,16 @@ internal sealed record WitnessSettings
 
         // A command that does not read the set files cannot know how many peers there are.
         int most = files.Length == 0 || settings.ReadsFile(SetFiles) ? peers.Length : int.MaxValue;
+        int answers = settings.Number(AnswersNeeded, needed, 0, most);
+        if (answers == 0 && files.Length > 0 && settings.Optional(AnswersNeeded) is not null)
+        {
+            settings.Warn(
+                AnswersNeeded,
+                "is 0, so this server goes on after a start although its database may be older than it was; remove this setting as soon as the "
+                    + "others answer"
+            );
+        }
+
         return new WitnessSettings
         {
             Peers = peers,
@@ -93,14 +102,13 @@ internal sealed record WitnessSettings
             Logs = logs,
             KeysFile = keys,
             LogKeysFile = logKeys,
-            Answers = settings.Number("witness:answers", needed, 0, most),
+            Answers = answers,
             Public = [.. settings.Items("witness:public").Select(item => ReadPublic(settings, item)).OfType<PublicWitness>()],
             IsLogPublic = settings.Flag("log:public"),
         };
     }
 
     /// <summary>Reads the name of a file of keys, and checks the file.</summary>
-    /// <param name="settings">The settings.</param>
     /// <param name="setting">The setting that names the file.</param>
     /// <param name="neededBy">The setting that needs the file; null if none does.</param>
     /// <param name="findProblem">Says why a file cannot be used; null if it can.</param>

@@ -1,15 +1,14 @@
 using System.Collections.Immutable;
+using Custodian.Core.Log;
 using Custodian.Hosting.Health;
 using Custodian.Protocol;
-using Custodian.Protocol.Log;
 using Custodian.Protocol.Sets;
-using Custodian.Storage;
 
 namespace Custodian.Witnessing;
 
 /// <summary>
-/// Asks all witnesses to cosign this server's log. After a start, keeps the server unready until enough peers have told it which checkpoint
-/// they hold of the log.
+/// Asks all witnesses to cosign this server's log. Keeps the server unready while the log cannot be signed, and after a start until enough
+/// peers have told it which checkpoint they hold of the log.
 /// </summary>
 internal sealed class WitnessedLog : IAsyncDisposable
 {
@@ -53,15 +52,20 @@ internal sealed class WitnessedLog : IAsyncDisposable
             .. settings.Public.Select(w => new AskedWitness(w.Key.Name, null, WitnessClient.Of(w, time), () => [w.Key])),
         ];
         _self = new SelfProof(log, signer);
-        _ended = _witnesses.IsEmpty
-            ? Task.CompletedTask
-            : Task.WhenAll([
-                WatchAsync(),
-                .. _witnesses.Select(w =>
-                    new WitnessLoop(w, log, checkpoints, _cosignatures, _self, signer, time, logger).RunAsync(_stop.Token)
-                ),
-            ]);
+        _ended = Task.WhenAll([
+            ReadAgeAsync(),
+            WatchAsync(),
+            .. _witnesses.Select(w =>
+                new WitnessLoop(w, log, checkpoints, _cosignatures, _self, signer, time, logger).RunAsync(_stop.Token)
+            ),
+        ]);
     }
+
+    /// <summary>
+    /// Whether the server may answer calls that others must find in its log: the database is whole, and new entries get signed. Damage to
+    /// older entries changes nothing, as long as the log goes on: the signed checkpoints show what they were.
+    /// </summary>
+    internal bool TakesEntries => _log.IsWhole && !_checkpoints.Fails;
 
     /// <summary>The time since a majority of the peers last confirmed the log.</summary>
     internal TimeSpan Age => _cosignatures.Age;
@@ -79,7 +83,6 @@ internal sealed class WitnessedLog : IAsyncDisposable
             ? safe
             : _checkpoints.Newest;
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync();
@@ -98,34 +101,56 @@ internal sealed class WitnessedLog : IAsyncDisposable
         return new AskedWitness(node.Value, node, WitnessClient.Of(peer, time), () => keys.OfWitness(node));
     }
 
-    /// <summary>
-    /// Until enough peers have answered, reports the missing ones as the reason why the server is unready. Then stores safe checkpoints for
-    /// the operator.
-    /// </summary>
+    /// <summary>Makes the server unready while its log takes no entries. Stores safe checkpoints for the operator.</summary>
     private async Task WatchAsync()
     {
         using var timer = new PeriodicTimer(Interval, _time);
-        while (!_log.Standing.IsChecked)
-        {
-            ImmutableSortedSet<NodeId> answered = _log.Standing.Answered;
-            IEnumerable<NodeId> missing = _settings.Peers.Select(peer => peer.Id!.Value).Except(answered);
-            _readiness.Fails(
-                ReadinessPart.Peers,
-                _checkpoints.Fails || _self.Fails
-                    ? "the audit log cannot be read or signed, and this server's log says why"
-                    : $"{_settings.Answers - answered.Count} more of these nodes must send their copy of this server's checkpoint: "
-                        + string.Join(", ", missing)
-            );
-            await timer.WaitForNextTickAsync(_stop.Token);
-        }
-
-        _readiness.Holds(ReadinessPart.Peers);
         for (long? kept = null; ; await timer.WaitForNextTickAsync(_stop.Token))
         {
+            if (FindFault() is { } fault)
+            {
+                _readiness.Fails(ReadinessPart.Log, fault);
+                continue;
+            }
+
+            _readiness.Holds(ReadinessPart.Log);
             if (_cosignatures.Safe is { } safe && (kept is not { } at || _time.GetElapsedTime(at) >= KeepInterval))
             {
                 kept = await TryKeepAsync(safe.Note) ? _time.GetTimestamp() : kept;
             }
+        }
+    }
+
+    private string? FindFault()
+    {
+        LogStanding standing = _log.Standing;
+        if (_checkpoints.Fails || (!standing.IsChecked && _self.Fails))
+        {
+            return "the audit log cannot be read or signed, and this server's log says why";
+        }
+
+        IEnumerable<NodeId> missing = _settings.Peers.Select(peer => peer.Id!.Value).Except(standing.Answered);
+        return standing.IsChecked
+            ? null
+            : $"{_settings.Answers - standing.Answered.Count} more of these nodes must send their copy of this server's checkpoint: "
+                + string.Join(", ", missing);
+    }
+
+    /// <summary>Reads when a majority of the peers last confirmed the log before this start.</summary>
+    private async Task ReadAgeAsync()
+    {
+        DateTimeOffset start = _time.GetUtcNow();
+        try
+        {
+            var report = WitnessReport.Of(await _store.ReadSafeCheckpointAsync(_stop.Token), start);
+            if (report.By.Count > 0 && report.At < start)
+            {
+                _cosignatures.AgeAtStart = start - report.At.Value;
+            }
+        }
+        catch (StorageException)
+        {
+            // The calls report the database.
         }
     }
 

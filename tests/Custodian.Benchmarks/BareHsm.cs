@@ -1,7 +1,4 @@
-using System.Diagnostics;
 using System.Runtime.InteropServices;
-using System.Security.Cryptography;
-using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Pkcs11;
 using Custodian.Pkcs11.Binding;
 using Custodian.Pkcs11.Keys;

@@ -1,6 +1,3 @@
-using System.Diagnostics;
-using Custodian.EndToEnd.Tests.Harness;
-
 namespace Custodian.Benchmarks;
 
 /// <summary>People who evaluate at the same time. Each has one record at the node, a token and a connection.</summary>

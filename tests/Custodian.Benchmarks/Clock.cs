@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace Custodian.Benchmarks;
 
 /// <summary>Measures the duration of an action in microseconds.</summary>

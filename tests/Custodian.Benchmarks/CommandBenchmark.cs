@@ -1,8 +1,6 @@
-using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using System.Text.Json;
-using Custodian.EndToEnd.Tests.Harness;
 
 namespace Custodian.Benchmarks;
 

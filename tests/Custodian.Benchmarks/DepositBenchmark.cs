@@ -1,7 +1,4 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
-using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
 using Grpc.Core;
 

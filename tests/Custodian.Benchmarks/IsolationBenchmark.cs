@@ -1,6 +1,4 @@
-using System.Diagnostics;
 using System.Globalization;
-using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Pkcs11;
 using Custodian.Pkcs11.Isolation;
 using Custodian.Pkcs11.Isolation.Host;

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Protocol.Wire;
 using Grpc.Core;
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Custodian.Client;
-using Custodian.EndToEnd.Tests.Harness;
 
 namespace Custodian.Benchmarks;
 

@@ -1,6 +1,5 @@
 using Custodian.Client;
 using Custodian.Client.Stretching;
-using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Protocol.Wire;
 
 namespace Custodian.Benchmarks;

@@ -1,5 +1,3 @@
-using Custodian.EndToEnd.Tests.Harness;
-
 namespace Custodian.Benchmarks;
 
 /// <summary>

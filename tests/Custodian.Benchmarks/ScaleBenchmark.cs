@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
 using Google.Protobuf;
 using Grpc.Core;

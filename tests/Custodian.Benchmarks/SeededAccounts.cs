@@ -1,10 +1,7 @@
 using System.Diagnostics.Metrics;
-using System.Security.Cryptography;
 using System.Text;
 using Custodian.Core;
-using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Pkcs11;
-using Custodian.Protocol;
 using Custodian.Protocol.Log;
 using Custodian.Protocol.Wire;
 using Custodian.Storage;

@@ -1,5 +1,3 @@
-using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Protocol;
 using Custodian.Protocol.Log;
 using Custodian.Storage.Sqlite;
 

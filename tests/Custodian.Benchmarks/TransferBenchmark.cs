@@ -1,6 +1,3 @@
-using System.Diagnostics;
-using System.Security.Cryptography;
-using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Vault;
 
 namespace Custodian.Benchmarks;

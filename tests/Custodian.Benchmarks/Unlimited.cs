@@ -1,5 +1,3 @@
-using Custodian.EndToEnd.Tests.Harness;
-
 namespace Custodian.Benchmarks;
 
 /// <summary>Restarts nodes without rate limits, because the benchmarks measure their maximum speed.</summary>

@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
-using System.Security.Cryptography;
 using Custodian.Vault.Accounts;
-using Custodian.Vault.Protocol;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Tests.Client;
 

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Custodian.Witnessing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;

@@ -1,7 +1,5 @@
 using Custodian.Hosting;
 using Custodian.Node.Calls;
-using Custodian.Pkcs11;
-using Custodian.Storage;
 using Custodian.Witnessing;
 using NetArchTest.Rules;
 
@@ -35,6 +33,8 @@ public sealed class LayersTests
             "Keys",
             "Sealing",
             "Sessions",
+            "Frames",
+            "Operations",
             "Examination",
             "Isolation"
         );

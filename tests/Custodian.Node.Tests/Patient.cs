@@ -1,7 +1,6 @@
 using System.Globalization;
 using Custodian.Hosting.Server;
 using Custodian.Hosting.Tokens;
-using Custodian.Storage.Sqlite;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Data.Sqlite;
 

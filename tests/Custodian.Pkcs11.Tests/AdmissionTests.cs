@@ -1,5 +1,4 @@
 using Custodian.Pkcs11.Sessions;
-using Custodian.Pkcs11.Tests.SoftHsm;
 
 namespace Custodian.Pkcs11.Tests;
 

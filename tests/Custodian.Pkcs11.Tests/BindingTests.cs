@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using Custodian.Pkcs11.Binding;
 using Net.Pkcs11Interop.Common;
 using Net.Pkcs11Interop.LowLevelAPI80;
 using Net.Pkcs11Interop.LowLevelAPI80.MechanismParams;

@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Pkcs11.Binding;
-using Custodian.Pkcs11.Keys;
 using Custodian.Pkcs11.Sealing;
 
 namespace Custodian.Pkcs11.Tests;

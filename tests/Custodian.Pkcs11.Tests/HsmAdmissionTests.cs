@@ -1,5 +1,3 @@
-using Custodian.Pkcs11.Tests.SoftHsm;
-
 namespace Custodian.Pkcs11.Tests;
 
 /// <summary>Tests admission to an open HSM: which calls are refused, and when a place becomes free.</summary>

@@ -1,13 +1,10 @@
-using System.Security.Cryptography;
-using System.Text;
-
 namespace Custodian.Pkcs11.Tests;
 
 /// <summary>
 /// The tests that every <see cref="IHsm"/> must pass. The test class of a module derives from this and supplies an open HSM with four
 /// sessions.
 /// </summary>
-public abstract class HsmContract(IHsm hsm)
+public abstract class HsmContract
 {
     private const long Now = 1_800_000_000_000;
     private const long Later = Now + (15 * 60 * 1000);
@@ -17,7 +14,9 @@ public abstract class HsmContract(IHsm hsm)
     private static readonly byte[] OtherAad = Encoding.UTF8.GetBytes("record account 1 record 2");
     private static readonly byte[] Share = [.. Enumerable.Range(1, 32).Select(i => (byte)i)];
 
-    protected IHsm Hsm => hsm;
+    private protected HsmContract(IHsm hsm) => Hsm = hsm;
+
+    private protected IHsm Hsm { get; }
 
     /// <summary>The longest secret that the module can seal at once, if that is less than the limit of <see cref="IHsm"/>.</summary>
     protected virtual int LongestSecret => 65536;
@@ -123,11 +122,11 @@ public abstract class HsmContract(IHsm hsm)
     [Fact]
     public async Task Open_AnyByteChanged_IsData()
     {
-        var secret = await hsm.SealAsync(Share, RecordAad);
+        var secret = await Hsm.SealAsync(Share, RecordAad);
 
         foreach (var mutation in Mutations.PartOf(secret))
         {
-            await AssertDataAsync(async () => await hsm.OpenAsync(mutation, RecordAad));
+            await AssertDataAsync(async () => await Hsm.OpenAsync(mutation, RecordAad));
         }
     }
 
@@ -139,7 +138,7 @@ public abstract class HsmContract(IHsm hsm)
         await AssertDataAsync(async () =>
         {
             using var admission = await AdmitAsync();
-            await hsm.EvaluateAsync(admission, record, OtherAad, P256.Generator);
+            await Hsm.EvaluateAsync(admission, record, OtherAad, P256.Generator);
         });
     }
 
@@ -148,14 +147,14 @@ public abstract class HsmContract(IHsm hsm)
     {
         var prepared = (await PrepareAsync(P256.Generator, RecordAad)).SealedKey;
         var record = (await AdoptAsync(prepared, RecordAad, Now)).SealedRecord!;
-        var secret = await hsm.SealAsync(new byte[184], RecordAad);
+        var secret = await Hsm.SealAsync(new byte[184], RecordAad);
 
         Assert.Equal(AdoptOutcome.Rejected, (await AdoptAsync(record, RecordAad, Now)).Outcome);
         Assert.Equal(AdoptOutcome.Rejected, (await AdoptAsync(secret, RecordAad, Now)).Outcome);
         await AssertDataAsync(async () => await EvaluateAsync(prepared, P256.Generator));
         await AssertDataAsync(async () => await EvaluateAsync(secret, P256.Generator));
-        await AssertDataAsync(async () => await hsm.OpenAsync(prepared, RecordAad));
-        await AssertDataAsync(async () => await hsm.OpenAsync(record, RecordAad));
+        await AssertDataAsync(async () => await Hsm.OpenAsync(prepared, RecordAad));
+        await AssertDataAsync(async () => await Hsm.OpenAsync(record, RecordAad));
     }
 
     [Theory]
@@ -170,18 +169,18 @@ public abstract class HsmContract(IHsm hsm)
     [Fact]
     public async Task Open_EmptyAad_IsItsOwnContext()
     {
-        var blob = await hsm.SealAsync(Share, ReadOnlyMemory<byte>.Empty);
+        var blob = await Hsm.SealAsync(Share, ReadOnlyMemory<byte>.Empty);
 
-        Assert.Equal(Share, await hsm.OpenAsync(blob, ReadOnlyMemory<byte>.Empty));
-        await AssertDataAsync(async () => await hsm.OpenAsync(blob, new byte[1]));
+        Assert.Equal(Share, await Hsm.OpenAsync(blob, ReadOnlyMemory<byte>.Empty));
+        await AssertDataAsync(async () => await Hsm.OpenAsync(blob, new byte[1]));
     }
 
     [Fact]
     public async Task Seal_SameTwice_GivesDifferentBlobs() =>
-        Assert.NotEqual(await hsm.SealAsync(Share, RecordAad), await hsm.SealAsync(Share, RecordAad));
+        Assert.NotEqual(await Hsm.SealAsync(Share, RecordAad), await Hsm.SealAsync(Share, RecordAad));
 
     [Fact]
-    public async Task Probe_HealthyHsm_Passes() => await hsm.ProbeAsync(CancellationToken.None);
+    public async Task Probe_HealthyHsm_Passes() => await Hsm.ProbeAsync(CancellationToken.None);
 
     [Fact]
     public async Task Evaluate_SixtyFourAtOnceOverFourSessions_AllRight()
@@ -206,12 +205,12 @@ public abstract class HsmContract(IHsm hsm)
             var point = P256.NewPoint();
             var prepared = await PrepareAsync(point);
             var secret = RandomNumberGenerator.GetBytes(seed);
-            var blob = await hsm.SealAsync(secret, RecordAad);
-            await AssertDataAsync(async () => await hsm.OpenAsync(blob, OtherAad));
+            var blob = await Hsm.SealAsync(secret, RecordAad);
+            await AssertDataAsync(async () => await Hsm.OpenAsync(blob, OtherAad));
             var record = await AdoptRecordAsync(prepared.SealedKey);
             Assert.Equal(prepared.Evaluated, (await EvaluateAsync(record, point)).Evaluated);
-            Assert.Equal(secret, await hsm.OpenAsync(blob, RecordAad));
-            Assert.Equal(64, (await hsm.SignAsync(secret)).Value.Length);
+            Assert.Equal(secret, await Hsm.OpenAsync(blob, RecordAad));
+            Assert.Equal(64, (await Hsm.SignAsync(secret)).Value.Length);
         }
 
         await Task.WhenAll(Enumerable.Range(1, 40).Select(OneOfEach));
@@ -221,10 +220,10 @@ public abstract class HsmContract(IHsm hsm)
     public async Task Operation_UsedAdmission_Throws()
     {
         using var admission = await AdmitAsync();
-        await hsm.PrepareAsync(admission, P256.Generator, Later, PrepareAad);
+        await Hsm.PrepareAsync(admission, P256.Generator, Later, PrepareAad);
 
         await Assert.ThrowsAsync<InvalidOperationException>(async () =>
-            await hsm.PrepareAsync(admission, P256.Generator, Later, PrepareAad)
+            await Hsm.PrepareAsync(admission, P256.Generator, Later, PrepareAad)
         );
     }
 
@@ -234,7 +233,7 @@ public abstract class HsmContract(IHsm hsm)
         var admission = await AdmitAsync();
         admission.Dispose();
 
-        await Assert.ThrowsAsync<ObjectDisposedException>(async () => await hsm.PrepareAsync(admission, P256.Generator, Later, PrepareAad));
+        await Assert.ThrowsAsync<ObjectDisposedException>(async () => await Hsm.PrepareAsync(admission, P256.Generator, Later, PrepareAad));
     }
 
     [Theory]
@@ -248,7 +247,7 @@ public abstract class HsmContract(IHsm hsm)
         var point = new byte[length];
         Array.Fill(point, (byte)4);
 
-        await Assert.ThrowsAsync<ArgumentException>(async () => await hsm.PrepareAsync(admission, point, Later, PrepareAad));
+        await Assert.ThrowsAsync<ArgumentException>(async () => await Hsm.PrepareAsync(admission, point, Later, PrepareAad));
     }
 
     [Theory]
@@ -260,7 +259,7 @@ public abstract class HsmContract(IHsm hsm)
         using var admission = await AdmitAsync();
 
         await Assert.ThrowsAsync<ArgumentOutOfRangeException>(async () =>
-            await hsm.AdoptAsync(admission, new byte[10], Now, PrepareAad, new byte[length], RecordAad)
+            await Hsm.AdoptAsync(admission, new byte[10], Now, PrepareAad, new byte[length], RecordAad)
         );
     }
 
@@ -268,10 +267,10 @@ public abstract class HsmContract(IHsm hsm)
     {
         var secret = RandomNumberGenerator.GetBytes(length);
 
-        var blob = await hsm.SealAsync(secret, RecordAad);
+        var blob = await Hsm.SealAsync(secret, RecordAad);
 
-        Assert.Equal(secret, await hsm.OpenAsync(blob, RecordAad));
-        await AssertDataAsync(async () => await hsm.OpenAsync(blob, OtherAad));
+        Assert.Equal(secret, await Hsm.OpenAsync(blob, RecordAad));
+        await AssertDataAsync(async () => await Hsm.OpenAsync(blob, OtherAad));
     }
 
     private static async Task AssertDataAsync(Func<Task> operation)
@@ -282,19 +281,13 @@ public abstract class HsmContract(IHsm hsm)
     }
 
     private async Task<HsmAdmission> AdmitAsync() =>
-        await hsm.AdmitAsync(CancellationToken.None) ?? throw new InvalidOperationException("No place was free.");
+        await Hsm.AdmitAsync(CancellationToken.None) ?? throw new InvalidOperationException("No place was free.");
 
-    private async Task<PreparedKey> PrepareAsync(byte[] point, byte[]? aad = null)
-    {
-        using var admission = await AdmitAsync();
-        return await hsm.PrepareAsync(admission, point, Later, aad ?? PrepareAad);
-    }
+    private Task<PreparedKey> PrepareAsync(byte[] point, byte[]? aad = null) =>
+        Hsm.AdmittedAsync(admission => Hsm.PrepareAsync(admission, point, Later, aad ?? PrepareAad));
 
-    private async Task<AdoptedKey> AdoptAsync(byte[] sealedKey, byte[] prepareAad, long now)
-    {
-        using var admission = await AdmitAsync();
-        return await hsm.AdoptAsync(admission, sealedKey, now, prepareAad, Share, RecordAad);
-    }
+    private Task<AdoptedKey> AdoptAsync(byte[] sealedKey, byte[] prepareAad, long now) =>
+        Hsm.AdmittedAsync(admission => Hsm.AdoptAsync(admission, sealedKey, now, prepareAad, Share, RecordAad));
 
     private async Task<byte[]> AdoptRecordAsync(byte[] sealedKey)
     {
@@ -303,9 +296,6 @@ public abstract class HsmContract(IHsm hsm)
         return adopted.SealedRecord!;
     }
 
-    private async Task<Evaluation> EvaluateAsync(byte[] record, byte[] point)
-    {
-        using var admission = await AdmitAsync();
-        return await hsm.EvaluateAsync(admission, record, RecordAad, point);
-    }
+    private Task<Evaluation> EvaluateAsync(byte[] record, byte[] point) =>
+        Hsm.AdmittedAsync(admission => Hsm.EvaluateAsync(admission, record, RecordAad, point));
 }

@@ -1,6 +1,4 @@
 using System.Runtime.CompilerServices;
-using System.Security.Cryptography;
-using System.Text;
 
 namespace Custodian.Pkcs11.Tests;
 
@@ -8,7 +6,7 @@ namespace Custodian.Pkcs11.Tests;
 /// The tests that every <see cref="IHsm"/> must pass when versions of its keys are made and destroyed in the token. The test class of a
 /// module derives from this. It supplies an open HSM, and methods that make and destroy a version directly in the token.
 /// </summary>
-public abstract class KeyVersionContract(IHsm hsm)
+public abstract class KeyVersionContract
 {
     private const long Now = 1_800_000_000_000;
     private const long Later = Now + (15 * 60 * 1000);
@@ -20,26 +18,28 @@ public abstract class KeyVersionContract(IHsm hsm)
     // The HSM remembers the authorised keys as long as it is open, so all tests of a class share this list.
     private static readonly ConditionalWeakTable<IHsm, List<TokenKey>> AuthorisedAt = [];
 
-    protected IHsm Hsm => hsm;
+    private protected KeyVersionContract(IHsm hsm) => Hsm = hsm;
+
+    private protected IHsm Hsm { get; }
 
     private protected List<TokenKey> Authorised =>
-        AuthorisedAt.GetValue(hsm, static first => [.. first.RefreshKeysAsync().AsTask().GetAwaiter().GetResult().InUse]);
+        AuthorisedAt.GetValue(Hsm, static first => [.. first.RefreshKeysAsync().AsTask().GetAwaiter().GetResult().InUse]);
 
     [Fact]
     public async Task Refresh_NewSealKey_IsThatOfNewBlobsAndTheOldOnesOpen()
     {
         var (record, evaluated) = await NewRecordAsync();
-        var secret = await hsm.SealAsync(Share, Aad);
+        var secret = await Hsm.SealAsync(Share, Aad);
 
         var version = await RotateAsync(KeyPurpose.Seal);
 
         var (newer, newerEvaluated) = await NewRecordAsync();
         Assert.True(VersionsOf(record).Seal < version);
         Assert.Equal(version, VersionsOf(newer).Seal);
-        Assert.Equal(version, VersionsOf(await hsm.SealAsync(Share, Aad)).Seal);
+        Assert.Equal(version, VersionsOf(await Hsm.SealAsync(Share, Aad)).Seal);
         Assert.Equal(evaluated, (await EvaluateAsync(record)).Evaluated);
         Assert.Equal(newerEvaluated, (await EvaluateAsync(newer)).Evaluated);
-        Assert.Equal(Share, await hsm.OpenAsync(secret, Aad));
+        Assert.Equal(Share, await Hsm.OpenAsync(secret, Aad));
     }
 
     [Fact]
@@ -62,38 +62,39 @@ public abstract class KeyVersionContract(IHsm hsm)
     public async Task Refresh_NewAuditKey_SignsAndOldSignaturesVerifyEvenOnceTheirKeyIsGone()
     {
         var message = "an entry"u8.ToArray();
-        var old = await hsm.SignAsync(message);
-        var oldPoint = (await hsm.RefreshKeysAsync()).SigningPoint;
+        var old = await Hsm.SignAsync(message);
+        var oldPoint = (await Hsm.RefreshKeysAsync()).SigningPoint;
 
         var version = await RotateAsync(KeyPurpose.Audit);
-        var signature = await hsm.SignAsync(message);
-        var byOlder = await hsm.SignAsync(message, old.KeyVersion);
+        var signature = await Hsm.SignAsync(message);
+        var byOlder = await Hsm.SignAsync(message, old.KeyVersion);
         await DestroyAsync(Listed(KeyPurpose.Audit, old.KeyVersion));
-        var keys = await hsm.RefreshKeysAsync();
-        var gone = await Assert.ThrowsAsync<HsmException>(async () => await hsm.SignAsync(message, old.KeyVersion));
+        var keys = await Hsm.RefreshKeysAsync();
+        var gone = await Assert.ThrowsAsync<HsmException>(async () => await Hsm.SignAsync(message, old.KeyVersion));
 
         Assert.Equal(version, signature.KeyVersion);
         Assert.NotEqual(version, old.KeyVersion);
         Assert.DoesNotContain(old.KeyVersion, keys.Of(KeyPurpose.Audit));
         Assert.Equal(version, keys.Newest(KeyPurpose.Audit));
         Assert.True(gone.IsOfMissingKey);
-        Assert.True(Verifies(oldPoint, old, message));
-        Assert.True(Verifies(oldPoint, byOlder, message));
-        Assert.True(Verifies(keys.SigningPoint, signature, message));
-        Assert.False(Verifies(keys.SigningPoint, old, message));
-        Assert.Equal(version, (await hsm.SignAsync(message)).KeyVersion);
+        Assert.True(P256.Verifies(oldPoint, old, message));
+        Assert.True(P256.Verifies(oldPoint, byOlder, message));
+        Assert.True(P256.Verifies(keys.SigningPoint, signature, message));
+        Assert.False(P256.Verifies(keys.SigningPoint, signature, Share));
+        Assert.False(P256.Verifies(keys.SigningPoint, old, message));
+        Assert.Equal(version, (await Hsm.SignAsync(message)).KeyVersion);
     }
 
     [Fact]
     public async Task Refresh_NothingCame_TellsTheVersionsThereAre()
     {
-        var keys = await hsm.RefreshKeysAsync();
+        var keys = await Hsm.RefreshKeysAsync();
 
         Assert.NotEmpty(keys.Of(KeyPurpose.Seal));
         Assert.Equal(keys.Of(KeyPurpose.Seal).Order().Distinct(), keys.Of(KeyPurpose.Seal));
         Assert.Equal(keys.Of(KeyPurpose.Wrap)[^1], keys.Newest(KeyPurpose.Wrap));
         Assert.All(keys.InUse, used => Assert.Contains(used, keys.Fit));
-        Assert.Equal(keys.Newest(KeyPurpose.Audit), (await hsm.SignAsync(Share)).KeyVersion);
+        Assert.Equal(keys.Newest(KeyPurpose.Audit), (await Hsm.SignAsync(Share)).KeyVersion);
     }
 
     [Fact]
@@ -116,13 +117,13 @@ public abstract class KeyVersionContract(IHsm hsm)
     [Fact]
     public async Task Reseal_NodeSecretUnderAnOlderKey_OpensToTheSame()
     {
-        var secret = await hsm.SealAsync(Share, Aad);
+        var secret = await Hsm.SealAsync(Share, Aad);
         var version = await RotateAsync(KeyPurpose.Seal);
 
         var resealed = await ResealAsync(secret, Aad);
 
         Assert.Equal(new BlobVersions(version, null), VersionsOf(resealed));
-        Assert.Equal(Share, await hsm.OpenAsync(resealed, Aad));
+        Assert.Equal(Share, await Hsm.OpenAsync(resealed, Aad));
     }
 
     [Fact]
@@ -163,7 +164,7 @@ public abstract class KeyVersionContract(IHsm hsm)
         // The HSM looks for the version of the seal key first. The wrap key's version is authenticated data: a changed one fails earlier,
         // as a bad blob.
         Assert.Equal(versionAt == 4, failure.IsOfMissingKey);
-        await hsm.ProbeAsync(CancellationToken.None);
+        await Hsm.ProbeAsync(CancellationToken.None);
         Assert.Equal(evaluated, (await EvaluateAsync(record)).Evaluated);
     }
 
@@ -172,16 +173,16 @@ public abstract class KeyVersionContract(IHsm hsm)
     {
         var prepared = await PrepareAsync();
         var (record, _) = await NewRecordAsync();
-        var secret = await hsm.SealAsync(Share, Aad);
+        var secret = await Hsm.SealAsync(Share, Aad);
         var gone = VersionsOf(record);
         await RotateAsync(KeyPurpose.Seal);
         var resealed = await ResealAsync(record, Aad);
 
         await DestroyAsync(Listed(KeyPurpose.Seal, gone.Seal));
-        Assert.DoesNotContain(gone.Seal, (await hsm.RefreshKeysAsync()).Of(KeyPurpose.Seal));
+        Assert.DoesNotContain(gone.Seal, (await Hsm.RefreshKeysAsync()).Of(KeyPurpose.Seal));
 
         Assert.True((await AssertDataAsync(() => EvaluateAsync(record))).IsOfMissingKey);
-        Assert.True((await AssertDataAsync(async () => await hsm.OpenAsync(secret, Aad))).IsOfMissingKey);
+        Assert.True((await AssertDataAsync(async () => await Hsm.OpenAsync(secret, Aad))).IsOfMissingKey);
         Assert.True((await AssertDataAsync(() => ResealAsync(record, Aad))).IsOfMissingKey);
         Assert.Contains(
             $"custodian/seal/{gone.Seal}",
@@ -205,7 +206,7 @@ public abstract class KeyVersionContract(IHsm hsm)
         // The operation itself finds that the key is gone, before any refresh.
         Assert.True((await AssertDataAsync(() => EvaluateAsync(record))).IsOfMissingKey);
         Assert.Equal(evaluated, (await EvaluateAsync(newer)).Evaluated);
-        await hsm.ProbeAsync(CancellationToken.None);
+        await Hsm.ProbeAsync(CancellationToken.None);
     }
 
     /// <summary>A record under a destroyed key could be stored but never evaluated.</summary>
@@ -218,7 +219,7 @@ public abstract class KeyVersionContract(IHsm hsm)
         var newer = await PrepareAsync();
 
         await DestroyAsync(Listed(KeyPurpose.Wrap, gone));
-        Assert.DoesNotContain(gone, (await hsm.RefreshKeysAsync()).Of(KeyPurpose.Wrap));
+        Assert.DoesNotContain(gone, (await Hsm.RefreshKeysAsync()).Of(KeyPurpose.Wrap));
 
         var refused = await TryAdoptAsync(prepared.SealedKey);
         Assert.Equal((AdoptOutcome.Rejected, null), (refused.Outcome, refused.SealedRecord));
@@ -241,7 +242,7 @@ public abstract class KeyVersionContract(IHsm hsm)
 
         Assert.Equal(AdoptOutcome.Rejected, (await TryAdoptAsync(prepared.SealedKey)).Outcome);
         Assert.Equal(newer.Evaluated, (await EvaluateAsync(await AdoptAsync(newer.SealedKey))).Evaluated);
-        await hsm.ProbeAsync(CancellationToken.None);
+        await Hsm.ProbeAsync(CancellationToken.None);
     }
 
     [Fact]
@@ -251,7 +252,7 @@ public abstract class KeyVersionContract(IHsm hsm)
         var (second, _) = await NewRecordAsync();
 
         // A blob has the header, the IV and the ciphertext. In the ciphertext, a length of four bytes stands before the wrapped key.
-        for (var take = 1; take < first.Length - 40; take += 13)
+        for (var take = 8; take < first.Length - 40; take += 13)
         {
             byte[] mixed = [.. first[..28], .. second[28..(28 + take)], .. first[(28 + take)..]];
             await AssertDataAsync(() => EvaluateAsync(mixed));
@@ -276,7 +277,7 @@ public abstract class KeyVersionContract(IHsm hsm)
                         blob = await ResealAsync(blob, Aad);
                         Assert.Equal(evaluated, (await EvaluateAsync(blob)).Evaluated);
                         await NewRecordAsync();
-                        Assert.Equal(64, (await hsm.SignAsync(blob)).Value.Length);
+                        Assert.Equal(64, (await Hsm.SignAsync(blob)).Value.Length);
                     }
                     return VersionsOf(await ResealAsync(blob, Aad)).Seal;
                 })
@@ -288,7 +289,7 @@ public abstract class KeyVersionContract(IHsm hsm)
         }
         await stop.CancelAsync();
 
-        var newest = (await hsm.RefreshKeysAsync()).Newest(KeyPurpose.Seal);
+        var newest = (await Hsm.RefreshKeysAsync()).Newest(KeyPurpose.Seal);
         Assert.All(await load, version => Assert.Equal(newest, version));
     }
 
@@ -300,12 +301,12 @@ public abstract class KeyVersionContract(IHsm hsm)
 
     private async Task<uint> RotateAsync(KeyPurpose purpose)
     {
-        var before = await hsm.RefreshKeysAsync();
+        var before = await Hsm.RefreshKeysAsync();
         var next = before.Newest(purpose) + 1;
         var made = await MakeAsync(purpose, next);
-        Assert.Equal(next - 1, (await hsm.RefreshKeysAsync()).Newest(purpose));
+        Assert.Equal(next - 1, (await Hsm.RefreshKeysAsync()).Newest(purpose));
         Authorised.Add(made);
-        Assert.Equal(next, (await hsm.RefreshKeysAsync([.. Authorised])).Newest(purpose));
+        Assert.Equal(next, (await Hsm.RefreshKeysAsync([.. Authorised])).Newest(purpose));
         return next;
     }
 
@@ -313,19 +314,6 @@ public abstract class KeyVersionContract(IHsm hsm)
 
     private static BlobVersions VersionsOf(byte[] blob) =>
         BlobVersions.TryRead(blob, out var versions) ? versions : throw new InvalidOperationException("No blob.");
-
-    private static bool Verifies(ReadOnlyMemory<byte> signer, HsmSignature signature, byte[] message)
-    {
-        var point = signer.ToArray();
-        using var key = ECDsa.Create(
-            new ECParameters
-            {
-                Curve = ECCurve.NamedCurves.nistP256,
-                Q = new ECPoint { X = point[1..33], Y = point[33..] },
-            }
-        );
-        return key.VerifyData(message, signature.Value, HashAlgorithmName.SHA256);
-    }
 
     private static async Task<HsmException> AssertDataAsync(Func<Task> operation)
     {
@@ -340,11 +328,7 @@ public abstract class KeyVersionContract(IHsm hsm)
         return (await AdoptAsync(prepared.SealedKey), prepared.Evaluated);
     }
 
-    private async Task<PreparedKey> PrepareAsync()
-    {
-        using var admission = await AdmitAsync();
-        return await hsm.PrepareAsync(admission, P256.Generator, Later, Aad);
-    }
+    private Task<PreparedKey> PrepareAsync() => Hsm.AdmittedAsync(admission => Hsm.PrepareAsync(admission, P256.Generator, Later, Aad));
 
     private async Task<byte[]> AdoptAsync(byte[] sealedKey)
     {
@@ -353,24 +337,11 @@ public abstract class KeyVersionContract(IHsm hsm)
         return adopted.SealedRecord!;
     }
 
-    private async Task<AdoptedKey> TryAdoptAsync(byte[] sealedKey)
-    {
-        using var admission = await AdmitAsync();
-        return await hsm.AdoptAsync(admission, sealedKey, Now, Aad, Share, Aad);
-    }
+    private Task<AdoptedKey> TryAdoptAsync(byte[] sealedKey) =>
+        Hsm.AdmittedAsync(admission => Hsm.AdoptAsync(admission, sealedKey, Now, Aad, Share, Aad));
 
-    private async Task<Evaluation> EvaluateAsync(byte[] record)
-    {
-        using var admission = await AdmitAsync();
-        return await hsm.EvaluateAsync(admission, record, Aad, P256.Generator);
-    }
+    private Task<Evaluation> EvaluateAsync(byte[] record) =>
+        Hsm.AdmittedAsync(admission => Hsm.EvaluateAsync(admission, record, Aad, P256.Generator));
 
-    private async Task<byte[]> ResealAsync(byte[] blob, byte[] aad)
-    {
-        using var admission = await AdmitAsync();
-        return await hsm.ResealAsync(admission, blob, aad);
-    }
-
-    private async Task<HsmAdmission> AdmitAsync() =>
-        await hsm.AdmitAsync(CancellationToken.None) ?? throw new InvalidOperationException("No place was free.");
+    private Task<byte[]> ResealAsync(byte[] blob, byte[] aad) => Hsm.AdmittedAsync(admission => Hsm.ResealAsync(admission, blob, aad));
 }

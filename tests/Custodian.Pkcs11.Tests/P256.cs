@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Numerics;
-using System.Security.Cryptography;
 
 namespace Custodian.Pkcs11.Tests;
 
@@ -36,6 +35,20 @@ internal static class P256
         var point = new ECPoint { X = x, Y = SquareRoot(x) };
         using var peer = ECDiffieHellman.Create(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, Q = point });
         return key.DeriveRawSecretAgreement(peer.PublicKey);
+    }
+
+    /// <summary>Whether the key of a point has signed a message.</summary>
+    public static bool Verifies(ReadOnlyMemory<byte> signer, HsmSignature signature, byte[] message)
+    {
+        var point = signer.ToArray();
+        using var key = ECDsa.Create(
+            new ECParameters
+            {
+                Curve = ECCurve.NamedCurves.nistP256,
+                Q = new ECPoint { X = point[1..33], Y = point[33..] },
+            }
+        );
+        return key.VerifyData(message, signature.Value, HashAlgorithmName.SHA256);
     }
 
     private static byte[] SquareRoot(byte[] coordinate)

@@ -1,4 +1,3 @@
-using Custodian.Pkcs11.Binding;
 using Net.Pkcs11Interop.Common;
 using Net.Pkcs11Interop.LowLevelAPI80;
 

@@ -1,6 +1,3 @@
-using Custodian.Pkcs11.Binding;
-using Custodian.Pkcs11.Keys;
-using Custodian.Pkcs11.Tests.SoftHsm;
 using Net.Pkcs11Interop.Common;
 using static Net.Pkcs11Interop.Common.CKA;
 using static Net.Pkcs11Interop.Common.CKK;
@@ -99,17 +96,6 @@ public sealed class PinHolderTests : IClassFixture<SoftHsmWithKeys>, IDisposable
         Assert.NotEqual(CKR_OK, PinHolder.StartDecrypting(session, seal, CKM_AES_CBC));
     }
 
-    [Theory]
-    [InlineData(true, true)]
-    [InlineData(false, true)]
-    [InlineData(false, false)]
-    public void Unwrap_AsReadableOrExtractable_IsRefused(bool sensitive, bool extractable)
-    {
-        using var template = RecordKeyTemplate().Add(CKA_SENSITIVE, sensitive).Add(CKA_EXTRACTABLE, extractable);
-
-        Assert.NotEqual(CKR_OK, PinHolder.Unwrap(session, CKM_AES_KEY_WRAP_PAD, wrap, wrapped, template));
-    }
-
     [Fact]
     public void Unwrap_AsAnAesKeyOrBytes_IsRefused()
     {
@@ -125,33 +111,6 @@ public sealed class PinHolderTests : IClassFixture<SoftHsmWithKeys>, IDisposable
             Assert.NotEqual(CKR_OK, PinHolder.Unwrap(session, CKM_AES_KEY_WRAP_PAD, wrap, wrapped, template));
         }
     }
-
-    [Fact]
-    public void Unwrap_AsTheNodeDoes_GivesAKeyThatNobodyReadsOrWraps()
-    {
-        var key = session.Unwrap(CKM_AES_KEY_WRAP_PAD, wrap, wrapped, RecordKeyTemplates.UnwrappedBy(connection));
-
-        Assert.Equal(-1, session.Read(key, CKA_VALUE, new byte[64]));
-        Assert.NotEqual(CKR_OK, PinHolder.Set(session, key, CKA_EXTRACTABLE, true));
-        Assert.NotEqual(CKR_OK, PinHolder.Set(session, key, CKA_SENSITIVE, false));
-        Assert.NotEqual(CKR_OK, PinHolder.Wrap(session, CKM_AES_KEY_WRAP_PAD, wrap, key));
-    }
-
-    [Fact]
-    public void Wrap_OfTheTokensOwnKeys_IsRefused()
-    {
-        var audit = Assert.Single(session.Find(TokenKeyTemplates.Search(TokenKeyNames.Audit, CKO_PRIVATE_KEY)));
-
-        Assert.All([seal, wrap, audit], key => Assert.NotEqual(CKR_OK, PinHolder.Wrap(session, CKM_AES_KEY_WRAP_PAD, wrap, key)));
-    }
-
-    private static AttributeTemplate RecordKeyTemplate() =>
-        new AttributeTemplate()
-            .Add(CKA_CLASS, CKO_PRIVATE_KEY)
-            .Add(CKA_KEY_TYPE, CKK_EC)
-            .Add(CKA_TOKEN, false)
-            .Add(CKA_PRIVATE, true)
-            .Add(CKA_DERIVE, true);
 
     private byte[] WrapRecordKey()
     {

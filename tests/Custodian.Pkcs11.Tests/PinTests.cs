@@ -1,5 +1,3 @@
-using Custodian.Pkcs11.Tests.SoftHsm;
-
 namespace Custodian.Pkcs11.Tests;
 
 public sealed class PinTests(SoftHsmWithKeys token) : IClassFixture<SoftHsmWithKeys>

@@ -1,7 +1,4 @@
-using Custodian.Pkcs11.Binding;
-using Custodian.Pkcs11.Keys;
 using Custodian.Pkcs11.Tests.Isolation;
-using Custodian.Pkcs11.Tests.SoftHsm;
 using static Net.Pkcs11Interop.Common.CKA;
 using static Net.Pkcs11Interop.Common.CKK;
 using static Net.Pkcs11Interop.Common.CKM;

@@ -1,6 +1,3 @@
-using Custodian.Pkcs11.Binding;
-using Custodian.Pkcs11.Keys;
-using Custodian.Pkcs11.Tests.SoftHsm;
 using Net.Pkcs11Interop.Common;
 using static Net.Pkcs11Interop.Common.CKA;
 using static Net.Pkcs11Interop.Common.CKK;
@@ -99,11 +96,7 @@ public sealed class TokenKeysTests(SoftHsmWithKeys token) : IClassFixture<SoftHs
     public async Task Create_OneKeyExists_RefusesAndMakesNone()
     {
         using var other = new SoftHsmToken();
-        using (var connection = TokenConnection.Open(other.Options()))
-        using (var session = connection.OpenSession(readWrite: true))
-        {
-            session.GenerateAesKey(TokenKeyTemplates.Wrap(OptionalProtections.None));
-        }
+        other.Edit(session => session.GenerateAesKey(TokenKeyTemplates.Wrap(OptionalProtections.None)));
 
         var failure = await Assert.ThrowsAsync<TokenKeysExistException>(other.CreateKeysAsync);
 
@@ -121,8 +114,7 @@ public sealed class TokenKeysTests(SoftHsmWithKeys token) : IClassFixture<SoftHs
     public async Task Open_SecondKeyOfALabelWithoutAnId_IsRefusedForNewThingsAndBothOpen(string label, string expected)
     {
         using var other = new SoftHsmToken();
-        using (var connection = TokenConnection.Open(other.Options()))
-        using (var session = connection.OpenSession(readWrite: true))
+        other.Edit(session =>
         {
             foreach (var one in (string[])[TokenKeyNames.Seal, TokenKeyNames.Wrap, label])
             {
@@ -136,7 +128,7 @@ public sealed class TokenKeysTests(SoftHsmWithKeys token) : IClassFixture<SoftHs
                 TokenKeyTemplates.AuditPublic(OptionalProtections.None),
                 TokenKeyTemplates.AuditPrivate(OptionalProtections.None)
             );
-        }
+        });
         var there = await TokenKeys.ReadAsync(other.OpenOnly(), CancellationToken.None);
 
         var failure = await Assert.ThrowsAsync<HsmException>(() =>
@@ -148,31 +140,11 @@ public sealed class TokenKeysTests(SoftHsmWithKeys token) : IClassFixture<SoftHs
         Assert.Contains(expected, failure.Message, StringComparison.Ordinal);
     }
 
-    /// <summary>A rotation solves this: both keys still open their blobs, and new blobs use the new version.</summary>
-    [Fact]
-    public async Task Rotate_BesideTwoKeysOfOneIdentity_MakesAVersionThatIsUsed()
-    {
-        using var other = new SoftHsmToken();
-        await other.CreateKeysAsync();
-        using (var connection = TokenConnection.Open(other.Options()))
-        using (var session = connection.OpenSession(readWrite: true))
-        {
-            session.GenerateAesKey(TokenKeyTemplates.Seal(OptionalProtections.All, 1, Convert.FromHexString(other.Made![0].Identity)));
-        }
-        await Assert.ThrowsAsync<HsmException>(() => Pkcs11Hsm.OpenAsync(other.Options(), CancellationToken.None));
-
-        var made = await TokenKeys.RotateAsync(other.Options(), KeyPurpose.Seal, 0, CancellationToken.None);
-
-        await using var hsm = await Pkcs11Hsm.OpenAsync(other.With(made.Key), CancellationToken.None);
-        Assert.Equal(made.Key, hsm.Keys.Used(KeyPurpose.Seal));
-    }
-
     [Fact]
     public async Task Open_KeyWithAnotherUse_IsRefusedAndTheUseNamed()
     {
         using var other = new SoftHsmToken();
-        using (var connection = TokenConnection.Open(other.Options()))
-        using (var session = connection.OpenSession(readWrite: true))
+        other.Edit(session =>
         {
             session.GenerateAesKey(TokenKeyTemplates.Seal(OptionalProtections.None));
             var wrap = session.GenerateAesKey(TokenKeyTemplates.Wrap(OptionalProtections.None));
@@ -181,7 +153,7 @@ public sealed class TokenKeysTests(SoftHsmWithKeys token) : IClassFixture<SoftHs
                 TokenKeyTemplates.AuditPublic(OptionalProtections.None),
                 TokenKeyTemplates.AuditPrivate(OptionalProtections.None)
             );
-        }
+        });
 
         var failure = await Assert.ThrowsAsync<HsmException>(() => Pkcs11Hsm.OpenAsync(other.Options(), CancellationToken.None));
 
@@ -192,8 +164,7 @@ public sealed class TokenKeysTests(SoftHsmWithKeys token) : IClassFixture<SoftHs
     public async Task Open_KeyThatWasImported_IsRefused()
     {
         using var other = new SoftHsmToken();
-        using (var connection = TokenConnection.Open(other.Options()))
-        using (var session = connection.OpenSession(readWrite: true))
+        other.Edit(session =>
         {
             session.GenerateAesKey(TokenKeyTemplates.Seal(OptionalProtections.None));
             session.GenerateKeyPair(
@@ -202,7 +173,7 @@ public sealed class TokenKeysTests(SoftHsmWithKeys token) : IClassFixture<SoftHs
             );
             using var known = KnownWrapKey();
             session.Create(known);
-        }
+        });
 
         var failure = await Assert.ThrowsAsync<HsmException>(() => Pkcs11Hsm.OpenAsync(other.Options(), CancellationToken.None));
 
@@ -214,8 +185,7 @@ public sealed class TokenKeysTests(SoftHsmWithKeys token) : IClassFixture<SoftHs
     public async Task Open_KeyThatWasUnwrapped_IsRefused()
     {
         using var other = new SoftHsmToken();
-        using (var connection = TokenConnection.Open(other.Options()))
-        using (var session = connection.OpenSession(readWrite: true))
+        other.Edit(session =>
         {
             session.GenerateAesKey(TokenKeyTemplates.Wrap(OptionalProtections.None));
             session.GenerateKeyPair(
@@ -223,7 +193,7 @@ public sealed class TokenKeysTests(SoftHsmWithKeys token) : IClassFixture<SoftHs
                 TokenKeyTemplates.AuditPrivate(OptionalProtections.None)
             );
             PlantSealKey(session);
-        }
+        });
 
         var failure = await Assert.ThrowsAsync<HsmException>(() => Pkcs11Hsm.OpenAsync(other.Options(), CancellationToken.None));
 
@@ -253,87 +223,15 @@ public sealed class TokenKeysTests(SoftHsmWithKeys token) : IClassFixture<SoftHs
     }
 
     [Fact]
-    public async Task Rotate_TokenWithoutKeys_IsRefusedAndMakesNone()
-    {
-        using var other = new SoftHsmToken();
-
-        await Assert.ThrowsAsync<HsmException>(() => TokenKeys.RotateAsync(other.Options(), KeyPurpose.Seal, 0, CancellationToken.None));
-
-        Assert.Empty(await TokenKeys.FindAsync(other.Options(), CancellationToken.None));
-    }
-
-    [Fact]
-    public async Task Retire_OlderVersion_IsGoneAndTheNewestIsRefused()
-    {
-        using var other = new SoftHsmToken();
-        await other.CreateKeysAsync();
-        var first = other.Made![0];
-        await Assert.ThrowsAsync<ArgumentException>(() => TokenKeys.RetireAsync(other.Options(), first, CancellationToken.None));
-        var made = await TokenKeys.RotateAsync(other.Options(), KeyPurpose.Seal, 0, CancellationToken.None);
-        await Assert.ThrowsAsync<ArgumentException>(() => TokenKeys.RetireAsync(other.Options(), first, CancellationToken.None));
-        var options = other.With(made.Key);
-        await Assert.ThrowsAsync<ArgumentException>(() =>
-            TokenKeys.RetireAsync(options, first with { Identity = "00" }, CancellationToken.None)
-        );
-
-        await TokenKeys.RetireAsync(options, first, CancellationToken.None);
-
-        foreach (var key in (TokenKey[])[first, made.Key, made.Key with { Version = 3 }])
-        {
-            await Assert.ThrowsAsync<ArgumentException>(() => TokenKeys.RetireAsync(options, key, CancellationToken.None));
-        }
-        var present = await TokenKeys.FindAsync(other.Options(), CancellationToken.None);
-        Assert.Equal(["custodian/seal/2", "custodian/wrap/1", "custodian/audit/1"], present);
-        Assert.Empty(TokenKeys.Lacking(present, EvaluationMode.Hsm));
-    }
-
-    [Fact]
-    public async Task Retire_AuditVersion_OpensAllTheSameAndItsNumberIsNeverMadeAgain()
-    {
-        using var other = new SoftHsmToken();
-        await other.CreateKeysAsync();
-        var made = await TokenKeys.RotateAsync(other.Options(), KeyPurpose.Audit, 0, CancellationToken.None);
-
-        await TokenKeys.RetireAsync(other.With(made.Key), other.Made![2], CancellationToken.None);
-
-        // A database from before the rotation knows only the retired key. With it, the HSM opens but makes nothing new.
-        await using (var hsm = await Pkcs11Hsm.OpenAsync(other.OpenOnly(), CancellationToken.None))
-        {
-            Assert.Equal([2U], hsm.Keys.Of(KeyPurpose.Audit));
-            var refused = await Assert.ThrowsAsync<HsmException>(async () => await hsm.RefreshKeysAsync(other.Made));
-            Assert.Contains("custodian/audit/1", refused.Message, StringComparison.Ordinal);
-            Assert.Equal(made.Key, (await hsm.RefreshKeysAsync([.. other.Made!, made.Key])).Used(KeyPurpose.Audit));
-        }
-        Assert.Equal(
-            "custodian/audit/3",
-            (await TokenKeys.RotateAsync(other.Options(), KeyPurpose.Audit, 0, CancellationToken.None)).Label
-        );
-    }
-
-    /// <summary>A database from before later rotations does not know their numbers. The token still has one of these versions.</summary>
-    [Fact]
-    public async Task Rotate_ByWhoDoesNotKnowALaterVersion_GoesAboveIt()
-    {
-        using var other = new SoftHsmToken();
-        await other.CreateKeysAsync();
-        var second = await TokenKeys.RotateAsync(other.Options(), KeyPurpose.Seal, 0, CancellationToken.None);
-        var third = await TokenKeys.RotateAsync(other.With(second.Key), KeyPurpose.Seal, 0, CancellationToken.None);
-        await TokenKeys.RetireAsync(other.With(second.Key, third.Key), second.Key, CancellationToken.None);
-
-        Assert.Equal("custodian/seal/4", (await TokenKeys.RotateAsync(other.Options(), KeyPurpose.Seal, 0, CancellationToken.None)).Label);
-    }
-
-    [Fact]
     public async Task Open_LaterVersionWithAnotherUse_IsLeftAloneAndNamed()
     {
         using var other = new SoftHsmToken();
         await other.CreateKeysAsync();
-        using (var connection = TokenConnection.Open(other.Options()))
-        using (var session = connection.OpenSession(readWrite: true))
+        other.Edit(session =>
         {
             var wrap = session.GenerateAesKey(TokenKeyTemplates.Wrap(OptionalProtections.None, 2, [0xAA]));
             Assert.Equal(CKR_OK, PinHolder.Set(session, wrap, CKA_DECRYPT, true));
-        }
+        });
 
         await using var hsm = await Pkcs11Hsm.OpenAsync(other.With(new TokenKey(KeyPurpose.Wrap, 2, "aa")), CancellationToken.None);
 

@@ -1,7 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Pkcs11.Binding;
-using Custodian.Pkcs11.Keys;
-using Custodian.Pkcs11.Tests.SoftHsm;
 using static Net.Pkcs11Interop.Common.CKO;
 
 namespace Custodian.Pkcs11.Tests;

@@ -1,4 +1,4 @@
-using Custodian.Pkcs11.Tests.SoftHsm;
+using Custodian.Pkcs11.Tests.Isolation;
 
 namespace Custodian.Pkcs11.Tests;
 
@@ -16,11 +16,11 @@ public sealed class VanishedTokenTests : IDisposable
     {
         await token.CreateKeysAsync();
         var hsm = await Pkcs11Hsm.OpenAsync(token.Options(), CancellationToken.None);
-        var record = await NewRecordAsync(hsm);
+        var record = await KnownRecord.MakeAsync(hsm);
         Directory.Move(token.SoftHsm.Tokens, Away);
 
         Assert.Equal(HsmErrorClass.Fatal, (await ProbeFailureAsync(hsm)).Class);
-        Assert.Equal(HsmErrorClass.Fatal, (await Assert.ThrowsAsync<HsmException>(() => EvaluateAsync(hsm, record))).Class);
+        Assert.Equal(HsmErrorClass.Fatal, (await record.TryEvaluateAsync(hsm))?.Class);
 
         // SoftHSM does not recover when the directory is back. It must be initialised again.
         Directory.Move(Away, token.SoftHsm.Tokens);
@@ -28,7 +28,7 @@ public sealed class VanishedTokenTests : IDisposable
         await hsm.DisposeAsync();
         await using var again = await Pkcs11Hsm.OpenAsync(token.Options(), CancellationToken.None);
         await again.ProbeAsync(CancellationToken.None);
-        await EvaluateAsync(again, record);
+        await record.EvaluateAsync(again);
     }
 
     [Fact]
@@ -45,18 +45,4 @@ public sealed class VanishedTokenTests : IDisposable
 
     private static Task<HsmException> ProbeFailureAsync(Pkcs11Hsm hsm) =>
         Assert.ThrowsAsync<HsmException>(async () => await hsm.ProbeAsync(CancellationToken.None));
-
-    private static async Task<byte[]> NewRecordAsync(Pkcs11Hsm hsm)
-    {
-        using var first = await hsm.AdmitAsync(CancellationToken.None);
-        using var second = await hsm.AdmitAsync(CancellationToken.None);
-        var prepared = await hsm.PrepareAsync(first!, P256.Generator, long.MaxValue, new byte[1]);
-        return (await hsm.AdoptAsync(second!, prepared.SealedKey, 0, new byte[1], new byte[32], new byte[2])).SealedRecord!;
-    }
-
-    private static async Task EvaluateAsync(Pkcs11Hsm hsm, byte[] record)
-    {
-        using var admission = await hsm.AdmitAsync(CancellationToken.None);
-        await hsm.EvaluateAsync(admission!, record, new byte[2], P256.Generator);
-    }
 }

@@ -1,6 +1,4 @@
 using System.Buffers.Binary;
-using System.Security.Cryptography;
-using System.Text;
 
 namespace Custodian.Testing;
 
@@ -30,6 +28,9 @@ internal sealed class Draws(string purpose)
 
     /// <summary>One of the choices.</summary>
     internal T Pick<T>(IReadOnlyList<T> choices) => choices[Next(choices.Count)];
+
+    /// <summary>The same bytes for each call with this purpose.</summary>
+    internal static byte[] Bytes(string purpose, int length) => new Draws(purpose).Bytes(length);
 
     /// <summary>Random bytes.</summary>
     internal byte[] Bytes(int length)

@@ -1,59 +1,52 @@
 """An independent client of Custodian nodes, used to check that protocol.md suffices to write one.
 
-    custodians = load_set(Path("custodians.json"), Path("ca.pem"))
-    client = CustodianClient(custodians, "https://issuer.example", "user-1", tokens)
+    custodians = load_set(Path("custodians.json"))
+    client = CustodianClient(custodians, roots, "https://issuer.example", "user-1", tokens)
     client.enrol("482913", key_bytes)
     recovered = client.recover("482913")
     recovered.aftermath.result()        # confirms, and names faulty nodes
 
-`tokens` gives the access token of a node id. Calls block; nodes are called in parallel threads.
-The steps are in custodian_protocol/enrolling.py and custodian_protocol/recovering.py.
+`roots` are certificates in PEM, and `tokens` has the access token for each node id. Calls block; nodes
+are called in parallel threads. The steps are in custodian_protocol/enrolling.py and custodian_protocol/recovering.py.
 """
 
 from concurrent.futures import ThreadPoolExecutor
-from functools import partial
 from typing import Callable, Dict, Iterable, Optional, Tuple
-
-import grpc
 
 from custodian_protocol.choosing import View, read_description
 from custodian_protocol.encoding import account_id
-from custodian_protocol.enrolling import Enrolled, Enrolment
+from custodian_protocol.enrolling import Enrolment
 from custodian_protocol.failures import CustodyError
 from custodian_protocol.messages import DescribeRequest
 from custodian_protocol.protobuf import Message
 from custodian_protocol.recovering import Recovered, recover
-from custodian_protocol.rpc import Connection, Faulty, Refusal, open_channel, pinned_certificate
-from custodian_protocol.sets import CustodianSet, SetNode, load_set
+from custodian_protocol.rpc import Connection, Faulty, Refusal
+from custodian_protocol.sets import CustodianSet, load_set
 
-__all__ = ["CustodianClient", "CustodianSet", "CustodyError", "Enrolled", "Recovered", "load_set"]
+__all__ = ["CustodianClient", "CustodianSet", "CustodyError", "Recovered", "load_set"]
 
 
 class CustodianClient:
     """One account at the nodes of a set: section 14."""
 
-    def __init__(self, custodians: CustodianSet, issuer: str, subject: str, tokens: Callable[[str], str],
-                 server_name: Optional[str] = None, timeout_s: float = 10.0):
+    def __init__(self, custodians: CustodianSet, roots: bytes, issuer: str, subject: str, tokens: Dict[str, str],
+                 timeout_s: float = 10.0):
         self.custodians = custodians
         self.account = account_id(custodians.set_id, issuer, subject)
-        self.own_attempts: Dict[Tuple[bytes, str], int] = {}
-        self._connections = {
-            node.node_id: Connection(partial(_open, node, server_name, timeout_s),
-                                     partial(tokens, node.node_id), timeout_s)
-            for node in custodians.nodes.values()}
+        self._connections = {node.node_id: Connection(node.address, roots, tokens[node.node_id], timeout_s)
+                             for node in custodians.nodes.values()}
 
     def describe(self) -> View:
         """Asks every node of the set for the account's records, retired nodes included."""
         results, failed = self.each(self.custodians.nodes, self._describe)
         return View(results, failed)
 
-    def enrol(self, secret: str, key: bytes, content_type: str = "application/octet-stream", label: str = "",
-              replacing: Optional[Recovered] = None, allow_missing: bool = False, max_attempts: int = 10) -> Enrolled:
-        """Stores a key under a secret. `replacing` is a recovered record to replace, or None."""
-        return Enrolment(self, replacing, allow_missing, max_attempts).run(secret, key, content_type, label)
+    def enrol(self, secret: str, key: bytes, replacing: Optional[Recovered] = None) -> Dict[str, Exception]:
+        """Stores a key under a secret, and returns the failures by node. `replacing` is a recovered record, or None."""
+        return Enrolment(self, replacing).run(secret, key)
 
     def recover(self, secret: str) -> Recovered:
-        """The key, as soon as t answers combine; raises WrongSecret, Locked, TooFewNodes or NoRecord."""
+        """The key, as soon as t answers combine; raises CustodyError."""
         return recover(self, secret)
 
     def call(self, node_id: str, method: str, request: Message):
@@ -80,10 +73,3 @@ class CustodianClient:
     def _describe(self, node_id: str):
         response = self.call(node_id, "Describe", DescribeRequest())
         return read_description(response, node_id, self.custodians, self.account)
-
-
-def _open(node: SetNode, server_name: Optional[str], timeout_s: float) -> grpc.Channel:
-    roots = node.root_certificates
-    if node.spki_sha256:
-        roots = pinned_certificate(node.address, node.spki_sha256, timeout_s)
-    return open_channel(node.address, roots, server_name)

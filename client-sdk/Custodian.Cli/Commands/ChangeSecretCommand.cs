@@ -1,8 +1,5 @@
-using System.CommandLine;
-using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.Secrets;
-using Custodian.Client;
+using Custodian.Cli.State;
 
 namespace Custodian.Cli.Commands;
 
@@ -11,14 +8,19 @@ internal static class ChangeSecretCommand
 {
     private const string Details = """
         Asks for the old secret, then twice for the new one. With --secret-stdin, the old secret is line 1 and the new one line 2. The key,
-        its label and its number of attempts stay as they are, unless you give new ones. If the command is interrupted, the old secret or
-        the new one still gives a key back. Then run the command again.
+        its label and its number of attempts stay as they are, unless you give new ones. But more than 10 attempts become 10: somebody who
+        knew the old secret may have set them. If the command is interrupted, the old secret or the new one still gives a key back. Then run
+        the command again.
 
         If you forgot the secret or have used all attempts, and this device still has the key: name the key with --key, and add --forgotten.
         Then custody asks only for the new secret. This works on a device where you ran custody enroll after custody setup. On another
         device, use --owner-key instead of --forgotten, with the file that custody enroll --owner-key wrote. With --secret-stdin, the new
         secret is then line 1. An owner key cannot read the label, so give it again with --label. A content type that an app had set is
         lost.
+
+        With another private key, your custodians destroy the one that they kept. With the old secret, this command first writes that one
+        beside the new key's file, such as new.pem.2. With --forgotten or --owner-key it cannot: without the old secret, nobody can read
+        it. If you have a vault, begin with custody vault change-root: otherwise the vault does not open with the new key.
 
         An interrupted change can leave several keys under the old secret. Then name one of them with --key. The others are removed.
 
@@ -42,9 +44,17 @@ internal static class ChangeSecretCommand
         Option<string> newOwnerKey = new("--new-owner-key") { Description = "write the new owner key there, mode 0600", HelpName = "FILE" };
         Option<bool> force = new("--force") { Description = "replace the --new-owner-key file if it is there" };
         Option<bool> forgotten = StoredOwnerKey.NewOption();
-        DocumentedCommand command = new("change-secret", "give the key a new secret", Details) { forgotten, ownerKey, newOwnerKey, force };
+        Option<bool> withoutVault = FormerKey.NewWithoutVaultOption();
+        DocumentedCommand command = new("change-secret", "give the key a new secret", Details)
+        {
+            forgotten,
+            ownerKey,
+            newOwnerKey,
+            force,
+            withoutVault,
+        };
         key.AddTo(command);
-        command.Validators.Add(result =>
+        command.Check(result =>
         {
             StoredOwnerKey.RefuseBeside(result, forgotten, ownerKey);
             if ((result.GetResult(ownerKey) is not null || result.GetValue(forgotten)) && !key.IsGiven(result))
@@ -57,52 +67,60 @@ internal static class ChangeSecretCommand
             call.RequireDistinctFiles([newOwnerKey], ownerKey, key.File);
             using PrivateFile? newOwner = call.ClaimForOwnerKey(newOwnerKey, call.Parsed.GetValue(force));
             await call.RequireLoginAsync(cancellation);
-            using SecretBytes? owner =
-                call.Parsed.GetValue(forgotten) ? await AskForStoredAsync(call, key, cancellation)
-                : call.Parsed.GetValue(ownerKey) is { } path ? OwnerKeyFile.Read(path)
-                : null;
+            (SecretBytes? found, string? mark) = call.Parsed.GetValue(forgotten)
+                ? await StoredOwnerKey.FindAsync(call, cancellation)
+                : (call.Parsed.GetValue(ownerKey) is { } path ? OwnerKeyFile.Read(path) : null, (string?)null);
+            using SecretBytes? owner = found;
+            using SecretBytes? newKey = key.IsGiven(call.Parsed.CommandResult) ? key.ReadKey(call) : null;
+            bool needsVault = !call.Parsed.GetValue(withoutVault);
+            if (owner is not null && needsVault)
+            {
+                FormerKey.RequireVaults(call, newKey!, former: null);
+            }
+
+            if (call.Parsed.GetValue(forgotten))
+            {
+                bool isAnother = mark is not null && mark != KeyMark.Of(owner!, newKey!);
+                await RequireWordAsync(call, key.NameOf(call.Parsed), isAnother, cancellation);
+            }
+
             using EnrollResult changed = owner is null
-                ? await ChangeWithSecretAsync(call, key, cancellation)
-                : await ReplaceAsync(call, key, owner, cancellation);
+                ? await ChangeWithSecretAsync(call, key, newKey, needsVault, cancellation)
+                : await ReplaceAsync(call, key, owner, newKey!, cancellation);
             if (call.Parsed.GetResult(ownerKey) is not null)
             {
                 key.WarnOfLostText(call);
             }
 
-            bool isNamed = owner is null && key.IsGiven(call.Parsed.CommandResult);
-            call.Report(changed, isNamed ? NewRecordCause.NamedKey : NewRecordCause.Change, newOwner);
+            call.Report(changed, NewRecordCause.Change, newOwner, keptFile: newKey is null ? null : key.NameOf(call.Parsed));
         });
         return command;
     }
 
-    private static async Task<SecretBytes> AskForStoredAsync(ClientCall call, KeyOptions options, CancellationToken cancellation)
-    {
-        SecretBytes owner = await StoredOwnerKey.FindAsync(call, cancellation);
-        try
-        {
-            await TypedWord.RequireAsync(
-                call.CommandEnvironment,
-                $"""
-                your custodians will keep {call.Parsed.GetValue(options.File)}, in place of the key that they have
-                you choose a new secret for it; afterwards the old one opens nothing
-                """,
-                "forgotten",
-                "run it in a terminal",
-                cancellation
-            );
-            return owner;
-        }
-        catch
-        {
-            owner.Dispose();
-            throw;
-        }
-    }
+    /// <param name="file">The file that the custodians will keep.</param>
+    /// <param name="isAnother">Whether this device knows that they keep another key now.</param>
+    private static Task RequireWordAsync(ClientCall call, string file, bool isAnother, CancellationToken cancellation) =>
+        TypedWord.RequireAsync(
+            call.CommandEnvironment,
+            $"""
+            {(isAnother ? $"{file} is not the file that your custodians have: they will destroy that one, and keep {file}"
+                : $"your custodians will keep {file}, in place of the key that they have")}
+            you choose a new secret for it; afterwards the old one opens nothing
+            """,
+            isAnother ? "replace" : "forgotten",
+            "run it in a terminal",
+            cancellation
+        );
 
     /// <summary>Recovers with the old secret, and puts the same key or another one under the new secret.</summary>
-    private static async Task<EnrollResult> ChangeWithSecretAsync(ClientCall call, KeyOptions options, CancellationToken cancellation)
+    private static async Task<EnrollResult> ChangeWithSecretAsync(
+        ClientCall call,
+        KeyOptions options,
+        SecretBytes? newKey,
+        bool needsVault,
+        CancellationToken cancellation
+    )
     {
-        using SecretBytes? newKey = options.IsGiven(call.Parsed.CommandResult) ? options.ReadKey(call) : null;
         (SecretText old, SecretText next) = await call.Secrets.AskOldAndNewAsync(
             "old secret",
             "new secret",
@@ -115,15 +133,12 @@ internal static class ChangeSecretCommand
             using RecoverResult recovered = await call.Client.RecoverAsync(old.Span, call.Progress, cancellation);
             string advice = old.FixedTimeEquals(next) ? ForeignAttempts.Advice : ForeignAttempts.AdviceBeforeNewSecret;
             await SettlementWait.AwaitAllAndWarnAsync(call, recovered, advice, cancellation);
-            if (newKey is null)
-            {
-                SeveralKeys.Refuse(recovered);
-            }
-
-            RecoveryReport.RefuseFormerRecord(recovered);
+            SeveralKeys.Refuse(recovered, newKey);
+            string[] former = newKey is null ? [] : KeepFormer(call, options, recovered, newKey, needsVault);
+            bool isChanged = false;
             try
             {
-                return await (newKey ?? recovered.PrivateKey).WithBytes(bytes =>
+                EnrollResult changed = await (newKey ?? recovered.PrivateKey).WithBytes(bytes =>
                     call.Client.ReplaceAsync(
                         recovered,
                         bytes,
@@ -133,25 +148,50 @@ internal static class ChangeSecretCommand
                         cancellation
                     )
                 );
+                isChanged = true;
+                call.State?.KeepMark(changed.Record.Id, changed.OwnerKey, newKey ?? recovered.PrivateKey);
+                return changed;
             }
             catch (EnrollmentRefusedException refused)
             {
                 throw Failures.OfEnrollment(refused, "so your secret is not changed; the old one still works");
             }
+            finally
+            {
+                FormerKey.Tell(call, former, isChanged);
+            }
         }
+    }
+
+    /// <summary>Makes sure that nothing is lost with the keys that the custodians are about to destroy.</summary>
+    /// <returns>The files with these keys. None with <c>--set</c>: scripts get no file that they did not name.</returns>
+    private static string[] KeepFormer(ClientCall call, KeyOptions options, RecoverResult recovered, SecretBytes next, bool needsVault)
+    {
+        SecretBytes[] former =
+        [
+            .. recovered.OtherKeys.Select(other => other.PrivateKey).Prepend(recovered.PrivateKey).Where(key => !key.FixedTimeEquals(next)),
+        ];
+        if (needsVault)
+        {
+            FormerKey.RequireVaults(call, next, former);
+        }
+
+        return call.State is null ? [] : FormerKey.Write(call, options.PathBeside(call.Parsed), former);
     }
 
     private static async Task<EnrollResult> ReplaceAsync(
         ClientCall call,
         KeyOptions options,
         SecretBytes ownerKey,
+        SecretBytes key,
         CancellationToken cancellation
     )
     {
-        using SecretBytes key = options.ReadKey(call);
         using SecretText secret = await call.Secrets.AskNewAsync("new secret", options.AllowsWeakSecret(call.Parsed), cancellation);
-        return await key.WithBytes(bytes =>
+        EnrollResult changed = await key.WithBytes(bytes =>
             call.Client.ReplaceAsync(ownerKey, bytes, secret.Span, options.Beside(call.Parsed), call.Progress, cancellation)
         );
+        call.State?.KeepMark(changed.Record.Id, changed.OwnerKey, key);
+        return changed;
     }
 }

@@ -1,8 +1,4 @@
-using System.CommandLine;
-using System.Text.Json.Nodes;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.Secrets;
-using Custodian.Client;
 
 namespace Custodian.Cli.Commands;
 
@@ -28,11 +24,21 @@ internal static class CheckCommand
         using SecretText secret = await call.Secrets.AskAsync("secret", cancellation);
         CheckResult check = await call.Client.CheckAsync(secret.Span, call.Progress, cancellation);
         ForeignAttempts.Warn(call.Reporter, check.ForeignAttempts, check.Record.Threshold);
-        RecoveryReport.WarnOfOtherRecords(call.Reporter, check.IsOlderRecord, check.HasUnreadableRecord, check.NewerRecordError);
+        RecoveryReport.WarnOfOtherRecords(
+            call.Reporter,
+            check.IsOlderRecord,
+            check.HasNewerKey,
+            check.HasUnreadableRecord,
+            check.NewerRecordError
+        );
         RecoveryReport.WarnOfFormerRecord(call.Reporter, check.HasFormerRecord);
         if (!check.OtherKeys.IsEmpty)
         {
             call.Reporter.Warn(SeveralKeys.Cause(1 + check.OtherKeys.Length), SeveralKeys.Writing);
+        }
+        else
+        {
+            FormerKey.WarnOfVaultFile(call, check.PrivateKeySha256.Span);
         }
 
         RecoveryReport.Settled(call.Reporter, check.Settlement, check.Record.Threshold);

@@ -1,10 +1,5 @@
-using System.Collections.Immutable;
-using System.CommandLine;
-using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.Secrets;
 using Custodian.Cli.State;
-using Custodian.Client;
 
 namespace Custodian.Cli.Commands;
 
@@ -70,16 +65,22 @@ internal sealed class ClientCall
         };
 
     /// <summary>Ends a command that has made a new record: writes its owner key, drops the former ones, and reports.</summary>
-    /// <param name="made">The record.</param>
     /// <param name="cause">Why it was made.</param>
     /// <param name="ownerKeyFile">The place that was claimed for the owner key; null for none.</param>
     /// <param name="startedOver">Which time the person started over with it; null for the first key.</param>
-    internal void Report(EnrollResult made, NewRecordCause cause, PrivateFile? ownerKeyFile, int? startedOver = null)
+    /// <param name="keptFile">The key's file, if the person named one for a change.</param>
+    internal void Report(
+        EnrollResult made,
+        NewRecordCause cause,
+        PrivateFile? ownerKeyFile,
+        int? startedOver = null,
+        string? keptFile = null
+    )
     {
         string? path = OwnerKeyFile.WriteOrWarn(ownerKeyFile, made.OwnerKey, Reporter);
         State?.Keeper.Finish(made);
-        string? forgotten = State?.Keeper.IsKept == true ? StoredOwnerKey.ChangeCommand(isLoggedIn: State.User is not null) : null;
-        RecordReport.Enrolled(Reporter, made, cause, path, forgotten, startedOver);
+        string? forgotten = State?.Keeper.IsKept == true ? StoredOwnerKey.ChangeCommand(State.IsLoggedIn) : null;
+        RecordReport.Enrolled(Reporter, made, cause, path, forgotten, startedOver, State?.IsLoggedIn == true, keptFile);
     }
 
     private IEnumerable<NamedFile> Given(Option<string>[] options) =>

@@ -1,8 +1,5 @@
-using System.CommandLine;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.Secrets;
 using Custodian.Cli.State;
-using Custodian.Client;
 
 namespace Custodian.Cli.Commands;
 
@@ -44,28 +41,18 @@ internal static class ClientCommand
 
         CommandBody.Attach(command, environment, async (parsed, reporter, cancellation) =>
         {
-            await using ClientInput input = options.Read(parsed, environment, isLoginNeeded: interrupted is not null, reporter);
-            foreach (SetMistake warning in input.Set.Warnings)
-            {
-                reporter.Warn(
-                    $"the set of custodians writes one name in several ways: {warning}",
-                    "it works, but tell the makers of the app"
-                );
-            }
-
+            await using ClientInput input = await options.ReadAsync(parsed, environment, interrupted is not null, reporter, cancellation);
             CustodianClientOptions clientOptions = input.NewOptions(environment, reporter);
             adjust?.Invoke(parsed, clientOptions);
-            using CustodianClient client = new(input.Set, clientOptions);
-            int? given = isFirst ? null : options.StartedOver(parsed);
-            int? number = given ?? (isFirst ? null : input.State?.StartedOver);
-            using CustodianClient? restart = number > 0 ? client.ForRestart(number.Value) : null;
+            using ChosenKey key = new(input, clientOptions, environment, isFirst ? 0 : options.StartedOver(parsed));
+            await using StepLines progress = new(reporter, environment.Time, input.Set.Nodes);
             SecretInput secrets = new(environment, takesSecret && parsed.GetValue(secretStdin), reporter.IsForPerson);
             ClientCall call = new()
             {
                 Parsed = parsed,
                 CommandEnvironment = environment,
                 Reporter = reporter,
-                Progress = new StepLines(reporter),
+                Progress = progress,
                 Secrets = secrets,
                 Inputs =
                 [
@@ -73,9 +60,9 @@ internal static class ClientCommand
                     .. input.Tokens.FilesOf(input.Set.Nodes.Select(n => n.Id)),
                     .. environment.Redirected.Where(f => secrets.IsStandardInput && f.Use == CommandEnvironment.InputName),
                 ],
-                State = restart is null ? input.State : input.State?.ForRestart(number!.Value, restart.Custodians.Id),
+                State = key.State,
                 Login = input.Tokens as SavedLogin,
-                Client = restart ?? client,
+                Client = key.Client,
             };
             try
             {
@@ -88,31 +75,10 @@ internal static class ClientCommand
             {
                 throw Failures.Of(((SavedLogin)input.Tokens).Ended!);
             }
-            catch (Exception error) when (given is null && number > 0 && StartedOver.MayExplain(error))
-            {
-                throw StartedOver.ExplainRemembered(Failure(error));
-            }
-            catch (Exception error) when (restart is null && StartedOver.MayExplain(error))
-            {
-                throw await StartedOver.ExplainAsync(Failure(error), client, command.Name, environment, cancellation);
-            }
             catch (Exception error) when (StartedOver.MayExplain(error))
             {
-                throw Failure(error);
+                throw await key.ExplainAsync(error, secrets, cancellation);
             }
-
-            CommandFailedException Failure(Exception error) =>
-                error switch
-                {
-                    WrongSecretException wrong => AttemptFailures.OfWrongSecret(
-                        wrong,
-                        secrets.Remarks,
-                        environment.Time.GetUtcNow(),
-                        call.State?.HasOwnerKeyOf(wrong.Attempts) == true
-                    ),
-                    LockedException locked => AttemptFailures.OfLocked(locked, call.State?.HasOwnerKeyOf(locked.Attempts) == true),
-                    _ => Failures.Of(error),
-                };
         });
     }
 

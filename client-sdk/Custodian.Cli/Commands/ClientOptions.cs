@@ -1,10 +1,5 @@
-using System.CommandLine;
-using System.Globalization;
-using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.State;
 using Custodian.Cli.Tokens;
-using Custodian.Client;
 
 namespace Custodian.Cli.Commands;
 
@@ -46,22 +41,12 @@ internal sealed class ClientOptions
             "the key that you enrolled with custody start-over: 1 for the first time, 0 for the key before that. This device "
             + "remembers the last one",
         HelpName = "N",
-        CustomParser = result =>
-        {
-            if (int.TryParse(result.Tokens[0].Value, CultureInfo.InvariantCulture, out int number) && number is >= 0 and <= 9)
-            {
-                return number;
-            }
-
-            result.AddError("--started-over must be 0 to 9");
-            return null;
-        },
+        CustomParser = OptionRules.Number(0, 9, "--started-over must be 0 to 9"),
     };
 
     /// <summary>The number of <c>--started-over</c>: 0 for the first key, null without the option.</summary>
     internal int? StartedOver(ParseResult parsed) => parsed.GetValue(_startedOver);
 
-    /// <param name="command">The command.</param>
     /// <param name="isFirst">Whether it enrols a key, and so finds its place by itself.</param>
     internal void AddTo(Command command, bool isFirst)
     {
@@ -74,54 +59,73 @@ internal sealed class ClientOptions
         command.Add(_tokens);
         command.Add(_tokensVariable);
         command.Add(_tokensCommand);
-        command.Validators.Add(result =>
-        {
-            Option[] sources = [_tokens, _tokensVariable, _tokensCommand];
-            int given = sources.Count(s => result.GetResult(s) is not null);
-            if (given > 1 || (given == 0 && result.GetResult(_set) is not null))
+        Option[] sources = [_tokens, _tokensVariable, _tokensCommand];
+        command.RefuseIf(
+            result =>
             {
-                result.AddError("give the tokens with one of --tokens, --tokens-env and --tokens-command");
-            }
-        });
+                int given = sources.Count(source => result.GetResult(source) is not null);
+                return given > 1 || (given == 0 && result.GetResult(_set) is not null);
+            },
+            "give the tokens with one of --tokens, --tokens-env and --tokens-command"
+        );
     }
 
     /// <summary>Reads what the command line names, and the rest from <c>custody setup</c>.</summary>
-    /// <param name="parsed">The command line.</param>
     /// <param name="environment">Input, output and clock.</param>
     /// <param name="isLoginNeeded">Whether the command stops if the <c>login.json</c> beside a set file has mistakes.</param>
-    /// <param name="reporter">Takes warnings.</param>
     /// <exception cref="CommandFailedException">Something cannot be read, or is neither given nor set up.</exception>
     /// <exception cref="CustodianSetException">The set is not usable.</exception>
-    internal ClientInput Read(ParseResult parsed, CommandEnvironment environment, bool isLoginNeeded, Reporter reporter)
+    internal async Task<ClientInput> ReadAsync(
+        ParseResult parsed,
+        CommandEnvironment environment,
+        bool isLoginNeeded,
+        Reporter reporter,
+        CancellationToken cancellation
+    )
     {
-        if (parsed.GetValue(_set) is { } path)
+        ClientInput input = parsed.GetValue(_set) is { } path
+            ? ReadFiles(path, parsed, environment, isLoginNeeded, reporter)
+            : await ReadSetupAsync(parsed, environment, reporter, cancellation);
+        foreach (SetMistake warning in input.Set.Warnings)
         {
-            SetInput set = ReadSet(_set.Name, path);
-            return new ClientInput(
-                set.Set,
-                LoginInput.Read(set, isLoginNeeded, reporter),
-                FindTokens(parsed, environment)!,
-                set.Files,
-                State: null
-            );
+            reporter.Warn($"the set of custodians writes one name in several ways: {warning}", "it works, but tell the makers of the app");
         }
 
+        return input;
+    }
+
+    private ClientInput ReadFiles(string path, ParseResult parsed, CommandEnvironment environment, bool isLoginNeeded, Reporter reporter)
+    {
+        SetInput set = ReadSet(_set.Name, path);
+        var login = LoginInput.Read(set, isLoginNeeded, reporter);
+        return new ClientInput(set.Set, login, FindTokens(parsed, environment, reporter)!, set.Files, State: null);
+    }
+
+    private async Task<ClientInput> ReadSetupAsync(
+        ParseResult parsed,
+        CommandEnvironment environment,
+        Reporter reporter,
+        CancellationToken cancellation
+    )
+    {
         SavedSetup setup = SavedSetup.Required(environment, parsed.CommandResult.Command);
         (CustodianSet saved, CustodianLogin? login) = setup.Current.Parse();
         StateFolder folder = StateFolder.Required(environment);
-        TokenSource? given = FindTokens(parsed, environment);
+        TokenSource? given = FindTokens(parsed, environment, reporter);
         CommandState state = new(
             folder,
-            given is null ? SavedLogin.User(folder, login) : null,
+            given is null
+                ? SavedLogin.User(folder, login)
+                : await TokenUser.FindAsync(folder, given, saved, login?.SubjectClaim ?? "sub", environment.Time, cancellation),
+            given is null,
             saved.Id,
             new OwnerKeyKeeper(folder, reporter)
         );
-        return new ClientInput(saved, login, given ?? SavedLogin.Find(environment, login), [], state);
+        return new ClientInput(saved, login, given ?? SavedLogin.Find(environment, login, reporter), [], state);
     }
 
     /// <summary>Reads a set file.</summary>
     /// <param name="use">The option or argument that names it.</param>
-    /// <param name="path">The file.</param>
     /// <exception cref="CommandFailedException">It cannot be read.</exception>
     /// <exception cref="CustodianSetException">It is no usable set.</exception>
     internal static SetInput ReadSet(string use, string path)
@@ -142,9 +146,9 @@ internal sealed class ClientOptions
 
     /// <summary>The tokens, from wherever they were said to come; null if nothing was said.</summary>
     /// <exception cref="CommandFailedException">They cannot come from there.</exception>
-    internal TokenSource? FindTokens(ParseResult parsed, CommandEnvironment surroundings) =>
+    internal TokenSource? FindTokens(ParseResult parsed, CommandEnvironment surroundings, Reporter reporter) =>
         parsed.GetValue(_tokens) is { } pattern ? new FileTokens(NodeFilePattern.Parse(pattern))
         : parsed.GetValue(_tokensVariable) is { } variable ? MapTokens.Parse(variable, surroundings.Variable(variable))
-        : parsed.GetValue(_tokensCommand) is { } command ? new CommandTokens(command, surroundings)
+        : parsed.GetValue(_tokensCommand) is { } command ? new CommandTokens(command, surroundings, reporter)
         : null;
 }

@@ -1,6 +1,4 @@
-using System.CommandLine;
 using System.Diagnostics.CodeAnalysis;
-using Custodian.Cli.Reporting;
 
 namespace Custodian.Cli.Commands;
 
@@ -8,15 +6,13 @@ namespace Custodian.Cli.Commands;
 /// <exception cref="CommandFailedException">It failed.</exception>
 internal delegate Task CommandWork(ParseResult parsed, Reporter reporter, CancellationToken cancellation);
 
-/// <summary>Gives a command its output options, and turns whatever ends it into a message and an exit status.</summary>
+/// <summary>Gives a command its work, and turns whatever ends it into a message and an exit status.</summary>
 internal static class CommandBody
 {
-    internal static void Attach(Command command, CommandEnvironment environment, CommandWork work)
-    {
-        OutputOptions output = new();
-        output.AddTo(command);
-        command.SetAction((parsed, cancellation) => RunAsync(output.Reporter(parsed, environment), r => work(parsed, r, cancellation)));
-    }
+    internal static void Attach(Command command, CommandEnvironment environment, CommandWork work) =>
+        command.SetAction(
+            (parsed, cancellation) => RunAsync(OutputOptions.Reporter(parsed, environment), r => work(parsed, r, cancellation))
+        );
 
     [SuppressMessage(
         "Design",

@@ -1,12 +1,8 @@
-using System.CommandLine;
 using System.CommandLine.Help;
 using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
-using System.Text.Json.Nodes;
 using Custodian.Cli.Commands.Vault;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.State;
-using Custodian.Protocol;
 
 namespace Custodian.Cli.Commands;
 
@@ -46,6 +42,7 @@ internal static class CustodyCommand
         root.Add(SetCommand.Build(environment));
         root.Add(DevIssuerCommand.Build(environment));
         root.Add(DevTokenCommand.Build(environment));
+        OutputOptions.AddTo(root);
         CommandBody.Attach(root, environment, (_, reporter, _) =>
         {
             string text = NextStep.Text(environment);
@@ -57,7 +54,6 @@ internal static class CustodyCommand
     }
 
     /// <summary>Parses and runs a command line. A signal interrupts it as <paramref name="cancellation"/> does.</summary>
-    /// <returns>The exit status.</returns>
     internal static async Task<int> RunAsync(string[] arguments, CommandEnvironment environment, CancellationToken cancellation = default)
     {
         // No response files: a subject may begin with '@'.
@@ -65,7 +61,9 @@ internal static class CustodyCommand
             .Parse(WithoutHelpCommand(arguments), new ParserConfiguration { ResponseFileTokenReplacer = null });
         if (parsed.Action is ParseErrorAction)
         {
-            return Refuse(parsed, new Reporter(environment, arguments.Contains(OutputOptions.JsonName), quiet: false));
+            return IsGroupAlone(parsed)
+                ? ListCommands(parsed, environment)
+                : Refuse(parsed, new Reporter(environment, arguments.Contains(OutputOptions.JsonName), quiet: false));
         }
 
         using StreamWriter output = new(environment.Output, leaveOpen: true);
@@ -85,18 +83,49 @@ internal static class CustodyCommand
     private static string[] WithoutHelpCommand(string[] arguments) =>
         arguments is ["help", .. var command] ? [.. command, "--help"] : arguments;
 
+    /// <summary>Whether the command line names a group of commands, such as <c>custody vault</c>, and nothing else.</summary>
+    private static bool IsGroupAlone(ParseResult parsed) =>
+        parsed is { CommandResult.Command: { Action: null, Subcommands.Count: > 0 }, UnmatchedTokens.Count: 0 };
+
+    private static int ListCommands(ParseResult parsed, CommandEnvironment environment)
+    {
+        string[] group = CommandName.Of(parsed.CommandResult.Command).Split(' ')[1..];
+        Build(environment).Parse([.. group, "--help"]).Invoke(new InvocationConfiguration { Output = environment.Messages });
+        return ExitCode.Usage;
+    }
+
     private static int Refuse(ParseResult parsed, Reporter reporter)
     {
         Command command = parsed.CommandResult.Command;
-        IEnumerable<string> named = command.Parents.Append(command).Where(c => c is not RootCommand).Select(c => c.Name).Prepend("custody");
+        string[] unknown =
+        [
+            .. parsed.UnmatchedTokens,
+            .. parsed.CommandResult.Children.OfType<ArgumentResult>().SelectMany(BareFile.OptionsIn),
+        ];
         string mistakes = Misspelling.Explain(
-            parsed.Errors.Select(e => Wording.Of(e.Message)).Distinct(),
-            [.. parsed.UnmatchedTokens, .. parsed.CommandResult.Children.OfType<ArgumentResult>().SelectMany(BareFile.OptionsIn)],
-            [.. command.Subcommands.Select(c => c.Name), .. command.Options.Select(o => o.Name)]
+            parsed.Errors.Select(Text).Distinct(),
+            unknown,
+            [.. command.Subcommands.Select(c => c.Name), .. OptionsOf(command).Select(o => o.Name)]
         );
-        reporter.Fail(CommandFailedException.Usage(mistakes, $"{string.Join(' ', named)} --help"));
+        bool isNameInParts = command.Arguments.Count > 0 && unknown.Length > 0 && !unknown.Any(word => word.StartsWith('-'));
+        string help = $"{CommandName.Of(command)} --help";
+        reporter.Fail(CommandFailedException.Usage(mistakes, isNameInParts ? $"put a name with blanks in quotes; see also {help}" : help));
         return ExitCode.Usage;
     }
+
+    /// <summary>The options that a command takes: its own, and those that all commands have.</summary>
+    private static IEnumerable<Option> OptionsOf(Command command) =>
+        command.Parents.OfType<Command>().SelectMany(OptionsOf).Where(option => option.Recursive).Concat(command.Options).Distinct();
+
+    /// <summary>A mistake in words. The library does not say what a missing value is.</summary>
+    private static string Text(ParseError mistake) =>
+        mistake.SymbolResult switch
+        {
+            ArgumentResult { Tokens.Count: 0, Argument: var argument } => $"{argument.Name} is missing: {argument.Description}",
+            OptionResult { Option: var option } result when OptionRules.LacksValue(result) =>
+                $"{option.Name} needs a value: {option.Description}",
+            _ => Wording.Of(mistake.Message),
+        };
 
     private static void AppendExitCodes(RootCommand root)
     {
@@ -123,7 +152,12 @@ internal static class CustodyCommand
                 output.WriteLine();
             }
 
-            output.WriteLine(Paragraphs.Wrap(ExitCode.Help, width));
+            bool isGroup = parseResult.CommandResult.Command.Action is null;
+            if (!isGroup)
+            {
+                output.WriteLine(Paragraphs.Wrap(ExitCode.Help, width));
+            }
+
             return result;
         }
     }

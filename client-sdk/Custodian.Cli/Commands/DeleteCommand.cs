@@ -1,9 +1,5 @@
-using System.CommandLine;
-using System.Text.Json.Nodes;
-using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.Secrets;
-using Custodian.Client;
+using Custodian.Cli.State;
 
 namespace Custodian.Cli.Commands;
 
@@ -31,19 +27,24 @@ internal static class DeleteCommand
         };
         Option<bool> forgotten = StoredOwnerKey.NewOption();
         DocumentedCommand command = new("delete", "remove the key from the custodians, for good", Details) { yes, forgotten, ownerKey };
-        command.Validators.Add(result =>
+        command.Check(result =>
         {
             StoredOwnerKey.RefuseBeside(result, forgotten, ownerKey);
             StoredOwnerKey.RefuseBeside(result, forgotten, yes);
         });
         ClientCommand.Attach(command, environment, adjust: null, takesSecret: true, Interrupted, async (call, cancellation) =>
         {
-            using SecretBytes? stored = call.Parsed.GetValue(forgotten) ? await StoredOwnerKey.FindAsync(call, cancellation) : null;
+            using SecretBytes? stored = call.Parsed.GetValue(forgotten)
+                ? (await StoredOwnerKey.FindAsync(call, cancellation)).OwnerKey
+                : null;
             if (!call.Parsed.GetValue(yes))
             {
                 string what =
                     $"this removes your key from all {Wording.Count(call.Set.Nodes.Length, "custodian")} of {call.Set.Id}, for good";
-                await TypedWord.RequireAsync(call.CommandEnvironment, what, "delete", cancellation);
+                string vault = KnownVaults.FindAny(StateFolder.Of(call.CommandEnvironment)) is { } known
+                    ? $"\nif this key opens your vault {known}, first make sure that you have it in a file: else the vault is lost"
+                    : "";
+                await TypedWord.RequireAsync(call.CommandEnvironment, what + vault, "delete", cancellation);
             }
 
             DeleteResult deleted =

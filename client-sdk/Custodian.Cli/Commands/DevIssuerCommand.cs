@@ -1,7 +1,4 @@
-using System.CommandLine;
-using System.Text.Json.Nodes;
 using Custodian.Cli.Development;
-using Custodian.Cli.Reporting;
 
 namespace Custodian.Cli.Commands;
 

@@ -1,13 +1,6 @@
-using System.Collections.Immutable;
-using System.CommandLine;
-using System.Text;
-using System.Text.Json.Nodes;
 using Custodian.Cli.Development;
-using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.State;
 using Custodian.Cli.Tokens;
-using Custodian.Protocol;
 
 namespace Custodian.Cli.Commands;
 
@@ -47,25 +40,13 @@ internal static class DevTokenCommand
         {
             Description = "how long the tokens are good, such as 15m; at most and by default 1h",
             HelpName = "TIME",
-            CustomParser = result =>
-            {
-                TimeSpan? time = Lifetime.Parse(result.Tokens[0].Value);
-                if (time is null)
-                {
-                    result.AddError("--lifetime must be like 90s, 15m or 1h, and at most 1h");
-                }
-
-                return time;
-            },
+            CustomParser = OptionRules.Parser(Lifetime.Parse, "--lifetime must be like 90s, 15m or 1h, and at most 1h"),
         };
         Command command = new DocumentedCommand("dev-token", Summary, Details) { folder, set, vault, subject, output, lifetime };
-        command.Validators.Add(result =>
-        {
-            if (result.GetValue(set) is null && result.GetValue(vault) is null)
-            {
-                result.AddError("name the servers with --set, --vault or both");
-            }
-        });
+        command.RefuseIf(
+            result => result.GetValue(set) is null && result.GetValue(vault) is null,
+            "name the servers with --set, --vault or both"
+        );
         CommandBody.Attach(command, environment, (parsed, reporter, _) =>
         {
             using DevIssuer issuer = DevIssuer.Open(parsed.GetRequiredValue(folder));

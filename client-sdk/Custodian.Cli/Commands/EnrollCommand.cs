@@ -1,10 +1,6 @@
-using System.CommandLine;
-using Custodian.Cli.Files;
 using Custodian.Cli.Kit;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.Secrets;
 using Custodian.Cli.State;
-using Custodian.Client;
 
 namespace Custodian.Cli.Commands;
 
@@ -79,14 +75,34 @@ internal static class EnrollCommand
     )
     {
         using SecretBytes key = options.ReadKey(call);
+        FormerKey.WarnOfVault(call, key);
         await call.RequireLoginAsync(cancellation);
-        if (call.State is { User: { } user, Account: { } account } && IsPersonThere(call))
+        if (IsPersonThere(call))
         {
-            await WayToLogInQuestion.AskAsync(call.CommandEnvironment, call.Reporter, user, account, cancellation);
+            await RefuseSecondAsync(call, client, cancellation);
+            call.Progress.Pause();
+            if (call.State is { IsLoggedIn: true, User: { } user, Account: { } account })
+            {
+                await WayToLogInQuestion.AskAsync(call.CommandEnvironment, call.Reporter, user, account, cancellation);
+            }
         }
 
         using SecretText secret = await call.Secrets.AskNewAsync("new secret", options.AllowsWeakSecret(call.Parsed), cancellation);
-        return await key.WithBytes(bytes => client.EnrollAsync(bytes, secret.Span, how, call.Progress, cancellation));
+        EnrollResult enrolled = await key.WithBytes(bytes => client.EnrollAsync(bytes, secret.Span, how, call.Progress, cancellation));
+        call.State?.KeepMark(enrolled.Record.Id, enrolled.OwnerKey, key);
+        return enrolled;
+    }
+
+    /// <summary>Ends the command before a person thinks of a secret, if the custodians have a key already.</summary>
+    private static async Task RefuseSecondAsync(ClientCall call, CustodianClient client, CancellationToken cancellation)
+    {
+        AccountDescription held = await client.DescribeAsync(call.Progress, cancellation);
+
+        // One custodian alone could make up another record.
+        if (held.AtNodes.Values.Any(records => records.Any(r => r.Record.Id == held.Record?.Id && r.State == RecordState.Active)))
+        {
+            throw Failures.AlreadyEnrolled(NodeReport.Lines(held.Nodes));
+        }
     }
 
     /// <summary>Offers the recovery kit and the reminder. The key is kept already, so an interruption here only means no.</summary>
@@ -94,6 +110,7 @@ internal static class EnrollCommand
     {
         // The person may think for minutes, and a core image of this process would hold the owner key.
         enrolled.Dispose();
+        call.Progress.Pause();
         if (call.State is not null && IsPersonThere(call) && SavedSetup.Find(call.CommandEnvironment) is { } setup)
         {
             KeptFiles files = new(call.CommandEnvironment, call.Reporter, setup);

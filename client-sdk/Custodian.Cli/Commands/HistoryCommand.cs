@@ -1,9 +1,4 @@
-using System.CommandLine;
-using System.Text;
-using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
-using Custodian.Client;
-using Custodian.Protocol;
+using Custodian.Cli.State;
 
 namespace Custodian.Cli.Commands;
 
@@ -62,13 +57,10 @@ internal static class HistoryCommand
         command.Add(keys);
         command.Add(issuer);
         command.Add(subject);
-        command.Validators.Add(result =>
-        {
-            if (result.GetValue(issuer) is null != result.GetValue(subject) is null)
-            {
-                result.AddError("--issuer and --subject go together");
-            }
-        });
+        command.RefuseIf(
+            result => result.GetValue(issuer) is null != result.GetValue(subject) is null,
+            "--issuer and --subject go together"
+        );
         CommandBody.Attach(command, environment, (parsed, reporter, _) =>
         {
             HistoryEvidence evidence = Read(parsed.GetRequiredValue(file), path => HistoryEvidence.Parse(File.ReadAllText(path)));
@@ -129,8 +121,13 @@ internal static class HistoryCommand
         }
 
         LogComparison.Run(call, history.Evidence);
-        bool isNewDevice = call.State?.Account?.HasOwnerKey != true && history.Events.All(e => e.IsFromThisDevice != true);
-        call.Reporter.Result(HistoryReport.ToJson(history, isNewDevice), HistoryReport.Text(history, isNewDevice));
+        bool hasEnrolled =
+            call.State is { } state && history.Evidence.Account is { } account && new SavedAccount(state.Folder, account).HasOwnerKey;
+        bool isNewDevice = !hasEnrolled && history.Events.All(e => e.IsFromThisDevice != true);
+        call.Reporter.Result(
+            HistoryReport.ToJson(history, isNewDevice),
+            HistoryReport.Text(history, isNewDevice) + HistoryReport.Unsigned(history)
+        );
         HistoryNews.Remember(call, history);
     }
 

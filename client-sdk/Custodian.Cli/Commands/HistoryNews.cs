@@ -1,6 +1,4 @@
-using Custodian.Cli.Reporting;
 using Custodian.Cli.State;
-using Custodian.Client;
 
 namespace Custodian.Cli.Commands;
 
@@ -18,9 +16,7 @@ internal static class HistoryNews
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
     /// <summary>Prints the news, if there are any, and stores the time. If the logs are slow, the next command prints them.</summary>
-    /// <param name="call">The command.</param>
     /// <param name="begun">When the command began to leave events of its own, which are no news; null if it leaves none.</param>
-    /// <param name="cancellation">Cancels.</param>
     internal static async Task TellAsync(ClientCall call, DateTimeOffset? begun, CancellationToken cancellation)
     {
         if (call.State?.Account is not { } account || !call.Reporter.IsForPerson)
@@ -42,12 +38,13 @@ internal static class HistoryNews
         DateTimeOffset now = call.CommandEnvironment.Time.GetUtcNow();
         AccountHistory history = await call.Client.HistoryAsync(progress: null, cancellation);
         LogComparison.Run(call, history.Evidence);
-        if ((account.HistoryTold ?? history.Events.FirstOrDefault(e => e.Kind == HistoryEventKind.Enrolled)?.Time) is not { } last)
+        DateTimeOffset? told = account.HistoryTold <= now ? account.HistoryTold : null;
+        if ((told ?? history.Events.FirstOrDefault(e => e.Kind == HistoryEventKind.Enrolled)?.Time) is not { } last)
         {
             return;
         }
 
-        var news = history.Events.Where(e => e.Time > last && (begun is null || e.Time < begun) && IsNews(e.Kind));
+        var news = history.Events.Where(e => e.Time > last && e.Time <= now && (begun is null || e.Time < begun) && IsNews(e.Kind));
         string words = string.Join("; ", news.GroupBy(HistoryReport.Words).Select(Counted));
         if (words.Length > 0)
         {
@@ -69,9 +66,12 @@ internal static class HistoryNews
         }
     }
 
-    /// <summary>Until when the logs showed everything.</summary>
+    /// <summary>
+    /// Until when the logs showed everything. Each custodian chooses the times of its own events: one from the future would silence all
+    /// others until then. So it is news when its time comes.
+    /// </summary>
     private static DateTimeOffset Shown(AccountHistory history, DateTimeOffset now) =>
-        history.Events.Select(e => e.Time).Append(now - Lag).Max();
+        history.Events.Select(e => e.Time).Where(time => time <= now).Append(now - Lag).Max();
 
     private static void Remember(ClientCall call, SavedAccount account, DateTimeOffset told)
     {

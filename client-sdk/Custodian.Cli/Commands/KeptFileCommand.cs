@@ -1,5 +1,3 @@
-using System.CommandLine;
-using System.Text.Json.Nodes;
 using Custodian.Cli.Kit;
 using Custodian.Cli.State;
 

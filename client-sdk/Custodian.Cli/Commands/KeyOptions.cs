@@ -1,9 +1,5 @@
-using System.CommandLine;
 using System.CommandLine.Parsing;
-using System.Globalization;
-using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
-using Custodian.Client;
+using Custodian.Cli.Secrets;
 
 namespace Custodian.Cli.Commands;
 
@@ -50,16 +46,7 @@ internal sealed class KeyOptions
     {
         _isFirst = isFirst;
         _maxAttempts.Description = $"how many wrong secrets in a row lock the key, 1 to 100; default {(isFirst ? "10" : "as before")}";
-        _maxAttempts.CustomParser = result =>
-        {
-            if (int.TryParse(result.Tokens[0].Value, CultureInfo.InvariantCulture, out int number) && number is >= 1 and <= 100)
-            {
-                return number;
-            }
-
-            result.AddError("--max-attempts must be 1 to 100");
-            return null;
-        };
+        _maxAttempts.CustomParser = OptionRules.Number(1, 100, "--max-attempts must be 1 to 100");
     }
 
     internal void AddTo(Command command)
@@ -82,6 +69,13 @@ internal sealed class KeyOptions
 
     /// <summary>The option that names the key's file.</summary>
     internal Option<string> File => _key;
+
+    /// <summary>The name of the key's file, for files beside it. A key from standard input gets a usual one.</summary>
+    internal string PathBeside(ParseResult parsed) => parsed.GetValue(_key) is { } path and not StandardInput ? path : "private.pem";
+
+    /// <summary>The key's file as messages name it.</summary>
+    internal string NameOf(ParseResult parsed) =>
+        parsed.GetRequiredValue(_key) is var name && name == StandardInput ? "the key on standard input" : name;
 
     /// <summary>Whether a key was given.</summary>
     internal bool IsGiven(SymbolResult parsed) => parsed.GetResult(_key) is not null;
@@ -135,38 +129,85 @@ internal sealed class KeyOptions
 
     /// <summary>Reads the key, for the caller to dispose.</summary>
     /// <exception cref="CommandFailedException">
-    /// It cannot be read, or is empty, an owner key or a public key, or standard input is taken by the secret.
+    /// It cannot be read, or is empty, too large, an owner key or a public key, or standard input is taken by the secret.
     /// </exception>
     internal SecretBytes ReadKey(ClientCall call)
     {
         string name = call.Parsed.GetRequiredValue(_key);
         bool allowPublic = call.Parsed.GetValue(_allowPublicKey);
-        SecretBytes key =
+        (SecretBytes key, KeyKind kind) =
             name == StandardInput
                 ? SecretFile.Read("the key on standard input", InputFor(call), content => Copy(name, content, allowPublic))
                 : SecretFile.Read(name, content => Copy(name, content, allowPublic));
-        if (key.Length > 0)
+        if (key.Length is > 0 and <= Limits.MaxPayloadSize)
         {
+            Warn(call, kind, key);
             return key;
         }
 
+        int excess = key.Length - Limits.MaxPayloadSize;
         key.Dispose();
-        throw CommandFailedException.Usage($"the key is empty: {name}", "--key names the file to be kept");
+        throw excess > 0
+            ? Failures.KeyTooLarge(excess)
+            : CommandFailedException.Usage($"the key is empty: {name}", "name the private key to be kept");
+    }
+
+    /// <summary>
+    /// Warns if the secret alone will not be enough. A person can still stop before they type it. A script chose the passphrase or the other
+    /// key itself, but nobody can copy a key out of hardware.
+    /// </summary>
+    private static void Warn(ClientCall call, KeyKind kind, SecretBytes key)
+    {
+        bool isForPerson = call.Reporter.IsForPerson && !call.Secrets.IsStandardInput;
+        if (kind == KeyKind.Hardware)
+        {
+            call.Reporter.Warn(
+                "this file only points to a key in hardware, such as a security key, a smartcard or a TPM: without that very hardware, the file "
+                    + "opens nothing",
+                "your custodians cannot replace the hardware; have them keep a private key that is a file"
+            );
+        }
+        else if (kind == KeyKind.Locked && isForPerson)
+        {
+            call.Reporter.Warn(
+                "this key has a passphrase of its own: on a new device, you need your secret and the passphrase",
+                "keep the passphrase where you find it without this device"
+            );
+        }
+        else if (kind == KeyKind.Sealed && isForPerson)
+        {
+            call.Reporter.Warn(
+                "this file is encrypted to another key: on a new device, you need your secret and that key",
+                "have your custodians keep the other key, or the file before it was encrypted"
+            );
+        }
+        else if (kind == KeyKind.Unknown && isForPerson && key.WithBytes(PlainText.IsIn))
+        {
+            call.Reporter.Warn(
+                "this file is plain text and does not look like a private key",
+                "if you mean another file, press Ctrl-C and name that one"
+            );
+        }
     }
 
     /// <summary>Copies the key. Refuses a file that people mix up with their private key: it would be kept in its place.</summary>
-    private static SecretBytes Copy(string name, ReadOnlySpan<byte> content, bool allowPublic) =>
-        MistakenKey.Find(content) switch
-        {
-            null => new SecretBytes(content),
-            MistakenKey.Public when allowPublic => new SecretBytes(content),
-            { } other => throw CommandFailedException.Usage(
-                $"{name} holds {other}, which is not the private key to be kept",
-                other == MistakenKey.Public
-                    ? "nothing was changed; --key names the private key. If you mean this file, add --allow-public-key"
-                    : "nothing was changed; --key names the private key"
-            ),
-        };
+    private static (SecretBytes Key, KeyKind Kind) Copy(string name, ReadOnlySpan<byte> content, bool allowPublic)
+    {
+        KeyKind kind = KeyFile.Recognise(name, content);
+        return MistakenKey.Name(kind) is not { } mistake || (kind == KeyKind.Public && allowPublic)
+            ? (new SecretBytes(content), kind)
+            : throw CommandFailedException.Usage(
+                $"{name} holds {mistake}, which is not the private key to be kept",
+                $"nothing was changed; name the private key{PrivateKeyBeside(name)}"
+                    + (kind == KeyKind.Public ? ". If you mean this file, add --allow-public-key" : "")
+            );
+    }
+
+    /// <summary>SSH keeps the private key beside the public one, under the same name without <c>.pub</c>.</summary>
+    private static string PrivateKeyBeside(string name) =>
+        name.EndsWith(".pub", StringComparison.OrdinalIgnoreCase) && name[..^4] is var other && System.IO.File.Exists(other)
+            ? $", which is probably {other}"
+            : "";
 
     private static Stream InputFor(ClientCall call) =>
         call.Secrets.IsStandardInput

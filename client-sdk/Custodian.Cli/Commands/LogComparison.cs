@@ -1,6 +1,3 @@
-using Custodian.Cli.Reporting;
-using Custodian.Client;
-
 namespace Custodian.Cli.Commands;
 
 /// <summary>

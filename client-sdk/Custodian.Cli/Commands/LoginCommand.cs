@@ -1,8 +1,4 @@
-using System.CommandLine;
-using System.Text.Json.Nodes;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.State;
-using Custodian.Client;
 
 namespace Custodian.Cli.Commands;
 

@@ -1,9 +1,5 @@
-using System.CommandLine;
-using System.Text.Json.Nodes;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.Secrets;
 using Custodian.Cli.State;
-using Custodian.Client;
 
 namespace Custodian.Cli.Commands;
 
@@ -69,7 +65,7 @@ internal static class LogoutCommand
 
             if (SavedSetup.Find(environment)?.Current.Parse().Login is { } login && SavedLogin.User(folder, login) is not null)
             {
-                await using SavedLogin saved = new(environment, folder, login);
+                await using SavedLogin saved = new(environment, folder, login, reporter);
                 if (await saved.LogOutAsync(cancellation))
                 {
                     return true;

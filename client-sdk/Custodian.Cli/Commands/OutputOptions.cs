@@ -1,27 +1,25 @@
-using System.CommandLine;
 using System.CommandLine.Parsing;
-using Custodian.Cli.Reporting;
 
 namespace Custodian.Cli.Commands;
 
-/// <summary>How a command speaks; every command has these.</summary>
-internal sealed class OutputOptions
+/// <summary>How a command speaks. Every command has these options, and they may also stand before the command's name.</summary>
+internal static class OutputOptions
 {
     /// <summary>The name of the option that makes the result JSON.</summary>
     internal const string JsonName = "--json";
 
-    private readonly Option<bool> _json = new(JsonName) { Description = "print one JSON object, for scripts; failures too" };
-    private readonly Option<bool> _quiet = new("--quiet") { Description = "no progress; warnings and failures only" };
+    private const string QuietName = "--quiet";
+
+    /// <summary>Adds the options to the program, and so to all commands.</summary>
+    internal static void AddTo(RootCommand root)
+    {
+        root.Add(new Option<bool>(JsonName) { Description = "print one JSON object, for scripts; failures too", Recursive = true });
+        root.Add(new Option<bool>(QuietName) { Description = "no progress; warnings and failures only", Recursive = true });
+    }
 
     /// <summary>Whether the result will be JSON, for a command's validator.</summary>
     internal static bool IsJson(SymbolResult parsed) => parsed.GetValue<bool>(JsonName);
 
-    internal void AddTo(Command command)
-    {
-        command.Add(_json);
-        command.Add(_quiet);
-    }
-
-    internal Reporter Reporter(ParseResult parsed, CommandEnvironment environment) =>
-        new(environment, parsed.GetValue(_json), parsed.GetValue(_quiet));
+    internal static Reporter Reporter(ParseResult parsed, CommandEnvironment environment) =>
+        new(environment, parsed.GetValue<bool>(JsonName), parsed.GetValue<bool>(QuietName));
 }

@@ -1,11 +1,5 @@
-using System.CommandLine;
-using System.Text.Json.Nodes;
-using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.Secrets;
 using Custodian.Cli.State;
-using Custodian.Client;
-using Custodian.Protocol;
 
 namespace Custodian.Cli.Commands;
 
@@ -26,7 +20,10 @@ internal static class RecoverCommand
             Description = "where the key is written, mode 0600; - for standard output",
             HelpName = "FILE",
         };
-        Option<bool> force = new("--force") { Description = "replace a file that is there" };
+        Option<bool> force = new("--force")
+        {
+            Description = "replace a file that is there; without --set, another key in it gets a name such as private.pem.2",
+        };
         Option<string> ownerKey = new("--owner-key")
         {
             Description = "write the owner key there too: a file that can change the secret or delete the key, but not open it",
@@ -34,13 +31,10 @@ internal static class RecoverCommand
         };
         DocumentedCommand command = new("recover", "get the key back with your secret", Details) { output, force, ownerKey };
         BareFile.AddTo(command, output, "where the key is written; the same as --out");
-        command.Validators.Add(result =>
-        {
-            if (result.GetValue(output) == KeyOutput.StandardOutput && OutputOptions.IsJson(result))
-            {
-                result.AddError("--json and --out - both want standard output");
-            }
-        });
+        command.RefuseIf(
+            result => result.GetValue(output) == KeyOutput.StandardOutput && OutputOptions.IsJson(result),
+            "--json and --out - both want standard output"
+        );
         ClientCommand.Attach(command, environment, adjust: null, takesSecret: true, interrupted: null, async (call, cancellation) =>
         {
             call.RequireDistinctFiles([output, ownerKey]);
@@ -69,7 +63,7 @@ internal static class RecoverCommand
         catch
         {
             // The secret was right: the nodes give the attempt back only if they are told before the client is disposed.
-            _ = await SettlementWait.AwaitAndWarnAsync(call.Reporter, recovered, call.CommandEnvironment, cancellation);
+            _ = await SettlementWait.AwaitAndWarnAsync(call.Reporter, call.Progress, recovered, call.CommandEnvironment, cancellation);
             throw;
         }
 
@@ -82,6 +76,7 @@ internal static class RecoverCommand
         // After the owner key, which may replace a file that has one of these keys.
         JsonArray others = OtherKeys.Write(call, output.Path, recovered);
         call.State?.Keep(call.Reporter, recovered);
+        FormerKey.WarnOfVault(call, recovered.PrivateKey);
 
         // Nodes that do not answer may keep this process for seconds more, and a core image of it would hold the key.
         recovered.Dispose();
@@ -90,6 +85,7 @@ internal static class RecoverCommand
         call.Reporter.Step("the key is written; waiting for slow custodians");
         SettlementReport? settlement = await SettlementWait.AwaitAndWarnAsync(
             call.Reporter,
+            call.Progress,
             recovered,
             call.CommandEnvironment,
             cancellation
@@ -102,7 +98,13 @@ internal static class RecoverCommand
     {
         try
         {
-            call.Reporter.WarnIfUnsynced(output.Write(recovered.PrivateKey));
+            // Scripts with --set get no file that they did not name: private keys would pile up there.
+            string? former = call.State is null ? null : output.NameForFormer(recovered.PrivateKey);
+            call.Reporter.WarnIfUnsynced(output.Write(recovered.PrivateKey, former));
+            if (former is not null)
+            {
+                call.Reporter.Warn($"{output.Path} had another content; that is in {former} now");
+            }
         }
         catch (CommandFailedException failure)
         {
@@ -117,6 +119,7 @@ internal static class RecoverCommand
 
     private static async Task<RecoverResult> AskAndRecoverAsync(ClientCall call, RecoverySession session, CancellationToken cancellation)
     {
+        call.Progress.Pause();
         using SecretText secret = await call.Secrets.AskAsync("secret", cancellation);
         return await session.RecoverAsync(secret.Span, cancellation);
     }
@@ -139,7 +142,7 @@ internal static class RecoverCommand
                 session.AttemptsLeft,
                 session.Account.Attempts,
                 NodeReport.Lines(session.Nodes),
-                state?.HasOwnerKeyOf(session.Account.Attempts) == true
+                StoredOwnerKey.ChangeCommand(state, session.Account.Attempts)
             );
         }
     }
@@ -157,6 +160,7 @@ internal static class RecoverCommand
         RecoveryReport.WarnOfOtherRecords(
             call.Reporter,
             recovered.IsOlderRecord,
+            recovered.HasNewerKey,
             recovered.HasUnreadableRecord,
             recovered.NewerRecordError
         );

@@ -1,8 +1,4 @@
-using System.CommandLine;
-using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.Secrets;
-using Custodian.Client;
 
 namespace Custodian.Cli.Commands;
 
@@ -11,7 +7,7 @@ internal static class RenewCommand
 {
     private const string Details = """
         A custodian that was set up anew, or joined later, has no part of your key. The more of them lack it, the fewer others may fail. This
-        stores the key at all of them again. Key, label and secret stay as they are.
+        stores the key at all of them again. Key, label and secret stay as they are. More than 10 attempts become 10.
 
         It makes a new owner key: have it written with --new-owner-key.
         """;
@@ -58,8 +54,7 @@ internal static class RenewCommand
         using SecretText secret = await call.Secrets.AskAsync("secret", cancellation);
         using RecoverResult recovered = await call.Client.RecoverAsync(secret.Span, call.Progress, cancellation);
         await SettlementWait.AwaitAllAndWarnAsync(call, recovered, ForeignAttempts.Advice, cancellation);
-        SeveralKeys.Refuse(recovered);
-        RecoveryReport.RefuseFormerRecord(recovered);
+        SeveralKeys.Refuse(recovered, named: null);
         if (recovered is { IsOlderRecord: true, NewerRecordError: null })
         {
             throw new CommandFailedException(
@@ -70,6 +65,8 @@ internal static class RenewCommand
             );
         }
 
-        return await call.Client.RenewAsync(recovered, secret.Span, call.Progress, cancellation);
+        EnrollResult renewed = await call.Client.RenewAsync(recovered, secret.Span, call.Progress, cancellation);
+        call.State?.KeepMark(renewed.Record.Id, renewed.OwnerKey, recovered.PrivateKey);
+        return renewed;
     }
 }

@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
-using System.CommandLine;
 using System.Globalization;
-using System.Text.Json.Nodes;
-using Custodian.Cli.Reporting;
-using Custodian.Client;
 
 namespace Custodian.Cli.Commands;
 
@@ -28,6 +23,7 @@ internal static class SetCheckCommand
                 reporter.Warn(variant.ToString());
             }
 
+            using IDisposable wait = reporter.Wait("the nodes");
             Report(reporter, path, await set.ProbeAsync(cancellation));
         });
         return command;
@@ -43,7 +39,11 @@ internal static class SetCheckCommand
             return;
         }
 
-        reporter.Step(text.TrimEnd('\n'));
+        if (good.Length > 0)
+        {
+            reporter.Step(text.TrimEnd('\n'));
+        }
+
         throw new CommandFailedException(
             ExitCode.Failed,
             "node_differs",

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Custodian.Cli.Commands;
 
 /// <summary><c>custody set</c>: for those who choose the custodians, not for their users.</summary>

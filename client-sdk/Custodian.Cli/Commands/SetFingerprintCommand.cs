@@ -1,8 +1,3 @@
-using System.CommandLine;
-using System.Text.Json.Nodes;
-using Custodian.Cli.Files;
-using Custodian.Client;
-
 namespace Custodian.Cli.Commands;
 
 /// <summary><c>custody set fingerprint</c>.</summary>

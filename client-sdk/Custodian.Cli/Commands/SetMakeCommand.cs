@@ -1,12 +1,5 @@
-using System.Collections.Immutable;
-using System.CommandLine;
-using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using System.Text.Json.Nodes;
-using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
-using Custodian.Client;
 
 namespace Custodian.Cli.Commands;
 
@@ -81,13 +74,10 @@ internal sealed class SetMakeCommand
             make._sharedRegions,
             make._dominantOperator,
         };
-        command.Validators.Add(result =>
-        {
-            if (OutputOptions.IsJson(result) && result.GetResult(make._out) is null)
-            {
-                result.AddError("--json needs --out: both want standard output");
-            }
-        });
+        command.RefuseIf(
+            result => OutputOptions.IsJson(result) && result.GetResult(make._out) is null,
+            "--json needs --out: both want standard output"
+        );
         CommandBody.Attach(command, environment, (parsed, reporter, _) =>
         {
             make.Run(parsed, reporter);
@@ -101,7 +91,7 @@ internal sealed class SetMakeCommand
         string? path = parsed.GetValue(_out);
         string folder = path is null ? Directory.GetCurrentDirectory() : Path.GetDirectoryName(Path.GetFullPath(path))!;
         ImmutableArray<NodeCard> cards = [.. (parsed.GetValue(_cards) ?? []).Select(NodeCard.Read)];
-        JsonObject? present = parsed.GetValue(_from) is { } from ? ReadPresent(from, folder) : null;
+        (CustodianSet? former, JsonObject? present) = parsed.GetValue(_from) is { } from ? ReadPresent(from, folder) : default;
         if (path is null && cards.FirstOrDefault(card => card.Authorities is not null) is { } certified)
         {
             throw CommandFailedException.Usage(
@@ -126,6 +116,15 @@ internal sealed class SetMakeCommand
         bool force = parsed.GetValue(_force);
         string text = json.ToJsonString(s_readable) + "\n";
         reporter.Step(Promise(set.Participants.Length, set.Threshold));
+        if (former is not null && JoinedSet.HasTooManyNewNodes(former, set))
+        {
+            reporter.Warn(
+                "too many nodes are new at once: somebody with the login of a user could enrol another key at these nodes alone, and apps could "
+                    + "take it for the user's",
+                "add fewer nodes, and let all users run custody renew before you add more"
+            );
+        }
+
         if (path is not null)
         {
             // Claimed first: if it may not be replaced, nothing is written.
@@ -163,9 +162,9 @@ internal sealed class SetMakeCommand
             : $"any {threshold} of {nodes} nodes give a key back, so {nodes - threshold} may be lost (--threshold changes that)";
 
     /// <summary>Reads a set in use. Its <c>ca_file</c>s are relative to its folder, and those of the new file to another.</summary>
-    private JsonObject ReadPresent(string path, string folder)
+    private (CustodianSet Set, JsonObject Json) ReadPresent(string path, string folder)
     {
-        ClientOptions.ReadSet(_from.Name, path);
+        CustodianSet present = ClientOptions.ReadSet(_from.Name, path).Set;
         JsonObject set = JsonNode.Parse(File.ReadAllText(path))!.AsObject();
         string former = Path.GetDirectoryName(Path.GetFullPath(path))!;
         foreach (JsonNode? node in set["nodes"]!.AsArray())
@@ -176,7 +175,7 @@ internal sealed class SetMakeCommand
             }
         }
 
-        return set;
+        return (present, set);
     }
 
     /// <summary>Checks the set as a client would, with the certificates that are still in the cards.</summary>

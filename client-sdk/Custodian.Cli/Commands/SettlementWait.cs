@@ -1,7 +1,3 @@
-using Custodian.Cli.Reporting;
-using Custodian.Client;
-using Custodian.Protocol;
-
 namespace Custodian.Cli.Commands;
 
 /// <summary>
@@ -17,24 +13,24 @@ internal static class SettlementWait
     /// <returns>The report; null if it has not come in time, or the person did not want to wait.</returns>
     internal static async Task<SettlementReport?> AwaitAndWarnAsync(
         Reporter reporter,
+        StepLines progress,
         RecoverResult recovered,
         CommandEnvironment environment,
         CancellationToken cancellation
     )
     {
+        using IDisposable wait = Begin(reporter, progress);
         SettlementReport? settlement = await AwaitAsync(recovered.Settlement, environment, cancellation);
         ForeignAttempts.Warn(reporter, settlement?.ForeignAttempts ?? recovered.ForeignAttempts, recovered.Record.Threshold);
         return settlement;
     }
 
     /// <summary>Waits for all confirmations, because a change needs them, and warns of attempts from other devices.</summary>
-    /// <param name="call">The command.</param>
-    /// <param name="recovered">The recovery.</param>
     /// <param name="advice">The advice about attempts from other devices.</param>
-    /// <param name="cancellation">Cancels.</param>
     /// <exception cref="OperationCanceledException">Cancelled, after the warning.</exception>
     internal static async Task AwaitAllAndWarnAsync(ClientCall call, RecoverResult recovered, string advice, CancellationToken cancellation)
     {
+        using IDisposable wait = Begin(call.Reporter, call.Progress);
         IReadOnlyDictionary<NodeId, int> foreign = recovered.ForeignAttempts;
         try
         {
@@ -44,6 +40,13 @@ internal static class SettlementWait
         {
             ForeignAttempts.Warn(call.Reporter, foreign, recovered.Record.Threshold, advice);
         }
+    }
+
+    /// <summary>The recovery has ended, so <paramref name="progress"/> hears of no more answers.</summary>
+    private static IDisposable Begin(Reporter reporter, StepLines progress)
+    {
+        progress.Pause();
+        return reporter.Wait("slow custodians");
     }
 
     /// <summary>The report; null if it has not come in time, or the person did not want to wait.</summary>

@@ -1,8 +1,4 @@
-using System.CommandLine;
-using System.Text.Json.Nodes;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.State;
-using Custodian.Client;
 
 namespace Custodian.Cli.Commands;
 
@@ -41,7 +37,7 @@ internal static class SetupCommand
         {
             StateFolder folder = StateFolder.Required(environment);
             SavedSetup? former = ReadFormer(environment, reporter);
-            (string place, SetCopy copy) = await new SetSource(environment).ReadAsync(
+            (string place, SetCopy copy) = await new SetSource(environment, reporter).ReadAsync(
                 PlaceOf(parsed.GetValue(source) ?? former?.Source),
                 cancellation
             );
@@ -58,6 +54,7 @@ internal static class SetupCommand
 
             new SavedSetup(place, copy, isConfirmed ? copy : former!.Confirmed).Write(folder);
             Report(reporter, place, set, login);
+            WarnOfPage(reporter, former, set, login);
             if (login is not null && reporter.IsForPerson && !isLoggedIn)
             {
                 _ = await new LoginDialogue(environment, reporter).RunAsync(login, parsed.GetValue(code), cancellation);
@@ -104,6 +101,21 @@ internal static class SetupCommand
         foreach (CustodianNode node in set.Participants)
         {
             reporter.Step($"  {Wording.Line(node.Operator)}, {Wording.Line(node.Region)}");
+        }
+    }
+
+    /// <summary>The printed page has the custodians of its day, and their fingerprint. A person may need it when this device is gone.</summary>
+    private static void WarnOfPage(Reporter reporter, SavedSetup? former, CustodianSet set, CustodianLogin? login)
+    {
+        if (
+            former?.Current.Parse() is var (known, knownLogin)
+            && CustodianSet.Fingerprint(known, knownLogin) != CustodianSet.Fingerprint(set, login)
+        )
+        {
+            reporter.Warn(
+                "your custodians have changed: if you printed a page for the day when this device is lost, that page is out of date",
+                "run custody kit kit.html, and print the new page"
+            );
         }
     }
 

@@ -1,9 +1,3 @@
-using System.CommandLine;
-using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
-using Custodian.Client;
-using Custodian.Protocol;
-
 namespace Custodian.Cli.Commands;
 
 /// <summary><c>custody start-over</c>.</summary>
@@ -45,7 +39,6 @@ internal static class StartOverCommand
                 using PrivateFile? ownerKeyFile = call.ClaimForOwnerKey(ownerKey, overwrite: false);
                 int number = await FindPlaceAsync(call, cancellation);
                 using CustodianClient client = call.Client.ForRestart(number);
-                call.Reporter.Step("your custodians keep the first copy of the key as it is, and get a second one under a new secret");
                 using EnrollResult enrolled = await EnrollCommand.EnrolAsync(call, client, key, key.Beside(call.Parsed), cancellation);
                 call.State?.KeepStartedOver(call.Reporter, number);
                 call.Report(enrolled, NewRecordCause.Enrolment, ownerKeyFile, number);
@@ -56,7 +49,7 @@ internal static class StartOverCommand
         return command;
     }
 
-    /// <summary>The first number that nobody has used.</summary>
+    /// <summary>Finds the first number that nobody has used, and says what is about to happen.</summary>
     private static async Task<int> FindPlaceAsync(ClientCall call, CancellationToken cancellation)
     {
         AccountDescription first = await call.Client.DescribeAsync(call.Progress, cancellation);
@@ -71,9 +64,10 @@ internal static class StartOverCommand
         }
 
         IReadOnlyDictionary<int, AccountDescription> taken = await call.Client.DescribeRestartsAsync(cancellation);
-        int free = Enumerable.Range(1, SetId.MaxRestarts).FirstOrDefault(number => !taken.ContainsKey(number));
+        int free = Enumerable.Range(1, SetId.MaxStartOvers).FirstOrDefault(number => !taken.ContainsKey(number));
         if (free > 0)
         {
+            Explain(call, first, taken);
             return free;
         }
 
@@ -86,5 +80,20 @@ internal static class StartOverCommand
                     "you have started over nine times, or somebody who can log in as you has",
                     $"ask the custodians' operators to remove one: custodian account destroy --set {call.Set.Id}.again-1"
                 );
+    }
+
+    /// <summary>Says how many copies there are, and whether this device can do without another one.</summary>
+    private static void Explain(ClientCall call, AccountDescription first, IReadOnlyDictionary<int, AccountDescription> later)
+    {
+        AccountDescription present = later.GetValueOrDefault(call.State?.StartedOver ?? 0, first);
+        if (call.State?.HasOwnerKeyOf(present.Attempts) == true)
+        {
+            call.Reporter.Warn(
+                "you need no other copy: this device can give the present one a new secret",
+                $"stop here, and run {StoredOwnerKey.ChangeCommand(call.State.IsLoggedIn)}"
+            );
+        }
+
+        call.Reporter.Step(StartedOver.Plan(later.Values.Prepend(first).Count(account => account.Record is not null)));
     }
 }

@@ -1,7 +1,3 @@
-using System.CommandLine;
-using Custodian.Cli.Reporting;
-using Custodian.Client;
-
 namespace Custodian.Cli.Commands;
 
 /// <summary><c>custody status</c>.</summary>
@@ -34,8 +30,8 @@ internal static class StatusCommand
         }
 
         ForeignAttempts.Warn(call.Reporter, account.ForeignAttempts, account.Record!.Threshold);
-        MissingRecord.Warn(call.Reporter, account.MissingAt, call.Set.Participants.Length);
-        bool areFew = FewHealthy.Warn(call.Reporter, account);
+        AccountReport.WarnOfMissing(call.Reporter, account.MissingAt, call.Set.Participants.Length);
+        bool areFew = AccountReport.WarnIfFew(call.Reporter, account);
         if (isCheck && (areFew || account.ForeignAttempts.Count > 0 || !account.MissingAt.IsEmpty))
         {
             call.Reporter.ExitStatus = ExitCode.NeedsYou;

@@ -1,8 +1,5 @@
-using System.CommandLine;
 using System.CommandLine.Parsing;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.State;
-using Custodian.Client;
 
 namespace Custodian.Cli.Commands;
 
@@ -23,6 +20,11 @@ internal static class StoredOwnerKey
     internal static string ChangeCommand(bool isLoggedIn) =>
         $"custody change-secret --forgotten --key FILE{(isLoggedIn ? "" : " --tokens PATTERN")}";
 
+    /// <summary>The same for the key that a failed command was about; null if its owner key is not on this device.</summary>
+    /// <param name="attempts">See <see cref="CommandState.HasOwnerKeyOf"/>.</param>
+    internal static string? ChangeCommand(CommandState? state, ImmutableArray<RecordAttempts> attempts) =>
+        state?.HasOwnerKeyOf(attempts) == true ? $"custody change-secret --forgotten --key private.pem{state.Options}" : null;
+
     /// <summary>Refuses the option beside another that says the same, or that forbids its question.</summary>
     internal static void RefuseBeside(CommandResult result, Option<bool> forgotten, Option other)
     {
@@ -32,10 +34,13 @@ internal static class StoredOwnerKey
         }
     }
 
-    /// <summary>Finds the owner key of what the custodians hold now, for the caller to dispose.</summary>
+    /// <summary>
+    /// Finds the owner key of what the custodians hold now, for the caller to dispose, and the <see cref="KeyMark"/> of the private key. An
+    /// earlier version kept no mark.
+    /// </summary>
     /// <exception cref="CommandFailedException">Nobody can be asked, or the key is not on this device.</exception>
     /// <exception cref="CustodyException">The custodians do not say what they hold, or hold nothing.</exception>
-    internal static async Task<SecretBytes> FindAsync(ClientCall call, CancellationToken cancellation)
+    internal static async Task<(SecretBytes OwnerKey, string? Mark)> FindAsync(ClientCall call, CancellationToken cancellation)
     {
         if (call.Secrets.IsStandardInput || !call.Reporter.IsForPerson)
         {
@@ -49,6 +54,7 @@ internal static class StoredOwnerKey
             );
         AccountDescription held = await call.Client.DescribeAsync(call.Progress, cancellation);
         RecordSummary present = held.Record ?? throw held.Absence!;
-        return SavedAccount.OwnerKey(state.Folder, present.Id) ?? throw Failures.NoOwnerKeyHere();
+        string? mark = SavedAccount.Mark(state.Folder, present.Id);
+        return (SavedAccount.OwnerKey(state.Folder, present.Id) ?? throw Failures.NoOwnerKeyHere(), mark);
     }
 }

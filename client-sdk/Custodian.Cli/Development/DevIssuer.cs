@@ -1,9 +1,5 @@
 using System.Security.Cryptography;
-using System.Text;
 using System.Text.Json;
-using System.Text.Json.Nodes;
-using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
 
 namespace Custodian.Cli.Development;
 

@@ -1,7 +1,5 @@
 using System.Buffers.Text;
 using System.Security.Cryptography;
-using System.Text;
-using Custodian.Protocol;
 
 namespace Custodian.Cli.Development;
 

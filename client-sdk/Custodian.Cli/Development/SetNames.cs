@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
 using System.Text.Json;
-using Custodian.Cli.Reporting;
-using Custodian.Protocol;
 
 namespace Custodian.Cli.Development;
 

@@ -1,5 +1,3 @@
-using Custodian.Protocol;
-
 namespace Custodian.Cli.Development;
 
 /// <summary>A server that takes tokens: a node, or a vault, whose names have the same form.</summary>

@@ -1,5 +1,3 @@
-using Custodian.Cli.Reporting;
-
 namespace Custodian.Cli.Files;
 
 /// <summary>A file that a command uses.</summary>

@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
-using Custodian.Cli.Reporting;
-using Custodian.Client;
-
 namespace Custodian.Cli.Files;
 
 /// <summary>The JSON of a set file that is joined from cards, with or without a present set. Touches no file.</summary>
@@ -44,6 +39,18 @@ internal static class JoinedSet
         set.Remove("nodes");
         set["nodes"] = new JsonArray([.. nodes]);
         return set;
+    }
+
+    /// <summary>
+    /// Whether a key that is at the new nodes alone could win over that of a user who has not renewed: "Open cases" in protocol.md.
+    /// </summary>
+    internal static bool HasTooManyNewNodes(CustodianSet former, CustodianSet set)
+    {
+        int added = set.Participants.Count(node => former.Nodes.All(known => known.Id != node.Id));
+
+        // A record at fewer nodes than the threshold counts no more than any other such record.
+        bool isUserCredible = former.Participants.Length >= set.Threshold;
+        return added >= (isUserCredible ? set.Threshold : set.MinThreshold);
     }
 
     /// <summary>Refuses names that differ only in how they are written. The set's other rules are checked when it is parsed.</summary>

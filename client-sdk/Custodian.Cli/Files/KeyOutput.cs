@@ -1,6 +1,4 @@
-using Custodian.Cli.Reporting;
 using Custodian.Cli.Secrets;
-using Custodian.Client;
 
 namespace Custodian.Cli.Files;
 
@@ -11,9 +9,11 @@ internal sealed class KeyOutput : IDisposable
     internal const string StandardOutput = "-";
 
     private readonly PrivateFile? _file;
+    private readonly bool _overwrite;
     private readonly Stream _standardOutput;
 
-    private KeyOutput(PrivateFile? file, Stream standardOutput) => (_file, _standardOutput) = (file, standardOutput);
+    private KeyOutput(PrivateFile? file, bool overwrite, Stream standardOutput) =>
+        (_file, _overwrite, _standardOutput) = (file, overwrite, standardOutput);
 
     /// <summary>The file's full name, or null for standard output.</summary>
     internal string? Path => _file?.FullPath;
@@ -21,17 +21,21 @@ internal sealed class KeyOutput : IDisposable
     /// <summary>Makes sure, before an attempt is spent, that the key can be written.</summary>
     /// <exception cref="CommandFailedException">It cannot, or the file exists and may not be replaced.</exception>
     internal static KeyOutput Claim(string name, bool overwrite, CommandEnvironment environment) =>
-        new(name == StandardOutput ? null : PrivateFile.Claim(name, overwrite), environment.Output);
+        new(name == StandardOutput ? null : PrivateFile.Claim(name, overwrite), overwrite, environment.Output);
+
+    /// <summary>A name for the content that the key is about to replace: see <see cref="NumberedKey.ForFormer"/>.</summary>
+    internal string? NameForFormer(SecretBytes key) => _overwrite && Path is { } path ? NumberedKey.ForFormer(path, key) : null;
 
     /// <summary>Writes the key, durably when it goes to a file.</summary>
+    /// <param name="former">See <see cref="PrivateFile.Finish"/>.</param>
     /// <returns>See <see cref="PrivateFile.Commit"/>.</returns>
     /// <exception cref="CommandFailedException">The disk is full, or the file has come up meanwhile.</exception>
-    internal string? Write(SecretBytes key) =>
+    internal string? Write(SecretBytes key, string? former) =>
         key.WithBytes(bytes =>
         {
             if (_file is not null)
             {
-                return _file.Commit(bytes);
+                return _file.Commit(bytes, former);
             }
 
             WriteToStandardOutput(bytes);

@@ -1,6 +1,4 @@
 using System.Text.Json;
-using Custodian.Cli.Reporting;
-using Custodian.Client;
 
 namespace Custodian.Cli.Files;
 
@@ -11,9 +9,7 @@ namespace Custodian.Cli.Files;
 internal static class LoginInput
 {
     /// <summary>The login of the set; null, after a warning if there is a file, when the command goes on without it.</summary>
-    /// <param name="set">The set.</param>
     /// <param name="isNeeded">Whether the command stops if the file is a login file with mistakes.</param>
-    /// <param name="reporter">Takes the warning.</param>
     /// <exception cref="CommandFailedException">The file is needed and cannot be used.</exception>
     internal static CustodianLogin? Read(SetInput set, bool isNeeded, Reporter reporter)
     {

@@ -1,28 +1,33 @@
-using Custodian.Client;
-
 namespace Custodian.Cli.Files;
 
-/// <summary>Recognises files that lie beside a private key and are easily taken for it.</summary>
+/// <summary>The words for files that lie beside a private key and are easily taken for it.</summary>
 internal static class MistakenKey
 {
-    /// <summary>The words for a public key or a certificate.</summary>
-    internal const string Public = "a public key or a certificate";
-
-    private const string Owner = "an owner key";
-
     private static ReadOnlySpan<byte> ByteOrderMark => "\uFEFF"u8;
 
-    /// <summary>Names the content of a file that holds no private key, in words; null if it may hold one.</summary>
+    /// <summary>Names the content of a file that holds no private key; null if it may hold one.</summary>
+    internal static string? Name(KeyKind kind) =>
+        kind switch
+        {
+            KeyKind.OwnerKey => "an owner key",
+            KeyKind.Public => "a public key or a certificate",
+            _ => null,
+        };
+
+    /// <summary>
+    /// The same for a file that shall open a vault. A vault opens with the file that it began with and no other, so this must refuse nothing
+    /// that an earlier version took: it knows only PEM and SSH texts, by their first line.
+    /// </summary>
     internal static string? Find(ReadOnlySpan<byte> content)
     {
         using SecretBytes? owner = OwnerKeyFile.Parse(content);
-        return owner is not null ? Owner
-            : IsPublic(content) ? Public
+        return owner is not null ? Name(KeyKind.OwnerKey)
+            : IsPublicText(content) ? Name(KeyKind.Public)
             : null;
     }
 
     /// <summary>A file may have a certificate first and the private key after it.</summary>
-    private static bool IsPublic(ReadOnlySpan<byte> content)
+    private static bool IsPublicText(ReadOnlySpan<byte> content)
     {
         ReadOnlySpan<byte> text = (content.StartsWith(ByteOrderMark) ? content[ByteOrderMark.Length..] : content).TrimStart(" \t\r\n"u8);
         int end = text.IndexOf((byte)'\n');

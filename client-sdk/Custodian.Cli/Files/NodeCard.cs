@@ -1,16 +1,10 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using System.Text;
 using System.Text.Json;
-using System.Text.Json.Nodes;
-using Custodian.Cli.Reporting;
-using Custodian.Client;
 
 namespace Custodian.Cli.Files;
 
 /// <summary>A node's card, which its operator made with <c>custodian card</c>.</summary>
-/// <param name="NodeId">The node's name.</param>
 /// <param name="Sets">The sets that the node serves.</param>
 /// <param name="Entry">Its entry for the set file.</param>
 /// <param name="Authorities">PEM certificates for a <c>ca_file</c> of the entry; null if it needs none.</param>

@@ -1,8 +1,6 @@
 using System.Buffers;
 using System.Buffers.Text;
 using System.Security.Cryptography;
-using Custodian.Cli.Reporting;
-using Custodian.Client;
 
 namespace Custodian.Cli.Files;
 
@@ -54,7 +52,6 @@ internal static class OwnerKeyFile
     /// </summary>
     /// <param name="file">The place that was claimed; null for none.</param>
     /// <param name="ownerKey">The owner key.</param>
-    /// <param name="reporter">Prints the warnings.</param>
     /// <returns>The file's full name; null if it was not written.</returns>
     internal static string? WriteOrWarn(PrivateFile? file, SecretBytes ownerKey, Reporter reporter)
     {

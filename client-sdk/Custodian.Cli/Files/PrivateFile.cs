@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Custodian.Cli.Reporting;
 
 namespace Custodian.Cli.Files;
 
@@ -36,7 +35,7 @@ internal sealed class PrivateFile : IDisposable
     {
         _path = path;
         _overwrite = overwrite;
-        _temporary = Path.Combine(FolderOf(path), $".{Path.GetFileName(path)}{Suffix}");
+        _temporary = TemporaryOf(path);
         RefuseClaimed(path, _temporary);
         _content = OpenNew(_temporary, mode);
     }
@@ -63,13 +62,17 @@ internal sealed class PrivateFile : IDisposable
         }
     }
 
+    /// <summary>Whether this process is about to write a file of that name.</summary>
+    internal static bool IsClaimed(string path) => File.Exists(TemporaryOf(Path.GetFullPath(path)));
+
     /// <summary>Takes a content that is too large for the memory, before <see cref="Finish"/>.</summary>
     internal Stream Content => _content;
 
     /// <summary>Writes the content and gives the file its name. Once only.</summary>
+    /// <param name="former">See <see cref="Finish"/>.</param>
     /// <returns>See <see cref="Finish"/>.</returns>
     /// <exception cref="CommandFailedException">The disk is full, or a file of that name has come up meanwhile.</exception>
-    internal string? Commit(ReadOnlySpan<byte> content)
+    internal string? Commit(ReadOnlySpan<byte> content, string? former = null)
     {
         try
         {
@@ -80,22 +83,28 @@ internal sealed class PrivateFile : IDisposable
             throw Unwritable(_path, error);
         }
 
-        return Finish();
+        return Finish(former);
     }
 
     /// <summary>Waits until the content is on the disk, and gives the file its name. Once only.</summary>
+    /// <param name="former">A new name for the file that is replaced, which must exist; null if that file may be lost.</param>
     /// <returns>
     /// Null if all went well. Otherwise the reason why the folder could not be synced: the file is there, but a power cut now may remove
     /// it.
     /// </returns>
     /// <exception cref="CommandFailedException">The disk is full, or a file of that name has come up meanwhile.</exception>
-    internal string? Finish()
+    internal string? Finish(string? former = null)
     {
         try
         {
             using (_content)
             {
                 _content.Flush(flushToDisk: true);
+            }
+
+            if (former is not null)
+            {
+                KeepFormer(former);
             }
 
             File.Move(_temporary, _path, _overwrite);
@@ -119,6 +128,15 @@ internal sealed class PrivateFile : IDisposable
         }
     }
 
+    /// <summary>With a second name for the former file, a program that reads the file always finds one. Some disks have no links.</summary>
+    private void KeepFormer(string name)
+    {
+        if (OperatingSystem.IsWindows() || !Libc.TryLink(_path, name))
+        {
+            File.Move(_path, name);
+        }
+    }
+
     private string? SyncFolder()
     {
         try
@@ -131,6 +149,8 @@ internal sealed class PrivateFile : IDisposable
             return $"{_path} is written, but its folder could not be synced: {Wording.OfFile(error)}";
         }
     }
+
+    private static string TemporaryOf(string path) => Path.Combine(FolderOf(path), $".{Path.GetFileName(path)}{Suffix}");
 
     private static string FolderOf(string path) => Path.GetDirectoryName(path) ?? path;
 

@@ -1,5 +1,3 @@
-using Custodian.Cli.Reporting;
-
 namespace Custodian.Cli.Files;
 
 /// <summary>Folders that only their owner can enter.</summary>

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Custodian.Cli.Reporting;
 
 namespace Custodian.Cli.Files;
 
@@ -23,7 +22,12 @@ internal static class SecretFile
         }
         catch (Exception error) when (error is FileNotFoundException or DirectoryNotFoundException)
         {
-            throw CommandFailedException.Usage($"{path} does not exist");
+            throw CommandFailedException.Usage(
+                $"{path} does not exist",
+                Path.IsPathRooted(path)
+                    ? null
+                    : $"you are in {Directory.GetCurrentDirectory()}; if the file is elsewhere, name its folder too"
+            );
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
         {
@@ -34,7 +38,6 @@ internal static class SecretFile
     /// <summary>Reads a stream to its end.</summary>
     /// <param name="name">The name of the stream in messages.</param>
     /// <param name="source">The stream. Its length need not be known.</param>
-    /// <param name="reading">Reads the content.</param>
     /// <exception cref="CommandFailedException">It is too large.</exception>
     internal static T Read<T>(string name, Stream source, Reading<T> reading)
     {

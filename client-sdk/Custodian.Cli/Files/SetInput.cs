@@ -1,18 +1,14 @@
-using System.Collections.Immutable;
 using System.Text.Json;
-using Custodian.Client;
 
 namespace Custodian.Cli.Files;
 
 /// <summary>A set of custodians with the files that it was read from.</summary>
-/// <param name="Set">The set.</param>
 /// <param name="LoginPath">Where the <c>login.json</c> of the set is, if there is one: see <see cref="LoginInput"/>.</param>
 /// <param name="Files">The set file, the certificates that it names, and the <c>login.json</c>.</param>
 internal sealed record SetInput(CustodianSet Set, string LoginPath, ImmutableArray<NamedFile> Files)
 {
     /// <summary>Reads a set file, once: it may be a pipe.</summary>
     /// <param name="use">The option that names it.</param>
-    /// <param name="path">The set file.</param>
     /// <inheritdoc cref="CustodianSet.Load" path="/exception"/>
     internal static SetInput Read(string use, string path)
     {

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Custodian.Cli.Files;
 
 /// <summary>Options of <c>custody set make</c>.</summary>

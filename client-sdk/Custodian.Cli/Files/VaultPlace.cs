@@ -1,8 +1,7 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
-using Custodian.Client;
+using Custodian.Protocol.Sets;
 using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.Files;
@@ -12,20 +11,21 @@ namespace Custodian.Cli.Files;
 /// <code>
 /// { "vault_id": "vault.acme.example", "address": "https://vault.acme.example:8444", "ca_file": "ca.pem" }
 /// </code>
-/// <c>spki_sha256</c> and <c>ca_file</c> are those of a custodian in a set file; <c>audience</c>, <c>resource</c> and <c>scope</c> those of
-/// a <c>login.json</c>.
+/// <c>spki_sha256</c> and <c>ca_file</c> are those of a custodian in a set file; <c>audience</c>, <c>resource</c>, <c>scope</c> and
+/// <c>subject_claim</c> those of a <c>login.json</c>.
 /// </remarks>
-/// <param name="Id">The vault's name.</param>
 /// <param name="Address">Where it is reached.</param>
 /// <param name="Pins">The pins of its certificate.</param>
 /// <param name="Authorities">The roots that its certificate must lead to.</param>
 /// <param name="Login">The parameters of its tokens.</param>
+/// <param name="SubjectClaim">The claim that names the user; null if it is the one of the custodians' login.</param>
 internal sealed record VaultPlace(
     VaultId Id,
     Uri Address,
     ImmutableArray<string> Pins,
     ImmutableArray<X509Certificate2> Authorities,
-    NodeLogin Login
+    NodeLogin Login,
+    string? SubjectClaim
 )
 {
     private static readonly ImmutableArray<string> Fields =
@@ -37,6 +37,7 @@ internal sealed record VaultPlace(
         "audience",
         "resource",
         "scope",
+        "subject_claim",
     ];
 
     /// <summary>The name of the certificate file in such a text; null if it names none.</summary>
@@ -44,7 +45,6 @@ internal sealed record VaultPlace(
     internal static string? CertificateFile(string json) => Read(json, root => Text(root, "ca_file"));
 
     /// <summary>Reads the text.</summary>
-    /// <param name="json">The text.</param>
     /// <param name="certificates">The content of its <c>ca_file</c>; null if it names none.</param>
     /// <exception cref="FormatException">A field is wrong; the message names it.</exception>
     internal static VaultPlace Parse(string json, string? certificates) => Read(json, root =>
@@ -60,7 +60,10 @@ internal sealed record VaultPlace(
                 ReadAddress(Text(root, "address")),
                 ReadPins(root),
                 ReadAuthorities(certificates),
-                new NodeLogin(Text(root, "audience") ?? id.Value, Text(root, "resource"), Text(root, "scope") ?? "vault")
+                new NodeLogin(Text(root, "audience") ?? id.Value, Text(root, "resource"), Text(root, "scope") ?? "vault"),
+                Text(root, "subject_claim") is null or "sub" or "oid"
+                    ? Text(root, "subject_claim")
+                    : throw Wrong("subject_claim", "sub or oid")
             );
         });
 
@@ -85,9 +88,7 @@ internal sealed record VaultPlace(
         : throw Wrong(field, "a text");
 
     private static Uri ReadAddress(string? text) =>
-        Uri.TryCreate(text, UriKind.Absolute, out Uri? address)
-        && address.Scheme == Uri.UriSchemeHttps
-        && address.GetLeftPart(UriPartial.Authority) == text.TrimEnd('/')
+        Uri.TryCreate(text, UriKind.Absolute, out Uri? address) && SetRules.IsAddress(address)
             ? address
             : throw Wrong("address", "https://host:port, without path");
 

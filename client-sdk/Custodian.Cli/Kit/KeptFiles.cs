@@ -1,6 +1,3 @@
-using System.Text;
-using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.State;
 
 namespace Custodian.Cli.Kit;
@@ -9,20 +6,21 @@ namespace Custodian.Cli.Kit;
 internal sealed class KeptFiles(CommandEnvironment environment, Reporter reporter, SavedSetup setup)
 {
     /// <summary>Writes the recovery kit. An older one for the same custodians is replaced: it has no secret that could be lost.</summary>
-    /// <returns>Its full name.</returns>
     /// <exception cref="CommandFailedException">It cannot be written.</exception>
     internal string WriteKit(string path, bool overwrite)
     {
         var today = DateOnly.FromDateTime(environment.Time.GetLocalNow().DateTime);
-        string page = KitPage.Html(RecoveryKit.Of(setup, StateFolder.Required(environment), today));
+        string page = KitPage.Html(RecoveryKit.Of(setup, StateFolder.Required(environment), SavedVault.Find(environment)?.Place, today));
         return Write(path, overwrite || BeginsWith(path, KitPage.Beginning(page)), page);
     }
 
     /// <summary>Writes the reminder.</summary>
-    /// <returns>Its full name.</returns>
     /// <exception cref="CommandFailedException">It cannot be written.</exception>
-    internal string WriteReminder(string path, bool overwrite) =>
-        Write(path, overwrite, Reminder.Calendar(setup.Current.Parse().Set.Id, environment.Time.GetLocalNow()));
+    internal string WriteReminder(string path, bool overwrite)
+    {
+        (CustodianSet set, CustodianLogin? login) = setup.Current.Parse();
+        return Write(path, overwrite, Reminder.Calendar(set.Id, hasLogin: login is not null, environment.Time.GetLocalNow()));
+    }
 
     private static bool BeginsWith(string path, string beginning)
     {

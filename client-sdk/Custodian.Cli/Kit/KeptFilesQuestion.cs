@@ -1,4 +1,3 @@
-using Custodian.Cli.Reporting;
 using Custodian.Cli.Secrets;
 
 namespace Custodian.Cli.Kit;

@@ -1,9 +1,7 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.IO.Compression;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.State;
 
 namespace Custodian.Cli.Kit;

@@ -52,15 +52,18 @@ internal static class KitPage
             {Setup(kit)}
             <li>Type <code>custody recover private.pem{(
                 kit.StartedOver is { } number ? $" --started-over {Number(number)}" : ""
-            )}</code> and your
-            secret. Your key is then in the file private.pem.</li>
-            <li>Note a new way to log in without your device, and print a new page: <code>custody kit --out kit.html</code></li>
+            )}{(kit.Issuer is null ? " --tokens FOLDER" : "")}</code> and your
+            secret.{(kit.Issuer is null ? " FOLDER has your token files: the app or company tells where you get them." : "")} Your key is then in
+            the file private.pem. If it has a passphrase of its own, you need that, too.</li>
+            {Vault(kit)}
+            <li>Note a new way to log in without your device, and print a new page: <code>custody kit kit.html</code></li>
             </ol>
             {Custodians(kit)}
             <h2>I tried my secret with <code>custody check</code> on</h2>
             <p style="margin-top: 6mm">{string.Concat(Enumerable.Repeat("""<span class="write date"></span>""", 6))}</p>
             {Codes(kit)}
-            <p>Made on {kit.Made.ToString("d MMMM yyyy", CultureInfo.InvariantCulture)}.</p>
+            <p>Made on {kit.Made.ToString("d MMMM yyyy", CultureInfo.InvariantCulture)}. When <code>custody setup</code> says that your custodians
+            have changed, print a new page.</p>
             </body>
             </html>
 
@@ -78,9 +81,22 @@ internal static class KitPage
         string fingerprint = $"The fingerprint is <code>{Text(kit.Fingerprint)}</code>";
         const string file = "with the file of this page: <code>custody setup kit.html</code>";
         return kit.Content.Source is { } address
-            ? $"<li>Type <code>custody setup {Text(address)}</code>. {fingerprint}. If that no longer works, do it {file}</li>"
+            ? $"""
+                <li>Type <code>custody setup {Text(address)}</code>. {fingerprint}. If that no longer works, or the
+                fingerprint is refused because your custodians have changed, do it {file}, and then type <code>custody setup</code></li>
+                """
             : $"<li>Tell custody who your custodians are, {file}. {fingerprint}.</li>";
     }
+
+    private static string Vault(RecoveryKit kit) =>
+        kit.Vault is { } vault
+            ? $"""
+                <li>The key also opens your vault, <b>{Text(vault.Id.Value)}</b> at <b>{Text(
+                    vault.Address.Authority
+                )}</b>. Get the vault's file from the
+                app, and type <code>custody vault setup vault.json --root private.pem</code></li>
+                """
+            : "";
 
     private static string Custodians(RecoveryKit kit) =>
         $"""

@@ -1,18 +1,15 @@
 using Custodian.Cli.State;
-using Custodian.Client;
-using Custodian.Protocol;
 
 namespace Custodian.Cli.Kit;
 
 /// <summary>Everything that a person needs when this device is lost, except the secret. It holds no secret and no key.</summary>
 /// <param name="Content">The custodians, for a program.</param>
 /// <param name="Set">The custodians, for the person.</param>
-/// <param name="Fingerprint">Their fingerprint.</param>
 /// <param name="Issuer">Where the person logs in; null if the custodians came without a login server.</param>
 /// <param name="User">The name that the person logs in with; null if nobody is logged in.</param>
 /// <param name="WayToLogIn">How the person logs in without this device; null if that was never said.</param>
 /// <param name="StartedOver">The number for <c>--started-over</c>; null for the first key.</param>
-/// <param name="Made">The day.</param>
+/// <param name="Vault">The vault that the key opens; null if this device has none.</param>
 internal sealed record RecoveryKit(
     KitContent Content,
     CustodianSet Set,
@@ -21,15 +18,16 @@ internal sealed record RecoveryKit(
     string? User,
     string? WayToLogIn,
     int? StartedOver,
+    VaultPlace? Vault,
     DateOnly Made
 )
 {
     /// <summary>Gathers what this device knows.</summary>
-    internal static RecoveryKit Of(SavedSetup setup, StateFolder folder, DateOnly today)
+    internal static RecoveryKit Of(SavedSetup setup, StateFolder folder, VaultPlace? vault, DateOnly today)
     {
         (CustodianSet set, CustodianLogin? login) = setup.Current.Parse();
         OpenIdUser? user = SavedLogin.User(folder, login);
-        SavedAccount? account = user is null ? null : new(folder, AccountId.Derive(set.Id, user.Issuer, user.Subject));
+        var account = SavedAccount.Last(folder, set.Id, login);
         return new RecoveryKit(
             new KitContent(SetSource.IsAddress(setup.Source) ? setup.Source : null, setup.Current),
             set,
@@ -38,6 +36,7 @@ internal sealed record RecoveryKit(
             user?.Name,
             account?.WayToLogIn,
             account?.StartedOver,
+            vault,
             today
         );
     }

@@ -1,6 +1,4 @@
 using System.Globalization;
-using System.Text;
-using Custodian.Protocol;
 
 namespace Custodian.Cli.Kit;
 
@@ -17,9 +15,13 @@ internal static class Reminder
 
     /// <summary>The calendar file. Imported again, it replaces the former reminder of the same set.</summary>
     /// <param name="set">The set of custodians.</param>
+    /// <param name="hasLogin">Whether <c>custody login</c> works with the set. If not, each command needs token files.</param>
     /// <param name="now">The time, in the person's time zone.</param>
-    internal static string Calendar(SetId set, DateTimeOffset now)
+    internal static string Calendar(SetId set, bool hasLogin, DateTimeOffset now)
     {
+        (string command, string explanation) = hasLogin
+            ? ("custody check", "")
+            : ("custody check --tokens FOLDER", " FOLDER has your token files.");
         DateTime first = now.Date.AddDays(Math.Min(0, LastDayOfEachMonth - now.Day)).AddMonths(Months);
         string[] lines =
         [
@@ -33,10 +35,10 @@ internal static class Reminder
             string.Create(CultureInfo.InvariantCulture, $"RRULE:FREQ=MONTHLY;INTERVAL={Months}"),
             "TRANSP:TRANSPARENT",
             "SUMMARY:Do I still know the secret of my private key?",
-            $"DESCRIPTION:Run \"custody check\" on the device that has the key. Your custodians are those of {set}.",
+            $"DESCRIPTION:Run \"{command}\" on the device that has the key.{explanation} Your custodians are those of {set}.",
             "BEGIN:VALARM",
             "ACTION:DISPLAY",
-            "DESCRIPTION:Run custody check",
+            $"DESCRIPTION:Run {command}",
             "TRIGGER:PT9H",
             "END:VALARM",
             "END:VEVENT",

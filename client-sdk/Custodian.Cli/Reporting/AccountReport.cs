@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
 using System.Globalization;
-using System.Text;
-using System.Text.Json.Nodes;
-using Custodian.Client;
-using Custodian.Protocol;
 
 namespace Custodian.Cli.Reporting;
 
@@ -17,7 +12,7 @@ internal static class AccountReport
         StringBuilder text = new();
         text.AppendLine(
             CultureInfo.InvariantCulture,
-            $"a key is enrolled in {set.Id} since {RecordReport.Created(record)}: any {record.Threshold} of {record.Participants.Length} custodians give it back"
+            $"a key is enrolled in {Place(set.Id)} since {RecordReport.Created(record)}: any {record.Threshold} of {record.Participants.Length} custodians give it back"
         );
         string? interrupted = InterruptedChange.Text(account.Attempts, now);
         text.AppendLine(interrupted ?? Attempts(account, now));
@@ -34,6 +29,9 @@ internal static class AccountReport
         return text.ToString();
     }
 
+    /// <summary>The set as the person knows it. Only operators see the name under which a person starts over.</summary>
+    private static string Place(SetId set) => set.StartOverOf is { } first ? $"{first} (--started-over {set.Value[^1]})" : set.Value;
+
     /// <summary>For scripts.</summary>
     internal static JsonObject ToJson(AccountDescription account, CustodianSet set)
     {
@@ -47,6 +45,37 @@ internal static class AccountReport
         members["other_records"] = new JsonArray([.. account.Attempts.Skip(1).Select(OtherToJson)]);
         members["nodes"] = NodesToJson(account);
         return members;
+    }
+
+    /// <summary>Warns if custodians lack the key.</summary>
+    /// <param name="all">The number of all custodians.</param>
+    internal static void WarnOfMissing(Reporter reporter, ImmutableArray<NodeId> missing, int all)
+    {
+        if (!missing.IsEmpty)
+        {
+            string lack = missing.Length == 1 ? "lacks" : "lack";
+            reporter.Warn(
+                $"{missing.Length} of {Wording.Count(all, "custodian")} {lack} your key: {NodeReport.Join(missing)}",
+                "custody renew gives it to all of them again; your secret stays"
+            );
+        }
+    }
+
+    /// <summary>Warns if no more custodians have the key ready than a recovery needs. Returns whether it did.</summary>
+    internal static bool WarnIfFew(Reporter reporter, AccountDescription account)
+    {
+        RecordSummary record = account.Record!;
+        int healthy = account.AtNodes.Values.Count(records => records.Any(at => at.Record.Id == record.Id));
+        if (healthy > record.Threshold || healthy == record.Participants.Length)
+        {
+            return false;
+        }
+
+        reporter.Warn(
+            $"only {Wording.Count(healthy, "custodian")} with your key can be reached, and {record.Threshold} are needed to get it back",
+            "if that stays so for days, tell the makers of the app, and keep the device that has the key"
+        );
+        return true;
     }
 
     private static JsonNode OtherToJson(RecordAttempts other)

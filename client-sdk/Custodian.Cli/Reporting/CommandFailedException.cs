@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
-
 namespace Custodian.Cli.Reporting;
 
 /// <summary>Ends a command. It has the message for the person, the code for scripts, and the exit status.</summary>

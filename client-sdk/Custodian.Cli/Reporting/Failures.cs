@@ -1,7 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
-using Custodian.Client;
-using Custodian.Protocol;
 using Custodian.Vault;
 
 namespace Custodian.Cli.Reporting;
@@ -9,7 +5,7 @@ namespace Custodian.Cli.Reporting;
 /// <summary>The texts for people and the codes for scripts, for each kind of failure. The reader may just have lost a phone.</summary>
 internal static class Failures
 {
-    private const string NewTokens = "log in again with custody login, or get new token files, one for each custodian";
+    private const string NewTokens = "log in again with custody login, or name new token files with --tokens, one for each custodian";
 
     internal static CommandFailedException Of(Exception error) =>
         error switch
@@ -18,10 +14,13 @@ internal static class Failures
             OperationCanceledException => Interrupted("run the same command again"),
             CustodianSetException set => OfSet(set),
             WrongSecretException wrong => AttemptFailures.OfWrongSecret(wrong, [], now: null),
-            LockedException locked => AttemptFailures.OfLocked(locked, isOwnerKeyHere: false),
+            LockedException locked => AttemptFailures.OfLocked(locked, forgotten: null),
             EnrollmentRefusedException refused => OfEnrollment(refused),
             TokenRejectedException tokens => TokenRefused(NodeReport.Lines(tokens.Nodes)),
             RecordNotFoundException none => NoRecord(none.Remains, NodeReport.Lines(none.Nodes)),
+            AlreadyEnrolledException { IsPending: false } there => AlreadyEnrolled(NodeReport.Lines(there.Nodes)),
+            KeyTooLargeException large => KeyTooLarge(large.Excess),
+            SeveralKeysException { Count: 1 } newer => SeveralKeys.NewerRefusal(newer.Nodes),
             SeveralKeysException several => SeveralKeys.Refusal(several.Count, several.Nodes),
             CustodyException custody => OfCustody(custody),
             LoginException login => OfLogin(login),
@@ -36,6 +35,31 @@ internal static class Failures
     /// <summary>Tokens are missing or were rejected.</summary>
     internal static CommandFailedException TokenRefused(ImmutableArray<NodeLine> nodes) =>
         new(ExitCode.TokenRefused, "token_refused", "the access tokens are missing or were rejected", NewTokens) { Nodes = nodes };
+
+    /// <summary>The account has a key, which an enrolment does not replace.</summary>
+    internal static CommandFailedException AlreadyEnrolled(ImmutableArray<NodeLine> nodes) =>
+        new(
+            ExitCode.Conflict,
+            "already_enrolled",
+            "a key is enrolled already for this account",
+            "if you never enrolled one, do not type your secret: somebody with your login would learn whether they guessed it. Change the "
+                + "password of your login, and run custody start-over FILE. If the key is yours, custody change-secret gives it a new secret, "
+                + "custody change-secret --key FILE puts another key in its place, and custody delete removes it; if its secret is forgotten or locked, run "
+                + AttemptFailures.WithoutSecret
+        )
+        {
+            Nodes = nodes,
+        };
+
+    /// <summary>The key does not fit into a record.</summary>
+    /// <param name="excess">By how many bytes.</param>
+    internal static CommandFailedException KeyTooLarge(int excess) =>
+        new(
+            ExitCode.Usage,
+            "key_too_large",
+            $"the key and its label are {Wording.Count(excess, "byte")} too large",
+            "up to about 63 KiB fit; nothing was stored"
+        );
 
     /// <summary>This device has no owner key for what the custodians hold.</summary>
     internal static CommandFailedException NoOwnerKeyHere() =>
@@ -52,7 +76,9 @@ internal static class Failures
             ExitCode.TokenRefused,
             "login_failed",
             Wording.Of(login),
-            login.IsEnded ? "run custody login" : "check your connection, and try again in a few minutes"
+            login.IsMisconfigured ? "tell the makers of the app"
+                : login.IsEnded ? "run custody login"
+                : "check your connection, and try again in a few minutes"
         );
 
     /// <summary>
@@ -98,13 +124,6 @@ internal static class Failures
                 "an enrolment for this account was interrupted, or is still going on",
                 "to finish it, run custody recover with its secret; to give that key up for ever, add --replace-pending"
             ),
-            AlreadyEnrolledException => (
-                ExitCode.Conflict,
-                "already_enrolled",
-                "a key is enrolled already for this account",
-                "custody change-secret gives it a new secret, custody delete removes it; if its secret is forgotten or locked, run "
-                    + AttemptFailures.WithoutSecret
-            ),
             OwnerKeyRejectedException => (
                 ExitCode.Conflict,
                 "owner_key_refused",
@@ -118,11 +137,11 @@ internal static class Failures
                 "nothing was sent; choose another one, such as four random words. --allow-weak-secret takes this one"
             ),
             UnsupportedSecretException => (ExitCode.Usage, "unsupported_secret", error.Message, "no attempt was spent"),
-            KeyTooLargeException large => (
-                ExitCode.Usage,
-                "key_too_large",
-                $"the key and its label are {Wording.Count(large.Excess, "byte")} too large",
-                "up to about 63 KiB fit; nothing was stored"
+            TooLittleMemoryException => (
+                ExitCode.Failed,
+                "too_little_memory",
+                error.Message,
+                "close other programs and try again, or use another device; the key is still kept"
             ),
             DamagedRecordException => (
                 ExitCode.Failed,
@@ -135,7 +154,6 @@ internal static class Failures
         return new CommandFailedException(exit, code, message, hint) { Nodes = NodeReport.Lines(error.Nodes) };
     }
 
-    /// <param name="refused">The client's exception.</param>
     /// <param name="otherwise">What holds now, if too few custodians took part.</param>
     internal static CommandFailedException OfEnrollment(
         EnrollmentRefusedException refused,
@@ -149,7 +167,8 @@ internal static class Failures
                 ExitCode.Conflict,
                 "secret_replaced",
                 "this is your old secret: an earlier change to a new one was interrupted before it was finished; nothing was changed now",
-                "use the new secret: it gives the key back. custody check with it finishes that change, as soon as all custodians answer"
+                "use the new secret: custody check with it finishes that change, as soon as all custodians answer; if you changed the key as "
+                    + "well, first keep the former one with custody recover FILE"
             )
             {
                 Nodes = nodes,
@@ -208,7 +227,9 @@ internal static class Failures
             ExitCode.Usage,
             "set",
             "the set of custodians cannot be used: " + string.Join("; ", set.Mistakes),
-            "get the set file again from the app that you enrolled with"
+            set.Mistakes.All(mistake => mistake.Field.EndsWith(".ca_file", StringComparison.Ordinal))
+                ? "get that file from where you got the set file"
+                : "get the set file again from the app that you enrolled with"
         );
 
     private static string HintFor(CustodyException error) =>

@@ -1,6 +1,3 @@
-using System.Text.Json.Nodes;
-using Custodian.Protocol;
-
 namespace Custodian.Cli.Reporting;
 
 /// <summary>Warns of attempts that this device did not make.</summary>
@@ -11,12 +8,14 @@ internal static class ForeignAttempts
     /// </summary>
     internal const string Advice =
         "if that was you, all is well. If not: (1) change your login password, and sign out everywhere; (2) log in again with custody login; "
-        + "(3) run custody change-secret; (4) if your secret was easy to guess, also replace your key, because somebody may have it";
+        + "(3) run custody change-secret; (4) if your secret was easy to guess, somebody may have your key. Then also replace it; if you have a "
+        + "vault, begin with custody vault change-root";
 
     /// <summary>The same while the person is changing the secret.</summary>
     internal const string AdviceBeforeNewSecret =
         "after this change, the secret that somebody tried to guess no longer works. If that was not you, also change your login password, and "
-        + "sign out everywhere; if the old secret was easy to guess, also replace your key, because somebody may have it";
+        + "sign out everywhere; if the old secret was easy to guess, somebody may have your key. Then also replace it; if you have a vault, begin "
+        + "with custody vault change-root";
 
     /// <summary>Warns if there were any.</summary>
     internal static void Warn(Reporter reporter, IReadOnlyDictionary<NodeId, int> atNodes, int threshold, string advice = Advice)

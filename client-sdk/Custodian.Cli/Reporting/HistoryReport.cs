@@ -1,9 +1,4 @@
-using System.Collections.Immutable;
 using System.Globalization;
-using System.Text;
-using System.Text.Json.Nodes;
-using Custodian.Client;
-using Custodian.Protocol;
 
 namespace Custodian.Cli.Reporting;
 
@@ -11,14 +6,13 @@ namespace Custodian.Cli.Reporting;
 internal static class HistoryReport
 {
     /// <summary>For people: a line for each event, newest first, and a line for each custodian whose log is not as it should be.</summary>
-    /// <param name="history">The history.</param>
     /// <param name="isNewDevice">Whether this device cannot know the person's attempts. Then it marks none as another device's.</param>
     internal static string Text(AccountHistory history, bool isNewDevice = false)
     {
         StringBuilder text = new();
         foreach (HistoryEvent entry in Acts(history.Events))
         {
-            // A line has 80 columns, unless a custodian has a long name. What is unusual stands below it.
+            // The line fits into 80 columns, unless a custodian has a long name. Unusual details stand below it.
             string custodians = entry.Nodes is [NodeId only] ? only.Value : Wording.Count(entry.Nodes.Length, "custodian");
             text.AppendLine(CultureInfo.InvariantCulture, $"{Wording.Time(entry.Time)}  {Words(entry), -45}  {custodians}");
             foreach (string detail in Unusual(entry, isNewDevice))
@@ -87,8 +81,13 @@ internal static class HistoryReport
 
     private static long Minute(HistoryEvent entry) => entry.Time.UtcTicks / TimeSpan.TicksPerMinute;
 
+    /// <summary>For people: a line if nobody checked the custodians' signatures.</summary>
+    internal static string Unsigned(AccountHistory history) =>
+        history.SignedBy.IsEmpty
+            ? "the custodians' signatures were not checked, so events may be missing;\n--keys FILE checks them, and the makers of the app have the file\n"
+            : "";
+
     /// <summary>For people who check evidence: what it proves.</summary>
-    /// <param name="history">The history.</param>
     /// <param name="isNamed">Whether the command line names the user, and it is this one.</param>
     internal static string Proven(AccountHistory history, bool isNamed) =>
         history.SignedBy.IsEmpty
@@ -102,7 +101,6 @@ internal static class HistoryReport
                 );
 
     /// <summary>For scripts.</summary>
-    /// <param name="history">The history.</param>
     /// <param name="isNewDevice">As for <see cref="Text"/>.</param>
     internal static JsonObject ToJson(AccountHistory history, bool isNewDevice = false) =>
         new()

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using Custodian.Client;
-
 namespace Custodian.Cli.Reporting;
 
 /// <summary>

@@ -9,9 +9,6 @@ internal enum NewRecordCause
     /// <summary>The secret, or what stands beside the key, was changed.</summary>
     Change,
 
-    /// <summary>The person named the private key to keep.</summary>
-    NamedKey,
-
     /// <summary>Custodians lacked the key.</summary>
     Renewal,
 }

@@ -1,8 +1,5 @@
-using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Custodian.Client;
-using Custodian.Protocol;
 
 namespace Custodian.Cli.Reporting;
 

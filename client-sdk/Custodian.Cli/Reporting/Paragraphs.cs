@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Custodian.Cli.Reporting;
 
 /// <summary>Breaks help texts between words. A terminal breaks lines within words.</summary>

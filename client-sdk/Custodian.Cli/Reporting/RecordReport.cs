@@ -1,8 +1,3 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
-using Custodian.Client;
-using Custodian.Protocol;
-
 namespace Custodian.Cli.Reporting;
 
 /// <summary>Records and enrolments, for scripts and for people.</summary>
@@ -27,19 +22,21 @@ internal static class RecordReport
     internal static string Created(RecordSummary record) => record.Created is { } created ? Wording.Time(created) : "at an unknown time";
 
     /// <summary>Reports a new record, and warns if it is not stored or not yet in effect at some nodes.</summary>
-    /// <param name="reporter">Prints the report.</param>
-    /// <param name="enrolled">The new record.</param>
     /// <param name="cause">Why it was made. Unless it is the first one, the owner key of the former record ends with it.</param>
     /// <param name="ownerKeyFile">Where the owner key was written; null for nowhere.</param>
     /// <param name="forgotten">The command that finds it on this device if the secret is forgotten; null if none does.</param>
     /// <param name="startedOver">Which time the person started over with it; null for the first key.</param>
+    /// <param name="isLoggedIn">Whether the tokens come from <c>custody login</c>.</param>
+    /// <param name="keptFile">The key's file, if the person named one for a change.</param>
     internal static void Enrolled(
         Reporter reporter,
         EnrollResult enrolled,
         NewRecordCause cause,
         string? ownerKeyFile,
         string? forgotten,
-        int? startedOver
+        int? startedOver,
+        bool isLoggedIn,
+        string? keptFile
     )
     {
         WarnOfGaps(reporter, enrolled);
@@ -62,21 +59,25 @@ internal static class RecordReport
             cause == NewRecordCause.Enrolment || forgotten is not null
                 ? ""
                 : "an owner key file from before this change is useless now"
-                    + (ownerKeyFile is null ? "; custody recover --owner-key FILE writes the new one\n" : "\n");
+                    + (ownerKeyFile is null ? "; custody recover FILE --owner-key FILE writes the new one\n" : "\n");
         reporter.Result(
             members,
-            $"{Done(cause)}: any {record.Threshold} of {Wording.Count(record.Participants.Length, "custodian")} and your secret give the key back, "
+            $"{Done(cause, keptFile)}: any {record.Threshold} of {Wording.Count(record.Participants.Length, "custodian")} and your secret give the key back, "
                 + $"and {Wording.Count(record.MaxAttempts, "wrong secret")} in a row lock it\n{owner}{formerOwner}"
-                + (startedOver is { } number ? $"on a new device, get it back with custody recover --started-over {number}\n" : "")
+                + (
+                    startedOver is { } number
+                        ? $"on a new device, get it back with custody recover FILE --started-over {number}{(isLoggedIn ? "" : " --tokens PATTERN")}\n"
+                        : ""
+                )
         );
     }
 
-    private static string Done(NewRecordCause cause) =>
+    private static string Done(NewRecordCause cause, string? keptFile) =>
         cause switch
         {
             NewRecordCause.Enrolment => "enrolled",
-            NewRecordCause.NamedKey => "your custodians now keep the key that you named",
             NewRecordCause.Renewal => "every custodian that answered has the key again, and the secret stays",
+            _ when keptFile is not null => $"your custodians now keep {keptFile} under the new secret",
             _ => "the secret is changed",
         };
 

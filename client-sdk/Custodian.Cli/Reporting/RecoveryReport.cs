@@ -1,18 +1,16 @@
-using System.Collections.Immutable;
-using System.Text.Json.Nodes;
-using Custodian.Client;
-using Custodian.Protocol;
-
 namespace Custodian.Cli.Reporting;
 
 /// <summary>Reports the findings of a recovery: other records, faulty or late nodes, and attempts from other devices.</summary>
 internal static class RecoveryReport
 {
-    private const string FormerRecord =
-        "a change was interrupted: your custodians still keep your former key, too, under its former secret";
-
     /// <summary>Warns if the secret opened an older record: another one may be newer, or a change was interrupted.</summary>
-    internal static void WarnOfOtherRecords(Reporter reporter, bool isOlder, bool hasUnreadable, CustodyException? newerRecordError)
+    internal static void WarnOfOtherRecords(
+        Reporter reporter,
+        bool isOlder,
+        bool hasNewerKey,
+        bool hasUnreadable,
+        CustodyException? newerRecordError
+    )
     {
         if (hasUnreadable)
         {
@@ -21,6 +19,13 @@ internal static class RecoveryReport
         else if (newerRecordError is not null)
         {
             reporter.Warn(NewerRecord.Text(newerRecordError), NewerRecord.Hint);
+        }
+        else if (hasNewerKey)
+        {
+            reporter.Warn(
+                SeveralKeys.Newer,
+                "find out whether this key opens your data before you use the newer secret, which may remove it"
+            );
         }
         else if (isOlder)
         {
@@ -36,21 +41,7 @@ internal static class RecoveryReport
     {
         if (hasFormer)
         {
-            reporter.Warn(FormerRecord, "if this key does not open your data, run custody recover with your former secret first");
-        }
-    }
-
-    /// <summary>Refuses a change that would remove the former key before anybody was told of it.</summary>
-    internal static void RefuseFormerRecord(RecoverResult recovered)
-    {
-        if (recovered.HasFormerRecord)
-        {
-            throw new CommandFailedException(
-                ExitCode.Conflict,
-                "former_record",
-                $"nothing was changed: {FormerRecord}",
-                "if this secret gives the key that you use, run the same command again; else run custody recover with your former secret"
-            );
+            reporter.Warn(SeveralKeys.Former, "if this key does not open your data, run custody recover with your former secret first");
         }
     }
 
@@ -59,12 +50,11 @@ internal static class RecoveryReport
     {
         if (isHeld && !isOlder)
         {
-            MissingRecord.Warn(reporter, missing, set.Participants.Length);
+            AccountReport.WarnOfMissing(reporter, missing, set.Participants.Length);
         }
     }
 
     /// <summary>Names the nodes that were late, and warns of those that answered falsely.</summary>
-    /// <param name="reporter">Prints the report.</param>
     /// <param name="settlement">The result of the settlement; null if it has not come in time.</param>
     /// <param name="threshold">How many custodians open the key.</param>
     internal static void Settled(Reporter reporter, SettlementReport? settlement, int threshold)

@@ -1,6 +1,3 @@
-using System.Text;
-using System.Text.Json.Nodes;
-
 namespace Custodian.Cli.Reporting;
 
 /// <summary>
@@ -11,6 +8,7 @@ internal sealed class Reporter(CommandEnvironment environment, bool json, bool q
 {
     private readonly Lock _writing = new();
     private readonly JsonArray _warnings = [];
+    private readonly HashSet<string> _awaited = [];
 
     /// <summary>Whether the result is JSON.</summary>
     internal bool Json => json;
@@ -29,6 +27,11 @@ internal sealed class Reporter(CommandEnvironment environment, bool json, bool q
             WriteMessage(line);
         }
     }
+
+    /// <summary>Begins a wait. If it is long, says once what the command waits for. Dispose the result when the wait is over.</summary>
+    /// <param name="what">The thing, such as "the vault". A command that waits for it several times names it once.</param>
+    internal IDisposable Wait(string what) =>
+        environment.Time.CreateTimer(_ => SayWaiting(what), null, StepLines.Silence, Timeout.InfiniteTimeSpan);
 
     /// <summary>A line without which nobody could go on, such as where to log in: said with <c>--json</c> and <c>--quiet</c> too.</summary>
     internal void Request(string line) => WriteMessage(line);
@@ -98,6 +101,17 @@ internal sealed class Reporter(CommandEnvironment environment, bool json, bool q
         }
 
         return members;
+    }
+
+    private void SayWaiting(string what)
+    {
+        lock (_writing)
+        {
+            if (_awaited.Add(what))
+            {
+                Step($"still waiting for {what}; this can take half a minute");
+            }
+        }
     }
 
     private static JsonObject Describe(CommandFailedException failure)

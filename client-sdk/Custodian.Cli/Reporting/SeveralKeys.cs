@@ -1,6 +1,3 @@
-using Custodian.Client;
-using Custodian.Protocol;
-
 namespace Custodian.Cli.Reporting;
 
 /// <summary>The secret opens several keys. Nobody but the person knows which one is in use.</summary>
@@ -14,6 +11,13 @@ internal static class SeveralKeys
     /// <summary>How to get all of them.</summary>
     internal const string Writing = "custody recover FILE writes them all, and says how to keep one";
 
+    /// <summary>The former key has a secret of its own.</summary>
+    internal const string Former = "a change was interrupted: your custodians still keep your former key, too, under its former secret";
+
+    /// <summary>The newer key has a secret of its own.</summary>
+    internal const string Newer =
+        "this is a former secret: your custodians also keep a newer version of your key under a newer secret, and it may be another key";
+
     /// <summary>Another key is in a form that only a later version reads.</summary>
     internal const string Unreadable = "your secret also opens a key that this version of custody cannot read, perhaps a newer one";
 
@@ -23,29 +27,69 @@ internal static class SeveralKeys
     /// <summary>Says in words what happened.</summary>
     internal static string Cause(int count) => $"your secret opens {count} different keys, because a change of the key was cut off";
 
-    /// <summary>Refuses a change that names no key if it would remove one.</summary>
-    internal static void Refuse(RecoverResult recovered)
+    /// <summary>Refuses a change that would remove a key that may be in use.</summary>
+    /// <param name="recovered">The result of the recovery before the change.</param>
+    /// <param name="named">The key that the person named; null for none.</param>
+    internal static void Refuse(RecoverResult recovered, SecretBytes? named)
     {
-        if (recovered.HasUnreadableRecord)
+        bool isOneOfThem =
+            named is not null && recovered.OtherKeys.Select(k => k.PrivateKey).Prepend(recovered.PrivateKey).Any(named.FixedTimeEquals);
+        if (named is null && recovered.HasUnreadableRecord)
         {
-            throw new CommandFailedException(
-                ExitCode.Conflict,
+            throw Refusal(
                 "unreadable_record",
-                $"nothing was changed: {Unreadable}",
-                $"{UnreadableEnding}; if an update does not help, custody change-secret --key FILE keeps the key in FILE and removes the other"
-            )
-            {
-                Nodes = NodeReport.Lines(recovered.Nodes),
-            };
+                Unreadable,
+                $"{UnreadableEnding}; if an update does not help, custody change-secret --key FILE keeps the key in FILE and removes the other",
+                recovered.Nodes
+            );
         }
 
-        if (!recovered.OtherKeys.IsEmpty)
+        if (!isOneOfThem && !recovered.OtherKeys.IsEmpty)
         {
             throw Refusal(1 + recovered.OtherKeys.Length, recovered.Nodes);
+        }
+
+        if (!isOneOfThem && recovered.HasNewerKey)
+        {
+            throw NewerRefusal(recovered.Nodes, isRepeated: named is not null);
+        }
+
+        if (recovered.HasFormerRecord && !recovered.HasNewerKey)
+        {
+            throw Refusal(
+                "former_record",
+                Former,
+                "if this secret gives the key that you use, run the same command again; else run custody recover with your former secret",
+                recovered.Nodes
+            );
         }
     }
 
     /// <summary>A change that does not name one of the keys would remove all but the newest, or all.</summary>
     internal static CommandFailedException Refusal(int count, IReadOnlyDictionary<NodeId, NodeOutcome> nodes) =>
-        new(ExitCode.Conflict, "several_keys", $"nothing was changed: {Cause(count)}", Writing) { Nodes = NodeReport.Lines(nodes) };
+        Refusal("several_keys", Cause(count), Writing, nodes);
+
+    /// <summary>A former secret must not remove a newer key.</summary>
+    /// <param name="isRepeated">Whether the person may be making an interrupted change again.</param>
+    internal static CommandFailedException NewerRefusal(IReadOnlyDictionary<NodeId, NodeOutcome> nodes, bool isRepeated = false) =>
+        Refusal(
+            "newer_key",
+            Newer,
+            (isRepeated ? "if a change of yours was interrupted, custody check with its new secret finishes it; else " : "")
+                + "custody recover FILE writes the key of this secret; if it opens your data, custody change-secret --key FILE keeps it and removes "
+                + "the newer version; if not, use the newer secret",
+            nodes
+        );
+
+    /// <summary>A vault must not be opened with the key of a former secret, because that may be another key.</summary>
+    internal static CommandFailedException NewerRefusalOfVault(IReadOnlyDictionary<NodeId, NodeOutcome> nodes) =>
+        Refusal(
+            "newer_key",
+            Newer,
+            "custody recover FILE writes the key of this secret; try it with --root FILE; if it does not open your vault, use the newer secret",
+            nodes
+        );
+
+    private static CommandFailedException Refusal(string code, string cause, string hint, IReadOnlyDictionary<NodeId, NodeOutcome> nodes) =>
+        new(ExitCode.Conflict, code, $"nothing was changed: {cause}", hint) { Nodes = NodeReport.Lines(nodes) };
 }

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
 using System.Globalization;
-using System.Text.Json.Nodes;
-using Custodian.Client;
 
 namespace Custodian.Cli.Reporting;
 
@@ -18,15 +15,10 @@ internal static class StartedOver
         error is WrongSecretException or LockedException or RecordNotFoundException or CommandFailedException { ExitCode: ExitCode.Locked };
 
     /// <summary>The same failure, with a hint if the user started over.</summary>
-    /// <param name="failure">The failure.</param>
     /// <param name="client">The client of the set itself.</param>
-    /// <param name="command">The command that failed.</param>
-    /// <param name="environment">The clock and the time-outs.</param>
-    /// <param name="cancellation">Cancels.</param>
     internal static async Task<CommandFailedException> ExplainAsync(
         CommandFailedException failure,
         CustodianClient client,
-        string command,
         CommandEnvironment environment,
         CancellationToken cancellation
     )
@@ -39,7 +31,7 @@ internal static class StartedOver
 
         return WithHint(
             failure,
-            string.Join("; ", found.Select(f => Text(f.Number, f.Record, command))),
+            string.Join("; ", found.Select(f => Text(f.Number, f.Record))),
             [new("started_over", new JsonArray([.. found.Select(f => (JsonNode)f.Number)]))]
         );
     }
@@ -47,6 +39,13 @@ internal static class StartedOver
     /// <summary>The same failure, with the way to the first key: this device remembered that another one is meant.</summary>
     internal static CommandFailedException ExplainRemembered(CommandFailedException failure) =>
         WithHint(failure, "this device uses the key of custody start-over; for your first key, add --started-over 0", []);
+
+    /// <summary>What <c>custody start-over</c> is about to do.</summary>
+    /// <param name="copies">How many copies of the key the custodians keep already.</param>
+    internal static string Plan(int copies) =>
+        copies > 1
+            ? $"your custodians keep {copies} copies of the key as they are, and get another one under a new secret"
+            : "your custodians keep the first copy of the key as it is, and get a second one under a new secret";
 
     private static CommandFailedException WithHint(
         CommandFailedException failure,
@@ -59,9 +58,9 @@ internal static class StartedOver
             Details = failure.Details.AddRange(details),
         };
 
-    private static string Text(int number, RecordSummary record, string command) =>
+    private static string Text(int number, RecordSummary record) =>
         $"you started over on {record.Created?.ToString("d MMMM yyyy", CultureInfo.InvariantCulture) ?? "an unknown day"}: if that was you, "
-        + $"custody {command} --started-over {number}";
+        + $"run the same command with --started-over {number}";
 
     /// <summary>This is a hint only. So nodes that are slow or fail must not take the place of the failure that it belongs to.</summary>
     private static async Task<ImmutableArray<(int Number, RecordSummary Record)>> FindAsync(
@@ -72,10 +71,10 @@ internal static class StartedOver
     {
         try
         {
-            IReadOnlyDictionary<int, AccountDescription> restarts = await client
+            IReadOnlyDictionary<int, AccountDescription> startOvers = await client
                 .DescribeRestartsAsync(cancellation)
                 .WaitAsync(environment.Timeouts.For(s_patience), environment.Time, cancellation);
-            return [.. restarts.Where(r => r.Value.Record is not null).Select(r => (r.Key, r.Value.Record!))];
+            return [.. startOvers.Where(r => r.Value.Record is not null).Select(r => (r.Key, r.Value.Record!))];
         }
         catch (Exception error) when (error is CustodyException or OperationCanceledException or TimeoutException)
         {

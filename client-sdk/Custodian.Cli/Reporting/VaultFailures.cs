@@ -5,11 +5,21 @@ namespace Custodian.Cli.Reporting;
 /// <summary>Messages for people and scripts when a vault refuses something, or cannot be trusted.</summary>
 internal static class VaultFailures
 {
+    /// <summary>A thief who began a vault before its owner did can bring it back. The owner's device sees only a vault that is not its own.</summary>
+    private const string Foreign =
+        "somebody with your login may have put another vault in the place of yours: custody vault reset --help says what to do then";
+
     internal static CommandFailedException Of(VaultException error)
     {
         string message = Wording.Of(error);
         return error.Failure switch
         {
+            VaultFailure.Unavailable when error.MayHaveChanged => new(
+                ExitCode.TooFewNodes,
+                "vault_unavailable",
+                message,
+                "custody vault list shows whether it did; look before you try again"
+            ),
             VaultFailure.Unavailable => new(
                 ExitCode.TooFewNodes,
                 "vault_unavailable",
@@ -21,7 +31,8 @@ internal static class VaultFailures
                 "vault_untrustworthy",
                 message,
                 "if you deleted your vault on another device, or the makers of the app restored a backup, add --restored; else do not use "
-                    + "this vault now, and send them this message"
+                    + "this vault now, and send them this message; "
+                    + Foreign
             ),
             VaultFailure.AccountGone => new(
                 ExitCode.NoRecord,
@@ -33,7 +44,10 @@ internal static class VaultFailures
                 ExitCode.Usage,
                 "wrong_root",
                 message,
-                "name the vault's present private key, with custody vault setup FILE --root KEY; custody recover gets it back"
+                "name the vault's private key with custody vault setup FILE --root KEY; custody recover gets it back. If you gave your "
+                    + "custodians another key without custody vault change-root, your vault still opens with the former one. So may a vault that "
+                    + "its operator has restored. If no key of yours opens it, "
+                    + Foreign
             ),
             VaultFailure.Replaced => new(
                 ExitCode.Conflict,
@@ -41,7 +55,12 @@ internal static class VaultFailures
                 message,
                 "custody vault undo-reset brings it back; if the reset was not yours, change the password of your login too"
             ),
-            VaultFailure.RootIsChanging => new(ExitCode.Conflict, "root_is_changing", message),
+            VaultFailure.RootIsChanging => new(
+                ExitCode.Conflict,
+                "root_is_changing",
+                message,
+                "run custody recover recovered.pem, and then custody vault change-root --finish recovered.pem"
+            ),
             VaultFailure.NotFound => new(ExitCode.NoRecord, "not_found", message),
             VaultFailure.GrantEnded => new(
                 ExitCode.Failed,
@@ -55,6 +74,12 @@ internal static class VaultFailures
                 message,
                 "if your vault is full, custody vault remove NAME makes room; if you have thousands of contacts, "
                     + "custody vault contact remove NAME does"
+            ),
+            VaultFailure.Outdated => new(
+                ExitCode.Conflict,
+                "outdated",
+                message,
+                "custody vault list shows what is there now; then decide again"
             ),
             VaultFailure.Contended => new(ExitCode.Conflict, "conflict", message, "try again in a minute"),
             _ => new(ExitCode.Failed, "vault_refused", message),

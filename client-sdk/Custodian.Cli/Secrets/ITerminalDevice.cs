@@ -12,10 +12,8 @@ internal interface ITerminalDevice : IDisposable
     int ReadLine(byte[] buffer);
 
     /// <summary>Until the result is disposed, asks again whenever the person has paused the program and comes back.</summary>
-    /// <param name="ask">Asks again.</param>
     IDisposable Repeat(Action ask);
 
     /// <summary>As <see cref="Repeat"/>, and hides what is typed.</summary>
-    /// <param name="ask">Asks again.</param>
     IDisposable Hide(Action ask);
 }

@@ -10,21 +10,20 @@ namespace Custodian.Cli.Secrets;
 [UnsupportedOSPlatform("windows")]
 internal sealed class PromptPause : IDisposable
 {
-    private readonly PosixSignalRegistration _stop;
-    private readonly PosixSignalRegistration _resume;
+    private readonly PromptSignal _stop;
+    private readonly PromptSignal _resume;
 
     /// <param name="echo">The terminal's echo, switched off.</param>
-    /// <param name="ask">Writes the question.</param>
     internal PromptPause(TerminalEcho echo, Action ask)
     {
-        _resume = PosixSignalRegistration.Create(PosixSignal.SIGCONT, context =>
+        _resume = new PromptSignal(PosixSignal.SIGCONT, context =>
         {
             // Else .NET sets the terminal to what it was when the process began, with echo.
             context.Cancel = true;
             echo.Hide();
             ask();
         });
-        _stop = PosixSignalRegistration.Create(PosixSignal.SIGTSTP, context =>
+        _stop = new PromptSignal(PosixSignal.SIGTSTP, context =>
         {
             context.Cancel = true;
             echo.Dispose();

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Custodian.Client;
 
 namespace Custodian.Cli.Secrets;
 

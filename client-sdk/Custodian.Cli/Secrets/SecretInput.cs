@@ -1,11 +1,6 @@
-using System.Collections.Immutable;
-using Custodian.Cli.Reporting;
-using Custodian.Client;
-
 namespace Custodian.Cli.Secrets;
 
 /// <summary>Where a command's secrets come from: the terminal, or standard input with <c>--secret-stdin</c>.</summary>
-/// <param name="environment">Input and terminal.</param>
 /// <param name="fromStandardInput">Whether standard input holds the secret.</param>
 /// <param name="isForPerson">Whether a person reads along, who is told how to choose a secret and may choose again.</param>
 internal sealed class SecretInput(CommandEnvironment environment, bool fromStandardInput, bool isForPerson = false)
@@ -38,9 +33,7 @@ internal sealed class SecretInput(CommandEnvironment environment, bool fromStand
     }
 
     /// <summary>A new secret: asked twice on a terminal, once on standard input.</summary>
-    /// <param name="question">The question.</param>
     /// <param name="allowWeak">Whether a weak one is taken. Null if nobody said: then one from standard input is.</param>
-    /// <param name="cancellation">Cancels.</param>
     /// <exception cref="CommandFailedException">It cannot be read, is empty, or the two differ.</exception>
     /// <exception cref="UnsupportedSecretException">It is weak.</exception>
     internal async Task<SecretText> AskNewAsync(string question, bool? allowWeak, CancellationToken cancellation)

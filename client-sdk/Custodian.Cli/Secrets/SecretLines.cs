@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
-using Custodian.Cli.Reporting;
 
 namespace Custodian.Cli.Secrets;
 

@@ -1,9 +1,6 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
-using System.Text;
-using Custodian.Cli.Reporting;
-using Custodian.Protocol;
 
 namespace Custodian.Cli.Secrets;
 
@@ -26,7 +23,6 @@ internal sealed class SecretText : IDisposable
     internal static SecretText Decode(ReadOnlySpan<byte> utf8) => Decode(utf8, StrictUtf8.Encoding);
 
     /// <summary>Decodes a secret; the bytes stay the caller's to zero.</summary>
-    /// <param name="bytes">The secret.</param>
     /// <param name="encoding">Throws on invalid bytes.</param>
     /// <exception cref="CommandFailedException">The bytes are not in that encoding, or there are none.</exception>
     internal static SecretText Decode(ReadOnlySpan<byte> bytes, Encoding encoding)

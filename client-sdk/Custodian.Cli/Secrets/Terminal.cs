@@ -1,6 +1,4 @@
 using System.Security.Cryptography;
-using System.Text;
-using Custodian.Cli.Reporting;
 
 namespace Custodian.Cli.Secrets;
 

@@ -1,6 +1,5 @@
 using System.Runtime.InteropServices;
 using System.Runtime.Versioning;
-using System.Text;
 
 namespace Custodian.Cli.Secrets;
 
@@ -25,10 +24,8 @@ internal sealed class TerminalFile : ITerminalDevice
         }
     }
 
-    /// <inheritdoc/>
     public void Write(string text) => _file.Write(Encoding.UTF8.GetBytes(text));
 
-    /// <inheritdoc/>
     public int ReadLine(byte[] buffer)
     {
         int length = _file.Read(buffer);
@@ -41,13 +38,10 @@ internal sealed class TerminalFile : ITerminalDevice
         return length;
     }
 
-    /// <inheritdoc/>
-    public IDisposable Repeat(Action ask) => PosixSignalRegistration.Create(PosixSignal.SIGCONT, _ => ask());
+    public IDisposable Repeat(Action ask) => new PromptSignal(PosixSignal.SIGCONT, _ => ask());
 
-    /// <inheritdoc/>
     public IDisposable Hide(Action ask) => new HiddenPrompt(TerminalEcho.Off(_file.SafeFileHandle), ask);
 
-    /// <inheritdoc/>
     public void Dispose() => _file.Dispose();
 
     private sealed class HiddenPrompt(TerminalEcho echo, Action ask) : IDisposable

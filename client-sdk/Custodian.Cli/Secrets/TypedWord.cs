@@ -1,5 +1,3 @@
-using Custodian.Cli.Reporting;
-
 namespace Custodian.Cli.Secrets;
 
 /// <summary>Has a person type a word before something is changed that nobody can undo.</summary>
@@ -12,9 +10,7 @@ internal static class TypedWord
 
     /// <param name="environment">Where the person is asked.</param>
     /// <param name="what">The effect of the command, as the person reads it.</param>
-    /// <param name="word">The word.</param>
     /// <param name="instead">The hint in the error message if there is no terminal.</param>
-    /// <param name="cancellation">Cancels.</param>
     /// <exception cref="CommandFailedException">The person typed something else, or cannot be asked.</exception>
     internal static async Task RequireAsync(
         CommandEnvironment environment,

@@ -1,6 +1,5 @@
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
-using System.Text;
 
 namespace Custodian.Cli.Secrets;
 
@@ -53,10 +52,8 @@ internal sealed class WindowsConsole : ITerminalDevice
         }
     }
 
-    /// <inheritdoc/>
     public void Write(string text) => Console.Error.Write(text);
 
-    /// <inheritdoc/>
     public int ReadLine(byte[] buffer)
     {
         if (!_isHidden)
@@ -74,14 +71,12 @@ internal sealed class WindowsConsole : ITerminalDevice
     /// <remarks>Windows pauses no programs.</remarks>
     public IDisposable Repeat(Action ask) => new Shown(this);
 
-    /// <inheritdoc/>
     public IDisposable Hide(Action ask)
     {
         _isHidden = true;
         return new Shown(this);
     }
 
-    /// <inheritdoc/>
     public void Dispose() { }
 
     private sealed class Shown(WindowsConsole console) : IDisposable

@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Custodian.Cli.Secrets;
 
 /// <summary>

@@ -1,8 +1,7 @@
-using System.Buffers.Text;
 using System.Security.Cryptography;
-using System.Text;
-using System.Text.Json;
+using Custodian.Cli.Tokens;
 using Custodian.Vault;
+using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.State;
 
@@ -10,37 +9,39 @@ namespace Custodian.Cli.State;
 /// Keeps what this device knows of a vault, in one file for each account there. The access token names the account, so the first token must
 /// come before the first use.
 /// </summary>
-/// <param name="path">The beginning of the files' names.</param>
-internal sealed class AccountVaultStore(string path) : IVaultStore
+/// <param name="path">The beginning of the files' names, which ends with the vault's.</param>
+/// <param name="claim">The claim that names the user.</param>
+internal sealed class AccountVaultStore(string path, string claim) : IVaultStore
 {
+    /// <summary>The length of an account's name after the vault's and a dot.</summary>
+    private const int AccountLength = 16;
+
     private FileVaultStore? _file;
 
     private FileVaultStore File => _file ?? throw new InvalidOperationException("there was no access token yet");
 
+    /// <summary>The files of all accounts that were not deleted.</summary>
+    internal static IEnumerable<(VaultId Vault, IVaultStore Store)> All(StateFolder folder) =>
+        Directory.Exists(folder["vaults"])
+            ? from file in Directory.EnumerateFiles(folder["vaults"], "*", new EnumerationOptions { IgnoreInaccessible = true })
+            where new FileInfo(file).Length > 0
+            let name = Path.GetFileName(file)
+            where name.Length > AccountLength + 1 && name[^(AccountLength + 1)] == '.'
+            where VaultId.TryParse(name[..^(AccountLength + 1)], out _)
+            select (VaultId.Parse(name[..^(AccountLength + 1)]), (IVaultStore)new FileVaultStore(file))
+            : [];
+
     /// <summary>Uses the file of the account that a token names, and returns the token.</summary>
     internal string Of(string token)
     {
-        _file ??= new FileVaultStore($"{path}.{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Account(token))))[..16]}");
+        string account = TokenText.User(token, claim) is (string issuer, string subject) ? $"{issuer} {subject}" : "";
+        _file ??= new FileVaultStore(
+            $"{path}.{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(account)))[..AccountLength]}"
+        );
         return token;
     }
 
-    /// <inheritdoc/>
     public string? Load() => File.Load();
 
-    /// <inheritdoc/>
     public void Save(string state) => File.Save(state);
-
-    /// <summary>Issuer and subject. A text that is no token has none; the vault's client refuses it.</summary>
-    private static string Account(string token)
-    {
-        try
-        {
-            using var claims = JsonDocument.Parse(Base64Url.DecodeFromChars(token.Split('.').ElementAtOrDefault(1)));
-            return $"{claims.RootElement.GetProperty("iss")} {claims.RootElement.GetProperty("sub")}";
-        }
-        catch (Exception error) when (error is FormatException or JsonException or KeyNotFoundException or InvalidOperationException)
-        {
-            return "";
-        }
-    }
 }

@@ -1,23 +1,18 @@
-using System.Collections.Immutable;
-using Custodian.Cli.Reporting;
-using Custodian.Client;
-using Custodian.Protocol;
-
 namespace Custodian.Cli.State;
 
 /// <summary>
 /// The part of the state folder that a command uses. A command with <c>--set</c> has none, and keeps only its own attempts in the folder.
 /// </summary>
-/// <param name="Folder">The folder.</param>
-/// <param name="User">The user who has logged in with <c>custody login</c>; null if the tokens come from elsewhere.</param>
+/// <param name="User">The user who has logged in with <c>custody login</c>, or whom the tokens name; null if they name nobody.</param>
+/// <param name="IsLoggedIn">Whether the tokens come from <c>custody login</c>.</param>
 /// <param name="Set">The name of the set.</param>
 /// <param name="Keeper">Keeps the owner keys that the command makes.</param>
-internal sealed record CommandState(StateFolder Folder, OpenIdUser? User, SetId Set, OwnerKeyKeeper Keeper)
+internal sealed record CommandState(StateFolder Folder, OpenIdUser? User, bool IsLoggedIn, SetId Set, OwnerKeyKeeper Keeper)
 {
     private readonly SetId _firstSet = Set;
 
     /// <summary>Which key the command is about, if the user started over; null for the first one.</summary>
-    private int? Restart { get; init; }
+    private int? StartOver { get; init; }
 
     /// <summary>The state of the user's account; null if the user is not known.</summary>
     internal SavedAccount? Account => AccountIn(Set);
@@ -25,13 +20,17 @@ internal sealed record CommandState(StateFolder Folder, OpenIdUser? User, SetId 
     /// <summary>Which time the user started over, as far as this device knows; null for the first key.</summary>
     internal int? StartedOver => AccountIn(_firstSet)?.StartedOver;
 
+    /// <summary>The options with which another command on this device means the same key, each after a blank.</summary>
+    internal string Options =>
+        (StartOver == StartedOver ? "" : $" --started-over {StartOver ?? 0}") + (IsLoggedIn ? "" : " --tokens PATTERN");
+
     /// <summary>Whether this device can set a new secret without the old one.</summary>
     /// <param name="attempts">The records that the custodians hold. The first is the one in use, and its owner key is needed.</param>
     internal bool HasOwnerKeyOf(ImmutableArray<RecordAttempts> attempts) =>
-        Account is { } account && attempts is [var inUse, ..] && account.HasOwnerKeyOf(inUse.Record.Id);
+        attempts is [var inUse, ..] && SavedAccount.HasOwnerKeyOf(Folder, inUse.Record.Id);
 
     /// <summary>The same for what the user enrolled when starting over, which is another account.</summary>
-    internal CommandState ForRestart(int number, SetId restart) => this with { Set = restart, Restart = number };
+    internal CommandState ForRestart(int number, SetId startOver) => this with { Set = startOver, StartOver = number };
 
     /// <summary>Remembers which key the user means from now on, so that no other command needs <c>--started-over</c>.</summary>
     internal void KeepStartedOver(Reporter reporter, int? number)
@@ -49,11 +48,24 @@ internal sealed record CommandState(StateFolder Folder, OpenIdUser? User, SetId 
         }
     }
 
+    /// <summary>Remembers which private key a record holds, for <c>--forgotten</c>. Without it, that option only asks less.</summary>
+    internal void KeepMark(RecordId record, SecretBytes ownerKey, SecretBytes privateKey)
+    {
+        try
+        {
+            SavedAccount.KeepMark(Folder, record, KeyMark.Of(ownerKey, privateKey));
+        }
+        catch (Exception error) when (error is CommandFailedException or IOException or UnauthorizedAccessException)
+        {
+            // The custodians have the key already, and that matters more.
+        }
+    }
+
     /// <summary>After a deletion: removes the owner keys, and no other command means the deleted key any more.</summary>
     internal void Forget(Reporter reporter)
     {
         Account?.RemoveOwnerKeysBut(null);
-        if (Restart is not null)
+        if (StartOver is not null)
         {
             KeepStartedOver(reporter, null);
         }
@@ -67,10 +79,11 @@ internal sealed record CommandState(StateFolder Folder, OpenIdUser? User, SetId 
     /// </summary>
     internal void Keep(Reporter reporter, RecoverResult recovered)
     {
-        KeepStartedOver(reporter, Restart);
+        KeepStartedOver(reporter, StartOver);
         try
         {
             Account?.KeepOwnerKey(recovered.Record.Id, recovered.OwnerKey);
+            KeepMark(recovered.Record.Id, recovered.OwnerKey, recovered.PrivateKey);
         }
         catch (CommandFailedException failure)
         {

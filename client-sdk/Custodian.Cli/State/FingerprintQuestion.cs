@@ -1,6 +1,4 @@
-using Custodian.Cli.Reporting;
 using Custodian.Cli.Secrets;
-using Custodian.Client;
 
 namespace Custodian.Cli.State;
 
@@ -17,15 +15,13 @@ internal sealed class FingerprintQuestion(CommandEnvironment environment, bool m
         + "gave them to you separately from the address\n";
 
     private const string Changed =
-        "many custodians have changed since you last typed their fingerprint; if these are false, they could guess your secret\n"
+        "your custodians have changed much since you last typed their fingerprint; if they are false, they could guess your secret\n"
         + "type the new fingerprint: 20 letters and digits that the makers of the app gave you\n";
 
     /// <summary>Checks the fingerprint if so much has changed since the last time that it is needed, or if one was given.</summary>
     /// <param name="former">The setup until now; null if there is none.</param>
     /// <param name="set">The new version of the set.</param>
-    /// <param name="login">Its login.</param>
     /// <param name="given">A fingerprint from the command line, or null.</param>
-    /// <param name="cancellation">Cancels.</param>
     /// <returns>Whether a fingerprint was checked; false if none is needed.</returns>
     /// <exception cref="CommandFailedException">It is wrong, or nobody can be asked.</exception>
     internal async Task<bool> AskAsync(
@@ -38,7 +34,7 @@ internal sealed class FingerprintQuestion(CommandEnvironment environment, bool m
     {
         if (given is not null)
         {
-            return CustodianSet.IsFingerprint(given, set, login) ? true : throw Wrong();
+            return CustodianSet.IsFingerprint(given, set, login) ? true : throw Wrong(former);
         }
 
         if (former is not null && !IsNeeded(former.Confirmed, set, login))
@@ -63,7 +59,7 @@ internal sealed class FingerprintQuestion(CommandEnvironment environment, bool m
             terminal.Write("that is not the fingerprint of these custodians\n");
         }
 
-        throw Wrong();
+        throw Wrong(former);
     }
 
     private static bool IsNeeded(SetCopy confirmed, CustodianSet set, CustodianLogin? login)
@@ -72,11 +68,19 @@ internal sealed class FingerprintQuestion(CommandEnvironment environment, bool m
         return CustodianSet.NeedsFingerprint(known, knownLogin, set, login);
     }
 
-    private static CommandFailedException Wrong() =>
+    /// <summary>On a new device, the fingerprint is often from a page that was printed before the custodians changed.</summary>
+    private static CommandFailedException Wrong(SavedSetup? former) =>
         new(
             ExitCode.Failed,
             "wrong_fingerprint",
             "the fingerprint is not that of these custodians; nothing was changed",
-            "compare it character by character, and the address too; if both are right, ask the makers of the app before you go on"
+            "compare it character by character, and the address too; "
+                + (
+                    former is null
+                        ? "if it is from a page that you printed, your custodians may have changed since then: run custody setup kit.html with the "
+                            + "page's file, or with a file of its codes, and then custody setup; "
+                        : ""
+                )
+                + "if all is right, ask the makers of the app before you go on"
         );
 }

@@ -1,12 +1,10 @@
 using System.Text.Json;
-using Custodian.Client;
 
 namespace Custodian.Cli.State;
 
 /// <summary>The login of this device. One file has all of it, so that a token never stands beside the name of another user.</summary>
 /// <param name="Issuer">The only login server that may see the token.</param>
 /// <param name="ClientId">The login server's name for <c>custody</c>.</param>
-/// <param name="RefreshToken">The token.</param>
 /// <param name="User">The user who has logged in.</param>
 internal sealed record KeptLogin(string Issuer, string ClientId, string RefreshToken, OpenIdUser User)
 {

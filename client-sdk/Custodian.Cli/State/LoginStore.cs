@@ -1,5 +1,3 @@
-using Custodian.Client;
-
 namespace Custodian.Cli.State;
 
 /// <summary>Gives the token of the kept login to its own login server alone. Several processes may use it.</summary>
@@ -7,10 +5,8 @@ internal sealed class LoginStore(StateFolder folder, CustodianLogin login, TimeP
 {
     private readonly RefreshTokenFile _file = new(folder[KeptLogin.FileName]) { TimeProvider = time };
 
-    /// <inheritdoc/>
     public Task<IDisposable> LockAsync(CancellationToken cancellation) => _file.LockAsync(cancellation);
 
-    /// <inheritdoc/>
     public async Task<string?> ReadAsync(CancellationToken cancellation) => (await FindAsync(cancellation))?.RefreshToken;
 
     /// <summary>Keeps the next token of the same login. If that was forgotten meanwhile, it stays so.</summary>

@@ -1,7 +1,3 @@
-using Custodian.Cli.Reporting;
-using Custodian.Client;
-using Custodian.Protocol;
-
 namespace Custodian.Cli.State;
 
 /// <summary>The answer to <c>custody</c> without a command: the next steps on this device. It needs no connection.</summary>
@@ -19,21 +15,21 @@ internal static class NextStep
         (CustodianSet set, CustodianLogin? login) = setup.Current.Parse();
         StateFolder folder = StateFolder.Required(environment);
         OpenIdUser? user = SavedLogin.User(folder, login);
-        if (login is not null && user is null)
+        bool isEnrolled = SavedAccount.Last(folder, set.Id, login) is { HasOwnerKey: true } or { StartedOver: not null };
+        if (login is not null && user is null && !isEnrolled)
         {
             return $"your custodians are those of {set.Id}\nnext: custody login\n";
         }
 
         string who = user is null ? "" : $", and you are logged in as {Wording.Line(user.Name)}";
-        SavedAccount? account = user is null ? null : new(folder, AccountId.Derive(set.Id, user.Issuer, user.Subject));
-        string tokens = login is null ? " --tokens PATTERN" : "";
+        string tokens = user is null ? " --tokens PATTERN" : "";
         return $"your custodians are those of {set.Id}{who}\n"
             + (
-                account is { HasOwnerKey: true } or { StartedOver: not null }
-                    ? """
-                        this device has enrolled a key with them. Next, one of these:
-                          custody status          is it still there?
-                          custody check           do you still know the secret? Try it every few months
+                isEnrolled
+                    ? $"""
+                        they keep a private key of yours. Next, one of these:
+                          custody status{tokens}          is it still there?
+                          custody check{tokens}           do you still know the secret? Try it every few months
 
                         """
                     : $"""
@@ -43,6 +39,7 @@ internal static class NextStep
 
                         """
             )
-            + (login is null ? "PATTERN names your token files, one for each custodian, such as 'tokens/{node_id}.jwt'\n" : "");
+            + (user is null ? "PATTERN names your token files, one for each custodian, such as 'tokens/{node_id}.jwt'\n" : "")
+            + (login is not null && user is null ? "after custody login, you need no token files\n" : "");
     }
 }

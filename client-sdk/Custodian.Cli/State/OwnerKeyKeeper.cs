@@ -1,7 +1,3 @@
-using Custodian.Cli.Reporting;
-using Custodian.Client;
-using Custodian.Protocol;
-
 namespace Custodian.Cli.State;
 
 /// <summary>

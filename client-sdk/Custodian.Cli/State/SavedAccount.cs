@@ -1,9 +1,4 @@
 using System.Globalization;
-using System.Text;
-using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
-using Custodian.Client;
-using Custodian.Protocol;
 
 namespace Custodian.Cli.State;
 
@@ -16,6 +11,8 @@ internal sealed class SavedAccount(StateFolder folder, AccountId account)
     /// <summary>The end of the name of every file with an owner key.</summary>
     internal const string KeySuffix = ".owner-key";
 
+    private const string MarkSuffix = ".key-mark";
+
     private string Name => $"accounts/{account}";
 
     private string ToldName => $"{Name}/history-told.txt";
@@ -26,22 +23,18 @@ internal sealed class SavedAccount(StateFolder folder, AccountId account)
 
     private string WayName => $"{Name}/login-without-this-device.txt";
 
+    /// <summary>The account of the user who has logged in, or whose tokens were used last; null if there was none.</summary>
+    internal static SavedAccount? Last(StateFolder folder, SetId set, CustodianLogin? login) =>
+        (SavedLogin.User(folder, login) ?? TokenUser.Last(folder)) is { } user
+            ? new SavedAccount(folder, AccountId.Derive(set, user.Issuer, user.Subject))
+            : null;
+
     /// <summary>How the user logs in without this device, in the user's words; null if that was never said.</summary>
-    internal string? WayToLogIn
-    {
-        get
-        {
-            string path = folder[WayName];
-            return File.Exists(path) ? File.ReadAllText(path) : null;
-        }
-    }
+    internal string? WayToLogIn => folder.Text(WayName);
 
     /// <summary>When this device last told the person about the key's history; null if it never did, or that is not known.</summary>
     internal DateTimeOffset? HistoryTold =>
-        File.Exists(folder[ToldName])
-        && DateTimeOffset.TryParse(File.ReadAllText(folder[ToldName]), CultureInfo.InvariantCulture, out DateTimeOffset time)
-            ? time
-            : null;
+        DateTimeOffset.TryParse(folder.Text(ToldName), CultureInfo.InvariantCulture, out DateTimeOffset time) ? time : null;
 
     /// <summary>The custodians' logs as this device last saw them; null if it has never seen them, or if the file is damaged.</summary>
     internal HistoryEvidence? ShownLogs
@@ -50,7 +43,7 @@ internal sealed class SavedAccount(StateFolder folder, AccountId account)
         {
             try
             {
-                return File.Exists(folder[LogsName]) ? HistoryEvidence.Parse(File.ReadAllText(folder[LogsName])) : null;
+                return folder.Text(LogsName) is { } logs ? HistoryEvidence.Parse(logs) : null;
             }
             catch (FormatException)
             {
@@ -60,55 +53,34 @@ internal sealed class SavedAccount(StateFolder folder, AccountId account)
     }
 
     /// <summary>The number of the key that commands mean, if the user started over; null for the first key.</summary>
-    internal int? StartedOver =>
-        File.Exists(folder[StartedOverName])
-        && int.TryParse(File.ReadAllText(folder[StartedOverName]), CultureInfo.InvariantCulture, out int number)
-            ? number
-            : null;
+    internal int? StartedOver => int.TryParse(folder.Text(StartedOverName), CultureInfo.InvariantCulture, out int number) ? number : null;
 
     /// <summary>Whether there is any owner key.</summary>
     internal bool HasOwnerKey => OwnerKeyFiles().Length > 0;
 
-    /// <summary>Whether the owner key of a record is here.</summary>
-    internal bool HasOwnerKeyOf(RecordId record) => File.Exists(OwnerKeyPath(record));
-
     /// <summary>Keeps the way to log in.</summary>
     /// <exception cref="CommandFailedException">It cannot be written.</exception>
-    internal void KeepWayToLogIn(string way)
-    {
-        using PrivateFile file = folder.Claim(WayName);
-        _ = file.Commit(Encoding.UTF8.GetBytes(way));
-    }
+    internal void KeepWayToLogIn(string way) => folder.Write(WayName, Encoding.UTF8.GetBytes(way));
 
     /// <summary>Keeps which key commands mean from now on.</summary>
     /// <param name="number">See <see cref="StartedOver"/>.</param>
     /// <exception cref="CommandFailedException">It cannot be written.</exception>
     internal void KeepStartedOver(int? number)
     {
-        if (number == StartedOver)
+        if (number != StartedOver)
         {
-            return;
+            folder.Write(StartedOverName, Encoding.UTF8.GetBytes(number?.ToString(CultureInfo.InvariantCulture) ?? ""));
         }
-
-        using PrivateFile file = folder.Claim(StartedOverName);
-        _ = file.Commit(Encoding.UTF8.GetBytes(number?.ToString(CultureInfo.InvariantCulture) ?? ""));
     }
 
     /// <summary>Keeps when the person was told about the key's history.</summary>
     /// <exception cref="CommandFailedException">It cannot be written.</exception>
-    internal void KeepHistoryTold(DateTimeOffset time)
-    {
-        using PrivateFile file = folder.Claim(ToldName);
-        _ = file.Commit(Encoding.UTF8.GetBytes(time.ToString("O", CultureInfo.InvariantCulture)));
-    }
+    internal void KeepHistoryTold(DateTimeOffset time) =>
+        folder.Write(ToldName, Encoding.UTF8.GetBytes(time.ToString("O", CultureInfo.InvariantCulture)));
 
     /// <summary>Keeps what the custodians' logs show.</summary>
     /// <exception cref="CommandFailedException">It cannot be written.</exception>
-    internal void KeepShownLogs(HistoryEvidence logs)
-    {
-        using PrivateFile file = folder.Claim(LogsName);
-        _ = file.Commit(Encoding.UTF8.GetBytes(logs.ToJson()));
-    }
+    internal void KeepShownLogs(HistoryEvidence logs) => folder.Write(LogsName, Encoding.UTF8.GetBytes(logs.ToJson()));
 
     /// <summary>Keeps the owner key of a record, beside those of others.</summary>
     /// <exception cref="CommandFailedException">It cannot be written.</exception>
@@ -118,18 +90,38 @@ internal sealed class SavedAccount(StateFolder folder, AccountId account)
         _ = OwnerKeyFile.Write(file, ownerKey);
     }
 
-    /// <summary>
-    /// The owner key of a record, for the caller to dispose; null if it is not here. Looks in all accounts: with <c>--tokens</c>, nobody
-    /// says whose the record is.
-    /// </summary>
+    /// <summary>Whether the owner key of a record is here.</summary>
+    internal static bool HasOwnerKeyOf(StateFolder folder, RecordId record) => FindOwnerKey(folder, record) is not null;
+
+    /// <summary>The owner key of a record, for the caller to dispose; null if it is not here.</summary>
     /// <exception cref="CommandFailedException">The file is damaged.</exception>
-    internal static SecretBytes? OwnerKey(StateFolder folder, RecordId record)
+    internal static SecretBytes? OwnerKey(StateFolder folder, RecordId record) =>
+        FindOwnerKey(folder, record) is { } path ? OwnerKeyFile.Read(path) : null;
+
+    /// <summary>Keeps the mark of the private key that a record holds, if its owner key is here.</summary>
+    /// <exception cref="CommandFailedException">It cannot be written.</exception>
+    internal static void KeepMark(StateFolder folder, RecordId record, string mark)
+    {
+        if (FindOwnerKey(folder, record) is { } path)
+        {
+            using PrivateFile file = PrivateFile.Claim(MarkBeside(path), overwrite: true);
+            _ = file.Commit(Encoding.ASCII.GetBytes(mark));
+        }
+    }
+
+    /// <summary>The mark of the private key that a record holds; null if an earlier version kept the owner key, without a mark.</summary>
+    internal static string? Mark(StateFolder folder, RecordId record) =>
+        FindOwnerKey(folder, record) is { } path && MarkBeside(path) is var mark && File.Exists(mark) ? File.ReadAllText(mark) : null;
+
+    private static string MarkBeside(string ownerKeyPath) => Path.ChangeExtension(ownerKeyPath, MarkSuffix);
+
+    /// <summary>Looks in all accounts: the tokens may not say whose the record is.</summary>
+    private static string? FindOwnerKey(StateFolder folder, RecordId record)
     {
         string accounts = folder["accounts"];
-        string? path = Directory.Exists(accounts)
+        return Directory.Exists(accounts)
             ? Directory.EnumerateFiles(accounts, $"{record}{KeySuffix}", SearchOption.AllDirectories).FirstOrDefault()
             : null;
-        return path is null ? null : OwnerKeyFile.Read(path);
     }
 
     /// <summary>Removes the owner keys of records that are gone.</summary>
@@ -140,6 +132,7 @@ internal sealed class SavedAccount(StateFolder folder, AccountId account)
         {
             try
             {
+                File.Delete(MarkBeside(file));
                 File.Delete(file);
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)
@@ -148,8 +141,6 @@ internal sealed class SavedAccount(StateFolder folder, AccountId account)
             }
         }
     }
-
-    private string OwnerKeyPath(RecordId record) => folder[$"{Name}/{record}{KeySuffix}"];
 
     private string[] OwnerKeyFiles() => Directory.Exists(folder[Name]) ? Directory.GetFiles(folder[Name], $"*{KeySuffix}") : [];
 }

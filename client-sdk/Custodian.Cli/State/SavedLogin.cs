@@ -1,24 +1,26 @@
-using Custodian.Cli.Reporting;
 using Custodian.Cli.Tokens;
-using Custodian.Client;
-using Custodian.Protocol;
 
 namespace Custodian.Cli.State;
 
 /// <summary>The login that <c>custody login</c> keeps: tokens from there need no <c>--tokens</c>.</summary>
 internal sealed class SavedLogin : TokenSource
 {
-    private readonly OpenIdTokens _tokens;
+    /// <summary>The login server in messages.</summary>
+    internal const string Server = "the login server";
 
-    /// <param name="environment">The clock.</param>
+    private readonly OpenIdTokens _tokens;
+    private readonly Reporter _reporter;
+
     /// <param name="folder">Where it is kept.</param>
-    /// <param name="login">The login server.</param>
-    internal SavedLogin(CommandEnvironment environment, StateFolder folder, CustodianLogin login) =>
+    internal SavedLogin(CommandEnvironment environment, StateFolder folder, CustodianLogin login, Reporter reporter)
+    {
         _tokens = new OpenIdTokens(login, new LoginStore(folder, login, environment.Time), environment.Time);
+        _reporter = reporter;
+    }
 
     /// <summary>The login of this device.</summary>
     /// <exception cref="CommandFailedException">There is none, or its folder cannot be written.</exception>
-    internal static SavedLogin Find(CommandEnvironment environment, CustodianLogin? login)
+    internal static SavedLogin Find(CommandEnvironment environment, CustodianLogin? login, Reporter reporter)
     {
         StateFolder folder = StateFolder.Required(environment);
         if (login is null)
@@ -33,7 +35,7 @@ internal sealed class SavedLogin : TokenSource
 
         // Each use of the login brings a new refresh token, which must be kept.
         folder.Claim(KeptLogin.FileName).Dispose();
-        return new SavedLogin(environment, folder, login);
+        return new SavedLogin(environment, folder, login, reporter);
     }
 
     /// <summary>The user who has logged in on this device, at the login server of these custodians; null if nobody has.</summary>
@@ -73,8 +75,6 @@ internal sealed class SavedLogin : TokenSource
         );
 
     /// <summary>Has the person log in. The former login stays if this fails or is interrupted.</summary>
-    /// <param name="environment">The clock.</param>
-    /// <param name="login">The login server.</param>
     /// <param name="logIn">Asks the login server.</param>
     /// <exception cref="CommandFailedException">The login cannot be kept.</exception>
     /// <exception cref="LoginException">Nobody was logged in.</exception>
@@ -98,14 +98,18 @@ internal sealed class SavedLogin : TokenSource
     /// <summary>Ends the login.</summary>
     /// <returns>Whether its server ended it too. Some have no way to do that.</returns>
     /// <exception cref="LoginException">Its server does not answer; the login is as it was.</exception>
-    internal Task<bool> LogOutAsync(CancellationToken cancellation) => _tokens.LogOutAsync(cancellation);
+    internal async Task<bool> LogOutAsync(CancellationToken cancellation)
+    {
+        using IDisposable wait = _reporter.Wait(Server);
+        return await _tokens.LogOutAsync(cancellation);
+    }
 
     /// <summary>How the login server said that the login has ended; null if it did not.</summary>
     internal LoginException? Ended { get; private set; }
 
-    /// <inheritdoc/>
     internal override async ValueTask<string> GetAsync(NodeId node, CancellationToken cancellation)
     {
+        using IDisposable wait = _reporter.Wait(Server);
         try
         {
             return await _tokens.GetAsync(node, cancellation);
@@ -128,7 +132,6 @@ internal sealed class SavedLogin : TokenSource
         catch (LoginException error) when (!error.IsEnded) { }
     }
 
-    /// <inheritdoc/>
     public override async ValueTask DisposeAsync()
     {
         await _tokens.DisposeAsync();

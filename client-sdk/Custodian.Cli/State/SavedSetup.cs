@@ -1,7 +1,4 @@
-using System.CommandLine;
 using System.Text.Json;
-using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
 
 namespace Custodian.Cli.State;
 
@@ -27,7 +24,7 @@ internal sealed record SavedSetup(string Source, SetCopy Current, SetCopy Confir
         Find(environment)
         ?? throw CommandFailedException.Usage(
             "custody is not set up on this device",
-            $"custody setup ADDRESS, with the address that you got from the app; see also custody {command.Name} --help"
+            $"custody setup ADDRESS, with the address that you got from the app; see also {CommandName.Of(command)} --help"
         );
 
     private static SavedSetup? Read(StateFolder folder)
@@ -48,9 +45,6 @@ internal sealed record SavedSetup(string Source, SetCopy Current, SetCopy Confir
 
     /// <summary>Keeps it. A crash leaves the former setup or this one.</summary>
     /// <exception cref="CommandFailedException">The folder cannot be written.</exception>
-    internal void Write(StateFolder folder)
-    {
-        using PrivateFile file = folder.Claim(FileName);
-        _ = file.Commit(JsonSerializer.SerializeToUtf8Bytes(this, StateForm.Default.SavedSetup));
-    }
+    internal void Write(StateFolder folder) =>
+        folder.Write(FileName, JsonSerializer.SerializeToUtf8Bytes(this, StateForm.Default.SavedSetup));
 }

@@ -1,8 +1,4 @@
 using System.Text.Json;
-using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
-using Custodian.Client;
-using Custodian.Protocol;
 
 namespace Custodian.Cli.State;
 
@@ -10,8 +6,15 @@ namespace Custodian.Cli.State;
 /// <param name="Text">The text of the vault's file.</param>
 /// <param name="Certificates">The text of its <c>ca_file</c>; null if it names none.</param>
 /// <param name="RootPath">The full name of the file with the root secret, which stays where it is; null to ask the custodians.</param>
-/// <param name="NewRootPath">The same for the last secret that the person made to replace it; null if they made none.</param>
-internal sealed record SavedVault(string Text, string? Certificates, string? RootPath, string? NewRootPath = null)
+/// <param name="NewRootPath">The same for the secret that the person made to replace it; null if the root is not being changed.</param>
+/// <param name="FormerRootPath">The same for the secret that is being replaced.</param>
+internal sealed record SavedVault(
+    string Text,
+    string? Certificates,
+    string? RootPath,
+    string? NewRootPath = null,
+    string? FormerRootPath = null
+)
 {
     private const string FileName = "vault.json";
 
@@ -76,14 +79,19 @@ internal sealed record SavedVault(string Text, string? Certificates, string? Roo
     /// <exception cref="CommandFailedException">It does.</exception>
     internal static void RefuseCustodian(CommandEnvironment environment, VaultPlace place)
     {
-        if (SavedSetup.Find(environment)?.Current.Parse() is not { } custodians)
+        if (SavedSetup.Find(environment)?.Current.Parse() is { } custodians)
         {
-            return;
+            RefuseCustodian(custodians.Set, custodians.Login, place);
         }
+    }
 
+    /// <summary>The same for custodians that the command line names.</summary>
+    /// <exception cref="CommandFailedException">It does.</exception>
+    internal static void RefuseCustodian(CustodianSet set, CustodianLogin? login, VaultPlace place)
+    {
         var name = NodeId.Parse(place.Id.Value);
-        bool isApart = custodians.Login is null || With(custodians.Login, place) is not null;
-        if (isApart && custodians.Set.Nodes.All(node => node.Id != name))
+        bool isApart = login is null || With(login, place) is not null;
+        if (isApart && set.Nodes.All(node => node.Id != name))
         {
             return;
         }
@@ -115,9 +123,6 @@ internal sealed record SavedVault(string Text, string? Certificates, string? Roo
 
     /// <summary>Keeps it. A crash leaves the former vault or this one.</summary>
     /// <exception cref="CommandFailedException">The folder cannot be written.</exception>
-    internal void Write(StateFolder folder)
-    {
-        using PrivateFile file = folder.Claim(FileName);
-        _ = file.Commit(JsonSerializer.SerializeToUtf8Bytes(this, StateForm.Default.SavedVault));
-    }
+    internal void Write(StateFolder folder) =>
+        folder.Write(FileName, JsonSerializer.SerializeToUtf8Bytes(this, StateForm.Default.SavedVault));
 }

@@ -1,12 +1,6 @@
-using System.Collections.Immutable;
-using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
-using Custodian.Client;
-
 namespace Custodian.Cli.State;
 
 /// <summary>The texts of a set file and of the files that belong to it, as they were read once.</summary>
-/// <param name="Set">The set file.</param>
 /// <param name="Login">The <c>login.json</c> beside it; null if there was none.</param>
 /// <param name="Certificates">The content of each <c>ca_file</c>, by the name that the set file gives it.</param>
 internal sealed record SetCopy(string Set, string? Login, ImmutableDictionary<string, string> Certificates)
@@ -17,7 +11,6 @@ internal sealed record SetCopy(string Set, string? Login, ImmutableDictionary<st
     /// <summary>Reads what belongs to a set file.</summary>
     /// <param name="set">The text of the set file.</param>
     /// <param name="read">Reads the other files.</param>
-    /// <param name="cancellation">Cancels.</param>
     internal static async Task<SetCopy> ReadAsync(string set, Neighbour read, CancellationToken cancellation)
     {
         var certificates = ImmutableDictionary.CreateBuilder<string, string>();

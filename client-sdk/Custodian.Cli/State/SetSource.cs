@@ -1,11 +1,10 @@
 using System.Net;
 using Custodian.Cli.Kit;
-using Custodian.Cli.Reporting;
 
 namespace Custodian.Cli.State;
 
 /// <summary>Reads a set with the files beside it, from a folder or from a web server, or a recovery kit.</summary>
-internal sealed class SetSource(CommandEnvironment environment)
+internal sealed class SetSource(CommandEnvironment environment, Reporter reporter)
 {
     /// <summary>The most that a web server may send for one file.</summary>
     internal const int MaxBytes = 1024 * 1024;
@@ -26,7 +25,6 @@ internal sealed class SetSource(CommandEnvironment environment)
 
     /// <summary>Reads a set.</summary>
     /// <param name="source">A file, or an https address.</param>
-    /// <param name="cancellation">Cancels.</param>
     /// <exception cref="CommandFailedException">It cannot be read.</exception>
     internal async Task<FoundSet> ReadAsync(string source, CancellationToken cancellation)
     {
@@ -90,8 +88,9 @@ internal sealed class SetSource(CommandEnvironment environment)
             : throw Unreadable(address, $"it names {name}, which is not on the same server");
 
     /// <summary>The text at an address; null if the server has none there.</summary>
-    private static async Task<string?> GetAsync(HttpClient http, Uri address, CancellationToken cancellation)
+    private async Task<string?> GetAsync(HttpClient http, Uri address, CancellationToken cancellation)
     {
+        using IDisposable wait = reporter.Wait(address.Host);
         Uri next = address;
         for (int i = 0; i <= MaxRedirects; i++)
         {

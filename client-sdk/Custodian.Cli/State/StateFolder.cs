@@ -1,6 +1,3 @@
-using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
-
 namespace Custodian.Cli.State;
 
 /// <summary>
@@ -32,6 +29,17 @@ internal sealed class StateFolder
     /// <summary>The full name of a file in it.</summary>
     /// <param name="name">The file, perhaps in a folder: <c>accounts/…/owner.key</c>.</param>
     internal string this[string name] => Path.Combine(_path, name);
+
+    /// <summary>The text of a file; null if there is none.</summary>
+    internal string? Text(string name) => File.Exists(this[name]) ? File.ReadAllText(this[name]) : null;
+
+    /// <summary>Writes a file. A crash leaves the former one or this one.</summary>
+    /// <exception cref="CommandFailedException">The folder cannot be written.</exception>
+    internal void Write(string name, ReadOnlySpan<byte> content)
+    {
+        using PrivateFile file = Claim(name);
+        _ = file.Commit(content);
+    }
 
     /// <summary>Claims the place of a file, and makes the folders for it.</summary>
     /// <exception cref="CommandFailedException">The folder cannot be written.</exception>

@@ -14,5 +14,6 @@ namespace Custodian.Cli.State;
 [JsonSerializable(typeof(KitContent))]
 [JsonSerializable(typeof(SavedSetup))]
 [JsonSerializable(typeof(KeptLogin))]
+[JsonSerializable(typeof(OpenIdUser))]
 [JsonSerializable(typeof(SavedVault))]
 internal sealed partial class StateForm : JsonSerializerContext;

@@ -1,5 +1,3 @@
-using Custodian.Client;
-
 namespace Custodian.Cli.State;
 
 /// <summary>Holds the token of a login in memory until its user is known. Until then, the former login stays as it was.</summary>
@@ -11,10 +9,8 @@ internal sealed class UnfinishedLogin : IRefreshTokenStore, IDisposable
     /// <summary>Only this device knows the token.</summary>
     public Task<IDisposable> LockAsync(CancellationToken cancellation) => Task.FromResult<IDisposable>(this);
 
-    /// <inheritdoc/>
     public Task<string?> ReadAsync(CancellationToken cancellation) => Task.FromResult(Token);
 
-    /// <inheritdoc/>
     public Task WriteAsync(string? token, CancellationToken cancellation)
     {
         Token = token;

@@ -1,6 +1,4 @@
-using Custodian.Cli.Reporting;
 using Custodian.Cli.Secrets;
-using Custodian.Client;
 
 namespace Custodian.Cli.State;
 

@@ -1,7 +1,6 @@
+using System.Collections.Concurrent;
 using System.ComponentModel;
 using System.Diagnostics;
-using Custodian.Cli.Reporting;
-using Custodian.Protocol;
 
 namespace Custodian.Cli.Tokens;
 
@@ -9,7 +8,7 @@ namespace Custodian.Cli.Tokens;
 /// Tokens from a command run per node by <c>/bin/sh -c</c> with <c>CUSTODY_NODE</c> set, <c>--tokens-command</c>. Its standard output is
 /// the token, or a token endpoint's answer. Its standard input is empty, for ours may hold the secret.
 /// </summary>
-internal sealed class CommandTokens(string command, CommandEnvironment environment) : TokenSource
+internal sealed class CommandTokens(string command, CommandEnvironment environment, Reporter reporter) : TokenSource
 {
     /// <summary>How long a command may usually take.</summary>
     internal static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
@@ -17,14 +16,36 @@ internal sealed class CommandTokens(string command, CommandEnvironment environme
     /// <summary>The variable that names the node.</summary>
     internal const string NodeVariable = "CUSTODY_NODE";
 
-    private readonly Lock _printing = new();
+    /// <summary>How long the outcome of <see cref="PeekAsync"/> is kept. The token may be near its end.</summary>
+    private static readonly TimeSpan PeekLifetime = TimeSpan.FromSeconds(10);
 
-    /// <inheritdoc/>
-    internal override async ValueTask<string> GetAsync(NodeId node, CancellationToken cancellation)
+    private readonly Lock _printing = new();
+    private readonly ConcurrentDictionary<NodeId, (Task<string> Run, long Ended)> _peeked = [];
+
+    internal override async ValueTask<string> GetAsync(NodeId node, CancellationToken cancellation) =>
+        _peeked.TryRemove(node, out (Task<string> Run, long Ended) peeked) && environment.Time.GetElapsedTime(peeked.Ended) < PeekLifetime
+            ? await peeked.Run
+            : await RunAsync(node, cancellation);
+
+    /// <summary>Keeps the outcome for the next call: the command may open a browser, or ask for a card.</summary>
+    internal override async ValueTask<string> PeekAsync(NodeId node, CancellationToken cancellation)
+    {
+        Task<string> run = RunAsync(node, cancellation);
+        await ((Task)run).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!run.IsCanceled)
+        {
+            _peeked[node] = (run, environment.Time.GetTimestamp());
+        }
+
+        return await run;
+    }
+
+    private async Task<string> RunAsync(NodeId node, CancellationToken cancellation)
     {
         TimeSpan limit = environment.Timeouts.For(Timeout);
         using CancellationTokenSource timeout = new(limit, environment.Time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellation);
+        using IDisposable wait = reporter.Wait("the token command");
         using Process process = Start(node);
         try
         {

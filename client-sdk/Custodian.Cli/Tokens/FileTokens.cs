@@ -1,20 +1,14 @@
-using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
-using Custodian.Protocol;
-
 namespace Custodian.Cli.Tokens;
 
 /// <summary>Tokens from files, <c>--tokens</c>.</summary>
 internal sealed class FileTokens(NodeFilePattern pattern) : TokenSource
 {
-    /// <inheritdoc/>
     internal override async ValueTask<string> GetAsync(NodeId node, CancellationToken cancellation)
     {
         string path = pattern.FileOf(node);
         return TokenText.Read(await ReadAsync(path, cancellation), path);
     }
 
-    /// <inheritdoc/>
     internal override IEnumerable<NamedFile> FilesOf(IEnumerable<NodeId> nodes) =>
         nodes.Select(node => new NamedFile($"the token of {node}", pattern.FileOf(node)));
 

@@ -1,7 +1,4 @@
-using System.Collections.Immutable;
 using System.Text.Json;
-using Custodian.Cli.Reporting;
-using Custodian.Protocol;
 
 namespace Custodian.Cli.Tokens;
 
@@ -39,7 +36,6 @@ internal sealed class MapTokens : TokenSource
         }
     }
 
-    /// <inheritdoc/>
     internal override ValueTask<string> GetAsync(NodeId node, CancellationToken cancellation) =>
         _tokens.TryGetValue(node.Value, out string? text)
             ? ValueTask.FromResult(TokenText.Read(text, $"{_variable} for this custodian"))

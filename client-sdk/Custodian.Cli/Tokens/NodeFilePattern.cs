@@ -1,6 +1,3 @@
-using Custodian.Cli.Reporting;
-using Custodian.Protocol;
-
 namespace Custodian.Cli.Tokens;
 
 /// <summary>A file per node: a name with <c>{node_id}</c> in it, or a folder, which stands for <c>folder/{node_id}.jwt</c>.</summary>

@@ -1,6 +1,3 @@
-using Custodian.Cli.Files;
-using Custodian.Protocol;
-
 namespace Custodian.Cli.Tokens;
 
 /// <summary>Where the access tokens come from, one per node (protocol.md section 12). Called again when a token has ended.</summary>
@@ -10,6 +7,9 @@ internal abstract class TokenSource : IAsyncDisposable
     /// <exception cref="IOException">There is none; the message says why, in a form to show.</exception>
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
     internal abstract ValueTask<string> GetAsync(NodeId node, CancellationToken cancellation);
+
+    /// <summary>As <see cref="GetAsync"/>, for a look at the token. The next <see cref="GetAsync"/> may have the same outcome.</summary>
+    internal virtual ValueTask<string> PeekAsync(NodeId node, CancellationToken cancellation) => GetAsync(node, cancellation);
 
     /// <summary>The files that the tokens of these nodes are read from; none if they come from elsewhere.</summary>
     internal virtual IEnumerable<NamedFile> FilesOf(IEnumerable<NodeId> nodes) => [];

@@ -1,3 +1,4 @@
+using System.Buffers.Text;
 using System.Text.Json;
 
 namespace Custodian.Cli.Tokens;
@@ -13,13 +14,31 @@ internal static class TokenText
     private static readonly JsonDocumentOptions Strict = new() { AllowDuplicateProperties = false };
 
     /// <summary>Finds the token. The client checks that it is one before it is sent.</summary>
-    /// <param name="text">The text.</param>
     /// <param name="source">Where it comes from, for messages. They never quote the text.</param>
     /// <exception cref="IOException">The text is JSON and holds no access token.</exception>
     internal static string Read(string text, string source)
     {
         string trimmed = Trim(text);
         return trimmed is ['{' or '"', ..] ? ReadJson(trimmed, source) : trimmed;
+    }
+
+    /// <summary>Issuer and subject of a token; null if the text is no token. The client checks more before it sends one.</summary>
+    /// <param name="claim">The claim that names the user.</param>
+    internal static (string Issuer, string Subject)? User(string token, string claim)
+    {
+        try
+        {
+            using var claims = JsonDocument.Parse(Base64Url.DecodeFromChars(token.Split('.').ElementAtOrDefault(1)));
+            return
+                claims.RootElement.GetProperty("iss").GetString() is { } issuer
+                && claims.RootElement.GetProperty(claim).GetString() is { } subject
+                ? (issuer, subject)
+                : null;
+        }
+        catch (Exception error) when (error is FormatException or JsonException or KeyNotFoundException or InvalidOperationException)
+        {
+            return null;
+        }
     }
 
     /// <summary>Removes what editors add: byte-order marks, blanks and line breaks.</summary>

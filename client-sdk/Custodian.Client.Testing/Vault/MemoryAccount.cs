@@ -1,6 +1,5 @@
 using Custodian.Vault.Protocol;
 using Custodian.Vault.Protocol.Wire;
-using Google.Protobuf;
 
 namespace Custodian.Client.Testing.Vault;
 
@@ -29,13 +28,10 @@ internal sealed class MemoryAccount(VaultAccount account, IReadOnlyDictionary<Ob
     /// <summary>When the account will be set aside, in Unix ms; 0 if nobody asked for it.</summary>
     internal long ResetMs { get; set; }
 
-    /// <inheritdoc/>
     public long Counter => Index.Counter;
 
-    /// <inheritdoc/>
     public ObjectHash? LastChange => Index.LastChange;
 
-    /// <inheritdoc/>
     public PublicJwk? Signing => Keys?.Signing;
 
     /// <summary>Applies a Change. False if it does not follow the last one.</summary>
@@ -117,24 +113,18 @@ internal sealed class MemoryAccount(VaultAccount account, IReadOnlyDictionary<Ob
     private static IEnumerable<ObjectHash> KeyringsOf(VaultChange change) =>
         new[] { change.Keyring, change.FormerKeyring }.OfType<ObjectHash>();
 
-    /// <inheritdoc/>
     public string? FindObject(ObjectHash hash) => _objects.GetValueOrDefault(hash);
 
-    /// <inheritdoc/>
     public bool HasContent(ObjectHash hash) => contents.ContainsKey(hash);
 
-    /// <inheritdoc/>
     public HeldVersion? FindVersion(AttributeId attribute, uint version) =>
         Index.Versions.TryGetValue((attribute, version), out PutItem? item) ? new HeldVersion(item.Manifest, item.Content) : null;
 
-    /// <inheritdoc/>
     public uint NewestVersion(AttributeId attribute) =>
         Index.Versions.Keys.Where(key => key.Attribute == attribute).Select(key => key.Version).DefaultIfEmpty().Max();
 
-    /// <inheritdoc/>
     public bool HasGrant(ObjectHash grant) => Index.Grants.ContainsKey(grant);
 
-    /// <inheritdoc/>
     public IEnumerable<ObjectHash> GrantsOf(AttributeId attribute, uint version) =>
         Index.Grants.Where(held => (held.Value.Grant.Attribute, held.Value.Grant.Version) == (attribute, version)).Select(held => held.Key);
 }

@@ -1,10 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
-using Custodian.Protocol;
 using Custodian.Protocol.Log;
 using Custodian.Vault.Protocol;
 using Custodian.Vault.Protocol.Wire;
-using Google.Protobuf;
 
 namespace Custodian.Client.Testing.Vault;
 

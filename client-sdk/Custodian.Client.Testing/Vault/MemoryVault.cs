@@ -1,8 +1,6 @@
 using System.Text;
-using Custodian.Protocol;
 using Custodian.Vault.Protocol;
 using Custodian.Vault.Protocol.Wire;
-using Google.Protobuf;
 using Grant = Custodian.Vault.Protocol.Grant;
 
 namespace Custodian.Client.Testing.Vault;

@@ -1,7 +1,5 @@
-using Custodian.Protocol;
 using Custodian.Vault.Protocol;
 using Custodian.Vault.Protocol.Wire;
-using Google.Protobuf;
 using Grpc.Core;
 
 namespace Custodian.Client.Testing.Vault;
@@ -13,8 +11,14 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
 
     public override async Task Open(OpenRequest request, IServerStreamWriter<OpenResponse> responseStream, ServerCallContext context)
     {
+        if (script.OpensLeft-- <= 0)
+        {
+            throw RefusedCall.Because(RefusalReason.Overloaded);
+        }
+
         foreach (OpenResponse message in Answer(context, caller => script.Open(vault.Open(caller, (long)request.Since)).ToList()))
         {
+            message.State?.Paused = script.IsPaused;
             await responseStream.WriteAsync(message);
         }
     }
@@ -53,8 +57,17 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
         return new UploadResponse { Received = (ulong)received };
     }
 
-    public override Task<ChangeResponse> Change(ChangeRequest request, ServerCallContext context) =>
-        Task.FromResult(Answer(context, caller => new ChangeResponse { Counter = (ulong)vault.Change(caller, request) }));
+    public override Task<ChangeResponse> Change(ChangeRequest request, ServerCallContext context)
+    {
+        ChangeResponse applied = Answer(context, caller => new ChangeResponse { Counter = (ulong)vault.Change(caller, request) });
+        if (script.LostChanges > 0)
+        {
+            script.LostChanges--;
+            context.GetHttpContext().Abort();
+        }
+
+        return Task.FromResult(applied);
+    }
 
     public override async Task Read(ReadRequest request, IServerStreamWriter<ReadResponse> responseStream, ServerCallContext context)
     {
@@ -96,7 +109,7 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
     private T Answer<T>(ServerCallContext context, Func<VaultAccount, T> call)
     {
         string token = context.RequestHeaders.GetValue("authorization")?["Bearer ".Length..] ?? "";
-        if (TestTokens.Read(token) is not { } claims || claims.Audience != vault.Id.Value)
+        if (TestTokens.Read(token) is not { } claims || claims.Audience != vault.Id.Value || !script.Accepts(token))
         {
             throw RefusedCall.Because(RefusalReason.TokenRejected);
         }

@@ -1,4 +1,3 @@
-using Custodian.Protocol;
 using Custodian.Vault.Protocol.Wire;
 
 namespace Custodian.Client.Testing.Vault;
@@ -6,8 +5,14 @@ namespace Custodian.Client.Testing.Vault;
 /// <summary>Makes a vault behave unlike an honest one. By default it is honest.</summary>
 internal sealed class VaultScript
 {
+    /// <summary>Whether a token is good. By default, every token for this vault is.</summary>
+    internal Func<string, bool> Accepts { get; set; } = _ => true;
+
     /// <summary>Changes what an Open answers.</summary>
     internal Func<IEnumerable<OpenResponse>, IEnumerable<OpenResponse>> Open { get; set; } = honest => honest;
+
+    /// <summary>Whether each Open says that the vault was restored, and that nobody can read until the next Change.</summary>
+    internal bool IsPaused { get; set; }
 
     /// <summary>Changes what a Read begins with, and its content.</summary>
     internal Func<ReadStart, byte[], byte[]> Read { get; set; } = (_, content) => content;
@@ -17,6 +22,12 @@ internal sealed class VaultScript
 
     /// <summary>Breaks the connection of each of the next uploads after so many bytes.</summary>
     internal Queue<int> BreakUploads { get; } = new();
+
+    /// <summary>How many more Opens are answered. After them, the vault is overloaded.</summary>
+    internal int OpensLeft { get; set; } = int.MaxValue;
+
+    /// <summary>How many of the next Changes are applied without an answer, because the connection breaks.</summary>
+    internal int LostChanges { get; set; }
 
     /// <summary>Refuses each of the next uploads for such a reason.</summary>
     internal Queue<RefusalReason> RefuseUploads { get; } = new();

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.CodeAnalysis;
-using Custodian.Protocol;
 
 namespace Custodian.Client.Access;
 
@@ -11,8 +10,6 @@ namespace Custodian.Client.Access;
 /// </summary>
 internal sealed class AccessTokens(CustodianSet set, CustodianClientOptions options)
 {
-    private static readonly TimeSpan Leeway = TimeSpan.FromSeconds(30);
-
     private readonly ConcurrentDictionary<NodeId, KeptToken> _tokens = [];
     private readonly Lock _naming = new();
     private string? _issuer;
@@ -29,12 +26,9 @@ internal sealed class AccessTokens(CustodianSet set, CustodianClientOptions opti
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
     internal async ValueTask<string> GetAsync(NodeId node, CancellationToken cancellation)
     {
-        if (
-            _tokens.TryGetValue(node, out KeptToken? kept)
-            && (kept.Lifetime is not { } lifetime || options.TimeProvider.GetElapsedTime(kept.Came) < lifetime - Leeway)
-        )
+        if (_tokens.TryGetValue(node, out KeptToken? kept) && kept.IsFresh(options.TimeProvider))
         {
-            return kept.Token;
+            return kept.Text;
         }
 
         (string? given, string audience) = await AskAsync(node, cancellation).ConfigureAwait(false);
@@ -51,11 +45,7 @@ internal sealed class AccessTokens(CustodianSet set, CustodianClientOptions opti
         }
 
         Name(claims);
-        _tokens[node] = new KeptToken(
-            token,
-            options.TimeProvider.GetTimestamp(),
-            claims.Expires - (claims.Issued ?? options.TimeProvider.GetUtcNow())
-        );
+        _tokens[node] = KeptToken.Of(token, claims, options.TimeProvider);
         return token;
     }
 
@@ -101,11 +91,5 @@ internal sealed class AccessTokens(CustodianSet set, CustodianClientOptions opti
                 throw new NoTokenException("no token: this one names another user than the others");
             }
         }
-    }
-
-    /// <summary>A token, and how long it is good from the moment it came. The device's clock may be wrong.</summary>
-    private sealed record KeptToken(string Token, long Came, TimeSpan? Lifetime)
-    {
-        public override string ToString() => "[token]";
     }
 }

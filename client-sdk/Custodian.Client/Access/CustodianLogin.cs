@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using Custodian.Client.Access;
-using Custodian.Protocol;
 
 namespace Custodian.Client;
 
@@ -37,6 +35,11 @@ public sealed class CustodianLogin
 
     /// <summary>The parameters for each node of the set.</summary>
     public required ImmutableDictionary<NodeId, NodeLogin> Nodes { get; init; }
+
+    /// <summary>The node whose token shows whose login it is. Never a server that was added, which may be out of order.</summary>
+    internal NodeId First => FirstOfFile ?? Nodes.Keys.Min();
+
+    private NodeId? FirstOfFile { get; init; }
 
     /// <summary>Reads a login file.</summary>
     /// <param name="path">The file.</param>
@@ -82,6 +85,7 @@ public sealed class CustodianLogin
             ClientId = ClientId,
             SubjectClaim = SubjectClaim,
             Nodes = Nodes.Add(server, login),
+            FirstOfFile = First,
         };
     }
 

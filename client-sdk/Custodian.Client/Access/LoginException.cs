@@ -8,4 +8,12 @@ public sealed class LoginException : Exception
 
     /// <summary>Whether the user must log in again. If false, the same call may succeed soon.</summary>
     public bool IsEnded { get; }
+
+    /// <summary>Whether the provider is not set up for this login. Neither the user nor another try can mend that.</summary>
+    public bool IsMisconfigured { get; internal init; }
+
+    /// <summary>
+    /// Whether the provider does not know the client, a scope or a resource. Then a login without the vault, or with fewer nodes, may work.
+    /// </summary>
+    public bool IsRequestRefused { get; internal init; }
 }

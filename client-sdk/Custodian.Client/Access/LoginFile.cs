@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Text.Json;
-using Custodian.Protocol;
 
 namespace Custodian.Client.Access;
 

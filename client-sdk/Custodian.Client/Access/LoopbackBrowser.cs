@@ -11,8 +11,9 @@ namespace Custodian.Client.Access;
 /// could read the password, so there is none.
 /// <para>
 /// Other users of the machine can read the arguments of the program that opens the browser. If the provider's address were among them,
-/// another user could log in there first, and this device would be logged in as that user. So the browser gets an address of this port. The
-/// first browser that opens it gets a cookie, and only a browser with the cookie is sent on to the provider.
+/// another user could log in there first, and this device would be logged in as that user. So the browser gets an address of this port, where
+/// browsers of other users are turned away, if the system tells whose they are. The first browser that opens the address gets a cookie, and
+/// only a browser with the cookie is sent on to the provider.
 /// </para>
 /// </summary>
 internal sealed class LoopbackBrowser : IBrowser, IDisposable
@@ -33,22 +34,28 @@ internal sealed class LoopbackBrowser : IBrowser, IDisposable
         so it is ended. Log in again, and open the address in one browser only.
         """;
 
+    private const string ForeignPage = """
+        <!doctype html><meta charset="utf-8"><title>Custodian</title><p>Another user of this machine has begun this login.
+        Open the address in a browser of that user.
+        """;
+
     private readonly string _cookie = RandomNumberGenerator.GetHexString(32, lowercase: true);
     private readonly Action<Uri> _open;
+    private readonly Func<int, int, bool> _isForeign;
     private readonly HttpListener _listener;
 
     /// <summary>Begins to listen.</summary>
     /// <param name="open">Shows an address to the user.</param>
-    internal LoopbackBrowser(Action<Uri> open)
+    /// <param name="isForeign">See <see cref="LocalPeer.IsOfAnotherUser(int, int)"/>, which is the default.</param>
+    internal LoopbackBrowser(Action<Uri> open, Func<int, int, bool>? isForeign = null)
     {
-        _open = open;
+        (_open, _isForeign) = (open, isForeign ?? LocalPeer.IsOfAnotherUser);
         (_listener, RedirectUri) = Listen();
     }
 
     /// <summary>The address to which the provider sends the browser.</summary>
     internal string RedirectUri { get; }
 
-    /// <inheritdoc/>
     public async Task<BrowserResult> InvokeAsync(BrowserOptions options, CancellationToken cancellationToken = default)
     {
         _open(new Uri(RedirectUri.TrimEnd('/') + Start));
@@ -58,7 +65,12 @@ internal sealed class LoopbackBrowser : IBrowser, IDisposable
             HttpListenerContext context = await _listener.GetContextAsync().WaitAsync(cancellationToken).ConfigureAwait(false);
             HttpListenerRequest request = context.Request;
             bool isKnown = request.Cookies[CookieName]?.Value == _cookie;
-            if (request.Url?.AbsolutePath == Start && (isKnown || !isOpened))
+            if (_isForeign(request.LocalEndPoint.Port, request.RemoteEndPoint.Port))
+            {
+                context.Response.StatusCode = (int)HttpStatusCode.Forbidden;
+                await AnswerAsync(context.Response, ForeignPage).ConfigureAwait(false);
+            }
+            else if (request.Url?.AbsolutePath == Start && (isKnown || !isOpened))
             {
                 isOpened = true;
                 context.Response.Headers.Add("Set-Cookie", $"{CookieName}={_cookie}; HttpOnly; SameSite=Lax; Path=/");

@@ -11,9 +11,12 @@ internal sealed class OpenIdProvider(CustodianLogin login, TimeProvider time) : 
     /// <summary>The longest pause in seconds before a server that was out of order is asked again.</summary>
     private const double LongestPause = 30;
 
+    /// <summary>The code of Entra ID for a resource that it does not know, in place of <c>invalid_target</c>.</summary>
+    private const string InvalidResource = "invalid_resource";
+
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
-    private readonly HttpClient _http = new(new PunctualHandler(Patience)) { Timeout = Timeout.InfiniteTimeSpan };
+    private readonly HttpClient _http = new(new PunctualHandler(Patience, time)) { Timeout = Timeout.InfiniteTimeSpan };
     private DiscoveryDocumentResponse? _discovered;
 
     // OpenID Connect Core 1.0 section 11: a refresh token is only given if the user is asked for consent.
@@ -53,20 +56,21 @@ internal sealed class OpenIdProvider(CustodianLogin login, TimeProvider time) : 
         }
 
         return result.IsError
-            ? throw Failed(result.Error, result.ErrorDescription)
+            ? throw Refused(result.Error, result.ErrorDescription)
             : await AcceptAsync(client, result.RefreshToken, result.AccessToken, cancellation).ConfigureAwait(false);
     }
 
     /// <summary>Logs in with a code that the user types on another device (RFC 8628).</summary>
-    /// <param name="show">Shows the code.</param>
-    /// <param name="cancellation">Cancels.</param>
     /// <returns>See <see cref="LogInAsync"/>.</returns>
     internal async Task<(string RefreshToken, string? Name)> LogInWithCodeAsync(Action<DeviceCode> show, CancellationToken cancellation)
     {
         DiscoveryDocumentResponse discovered = await DiscoverAsync(cancellation).ConfigureAwait(false);
         if (discovered.DeviceAuthorizationEndpoint is not { } endpoint)
         {
-            throw new LoginException("the login server offers no login with a code", isEnded: true);
+            throw new LoginException("the login server offers no login with a code; use a device with a browser", isEnded: false)
+            {
+                IsMisconfigured = true,
+            };
         }
 
         using DeviceAuthorizationRequest request = new()
@@ -80,7 +84,7 @@ internal sealed class OpenIdProvider(CustodianLogin login, TimeProvider time) : 
         DeviceAuthorizationResponse device = await _http.RequestDeviceAuthorizationAsync(request, cancellation).ConfigureAwait(false);
         if (device.IsError || device.DeviceCode is null || device.UserCode is null)
         {
-            throw Failed(device.Error, device.ErrorDescription);
+            throw Refused(device.Error, device.ErrorDescription);
         }
 
         show(new DeviceCode(new Uri(device.VerificationUri!), device.UserCode));
@@ -180,7 +184,10 @@ internal sealed class OpenIdProvider(CustodianLogin login, TimeProvider time) : 
     {
         if (string.IsNullOrEmpty(refreshToken))
         {
-            throw new LoginException("the login server gave no refresh token; it must allow offline_access to this client", isEnded: true);
+            throw new LoginException("the login server gave no refresh token; it must allow offline_access to this client", isEnded: false)
+            {
+                IsMisconfigured = true,
+            };
         }
 
         if (accessToken is null || !client.Options.ProviderInformation.SupportsUserInfo)
@@ -240,6 +247,21 @@ internal sealed class OpenIdProvider(CustodianLogin login, TimeProvider time) : 
                 : _discovered = answer;
         }
     }
+
+    /// <summary>These codes say that the provider does not know the client, a scope or a resource.</summary>
+    private static LoginException Refused(string? error, string? description) =>
+        error
+            is OidcConstants.TokenErrors.InvalidTarget
+                or InvalidResource
+                or OidcConstants.TokenErrors.InvalidScope
+                or OidcConstants.TokenErrors.InvalidClient
+                or OidcConstants.TokenErrors.UnauthorizedClient
+            ? new LoginException($"the login server is not set up for this login: {error}", isEnded: false)
+            {
+                IsMisconfigured = true,
+                IsRequestRefused = true,
+            }
+            : Failed(error, description);
 
     /// <summary>Both codes say that this login gives no more tokens for the node; anything else may pass.</summary>
     private static LoginException Failed(string? error, string? description) =>

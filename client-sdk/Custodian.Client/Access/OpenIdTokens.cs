@@ -1,5 +1,4 @@
 using Custodian.Client.Access;
-using Custodian.Protocol;
 
 namespace Custodian.Client;
 
@@ -18,12 +17,20 @@ namespace Custodian.Client;
 /// </remarks>
 public sealed class OpenIdTokens : IAsyncDisposable
 {
+    /// <summary>
+    /// A failure that took longer counts for every call that waits for its turn. Otherwise a provider that hangs would keep the user
+    /// waiting for minutes, as long for each node as for the first.
+    /// </summary>
+    private static readonly TimeSpan LongFailure = TimeSpan.FromSeconds(10);
+
     private readonly CustodianLogin _login;
     private readonly IRefreshTokenStore _store;
     private readonly OpenIdProvider _provider;
 
     // Of the threads here, one at a time. The store's lock does the same for processes.
     private readonly SemaphoreSlim _turn = new(1);
+    private readonly TimeProvider _time;
+    private volatile LoginException? _lastLongFailure;
 
     /// <param name="login">The provider, and what to ask there.</param>
     /// <param name="store">Where the login is kept between two runs of the app.</param>
@@ -33,7 +40,8 @@ public sealed class OpenIdTokens : IAsyncDisposable
         ArgumentNullException.ThrowIfNull(login);
         ArgumentNullException.ThrowIfNull(store);
         (_login, _store) = (login, store);
-        _provider = new OpenIdProvider(login, timeProvider ?? TimeProvider.System);
+        _time = timeProvider ?? TimeProvider.System;
+        _provider = new OpenIdProvider(login, _time);
     }
 
     /// <summary>
@@ -70,7 +78,14 @@ public sealed class OpenIdTokens : IAsyncDisposable
     /// <exception cref="LoginException">Nobody is logged in, the login has ended, or the provider does not answer.</exception>
     public async ValueTask<string> GetAsync(NodeId node, CancellationToken cancellation = default)
     {
+        LoginException? earlier = _lastLongFailure;
         await _turn.WaitAsync(cancellation).ConfigureAwait(false);
+        if (_lastLongFailure is { } failure && failure != earlier)
+        {
+            _turn.Release();
+            throw new LoginException(failure.Message, isEnded: false, failure);
+        }
+
         return await ExchangeAsync(node, cancellation).WaitAsync(cancellation).ConfigureAwait(false);
     }
 
@@ -107,6 +122,7 @@ public sealed class OpenIdTokens : IAsyncDisposable
     /// </summary>
     private async Task<string> ExchangeAsync(NodeId node, CancellationToken cancellation)
     {
+        long begun = _time.GetTimestamp();
         try
         {
             using IDisposable held = await _store.LockAsync(cancellation).ConfigureAwait(false);
@@ -120,6 +136,11 @@ public sealed class OpenIdTokens : IAsyncDisposable
 
             return access;
         }
+        catch (LoginException failure) when (!failure.IsEnded && _time.GetElapsedTime(begun) > LongFailure)
+        {
+            _lastLongFailure = failure;
+            throw;
+        }
         finally
         {
             _turn.Release();
@@ -132,7 +153,8 @@ public sealed class OpenIdTokens : IAsyncDisposable
     /// </summary>
     private async Task<OpenIdUser> KeepAsync((string RefreshToken, string? Name) login, CancellationToken cancellation)
     {
-        (NodeId node, NodeLogin parameters) = _login.Nodes.First();
+        NodeId node = _login.First;
+        NodeLogin parameters = _login.Nodes[node];
         (string access, string? next) = await _provider
             .RefreshAsync(login.RefreshToken, parameters)
             .WaitAsync(cancellation)
@@ -142,8 +164,11 @@ public sealed class OpenIdTokens : IAsyncDisposable
         {
             throw new LoginException(
                 $"the login server gives no token for {node} alone; its aud should be {parameters.Audience}",
-                isEnded: true
-            );
+                isEnded: false
+            )
+            {
+                IsMisconfigured = true,
+            };
         }
 
         using (await _store.LockAsync(cancellation).ConfigureAwait(false))

@@ -3,12 +3,12 @@ namespace Custodian.Client.Access;
 /// <summary>
 /// Fails a request if the whole answer is late. The timeout of <see cref="HttpClient"/> looks as if the caller had cancelled the request.
 /// </summary>
-internal sealed class PunctualHandler(TimeSpan patience) : DelegatingHandler(new HttpClientHandler())
+internal sealed class PunctualHandler(TimeSpan patience, TimeProvider time) : DelegatingHandler(new HttpClientHandler())
 {
     protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        end.CancelAfter(patience);
+        using CancellationTokenSource timeout = new(patience, time);
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         try
         {
             HttpResponseMessage answer = await base.SendAsync(request, end.Token).ConfigureAwait(false);

@@ -7,8 +7,6 @@ namespace Custodian.Client;
 /// <param name="path">The file. Its folder exists. A file of the same name with <c>.lock</c> at the end is beside it.</param>
 public sealed class RefreshTokenFile(string path) : IRefreshTokenStore
 {
-    private const string Part = ".part";
-
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
     /// <summary>The clock, for waits.</summary>
@@ -39,41 +37,29 @@ public sealed class RefreshTokenFile(string path) : IRefreshTokenStore
     /// <inheritdoc/>
     /// <exception cref="IOException">The file cannot be written.</exception>
     /// <exception cref="UnauthorizedAccessException">The file may not be written.</exception>
-    public async Task WriteAsync(string? token, CancellationToken cancellation)
+    public Task WriteAsync(string? token, CancellationToken cancellation)
     {
+        // A crash can leave a token there that still works.
+        string part = path + ".part";
         if (token is null)
         {
             File.Delete(path);
-
-            // A crash can have left a token there that still works.
-            File.Delete(path + Part);
-            return;
+            File.Delete(part);
+            return Task.CompletedTask;
         }
 
         byte[] content = Encoding.UTF8.GetBytes(token);
-        string temporary = path + Part;
         try
         {
-            // A crash before the move leaves the former token, and after it the new one.
-            await WriteAsync(temporary, FileMode.Create, content, cancellation).ConfigureAwait(false);
-            File.Move(temporary, path, overwrite: true);
+            OwnerFile.Replace(path, part, content);
         }
         catch (IOException) when (File.Exists(path))
         {
             // A full disk still has the room of the former token, which the provider no longer takes.
-            File.Delete(temporary);
-            await WriteAsync(path, FileMode.OpenOrCreate, content, cancellation).ConfigureAwait(false);
+            File.Delete(part);
+            OwnerFile.Write(path, FileMode.OpenOrCreate, content);
         }
-    }
 
-    private static async Task WriteAsync(string name, FileMode mode, byte[] content, CancellationToken cancellation)
-    {
-        FileStream file = OwnerFile.Create(name, mode, FileAccess.Write);
-        await using (file.ConfigureAwait(false))
-        {
-            await file.WriteAsync(content, cancellation).ConfigureAwait(false);
-            file.SetLength(content.Length);
-            file.Flush(flushToDisk: true);
-        }
+        return Task.CompletedTask;
     }
 }

@@ -1,4 +1,3 @@
-using Custodian.Protocol;
 using WireState = Custodian.Protocol.Wire.RecordState;
 
 namespace Custodian.Client.Accounts;

@@ -1,9 +1,7 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using Custodian.Client.Operations;
 using Custodian.Client.Transport;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
 
 namespace Custodian.Client.Accounts;
@@ -102,7 +100,7 @@ internal sealed class AccountQuery : IDisposable
     {
         try
         {
-            using AttemptLedger.Reading own = _operation.Core.OwnAttempts.Watch(node);
+            using AttemptLedger.Reading own = _operation.Core.Ledger.Watch(node);
             Reply<DescribeResponse> reply = await _operation.DescribeAsync(node, cancellation).ConfigureAwait(false);
             _outcomes.Set(node, reply.IsAnswer ? Read(node, reply.Value, own) : reply.Outcome);
             _progress.Done(node, _outcomes[node]);

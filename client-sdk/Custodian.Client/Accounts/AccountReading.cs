@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using System.Collections.ObjectModel;
 using Custodian.Client.Operations;
-using Custodian.Protocol;
 
 namespace Custodian.Client.Accounts;
 

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using Custodian.Client.Operations;
-using Custodian.Protocol;
 using WireState = Custodian.Protocol.Wire.RecordState;
 
 namespace Custodian.Client.Accounts;
@@ -24,7 +22,10 @@ internal sealed record AccountView
 
     private static NodeOutcome FarAbove => NodeOutcome.Faulty("it claims a generation far above the others'");
 
-    /// <summary>Every record that is held, in the order in which a secret is tried at them.</summary>
+    /// <summary>
+    /// Every record that is held, in the order in which a secret is tried at them: credible ones first, and among these the chosen one.
+    /// Else a few liars could use up every try, and the device's memory, with records of their own.
+    /// </summary>
     internal required ImmutableArray<HeldRecord> ToTry { get; init; }
 
     /// <summary>
@@ -52,12 +53,12 @@ internal sealed record AccountView
         [
             .. views.Values.Where(v => fared[v.Node].Condition == NodeCondition.Answered).OrderBy(v => v.Node),
         ];
-        RecordChoice choice = RecordChoice.Choose(answered);
+        RecordChoice choice = RecordChoice.Choose(answered, set.Threshold);
         return new AccountView
         {
             Nodes = answered,
             Choice = choice,
-            ToTry = InOrder(choice, set.Threshold),
+            ToTry = [.. choice.All.OrderByDescending(r => r.IsCredible(set.Threshold))],
             Generation = GenerationChoice.Choose([.. answered.Select(v => (v.Node, v.HighestClaim))], set.Threshold),
             Threshold = set.Threshold,
             MinThreshold = set.MinThreshold,
@@ -85,10 +86,8 @@ internal sealed record AccountView
     /// <summary>The same record with the reports of this view; null if too few nodes show it here.</summary>
     internal HeldRecord? Find(HeldRecord record) => ToTry.FirstOrDefault(r => r.IsSameAs(record));
 
-    /// <summary>
-    /// Whether as many nodes show a record as the set's threshold. Fewer could have made it up, if the set allows lower thresholds.
-    /// </summary>
-    internal bool IsCredible(HeldRecord record) => record.Reports.Length >= Threshold;
+    /// <summary>Whether enough nodes show a record that honest ones are among them.</summary>
+    internal bool IsCredible(HeldRecord record) => record.IsCredible(Threshold);
 
     /// <summary>
     /// Whether a record is exhausted, whatever the silent nodes say: its participants that have an attempt left and those that are silent
@@ -136,22 +135,26 @@ internal sealed record AccountView
     /// <summary>How many of a record's participants gave no usable answer.</summary>
     internal int Silent(Header header) => header.Participants.Count(p => IsSilent(p.Node));
 
+    /// <summary>Whether a record would be held if every silent participant had it.</summary>
+    internal bool CouldBeHeld(HeldRecord record) => MayHold(record) >= record.Header.Threshold;
+
     /// <summary>
-    /// Whether a record would be held if every silent participant had it. A node counts once, also if it shows the record and was then
-    /// found faulty.
+    /// Whether a change to this record may have been reported as done: it is in effect somewhere, or may be stored at so many nodes that
+    /// its device sent the Activates.
     /// </summary>
-    internal bool CouldBeHeld(HeldRecord record) =>
-        record.Header.Participants.Count(p => IsSilent(p.Node) || record.Reports.Any(s => s.Node == p.Node)) >= record.Header.Threshold;
+    internal bool CouldBeInUse(HeldRecord record) =>
+        record.IsActiveSomewhere
+            ? CouldBeHeld(record)
+            : MayHold(record) >= Majority.ToActivate(record.Header.Participants.Length, record.Header.Threshold, allowPartial: true);
+
+    /// <summary>
+    /// How many participants show the record or are silent. A node counts once, also if it shows the record and was then found faulty.
+    /// </summary>
+    private int MayHold(HeldRecord record) =>
+        record.Header.Participants.Count(p => IsSilent(p.Node) || record.Reports.Any(s => s.Node == p.Node));
 
     /// <summary>Whether a node gave no usable answer.</summary>
     internal bool IsSilent(NodeId node) => Outcomes.GetValueOrDefault(node)?.Condition is not NodeCondition.Answered;
-
-    /// <summary>
-    /// The chosen record, then the others, credible ones first. Else a few liars could use up every try with records of their own, if the
-    /// set allows low thresholds.
-    /// </summary>
-    private static ImmutableArray<HeldRecord> InOrder(RecordChoice choice, int threshold) =>
-        choice.Chosen is { } chosen ? [chosen, .. choice.Others.OrderByDescending(r => r.Reports.Length >= threshold)] : [];
 
     private bool IsInDoubt(HeldRecord record) => record.Reports.Length < record.Header.Threshold && CouldBeHeld(record);
 }

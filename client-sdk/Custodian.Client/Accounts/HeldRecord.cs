@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using Custodian.Protocol;
 using Wire = Custodian.Protocol.Wire;
 
 namespace Custodian.Client.Accounts;
@@ -32,6 +30,11 @@ internal sealed record HeldRecord(Header Header, ImmutableArray<ReportedRecord> 
 
     /// <summary>The attempts that this client did not make, by node. Nodes without such attempts are left out.</summary>
     internal Dictionary<NodeId, int> ForeignAttempts => Reports.Where(r => r.Foreign > 0).ToDictionary(r => r.Node, r => r.Foreign);
+
+    /// <summary>
+    /// Whether as many nodes show it as the set's threshold. Fewer could have made it up, if the set still takes records with a lower one.
+    /// </summary>
+    internal bool IsCredible(int threshold) => Reports.Length >= threshold;
 
     internal bool IsSameAs(HeldRecord other) => Header.IsSameAs(other.Header);
 }

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using Custodian.Protocol;
-
 namespace Custodian.Client.Accounts;
 
 /// <summary>
@@ -17,15 +14,21 @@ internal sealed record RecordChoice(HeldRecord? Chosen, ImmutableArray<HeldRecor
     /// Chooses among the held records. Records that a node reports ACTIVE come first, and among these the highest generation. But a record
     /// is chosen over an older held one only if the older record's owner signed the replacement.
     /// </summary>
-    internal static RecordChoice Choose(IReadOnlyCollection<NodeView> views)
+    /// <param name="views">What the nodes show.</param>
+    /// <param name="threshold">The set's threshold. If it was raised, fewer liars can make up a record with the former one. Such a record
+    /// must not win over the real one.</param>
+    internal static RecordChoice Choose(IReadOnlyCollection<NodeView> views, int threshold)
     {
         ImmutableArray<HeldRecord> held = Held(views);
-        ReplacementChain replacements = new(held);
-        HeldRecord? chosen = held.OrderByDescending(r => r.IsActiveSomewhere)
+        ImmutableArray<HeldRecord> credible = [.. held.Where(r => r.IsCredible(threshold))];
+        ImmutableArray<HeldRecord> eligible = credible.Any(r => r.IsActiveSomewhere) ? credible : held;
+        ReplacementChain replacements = new(eligible);
+        HeldRecord? chosen = eligible
+            .OrderByDescending(r => r.IsActiveSomewhere)
             .ThenByDescending(r => r.Header.Generation)
             .ThenBy(r => Convert.ToHexString(r.Header.Hash.Span), StringComparer.Ordinal)
             .FirstOrDefault(candidate =>
-                held.Where(older => IsOlder(older, candidate)).All(older => replacements.Replaces(candidate, older))
+                eligible.Where(older => IsOlder(older, candidate)).All(older => replacements.Replaces(candidate, older))
             );
         return new RecordChoice(chosen, [.. held.Where(r => r != chosen).OrderByDescending(r => r.Header.Generation)]);
     }

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using Custodian.Client.Operations;
-using Custodian.Protocol;
 using Wire = Custodian.Protocol.Wire;
 
 namespace Custodian.Client.Accounts;

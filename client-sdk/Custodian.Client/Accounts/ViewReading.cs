@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
-using Custodian.Protocol;
 using Wire = Custodian.Protocol.Wire;
 
 namespace Custodian.Client.Accounts;
@@ -114,8 +112,8 @@ internal static class ViewReading
     }
 
     /// <summary>
-    /// An account has at most one PENDING and one ACTIVE record, and a SUPERSEDED one only beside the ACTIVE one that replaced it
-    /// (section 11).
+    /// An account has at most one PENDING and one ACTIVE record (section 11). A SUPERSEDED one can be alone: a node that was restored from
+    /// a backup does not revive the record that had replaced it, if that one was destroyed since.
     /// </summary>
     private static string? CheckTogether(ImmutableArray<ReportedRecord>.Builder live)
     {
@@ -124,8 +122,6 @@ internal static class ViewReading
             : live.Count > Limits.MaxLiveRecords ? "it shows more live records than a node holds"
             : active > 1 ? "it shows two ACTIVE records"
             : live.Count(s => s.State == Wire.RecordState.Pending) > 1 ? "it shows two PENDING records"
-            : active == 0 && live.Any(s => s.State == Wire.RecordState.Superseded)
-                ? "it shows a SUPERSEDED record and none that replaced it"
             : null;
     }
 

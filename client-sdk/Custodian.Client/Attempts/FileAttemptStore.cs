@@ -1,3 +1,4 @@
+using System.Text;
 using Custodian.Client.Files;
 
 namespace Custodian.Client;
@@ -41,8 +42,8 @@ public sealed class FileAttemptStore : IAttemptStore
                 Shorten();
             }
 
-            using FileStream file = Open(_path, FileMode.Append);
-            file.Write(System.Text.Encoding.ASCII.GetBytes(line));
+            using FileStream file = OwnerFile.Create(_path, FileMode.Append, FileAccess.Write, FileOptions.None, FileShare.ReadWrite);
+            file.Write(Encoding.ASCII.GetBytes(line));
         }
     }
 
@@ -77,18 +78,7 @@ public sealed class FileAttemptStore : IAttemptStore
 
     private void Shorten()
     {
-        string part = $"{_path}.part";
-        using (StreamWriter shorter = new(Open(part, FileMode.Create)) { NewLine = "\n" })
-        {
-            foreach (string digest in Digests().TakeLast(Most / 2))
-            {
-                shorter.WriteLine(digest);
-            }
-        }
-
-        File.Move(part, _path, overwrite: true);
+        string lines = string.Concat(Digests().TakeLast(Most / 2).Select(digest => digest + "\n"));
+        OwnerFile.Replace(_path, $"{_path}.part", Encoding.ASCII.GetBytes(lines));
     }
-
-    private static FileStream Open(string path, FileMode mode) =>
-        OwnerFile.Create(path, mode, FileAccess.Write, FileOptions.None, FileShare.ReadWrite);
 }

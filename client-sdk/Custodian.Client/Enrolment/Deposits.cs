@@ -1,8 +1,6 @@
-using System.Collections.Immutable;
 using Custodian.Client.Accounts;
 using Custodian.Client.Operations;
 using Custodian.Client.Transport;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
 using Google.Protobuf;
 using WireState = Custodian.Protocol.Wire.RecordState;
@@ -129,11 +127,11 @@ internal sealed class Deposits(Operation operation, AccountView view, OwnerKeyRi
                 SignatureBody.Deposit(header.Hash.Span, masked)
             ),
         };
-        if (owners.For(view.At(node)) is { } replaced)
+        if (owners.For(view.At(node)!) is { } old)
         {
-            request.ReplacesRecordId = ByteString.CopyFrom(replaced.Record.Record.ToArray());
+            request.ReplacesRecordId = ByteString.CopyFrom(old.Replaced.RecordId.ToArray());
             request.ReplaceSignature = operation.Sign(
-                replaced.Key,
+                old.Key,
                 SignaturePurpose.Replace,
                 node,
                 header.RecordId,

@@ -1,10 +1,8 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using Custodian.Client.Accounts;
 using Custodian.Client.Operations;
 using Custodian.Client.Recovery;
 using Custodian.Client.Transport;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
 using WireState = Custodian.Protocol.Wire.RecordState;
 
@@ -20,7 +18,7 @@ internal sealed class EnrolmentFlow
     private readonly Operation _operation;
     private readonly AccountView _view;
     private readonly OwnerKeyRing _owners;
-    private readonly Header? _former;
+    private readonly Header? _opened;
     private readonly OutcomeTable _outcomes = new();
     private readonly ImmutableArray<NodeId> _nodes;
     private readonly CustodianClientOptions _options;
@@ -29,10 +27,10 @@ internal sealed class EnrolmentFlow
     /// <param name="operation">The calls, for one user.</param>
     /// <param name="view">The account as the nodes show it.</param>
     /// <param name="owners">The keys that let the new record replace others.</param>
-    /// <param name="former">The record whose attempts and stretching the new one keeps; null for the defaults.</param>
-    internal EnrolmentFlow(Operation operation, AccountView view, OwnerKeyRing owners, Header? former)
+    /// <param name="opened">The replaced record, if a secret has opened it: the new one keeps what is stricter than the options.</param>
+    internal EnrolmentFlow(Operation operation, AccountView view, OwnerKeyRing owners, Header? opened)
     {
-        (_operation, _view, _owners, _former) = (operation, view, owners, former);
+        (_operation, _view, _owners, _opened) = (operation, view, owners, opened);
         _options = operation.Core.Options;
         _deposits = new Deposits(operation, view, owners, _outcomes);
         _nodes = [.. operation.Set.Participants.Select(n => n.Id)];
@@ -56,15 +54,20 @@ internal sealed class EnrolmentFlow
     /// <exception cref="OperationCanceledException">Cancelled before the first Activate. The former record is still there.</exception>
     internal async Task<EnrollResult> RunAsync(KeyMaterial key, SecretBytes utf8, CancellationToken cancellation)
     {
-        NewRecordPlan plan = Plan(key.Options);
+        HeaderFields plan = Plan(key);
         ImmutableArray<PreparedNode> prepared = await PrepareAsync(plan, utf8, cancellation).ConfigureAwait(false);
         try
         {
             using NewRecord record = MakeRecord(plan, key);
-            _operation.Core.Made.TryAdd(plan.Record, 0);
+            _operation.Core.Made[plan.RecordId] = false;
 
             // Tracked: a client that is disposed in good order lets a change end that has begun to store its record.
             return await _operation.Core.Track(StoreAsync(record, prepared, cancellation)).ConfigureAwait(false);
+        }
+        catch
+        {
+            _operation.Core.Made[plan.RecordId] = true;
+            throw;
         }
         finally
         {
@@ -95,27 +98,30 @@ internal sealed class EnrolmentFlow
         };
     }
 
-    private NewRecordPlan Plan(EnrollOptions how) =>
-        new()
+    private HeaderFields Plan(KeyMaterial key)
+    {
+        RecordId record = RecordId.Draw();
+        return new HeaderFields
         {
-            Set = _operation.Set.Id,
-            Account = _operation.Account,
-            Record = RecordId.Draw(),
+            SetId = _operation.Set.Id,
+            AccountId = _operation.Account,
+            RecordId = record,
             Generation = _view.Generation.Next,
             Threshold = _operation.Set.Threshold,
-            MaxAttempts = how.MaxAttempts ?? _options.MaxAttemptsFor(_former),
+            MaxAttempts = key.Options.MaxAttempts ?? _options.MaxAttemptsFor(_opened),
             Participants = [.. _nodes.Select((node, i) => new HeaderParticipant(node, (byte)(i + 1)))],
-            Kdf = _options.StretchingFor(_former).WithSalt(RandomNumberGenerator.GetBytes(Limits.NewSaltSize)),
-            Created = _options.TimeProvider.GetUtcNow(),
+            Kdf = _options.StretchingFor(_opened).WithSalt(_owners.SaltFor(record, key.KeptIn)),
+            CreatedUnixMs = _options.TimeProvider.GetUtcNow().ToUnixTimeMilliseconds(),
         };
+    }
 
-    private async Task<ImmutableArray<PreparedNode>> PrepareAsync(NewRecordPlan plan, SecretBytes utf8, CancellationToken cancellation)
+    private async Task<ImmutableArray<PreparedNode>> PrepareAsync(HeaderFields plan, SecretBytes utf8, CancellationToken cancellation)
     {
         ThrowIfTooFew(_nodes.Count(IsUsable));
         _ = new StageProgress(_operation.Progress, CustodyStage.Stretching);
-        using SecretBytes stretched = await RecoveryFlow.StretchAsync(utf8, plan.Kdf, cancellation).ConfigureAwait(false);
+        using SecretBytes stretched = await RecoveryFlow.StretchAsync(_operation, utf8, plan.Kdf, cancellation).ConfigureAwait(false);
         StageProgress stage = new(_operation.Progress, CustodyStage.Preparing, _nodes.Length);
-        var replies = await Task.WhenAll(_nodes.Where(IsUsable).Select(n => PrepareAsync(plan.Record, n, stretched, stage, cancellation)))
+        var replies = await Task.WhenAll(_nodes.Where(IsUsable).Select(n => PrepareAsync(plan.RecordId, n, stretched, stage, cancellation)))
             .ConfigureAwait(false);
         ImmutableArray<PreparedNode> prepared = [.. replies.Where(r => r.IsAnswer).Select(r => r.Value!)];
         if (prepared.Length < Needed || cancellation.IsCancellationRequested)
@@ -154,7 +160,7 @@ internal sealed class EnrolmentFlow
         }
     }
 
-    private NewRecord MakeRecord(NewRecordPlan plan, KeyMaterial key)
+    private NewRecord MakeRecord(HeaderFields plan, KeyMaterial key)
     {
         byte[] payload = key.Serialise(_owners.ToCarry(_view, _operation.Set));
         try

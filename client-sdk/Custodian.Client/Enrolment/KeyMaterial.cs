@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
-using Custodian.Protocol;
 
 namespace Custodian.Client.Enrolment;
 
@@ -20,7 +18,7 @@ internal sealed class KeyMaterial : IDisposable
         Options = options;
     }
 
-    internal EnrollOptions Options { get; }
+    internal EnrollOptions Options { get; set; }
 
     /// <summary>Records that hold this key already: see <see cref="EnvelopePayload.SameKey"/>.</summary>
     internal ImmutableArray<RecordId> KeptIn { get; set; } = [];

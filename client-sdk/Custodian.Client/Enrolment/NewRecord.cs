@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography;
 using Custodian.Client.Sharing;
-using Custodian.Protocol;
 
 namespace Custodian.Client.Enrolment;
 
@@ -26,10 +24,10 @@ internal sealed class NewRecord : IDisposable
     /// Makes a record over all the set's participants, indexes 1, 2, ... in their order, and opens it once: it may replace the only other
     /// copy of the key.
     /// </summary>
-    /// <param name="plan">The content of the header.</param>
+    /// <param name="plan">The content of the header, without what follows from the new keys and the envelope.</param>
     /// <param name="payload">The content of the envelope, serialised.</param>
     /// <exception cref="InvalidOperationException">The record does not open.</exception>
-    internal static NewRecord Create(NewRecordPlan plan, ReadOnlySpan<byte> payload)
+    internal static NewRecord Create(HeaderFields plan, ReadOnlySpan<byte> payload)
     {
         Span<byte> recoveryKey = stackalloc byte[RecordKeys.RecoveryKeySize];
         RecordKeys? keys = null;
@@ -38,10 +36,18 @@ internal sealed class NewRecord : IDisposable
         {
             RandomNumberGenerator.Fill(recoveryKey);
             Shamir.Split(recoveryKey, plan.Threshold, Indexes(plan), shares);
-            keys = RecordKeys.Derive(recoveryKey, plan.Record);
+            keys = RecordKeys.Derive(recoveryKey, plan.RecordId);
             byte[] nonce = RandomNumberGenerator.GetBytes(Limits.EnvelopeNonceSize);
-            byte[] envelope = Protocol.Envelope.Seal(keys.EnvelopeKey, nonce, payload, plan.Account, plan.Record, plan.Generation);
-            Header header = plan.ToHeader(keys, envelope);
+            byte[] envelope = Protocol.Envelope.Seal(keys.EnvelopeKey, nonce, payload, plan.AccountId, plan.RecordId, plan.Generation);
+            var header = Header.Create(
+                plan with
+                {
+                    Commitment = keys.Commitment.ToArray(),
+                    OwnerPublicKey = keys.Owner.PublicKey.ToArray(),
+                    ConfirmPublicKey = keys.Confirm.PublicKey.ToArray(),
+                    EnvelopeDigest = Protocol.Envelope.Digest(envelope),
+                }
+            );
             ThrowIfDamaged(keys, header, envelope);
             return new NewRecord(header, envelope, keys, shares);
         }
@@ -87,47 +93,5 @@ internal sealed class NewRecord : IDisposable
         opened.Dispose();
     }
 
-    private static byte[] Indexes(NewRecordPlan plan) => [.. plan.Participants.Select(p => p.Index)];
-}
-
-/// <summary>The decisions about a new record, from which it is made.</summary>
-internal sealed record NewRecordPlan
-{
-    internal required SetId Set { get; init; }
-
-    internal required AccountId Account { get; init; }
-
-    internal required RecordId Record { get; init; }
-
-    internal required ulong Generation { get; init; }
-
-    internal required int Threshold { get; init; }
-
-    internal required int MaxAttempts { get; init; }
-
-    internal required ImmutableArray<HeaderParticipant> Participants { get; init; }
-
-    internal required StretchParameters Kdf { get; init; }
-
-    internal required DateTimeOffset Created { get; init; }
-
-    internal Header ToHeader(RecordKeys keys, byte[] envelope) =>
-        Header.Create(
-            new HeaderFields
-            {
-                SetId = Set,
-                AccountId = Account,
-                RecordId = Record,
-                Generation = Generation,
-                CreatedUnixMs = Created.ToUnixTimeMilliseconds(),
-                Threshold = Threshold,
-                Participants = Participants,
-                Kdf = Kdf,
-                Commitment = keys.Commitment.ToArray(),
-                OwnerPublicKey = keys.Owner.PublicKey.ToArray(),
-                ConfirmPublicKey = keys.Confirm.PublicKey.ToArray(),
-                MaxAttempts = MaxAttempts,
-                EnvelopeDigest = Protocol.Envelope.Digest(envelope),
-            }
-        );
+    private static byte[] Indexes(HeaderFields plan) => [.. plan.Participants.Select(p => p.Index)];
 }

@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using Custodian.Client.Accounts;
 using Custodian.Client.Operations;
-using Custodian.Protocol;
 using WireState = Custodian.Protocol.Wire.RecordState;
 
 namespace Custodian.Client.Enrolment;
@@ -38,20 +36,22 @@ internal sealed class OwnerKeyRing : IDisposable
         );
 
     /// <summary>
-    /// The record at a node whose owner key can sign there, and that key: the replaced record before older ones. Null when the node holds
-    /// no ACTIVE or SUPERSEDED record with a known key.
+    /// The record whose owner lets a new one take its place at a node, and that owner's key: the replaced record before older ones. Null if
+    /// the node holds ACTIVE or SUPERSEDED records, and none with a known key. If it holds none, the replaced record's owner signs all the
+    /// same. Otherwise, after a move to other nodes, no client could tell that the new record replaces the one at the former nodes.
     /// </summary>
-    internal (ReportedRecord Record, SigningKey Key)? For(NodeView? node)
+    internal (Header Replaced, SigningKey Key)? For(NodeView node)
     {
+        Header[] settled = [.. node.Live.Where(s => s.State != WireState.Pending).Select(s => s.Header)];
         foreach ((_, SigningKey signing) in _keys)
         {
-            if (node?.Live.FirstOrDefault(s => s.State != WireState.Pending && Owns(signing, s.Header)) is { } report)
+            if (Array.Find(settled, h => Owns(signing, h)) is { } replaced)
             {
-                return (report, signing);
+                return (replaced, signing);
             }
         }
 
-        return null;
+        return settled.Length == 0 && Replaced is not null ? (Replaced, _keys[0].Signing) : null;
     }
 
     /// <summary>
@@ -68,6 +68,21 @@ internal sealed class OwnerKeyRing : IDisposable
                 .Take(Limits.MaxFormerOwners)
                 .Select(k => new FormerOwnerKey(k.Key.Record, k.Key.PrivateKey)),
         ];
+    }
+
+    /// <summary>
+    /// The salt of a new record. It has a mark for whoever opens the replaced record, unless that one is known to hold the same key. Then a
+    /// mark of the replaced record itself is made again, for records that are older still.
+    /// </summary>
+    /// <param name="record">The new record.</param>
+    /// <param name="sameKey">Records that hold the same key.</param>
+    internal byte[] SaltFor(RecordId record, ImmutableArray<RecordId> sameKey)
+    {
+        FormerOwnerKey? reader =
+            Replaced is null ? null
+            : sameKey.Contains(Replaced.RecordId) ? _keys.Select(k => k.Key).FirstOrDefault(k => KeyChangeMark.IsIn(Replaced, k.PrivateKey))
+            : _keys[0].Key;
+        return reader is null ? KeyChangeMark.UnmarkedSalt() : KeyChangeMark.MarkedSalt(record, reader.PrivateKey);
     }
 
     /// <summary>The key of one record, if it is known.</summary>

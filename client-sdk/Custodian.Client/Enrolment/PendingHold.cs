@@ -1,5 +1,4 @@
 using Custodian.Client.Accounts;
-using Custodian.Protocol;
 using WireState = Custodian.Protocol.Wire.RecordState;
 
 namespace Custodian.Client.Enrolment;

@@ -1,6 +1,5 @@
 using Custodian.Client.Operations;
 using Custodian.Client.Transport;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
 using Google.Protobuf;
 

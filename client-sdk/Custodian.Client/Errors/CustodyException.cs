@@ -1,5 +1,4 @@
 using System.Collections.ObjectModel;
-using Custodian.Protocol;
 
 namespace Custodian.Client;
 

@@ -1,5 +1,4 @@
 using Custodian.Client.Secrets;
-using Custodian.Protocol;
 
 namespace Custodian.Client;
 
@@ -13,15 +12,13 @@ public sealed class EnrollmentRefusedException : CustodyException
     internal EnrollmentRefusedException(int needed, int stored, TimeSpan? retryAfter, IReadOnlyDictionary<NodeId, NodeOutcome> nodes)
         : base($"{needed} nodes must store a new record and {stored} did: {Describe(nodes)}", nodes) => RetryAfter = retryAfter;
 
-    private EnrollmentRefusedException(EnrollmentRefusedException refused)
-        : base(
-            $"this is the old secret, and only the new one can change the record at every node: {Describe(refused.Nodes)}",
-            refused.Nodes
-        ) => IsOfReplacedRecord = true;
+    private EnrollmentRefusedException(string message, IReadOnlyDictionary<NodeId, NodeOutcome> nodes)
+        : base(message, nodes) => IsOfReplacedRecord = true;
 
     /// <summary>
     /// Whether this was the old secret: an earlier change to a new secret took effect, but was interrupted before it was finished. Some
-    /// nodes have only the new record. Use the new secret: it recovers the key, and can be changed.
+    /// nodes have only the new record. Use the new secret: it recovers the key, and can be changed. If the key was changed as well, the new
+    /// secret recovers the newer key, so keep this one until you know which of them is in use.
     /// </summary>
     public bool IsOfReplacedRecord { get; }
 
@@ -33,7 +30,12 @@ public sealed class EnrollmentRefusedException : CustodyException
     /// <inheritdoc/>
     public override bool IsTransient => !IsOfReplacedRecord && (RetryAfter is not null || AnyTransient(Nodes));
 
-    internal EnrollmentRefusedException OfReplacedRecord() => new(this);
+    internal EnrollmentRefusedException OfReplacedRecord() =>
+        new($"this is the old secret, and only the new one can change the record at every node: {Describe(Nodes)}", Nodes);
+
+    /// <summary>Renewing the record under the old secret would remove the new one.</summary>
+    internal static EnrollmentRefusedException OfOldSecret(IReadOnlyDictionary<NodeId, NodeOutcome> nodes) =>
+        new("this is the old secret, and a change to a new one was interrupted: use the new one", nodes);
 }
 
 /// <summary>

@@ -1,5 +1,3 @@
-using Custodian.Protocol;
-
 namespace Custodian.Client;
 
 /// <summary>How one node fared in an operation, and why.</summary>

@@ -1,5 +1,3 @@
-using Custodian.Protocol;
-
 namespace Custodian.Client;
 
 /// <summary>Fewer nodes did what was asked than the operation needs; <see cref="CustodyException.Nodes"/> says why each did not.</summary>

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using Custodian.Client.Recovery;
-using Custodian.Protocol;
 
 namespace Custodian.Client;
 
@@ -110,6 +108,20 @@ public sealed class LockedException : CustodyException
             : "the record is exhausted: no attempt is left; only the owner key can replace it";
 }
 
+/// <summary>
+/// The secret could not be tried at a record, because stretching it there takes more memory than this device has. No attempt was used up at
+/// that record. Another device may be able to do it.
+/// </summary>
+public sealed class TooLittleMemoryException : CustodyException
+{
+    internal TooLittleMemoryException(int memoryKib, IReadOnlyDictionary<NodeId, NodeOutcome> nodes)
+        : base($"this device has too little memory to try the secret: a record needs {memoryKib / 1024} MiB", nodes) =>
+        MemoryKib = memoryKib;
+
+    /// <summary>How much memory the stretching takes, in KiB.</summary>
+    public int MemoryKib { get; }
+}
+
 /// <summary>The nodes have no record of this user that could be recovered.</summary>
 public sealed class RecordNotFoundException : CustodyException
 {
@@ -141,7 +153,8 @@ public sealed class DamagedRecordException : CustodyException
 
 /// <summary>
 /// The secret opens several private keys, and the change would have removed all but one. Nothing was changed. Recover, choose the key to
-/// keep among <see cref="RecoverResult.PrivateKey"/> and <see cref="RecoverResult.OtherKeys"/>, and pass it to <c>ReplaceAsync</c>.
+/// keep among <see cref="RecoverResult.PrivateKey"/> and <see cref="RecoverResult.OtherKeys"/>, and pass it to <c>ReplaceAsync</c>. A
+/// change also throws this if <see cref="RecoverResult.HasNewerKey"/> is set.
 /// </summary>
 public sealed class SeveralKeysException : CustodyException
 {
@@ -149,6 +162,12 @@ public sealed class SeveralKeysException : CustodyException
         : base($"the secret opens {count} different keys: recover them, and replace the record with the one to keep", nodes) =>
         Count = count;
 
-    /// <summary>How many keys the secret opens.</summary>
+    private SeveralKeysException(IReadOnlyDictionary<NodeId, NodeOutcome> nodes)
+        : base("this is a former secret, and the change would remove what a newer secret opens, perhaps another key", nodes) => Count = 1;
+
+    /// <summary>For <see cref="RecoverResult.HasNewerKey"/>.</summary>
+    internal static SeveralKeysException OfNewerKey(IReadOnlyDictionary<NodeId, NodeOutcome> nodes) => new(nodes);
+
+    /// <summary>How many keys the secret opens; 1 if the other one has a newer secret.</summary>
     public int Count { get; }
 }

@@ -29,6 +29,24 @@ internal static class OwnerFile
         return new FileStream(path, open);
     }
 
+    /// <summary>
+    /// Replaces a file. A crash leaves the former content or the new one. Until the disk has the new one, it is in <paramref name="part"/>.
+    /// </summary>
+    internal static void Replace(string path, string part, ReadOnlySpan<byte> content)
+    {
+        Write(part, FileMode.Create, content);
+        File.Move(part, path, overwrite: true);
+    }
+
+    /// <summary>Writes a file, and waits until the disk has it.</summary>
+    internal static void Write(string path, FileMode mode, ReadOnlySpan<byte> content)
+    {
+        using FileStream file = Create(path, mode, FileAccess.Write, FileOptions.None);
+        file.Write(content);
+        file.SetLength(content.Length);
+        file.Flush(flushToDisk: true);
+    }
+
     /// <summary>Opens a file for this process alone; null if another one has it open.</summary>
     internal static FileStream? TryLock(string path)
     {

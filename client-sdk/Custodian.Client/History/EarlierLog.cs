@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Custodian.Protocol.Log;
 
 namespace Custodian.Client.History;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using Custodian.Protocol;
 using Custodian.Protocol.Log;
 
 namespace Custodian.Client.History;
@@ -10,7 +8,7 @@ internal static class EventMerge
     /// <summary>Reports of different nodes are the same event only within this time.</summary>
     private static readonly TimeSpan s_window = TimeSpan.FromMinutes(2);
 
-    /// <summary>What one node reports.</summary>
+    /// <summary>A node's report of one event.</summary>
     /// <param name="Node">The node.</param>
     /// <param name="Time">The time, by the node's clock.</param>
     /// <param name="Kind">The kind of event, as far as this node knows.</param>
@@ -36,9 +34,9 @@ internal static class EventMerge
     private static bool IsAttempt(Report report) => report.Kind is HistoryEventKind.Attempt or HistoryEventKind.Recovered;
 
     /// <summary>
-    /// Joins the reports that are nearest in time first. Only the time tells which reports are of the same attempt: each node gets a
-    /// blinded point, an attempt_id and an access token of its own. Among distances of the same whole second, nodes with many reports come
-    /// last: so a node that invents attempts between those of the others cannot keep these apart.
+    /// Joins the reports of one event, and begins with those that are nearest in time. Only the time shows which reports belong together,
+    /// because each node gets its own blinded point, attempt_id and access token. A lying node can invent attempts between two honest
+    /// reports. So if two distances are the same whole second, reports of nodes with fewer reports are joined first.
     /// </summary>
     /// <param name="reports">Reports of one kind about one record, in order of time.</param>
     private static IEnumerable<List<Report>> Join(Report[] reports)
@@ -99,41 +97,65 @@ internal static class EventMerge
         };
     }
 
+    /// <summary>
+    /// The events that a node tells of. A client can use an attempt_id again, after a refund or a later Confirm. So each entry is read with
+    /// the attempts that the node counted at that moment.
+    /// </summary>
+    /// <param name="node">The node.</param>
+    /// <param name="entries">Its entries, newest first.</param>
+    /// <param name="isOwn">See <see cref="Merge"/>.</param>
     private static IEnumerable<Report> Reports(NodeId node, ImmutableArray<AuditEntry> entries, Func<ReadOnlyMemory<byte>, bool>? isOwn)
     {
-        HashSet<AttemptId> confirmed = [.. AttemptsOf(entries, AuditKind.Confirmed)];
-        HashSet<AttemptId> refunded = [.. AttemptsOf(entries, AuditKind.Refunded)];
-        foreach (AuditEntry entry in entries)
+        List<Report?> reports = [];
+        Dictionary<RecordId, CountedAttempts> records = [];
+        foreach (AuditEntry entry in entries.Reverse())
         {
-            bool isRefunded = entry.Event.Attempt is { } attempt && refunded.Contains(attempt);
-            HistoryEventKind? kind = entry.Event.Kind switch
+            AuditEvent told = entry.Event;
+            if (told.Attempt is { } attempt && told.Kind is AuditKind.Charged or AuditKind.Refunded or AuditKind.Confirmed)
             {
-                AuditKind.Deposited => HistoryEventKind.Stored,
-                AuditKind.Activated => HistoryEventKind.Enrolled,
-                AuditKind.Charged when isRefunded => null,
-                AuditKind.Charged => entry.Event.Attempt is { } charged && confirmed.Contains(charged)
-                    ? HistoryEventKind.Recovered
-                    : HistoryEventKind.Attempt,
-                AuditKind.Retired => HistoryEventKind.Removed,
-                AuditKind.Deleted => HistoryEventKind.Deleted,
-                AuditKind.ShownToOperator => HistoryEventKind.SeenByOperator,
-                AuditKind.DestroyedByOperator => HistoryEventKind.DestroyedByOperator,
-                AuditKind.Restored => HistoryEventKind.Restored,
-                AuditKind.Resealed => HistoryEventKind.Resealed,
+                CountedAttempts counted = records.GetValueOrDefault(told.Record) ?? (records[told.Record] = new CountedAttempts());
 
-                // Part of an attempt that has an entry of its own.
-                _ => null,
-            };
-            if (kind is { } known)
+                // A Charged entry for an attempt that counts already is the same one, with the right time: the node's clock was ahead.
+                if (counted.Take(attempt) is { } place)
+                {
+                    reports[place] = told.Kind == AuditKind.Confirmed ? reports[place]! with { Kind = HistoryEventKind.Recovered } : null;
+                }
+
+                if (told.Kind == AuditKind.Charged)
+                {
+                    counted.Add(attempt, reports.Count);
+                }
+                else if (told.Kind == AuditKind.Confirmed)
+                {
+                    counted.KeepNewest(told.AttemptsUsed);
+                }
+            }
+
+            if (KindOf(told.Kind) is { } kind)
             {
                 bool? own = entry is { Event.Kind: AuditKind.Charged, Links.Blinded: { IsEmpty: false } blinded }
                     ? isOwn?.Invoke(blinded)
                     : null;
-                yield return new Report(node, UnixTime.FromMs(entry.Ms), known, entry.Event.Record, own);
+                reports.Add(new Report(node, UnixTime.FromMs(entry.Ms), kind, told.Record, own));
             }
         }
+
+        return reports.OfType<Report>();
     }
 
-    private static IEnumerable<AttemptId> AttemptsOf(ImmutableArray<AuditEntry> entries, AuditKind kind) =>
-        entries.Where(e => e.Event.Kind == kind).Select(e => e.Event.Attempt).OfType<AttemptId>();
+    /// <summary>The event that an entry stands for; null if it is part of an attempt that has an entry of its own.</summary>
+    private static HistoryEventKind? KindOf(AuditKind kind) =>
+        kind switch
+        {
+            AuditKind.Deposited => HistoryEventKind.Stored,
+            AuditKind.Activated => HistoryEventKind.Enrolled,
+            AuditKind.Charged => HistoryEventKind.Attempt,
+            AuditKind.Retired => HistoryEventKind.Removed,
+            AuditKind.Deleted => HistoryEventKind.Deleted,
+            AuditKind.ShownToOperator => HistoryEventKind.SeenByOperator,
+            AuditKind.DestroyedByOperator => HistoryEventKind.DestroyedByOperator,
+            AuditKind.Restored => HistoryEventKind.Restored,
+            AuditKind.Resealed => HistoryEventKind.Resealed,
+            _ => null,
+        };
 }

@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Custodian.Protocol;
 using Custodian.Protocol.Log;
 
 namespace Custodian.Client.History;

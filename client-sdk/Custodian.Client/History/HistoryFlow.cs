@@ -1,9 +1,7 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using Custodian.Client.Operations;
 using Custodian.Client.Transport;
-using Custodian.Protocol;
 using Custodian.Protocol.Log;
 using Custodian.Protocol.Wire;
 

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Text;
-using Custodian.Protocol;
 using Custodian.Protocol.Log;
 
 namespace Custodian.Client.History;

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Custodian.Protocol;
 using Google.Protobuf;
 
 namespace Custodian.Client.Operations;

@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using Custodian.Client.Transport;
-using Custodian.Protocol;
 using Microsoft.Extensions.Logging;
 
 namespace Custodian.Client.Operations;
@@ -45,12 +43,14 @@ internal sealed class ClientCore : IAsyncDisposable, IDisposable
 
     internal ILogger Log { get; }
 
-    internal AttemptLedger OwnAttempts { get; } = new();
+    internal AttemptLedger Ledger { get; } = new();
 
     internal OwnTries OwnTries { get; }
 
-    /// <summary>The records that this client made. The caller has their keys.</summary>
-    internal ConcurrentDictionary<RecordId, byte> Made { get; } = [];
+    /// <summary>
+    /// The records that this client made, and whether it reported their change as failed. The caller has their keys.
+    /// </summary>
+    internal ConcurrentDictionary<RecordId, bool> Made { get; } = [];
 
     /// <summary>
     /// Ends the calls that do not end with the caller's cancellation, when the client is disposed. They then count as unanswered: see <see

@@ -1,5 +1,3 @@
-using Custodian.Protocol;
-
 namespace Custodian.Client.Operations;
 
 /// <summary>Counts the nodes of one stage for the caller's progress. A stage that has nothing to do is not reported.</summary>

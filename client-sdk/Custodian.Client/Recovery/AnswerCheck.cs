@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
 using Google.Protobuf;
 

@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using Custodian.Client.Accounts;
-using Custodian.Protocol;
 
 namespace Custodian.Client.Recovery;
 

@@ -2,7 +2,6 @@ using System.Diagnostics.CodeAnalysis;
 using Custodian.Client.Accounts;
 using Custodian.Client.Operations;
 using Custodian.Client.Transport;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
 using Google.Protobuf;
 
@@ -75,7 +74,7 @@ internal sealed class NodeAttempt : IDisposable
 
     private async Task<Reply<EvaluateResponse>> CountedAsync(EvaluateRequest request, CancellationToken cancellation)
     {
-        AttemptLedger own = _operation.Core.OwnAttempts;
+        AttemptLedger own = _operation.Core.Ledger;
         using AttemptLedger.Reading reading = own.Watch(Node);
         own.Add(_header.RecordId, Node);
         try

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Custodian.Protocol;
 
 namespace Custodian.Client.Recovery;
 

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using Custodian.Protocol;
-
 namespace Custodian.Client.Recovery;
 
 /// <summary>How a secret that begins with a byte-order mark is tried.</summary>

@@ -1,10 +1,8 @@
-using System.Collections.Immutable;
 using System.Threading.Channels;
 using Custodian.Client.Accounts;
 using Custodian.Client.Operations;
 using Custodian.Client.Sharing;
 using Custodian.Client.Transport;
-using Custodian.Protocol;
 
 namespace Custodian.Client.Recovery;
 

@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using Custodian.Client.Accounts;
 using Custodian.Client.Operations;
-using Custodian.Protocol;
 
 namespace Custodian.Client.Recovery;
 
@@ -44,6 +42,7 @@ internal sealed class RecoveryConclusion(Operation operation, AccountQuery query
         var foreignAtOthers = others.Select(o => ForeignCount.Of(operation.Core, o.Attempt)).ToImmutableArray();
         Func<AccountView, ImmutableArray<Header>> findSpared = flow.SparedBeside(main, _view);
         ImmutableArray<Header> spared = findSpared(_view);
+        CustodyException? newerError = flow.ExplainUntried(_view, main.Header, isNewer: true);
 
         // The settlements dispose the attempts, so they start last.
         return new RecoverResult(main, others)
@@ -53,8 +52,9 @@ internal sealed class RecoveryConclusion(Operation operation, AccountQuery query
             HasFormerRecord = spared.Any(h =>
                 h.Generation < main.Header.Generation && flow.Tried.Any(h.IsSameAs) && !others.Any(o => o.Header.IsSameAs(h))
             ),
+            HasNewerKey = newerError is null && HasNewerKey(main, others),
             HasUnreadableRecord = others.Any(o => o.Payload is null),
-            NewerRecordError = flow.ExplainUntried(_view, main.Header, isNewer: true),
+            NewerRecordError = newerError,
             OlderRecordError = flow.ExplainUntried(_view, main.Header, isNewer: false),
             Nodes = Outcomes(main.Attempt),
             ForeignAttempts = ForeignCount.Sum([foreign, .. foreignAtOthers]),
@@ -68,6 +68,22 @@ internal sealed class RecoveryConclusion(Operation operation, AccountQuery query
             ),
         };
     }
+
+    /// <summary>
+    /// Whether a newer record, which only another secret can open, says that it may hold another key. If this client reported the change to
+    /// it as failed, the app goes on with the former key, and may make the change again.
+    /// </summary>
+    private bool HasNewerKey(OpenedRecord main, ImmutableArray<OpenedRecord> others) =>
+        RecordChoice
+            .Shown(_view.Nodes)
+            .Any(r =>
+                r.Header.Generation > main.Header.Generation
+                && !others.Any(o => o.Header.IsSameAs(r.Header))
+                && _view.CouldBeInUse(r)
+                && (r.IsActiveSomewhere || !operation.Core.Made.GetValueOrDefault(r.Header.RecordId))
+                && !_view.IsExhausted(r)
+                && KeyChangeMark.IsIn(r.Header, main.Attempt.Keys!.OwnerPrivateKey)
+            );
 
     /// <summary>Gives the attempts back first: after the exception, a program may end at once.</summary>
     private async Task<DamagedRecordException> DamagedAsync(ImmutableArray<OpenedRecord> opened)

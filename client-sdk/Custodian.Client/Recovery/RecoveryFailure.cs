@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using Custodian.Client.Accounts;
 using Custodian.Client.Operations;
-using Custodian.Protocol;
 
 namespace Custodian.Client.Recovery;
 
@@ -13,7 +11,14 @@ namespace Custodian.Client.Recovery;
 /// <param name="seen">The account as the nodes showed it when the secret was tried.</param>
 /// <param name="now">The account after that. A secret that was counted changes attempts and delays.</param>
 /// <param name="tries">The tries, in the order they were made; empty if no record took an attempt.</param>
-internal sealed class RecoveryFailure(Operation operation, AccountView seen, AccountView now, ImmutableArray<FailedAttempt> tries)
+/// <param name="tooLarge">The records that were not tried because the device has too little memory.</param>
+internal sealed class RecoveryFailure(
+    Operation operation,
+    AccountView seen,
+    AccountView now,
+    ImmutableArray<FailedAttempt> tries,
+    ImmutableArray<HeldRecord> tooLarge
+)
 {
     internal CustodyException Explain()
     {
@@ -43,7 +48,8 @@ internal sealed class RecoveryFailure(Operation operation, AccountView seen, Acc
         return why is LockedException locked ? locked.OfOtherRecord() : why;
     }
 
-    private ImmutableArray<Obstacle> Obstacles() => [.. tries.Where(t => !t.IsComplete).Select(Incomplete), .. Untried().Select(Blocked)];
+    private ImmutableArray<Obstacle> Obstacles() =>
+        [.. tries.Where(t => !t.IsComplete).Select(Incomplete), .. tooLarge.Select(TooLarge), .. Untried().Select(Blocked)];
 
     /// <summary>
     /// Whether the user is told why this record was not tried, and not that the secret is wrong for another one. That goes for the chosen
@@ -94,6 +100,8 @@ internal sealed class RecoveryFailure(Operation operation, AccountView seen, Acc
                 : new TooFewNodesException(threshold, failed.Good, outcomes)
         );
     }
+
+    private Obstacle TooLarge(HeldRecord record) => new(record, new TooLittleMemoryException(record.Header.Kdf.MemoryKib, seen.Outcomes));
 
     private Obstacle InDoubt(FailedAttempt failed) =>
         new(failed.Record, new TooFewNodesException(failed.Holders, failed.Good, OutcomesOf(failed)));

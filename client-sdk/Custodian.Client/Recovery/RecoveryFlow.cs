@@ -1,9 +1,6 @@
-using System.Collections.Immutable;
 using Custodian.Client.Accounts;
 using Custodian.Client.Operations;
-using Custodian.Client.Stretching;
 using Custodian.Client.Transport;
-using Custodian.Protocol;
 using WireState = Custodian.Protocol.Wire.RecordState;
 
 namespace Custodian.Client.Recovery;
@@ -22,6 +19,7 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query)
 
     private readonly List<FailedAttempt> _failed = [];
     private readonly List<OpenedRecord> _opened = [];
+    private readonly List<HeldRecord> _tooLarge = [];
     private AccountView _seen = query.View();
 
     /// <summary>Whether enough nodes evaluated the secret at some record: they have counted it as wrong.</summary>
@@ -38,16 +36,17 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query)
     {
         try
         {
-            await TryAllAsync(utf8, cancellation).ConfigureAwait(false);
+            await TryAllAsync(utf8, _seen.IsCredible, cancellation).ConfigureAwait(false);
 
-            // Before the secret is called wrong, nodes that could hold a record that nobody has shown get to speak.
+            // Before the secret is called wrong, or tried at a record that a few liars could have made up, nodes that could hold another
+            // record get to speak.
             if (!HasKey && query.View().CouldHideARecord())
             {
                 await query.CompleteAsync(cancellation).ConfigureAwait(false);
             }
 
             _seen = query.View();
-            await TryAllAsync(utf8, cancellation).ConfigureAwait(false);
+            await TryAllAsync(utf8, r => !HasKey || _seen.IsCredible(r), cancellation).ConfigureAwait(false);
         }
         catch (Exception cut) when (HasKey)
         {
@@ -83,7 +82,7 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query)
     {
         // After the most tries, the next recovery would leave the same records out. So they must not stop changes for ever.
         bool isFull = _failed.Count + _opened.Count >= MostAttempts;
-        IEnumerable<HeldRecord> left = isFull ? [] : now.ToTry.Where(r => r.CanBeTried && !IsTried(r));
+        IEnumerable<HeldRecord> left = isFull ? [] : now.ToTry.Where(IsLeft);
         return Failure(now).ExplainUntried(left, r => !IsKnownToHoldTheSame(r) && r.Header.Generation > opened.Generation == isNewer);
     }
 
@@ -103,8 +102,12 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query)
         return now => [.. RecordChoice.Shown(now.Nodes).Where(r => !MayBeRetired(now, r, sameKey, wasInEffect)).Select(r => r.Header)];
     }
 
-    internal static Task<SecretBytes> StretchAsync(SecretBytes utf8, StretchParameters kdf, CancellationToken cancellation) =>
-        Task.Run(() => UserSecret.Stretch(utf8, kdf, cancellation), cancellation);
+    internal static Task<SecretBytes> StretchAsync(
+        Operation operation,
+        SecretBytes utf8,
+        StretchParameters kdf,
+        CancellationToken cancellation
+    ) => Task.Run(() => operation.Core.Options.Stretch(utf8, kdf, cancellation), cancellation);
 
     private bool MayBeRetired(AccountView now, HeldRecord record, ImmutableArray<Header> sameKey, bool wasInEffect) =>
         _opened.Exists(o => o.Header.IsSameAs(record.Header))
@@ -128,28 +131,41 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query)
     private bool IsKnownToHoldTheSame(HeldRecord record) =>
         _opened.Exists(o => o.Payload?.SameKey.Contains(record.Header.RecordId) == true);
 
-    private RecoveryFailure Failure(AccountView now) => new(operation, _seen, now, [.. _failed]);
+    private RecoveryFailure Failure(AccountView now) => new(operation, _seen, now, [.. _failed], [.. _tooLarge]);
 
-    /// <summary>
-    /// Tries the records that were not tried yet. Once there is a key, a record does not count that fewer nodes show than the set's
-    /// threshold: they could have made it up.
-    /// </summary>
-    private async Task TryAllAsync(SecretBytes utf8, CancellationToken cancellation)
+    /// <summary>Tries those records that were not tried yet, and do not hold a key that is there already.</summary>
+    private async Task TryAllAsync(SecretBytes utf8, Func<HeldRecord, bool> isWorthIt, CancellationToken cancellation)
     {
-        foreach (HeldRecord record in _seen.ToTry.Where(r => r.CanBeTried && !IsTried(r)))
+        foreach (HeldRecord record in _seen.ToTry.Where(IsLeft))
         {
-            if (_failed.Count + _opened.Count < MostAttempts && (!HasKey || (_seen.IsCredible(record) && !IsKnownToHoldTheSame(record))))
+            if (_failed.Count + _opened.Count < MostAttempts && isWorthIt(record) && !IsKnownToHoldTheSame(record))
             {
-                await TryAsync(await StartAsync(record, utf8, cancellation).ConfigureAwait(false), cancellation).ConfigureAwait(false);
+                await TryAsync(record, utf8, cancellation).ConfigureAwait(false);
             }
         }
     }
 
-    private bool IsTried(HeldRecord record) =>
-        _failed.Exists(t => t.Record.IsSameAs(record)) || _opened.Exists(o => o.Header.IsSameAs(record.Header));
+    /// <summary>Whether the record takes an attempt and was not looked at yet.</summary>
+    private bool IsLeft(HeldRecord record) =>
+        record.CanBeTried
+        && !_failed.Exists(t => t.Record.IsSameAs(record))
+        && !_opened.Exists(o => o.Header.IsSameAs(record.Header))
+        && !_tooLarge.Exists(record.IsSameAs);
 
-    private async Task TryAsync(RecoveryAttempt attempt, CancellationToken cancellation)
+    private async Task TryAsync(HeldRecord record, SecretBytes utf8, CancellationToken cancellation)
     {
+        RecoveryAttempt attempt;
+        try
+        {
+            attempt = await StartAsync(record, utf8, cancellation).ConfigureAwait(false);
+        }
+        catch (OutOfMemoryException)
+        {
+            // A larger device may have made the record, or a thief. The secret may open another one.
+            _tooLarge.Add(record);
+            return;
+        }
+
         bool isOpen = false;
         try
         {
@@ -177,7 +193,7 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query)
     private async Task<RecoveryAttempt> StartAsync(HeldRecord record, SecretBytes utf8, CancellationToken cancellation)
     {
         _ = new StageProgress(operation.Progress, CustodyStage.Stretching);
-        using SecretBytes stretched = await StretchAsync(utf8, record.Header.Kdf, cancellation).ConfigureAwait(false);
+        using SecretBytes stretched = await StretchAsync(operation, utf8, record.Header.Kdf, cancellation).ConfigureAwait(false);
         return RecoveryAttempt.Start(operation, query.View().Find(record) ?? record, stretched);
     }
 }

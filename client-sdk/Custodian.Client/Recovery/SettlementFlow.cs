@@ -1,9 +1,7 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using Custodian.Client.Accounts;
 using Custodian.Client.Operations;
 using Custodian.Client.Transport;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
 using WireState = Custodian.Protocol.Wire.RecordState;
 
@@ -124,7 +122,7 @@ internal sealed class SettlementFlow
     {
         if (answer.Sequence is { } sequence)
         {
-            int ended = _operation.Core.OwnAttempts.Ended(Header.RecordId, answer.Node);
+            int ended = _operation.Core.Ledger.Ended(Header.RecordId, answer.Node);
             Reply<ConfirmResponse> reply = await _operation
                 .ConfirmAsync(answer.Node, Header, _attempt.Keys!.Confirm, answer.Attempt, sequence, Closing)
                 .ConfigureAwait(false);
@@ -147,7 +145,7 @@ internal sealed class SettlementFlow
         }
 
         _confirmed[node] = response.State;
-        _operation.Core.OwnAttempts.Clear(Header.RecordId, node, ended);
+        _operation.Core.Ledger.Clear(Header.RecordId, node, ended);
         return NodeOutcome.Answered;
     }
 

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using Custodian.Protocol;
-
 namespace Custodian.Client;
 
 /// <summary>The records that the nodes hold for a user.</summary>

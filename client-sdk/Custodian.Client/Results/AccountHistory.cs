@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using Custodian.Protocol;
-
 namespace Custodian.Client;
 
 /// <summary>The kinds of events in a user's history.</summary>

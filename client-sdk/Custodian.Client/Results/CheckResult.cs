@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using Custodian.Protocol;
-
 namespace Custodian.Client;
 
 /// <summary>The user still knows the secret.</summary>
@@ -8,6 +5,12 @@ public sealed record CheckResult
 {
     /// <summary>The record that the secret opened.</summary>
     public required RecordSummary Record { get; init; }
+
+    /// <summary>
+    /// SHA-256 of the private key that the nodes keep. Compare it with the key of this device: after a change elsewhere, it may be another
+    /// one.
+    /// </summary>
+    public ReadOnlyMemory<byte> PrivateKeySha256 { get; init; }
 
     /// <summary>The records of other keys that the same secret opens: see <see cref="RecoverResult.OtherKeys"/>.</summary>
     public ImmutableArray<RecordSummary> OtherKeys { get; init; } = [];
@@ -17,6 +20,9 @@ public sealed record CheckResult
 
     /// <summary>See <see cref="RecoverResult.HasFormerRecord"/>.</summary>
     public bool HasFormerRecord { get; init; }
+
+    /// <summary>See <see cref="RecoverResult.HasNewerKey"/>.</summary>
+    public bool HasNewerKey { get; init; }
 
     /// <summary>See <see cref="RecoverResult.HasUnreadableRecord"/>.</summary>
     public bool HasUnreadableRecord { get; init; }

@@ -1,5 +1,3 @@
-using Custodian.Protocol;
-
 namespace Custodian.Client;
 
 /// <summary>The stage of an operation.</summary>

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using Custodian.Protocol;
-
 namespace Custodian.Client;
 
 /// <summary>The result of a deletion.</summary>

@@ -1,5 +1,3 @@
-using Custodian.Protocol;
-
 namespace Custodian.Client;
 
 /// <summary>The owner key of a record that is about to take effect: see <see cref="CustodianClientOptions.KeepOwnerKey"/>.</summary>

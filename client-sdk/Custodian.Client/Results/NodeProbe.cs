@@ -1,5 +1,3 @@
-using Custodian.Protocol;
-
 namespace Custodian.Client;
 
 /// <summary>A node's answer to somebody without a token: see <see cref="CustodianSet.ProbeAsync"/>.</summary>

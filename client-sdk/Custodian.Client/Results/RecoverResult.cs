@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using Custodian.Client.Enrolment;
 using Custodian.Client.Recovery;
-using Custodian.Protocol;
 
 namespace Custodian.Client;
 
@@ -71,9 +69,10 @@ public sealed class RecoverResult : IDisposable
     public required bool IsOlderRecord { get; init; }
 
     /// <summary>
-    /// Why the secret could not be tried at a newer record: <see cref="LockedException"/> if a delay runs there, else
-    /// <see cref="TooFewNodesException"/> or <see cref="TokenRejectedException"/>. Null if there is no such record. The newer record may
-    /// open with the same secret and hold a newer key. Change nothing now, and recover again when it can be tried.
+    /// Why the secret could not be tried at a newer record: <see cref="LockedException"/> if a delay runs there, else <see
+    /// cref="TooFewNodesException"/>, <see cref="TokenRejectedException"/> or <see cref="TooLittleMemoryException"/>. Null if there is no
+    /// such record. The newer record may open with the same secret and hold a newer key. Change nothing now, and recover again when it can
+    /// be tried.
     /// </summary>
     public required CustodyException? NewerRecordError { get; init; }
 
@@ -83,6 +82,16 @@ public sealed class RecoverResult : IDisposable
     /// former secret first: the next recovery or change with this one may remove that record.
     /// </summary>
     public bool HasFormerRecord { get; init; }
+
+    /// <summary>
+    /// Whether the nodes also keep a newer record, which has another secret and may hold a newer key. Nearly always false. A change of key
+    /// and secret was interrupted. Keep <see cref="PrivateKey"/>, and find out whether it opens the user's data. If it does, pass it to
+    /// <c>ReplaceAsync</c> with this result: that removes the newer record. If not, recover with the newer secret, which may remove this
+    /// key. Until then, <c>ChangeSecretAsync</c> and <c>RenewAsync</c> of <see cref="CustodianClient"/> throw <see
+    /// cref="SeveralKeysException"/>.
+    /// <para>Always false if version 1.0 made the newer record.</para>
+    /// </summary>
+    public bool HasNewerKey { get; init; }
 
     /// <summary>
     /// Whether the secret also opens a record that this version of the SDK cannot read. Nearly always false. A later version may have made

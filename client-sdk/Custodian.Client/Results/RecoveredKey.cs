@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using Custodian.Client.Recovery;
-using Custodian.Protocol;
 
 namespace Custodian.Client;
 

@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using Custodian.Protocol;
-
 namespace Custodian.Client;
 
 /// <summary>The result of the steps that follow a recovery, such as giving the attempts back (protocol.md section 14).</summary>

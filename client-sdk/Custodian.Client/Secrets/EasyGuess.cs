@@ -31,7 +31,6 @@ internal static class EasyGuess
     private static readonly Lazy<FrozenSet<string>> CommonSecrets = new(LoadCommon);
 
     /// <summary>Why the secret is easy to guess; <see cref="SecretProblem.None"/> if it is not known to be.</summary>
-    /// <param name="utf8">The normalised secret.</param>
     internal static SecretProblem Find(SecretBytes utf8)
     {
         char[] room = GC.AllocateArray<char>(utf8.Length, pinned: true);

@@ -27,12 +27,17 @@ internal static class NewSecret
     /// <summary>The text without U+FEFF at its start, which editors write before a text and nobody types.</summary>
     internal static ReadOnlySpan<char> WithoutMark(ReadOnlySpan<char> text) => text.TrimStart(ByteOrderMark);
 
-    /// <summary>At which end the text has a blank: <c>start</c> or <c>end</c>; null for neither.</summary>
+    /// <summary>Finds blanks at the <c>start</c>, the <c>end</c>, or the <c>start and end</c> of a text; null if there are none.</summary>
     internal static string? EndWithBlank(ReadOnlySpan<char> text) =>
-        text.IsEmpty ? null
-        : char.IsWhiteSpace(text[^1]) ? "end"
-        : char.IsWhiteSpace(text[0]) ? "start"
-        : null;
+        text.IsEmpty
+            ? null
+            : (char.IsWhiteSpace(text[0]), char.IsWhiteSpace(text[^1])) switch
+            {
+                (true, true) => "start and end",
+                (true, false) => "start",
+                (false, true) => "end",
+                _ => null,
+            };
 
     private static UnsupportedSecretException? Weakness(ReadOnlySpan<char> text, SecretBytes utf8) =>
         HiddenCharacter.Find(text) is { } hidden

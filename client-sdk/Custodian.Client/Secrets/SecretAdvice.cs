@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Custodian.Client.Secrets;
 
 namespace Custodian.Client;
@@ -20,7 +19,7 @@ public static class SecretAdvice
     }
 
     /// <summary>
-    /// Hints for the message after a wrong secret, such as a blank at its end. Empty if there are none.
+    /// Hints for the message after a wrong secret, such as a blank at its end or Caps Lock. Empty if there are none.
     /// </summary>
     /// <param name="secret">The secret that was wrong. U+FEFF at its start does not count.</param>
     /// <returns>Sentences without capital and full stop. They tell which kinds of signs the secret has, so do not log them.</returns>
@@ -36,6 +35,11 @@ public static class SecretAdvice
         if (NewSecret.EndWithBlank(text) is { } end)
         {
             remarks.Add($"what you gave has a blank at the {end}: try it without");
+        }
+
+        if (WrongKeys.Find(text) is { } keys)
+        {
+            remarks.Add($"what you gave {keys}");
         }
 
         foreach (LikeCharacters like in LikeCharacters.All)

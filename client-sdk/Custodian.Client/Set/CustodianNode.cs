@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using System.Security.Cryptography.X509Certificates;
-using Custodian.Protocol;
 
 namespace Custodian.Client;
 

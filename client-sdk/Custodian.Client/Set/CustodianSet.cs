@@ -1,7 +1,5 @@
-using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using Custodian.Client.Set;
-using Custodian.Protocol;
 using Custodian.Protocol.Sets;
 
 namespace Custodian.Client;
@@ -163,9 +161,9 @@ public sealed class CustodianSet
     }
 
     /// <summary>
-    /// Whether a person must type the fingerprint again before a new version of a set is used: threshold nodes are new or have another
-    /// address, pin or root certificate, or a threshold or the issuer of the tokens is another one. So many false nodes could guess the
-    /// secret of a new enrolment.
+    /// Whether a person must type the fingerprint again before a new version of a set is used: fewer than threshold nodes are left with the
+    /// same address, pins and root certificates, or the set's name, a threshold or the issuer of the tokens is another one. False nodes
+    /// could then guess the secret of a new enrolment, or refuse to give the key back.
     /// </summary>
     /// <param name="confirmed">The set whose fingerprint was typed last. Versions that were taken since do not count.</param>
     /// <param name="confirmedLogin">Its login; null if it had none.</param>
@@ -199,7 +197,7 @@ public sealed class CustodianSet
         ];
 
     /// <summary>The set under the name at which its users start over; null if it has none.</summary>
-    internal CustodianSet? Restart(int number) => Id.Restart(number) is { } name ? new CustodianSet(this, name) : null;
+    internal CustodianSet? StartOver(int number) => Id.StartOver(number) is { } name ? new CustodianSet(this, name) : null;
 
     private static CustodianSet Build(SetDraft draft, List<SetFault> mistakes)
     {

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Custodian.Client;
 
 /// <summary>A set that cannot be used, with everything that is wrong with it at once.</summary>

@@ -2,7 +2,6 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Custodian.Client.Transport;
-using Custodian.Protocol;
 
 namespace Custodian.Client.Set;
 
@@ -15,7 +14,7 @@ internal static class NodeProbing
     {
         NodeProbe probe = new(node.Id, NodeOutcome.Unanswered);
         NodeDialer dialer = new(node, DeviceNetwork.OfSystem, options.TimeProvider, shown: certificate => probe = With(probe, certificate));
-        using HttpClient http = new(NodeHandler.Create(end => new ValueTask<Stream>(dialer.ConnectAsync(end)), options.ConnectTimeout))
+        using HttpClient http = new(NodeHandler.Create(dialer, options.ConnectTimeout))
         {
             Timeout = options.AttemptTimeout,
             MaxResponseContentBufferSize = LongestAnswer,

@@ -4,8 +4,8 @@ namespace Custodian.Client.Set;
 internal static class SetChange
 {
     /// <summary>
-    /// Whether the nodes that differ from the confirmed set could guess the secret of a new enrolment, or whether the rules or the login
-    /// changed that protect it.
+    /// Whether the nodes that differ from the confirmed set could guess the secret of a new enrolment or refuse its recovery, or whether the
+    /// rules or the login changed that protect it.
     /// </summary>
     internal static bool NeedsConfirmation(
         CustodianSet confirmed,
@@ -13,13 +13,17 @@ internal static class SetChange
         CustodianSet set,
         CustodianLogin? login
     ) =>
-        set.Threshold != confirmed.Threshold
+        // Under another name, every user has another account. There, a thief of the login may have enrolled a guess.
+        set.Id != confirmed.Id
+        || set.Threshold != confirmed.Threshold
         || set.MinThreshold != confirmed.MinThreshold
         || login?.Issuer != confirmedLogin?.Issuer
         || login?.SubjectClaim != confirmedLogin?.SubjectClaim
-        || AreNew(set.Participants, confirmed.Participants, set.Threshold)
+        // Confirmed nodes may also have been removed or retired. The others alone must be able to recover a new key. As the threshold is a
+        // majority, there are fewer than threshold new nodes then, and these cannot guess the secret.
+        || set.Participants.Count(node => IsAmong(confirmed.Participants, node)) < set.Threshold
         // Retired nodes get no new shares, but they are asked about a user and get tokens for that.
-        || AreNew(set.Nodes, confirmed.Nodes, set.Threshold)
+        || set.Nodes.Count(node => !IsAmong(confirmed.Nodes, node)) >= set.Threshold
         || (login is not null && set.Nodes.Any(node => GetsOtherTokens(node, login.Nodes[node.Id], confirmedLogin!)));
 
     /// <summary>Whether a node would get tokens that are for another node, or that allow more than custody.</summary>
@@ -27,8 +31,7 @@ internal static class SetChange
         confirmed.Nodes.Any(known => known.Key != node.Id && known.Value.Audience == login.Audience)
         || confirmed.Nodes.Values.All(known => known.Scope != login.Scope);
 
-    private static bool AreNew(IEnumerable<CustodianNode> nodes, IReadOnlyCollection<CustodianNode> confirmed, int count) =>
-        nodes.Count(node => !confirmed.Any(known => IsSame(known, node))) >= count;
+    private static bool IsAmong(IEnumerable<CustodianNode> confirmed, CustodianNode node) => confirmed.Any(known => IsSame(known, node));
 
     private static bool IsSame(CustodianNode known, CustodianNode node) =>
         known.Id == node.Id

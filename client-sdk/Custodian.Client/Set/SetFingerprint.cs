@@ -1,6 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
-using Custodian.Protocol;
 
 namespace Custodian.Client.Set;
 

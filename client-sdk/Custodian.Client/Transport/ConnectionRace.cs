@@ -64,7 +64,7 @@ internal static class ConnectionRace
     }
 
     /// <summary>Closes a connection that nobody will use, once it stands.</summary>
-    internal static void DisposeLate(Task<Stream?> connecting) =>
+    private static void DisposeLate(Task<Stream?> connecting) =>
         connecting.ContinueWith(
             late => (late.IsCompletedSuccessfully ? late.Result : null)?.Dispose(),
             CancellationToken.None,

@@ -1,6 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
 using Custodian.Client.Access;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
 using Grpc.Core;
 using Grpc.Net.Client;
@@ -15,7 +14,6 @@ internal sealed class NodeConnection : IDisposable
     /// <summary>More than the largest answer: Describe of 16 tombstones and every live record a node can hold, or one envelope.</summary>
     private const int MaxAnswerSize = 512 * 1024;
 
-    private readonly ConnectionRenewal _connections;
     private readonly GrpcChannel _channel;
     private readonly ResiliencePipeline _pipeline;
     private readonly ILogger _log;
@@ -25,18 +23,8 @@ internal sealed class NodeConnection : IDisposable
         Node = node;
         _log = log;
         NodeDialer dialer = new(node, network ?? DeviceNetwork.OfSystem, options.TimeProvider);
-        _connections = new ConnectionRenewal(dialer.ConnectAsync, options.TimeProvider);
         _pipeline = NodePipeline.Create(options);
-        _channel = GrpcChannel.ForAddress(
-            node.Address,
-            new GrpcChannelOptions
-            {
-                HttpHandler = NodeHandler.Create(_connections.TakeAsync, options.ConnectTimeout),
-                DisposeHttpClient = true,
-                MaxReceiveMessageSize = MaxAnswerSize,
-                MaxRetryAttempts = 1,
-            }
-        );
+        _channel = NodeHandler.OpenChannel(node.Address, dialer, options.ConnectTimeout, MaxAnswerSize);
         Stub = new Custody.CustodyClient(_channel);
     }
 
@@ -74,7 +62,6 @@ internal sealed class NodeConnection : IDisposable
                     cancellation
                 )
                 .ConfigureAwait(false);
-            _connections.Served();
             return Reply<T>.Of(answer);
         }
         catch (NoTokenException failure)
@@ -96,11 +83,7 @@ internal sealed class NodeConnection : IDisposable
         }
     }
 
-    public void Dispose()
-    {
-        _channel.Dispose();
-        _connections.Dispose();
-    }
+    public void Dispose() => _channel.Dispose();
 
     private async ValueTask<T> AttemptAsync<T>(
         Func<Custody.CustodyClient, CallOptions, AsyncUnaryCall<T>> call,

@@ -1,6 +1,5 @@
 using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
-using Custodian.Protocol;
 using Custodian.Protocol.Sets;
 
 namespace Custodian.Client.Transport;

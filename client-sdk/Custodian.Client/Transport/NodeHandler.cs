@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Grpc.Net.Client;
 
 namespace Custodian.Client.Transport;
 
@@ -7,17 +8,33 @@ namespace Custodian.Client.Transport;
 /// </summary>
 internal static class NodeHandler
 {
+    // A connection gets new calls for so long. So they go where the node's name points now.
+    private static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(5);
+
     private static readonly TimeSpan PingAfter = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan PingTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan IdleTimeout = TimeSpan.FromMinutes(2);
 
-    /// <param name="connect">Gives a connection, encrypted and checked.</param>
-    /// <param name="connectTimeout">How long that may take.</param>
-    internal static SocketsHttpHandler Create(Func<CancellationToken, ValueTask<Stream>> connect, TimeSpan connectTimeout) =>
+    /// <summary>
+    /// The gRPC side. It resends nothing by itself, and refuses answers of more than <paramref name="maxAnswerSize"/> bytes.
+    /// </summary>
+    internal static GrpcChannel OpenChannel(Uri address, NodeDialer dialer, TimeSpan connectTimeout, int maxAnswerSize) =>
+        GrpcChannel.ForAddress(
+            address,
+            new GrpcChannelOptions
+            {
+                HttpHandler = Create(dialer, connectTimeout),
+                DisposeHttpClient = true,
+                MaxReceiveMessageSize = maxAnswerSize,
+                MaxRetryAttempts = 1,
+            }
+        );
+
+    internal static SocketsHttpHandler Create(NodeDialer dialer, TimeSpan connectTimeout) =>
         new()
         {
             ConnectTimeout = connectTimeout,
-            PooledConnectionLifetime = ConnectionRenewal.Lifetime,
+            PooledConnectionLifetime = Lifetime,
             PooledConnectionIdleTimeout = IdleTimeout,
             KeepAlivePingDelay = PingAfter,
             KeepAlivePingTimeout = PingTimeout,
@@ -30,6 +47,6 @@ internal static class NodeHandler
             // The callback knows about proxies. It also keeps gRPC's channel from connecting by itself: that refuses calls for seconds
             // after a failed connection instead of trying again.
             UseProxy = false,
-            ConnectCallback = (_, cancellation) => connect(cancellation),
+            ConnectCallback = (_, cancellation) => new ValueTask<Stream>(dialer.ConnectAsync(cancellation)),
         };
 }

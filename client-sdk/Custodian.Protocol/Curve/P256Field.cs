@@ -22,22 +22,16 @@ internal readonly struct P256Field : IModulus
         0x00, 0x00, 0x00, 0x00, 0x3f, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff,
     ];
 
-    /// <inheritdoc/>
     public static ulong N0 => 0xffffffffffffffff;
 
-    /// <inheritdoc/>
     public static ulong N1 => 0x00000000ffffffff;
 
-    /// <inheritdoc/>
     public static ulong N2 => 0;
 
-    /// <inheritdoc/>
     public static ulong N3 => 0xffffffff00000001;
 
-    /// <inheritdoc/>
     public static ulong NegatedInverse => 1;
 
-    /// <inheritdoc/>
     public static (ulong L0, ulong L1, ulong L2, ulong L3) RadixSquared =>
         (0x0000000000000003, 0xfffffffbffffffff, 0xfffffffffffffffe, 0x00000004fffffffd);
 

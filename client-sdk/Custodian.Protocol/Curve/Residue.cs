@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using System.Runtime.InteropServices;
-using System.Security.Cryptography;
 
 namespace Custodian.Protocol;
 
@@ -13,7 +12,6 @@ namespace Custodian.Protocol;
 /// take something public, an exponent or a length, say so.
 /// </para>
 /// </summary>
-/// <typeparam name="TModulus">The modulus n.</typeparam>
 internal readonly partial struct Residue<TModulus>
     where TModulus : struct, IModulus
 {

@@ -1,13 +1,11 @@
-using System.Collections.Immutable;
-using System.Diagnostics.CodeAnalysis;
-using System.Security.Cryptography;
+using Google.Protobuf;
 
 namespace Custodian.Protocol;
 
 /// <summary>
 /// The content of an envelope (protocol.md section 12, <c>SecretPayload</c>): the user's private key, its type and label, and former owner
-/// keys. The generated message is not used, because its byte strings are unpinned and never zeroed. Pinned, and zeroed on dispose, the
-/// former owner keys included.
+/// keys. The generated message does not read it, because its byte strings would be unpinned and never zeroed. Pinned, and zeroed on
+/// dispose, the former owner keys included.
 /// </summary>
 internal sealed class EnvelopePayload : IDisposable
 {
@@ -88,7 +86,19 @@ internal sealed class EnvelopePayload : IDisposable
             throw new ArgumentException($"a payload holds at most {Limits.MaxFormerOwners} former owners");
         }
 
-        return PayloadWriter.Write(this);
+        // The generated message would replace unpaired surrogates.
+        _ = StrictUtf8.Encoding.GetByteCount(ContentType) + StrictUtf8.Encoding.GetByteCount(Label);
+        Wire.SecretPayload message = new()
+        {
+            Secret = UnsafeByteOperations.UnsafeWrap(_secret),
+            ContentType = ContentType,
+            Label = Label,
+            FormerOwners = { FormerOwners.Select(former => former.ToMessage()) },
+            SameKey = { SameKey.Select(record => ByteString.CopyFrom(record.ToArray())) },
+        };
+        byte[] bytes = Pinned.Bytes(message.CalculateSize());
+        message.WriteTo(bytes.AsSpan());
+        return bytes;
     }
 
     /// <summary>Zeroes the secret and the former owner keys.</summary>

@@ -1,4 +1,4 @@
-using System.Security.Cryptography;
+using Google.Protobuf;
 
 namespace Custodian.Protocol;
 
@@ -27,6 +27,10 @@ internal sealed class FormerOwnerKey : IDisposable
 
     /// <summary>The private scalar, 32 bytes; zeros after dispose.</summary>
     internal ReadOnlySpan<byte> PrivateKey => _privateKey;
+
+    /// <summary>The message of section 12. It refers to the key, and does not copy it.</summary>
+    internal Wire.FormerOwner ToMessage() =>
+        new() { RecordId = ByteString.CopyFrom(Record.ToArray()), OwnerPrivateKey = UnsafeByteOperations.UnsafeWrap(_privateKey) };
 
     /// <summary>Zeroes the key.</summary>
     public void Dispose() => CryptographicOperations.ZeroMemory(_privateKey);

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Diagnostics.CodeAnalysis;
 using System.Text;
 
 namespace Custodian.Protocol.Log;
@@ -7,8 +5,10 @@ namespace Custodian.Protocol.Log;
 /// <summary>One entry of a log and its place.</summary>
 internal sealed record PlacedEntry(ulong Index, ReadOnlyMemory<byte> Bytes);
 
-/// <summary>A node's answer about one account: the entries, and the proof that they are in its log and complete.</summary>
-/// <param name="Node">The node.</param>
+/// <summary>
+/// The answer of a node or a vault about one account: the entries, and the proof that they are in its log and complete.
+/// </summary>
+/// <param name="Node">The node or the vault.</param>
 /// <param name="Account">The account.</param>
 /// <param name="Entries">The entries, newest first.</param>
 /// <param name="Proof">Shows that the newest entry is in the checkpoint.</param>
@@ -36,27 +36,37 @@ internal sealed record AccountLog(
         [NotNullWhen(false)] out string? fault
     )
     {
-        entries = null;
+        ImmutableArray<AuditEntry>? read = ReadEntries();
+        fault = read is not { } known
+            ? "an entry is not one of this account"
+            : FaultOf(known.IsEmpty ? [] : known[0].AccountRow.Span, keys)
+                ?? (IsLinked(known) ? null : "an entry is missing or was exchanged");
+        entries = fault is null ? read : null;
+        return fault is null;
+    }
+
+    /// <summary>
+    /// Checks the signed checkpoint, that the log contains the newest entry, and the server's statement that there is no newer one. Does
+    /// not read the entries. Null if all is in order.
+    /// </summary>
+    /// <param name="row">The account's name in its entries; empty if there are none.</param>
+    /// <param name="keys">See <see cref="TryRead"/>.</param>
+    internal string? FaultOf(ReadOnlySpan<byte> row, IReadOnlyCollection<NoteKey> keys)
+    {
         if (
             !SignedNote.TryParse(Encoding.UTF8.GetBytes(Checkpoint), out SignedNote? note)
             || !Log.Checkpoint.TryParse(note.Text, out Checkpoint? log)
         )
         {
-            fault = "its checkpoint cannot be read";
-            return false;
+            return "its checkpoint cannot be read";
         }
 
-        ImmutableArray<AuditEntry>? read = ReadEntries();
-        fault =
-            !log.Origin.StartsWith($"{Node}/log/", StringComparison.Ordinal) ? "its checkpoint is of another log"
+        return !log.Origin.StartsWith($"{Node}/log/", StringComparison.Ordinal) ? "its checkpoint is of another log"
             : keys.Count > 0 && !keys.Any(key => key.Type == NoteKeyType.Ecdsa && key.HasSigned(note))
-                ? "its checkpoint is not signed by its HSM"
-            : read is not { } known ? "an entry is not one of this account"
-            : FaultOf(known, log) is { } wrong ? wrong
-            : keys.Count > 0 && !IsStated(known, note.Text, keys) ? "it does not sign that these are all entries"
+                ? "its checkpoint is not signed by its key"
+            : !IsIncluded(log) ? "its newest entry is not in its log"
+            : keys.Count > 0 && !IsStated(row, note.Text, keys) ? "it does not sign that these are all entries"
             : null;
-        entries = fault is null ? read : null;
-        return fault is null;
     }
 
     /// <summary>Whether the entries prove that none is missing between them.</summary>
@@ -85,22 +95,16 @@ internal sealed record AccountLog(
         entry.Event.Kind != AuditKind.LogContinued
         && (entries.Count == 0 || entries[0].AccountRow.Span.SequenceEqual(entry.AccountRow.Span));
 
-    private string? FaultOf(ImmutableArray<AuditEntry> entries, Checkpoint log)
+    private bool IsIncluded(Checkpoint log) =>
+        Entries.IsEmpty
+        || (
+            Entries[0].Index < (ulong)log.Size
+            && LogTree.IsIncluded(LogTree.Leaf(Entries[0].Bytes.Span), (long)Entries[0].Index, log.Size, Proof, log.Root.Span)
+        );
+
+    /// <summary>Whether each entry names the one after it in the list as the account's former one.</summary>
+    private bool IsLinked(ImmutableArray<AuditEntry> entries)
     {
-        if (entries.IsEmpty)
-        {
-            return null;
-        }
-
-        PlacedEntry newest = Entries[0];
-        if (
-            newest.Index >= (ulong)log.Size
-            || !LogTree.IsIncluded(LogTree.Leaf(newest.Bytes.Span), (long)newest.Index, log.Size, Proof, log.Root.Span)
-        )
-        {
-            return "its newest entry is not in its log";
-        }
-
         for (int i = 0; i + 1 < entries.Length; i++)
         {
             PlacedEntry before = Entries[i + 1];
@@ -111,22 +115,19 @@ internal sealed record AccountLog(
                     && links.Previous - 1 == before.Index
                     && links.PreviousLeaf.Span.SequenceEqual(LogTree.Leaf(before.Bytes.Span))
                 : entries[i + 1].Links is null;
-            bool follows = before.Index < Entries[i].Index && isLinked;
-            if (!follows)
+            if (!isLinked || before.Index >= Entries[i].Index)
             {
-                return "an entry is missing or was exchanged";
+                return false;
             }
         }
 
-        return null;
+        return true;
     }
 
-    private bool IsStated(ImmutableArray<AuditEntry> entries, string checkpoint, IReadOnlyCollection<NoteKey> keys)
+    private bool IsStated(ReadOnlySpan<byte> row, string checkpoint, IReadOnlyCollection<NoteKey> keys)
     {
-        // An account without entries has no row that the client could know.
-        ReadOnlySpan<byte> row = entries.IsEmpty ? [] : entries[0].AccountRow.Span;
-        byte[] leaf = entries.IsEmpty ? [] : LogTree.Leaf(Entries[0].Bytes.Span);
-        byte[] message = HistoryStatement.Message(Node, Account, row, checkpoint, entries.IsEmpty ? 0 : Entries[0].Index + 1, leaf);
+        byte[] leaf = Entries.IsEmpty ? [] : LogTree.Leaf(Entries[0].Bytes.Span);
+        byte[] message = HistoryStatement.Message(Node, Account, row, checkpoint, Entries.IsEmpty ? 0 : Entries[0].Index + 1, leaf);
         return keys.Any(key => key.HasSignedMessage(message, Statement.Span));
     }
 }

@@ -1,6 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
-using System.Security.Cryptography;
-
 namespace Custodian.Protocol.Log;
 
 /// <summary>The fields since version 2: the call that caused an entry, and the entry of the same account before it.</summary>

@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 
 namespace Custodian.Protocol.Log;
@@ -22,17 +21,15 @@ internal sealed record Checkpoint(string Origin, long Size, ReadOnlyMemory<byte>
             return false;
         }
 
-        Span<byte> hash = stackalloc byte[LogTree.HashSize + 1];
         if (
             !long.TryParse(size, NumberStyles.None, CultureInfo.InvariantCulture, out long entries)
-            || !Convert.TryFromBase64String(root, hash, out int length)
-            || length != LogTree.HashSize
+            || StrictBase64.Decode(root) is not { Length: LogTree.HashSize } hash
         )
         {
             return false;
         }
 
-        var read = new Checkpoint(origin, entries, hash[..LogTree.HashSize].ToArray());
+        var read = new Checkpoint(origin, entries, hash);
         checkpoint = read.Text == text ? read : null;
         return checkpoint is not null;
     }

@@ -29,6 +29,5 @@ internal readonly record struct LogOrigin(NodeId Node, long Epoch)
         return read.ToString() == origin ? read : null;
     }
 
-    /// <inheritdoc/>
     public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{KeyName(Node)}/{Epoch}");
 }

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Custodian.Protocol.Log;
 
 /// <summary>The hash of a whole subtree: <c>2^level</c> leaves from <c>index * 2^level</c> on.</summary>

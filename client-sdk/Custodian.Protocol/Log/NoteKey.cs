@@ -1,8 +1,6 @@
 using System.Buffers.Binary;
-using System.Diagnostics.CodeAnalysis;
 using System.Formats.Asn1;
 using System.Globalization;
-using System.Security.Cryptography;
 using System.Text;
 using Org.BouncyCastle.Math.EC.Rfc8032;
 
@@ -65,10 +63,9 @@ internal sealed class NoteKey
             return false;
         }
 
-        byte[] bytes = new byte[encoded.Length];
-        if (Convert.TryFromBase64String(encoded, bytes, out int length) && length > 1)
+        if (StrictBase64.Decode(encoded) is { } bytes)
         {
-            NoteKey? read = Create(name, (NoteKeyType)bytes[0], bytes.AsSpan(1, length - 1));
+            NoteKey? read = Create(name, (NoteKeyType)bytes[0], bytes.AsSpan(1));
             key = read?.IdText == id ? read : null;
         }
 

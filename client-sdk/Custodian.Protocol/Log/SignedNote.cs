@@ -1,6 +1,4 @@
 using System.Buffers.Binary;
-using System.Collections.Immutable;
-using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Text;
 
@@ -33,12 +31,8 @@ internal sealed record NoteSignature(string Name, uint KeyId, ReadOnlyMemory<byt
             return null;
         }
 
-        byte[] bytes = new byte[value.Length];
-        return
-            Convert.TryFromBase64String(value, bytes, out int length)
-            && length > sizeof(uint)
-            && Convert.ToBase64String(bytes, 0, length) == value
-            ? new NoteSignature(name, BinaryPrimitives.ReadUInt32BigEndian(bytes), bytes.AsMemory(sizeof(uint), length - sizeof(uint)))
+        return StrictBase64.Decode(value) is { Length: > sizeof(uint) } bytes
+            ? new NoteSignature(name, BinaryPrimitives.ReadUInt32BigEndian(bytes), bytes.AsMemory(sizeof(uint)))
             : null;
     }
 }

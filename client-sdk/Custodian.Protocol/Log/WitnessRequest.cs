@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Text;
 
@@ -76,10 +74,5 @@ internal sealed record WitnessRequest(long Old, ImmutableArray<byte[]> Proof, Si
             ? size
             : null;
 
-    private static byte[]? Hash(string line)
-    {
-        byte[] hash = new byte[LogTree.HashSize];
-        bool isHash = line.Length == 44 && Convert.TryFromBase64String(line, hash, out int length) && length == LogTree.HashSize;
-        return isHash && Convert.ToBase64String(hash) == line ? hash : null;
-    }
+    private static byte[]? Hash(string line) => StrictBase64.Decode(line) is { Length: LogTree.HashSize } hash ? hash : null;
 }

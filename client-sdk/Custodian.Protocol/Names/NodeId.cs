@@ -1,5 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
-
 namespace Custodian.Protocol;
 
 /// <summary>The name of one custodian node (protocol.md section 3): one custodian in one region with its own HSM.</summary>

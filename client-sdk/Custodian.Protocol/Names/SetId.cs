@@ -1,14 +1,12 @@
-using System.Diagnostics.CodeAnalysis;
-
 namespace Custodian.Protocol;
 
 /// <summary>The name of a set of nodes (protocol.md section 3): the nodes over which a user's records are split.</summary>
 public readonly record struct SetId : IComparable<SetId>
 {
     /// <summary>How often a user can start over.</summary>
-    internal const int MaxRestarts = 9;
+    internal const int MaxStartOvers = 9;
 
-    private const string RestartSuffix = ".again-";
+    private const string StartOverSuffix = ".again-";
 
     private readonly string? _value;
 
@@ -18,17 +16,17 @@ public readonly record struct SetId : IComparable<SetId>
     public string Value => _value ?? "";
 
     /// <summary>The set whose users start over under this name; null if the name is of a set itself. Never a suffix on a suffix.</summary>
-    internal SetId? RestartOf
+    internal SetId? StartOverOf
     {
         get
         {
-            int length = Value.Length - RestartSuffix.Length - 1;
+            int length = Value.Length - StartOverSuffix.Length - 1;
             return
                 length > 0
-                && Value.AsSpan(length).StartsWith(RestartSuffix, StringComparison.Ordinal)
+                && Value.AsSpan(length).StartsWith(StartOverSuffix, StringComparison.Ordinal)
                 && Value[^1] is >= '1' and <= '9'
                 && TryParse(Value[..length], out SetId original)
-                && original.RestartOf is null
+                && original.StartOverOf is null
                 ? original
                 : null;
         }
@@ -52,11 +50,11 @@ public readonly record struct SetId : IComparable<SetId>
     /// characters.
     /// </summary>
     /// <param name="number">Which time it is, 1..9.</param>
-    internal SetId? Restart(int number) =>
-        RestartOf is null && TryParse($"{Value}{RestartSuffix}{number}", out SetId name) && name.RestartOf == this ? name : null;
+    internal SetId? StartOver(int number) =>
+        StartOverOf is null && TryParse($"{Value}{StartOverSuffix}{number}", out SetId name) && name.StartOverOf == this ? name : null;
 
     /// <summary>Whether a node that is configured to serve these sets serves this one.</summary>
-    internal bool IsServedWith(IEnumerable<SetId> sets) => sets.Contains(this) || (RestartOf is { } original && sets.Contains(original));
+    internal bool IsServedWith(IEnumerable<SetId> sets) => sets.Contains(this) || (StartOverOf is { } original && sets.Contains(original));
 
     /// <inheritdoc/>
     public int CompareTo(SetId other) => string.CompareOrdinal(Value, other.Value);

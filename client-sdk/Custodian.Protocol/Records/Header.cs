@@ -1,6 +1,3 @@
-using System.Collections.Immutable;
-using System.Diagnostics.CodeAnalysis;
-using System.Security.Cryptography;
 using Custodian.Protocol.Wire;
 using Google.Protobuf;
 

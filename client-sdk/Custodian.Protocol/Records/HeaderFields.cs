@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Custodian.Protocol.Wire;
 using Google.Protobuf;
 
@@ -34,19 +33,19 @@ internal sealed record HeaderFields
     internal required StretchParameters Kdf { get; init; }
 
     /// <summary>The commitment to the recovery key (section 7), 32 bytes.</summary>
-    internal required ReadOnlyMemory<byte> Commitment { get; init; }
+    internal ReadOnlyMemory<byte> Commitment { get; init; }
 
     /// <summary>The owner key (section 7), SEC1 compressed, 33 bytes.</summary>
-    internal required ReadOnlyMemory<byte> OwnerPublicKey { get; init; }
+    internal ReadOnlyMemory<byte> OwnerPublicKey { get; init; }
 
     /// <summary>The confirm key (section 7), SEC1 compressed, 33 bytes.</summary>
-    internal required ReadOnlyMemory<byte> ConfirmPublicKey { get; init; }
+    internal ReadOnlyMemory<byte> ConfirmPublicKey { get; init; }
 
     /// <summary>How many attempts a run without Confirm has, 1..100.</summary>
     internal required int MaxAttempts { get; init; }
 
     /// <summary>H(envelope), 32 bytes (section 9).</summary>
-    internal required ReadOnlyMemory<byte> EnvelopeDigest { get; init; }
+    internal ReadOnlyMemory<byte> EnvelopeDigest { get; init; }
 
     /// <summary>The message of section 12. Values out of range stay so: <see cref="HeaderRules"/> finds them.</summary>
     internal RecordHeader ToMessage()

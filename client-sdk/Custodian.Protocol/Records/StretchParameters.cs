@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Custodian.Protocol;
 
 /// <summary>The parameters of Argon2id (protocol.md section 5), version 0x13, 32 bytes of output.</summary>

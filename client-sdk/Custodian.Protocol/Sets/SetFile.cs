@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 
@@ -32,6 +30,7 @@ internal sealed class SetFile
 
     private readonly Func<string, string> _readCertificates;
     private readonly List<SetFault> _mistakes;
+    private readonly HashSet<string> _unusableFiles = [];
 
     private SetFile(Func<string, string> readCertificates, List<SetFault> mistakes) =>
         (_readCertificates, _mistakes) = (readCertificates, mistakes);
@@ -231,10 +230,16 @@ internal sealed class SetFile
             return [];
         }
 
+        string file = value.ToString();
         X509Certificate2Collection found = [];
         try
         {
-            found.ImportFromPem(_readCertificates(value.GetString() ?? ""));
+            found.ImportFromPem(_readCertificates(file));
+        }
+        catch (Exception error) when (error is FileNotFoundException or DirectoryNotFoundException)
+        {
+            NoteFile(path, file, $"there is no file {file} beside the set file");
+            return [];
         }
         catch (Exception error)
             when (error
@@ -245,16 +250,25 @@ internal sealed class SetFile
                         or ArgumentException
             )
         {
-            Note($"{path}.ca_file", $"a file of PEM certificates that can be read: {error.Message}");
+            NoteFile(path, file, $"a file of PEM certificates that can be read: {error.Message}");
             return [];
         }
 
         if (found.Count == 0)
         {
-            Note($"{path}.ca_file", "a file with at least one PEM certificate");
+            NoteFile(path, file, "a file with at least one PEM certificate");
         }
 
         return [.. found];
+    }
+
+    /// <summary>Notes what is wrong with a <c>ca_file</c>, once: usually all nodes name the same file.</summary>
+    private void NoteFile(string path, string file, string problem)
+    {
+        if (_unusableFiles.Add(file))
+        {
+            Note($"{path}.ca_file", problem);
+        }
     }
 
     private void Note(string field, string problem) => _mistakes.Add(new SetFault(field, problem));

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Custodian.Protocol.Sets;
 
 /// <summary>The rules of a set, over what could be read of it; every rule that is broken is noted.</summary>

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Custodian.Protocol.Wire;
 
 namespace Custodian.Protocol;

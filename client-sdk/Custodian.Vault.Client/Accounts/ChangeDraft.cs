@@ -1,7 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Protocol;
-using Custodian.Vault.Protocol;
-
 namespace Custodian.Vault.Accounts;
 
 /// <summary>A Change that is ready to be sent.</summary>
@@ -93,10 +89,6 @@ internal sealed class ChangeDraft : IDisposable
     }
 
     /// <summary>Signs a grant, and adds it with the objects that belong to it.</summary>
-    /// <param name="grant">The grant.</param>
-    /// <param name="key">The attribute's key.</param>
-    /// <param name="reader">The reader's key.</param>
-    /// <param name="consent">The consent's JSON.</param>
     internal void Give(Grant grant, AttributeKey key, PublicJwk reader, byte[] consent)
     {
         ObjectHash hash = Add(grant.Sign(_present.Signing));
@@ -174,7 +166,6 @@ internal sealed class ChangeDraft : IDisposable
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         _present.Dispose();

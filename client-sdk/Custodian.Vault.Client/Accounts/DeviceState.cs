@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Custodian.Vault.Protocol;
 
 namespace Custodian.Vault.Accounts;
 
@@ -111,6 +110,20 @@ internal sealed record DeviceState
     /// </summary>
     internal static DeviceState? Open(string? saved, byte[] key) =>
         saved?.Split('\n').Select(state => OpenOne(state, key)).FirstOrDefault(state => state is not null);
+
+    /// <summary>Whether this root secret opens the device's storage.</summary>
+    internal static bool IsUnder(string? saved, ReadOnlySpan<byte> root, VaultId vault)
+    {
+        byte[] key = Protocol.Keyring.DeriveKey(root, vault);
+        try
+        {
+            return saved?.Split('\n').Any(state => Jwe.IsUnder(Type, state, key)) == true;
+        }
+        finally
+        {
+            CryptographicOperations.ZeroMemory(key);
+        }
+    }
 
     private static DeviceState? OpenOne(string state, byte[] key)
     {

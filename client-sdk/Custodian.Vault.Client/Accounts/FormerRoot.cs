@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Vault.Protocol;
-
 namespace Custodian.Vault.Accounts;
 
 /// <summary>Tells the former root secret from the new one while both open the account.</summary>

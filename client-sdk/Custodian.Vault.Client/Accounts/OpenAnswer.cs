@@ -1,6 +1,4 @@
 using System.Text;
-using Custodian.Vault.Protocol;
-using Custodian.Vault.Protocol.Wire;
 
 namespace Custodian.Vault.Accounts;
 

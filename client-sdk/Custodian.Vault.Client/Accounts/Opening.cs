@@ -1,5 +1,3 @@
-using Custodian.Vault.Protocol;
-
 namespace Custodian.Vault.Accounts;
 
 /// <summary>Opens an account with a root secret. Compares the vault's answer with the state in the device's store.</summary>
@@ -24,6 +22,23 @@ internal static class Opening
         CancellationToken cancellation
     ) => BeginAsync(root, options, session => UndoResetAsync(session, root, isRecovered, cancellation), cancellation);
 
+    /// <summary>Whether another account has taken the place of the one that this root secret opens.</summary>
+    internal static async Task<bool> IsReplacedAsync(ReadOnlyMemory<byte> root, VaultOptions options, CancellationToken cancellation)
+    {
+        // With DiscardStore, the call after this one still compares the vault with what the device knew.
+        VaultOptions unsaved = options with { Store = new UnsavedStore(options.Store) };
+        try
+        {
+            using VaultSession session = await BeginAsync(root, unsaved, opened => opened.SynchroniseAsync(cancellation), cancellation)
+                .ConfigureAwait(false);
+            return false;
+        }
+        catch (VaultException replaced) when (replaced.Failure == VaultFailure.Replaced)
+        {
+            return true;
+        }
+    }
+
     private static async Task<VaultSession> BeginAsync(
         ReadOnlyMemory<byte> root,
         VaultOptions options,
@@ -38,6 +53,7 @@ internal static class Opening
             if (DeviceState.Open(options.Store.Load(), session.Key) is { } before)
             {
                 session.State = options.DiscardStore ? before.Discard() : before;
+                session.Discarded = options.DiscardStore ? before : null;
             }
 
             await open(session).ConfigureAwait(false);

@@ -1,27 +1,64 @@
-using System.Security.Cryptography;
-using Custodian.Vault.Protocol;
-
 namespace Custodian.Vault.Accounts;
 
 /// <summary>
-/// An encrypted content that is not in the account yet. Its key and card can be stored in a file beside the ciphertext, encrypted under a
-/// key that is derived from the root secret. So the app can continue with the same ciphertext after a restart.
+/// An encrypted content that is not in the account yet. Its key and card can be stored in a file beside the ciphertext, encrypted under the
+/// key that wraps the owner's other keys. So the app can continue with the same ciphertext after a restart.
 /// </summary>
 /// <param name="Attribute">The attribute.</param>
+/// <param name="Newest">The attribute's newest version when the user stored this; 0 for a new attribute, and in files of early versions.</param>
 /// <param name="Key">The version's key.</param>
 /// <param name="Card">The card's JWE.</param>
 /// <param name="Content">Hash of the ciphertext.</param>
-internal sealed record PendingPut(AttributeId Attribute, AttributeKey Key, string Card, ObjectHash Content) : IDisposable
+internal sealed record PendingPut(AttributeId Attribute, uint Newest, AttributeKey Key, string Card, ObjectHash Content) : IDisposable
 {
     private const string Type = "vault-put+jwe";
     private const int MaxCardLength = 1 << 16;
 
-    internal string Seal(byte[] key)
+    /// <summary>The user's name for the attribute.</summary>
+    internal string Name => Protocol.Card.Decrypt(Card, Key).Name;
+
+    /// <summary>The time when the user stored this, in Unix ms.</summary>
+    internal long Changed => Protocol.Card.Decrypt(Card, Key).Changed;
+
+    /// <summary>
+    /// Encrypts it for the device's own disk, under a key that stays when the root secret changes. A deleted account has no such key, so
+    /// the first put of the next one is under the key of the keyring.
+    /// </summary>
+    internal string Seal(VaultSession session)
+    {
+        using Keyring? keyring = session.FindKeyring();
+        return Seal(keyring?.Own ?? session.Key);
+    }
+
+    /// <summary>Decrypts the result of <see cref="Seal(VaultSession)"/>; null if it belongs to another account.</summary>
+    internal static PendingPut? Open(string description, VaultSession session)
+    {
+        using Keyring? keyring = session.FindKeyring();
+        return (keyring?.ConsentKeys ?? [])
+            .Append(session.Key)
+            .Select(key => TryOpen(description, key))
+            .FirstOrDefault(put => put is not null);
+    }
+
+    private static PendingPut? TryOpen(string description, byte[] key)
+    {
+        try
+        {
+            return Open(description, key);
+        }
+        catch (VaultFormatException)
+        {
+            return null;
+        }
+    }
+
+    private string Seal(byte[] key)
     {
         byte[] put = JsonText.Write(json =>
         {
             json.WriteNumber("v", 1);
             json.WriteString("attribute", Attribute.ToString());
+            json.WriteNumber("newest", Newest);
             Key.Write(json);
             json.WriteString("card", Card);
             json.WriteHash("content", Content);
@@ -36,8 +73,8 @@ internal sealed record PendingPut(AttributeId Attribute, AttributeKey Key, strin
         }
     }
 
-    /// <exception cref="VaultFormatException">It belongs to another account or root secret.</exception>
-    internal static PendingPut Open(string jwe, byte[] key)
+    /// <exception cref="VaultFormatException">It belongs to another account.</exception>
+    private static PendingPut Open(string jwe, byte[] key)
     {
         byte[] put = Jwe.Open(Type, jwe, key);
         try
@@ -47,6 +84,7 @@ internal sealed record PendingPut(AttributeId Attribute, AttributeKey Key, strin
                 fields.Version();
                 return new PendingPut(
                     fields.Attribute(),
+                    (uint)(fields.OptionalNumber("newest", 0, uint.MaxValue) ?? 0),
                     AttributeKey.Read(fields),
                     fields.Text("card", MaxCardLength),
                     fields.Hash("content")
@@ -59,7 +97,6 @@ internal sealed record PendingPut(AttributeId Attribute, AttributeKey Key, strin
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose() => Key.Dispose();
 
     /// <summary>Does not contain the key.</summary>

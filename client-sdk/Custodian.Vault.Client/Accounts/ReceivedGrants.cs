@@ -1,5 +1,3 @@
-using Custodian.Vault.Protocol.Wire;
-
 namespace Custodian.Vault.Accounts;
 
 /// <summary>

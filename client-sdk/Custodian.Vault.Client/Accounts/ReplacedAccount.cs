@@ -1,6 +1,3 @@
-using Custodian.Vault.Protocol;
-using Custodian.Vault.Protocol.Wire;
-
 namespace Custodian.Vault.Accounts;
 
 /// <summary>
@@ -36,7 +33,7 @@ internal static class ReplacedAccount
 
         try
         {
-            await session.TrySendAsync(Follow(older, session), cancellation).ConfigureAwait(false);
+            await Delivery.TrySendAsync(session, Follow(older, session), cancellation).ConfigureAwait(false);
         }
         catch (VaultFormatException wrong)
         {

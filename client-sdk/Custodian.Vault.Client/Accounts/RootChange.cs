@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Vault.Protocol;
-
 namespace Custodian.Vault.Accounts;
 
 /// <summary>
@@ -23,7 +20,7 @@ internal static class RootChange
                 if (!session.State.IsRootChanging)
                 {
                     using var draft = ChangeDraft.Next(session.State, session.Key, session.Account, session.NowMs);
-                    if (!await session.TrySendAsync(draft.Sign(key, session.Key), cancellation).ConfigureAwait(false))
+                    if (!await Delivery.TrySendAsync(session, draft.Sign(key, session.Key), cancellation).ConfigureAwait(false))
                     {
                         throw Overtaken();
                     }

@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Protocol;
-using Custodian.Vault.Protocol;
 using Custodian.Vault.Transport;
 
 namespace Custodian.Vault.Accounts;
@@ -45,30 +42,24 @@ internal sealed class VaultSession : IDisposable
     /// <summary>The grants and asks of others, from the vault's last answer.</summary>
     internal OpenAnswer Received { get; private set; } = new();
 
+    /// <summary>The state that the user discards. The next answer of the vault shows what of it is lost.</summary>
+    internal DeviceState? Discarded { private get; set; }
+
+    /// <summary>See <see cref="VaultClient.Lost"/>.</summary>
+    internal VaultLoss? Lost { get; private set; }
+
+    /// <summary>See <see cref="VaultClient.StoreError"/>.</summary>
+    internal Exception? StoreError { get; private set; }
+
     internal long NowMs => Options.TimeProvider.GetUtcNow().ToUnixTimeMilliseconds();
 
-    /// <summary>Encrypts a put for the device's own disk.</summary>
-    internal string Seal(PendingPut put) => put.Seal(Key);
-
-    /// <summary>Decrypts the result of <see cref="Seal"/>; null if it belongs to another account or root secret.</summary>
-    internal PendingPut? OpenPut(string description)
-    {
-        try
-        {
-            return PendingPut.Open(description, Key);
-        }
-        catch (VaultFormatException)
-        {
-            return null;
-        }
-    }
-
     /// <summary>The keyring; the caller disposes it.</summary>
-    internal Keyring OpenKeyring()
-    {
-        Opened opened = _opened;
-        return Keyring.Open(opened.State.Keyring, opened.Key);
-    }
+    internal Keyring OpenKeyring() => Open(_opened);
+
+    /// <summary>The same; null if the account was deleted.</summary>
+    internal Keyring? FindKeyring() => _opened is { State.Keyring.Length: > 0 } opened ? Open(opened) : null;
+
+    private static Keyring Open(Opened opened) => Keyring.Open(opened.State.Keyring, opened.Key);
 
     /// <summary>Reads the newest changes of the account.</summary>
     internal Task SynchroniseAsync(CancellationToken cancellation) => InTurnAsync(() => ReadNewestAsync(cancellation), cancellation);
@@ -129,11 +120,21 @@ internal sealed class VaultSession : IDisposable
     }
 
     /// <summary>Reads the newest changes of the account. The caller has the turn.</summary>
-    internal async Task ReadNewestAsync(CancellationToken cancellation)
+    /// <param name="cancellation">Cancels.</param>
+    /// <param name="sent">A Change that this device has sent.</param>
+    /// <returns>Whether it is among them.</returns>
+    internal async Task<bool> ReadNewestAsync(CancellationToken cancellation, ObjectHash? sent = null)
     {
         DeviceState known = State;
         OpenAnswer answer = await Calls.OpenAsync(known.Keyring.Length == 0 ? 0 : known.Index.Counter, cancellation).ConfigureAwait(false);
         State = Read(known, answer);
+        bool hasSent = Has(answer, sent);
+        if (Discarded is { } before)
+        {
+            // If the vault has the last Change that this device saw, it has lost nothing.
+            (Lost, Discarded) = (Has(answer, before.Index.LastChange) ? null : VaultLoss.Find(before, State, Key), null);
+        }
+
         Received = answer.WithoutChanges();
         if (!State.IsRootChanging)
         {
@@ -145,6 +146,8 @@ internal sealed class VaultSession : IDisposable
         {
             Save();
         }
+
+        return hasSent;
     }
 
     /// <summary>Changes the account. The caller has the turn.</summary>
@@ -165,36 +168,20 @@ internal sealed class VaultSession : IDisposable
                 RequireSettledRoot();
             }
 
-            bool isApplied = await TrySendAsync(draft.Sign(Key, _formerKey), cancellation).ConfigureAwait(false);
-            if (isApplied && draft.DeleteAccount)
+            SignedChange change = draft.Sign(Key, _formerKey);
+            if (await Delivery.ApplyAsync(this, change, draft.DeleteAccount, cancellation).ConfigureAwait(false))
             {
-                State = new DeviceState();
-                Options.Store.Save("");
-                return;
-            }
+                if (draft.DeleteAccount)
+                {
+                    State = new DeviceState();
+                    Store("");
+                }
 
-            await ReadNewestAsync(cancellation).ConfigureAwait(false);
-            if (isApplied)
-            {
                 return;
             }
         }
 
         throw new VaultException(VaultFailure.Contended, $"other devices changed the account {MaxRounds} times in a row; try again");
-    }
-
-    /// <summary>Sends a Change. False if another device was faster.</summary>
-    internal async Task<bool> TrySendAsync(SignedChange change, CancellationToken cancellation)
-    {
-        try
-        {
-            await Calls.ChangeAsync(change, cancellation).ConfigureAwait(false);
-            return true;
-        }
-        catch (VaultException refused) when (refused.Reason == RefusalReason.Changed)
-        {
-            return false;
-        }
     }
 
     /// <summary>
@@ -213,7 +200,6 @@ internal sealed class VaultSession : IDisposable
         _formerKey = null;
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         CryptographicOperations.ZeroMemory(Key);
@@ -249,6 +235,9 @@ internal sealed class VaultSession : IDisposable
         );
     }
 
+    private static bool Has(OpenAnswer answer, ObjectHash? change) =>
+        change is not null && answer.Changes.Any(jws => ObjectHash.Of(jws) == change);
+
     private bool IsAside(OpenAnswer answer) => answer.State.ResetMs > 0 && answer.State.ResetMs <= NowMs;
 
     /// <summary>Saves the state, one line for each root secret that opens the account: the next start may have either.</summary>
@@ -261,7 +250,21 @@ internal sealed class VaultSession : IDisposable
             saved += "\n" + (State with { Keyring = keyring.Seal(former) }).Seal(former);
         }
 
-        Options.Store.Save(saved);
+        Store(saved);
+    }
+
+    /// <summary>The vault has applied a Change by now, so a full disk must not make it look as if it had failed.</summary>
+    private void Store(string saved)
+    {
+        try
+        {
+            Options.Store.Save(saved);
+            StoreError = null;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            StoreError = error;
+        }
     }
 
     /// <summary>A state and the key of its keyring.</summary>

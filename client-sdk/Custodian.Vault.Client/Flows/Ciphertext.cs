@@ -1,5 +1,4 @@
 using Custodian.Client.Files;
-using Custodian.Vault.Protocol;
 using Custodian.Vault.Transport;
 
 namespace Custodian.Vault.Flows;

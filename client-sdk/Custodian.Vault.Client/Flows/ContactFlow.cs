@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using Custodian.Vault.Accounts;
-using Custodian.Vault.Protocol;
 
 namespace Custodian.Vault.Flows;
 

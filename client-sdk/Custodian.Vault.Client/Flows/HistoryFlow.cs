@@ -1,11 +1,6 @@
 using System.Collections.Immutable;
-using System.Text;
 using Custodian.Client;
-using Custodian.Protocol;
 using Custodian.Protocol.Log;
-using Custodian.Vault.Accounts;
-using Custodian.Vault.Protocol;
-using Custodian.Vault.Protocol.Wire;
 using Google.Protobuf;
 
 namespace Custodian.Vault.Flows;
@@ -13,12 +8,15 @@ namespace Custodian.Vault.Flows;
 /// <summary>Reads the account's entries in the vault's log. Checks that the log contains them, and that none is missing.</summary>
 internal sealed class HistoryFlow(VaultSession session, CustodianLogKeys? keys)
 {
+    private NodeId Vault => NodeId.Parse(session.Account.Vault.Value);
+
     internal async Task<VaultHistory> ReadAsync(CancellationToken cancellation)
     {
         HistoryResponse page = await session.Calls.HistoryAsync(before: 0, cancellation).ConfigureAwait(false);
         HistoryResponse answer = page.Clone();
         List<VaultLogEntry> entries = [];
-        bool isSigned = CheckNewest(page);
+        ImmutableArray<NoteKey> known = keys?.Of(Vault) ?? [];
+        CheckNewest(page, known);
         ulong expected = page.Entries.Count == 0 ? 0 : page.Entries[0].Index + 1;
         ReadOnlyMemory<byte> leaf = page.Entries.Count == 0 ? default : LogTree.Leaf(page.Entries[0].Entry.Span);
         while (expected > 0)
@@ -42,53 +40,31 @@ internal sealed class HistoryFlow(VaultSession session, CustodianLogKeys? keys)
             }
         }
 
-        return new VaultHistory(Describe(entries), isSigned) { Evidence = JsonFormatter.Default.Format(answer) };
+        return new VaultHistory(Describe(entries), !known.IsEmpty) { Evidence = JsonFormatter.Default.Format(answer) };
     }
 
     /// <summary>
     /// Checks that the log contains the newest entry. If the log's keys are known, also checks that the vault signed the log, and that it
     /// signed that there is no newer entry.
     /// </summary>
-    private bool CheckNewest(HistoryResponse page)
-    {
-        bool isNote = SignedNote.TryParse(Encoding.UTF8.GetBytes(page.Checkpoint), out SignedNote? note);
-        Checkpoint? log = null;
-        Require(isNote && Checkpoint.TryParse(note!.Text, out log), "its checkpoint cannot be read");
-        Require(log!.Origin.StartsWith($"{session.Account.Vault}/log/", StringComparison.Ordinal), "its checkpoint is of another log");
-        ImmutableArray<NoteKey> known = keys?.Of(NodeId.Parse(session.Account.Vault.Value)) ?? [];
-        Require(known.IsEmpty || known.Any(key => key.HasSigned(note!)), "its checkpoint is not signed by its key");
-        if (page.Entries.Count > 0)
-        {
-            LogEntry newest = page.Entries[0];
-            bool isIncluded = LogTree.IsIncluded(
-                LogTree.Leaf(newest.Entry.Span),
-                (long)Math.Min(newest.Index, long.MaxValue),
-                log.Size,
-                [.. page.Proof.Select(hash => hash.ToByteArray())],
-                log.Root.Span
-            );
-            Require(isIncluded, "its newest entry is not in its log");
-        }
-
-        Require(known.IsEmpty || IsStated(page, note!.Text, known), "it does not sign that these are all entries");
-        return !known.IsEmpty;
-    }
-
-    private bool IsStated(HistoryResponse page, string checkpoint, ImmutableArray<NoteKey> known)
+    private void CheckNewest(HistoryResponse page, ImmutableArray<NoteKey> known)
     {
         LogEntry? newest = page.Entries.FirstOrDefault();
+        var log = new AccountLog(
+            Vault,
+            AccountId.Derive(SetId.Parse(Vault.Value), session.Account.Issuer, session.Account.Subject),
+            newest is null ? [] : [new PlacedEntry(newest.Index, newest.Entry.Memory)],
+            [.. page.Proof.Select(hash => hash.ToByteArray())],
+            page.Checkpoint,
+            page.StatementSignature.Memory
+        );
 
         // The client knows the name of the account's row only from its entries.
         bool isEntry = VaultLogEntry.TryParse(newest?.Entry.Memory ?? default, out VaultLogEntry? entry);
-        byte[] message = HistoryStatement.Message(
-            NodeId.Parse(session.Account.Vault.Value),
-            AccountId.Derive(SetId.Parse(session.Account.Vault.Value), session.Account.Issuer, session.Account.Subject),
-            isEntry ? entry!.AccountRow.Span : [],
-            checkpoint,
-            newest is null ? 0 : newest.Index + 1,
-            newest is null ? [] : LogTree.Leaf(newest.Entry.Span)
-        );
-        return known.Any(key => key.HasSignedMessage(message, page.StatementSignature.Span));
+        if (log.FaultOf(isEntry ? entry!.AccountRow.Span : [], known) is { } fault)
+        {
+            throw Contradiction(fault);
+        }
     }
 
     private VaultLogEntry Read(LogEntry placed, ulong expected, ReadOnlyMemory<byte> leaf)

@@ -1,8 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Protocol;
-using Custodian.Vault.Accounts;
-using Custodian.Vault.Protocol;
-
 namespace Custodian.Vault.Flows;
 
 /// <summary>New keys for an account.</summary>

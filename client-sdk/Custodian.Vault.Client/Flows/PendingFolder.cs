@@ -29,6 +29,8 @@ internal sealed class PendingFolder(string? path, TimeProvider time)
     {
         if (path is not null)
         {
+            // After a power cut, a description must not stand for a ciphertext that lacks data.
+            ciphertext.Flush(flushToDisk: true);
             new FileVaultStore(ciphertext.Name + Description).Save(description);
         }
     }
@@ -48,7 +50,8 @@ internal sealed class PendingFolder(string? path, TimeProvider time)
     }
 
     /// <summary>
-    /// Finds the ciphertexts that earlier runs of the app left, with their descriptions. Skips those that another process uses.
+    /// Finds the ciphertexts that earlier runs of the app left, with their descriptions, the oldest first. Skips those that another process
+    /// uses.
     /// </summary>
     internal IEnumerable<(FileStream Ciphertext, string Description)> Read()
     {
@@ -57,20 +60,29 @@ internal sealed class PendingFolder(string? path, TimeProvider time)
             yield break;
         }
 
-        foreach (string file in Directory.GetFiles(path).Where(file => !file.EndsWith(Description, StringComparison.Ordinal)))
+        IEnumerable<string> files = Directory.GetFiles(path).Where(file => !file.EndsWith(Description, StringComparison.Ordinal));
+        foreach (string file in files.OrderBy(File.GetLastWriteTimeUtc))
         {
-            if (File.Exists(file + Description) && TryOpen(file) is { } ciphertext)
+            bool isOld = time.GetUtcNow() - File.GetLastWriteTimeUtc(file) > Lifetime;
+
+            // Another process may be making a new file without description, and needs it for itself alone.
+            if (!(isOld || File.Exists(file + Description)) || TryOpen(file) is not { } ciphertext)
             {
-                // Another process may have forgotten it in this moment. Then the description is gone.
-                yield return (ciphertext, new FileVaultStore(file + Description).Load() ?? "");
+                continue;
             }
-            else if (time.GetUtcNow() - File.GetLastWriteTimeUtc(file) > Lifetime)
+
+            if (new FileVaultStore(file + Description).Load() is { } description)
             {
-                File.Delete(file);
+                yield return (ciphertext, description);
+            }
+            else
+            {
+                Forget(ciphertext);
             }
         }
     }
 
+    /// <summary>Opens a file for this process alone. Null if another one uses it, or if it cannot be opened now.</summary>
     private static FileStream? TryOpen(string file)
     {
         try

@@ -1,8 +1,4 @@
 using System.Text;
-using Custodian.Protocol;
-using Custodian.Vault.Accounts;
-using Custodian.Vault.Protocol;
-using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Transport;
 using Grant = Custodian.Vault.Protocol.Grant;
 
@@ -143,6 +139,7 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
             }
 
             Grant grant = Verify(received, contact);
+            var consent = Consent.OpenGranted(Encoding.UTF8.GetString(received.Consent.Span), keyring.Reading, grant, out string json);
             return grant.Reader != session.Account || grant.Owner != owner
                 ? null
                 : new SharedItem(
@@ -151,10 +148,11 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
                     Moment.Of(grant.From),
                     Moment.Of(grant.Until),
                     received.Withdrawal.Length > 0,
-                    VaultConsent.Of(Consent.OpenGranted(Encoding.UTF8.GetString(received.Consent.Span), keyring.Reading, grant))
+                    VaultConsent.Of(consent)
                 )
                 {
                     SignedGrant = received.Grant,
+                    SignedConsent = json,
                 };
         }
         catch (VaultFormatException)

@@ -1,7 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Vault.Accounts;
-using Custodian.Vault.Protocol;
-
 namespace Custodian.Vault.Flows;
 
 /// <summary>The owner's side of consent: gives grants, and ends them.</summary>
@@ -38,6 +34,8 @@ internal sealed class SharingFlow(VaultSession session, ContactFlow contacts, St
             .ChangeAsync(
                 draft =>
                 {
+                    // Another device may have removed the contact while the user read the consent.
+                    ContactFlow.Find(draft.Keyring, reader);
                     draft.Give(grant, key, keys.Reading[0], consent);
                     ContactFlow.Remember(draft, keys);
                 },
@@ -73,8 +71,10 @@ internal sealed class SharingFlow(VaultSession session, ContactFlow contacts, St
             );
     }
 
-    private static VaultShare Describe(GivenGrant given, Keyring keyring) =>
-        new(
+    private static VaultShare Describe(GivenGrant given, Keyring keyring)
+    {
+        VaultConsent consent = ReadConsent(given, keyring, out string json);
+        return new VaultShare(
             given.Grant.Id,
             given.Grant.Attribute,
             given.Grant.Version,
@@ -82,18 +82,24 @@ internal sealed class SharingFlow(VaultSession session, ContactFlow contacts, St
             Moment.Of(given.Grant.From),
             Moment.Of(given.Grant.Until),
             given.Withdrawn is { } ms ? Moment.Of(ms) : null,
-            ReadConsent(given, keyring)
-        );
+            consent
+        )
+        {
+            SignedGrant = given.Signed,
+            SignedConsent = json,
+        };
+    }
 
     /// <summary>If a consent cannot be read, the list must still show its grant and all others.</summary>
-    private static VaultConsent ReadConsent(GivenGrant given, Keyring keyring)
+    private static VaultConsent ReadConsent(GivenGrant given, Keyring keyring, out string json)
     {
         try
         {
-            return VaultConsent.Of(Consent.OpenOwn(given.Consent, keyring.ConsentKeys, given.Grant));
+            return VaultConsent.Of(Consent.OpenOwn(given.Consent, keyring.ConsentKeys, given.Grant, out json));
         }
         catch (VaultFormatException)
         {
+            json = "";
             return new VaultConsent(Purpose: "", Controller: "", Text: "");
         }
     }

@@ -1,8 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Protocol;
-using Custodian.Vault.Accounts;
-using Custodian.Vault.Protocol;
-using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Transport;
 using Google.Protobuf;
 
@@ -32,7 +27,7 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
         try
         {
             put = await EncryptAsync(id, data, card, ciphertext, progress, cancellation).ConfigureAwait(false);
-            pending.Keep(ciphertext, session.Seal(put));
+            pending.Keep(ciphertext, put.Seal(session));
         }
         catch
         {
@@ -53,42 +48,6 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
                 throw;
             }
         }
-    }
-
-    /// <summary>
-    /// Goes on with what earlier starts of the app encrypted and did not upload whole. One that the vault has no room for does not stop the
-    /// others.
-    /// </summary>
-    /// <exception cref="VaultException">The vault has no room for one of them; the others are stored.</exception>
-    internal async Task<IReadOnlyList<VaultItem>> ResumeAsync(IProgress<VaultProgress>? progress, CancellationToken cancellation)
-    {
-        var items = new List<VaultItem>();
-        VaultException? failure = null;
-        foreach ((FileStream ciphertext, string description) in pending.Read())
-        {
-            await using (ciphertext)
-            using (PendingPut? put = session.OpenPut(description))
-            {
-                try
-                {
-                    if (put is not null)
-                    {
-                        items.Add(await FinishAsync(put, ciphertext, progress, cancellation).ConfigureAwait(false));
-                    }
-                }
-                catch (VaultException refused) when (refused.Failure == VaultFailure.TooLarge)
-                {
-                    failure = refused;
-                    if (refused.Reason == RefusalReason.TooLarge)
-                    {
-                        // Even an empty vault would refuse it.
-                        pending.Forget(ciphertext);
-                    }
-                }
-            }
-        }
-
-        return failure is null ? items : throw failure;
     }
 
     /// <summary>Reads one of the owner's versions.</summary>
@@ -182,7 +141,7 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
                 )
                 .ConfigureAwait(false);
             var described = new Card(card.Name, card.Type, card.File, content.DataSize, session.NowMs);
-            return new PendingPut(id, key, described.Seal(key), content.Hash);
+            return new PendingPut(id, session.State.NewestVersion(id), key, described.Seal(key), content.Hash);
         }
         catch
         {
@@ -192,7 +151,7 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
     }
 
     /// <summary>Uploads the bytes that the vault lacks, and then changes the account.</summary>
-    private async Task<VaultItem> FinishAsync(
+    internal async Task<VaultItem> FinishAsync(
         PendingPut put,
         FileStream ciphertext,
         IProgress<VaultProgress>? progress,
@@ -224,7 +183,8 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
         return session.State.Find(put.Attribute, version!.Value);
     }
 
-    private uint? FindVersion(PendingPut put) =>
+    /// <summary>The version that has this content already; null if there is none.</summary>
+    internal uint? FindVersion(PendingPut put) =>
         session.State.Index.Versions.Values.FirstOrDefault(item => (item.Attribute, item.Content) == (put.Attribute, put.Content))?.Version;
 
     private static AttributeKey OpenKey(PutItem held, ReadStart start, byte[] own)

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Custodian.Vault.Protocol;
 
 namespace Custodian.Vault;
 

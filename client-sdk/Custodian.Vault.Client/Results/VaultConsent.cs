@@ -1,5 +1,3 @@
-using Custodian.Vault.Protocol;
-
 namespace Custodian.Vault;
 
 /// <summary>The words of a consent. Owner and reader keep them; the vault cannot read them.</summary>

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Custodian.Vault.Protocol;
 
 namespace Custodian.Vault;
 

@@ -1,5 +1,3 @@
-using Custodian.Vault.Protocol;
-
 namespace Custodian.Vault;
 
 /// <summary>An attribute as the owner's lists show it. The vault cannot read it.</summary>
@@ -42,7 +40,14 @@ public sealed record VaultShare(
     DateTimeOffset Until,
     DateTimeOffset? Withdrawn,
     VaultConsent Consent
-);
+)
+{
+    /// <summary>See <see cref="SharedItem.SignedGrant"/>.</summary>
+    public string SignedGrant { get; init; } = "";
+
+    /// <summary>See <see cref="SharedItem.SignedConsent"/>; empty if the words cannot be read.</summary>
+    public string SignedConsent { get; init; } = "";
+}
 
 /// <summary>Something that a contact shares with the user.</summary>
 /// <param name="Id">The grant.</param>
@@ -62,6 +67,12 @@ public sealed record SharedItem(
 {
     /// <summary>The grant as its owner signed it, which proves it to anybody.</summary>
     public required string SignedGrant { get; init; }
+
+    /// <summary>
+    /// The words as JSON. <see cref="SignedGrant"/> has the SHA-256 of this text. Keep both: together they prove what the owner agreed to,
+    /// also after the owner has deleted their account.
+    /// </summary>
+    public string SignedConsent { get; init; } = "";
 }
 
 /// <summary>A contact asks the user for an attribute.</summary>

@@ -1,3 +1,4 @@
+using System.Text;
 using Custodian.Client.Files;
 
 namespace Custodian.Vault;
@@ -12,18 +13,5 @@ public sealed class FileVaultStore(string path) : IVaultStore
 
     /// <inheritdoc/>
     /// <exception cref="IOException">The file cannot be written.</exception>
-    public void Save(string state)
-    {
-        // A crash before the renaming leaves the former state, and a file that the next call replaces.
-        string part = $"{path}.{Environment.ProcessId}.part";
-        using (FileStream file = OwnerFile.Create(part, FileMode.Create, FileAccess.Write, FileOptions.None))
-        using (var text = new StreamWriter(file))
-        {
-            text.Write(state);
-            text.Flush();
-            file.Flush(flushToDisk: true);
-        }
-
-        File.Move(part, path, overwrite: true);
-    }
+    public void Save(string state) => OwnerFile.Replace(path, $"{path}.{Environment.ProcessId}.part", Encoding.UTF8.GetBytes(state));
 }

@@ -10,5 +10,6 @@ public interface IVaultStore
     string? Load();
 
     /// <summary>Replaces the saved text, completely or not at all.</summary>
+    /// <exception cref="IOException">It cannot be written. The client goes on: see <see cref="VaultClient.StoreError"/>.</exception>
     void Save(string state);
 }

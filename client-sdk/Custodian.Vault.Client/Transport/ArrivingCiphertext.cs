@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Vault.Protocol;
-
 namespace Custodian.Vault.Transport;
 
 /// <summary>A ciphertext that arrives in parts. It is hashed at the same time, so that nothing reads it only for that.</summary>

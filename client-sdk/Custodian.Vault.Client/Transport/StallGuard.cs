@@ -23,7 +23,6 @@ internal sealed class StallGuard : IDisposable
     /// <summary>Notes that data has moved.</summary>
     internal void Moved() => _stalled.CancelAfter(_silence);
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         _either.Dispose();

@@ -1,6 +1,4 @@
 using Custodian.Client.Transport;
-using Custodian.Vault.Protocol;
-using Custodian.Vault.Protocol.Wire;
 using Google.Protobuf;
 using Grpc.Core;
 
@@ -13,6 +11,7 @@ namespace Custodian.Vault.Transport;
 internal static class Transfer
 {
     private const int PartSize = 256 * 1024;
+    private const int MostRestarts = 3;
 
     internal static async Task UploadAsync(
         VaultConnection connection,
@@ -24,6 +23,7 @@ internal static class Transfer
     )
     {
         long received = 0;
+        int restarts = 0;
         for (int idle = 0; received < ciphertext.Length; )
         {
             var start = new UploadStart
@@ -33,10 +33,21 @@ internal static class Transfer
                 Size = (ulong)ciphertext.Length,
                 Offset = (ulong)received,
             };
-            ulong now = await connection
-                .CallAsync(call => SendAsync(call, start, ciphertext, progress), cancellation)
-                .ConfigureAwait(false);
-            idle = (long)now > received ? 0 : idle + 1;
+            ulong now;
+            try
+            {
+                now = await connection.CallAsync(call => SendAsync(call, start, ciphertext, progress), cancellation).ConfigureAwait(false);
+            }
+            catch (VaultException lost) when (lost.Reason == RefusalReason.Changed && restarts < MostRestarts)
+            {
+                // A newer call took the upload over, or a change of the account has deleted it.
+                restarts++;
+                received = 0;
+                continue;
+            }
+
+            restarts += (long)now < received ? 1 : 0;
+            idle = (long)now > received && restarts <= MostRestarts ? 0 : idle + 1;
             received = (long)Math.Min(now, (ulong)ciphertext.Length);
             if (idle > options.MaxRetries)
             {
@@ -89,10 +100,11 @@ internal static class Transfer
 
             await WrittenAsync(upload.RequestStream.CompleteAsync()).ConfigureAwait(false);
         }
-        catch (Exception failure) when (failure is RpcException or InvalidOperationException or IOException)
+        catch (Exception failure)
+            when (failure is RpcException or InvalidOperationException or IOException or HttpRequestException or NullReferenceException)
         {
             // If the vault has more bytes than the device knew, it answers before the upload ends. If the connection is broken, the line
-            // below throws.
+            // below throws. .NET's HTTP/2 stream can throw a NullReferenceException if the connection breaks during a write.
         }
 
         return (await upload.ResponseAsync.ConfigureAwait(false)).Received;

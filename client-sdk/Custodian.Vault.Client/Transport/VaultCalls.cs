@@ -1,6 +1,3 @@
-using Custodian.Vault.Accounts;
-using Custodian.Vault.Protocol;
-using Custodian.Vault.Protocol.Wire;
 using Google.Protobuf;
 using Grpc.Core;
 
@@ -145,7 +142,6 @@ internal sealed class VaultCalls(VaultOptions options) : IDisposable
     internal Task<HistoryResponse> HistoryAsync(ulong before, CancellationToken cancellation) =>
         UnaryAsync((stub, headers) => stub.HistoryAsync(new HistoryRequest { VaultId = _vault, Before = before }, headers), cancellation);
 
-    /// <inheritdoc/>
     public void Dispose() => _connection.Dispose();
 
     private Task<T> UnaryAsync<T>(

@@ -1,6 +1,5 @@
 using Custodian.Client;
 using Custodian.Client.Transport;
-using Custodian.Protocol;
 using Grpc.Core;
 using Grpc.Net.Client;
 using Polly;
@@ -21,10 +20,9 @@ internal sealed record VaultCall(Stub Stub, Metadata Headers, StallGuard Guard)
 internal sealed class VaultConnection : IDisposable
 {
     // Enough for the Change after a theft, which names every attribute, in an account with the most attributes.
-    private const int MaxMessageSize = 16 << 20;
+    private const int MaxAnswerSize = 16 << 20;
 
     private readonly VaultOptions _options;
-    private readonly ConnectionRenewal _connections;
     private readonly GrpcChannel _channel;
     private readonly ResiliencePipeline _pipeline;
     private readonly Stub _stub;
@@ -35,37 +33,42 @@ internal sealed class VaultConnection : IDisposable
         Tokens = new VaultTokens(options);
         CustodianClientOptions transport = options.Transport;
         var dialer = new NodeDialer(options.Server, DeviceNetwork.OfSystem, options.TimeProvider);
-        _connections = new ConnectionRenewal(dialer.ConnectAsync, options.TimeProvider);
         _pipeline = NodePipeline.Create(transport);
-        _channel = GrpcChannel.ForAddress(
-            options.Address,
-            new GrpcChannelOptions
-            {
-                HttpHandler = NodeHandler.Create(_connections.TakeAsync, options.ConnectTimeout),
-                DisposeHttpClient = true,
-                MaxReceiveMessageSize = MaxMessageSize,
-                MaxSendMessageSize = MaxMessageSize,
-                MaxRetryAttempts = 1,
-            }
-        );
+        _channel = NodeHandler.OpenChannel(options.Address, dialer, options.ConnectTimeout, MaxAnswerSize);
         _stub = new Stub(_channel);
     }
 
     internal VaultTokens Tokens { get; }
 
-    /// <summary>Makes a call, and repeats it after transient failures.</summary>
+    /// <summary>
+    /// Makes a call, and repeats it after transient failures. If the vault rejects a token that was kept, the app is asked for another one:
+    /// device and vault may disagree on the time.
+    /// </summary>
     /// <param name="call">Makes one attempt, from the first message to the last.</param>
     /// <param name="cancellation">Cancels.</param>
     /// <exception cref="VaultException">The call failed.</exception>
     /// <exception cref="OperationCanceledException">Cancelled by the caller.</exception>
     internal async Task<T> CallAsync<T>(Func<VaultCall, Task<T>> call, CancellationToken cancellation)
     {
+        bool isKept = Tokens.IsKept;
+        try
+        {
+            return await CallOnceAsync(call, cancellation).ConfigureAwait(false);
+        }
+        catch (VaultException rejected) when (isKept && rejected.Reason == RefusalReason.TokenRejected)
+        {
+            return await CallOnceAsync(call, cancellation).ConfigureAwait(false);
+        }
+    }
+
+    public void Dispose() => _channel.Dispose();
+
+    private async Task<T> CallOnceAsync<T>(Func<VaultCall, Task<T>> call, CancellationToken cancellation)
+    {
         var headers = new Metadata { { "authorization", "Bearer " + await Tokens.TakeAsync(cancellation).ConfigureAwait(false) } };
         try
         {
-            T answer = await _pipeline.ExecuteAsync(attempt => AttemptAsync(call, headers, attempt), cancellation).ConfigureAwait(false);
-            _connections.Served();
-            return answer;
+            return await _pipeline.ExecuteAsync(attempt => AttemptAsync(call, headers, attempt), cancellation).ConfigureAwait(false);
         }
         catch (Exception failure) when (cancellation.IsCancellationRequested)
         {
@@ -81,13 +84,6 @@ internal sealed class VaultConnection : IDisposable
 
             throw explained;
         }
-    }
-
-    /// <inheritdoc/>
-    public void Dispose()
-    {
-        _channel.Dispose();
-        _connections.Dispose();
     }
 
     private async ValueTask<T> AttemptAsync<T>(Func<VaultCall, Task<T>> call, Metadata headers, CancellationToken cancellation)

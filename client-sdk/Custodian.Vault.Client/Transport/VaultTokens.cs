@@ -1,5 +1,4 @@
 using Custodian.Client.Access;
-using Custodian.Vault.Protocol;
 
 namespace Custodian.Vault.Transport;
 
@@ -9,10 +8,11 @@ namespace Custodian.Vault.Transport;
 /// </summary>
 internal sealed class VaultTokens(VaultOptions options)
 {
-    private static readonly TimeSpan Leeway = TimeSpan.FromSeconds(30);
-
-    private volatile Token? _token;
+    private volatile KeptToken? _token;
     private volatile VaultAccount? _account;
+
+    /// <summary>Whether the next call may use a token that was asked for before.</summary>
+    internal bool IsKept => _token is not null;
 
     /// <summary>The account that the token names.</summary>
     internal async ValueTask<VaultAccount> AccountAsync(CancellationToken cancellation)
@@ -24,7 +24,7 @@ internal sealed class VaultTokens(VaultOptions options)
     /// <exception cref="VaultException">The app gave no token for this vault and account.</exception>
     internal async ValueTask<string> TakeAsync(CancellationToken cancellation)
     {
-        if (_token is { } kept && (kept.Expires is not { } end || options.TimeProvider.GetUtcNow() < end - Leeway))
+        if (_token is { } kept && kept.IsFresh(options.TimeProvider))
         {
             return kept.Text;
         }
@@ -40,17 +40,12 @@ internal sealed class VaultTokens(VaultOptions options)
 
         var account = new VaultAccount(options.Vault, claims.Issuer, claims.Subject);
         _account = _account is null || _account == account ? account : throw NoToken("it names another user than before");
-        _token = new Token(token, claims.Expires);
+        _token = KeptToken.Of(token, claims, options.TimeProvider);
         return token;
     }
 
     /// <summary>Forgets the token, after the vault has rejected it.</summary>
     internal void Forget() => _token = null;
-
-    private sealed record Token(string Text, DateTimeOffset? Expires)
-    {
-        public override string ToString() => "[token]";
-    }
 
     private static VaultException NoToken(string why) =>
         new(VaultFailure.Refused, $"the access token that the app gave was not sent: {why}");

@@ -1,7 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.Json;
-using Custodian.Protocol;
-
 namespace Custodian.Vault.Protocol;
 
 /// <summary>
@@ -81,7 +77,6 @@ internal sealed class AttributeKey : IDisposable
     /// <returns>A pinned array, which the caller zeroes.</returns>
     internal byte[] CardKey() => Expand("custodian/vault/v1 card"u8);
 
-    /// <inheritdoc/>
     public void Dispose() => CryptographicOperations.ZeroMemory(_key);
 
     /// <summary>Does not contain the key.</summary>

@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.Json;
-
 namespace Custodian.Vault.Protocol;
 
 /// <summary>An attribute as the owner's lists show it.</summary>
@@ -77,7 +74,8 @@ internal sealed record Card(string Name, string Type, string? File, long Size, l
             fields.Time("changed")
         );
 
-    private static Card Decrypt(string jwe, AttributeKey key)
+    /// <summary>Opens a card that no manifest names yet.</summary>
+    internal static Card Decrypt(string jwe, AttributeKey key)
     {
         byte[] cardKey = key.CardKey();
         try

@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Protocol;
-
 namespace Custodian.Vault.Protocol;
 
 /// <summary>

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.Security.Cryptography;
 
 namespace Custodian.Vault.Protocol;
 
@@ -80,7 +79,6 @@ internal sealed class SegmentCipher : IDisposable
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose() => _aes.Dispose();
 
     private byte[] NextNonce(bool isLast)

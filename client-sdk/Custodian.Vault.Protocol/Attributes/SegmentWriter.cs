@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Custodian.Vault.Protocol;
 
 /// <summary>Writes and hashes a ciphertext. While it writes one segment, the caller can encrypt the next.</summary>
@@ -37,7 +35,6 @@ internal sealed class SegmentWriter(Stream ciphertext) : IAsyncDisposable
         return whole;
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         await _last.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

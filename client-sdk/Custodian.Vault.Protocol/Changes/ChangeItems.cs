@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Custodian.Vault.Protocol;
 
 /// <summary>A version of an attribute to store. If the version exists, its manifest, card and wrapped key are replaced.</summary>

@@ -45,13 +45,15 @@ internal sealed record VaultChange
     internal bool DeleteAccount { get; init; }
 
     /// <summary>Every object that the Change names, except contents, each once.</summary>
-    internal IEnumerable<ObjectHash> Objects =>
+    internal IEnumerable<ObjectHash> Objects => NamedObjects.Distinct();
+
+    /// <summary>The same, each as often as the Change names it.</summary>
+    internal IEnumerable<ObjectHash> NamedObjects =>
         new[] { Keyring, FormerKeyring, Keys }
             .OfType<ObjectHash>()
             .Concat(Put.SelectMany(i => new[] { i.Manifest, i.Card, i.Key }))
             .Concat(Grant.SelectMany(i => new[] { i.Grant, i.Key, i.Consent, i.OwnConsent }))
-            .Concat(Withdraw.Select(i => i.Withdrawal))
-            .Distinct();
+            .Concat(Withdraw.Select(i => i.Withdrawal));
 
     internal string Sign(PrivateJwk signing) => Jws.Sign(Type, signing, json =>
         {

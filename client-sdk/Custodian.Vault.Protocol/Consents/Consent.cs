@@ -1,4 +1,4 @@
-using System.Text.Json;
+using System.Text;
 
 namespace Custodian.Vault.Protocol;
 
@@ -86,27 +86,41 @@ internal sealed record Consent(
     /// <param name="keys"><see cref="Keyring.ConsentKeys"/>.</param>
     /// <param name="grant">The grant.</param>
     /// <exception cref="VaultFormatException">The grant names another consent.</exception>
-    internal static Consent OpenOwn(string jwe, IEnumerable<byte[]> keys, Grant grant) =>
+    internal static Consent OpenOwn(string jwe, IEnumerable<byte[]> keys, Grant grant) => OpenOwn(jwe, keys, grant, out _);
+
+    /// <summary>The same, with the JSON whose hash the grant names.</summary>
+    internal static Consent OpenOwn(string jwe, IEnumerable<byte[]> keys, Grant grant, out string json) =>
         keys.FirstOrDefault(key => Jwe.IsUnder(WrappedType, jwe, key)) is { } own
-            ? Read(Jwe.Open(WrappedType, jwe, own), grant)
+            ? Read(Jwe.Open(WrappedType, jwe, own), grant, out json)
             : throw new VaultFormatException(WrappedType, "encrypted under a key of the owner's");
 
     /// <summary>Opens the reader's copy of the consent of a grant.</summary>
     /// <exception cref="VaultFormatException">The grant names another consent.</exception>
-    internal static Consent OpenGranted(string jwe, IEnumerable<PrivateJwk> keys, Grant grant) =>
-        Read(Jwe.OpenFor(WrappedType, jwe, keys), grant);
+    internal static Consent OpenGranted(string jwe, IEnumerable<PrivateJwk> keys, Grant grant) => OpenGranted(jwe, keys, grant, out _);
+
+    /// <summary>The same, with the JSON whose hash the grant names.</summary>
+    internal static Consent OpenGranted(string jwe, IEnumerable<PrivateJwk> keys, Grant grant, out string json) =>
+        Read(Jwe.OpenFor(WrappedType, jwe, keys), grant, out json);
 
     private static string Seal(byte[] json, Func<byte[], string> seal) => PaddedText.Seal([.. json], seal);
 
-    private static Consent Read(byte[] padded, Grant grant) => PaddedText.Read(padded, "consent", fields =>
+    private static Consent Read(byte[] padded, Grant grant, out string json)
+    {
+        string text = "";
+        Consent read = PaddedText.Read(padded, "consent", fields =>
         {
-            if (ObjectHash.Of(fields.RawText()) != grant.Consent)
+            byte[] raw = fields.RawText();
+            if (ObjectHash.Of(raw) != grant.Consent)
             {
                 throw new VaultFormatException("consent", "the consent that the grant names");
             }
 
+            text = Encoding.UTF8.GetString(raw);
             var consent = ReadFields(fields);
             fields.Bytes("salt", SaltSize);
             return consent;
         });
+        json = text;
+        return read;
+    }
 }

@@ -26,8 +26,11 @@ internal sealed record Grant(
 {
     private const string Type = "vault-grant+jws";
 
-    /// <summary>How far an owner's clock may be ahead. A grant begins by that clock, and its reader may come at once.</summary>
-    private static readonly TimeSpan ClockError = TimeSpan.FromMinutes(15);
+    /// <summary>
+    /// How far an owner's clock may be ahead. A grant begins by that clock, and its reader may come at once. Two systems on one laptop
+    /// often differ by the whole time zone.
+    /// </summary>
+    private static readonly TimeSpan ClockError = TimeSpan.FromDays(1);
 
     /// <summary>Whether a vault lets the reader read at this time, in Unix ms.</summary>
     internal bool HoldsAt(long nowMs) => nowMs >= From - ClockError.TotalMilliseconds && nowMs < Until;

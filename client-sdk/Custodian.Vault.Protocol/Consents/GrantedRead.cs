@@ -1,5 +1,3 @@
-using Custodian.Protocol;
-
 namespace Custodian.Vault.Protocol;
 
 /// <summary>A reader's signed request to read a granted attribute. The log keeps its hash.</summary>

@@ -1,5 +1,4 @@
 using System.Text;
-using System.Text.Json;
 using Jose;
 
 namespace Custodian.Vault.Protocol;
@@ -19,10 +18,8 @@ internal sealed class HeaderMapper : IJsonMapper
     /// </summary>
     internal static void UseEverywhere() => JWT.DefaultSettings.RegisterMapper(new HeaderMapper());
 
-    /// <inheritdoc/>
     public string Serialize(object obj) => Encoding.UTF8.GetString(JsonText.Write(json => Write(json, (IDictionary<string, object>)obj)));
 
-    /// <inheritdoc/>
     public T Parse<T>(string json)
     {
         using var document = JsonDocument.Parse(json);

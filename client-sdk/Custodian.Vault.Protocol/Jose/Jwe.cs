@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Protocol;
 using Jose;
 
 namespace Custodian.Vault.Protocol;

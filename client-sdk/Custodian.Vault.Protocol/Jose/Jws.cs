@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.Json;
 using Jose;
 
 namespace Custodian.Vault.Protocol;

@@ -1,8 +1,6 @@
 using System.Buffers.Text;
 using System.Collections.Immutable;
 using System.Runtime.InteropServices;
-using System.Text.Json;
-using Custodian.Protocol;
 
 namespace Custodian.Vault.Protocol;
 

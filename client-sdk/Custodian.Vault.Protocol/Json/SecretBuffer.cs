@@ -1,6 +1,4 @@
 using System.Buffers;
-using System.Security.Cryptography;
-using Custodian.Protocol;
 
 namespace Custodian.Vault.Protocol;
 
@@ -15,20 +13,16 @@ internal sealed class SecretBuffer : IBufferWriter<byte>, IDisposable
     /// <summary>A pinned copy of the text. The caller zeroes it if it is secret.</summary>
     internal byte[] ToArray() => Pinned.Copy(_bytes.AsSpan(0, _length));
 
-    /// <inheritdoc/>
     public void Advance(int count) => _length += count;
 
-    /// <inheritdoc/>
     public Memory<byte> GetMemory(int sizeHint = 0)
     {
         MakeRoom(sizeHint);
         return _bytes.AsMemory(_length);
     }
 
-    /// <inheritdoc/>
     public Span<byte> GetSpan(int sizeHint = 0) => GetMemory(sizeHint).Span;
 
-    /// <inheritdoc/>
     public void Dispose() => CryptographicOperations.ZeroMemory(_bytes);
 
     private void MakeRoom(int sizeHint)

@@ -1,5 +1,3 @@
-using Custodian.Protocol;
-
 namespace Custodian.Vault.Protocol;
 
 /// <summary>An object of the vault breaks its format, or another key signed or encrypted it.</summary>

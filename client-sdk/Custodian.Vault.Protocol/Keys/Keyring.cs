@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using System.Security.Cryptography;
-using Custodian.Protocol;
 
 namespace Custodian.Vault.Protocol;
 
@@ -101,7 +99,6 @@ internal sealed record Keyring(
     /// <summary>Whether a keyring is encrypted under this key.</summary>
     internal static bool IsUnder(string jwe, byte[] key) => Jwe.IsUnder(Type, jwe, key);
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         foreach (byte[] own in ConsentKeys)

@@ -1,7 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.Json;
-using Custodian.Protocol;
-
 namespace Custodian.Vault.Protocol;
 
 /// <summary>A private key as JWK. Pinned, and zeroed on dispose. Its text is never copied into a string.</summary>
@@ -90,7 +86,6 @@ internal sealed class PrivateJwk : IDisposable
     /// <exception cref="CryptographicException">The numbers of the key contradict each other.</exception>
     internal AsymmetricAlgorithm OpenForDecryption() => Public.IsRsa ? OpenRsa() : Open(d => ImportAgreement(d));
 
-    /// <inheritdoc/>
     public void Dispose() => CryptographicOperations.ZeroMemory(_json);
 
     /// <summary>Does not contain the key.</summary>

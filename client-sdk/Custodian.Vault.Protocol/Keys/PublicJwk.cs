@@ -1,7 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.Json;
-using Custodian.Protocol;
-
 namespace Custodian.Vault.Protocol;
 
 /// <summary>

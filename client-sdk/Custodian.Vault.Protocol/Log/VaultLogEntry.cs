@@ -1,6 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
-using System.Security.Cryptography;
-using Custodian.Protocol;
 using Custodian.Protocol.Log;
 
 namespace Custodian.Vault.Protocol;

@@ -1,6 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
-using Custodian.Protocol;
-
 namespace Custodian.Vault.Protocol;
 
 /// <summary>The name of one grant: 16 random bytes, drawn by the owner's device.</summary>

@@ -1,6 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
-using Custodian.Protocol;
-
 namespace Custodian.Vault.Protocol;
 
 /// <summary>A name of 16 random bytes. Each kind of thing has its own type of name.</summary>

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace Custodian.Vault.Protocol;
 
 /// <summary>One person or business at one vault, as the access tokens of that vault name them.</summary>

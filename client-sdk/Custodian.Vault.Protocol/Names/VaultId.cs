@@ -1,6 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
-using Custodian.Protocol;
-
 namespace Custodian.Vault.Protocol;
 
 /// <summary>The name of one vault, in the same form as a set_id. Access tokens name it as their audience.</summary>

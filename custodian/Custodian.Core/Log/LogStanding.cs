@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
 
 namespace Custodian.Core.Log;
 
@@ -41,7 +39,6 @@ internal sealed record LogStanding(int AnswersNeeded, ImmutableSortedSet<NodeId>
     /// Takes in a peer's answer. A log that contains a checkpoint is in its epoch or a later one. If it is not, the entry that began the
     /// epoch is damaged, and the node must not go on under the older name.
     /// </summary>
-    /// <param name="peer">The peer.</param>
     /// <param name="shown">The newest checkpoint that it holds, signed by the node's own audit key; null if it holds none.</param>
     /// <param name="epoch">The epoch that the node's log is in.</param>
     /// <param name="contains">Whether the node's committed log contains that checkpoint.</param>

@@ -1,5 +1,3 @@
-using Custodian.Protocol.Log;
-
 namespace Custodian.Core.Log;
 
 /// <summary>A witness's answer to a validly signed checkpoint.</summary>
@@ -21,7 +19,6 @@ internal enum WitnessAnswer
 }
 
 /// <summary>The decision of a witness about a validly signed checkpoint.</summary>
-/// <param name="Answer">The answer.</param>
 /// <param name="HeldSize">The size that the next request must start from.</param>
 internal sealed record WitnessDecision(WitnessAnswer Answer, long HeldSize)
 {
@@ -45,10 +42,7 @@ internal static class WitnessRule
 
     /// <summary>Decides about a checkpoint that one of the node's audit keys signed.</summary>
     /// <param name="held">The checkpoint that the witness holds of the node; null if there is none.</param>
-    /// <param name="offered">The checkpoint.</param>
     /// <param name="old">The size that the proof starts from; at most that of the checkpoint.</param>
-    /// <param name="proof">The consistency proof.</param>
-    /// <param name="nowMs">The witness's clock.</param>
     internal static WitnessDecision Decide(Checkpoint? held, Checkpoint offered, long old, IReadOnlyList<byte[]> proof, long nowMs)
     {
         (long epoch, long heldEpoch) = (EpochOf(offered), held is null ? -1 : EpochOf(held));

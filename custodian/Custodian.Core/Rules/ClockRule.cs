@@ -1,6 +1,3 @@
-using Custodian.Protocol.Log;
-using Custodian.Protocol.Wire;
-
 namespace Custodian.Core;
 
 /// <summary>

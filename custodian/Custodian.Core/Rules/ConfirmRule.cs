@@ -1,13 +1,12 @@
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Protocol.Wire;
-
 namespace Custodian.Core.Rules;
 
 /// <summary>A parsed Confirm.</summary>
 internal sealed record ConfirmCall(RecordId Record, AttemptId Attempt, ulong Sequence, ReadOnlyMemory<byte> Signature);
 
-/// <summary>Confirm (protocol.md section 11): a client that has recovered the key resets the attempts to zero.</summary>
+/// <summary>
+/// Confirm (protocol.md section 11): a client has recovered the key, so the node forgets its attempt and those before it. Later attempts
+/// stay, because they may be somebody else's guesses: this Confirm may come late.
+/// </summary>
 internal static class ConfirmRule
 {
     internal static Decision<StateAnswer> Decide(Account account, ConfirmCall call, AccountId accountId, NodeId node)
@@ -27,7 +26,7 @@ internal static class ConfirmRule
             return Reset(account, record, call);
         }
 
-        bool repeated = record.ConfirmedAttempt == call.Attempt && record.ConfirmedSequence == call.Sequence && record.Charges.IsEmpty;
+        bool repeated = record.ConfirmedAttempt == call.Attempt && record.ConfirmedSequence == call.Sequence;
         return repeated
             ? Decision<StateAnswer>.Keep(new StateAnswer(record.State, record.AttemptsRemaining))
             : Decision<StateAnswer>.Refuse(RefusalReason.AttemptUnknown);
@@ -35,7 +34,12 @@ internal static class ConfirmRule
 
     private static Decision<StateAnswer> Reset(Account account, StoredRecord record, ConfirmCall call)
     {
-        StoredRecord reset = record with { Charges = [], ConfirmedAttempt = call.Attempt, ConfirmedSequence = call.Sequence };
+        StoredRecord reset = record with
+        {
+            Charges = record.Charges.RemoveAll(c => c.Sequence <= call.Sequence),
+            ConfirmedAttempt = call.Attempt,
+            ConfirmedSequence = call.Sequence,
+        };
         Account next = account.With(reset);
         if (reset.State == RecordState.Pending)
         {

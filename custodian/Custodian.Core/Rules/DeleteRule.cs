@@ -1,11 +1,6 @@
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Protocol.Wire;
-
 namespace Custodian.Core.Rules;
 
 /// <summary>A parsed Delete.</summary>
-/// <param name="Record">The record.</param>
 /// <param name="ExpectedState">The state that the client expects the record to have. The client signed it.</param>
 /// <param name="Signature">64 bytes, r || s.</param>
 internal sealed record DeleteCall(RecordId Record, RecordState ExpectedState, ReadOnlyMemory<byte> Signature);
@@ -56,13 +51,21 @@ internal static class DeleteRule
             return Decision<StateAnswer>.Refuse(RefusalReason.RecordNotFound);
         }
 
-        StoredRecord newest = account.Records.MaxBy(r => r.Header.Generation)!;
         return Decision<StateAnswer>.Write(
             Gone,
             DestroyAll(account, DestroyReason.DestroyedByOperator),
-            AuditEvent.Of(AuditKind.DestroyedByOperator, newest)
+            AuditEvent.OfAccount(AuditKind.DestroyedByOperator, account)
         );
     }
+
+    /// <summary>
+    /// Destroys all records of the account, and forgets that there were any. A thief of the user's tokens can leave tombstones of so high
+    /// generations that no honest client can enrol any more.
+    /// </summary>
+    internal static Decision<StateAnswer> ForgetForOperator(Account account) =>
+        account.HighestGeneration == 0
+            ? Decision<StateAnswer>.Refuse(RefusalReason.RecordNotFound)
+            : Decision<StateAnswer>.Write(Gone, Account.Empty, AuditEvent.OfAccount(AuditKind.DestroyedByOperator, account));
 
     private static Account DestroyAll(Account account, DestroyReason reason) =>
         account.Records.OrderBy(r => r.Header.Generation).Aggregate(account, (next, record) => next.Destroy(record, reason));

@@ -1,7 +1,4 @@
 using System.Security.Cryptography;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Protocol.Wire;
 
 namespace Custodian.Core.Rules;
 

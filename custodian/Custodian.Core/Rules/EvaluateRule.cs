@@ -1,11 +1,8 @@
 using System.Security.Cryptography;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
 
 namespace Custodian.Core.Rules;
 
 /// <summary>A parsed Evaluate.</summary>
-/// <param name="Record">The record.</param>
 /// <param name="Attempt">The client's id for the attempt.</param>
 /// <param name="BlindedDigest">H(blinded), 32 bytes.</param>
 internal sealed record EvaluateCall(RecordId Record, AttemptId Attempt, ReadOnlyMemory<byte> BlindedDigest);

@@ -1,5 +1,3 @@
-using Custodian.Protocol;
-
 namespace Custodian.Core.Rules;
 
 /// <summary>The refusal reason if a call names a record that the account does not have.</summary>

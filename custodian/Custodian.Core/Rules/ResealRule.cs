@@ -1,6 +1,3 @@
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-
 namespace Custodian.Core.Rules;
 
 /// <summary>
@@ -9,8 +6,6 @@ namespace Custodian.Core.Rules;
 internal static class ResealRule
 {
     /// <summary>Replaces the part if the record still exists and still has the old one.</summary>
-    /// <param name="account">The account now.</param>
-    /// <param name="id">The record.</param>
     /// <param name="old">The part that was resealed.</param>
     /// <param name="resealed">The same content under the newer key.</param>
     internal static Decision<StateAnswer> Decide(Account account, RecordId id, ReadOnlyMemory<byte> old, ReadOnlyMemory<byte> resealed)

@@ -1,7 +1,3 @@
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Protocol.Wire;
-
 namespace Custodian.Core.Rules;
 
 /// <summary>

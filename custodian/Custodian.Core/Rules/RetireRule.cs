@@ -1,7 +1,3 @@
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Protocol.Wire;
-
 namespace Custodian.Core.Rules;
 
 /// <summary>Retire (protocol.md section 11): destroys a SUPERSEDED record. The ACTIVE record's owner key must sign it.</summary>

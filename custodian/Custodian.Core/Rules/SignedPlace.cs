@@ -1,11 +1,7 @@
-using Custodian.Protocol;
-
 namespace Custodian.Core.Rules;
 
 /// <summary>The node, account and record that a signature is for (protocol.md section 10).</summary>
 /// <param name="Node">This node. The signer takes the name from its own set file, never from a node's answer.</param>
-/// <param name="Account">The caller's account.</param>
-/// <param name="Record">The record.</param>
 internal readonly record struct SignedPlace(NodeId Node, AccountId Account, RecordId Record)
 {
     /// <summary>Checks a signature for this purpose, place and body.</summary>

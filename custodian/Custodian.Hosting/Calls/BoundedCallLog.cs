@@ -1,6 +1,5 @@
 using System.Collections.Frozen;
 using Custodian.Hosting.Limits;
-using Custodian.Protocol;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Custodian.Hosting.Calls;

@@ -1,17 +1,19 @@
 using System.Net;
 using Custodian.Hosting.Limits;
-using Custodian.Protocol;
 using Grpc.AspNetCore.Server;
+using Microsoft.AspNetCore.Http.Features;
 
 namespace Custodian.Hosting.Calls;
 
 /// <summary>
-/// Counts a call against its address and against the calls at once, before anything is read of it. A call over a limit is refused here:
-/// its request stays unread, and its token unchecked.
+/// Lets a call in before anything is read of its request: checks the rate of its address, its token, the rate of its user, and the calls at
+/// once. The limit on calls at once bounds the memory for requests and for waiting work. It comes last: otherwise strangers, or one user,
+/// could hold all places with requests that never end.
 /// </summary>
 internal sealed class CallGate(
+    IAccessCheck access,
     CallRates rates,
-    CallPlaces places,
+    CallLimits limits,
     ServiceProfile service,
     BoundedCallLog log,
     CallMetrics metrics,
@@ -19,6 +21,8 @@ internal sealed class CallGate(
     ILogger<CallGate> logger
 )
 {
+    private readonly CallPlaces _places = new(limits);
+
     /// <summary>Puts this in front of every method of a service, and of every guard that was put there before.</summary>
     internal void Guard(IEndpointConventionBuilder methods) =>
         methods.Add(endpoint =>
@@ -26,31 +30,25 @@ internal sealed class CallGate(
             if (endpoint.RequestDelegate is { } call)
             {
                 string method = endpoint.Metadata.OfType<GrpcMethodMetadata>().FirstOrDefault()?.Method.Name ?? "unknown";
-                endpoint.RequestDelegate = context => InvokeAsync(context, call, refusal => RefuseAsync(context, method, refusal));
+                endpoint.RequestDelegate = context => InvokeAsync(context, call, method);
             }
         });
 
-    /// <summary>Puts this in front of endpoints that are no gRPC methods. A call over a limit gets status 429.</summary>
-    internal void GuardPlain(IEndpointConventionBuilder endpoints) =>
-        endpoints.Add(endpoint =>
-        {
-            if (endpoint.RequestDelegate is { } call)
-            {
-                endpoint.RequestDelegate = context => InvokeAsync(context, call, _ =>
-                    {
-                        context.Response.StatusCode = StatusCodes.Status429TooManyRequests;
-                        return Task.CompletedTask;
-                    });
-            }
-        });
-
-    private async Task InvokeAsync(HttpContext context, RequestDelegate call, Func<Refusal, Task> refuse)
+    private async Task InvokeAsync(HttpContext context, RequestDelegate call, string method)
     {
+        long started = time.GetTimestamp();
         IPAddress? client = context.Connection.RemoteIpAddress;
-        UInt128 address = ClientAddress.KeyOf(client);
-        if ((rates.ByAddress(client) ?? places.TryTake(address)) is { } refusal)
+        if ((rates.ByAddress(client) ?? await CheckCallerAsync(context)) is { } unwelcome)
         {
-            await refuse(refusal);
+            await RefuseAsync(context, method, unwelcome, started);
+            return;
+        }
+
+        CallOrigin origin = OriginOf(context);
+        if (_places.TryTake(origin) is { } limit)
+        {
+            metrics.Overloaded(limit);
+            await RefuseAsync(context, method, Overload.Refusal, started);
             return;
         }
 
@@ -60,15 +58,35 @@ internal sealed class CallGate(
         }
         finally
         {
-            places.GiveBack(address);
+            _places.GiveBack(origin);
         }
     }
 
-    private Task RefuseAsync(HttpContext context, string method, Refusal refusal)
+    /// <summary>Returns null if the token is good and its user may call now. Then <see cref="CallPipeline"/> finds the decision.</summary>
+    private async ValueTask<Refusal?> CheckCallerAsync(HttpContext context)
+    {
+        AccessDecision decision = await access.CheckAsync(context);
+        context.Features.Set(decision);
+        return decision.Caller is { } caller
+            ? rates.ByCaller(caller, decision.Login)
+            : decision.Refusal ?? new Refusal(RefusalReason.TokenRejected);
+    }
+
+    private static CallOrigin OriginOf(HttpContext context)
+    {
+        AccessDecision decision = context.Features.GetRequiredFeature<AccessDecision>();
+        return new(
+            ClientAddress.KeyOf(context.Connection.RemoteIpAddress),
+            CallRates.KeyOf(decision.Caller),
+            CallRates.KeyOf(decision.Login)
+        );
+    }
+
+    private Task RefuseAsync(HttpContext context, string method, Refusal refusal, long started)
     {
         using var scope = new CallScope(RequestId.Draw(), context.RequestAborted);
         log.Refused(logger, method, refusal, scope);
-        metrics.CallEnded(method, refusal.Reason.WireName(), time.GetTimestamp());
+        metrics.CallEnded(method, refusal.Reason.WireName(), started);
         return RefusalStatus.WriteAsync(context.Response, RefusalStatus.Of(refusal, service.Domain, scope.RequestId), scope.RequestId);
     }
 }

@@ -1,24 +1,22 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Security.Cryptography;
-using Custodian.Hosting.Limits;
-using Custodian.Protocol;
 using Google.Protobuf;
 using Grpc.Core;
+using Microsoft.AspNetCore.Http.Features;
 
 namespace Custodian.Hosting.Calls;
 
 /// <summary>
-/// Runs each call: checks the token and the rates, parses the request, executes it, and sends an answer or a refusal of protocol.md section
-/// 13. Logs exceptions with the request id. The caller gets only a reason.
+/// Runs each call that <see cref="CallGate"/> let in: parses the request, executes it, and sends an answer or a refusal of protocol.md
+/// section 13. Logs exceptions with the request id. The caller gets only a reason.
 /// </summary>
 internal sealed class CallPipeline(
     ServiceProfile service,
-    IAccessCheck access,
-    CallRates rates,
     BoundedCallLog log,
     FailureReading failures,
     CallMetrics metrics,
     TimeProvider time,
+    IHostApplicationLifetime lifetime,
     ILogger<CallPipeline> logger
 )
 {
@@ -84,7 +82,6 @@ internal sealed class CallPipeline(
     /// <summary>
     /// Reads the message. Hostile bytes make protobuf throw more than its own exception; each means that the bytes are wrong.
     /// </summary>
-    [SuppressMessage("Design", "CA1031:Do not catch general exception types", Justification = "whatever is thrown, the bytes are at fault")]
     internal static bool TryRead<TWire>(MessageParser<TWire> parser, ArraySegment<byte> bytes, [NotNullWhen(true)] out TWire? message)
         where TWire : IMessage<TWire>
     {
@@ -101,7 +98,6 @@ internal sealed class CallPipeline(
     }
 
     /// <summary>Turns every exception into what a caller may know of it.</summary>
-    [SuppressMessage("Design", "CA1031:Do not catch general exception types", Justification = "nothing of an exception crosses the wire")]
     private async Task<Outcome<TResponse>> GuardAsync<TResponse>(
         string method,
         Func<Caller, CallScope, Task<Outcome<TResponse>>> execute,
@@ -114,6 +110,10 @@ internal sealed class CallPipeline(
         {
             return await ExecuteAsync(execute, context.GetHttpContext(), scope);
         }
+        catch (RefusedException refused)
+        {
+            return refused.Refusal;
+        }
         catch (OperationCanceledException) when (context.CancellationToken.IsCancellationRequested)
         {
             CallLog.Cancelled(log.For(logger, scope), method, scope.RequestId);
@@ -123,6 +123,11 @@ internal sealed class CallPipeline(
         {
             CallLog.WaitedTooLong(log.For(logger, scope), method, scope.RequestId);
             return Overload.Refusal;
+        }
+        catch (ObjectDisposedException) when (lifetime.ApplicationStopping.IsCancellationRequested)
+        {
+            // The stop did not wait any longer for this call, and has closed the database or the HSM.
+            return new Refusal(RefusalReason.StorageUnavailable);
         }
         catch (Exception failure)
         {
@@ -136,25 +141,16 @@ internal sealed class CallPipeline(
         }
     }
 
-    private async Task<Outcome<TResponse>> ExecuteAsync<TResponse>(
+    private static async Task<Outcome<TResponse>> ExecuteAsync<TResponse>(
         Func<Caller, CallScope, Task<Outcome<TResponse>>> execute,
         HttpContext http,
         CallScope scope
     )
         where TResponse : class
     {
-        AccessDecision decision = await access.CheckAsync(http);
-        if (decision.Caller is not { } caller)
-        {
-            return decision.Refusal ?? new Refusal(RefusalReason.TokenRejected);
-        }
-
+        AccessDecision decision = http.Features.GetRequiredFeature<AccessDecision>();
+        Caller caller = decision.Caller!;
         (scope.Caller, scope.Login) = (caller, decision.Login);
-        if (rates.ByCaller(caller) is { } often)
-        {
-            return often;
-        }
-
         return RequestFraming.IsBroken(http) ? Refusal.Invalid("request", RequestFraming.Expected) : await execute(caller, scope);
     }
 

@@ -3,8 +3,6 @@ using Google.Protobuf;
 namespace Custodian.Hosting.Calls;
 
 /// <summary>One method of a service.</summary>
-/// <typeparam name="TWire">The request message.</typeparam>
-/// <typeparam name="TResponse">The response message.</typeparam>
 /// <param name="Name">The method's name in the service definition.</param>
 /// <param name="Message">Parses the request's bytes.</param>
 /// <param name="ExecuteAsync">Checks the fields, decides, commits and answers.</param>

@@ -19,8 +19,8 @@ internal static class CallServices
         services.AddSingleton(service);
         services.AddSingleton<CallMetrics>();
         services.AddSingleton<CallRates>();
-        services.AddSingleton<CallPlaces>();
         services.AddSingleton<CallGate>();
+        services.AddSingleton<PlainGate>();
         services.AddSingleton<BoundedCallLog>();
         services.AddSingleton<CallPipeline>();
     }
@@ -32,9 +32,9 @@ internal static class CallServices
         services.GetRequiredService<CallGate>().Guard(methods);
     }
 
-    /// <summary>Guards endpoints that are no gRPC methods by the same limits.</summary>
+    /// <summary>Guards endpoints that are no gRPC methods by <see cref="PlainGate"/>.</summary>
     internal static void GuardPlainCalls(this IEndpointConventionBuilder endpoints, IServiceProvider services) =>
-        services.GetRequiredService<CallGate>().GuardPlain(endpoints);
+        services.GetRequiredService<PlainGate>().Guard(endpoints);
 
     private static void Configure(GrpcServiceOptions options, ServiceProfile service)
     {

@@ -1,9 +1,6 @@
-using Custodian.Protocol;
-
 namespace Custodian.Hosting.Calls;
 
 /// <summary>How a call ended: an answer, or a refusal by rule. A failing HSM or database is an exception instead.</summary>
-/// <typeparam name="T">The answer.</typeparam>
 internal readonly record struct Outcome<T>
     where T : class
 {

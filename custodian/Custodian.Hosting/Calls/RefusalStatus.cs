@@ -1,5 +1,4 @@
 using System.Globalization;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
 using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;

@@ -10,7 +10,6 @@ namespace Custodian.Hosting.Calls;
 /// Checks that a request is one uncompressed message within the limit, before gRPC reads it. gRPC would log a stack trace for each bad
 /// one. A bad request is replaced by an empty message, and refused after the token check.
 /// </summary>
-/// <param name="next">The call.</param>
 /// <param name="service">Limits the length of a message, and the time to send it.</param>
 /// <param name="time">The clock for that time limit.</param>
 internal sealed class RequestFraming(RequestDelegate next, ServiceProfile service, TimeProvider time)

@@ -1,4 +1,3 @@
-using Custodian.Protocol;
 using Google.Protobuf;
 using Grpc.AspNetCore.Server.Model;
 using Grpc.Core;
@@ -12,7 +11,6 @@ namespace Custodian.Hosting.Calls;
 /// </remarks>
 /// <param name="context">Where gRPC asks for the methods.</param>
 /// <param name="service">The service's full name.</param>
-/// <param name="pipeline">Takes every call.</param>
 internal sealed class RouteTable<TService>(ServiceMethodProviderContext<TService> context, string service, CallPipeline pipeline)
     where TService : class
 {

@@ -12,7 +12,6 @@ internal sealed record Sent
 }
 
 /// <summary>One method of a service that answers with a stream.</summary>
-/// <typeparam name="TWire">The request message.</typeparam>
 /// <typeparam name="TResponse">The type that one message of the answer is written from.</typeparam>
 /// <param name="Name">The method's name in the service definition.</param>
 /// <param name="Message">Parses the request's bytes.</param>
@@ -32,7 +31,6 @@ internal sealed record AnswerStreamRoute<TWire, TResponse>(
 /// for a stranger. On the wire both look the same.
 /// </summary>
 /// <typeparam name="TMessage">The type that one message of the request is read as.</typeparam>
-/// <typeparam name="TResponse">The response message.</typeparam>
 /// <param name="Name">The method's name in the service definition.</param>
 /// <param name="Parse">Reads the bytes of one message; null if they are no message. The bytes are valid until the next message is
 /// read.</param>
@@ -52,11 +50,6 @@ internal sealed class AnswerStream<TResponse>(IServerStreamWriter<TResponse> wri
     internal CancellationToken Gone => gone;
 
     /// <summary>Sends one message; waits while the caller takes no more.</summary>
-    /// <exception cref="OperationCanceledException">The caller has gone.</exception>
-    internal Task SendAsync(TResponse message) => SendAsync(message, gone);
-
-    /// <summary>Sends one message; waits while the caller takes no more.</summary>
-    /// <param name="message">The message.</param>
     /// <param name="end">Ends the wait. It must end when the caller has gone.</param>
     /// <exception cref="OperationCanceledException">The wait has ended.</exception>
     internal async Task SendAsync(TResponse message, CancellationToken end)
@@ -91,7 +84,6 @@ internal sealed class StreamedBytes : IDisposable
 
     internal static StreamedBytes Take(DeserializationContext message) => new(message.PayloadAsReadOnlySequence());
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         if (Interlocked.Exchange(ref _rented, null) is { } rented)

@@ -3,8 +3,8 @@ using System.Collections.Frozen;
 namespace Custodian.Hosting.CommandLine;
 
 /// <summary>
-/// Tells folders on network file systems. SQLite's write-ahead log needs memory that all processes at the database share, and these file
-/// systems have none. File systems behind FUSE are not told apart: some are local.
+/// Recognises folders on network file systems. SQLite's write-ahead log needs memory that all its processes share, and these file systems
+/// have none. FUSE file systems are accepted, because some of them are local.
 /// </summary>
 internal static partial class NetworkFolder
 {
@@ -35,13 +35,12 @@ internal static partial class NetworkFolder
     }
 
     /// <summary>Refuses to make data on a network file system.</summary>
-    /// <exception cref="CommandException">The folder is on one.</exception>
+    /// <exception cref="OperatorException">The folder is on one.</exception>
     internal static void Refuse(string folder)
     {
         if (FormatOf(folder) is { } format)
         {
-            throw new CommandException(
-                ExitCode.Failed,
+            throw new OperatorException(
                 $"{folder} is on a network file system ({format}), where SQLite can lose data; name a folder on a local disk as 'data'"
             );
         }

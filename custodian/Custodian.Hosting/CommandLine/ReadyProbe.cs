@@ -125,7 +125,7 @@ internal static class ReadyProbe
 
             problem = $"the key of the TLS certificate in {tls.Files[0]} is not listed in tls:pins, so pinned clients would refuse it";
         }
-        catch (StartException unreadable)
+        catch (OperatorException unreadable)
         {
             problem = unreadable.Message;
         }

@@ -7,7 +7,6 @@ namespace Custodian.Hosting.CommandLine;
 /// <summary>
 /// The options that every command of a server has. Also loads the configuration and reports failures for every command.
 /// </summary>
-/// <typeparam name="T">The server's configuration.</typeparam>
 /// <param name="file">The default of <c>--config</c>.</param>
 /// <param name="example">A setting with its value, for the help text.</param>
 /// <param name="sections">The sections whose files most commands read, so that they must exist.</param>
@@ -29,7 +28,6 @@ internal abstract class ServerOptions<T>(string file, string example, IReadOnlyL
     internal Option<bool> Json { get; } = new("--json") { Description = "print the result as JSON" };
 
     /// <summary>Makes a command that has these options and its own.</summary>
-    /// <param name="name">The command's name.</param>
     /// <param name="description">The text for <c>--help</c>.</param>
     /// <param name="own">The command's own options.</param>
     /// <param name="run">Runs the command, and returns the exit status.</param>
@@ -53,6 +51,15 @@ internal abstract class ServerOptions<T>(string file, string example, IReadOnlyL
         return command;
     }
 
+    /// <summary>
+    /// Finds files because of which the server would not start. A running server goes on with what it has read from them, so nobody notices
+    /// before the next start.
+    /// </summary>
+    /// <param name="sectionsOfServe">The sections whose files <c>serve</c> reads.</param>
+    internal IEnumerable<string> FindStartProblems(ParseResult parsed, IReadOnlyList<string> sectionsOfServe) =>
+        Load(parsed, sectionsOfServe)
+            .Mistakes.Select(mistake => $"{mistake}; a running server goes on with what it has read, but does not start again");
+
     /// <summary>The message and the exit status for a failure. The message contains no secret. Null for an unexpected exception.</summary>
     protected abstract (string Message, int ExitCode)? Read(Exception failure, T configuration);
 
@@ -70,6 +77,9 @@ internal abstract class ServerOptions<T>(string file, string example, IReadOnlyL
         }
     }
 
+    private LoadedConfiguration<T> Load(ParseResult parsed, IReadOnlyList<string> sectionsWithFiles) =>
+        ConfigurationLoader.Load(parsed.GetValue(Config)!, parsed.GetValue(Override)!, read, sectionsWithFiles);
+
     private async Task<int> RunAsync(
         ParseResult parsed,
         Func<ParseResult, T, CancellationToken, Task<int>> run,
@@ -77,12 +87,7 @@ internal abstract class ServerOptions<T>(string file, string example, IReadOnlyL
         CancellationToken cancellation
     )
     {
-        LoadedConfiguration<T> loaded = ConfigurationLoader.Load(
-            parsed.GetValue(Config)!,
-            parsed.GetValue(Override)!,
-            read,
-            sectionsWithFiles
-        );
+        LoadedConfiguration<T> loaded = Load(parsed, sectionsWithFiles);
         if (loaded.Configuration is not { } configuration)
         {
             foreach (SettingMistake mistake in loaded.Mistakes)
@@ -102,7 +107,7 @@ internal abstract class ServerOptions<T>(string file, string example, IReadOnlyL
         {
             return await run(parsed, configuration, cancellation);
         }
-        catch (CommandException error)
+        catch (OperatorException error)
         {
             Terminal.Error(error.Message);
             return error.ExitCode;

@@ -37,19 +37,19 @@ internal static class Terminal
     }
 
     /// <summary>Has the operator type a key's label to confirm a change.</summary>
-    /// <exception cref="CommandException">The operator typed something else, or standard input is no terminal.</exception>
+    /// <exception cref="OperatorException">The operator typed something else, or standard input is no terminal.</exception>
     internal static void Confirm(string label, string consequence)
     {
         if (Console.IsInputRedirected)
         {
-            throw new CommandException(ExitCode.Usage, $"{consequence}; if you want that, add --yes");
+            throw new OperatorException($"{consequence}; if you want that, add --yes", ExitCode.Usage);
         }
 
         Console.Error.WriteLine($"{char.ToUpperInvariant(consequence[0])}{consequence[1..]}.");
         Console.Error.Write("To confirm, type its label: ");
         if (Console.In.ReadLine()?.Trim() != label)
         {
-            throw new CommandException(ExitCode.Usage, "that is not its label; nothing was changed");
+            throw new OperatorException("that is not its label; nothing was changed", ExitCode.Usage);
         }
     }
 }

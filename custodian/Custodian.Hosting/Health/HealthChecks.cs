@@ -15,12 +15,16 @@ internal static class HealthChecks
 
     /// <summary>
     /// Maps the service. The limits on calls do not apply to it. Otherwise one flooding client could make a load balancer drop the server.
-    /// Therefore its requests must be short, because the server holds each in memory until it is complete.
+    /// Therefore its requests must be short and arrive soon, because the server holds each in memory until it is complete.
     /// </summary>
     internal static void MapHealthService(this IEndpointRouteBuilder endpoints)
     {
         IServiceProvider services = endpoints.ServiceProvider;
-        ServiceProfile service = services.GetRequiredService<ServiceProfile>() with { MaxRequestBytes = HealthService.MaxRequestBytes };
+        ServiceProfile service = services.GetRequiredService<ServiceProfile>() with
+        {
+            MaxRequestBytes = HealthService.MaxRequestBytes,
+            LongestWait = HealthService.LongestRequest,
+        };
         RequestFraming.Guard(endpoints.MapGrpcService<HealthService>(), service, services.GetRequiredService<TimeProvider>());
     }
 }

@@ -16,6 +16,9 @@ internal sealed class HealthService(Readiness readiness, CallLimits limits, Serv
     /// <summary>The longest request in bytes. It has only the name of a service.</summary>
     internal const int MaxRequestBytes = 1024;
 
+    /// <summary>How long a request may take to arrive.</summary>
+    internal static readonly TimeSpan LongestRequest = TimeSpan.FromSeconds(2);
+
     private readonly KeyedPlaces _watches = new(limits.Watches, limits.WatchesOfAddress);
 
     /// <summary>The status now; NOT_FOUND for a service that this server does not have.</summary>

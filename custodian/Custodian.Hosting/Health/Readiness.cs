@@ -17,8 +17,8 @@ internal enum ReadinessPart
     /// <summary>The database was not restored from a copy, or the operator has accepted the loss.</summary>
     Restoration,
 
-    /// <summary>Enough other nodes have said what they hold of this node's audit log.</summary>
-    Peers,
+    /// <summary>The audit log can be signed, and enough other nodes have said what they hold of it.</summary>
+    Log,
 
     /// <summary>The node is not being stopped.</summary>
     Run,

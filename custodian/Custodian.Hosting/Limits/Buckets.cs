@@ -53,6 +53,15 @@ internal sealed class Buckets(Rate rate, int capacity, TimeProvider time)
         }
     }
 
+    /// <summary>Takes further permits of the key, even if it has too few. Its next <see cref="Take"/> then waits longer.</summary>
+    internal void Charge(UInt128 key, int permits)
+    {
+        lock (_gate)
+        {
+            Note(key, Math.Max(FullAt(key), time.GetTimestamp()) + (_interval * permits));
+        }
+    }
+
     private long FullAt(UInt128 key) => _young.TryGetValue(key, out long at) || _old.TryGetValue(key, out at) ? at : long.MinValue;
 
     private void Note(UInt128 key, long fullAt)

@@ -11,6 +11,12 @@ internal sealed record CallLimits
     /// <summary>Calls with good tokens of one issuer and subject.</summary>
     internal Rate Account { get; init; } = Rate.None;
 
+    /// <summary>
+    /// Calls with one access token that pass when <see cref="Account"/> is used up: a tenth of it. So whoever has another token of the user
+    /// cannot keep the user's own devices out.
+    /// </summary>
+    internal Rate Login => Account with { Burst = Account.Burst / 10, Seconds = Account.Seconds * 10 };
+
     /// <summary>New attempts and new records of one account. They make the audit log grow.</summary>
     internal Rate AccountWrites { get; init; } = Rate.None;
 
@@ -22,6 +28,22 @@ internal sealed record CallLimits
 
     /// <summary>Calls at once from one client address.</summary>
     internal int CallsOfAddress { get; init; }
+
+    /// <summary>Calls at once with good tokens of one issuer and subject.</summary>
+    internal int CallsOfAccount { get; init; }
+
+    /// <summary>
+    /// Calls at once with one access token: nine tenths of <see cref="CallsOfAccount"/>. So whoever has another token of the user cannot keep
+    /// the user's own devices out.
+    /// </summary>
+    internal int CallsOfLogin => CallsOfAccount - (CallsOfAccount / 10);
+
+    /// <summary>
+    /// An access token gets another place only while this many times as many are free as it holds. Ten, or fewer if a token could otherwise
+    /// not have <see cref="CallsOfLogin"/> on an idle server. Never below three, which leaves a token about a quarter of
+    /// <see cref="Calls"/>.
+    /// </summary>
+    internal int FreeForEachOfLogin => Math.Clamp((Calls / Math.Max(1, CallsOfLogin)) - 1, 3, 10);
 
     /// <summary>Streams of <c>grpc.health.v1.Health/Watch</c> at once.</summary>
     internal int Watches { get; init; }

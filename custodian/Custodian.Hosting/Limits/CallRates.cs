@@ -1,7 +1,6 @@
 using System.Buffers.Binary;
 using System.Net;
 using System.Security.Cryptography;
-using Custodian.Protocol;
 
 namespace Custodian.Hosting.Limits;
 
@@ -13,10 +12,12 @@ internal sealed class CallRates(CallLimits limits, CallMetrics metrics, TimeProv
 {
     private const int RememberedAddresses = 65_536;
     private const int RememberedAccounts = 65_536;
+    private const int RememberedLogins = 65_536;
     private const int RememberedIssuers = 1_024;
 
     private readonly Buckets _addresses = new(limits.Address, RememberedAddresses, time);
     private readonly Buckets _accounts = new(limits.Account, RememberedAccounts, time);
+    private readonly Buckets _logins = new(limits.Login, RememberedLogins, time);
     private readonly Buckets _writes = new(limits.AccountWrites, RememberedAccounts, time);
     private readonly Buckets _issuers = new(limits.Issuer, RememberedIssuers, time);
 
@@ -27,15 +28,28 @@ internal sealed class CallRates(CallLimits limits, CallMetrics metrics, TimeProv
     /// OVERLOADED, or null if the caller may call now. Checks the account first, so that an account above its limit uses up nothing of its
     /// issuer's limit.
     /// </summary>
-    internal Refusal? ByCaller(Caller caller) =>
-        Refusal(_accounts.Take(KeyOf(caller)), "account") ?? Refusal(_issuers.Take(KeyOf(caller.Issuer, "")), "issuer");
+    /// <param name="login">See <see cref="AccessDecision.Login"/>. Its own rate counts only while the account's is used up.</param>
+    internal Refusal? ByCaller(Caller caller, ReadOnlyMemory<byte> login) =>
+        Refusal(TakeOfAccount(caller, login), "account") ?? Refusal(_issuers.Take(KeyOf(caller.Issuer, "")), "issuer");
 
     /// <summary>OVERLOADED, or null if the user may cause one more durable write.</summary>
     /// <param name="user">The user's key (see <see cref="KeyOf(Caller?)"/>).</param>
     internal Refusal? ByWrites(UInt128 user) => Refusal(_writes.Take(user), "account_writes");
 
+    /// <summary>Counts further writes of a user, after one that <see cref="ByWrites"/> allowed has cost as much as several.</summary>
+    internal void CountWrites(UInt128 user, int further) => _writes.Charge(user, further);
+
+    /// <summary>The key of an access token (see <see cref="AccessDecision.Login"/>).</summary>
+    internal static UInt128 KeyOf(ReadOnlyMemory<byte> login) => login.IsEmpty ? default : KeyOf(login.Span);
+
     /// <summary>The key of a user. All unknown users have the same one.</summary>
     internal static UInt128 KeyOf(Caller? caller) => caller is null ? default : KeyOf(caller.Issuer, caller.Subject);
+
+    /// <summary>Takes a permit of the account; if there is none, one of the login.</summary>
+    private TimeSpan? TakeOfAccount(Caller caller, ReadOnlyMemory<byte> login) =>
+        _accounts.Take(KeyOf(caller)) is { } wait && _logins.Take(KeyOf(login)) is not null ? wait : null;
+
+    private static UInt128 KeyOf(ReadOnlySpan<byte> digest) => BinaryPrimitives.ReadUInt128BigEndian(digest);
 
     private Refusal? Refusal(TimeSpan? wait, string limit)
     {
@@ -53,6 +67,6 @@ internal sealed class CallRates(CallLimits limits, CallMetrics metrics, TimeProv
     {
         Span<byte> digest = stackalloc byte[SHA256.HashSizeInBytes];
         SHA256.HashData(new LengthPrefixed("custodian/v1 caller").Lp(issuer).Lp(subject).ToArray(), digest);
-        return BinaryPrimitives.ReadUInt128BigEndian(digest);
+        return KeyOf(digest);
     }
 }

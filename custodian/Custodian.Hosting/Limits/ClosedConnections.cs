@@ -33,7 +33,6 @@ internal sealed partial class ClosedConnections(
         }
     }
 
-    /// <param name="proxy">A trusted proxy.</param>
     /// <param name="why">The fault in its header.</param>
     internal void AddUnidentified(IPAddress proxy, string why)
     {

@@ -17,12 +17,13 @@ namespace Custodian.Hosting.Limits;
 /// </remarks>
 internal sealed class ConnectionGate
 {
-    private const byte All = 0;
+    /// <summary>The only key of <see cref="_places"/>: a connection takes its place before its client is known.</summary>
+    private const int Anybody = 0;
 
     private static readonly object Mark = new();
 
-    private readonly ConcurrencyLimit<byte> _places;
-    private readonly ConcurrencyLimit<UInt128> _placesOfAddress;
+    private readonly KeyedPlaces _places;
+    private readonly KeyedPlaces _placesOfAddress;
     private readonly ClosedConnections _closed;
     private readonly ProxiedClients? _clients;
 
@@ -32,8 +33,8 @@ internal sealed class ConnectionGate
     /// <param name="clients">Finds the client's address behind a trusted proxy; null if there are no such proxies.</param>
     internal ConnectionGate(int connections, int ofAddress, ClosedConnections closed, ProxiedClients? clients = null)
     {
-        _places = new ConcurrencyLimit<byte>(connections);
-        _placesOfAddress = new ConcurrencyLimit<UInt128>(ofAddress);
+        _places = new KeyedPlaces(connections, each: 0);
+        _placesOfAddress = new KeyedPlaces(all: 0, ofAddress);
         (_closed, _clients) = (closed, clients);
     }
 
@@ -55,13 +56,13 @@ internal sealed class ConnectionGate
     /// <summary>Takes a place for a connection, and frees it at the latest when the connection's processing ends.</summary>
     internal async Task PassAsync(ConnectionDelegate next, ConnectionContext connection)
     {
-        if (!_places.TryTake(All))
+        if (_places.TryTake(Anybody) != PlaceLimit.None)
         {
             Close(connection, "connections");
             return;
         }
 
-        using var place = new Place(() => _places.GiveBack(All));
+        using var place = new Place(() => _places.GiveBack(Anybody));
         if (_clients is not null && !await _clients.IdentifyAsync(connection))
         {
             connection.Abort(new ConnectionAbortedException("a trusted proxy did not send the client's address"));
@@ -69,7 +70,7 @@ internal sealed class ConnectionGate
         }
 
         UInt128 address = ClientAddress.KeyOf((connection.RemoteEndPoint as IPEndPoint)?.Address);
-        if (!_placesOfAddress.TryTake(address))
+        if (_placesOfAddress.TryTake(address) != PlaceLimit.None)
         {
             Close(connection, "address_connections");
             return;

@@ -13,34 +13,63 @@ internal enum PlaceLimit
     OfAll,
 }
 
-/// <summary>Limits how many places are held at once, in all and by each key. Nobody waits for a place. Thread-safe.</summary>
+/// <summary>
+/// Limits how many places are held at once, in all and by each key. Nobody waits for a place. Remembers only keys that hold one.
+/// Thread-safe.
+/// </summary>
 /// <param name="all">The limit for all keys together; 0 for none.</param>
 /// <param name="each">The limit for each key; 0 for none.</param>
-internal sealed class KeyedPlaces(int all, int each)
+/// <param name="freeForEachHeld">A key gets another place only while this many times as many are free as it holds. So a few keys together
+/// cannot hold all places. 0 for no such rule.</param>
+internal sealed class KeyedPlaces(int all, int each, int freeForEachHeld = 0)
 {
-    private readonly ConcurrencyLimit<int> _all = new(all);
-    private readonly ConcurrencyLimit<UInt128> _each = new(each);
+    private readonly Lock _gate = new();
+    private readonly Dictionary<UInt128, int> _held = [];
+    private int _total;
+
+    /// <summary>How many keys hold a place now.</summary>
+    internal int Keys
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _held.Count;
+            }
+        }
+    }
 
     /// <summary>Takes a place. If there was one, the caller must give it back.</summary>
     internal PlaceLimit TryTake(UInt128 key)
     {
-        if (!_each.TryTake(key))
+        lock (_gate)
         {
-            return PlaceLimit.OfKey;
-        }
+            int held = _held.GetValueOrDefault(key);
+            if (each > 0 && held >= each)
+            {
+                return PlaceLimit.OfKey;
+            }
 
-        if (_all.TryTake(0))
-        {
+            if (all > 0 && all - _total <= freeForEachHeld * held)
+            {
+                return PlaceLimit.OfAll;
+            }
+
+            _held[key] = held + 1;
+            _total++;
             return PlaceLimit.None;
         }
-
-        _each.GiveBack(key);
-        return PlaceLimit.OfAll;
     }
 
     internal void GiveBack(UInt128 key)
     {
-        _all.GiveBack(0);
-        _each.GiveBack(key);
+        lock (_gate)
+        {
+            _total--;
+            if (--_held[key] == 0)
+            {
+                _held.Remove(key);
+            }
+        }
     }
 }

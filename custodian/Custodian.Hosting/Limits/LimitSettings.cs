@@ -15,17 +15,26 @@ internal sealed record LimitSettings(int Connections, int AddressConnections, Ca
     private const int MostAtOnce = 1_000_000;
     private const int UsualAccountRate = 50;
 
-    internal static LimitSettings Read(SettingsReader settings) =>
+    /// <summary>
+    /// More than one token needs at a vault, which takes 100 Reads, 16 Uploads, 4 Changes and 3 Opens of an account at once. Only then can the
+    /// vault give the place of a call that stands still to a new one.
+    /// </summary>
+    private const int UsualAccountCalls = 150;
+
+    /// <summary>Reads <c>limits:*</c>.</summary>
+    /// <param name="settings">The settings.</param>
+    /// <param name="accountHsmCalls">How many calls of one user may use the HSM or wait for it; 0 for no limit, null without an HSM.</param>
+    internal static LimitSettings Read(SettingsReader settings, int? accountHsmCalls = null) =>
         new(
             settings.Number("limits:connections", 10_000, 1, MostAtOnce),
             settings.Number("limits:address_connections", 1000, 0, MostAtOnce),
-            ReadCalls(settings)
+            ReadCalls(settings, accountHsmCalls)
         )
         {
             Proxies = TrustedProxies.Read(settings),
         };
 
-    private static CallLimits ReadCalls(SettingsReader settings)
+    private static CallLimits ReadCalls(SettingsReader settings, int? accountHsmCalls)
     {
         Rate account = ReadRate(settings, "account", UsualAccountRate, 500);
         return new CallLimits
@@ -36,10 +45,18 @@ internal sealed record LimitSettings(int Connections, int AddressConnections, Ca
             Issuer = ReadRate(settings, "issuer", 0, 1000),
             Calls = settings.Number("limits:calls", 2000, 1, MostAtOnce),
             CallsOfAddress = settings.Number("limits:address_calls", 500, 0, MostAtOnce),
+            CallsOfAccount = settings.Number("limits:account_calls", DefaultAccountCalls(account, accountHsmCalls), 0, MostAtOnce),
             Watches = settings.Number("limits:watches", 100, 1, MostAtOnce),
             WatchesOfAddress = settings.Number("limits:address_watches", 20, 0, MostAtOnce),
         };
     }
+
+    /// <summary>
+    /// An operator who lets one user call without a rate, or use much of the HSM, expects many calls at once of that user. So the default
+    /// allows one access token as many calls as its user may have at the HSM.
+    /// </summary>
+    private static int DefaultAccountCalls(Rate calls, int? hsmCalls) =>
+        calls.Times == 0 || hsmCalls == 0 ? 0 : Math.Clamp(((10 * (hsmCalls ?? 0)) + 8) / 9, UsualAccountCalls, MostAtOnce);
 
     private static Rate ReadRate(SettingsReader settings, string whose, int perSecond, int burst) =>
         new(

@@ -12,7 +12,6 @@ namespace Custodian.Hosting.Limits;
 /// <param name="proxies">The trusted proxies. Each must send a header.</param>
 /// <param name="patience">How long the header may take to arrive.</param>
 /// <param name="closed">Counts and logs the connections that are closed because they have no valid header.</param>
-/// <param name="time">The timers.</param>
 internal sealed class ProxiedClients(TrustedProxies proxies, TimeSpan patience, ClosedConnections closed, TimeProvider time)
 {
     /// <returns>False if the connection must be closed.</returns>

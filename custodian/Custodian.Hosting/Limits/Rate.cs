@@ -2,7 +2,7 @@ namespace Custodian.Hosting.Limits;
 
 /// <summary>How often something may happen.</summary>
 /// <param name="Times">How many times in <paramref name="Seconds"/>, in the long run. 0 sets no limit.</param>
-/// <param name="Burst">How many at once, after a pause. At least 1.</param>
+/// <param name="Burst">How many at once, after a pause. 0 allows none.</param>
 /// <param name="Seconds">The time that <paramref name="Times"/> is counted over. Default one second.</param>
 internal readonly record struct Rate(int Times, int Burst, int Seconds = 1)
 {

@@ -14,7 +14,6 @@ internal static class MetricsExport
     /// <summary>Every meter of ours; the runtime's memory and threads; Kestrel's connections. None names a caller.</summary>
     private static readonly string[] Meters = ["Custodian.*", "System.Runtime", "Microsoft.AspNetCore.Server.Kestrel"];
 
-    /// <param name="services">The server's.</param>
     /// <param name="settings">Where the metrics go.</param>
     /// <param name="server">The name of the server, such as its node_id.</param>
     internal static void AddMetricsExport(this IServiceCollection services, MetricsSettings settings, string server)

@@ -15,7 +15,7 @@ internal sealed partial class MetricsServer(IPEndPoint listen, IServiceProvider 
     private readonly ILogger _logger = services.GetRequiredService<ILogger<MetricsServer>>();
     private WebApplication? _app;
 
-    /// <exception cref="StartException">Another process has the address.</exception>
+    /// <exception cref="OperatorException">Another process has the address.</exception>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
         _app = Build();

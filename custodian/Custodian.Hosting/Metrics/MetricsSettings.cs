@@ -11,7 +11,6 @@ internal sealed record MetricsSettings(IPEndPoint? Listen, Uri? Collector)
     internal static MetricsSettings Off { get; } = new(null, null);
 
     /// <summary>Reads <c>metrics:listen</c> and <c>otlp:endpoint</c>.</summary>
-    /// <param name="settings">The settings.</param>
     /// <param name="server">Where the server itself listens.</param>
     internal static MetricsSettings Read(SettingsReader settings, IPEndPoint server) =>
         new(ReadListen(settings, server), ReadCollector(settings));

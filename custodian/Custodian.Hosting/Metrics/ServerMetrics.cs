@@ -35,18 +35,18 @@ internal static class ServerMetrics
         );
         meter.CreateObservableGauge(
             "custodian.issuer.keys",
-            () => access.Issuers.Select(issuer => Of(issuer, issuer.Keys)),
+            () => access.Issuers.Select(issuer => Of(issuer, issuer.Keys.Current.Count)),
             "{key}",
             "Keys that tokens of an issuer are checked with. Without any, its tokens are rejected."
         );
         meter.CreateObservableGauge(
             "custodian.issuer.age",
-            () => access.Issuers.Where(issuer => issuer.Age is not null).Select(issuer => Of(issuer, issuer.Age!.Value.TotalSeconds)),
+            () => from issuer in access.Issuers let age = issuer.Keys.Age where age is not null select Of(issuer, age.Value.TotalSeconds),
             "s",
             "Time since an issuer's OpenID provider gave its keys."
         );
     }
 
-    private static Measurement<T> Of<T>(IssuerState issuer, T value)
-        where T : struct => new(value, new KeyValuePair<string, object?>("issuer", issuer.Issuer));
+    private static Measurement<T> Of<T>(TrustedIssuer issuer, T value)
+        where T : struct => new(value, new KeyValuePair<string, object?>("issuer", issuer.Name));
 }

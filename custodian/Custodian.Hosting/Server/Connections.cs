@@ -1,7 +1,6 @@
 using System.Net.Security;
 using Custodian.Hosting.Limits;
 using Custodian.Hosting.Tls;
-using Custodian.Protocol;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 
 namespace Custodian.Hosting.Server;

@@ -3,7 +3,6 @@ using Custodian.Hosting.Limits;
 using Custodian.Hosting.Metrics;
 using Custodian.Hosting.Tls;
 using Custodian.Hosting.Tokens;
-using Custodian.Protocol;
 
 namespace Custodian.Hosting.Server;
 

@@ -1,4 +1,5 @@
 using System.Collections;
+using System.Text.Json;
 
 namespace Custodian.Hosting.Settings;
 
@@ -21,7 +22,6 @@ internal static class ConfigurationLoader
     /// <summary>Read by its own code, never as a setting: a PIN must not travel through a configuration tree.</summary>
     private const string PinVariable = EnvironmentPrefix + "PIN";
 
-    /// <param name="file">The JSON file.</param>
     /// <param name="overrides">Settings from the command line, <c>setting=value</c>.</param>
     /// <param name="read">Reads the settings by name; null when one of them is a mistake.</param>
     /// <param name="filesOf">See <see cref="SettingsReader"/>.</param>
@@ -36,7 +36,7 @@ internal static class ConfigurationLoader
         string path = Path.GetFullPath(file);
         if (!File.Exists(path))
         {
-            return Failed<T>("--config", $"there is no file {path}");
+            return Failed<T>("--config", FileFailure.DescribeMissing(path));
         }
 
         List<SettingMistake> malformed =
@@ -59,7 +59,10 @@ internal static class ConfigurationLoader
         }
         catch (Exception error) when (error is InvalidDataException or FormatException or IOException or UnauthorizedAccessException)
         {
-            return Failed<T>("--config", $"{path} cannot be read as JSON: {(error.InnerException ?? error).Message}");
+            string why = error.GetBaseException() is JsonException { LineNumber: { } line }
+                ? $"it is not complete JSON: see line {line + 1}"
+                : (error.InnerException ?? error).Message;
+            return Failed<T>("--config", $"{path} cannot be used: {why}");
         }
     }
 

@@ -12,7 +12,6 @@ internal sealed record SettingMistake(string Setting, string Problem)
 /// Reads settings by name and collects every mistake instead of stopping at the first. A setting that nothing asked for is a mistake as
 /// well: a misspelt name must not silently mean its default.
 /// </summary>
-/// <param name="configuration">The settings.</param>
 /// <param name="folder">The folder that relative paths start from.</param>
 /// <param name="filesOf">The sections whose files are read, such as <c>tls</c>; null for all. Other files may be missing.</param>
 internal sealed class SettingsReader(IConfiguration configuration, string folder, IReadOnlyList<string>? filesOf = null)
@@ -131,7 +130,7 @@ internal sealed class SettingsReader(IConfiguration configuration, string folder
         string? path = OptionalPath(setting);
         if (path is not null && ReadsFile(setting) && !File.Exists(path))
         {
-            Mistake(setting, $"there is no file {path}");
+            Mistake(setting, FileFailure.DescribeMissing(path));
             return null;
         }
 

@@ -27,7 +27,6 @@ internal sealed class CertificateWatch : IDisposable
     private volatile SslStreamCertificateContext? _renewed;
     private volatile bool _isRefused;
 
-    /// <param name="tls">Names the files.</param>
     /// <param name="first">The certificate that the node started with.</param>
     /// <param name="time">Says when to look.</param>
     /// <param name="logger">Is told of renewals, of files that cannot be used, and once a day of a certificate that ends soon.</param>

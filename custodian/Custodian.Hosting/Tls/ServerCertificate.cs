@@ -12,7 +12,7 @@ internal sealed record ServerCertificate(X509Certificate2 Certificate, X509Certi
     /// <summary>Until when it is valid.</summary>
     internal DateTimeOffset End => Certificate.NotAfter.ToUniversalTime();
 
-    /// <exception cref="StartException">The files hold no usable certificate and key.</exception>
+    /// <exception cref="OperatorException">The files hold no usable certificate and key.</exception>
     internal static ServerCertificate Load(TlsSettings tls)
     {
         try
@@ -21,7 +21,7 @@ internal sealed record ServerCertificate(X509Certificate2 Certificate, X509Certi
         }
         catch (Exception error) when (error is CryptographicException or IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw new StartException($"the TLS certificate cannot be loaded from {tls.Files[0]}: {Why(error)}", error);
+            throw new OperatorException($"the TLS certificate cannot be loaded from {tls.Files[0]}: {Why(error)}", inner: error);
         }
     }
 
@@ -32,7 +32,7 @@ internal sealed record ServerCertificate(X509Certificate2 Certificate, X509Certi
         {
             return Load(tls).End.UtcDateTime;
         }
-        catch (StartException)
+        catch (OperatorException)
         {
             return null;
         }
@@ -86,7 +86,8 @@ internal sealed record ServerCertificate(X509Certificate2 Certificate, X509Certi
     private static ServerCertificate FromPfx(string file, byte[] content, string? password)
     {
         X509Certificate2Collection all = X509CertificateLoader.LoadPkcs12Collection(content, password);
-        X509Certificate2 certificate = all.FirstOrDefault(c => c.HasPrivateKey) ?? throw new StartException($"{file} holds no private key");
+        X509Certificate2 certificate = all.FirstOrDefault(c => c.HasPrivateKey)
+            ?? throw new OperatorException($"{file} holds no private key");
         return new ServerCertificate(certificate, Others(all, certificate));
     }
 

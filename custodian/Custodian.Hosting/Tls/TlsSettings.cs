@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Security.Authentication;
 using System.Security.Cryptography;
 using Custodian.Hosting.Settings;
-using Custodian.Protocol;
 
 namespace Custodian.Hosting.Tls;
 
@@ -57,6 +56,7 @@ internal sealed record TlsSettings(string? CertificateFile, string? KeyFile, str
             settings.Mistake(item, $"is '{text}'; a pin as in spki_sha256 of the set file: 44 characters of base64");
         }
 
-        return text;
+        // Pins are compared as texts, and this one may have been typed with blanks.
+        return Convert.ToBase64String(digest);
     }
 }

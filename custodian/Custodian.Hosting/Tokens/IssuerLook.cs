@@ -1,9 +1,6 @@
-using Microsoft.IdentityModel.Protocols.OpenIdConnect;
-
 namespace Custodian.Hosting.Tokens;
 
 /// <summary>The result when a command reads an issuer's keys once.</summary>
-/// <param name="Issuer">The issuer.</param>
 /// <param name="Keys">The number of keys that can be used.</param>
 /// <param name="Problem">The reason why the keys could not be read; null if they could.</param>
 internal sealed record IssuerLook(string Issuer, int Keys, string? Problem)
@@ -17,8 +14,7 @@ internal sealed record IssuerLook(string Issuer, int Keys, string? Problem)
     {
         try
         {
-            OpenIdConnectConfiguration keys = Jwks.Parse(issuer.Issuer, await ReadAsync(issuer, cancellation));
-            return new IssuerLook(issuer.Issuer, keys.SigningKeys.Count, null);
+            return new IssuerLook(issuer.Issuer, Jwks.Parse(await ReadAsync(issuer, cancellation)).Count, null);
         }
         catch (Exception failure) when (!cancellation.IsCancellationRequested)
         {

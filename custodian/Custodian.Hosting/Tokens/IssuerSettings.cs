@@ -25,7 +25,7 @@ internal sealed record IssuerSettings(string Issuer, string? JwksFile, string? C
         {
             if (JwksFile is not null)
             {
-                Jwks.Parse(Issuer, File.ReadAllText(JwksFile));
+                Jwks.Parse(File.ReadAllText(JwksFile));
             }
 
             return null;
@@ -41,7 +41,6 @@ internal sealed record IssuerSettings(string Issuer, string? JwksFile, string? C
     }
 
     /// <summary>Reads <c>issuers</c>; each must have keys that can be had.</summary>
-    /// <param name="settings">The settings.</param>
     /// <param name="scope">The scope that tokens need where an issuer has no setting for it.</param>
     internal static ImmutableArray<IssuerSettings> ReadAll(SettingsReader settings, string scope = TokenProfile.CustodyScope)
     {

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 using Microsoft.IdentityModel.Tokens;
 
 namespace Custodian.Hosting.Tokens;
@@ -10,20 +9,11 @@ internal static class Jwks
     private static readonly JsonDocumentOptions Lenient = new() { AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip };
 
     /// <summary>
-    /// The issuer's keys for signatures. The set is the full list: a key that is not in it is withdrawn, even if the set has no key that
+    /// The keys for signatures. The set is the full list: a key that is not in it is withdrawn, even if the set has no key that
     /// can be used. Keys for encryption, of unknown types or with mistakes are passed over.
     /// </summary>
     /// <exception cref="InvalidDataException">The text is not the JSON of a key set.</exception>
-    internal static OpenIdConnectConfiguration Parse(string issuer, string json)
-    {
-        var configuration = new OpenIdConnectConfiguration { Issuer = issuer };
-        foreach (SecurityKey key in Read(json).GetSigningKeys())
-        {
-            configuration.SigningKeys.Add(key);
-        }
-
-        return configuration;
-    }
+    internal static IReadOnlyList<SecurityKey> Parse(string json) => [.. Read(json).GetSigningKeys()];
 
     private static JsonWebKeySet Read(string json)
     {

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
-using Microsoft.IdentityModel.Protocols;
-using Microsoft.IdentityModel.Protocols.OpenIdConnect;
+using Microsoft.IdentityModel.Tokens;
 
 namespace Custodian.Hosting.Tokens;
 
@@ -9,9 +8,8 @@ namespace Custodian.Hosting.Tokens;
 /// Only a successful answer drops keys. While the provider gives none, the last ones count for one more hour. The library's own manager
 /// would use them without end, and a dropped key for an hour.
 /// Anybody can send tokens that name unknown keys. They bring about one request a second at most, and hold few calls for a short time.
-/// Thread-safe.
 /// </remarks>
-internal sealed class ProviderKeys : IConfigurationManager<OpenIdConnectConfiguration>, IDisposable
+internal sealed class ProviderKeys : IIssuerKeys, IDisposable
 {
     private const int ShortestIntervalSeconds = 5 * 60;
     private const int LongestIntervalSeconds = 10 * 60;
@@ -47,7 +45,6 @@ internal sealed class ProviderKeys : IConfigurationManager<OpenIdConnectConfigur
     private readonly ITimer _timer;
     private readonly CancellationTokenSource _stop = new();
     private readonly Lock _gate = new();
-    private readonly OpenIdConnectConfiguration _none;
     private volatile Answer? _last;
     private KeySetAddress? _address;
     private int _waiting;
@@ -58,42 +55,30 @@ internal sealed class ProviderKeys : IConfigurationManager<OpenIdConnectConfigur
     internal ProviderKeys(IssuerSettings issuer, TimeProvider time, ILogger logger)
     {
         (_issuer, _time, _logger) = (issuer, time, logger);
-        _none = new OpenIdConnectConfiguration { Issuer = issuer.Issuer };
-        _timer = time.CreateTimer(_ => RequestRefresh(), null, TimeSpan.Zero, _interval);
+        _timer = time.CreateTimer(_ => AskAsync(), null, TimeSpan.Zero, _interval);
     }
 
-    /// <summary>The time since the provider last gave its keys; null before its first answer.</summary>
-    internal TimeSpan? Age => _last is { } last ? _time.GetElapsedTime(last.AskedAt) : null;
+    public TimeSpan? Age => _last is { } last ? _time.GetElapsedTime(last.AskedAt) : null;
 
     /// <summary>The provider's last answer, and the time when it was asked for.</summary>
-    private sealed record Answer(string Text, OpenIdConnectConfiguration Keys, long AskedAt);
+    private sealed record Answer(string Text, IReadOnlyList<SecurityKey> Keys, long AskedAt);
 
     /// <summary>The address of the key set, from the provider's metadata, and the time when the metadata were read.</summary>
     private sealed record KeySetAddress(string Uri, long ReadAt);
 
-    /// <summary>
-    /// The keys to check with now; none if none count. Does not wait. The same object as long as the provider's key set is the same.
-    /// </summary>
-    public Task<OpenIdConnectConfiguration> GetConfigurationAsync(CancellationToken cancel) => Task.FromResult(Current() ?? _none);
+    public IReadOnlyList<SecurityKey> Current => _last is { } last && TimeLeft(last) > TimeSpan.Zero ? last.Keys : [];
 
     /// <summary>
-    /// The keys to check a token with. If none of those at hand can be the token's, asks the provider first, so that the first token of a
-    /// new key is taken. Null if the call cannot wait for the answer: too many wait already, or the provider takes too long.
+    /// If none of the keys at hand can be the token's, asks the provider first, so that the first token of a new key is taken. Null if too
+    /// many calls wait already, or the provider takes too long.
     /// </summary>
-    /// <param name="keyId">The key that the token names; null or empty if it names none.</param>
-    /// <param name="cancellation">Ends the wait.</param>
-    internal async Task<OpenIdConnectConfiguration?> FindAsync(string? keyId, CancellationToken cancellation)
+    public async Task<IReadOnlyList<SecurityKey>?> FindAsync(string? keyId, CancellationToken cancellation)
     {
-        if (Current() is { } keys && MayHold(keys, keyId))
-        {
-            return keys;
-        }
-
-        return await TryWaitAsync(AskAsync(), cancellation) ? Current() ?? _none : null;
+        IReadOnlyList<SecurityKey> keys = Current;
+        return MayHold(keys, keyId) ? keys
+            : await TryWaitAsync(AskAsync(), cancellation) ? Current
+            : null;
     }
-
-    /// <summary>Asks in the background.</summary>
-    public void RequestRefresh() => _ = AskAsync();
 
     /// <summary>Asks the provider, or joins the last ask if it still runs or began less than a second ago. Only logs a failure.</summary>
     internal Task AskAsync()
@@ -118,8 +103,8 @@ internal sealed class ProviderKeys : IConfigurationManager<OpenIdConnectConfigur
     }
 
     /// <summary>A key that the provider gave no name may be any.</summary>
-    private static bool MayHold(OpenIdConnectConfiguration keys, string? keyId) =>
-        string.IsNullOrEmpty(keyId) || keys.SigningKeys.Any(key => string.IsNullOrEmpty(key.KeyId) || key.KeyId == keyId);
+    private static bool MayHold(IReadOnlyList<SecurityKey> keys, string? keyId) =>
+        keys.Any(key => string.IsNullOrEmpty(keyId) || string.IsNullOrEmpty(key.KeyId) || key.KeyId == keyId);
 
     private async Task<bool> TryWaitAsync(Task ask, CancellationToken cancellation)
     {
@@ -138,8 +123,9 @@ internal sealed class ProviderKeys : IConfigurationManager<OpenIdConnectConfigur
             await ask.WaitAsync(Patience, _time, cancellation);
             return true;
         }
-        catch (TimeoutException)
+        catch (Exception over) when (over is TimeoutException or OperationCanceledException)
         {
+            // The provider takes too long, or the caller has gone.
             return false;
         }
         finally
@@ -147,8 +133,6 @@ internal sealed class ProviderKeys : IConfigurationManager<OpenIdConnectConfigur
             Interlocked.Decrement(ref _waiting);
         }
     }
-
-    private OpenIdConnectConfiguration? Current() => _last is { } last && TimeLeft(last) > TimeSpan.Zero ? last.Keys : null;
 
     private TimeSpan TimeLeft(Answer answer) => _interval + Grace - _time.GetElapsedTime(answer.AskedAt);
 
@@ -164,7 +148,7 @@ internal sealed class ProviderKeys : IConfigurationManager<OpenIdConnectConfigur
             string text = await OpenIdDiscovery.ReadAsync(_issuer, _address.Uri, _stop.Token);
 
             // Remembered tokens count as long as the keys are the same object.
-            Take(new Answer(text, _last is { } last && last.Text == text ? last.Keys : Jwks.Parse(_issuer.Issuer, text), now));
+            Take(new Answer(text, _last is { } last && last.Text == text ? last.Keys : Jwks.Parse(text), now));
         }
         catch (Exception failure) when (!_stop.IsCancellationRequested)
         {
@@ -176,9 +160,9 @@ internal sealed class ProviderKeys : IConfigurationManager<OpenIdConnectConfigur
 
     private void Take(Answer answer)
     {
-        bool hadKeys = _last is not { Keys.SigningKeys.Count: 0 };
+        bool hadKeys = _last is not { Keys.Count: 0 };
         _last = answer;
-        if (answer.Keys.SigningKeys.Count == 0 && hadKeys)
+        if (answer.Keys.Count == 0 && hadKeys)
         {
             AccessLog.ProviderEmpty(_logger, _issuer.Issuer);
         }

@@ -1,8 +1,4 @@
-using Custodian.Hosting;
 using Custodian.Hosting.Calls;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
-using Custodian.Storage;
 
 namespace Custodian.Node.Calls;
 
@@ -17,8 +13,6 @@ internal sealed class CustodyFailures(StorageWatch storage, CallMetrics metrics,
             case HsmException hsm:
                 CustodyLog.HsmFailed(log.For(logger, scope), method, hsm.Class, CustodyLog.MessageOf(hsm), scope.RequestId);
                 return new Refusal(RefusalReason.HsmUnavailable);
-            case NoHsmPlaceException:
-                return Overload.Refusal;
             case StorageException { Fault: StorageFault.Busy }:
                 metrics.Overloaded("store");
                 return Overload.Refusal;

@@ -1,6 +1,3 @@
-using Custodian.Pkcs11;
-using Custodian.Storage;
-
 namespace Custodian.Node.Calls;
 
 /// <summary>Log messages of calls that met a failing HSM or database. They have the request id, but no secret and no account.</summary>

@@ -1,16 +1,12 @@
 using Custodian.Hosting.Calls;
-using Custodian.Node.Calls.Requests;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
-using Google.Protobuf;
 using Grpc.AspNetCore.Server.Model;
 
 namespace Custodian.Node.Calls;
 
-/// <summary>The gRPC service of protocol.md section 12. Each of its calls has a parser and a flow.</summary>
+/// <summary>The gRPC service of protocol.md section 12. Each of its calls has a flow.</summary>
 internal sealed class CustodyService(
     CallPipeline pipeline,
-    NodeProfile profile,
     PrepareFlow prepare,
     DepositFlow deposit,
     EvaluateFlow evaluate,
@@ -21,32 +17,17 @@ internal sealed class CustodyService(
 {
     internal const string FullName = "custodian.v1.Custody";
 
-    /// <inheritdoc/>
     public void OnServiceMethodDiscovery(ServiceMethodProviderContext<CustodyService> context)
     {
         RouteTable<CustodyService> table = new(context, FullName, pipeline);
-        table.Add(Route("Prepare", PrepareRequest.Parser, RequestParser.Prepare, prepare.ExecuteAsync));
-        table.Add(Route("Deposit", DepositRequest.Parser, DepositParser.Parse, deposit.ExecuteAsync));
-        table.Add(Route("Activate", ActivateRequest.Parser, RequestParser.Activate, records.ActivateAsync));
-        table.Add(Route("Describe", DescribeRequest.Parser, RequestParser.Describe, describe.ExecuteAsync));
-        table.Add(Route("Evaluate", EvaluateRequest.Parser, RequestParser.Evaluate, evaluate.ExecuteAsync));
-        table.Add(Route("Confirm", ConfirmRequest.Parser, RequestParser.Confirm, records.ConfirmAsync));
-        table.Add(Route("Retire", RetireRequest.Parser, RequestParser.Retire, records.RetireAsync));
-        table.Add(Route("Delete", DeleteRequest.Parser, RequestParser.Delete, records.DeleteAsync));
-        table.Add(Route("History", HistoryRequest.Parser, RequestParser.History, history.ExecuteAsync));
+        table.Add(new CallRoute<PrepareRequest, PrepareResponse>("Prepare", PrepareRequest.Parser, prepare.ExecuteAsync));
+        table.Add(new CallRoute<DepositRequest, DepositResponse>("Deposit", DepositRequest.Parser, deposit.ExecuteAsync));
+        table.Add(new CallRoute<ActivateRequest, ActivateResponse>("Activate", ActivateRequest.Parser, records.ActivateAsync));
+        table.Add(new CallRoute<DescribeRequest, DescribeResponse>("Describe", DescribeRequest.Parser, describe.ExecuteAsync));
+        table.Add(new CallRoute<EvaluateRequest, EvaluateResponse>("Evaluate", EvaluateRequest.Parser, evaluate.ExecuteAsync));
+        table.Add(new CallRoute<ConfirmRequest, ConfirmResponse>("Confirm", ConfirmRequest.Parser, records.ConfirmAsync));
+        table.Add(new CallRoute<RetireRequest, RetireResponse>("Retire", RetireRequest.Parser, records.RetireAsync));
+        table.Add(new CallRoute<DeleteRequest, DeleteResponse>("Delete", DeleteRequest.Parser, records.DeleteAsync));
+        table.Add(new CallRoute<HistoryRequest, HistoryResponse>("History", HistoryRequest.Parser, history.ExecuteAsync));
     }
-
-    private CallRoute<TWire, TResponse> Route<TWire, TCall, TResponse>(
-        string name,
-        MessageParser<TWire> message,
-        Func<TWire, FieldReader, Parsed<TCall>> parse,
-        Func<Parsed<TCall>, CallScope, Task<Outcome<TResponse>>> execute
-    )
-        where TWire : IMessage<TWire>
-        where TCall : class
-        where TResponse : class => new(name, message, async (wire, caller, scope) =>
-        {
-            Parsed<TCall> request = parse(wire, new FieldReader(profile, caller));
-            return request.Fault is { } fault ? new Refusal(RefusalReason.InvalidRequest, fault) : await execute(request, scope);
-        });
 }

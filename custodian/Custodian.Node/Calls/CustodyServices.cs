@@ -1,10 +1,7 @@
-using Custodian.Hosting;
 using Custodian.Hosting.Calls;
 using Custodian.Hosting.Health;
 using Custodian.Node.Log;
 using Custodian.Node.Witnessing;
-using Custodian.Protocol;
-using Custodian.Storage;
 using Custodian.Witnessing;
 using Grpc.AspNetCore.Server.Model;
 using Microsoft.Extensions.DependencyInjection.Extensions;

@@ -2,11 +2,7 @@ using Custodian.Core;
 using Custodian.Core.Rules;
 using Custodian.Hosting.Calls;
 using Custodian.Node.Calls.Requests;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 
 namespace Custodian.Node.Calls;
 
@@ -25,17 +21,18 @@ internal sealed class DepositFlow(
     TimeProvider time
 )
 {
-    internal async Task<Outcome<DepositResponse>> ExecuteAsync(Parsed<SealedDeposit> request, CallScope scope)
+    internal async Task<Outcome<DepositResponse>> ExecuteAsync(DepositRequest wire, Caller caller, CallScope scope)
     {
-        AccountId account = request.Account;
-        Deposit deposit = request.Call!.Deposit;
+        AccountId account = profile.AccountOf(caller, wire.SetId);
+        SealedDeposit call = DepositParser.Parse(wire, account, profile.Node);
+        Deposit deposit = call.Deposit;
         if (CheckWithoutHsm(await store.ReadCorrectedAsync(account, time, scope.Waiting), account, deposit) is { } early)
         {
             return early;
         }
 
         using HsmPlace place = await queue.EnterAsync(scope);
-        AdoptedKey adopted = await SealAsync(place.Admission, account, request.Call);
+        AdoptedKey adopted = await SealAsync(place.Admission, account, call);
         if (adopted.SealedRecord is not { } sealedPart)
         {
             return new Refusal(RefusalReason.SealedKeyRejected);

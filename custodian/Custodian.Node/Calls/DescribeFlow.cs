@@ -1,9 +1,6 @@
 using Custodian.Core;
 using Custodian.Hosting.Calls;
-using Custodian.Node.Calls.Requests;
 using Custodian.Protocol.Wire;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Google.Protobuf;
 
 namespace Custodian.Node.Calls;
@@ -11,14 +8,14 @@ namespace Custodian.Node.Calls;
 /// <summary>Describe (protocol.md section 11): returns the account's records and tombstones.</summary>
 internal sealed class DescribeFlow(NodeProfile profile, IAccountStore store, TimeProvider time)
 {
-    internal async Task<Outcome<DescribeResponse>> ExecuteAsync(Parsed<DescribeCall> request, CallScope scope)
+    internal async Task<Outcome<DescribeResponse>> ExecuteAsync(DescribeRequest wire, Caller caller, CallScope scope)
     {
-        Account account = await store.ReadCorrectedAsync(request.Account, time, scope.Waiting);
+        Account account = await store.ReadCorrectedAsync(profile.AccountOf(caller, wire.SetId), time, scope.Waiting);
         long nowMs = time.GetUtcNow().ToUnixTimeMilliseconds();
         return new DescribeResponse
         {
             NodeId = profile.Node.Value,
-            SetId = request.Set.Value,
+            SetId = wire.SetId,
             Records = { account.Records.Select(r => StatusOf(r, nowMs)), account.Tombstones.Select(StatusOf) },
         };
     }

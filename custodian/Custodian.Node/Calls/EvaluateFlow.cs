@@ -2,10 +2,7 @@ using Custodian.Core;
 using Custodian.Core.Rules;
 using Custodian.Hosting.Calls;
 using Custodian.Node.Calls.Requests;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
-using Custodian.Storage;
 using Custodian.Witnessing;
 using Google.Protobuf;
 
@@ -20,7 +17,7 @@ internal sealed class EvaluateFlow(
     IHsm hsm,
     HsmQueue queue,
     IAccountStore store,
-    OwnLog auditLog,
+    WitnessedLog auditLog,
     WriteRate writes,
     HsmCallMetrics metrics,
     BoundedCallLog log,
@@ -28,20 +25,22 @@ internal sealed class EvaluateFlow(
     ILogger<EvaluateFlow> logger
 )
 {
-    internal async Task<Outcome<EvaluateResponse>> ExecuteAsync(Parsed<PointedEvaluate> request, CallScope scope)
+    internal async Task<Outcome<EvaluateResponse>> ExecuteAsync(EvaluateRequest wire, Caller caller, CallScope scope)
     {
-        if (!auditLog.IsWhole)
+        AccountId account = profile.AccountOf(caller, wire.SetId);
+        PointedEvaluate pointed = RequestParser.Evaluate(wire);
+        if (!auditLog.TakesEntries)
         {
             // The database is older than it was, and has forgotten attempts: the operator must accept that first. Or the node has just
-            // started, and its peers have yet to say whether it is so.
+            // started, and its peers have yet to say whether it is so. Or the log cannot be signed, so nobody could check that the owner
+            // sees every attempt.
             return new Refusal(RefusalReason.StorageUnavailable);
         }
 
         using HsmPlace place = await queue.EnterAsync(scope);
-        EvaluateCall call = request.Call!.Call;
         Decision<EvaluateGrant> decision = await store.DecideAsync(
-            request.Account,
-            now => writes.Limit(scope, EvaluateRule.Decide(now, call, profile.Attempts, NowMs())).By(scope.Login),
+            account,
+            now => writes.Limit(scope, EvaluateRule.Decide(now, pointed.Call, profile.Attempts, NowMs())).By(scope.Login),
             scope.Waiting
         );
         if (decision.Answer is not { } grant)
@@ -50,27 +49,28 @@ internal sealed class EvaluateFlow(
         }
 
         // A crash after this leaves the charge. If the client sends the same attempt again, it is not charged again.
-        return await EvaluateAsync(place.Admission, request, grant, scope);
+        return await EvaluateAsync(place.Admission, account, pointed, grant, scope);
     }
 
     private async Task<Outcome<EvaluateResponse>> EvaluateAsync(
         HsmAdmission admission,
-        Parsed<PointedEvaluate> request,
+        AccountId account,
+        PointedEvaluate pointed,
         EvaluateGrant grant,
         CallScope scope
     )
     {
-        byte[] aad = SealedContext.OfRecord(profile.Node, store.RowOf(request.Account).Span, grant.Record.Id);
+        byte[] aad = SealedContext.OfRecord(profile.Node, store.RowOf(account).Span, grant.Record.Id);
         try
         {
             Evaluation evaluation = await metrics.TimeAsync("evaluate", () =>
-                hsm.EvaluateAsync(admission, grant.Record.SealedPart, aad, request.Call!.Point)
+                hsm.EvaluateAsync(admission, grant.Record.SealedPart, aad, pointed.Point)
             );
             return ToResponse(evaluation, grant, scope);
         }
         catch (HsmException failure)
         {
-            await RefundAsync(failure, request, grant, scope);
+            await RefundAsync(failure, account, pointed.Call, grant, scope);
             return new Refusal(RefusalReason.HsmUnavailable);
         }
     }
@@ -79,14 +79,13 @@ internal sealed class EvaluateFlow(
     /// Takes the charge back, because the HSM reported that it returned nothing. This happens even if the caller has gone. After a crash or
     /// a database failure here the charge stays, but sending the same attempt again is free.
     /// </summary>
-    private async Task RefundAsync(HsmException hsmFailure, Parsed<PointedEvaluate> request, EvaluateGrant grant, CallScope scope)
+    private async Task RefundAsync(HsmException hsmFailure, AccountId account, EvaluateCall call, EvaluateGrant grant, CallScope scope)
     {
-        EvaluateCall call = request.Call!.Call;
         string message = CustodyLog.MessageOf(hsmFailure);
         try
         {
             Decision<StateAnswer> decision = await store.DecidePatientlyAsync(
-                request.Account,
+                account,
                 now => EvaluateRule.Refund(now, call.Record, call.Attempt, grant.Sequence),
                 CancellationToken.None
             );

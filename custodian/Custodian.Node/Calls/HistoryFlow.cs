@@ -1,11 +1,7 @@
 using System.Collections.Concurrent;
 using Custodian.Hosting.Calls;
 using Custodian.Node.Calls.Requests;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
 using Custodian.Protocol.Wire;
-using Custodian.Storage;
 using Custodian.Witnessing;
 using Google.Protobuf;
 
@@ -14,55 +10,41 @@ namespace Custodian.Node.Calls;
 /// <summary>History (docs/audit.md): a user's own entries of the audit log, with the proof that they are in it. Changes nothing.</summary>
 internal sealed class HistoryFlow(NodeProfile profile, IHsm hsm, HsmQueue queue, INodeStore store, WitnessedLog witnessed)
 {
-    private const int PageSize = 256;
     private const int MostStatements = 10_000;
 
     private Statements _statements = new("");
 
-    internal async Task<Outcome<HistoryResponse>> ExecuteAsync(Parsed<HistoryCall> request, CallScope scope)
+    internal async Task<Outcome<HistoryResponse>> ExecuteAsync(HistoryRequest wire, Caller caller, CallScope scope)
     {
-        if (witnessed.Best is not { } log)
-        {
-            return new Refusal(RefusalReason.StorageUnavailable);
-        }
-
-        long size = log.Checkpoint.Size;
-        long before = request.Call!.Before;
-        ReadOnlyMemory<byte> row = store.RowOf(request.Account);
-        List<AuditRow> page = await store.ReadHistoryAsync(
-            row,
-            before == 0 ? size + 1 : Math.Min(before, size + 1),
-            PageSize,
+        AccountId account = profile.AccountOf(caller, wire.SetId);
+        long before = RequestParser.History(wire);
+        ReadOnlyMemory<byte> row = store.RowOf(account);
+        HistoryPage page = await HistoryPage.ReadAsync(
+            witnessed.Best,
+            before,
+            (below, count) => store.ReadHistoryAsync(row, below, count, scope.Waiting),
             scope.Waiting
         );
-        if (!await log.Tree.IsInPlaceAsync(scope.Waiting))
+        var response = new HistoryResponse
         {
-            // The database is older than the checkpoint: the page may lack entries that the checkpoint has.
-            return new Refusal(RefusalReason.StorageUnavailable);
+            Checkpoint = page.Log.Note.ToString(),
+            Entries = { page.Entries.Select(own => new LogEntry { Index = (ulong)own.Id - 1, Entry = Wrap(own.Entry) }) },
+            Proof = { page.Proof.Select(Wrap) },
+        };
+        if (before == 0)
+        {
+            HsmSignature statement = await SignAsync(page, account, row, scope);
+            (response.StatementSignature, response.KeyVersion) = (Wrap(statement.Value), statement.KeyVersion);
         }
 
-        var response = new HistoryResponse { Checkpoint = log.Note.ToString(), Entries = { page.Select(Entry) } };
-        if (page.Count > 0)
-        {
-            IReadOnlyList<byte[]> proof = await log.Tree.ProveInclusionAsync(page[0].Id - 1, page[0].Bytes, log.Checkpoint, scope.Waiting);
-            response.Proof.Add(proof.Select(hash => UnsafeByteOperations.UnsafeWrap(hash)));
-        }
-
-        return before == 0 ? await SignAsync(response, request.Account, row, log, page.FirstOrDefault(), scope) : response;
+        return response;
     }
 
-    private static LogEntry Entry(AuditRow row) => new() { Index = (ulong)row.Id - 1, Entry = UnsafeByteOperations.UnsafeWrap(row.Bytes) };
+    private static ByteString Wrap(byte[] bytes) => UnsafeByteOperations.UnsafeWrap(bytes);
 
-    private async Task<Outcome<HistoryResponse>> SignAsync(
-        HistoryResponse response,
-        AccountId account,
-        ReadOnlyMemory<byte> row,
-        SignedTree log,
-        AuditRow? newest,
-        CallScope scope
-    )
+    private async Task<HsmSignature> SignAsync(HistoryPage page, AccountId account, ReadOnlyMemory<byte> row, CallScope scope)
     {
-        string text = log.Checkpoint.Text;
+        string text = page.Log.Checkpoint.Text;
         Statements statements = _statements;
         if (statements.Checkpoint != text || statements.Signatures.Count >= MostStatements)
         {
@@ -72,16 +54,11 @@ internal sealed class HistoryFlow(NodeProfile profile, IHsm hsm, HsmQueue queue,
         if (!statements.Signatures.TryGetValue(account, out HsmSignature? signature))
         {
             using HsmPlace place = await queue.EnterAsync(scope);
-            byte[] leaf = newest is null ? [] : LogTree.Leaf(newest.Bytes.Span);
-            signature = await hsm.SignAsync(
-                HistoryStatement.Message(profile.Node, account, newest is null ? [] : row.Span, text, (ulong)(newest?.Id ?? 0), leaf)
-            );
+            signature = await hsm.SignAsync(page.Statement(profile.Node, account, row.Span));
             statements.Signatures.TryAdd(account, signature);
         }
 
-        response.StatementSignature = UnsafeByteOperations.UnsafeWrap(signature.Value);
-        response.KeyVersion = signature.KeyVersion;
-        return response;
+        return signature;
     }
 
     /// <summary>The statements for one checkpoint: the HSM signs one for each account, however often it asks.</summary>

@@ -1,5 +1,4 @@
 using System.Diagnostics.Metrics;
-using Custodian.Hosting;
 
 namespace Custodian.Node.Calls;
 

@@ -13,11 +13,16 @@ internal sealed record HsmLimits
     /// <summary>How many of these may use the HSM or wait in the common queue. The others wait in the account's own queue.</summary>
     internal int PlacesOfAccount { get; init; }
 
+    /// <summary>How many of <see cref="CallsOfAccount"/> one access token may have.</summary>
+    internal int CallsOfLogin => OfLogin(CallsOfAccount);
+
+    /// <summary>How many of <see cref="PlacesOfAccount"/> one access token may have.</summary>
+    internal int PlacesOfLogin => OfLogin(PlacesOfAccount);
+
     /// <summary>How long a call may wait in its account's queue. Default 2 s.</summary>
     internal TimeSpan Wait { get; init; } = TimeSpan.FromSeconds(2);
 
     /// <summary>Reads <c>limits:account_hsm_*</c>.</summary>
-    /// <param name="settings">The node's settings.</param>
     /// <param name="places">How many calls of all accounts may use the HSM or wait for it. By default one account gets a quarter.</param>
     /// <param name="wait">How long a call may wait for the HSM.</param>
     internal static HsmLimits Read(SettingsReader settings, int places, TimeSpan wait) =>
@@ -32,4 +37,7 @@ internal sealed record HsmLimits
             ),
             Wait = wait,
         };
+
+    /// <summary>Nine tenths, rounded up. So below 10, a user with one device has all.</summary>
+    private static int OfLogin(int ofAccount) => ofAccount - (ofAccount / 10);
 }

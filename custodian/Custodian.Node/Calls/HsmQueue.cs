@@ -1,62 +1,66 @@
-using Custodian.Hosting;
 using Custodian.Hosting.Calls;
 using Custodian.Hosting.Limits;
-using Custodian.Pkcs11;
 
 namespace Custodian.Node.Calls;
 
-/// <summary>There was no place at the HSM in time. The call has changed nothing, and is refused as OVERLOADED.</summary>
-internal sealed class NoHsmPlaceException : Exception;
-
 /// <summary>An admission to the HSM that counts for its user until it is disposed.</summary>
-internal sealed class HsmPlace(HsmAdmission admission, AccountLines<UInt128> lines, UInt128 user) : IDisposable
+internal sealed class HsmPlace(HsmAdmission admission, Action leave) : IDisposable
 {
     internal HsmAdmission Admission => admission;
 
     public void Dispose()
     {
         admission.Dispose();
-        lines.Leave(user);
+        leave();
     }
 }
 
 /// <summary>
 /// Admits calls to the HSM. The HSM serves calls in their order and does not know users, so one user with many calls could block the
-/// others. Therefore each user gets only a part of the HSM's places. Their other calls wait in a queue of their own.
+/// others. Therefore each user gets only a part of the HSM's places. Their other calls wait in a queue of their own. One access token gets
+/// only a part of what its user has, so whoever has another token of the user cannot keep the user's own devices out.
 /// </summary>
 /// <remarks>Counts by user and not by account, because a user can have many accounts: one for each set_id.</remarks>
 internal sealed class HsmQueue(IHsm hsm, HsmLimits limits, CallMetrics metrics, TimeProvider time)
 {
     private readonly AccountLines<UInt128> _users = new(limits.PlacesOfAccount, limits.CallsOfAccount);
+    private readonly AccountLines<UInt128> _logins = new(limits.PlacesOfLogin, limits.CallsOfLogin);
 
     /// <summary>Waits for a place.</summary>
-    /// <exception cref="NoHsmPlaceException">There is none in time.</exception>
+    /// <exception cref="RefusedException">OVERLOADED: there is none in time. The call has changed nothing.</exception>
     internal async ValueTask<HsmPlace> EnterAsync(CallScope scope)
     {
         UInt128 user = CallRates.KeyOf(scope.Caller);
-        if (!await EnterQueueOfAsync(user, scope.Waiting))
+        UInt128 login = CallRates.KeyOf(scope.Login);
+        if (!await EnterOwnQueuesAsync(user, login, scope.Waiting))
         {
             throw NoPlace("account_hsm_calls");
         }
 
         try
         {
-            return new HsmPlace(await hsm.AdmitAsync(scope.Waiting) ?? throw NoPlace("hsm"), _users, user);
+            return new HsmPlace(await hsm.AdmitAsync(scope.Waiting) ?? throw NoPlace("hsm"), Leave);
         }
         catch
         {
-            _users.Leave(user);
+            Leave();
             throw;
+        }
+
+        void Leave()
+        {
+            _users.Leave(user);
+            _logins.Leave(login);
         }
     }
 
-    private async ValueTask<bool> EnterQueueOfAsync(UInt128 user, CancellationToken waiting)
+    private async ValueTask<bool> EnterOwnQueuesAsync(UInt128 user, UInt128 login, CancellationToken waiting)
     {
         using var limit = new CancellationTokenSource(limits.Wait, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(waiting, limit.Token);
         try
         {
-            return await _users.EnterAsync(user, either.Token);
+            return await _logins.EnterAsync(login, either.Token) && await EnterQueueOfAsync(user, login, either.Token);
         }
         catch (OperationCanceledException) when (!waiting.IsCancellationRequested)
         {
@@ -64,9 +68,25 @@ internal sealed class HsmQueue(IHsm hsm, HsmLimits limits, CallMetrics metrics, 
         }
     }
 
-    private NoHsmPlaceException NoPlace(string limit)
+    private async ValueTask<bool> EnterQueueOfAsync(UInt128 user, UInt128 login, CancellationToken waiting)
+    {
+        bool isIn = false;
+        try
+        {
+            return isIn = await _users.EnterAsync(user, waiting);
+        }
+        finally
+        {
+            if (!isIn)
+            {
+                _logins.Leave(login);
+            }
+        }
+    }
+
+    private RefusedException NoPlace(string limit)
     {
         metrics.Overloaded(limit);
-        return new NoHsmPlaceException();
+        return new RefusedException(Overload.Refusal);
     }
 }

@@ -1,6 +1,5 @@
 using System.Collections.Frozen;
 using Custodian.Core;
-using Custodian.Protocol;
 
 namespace Custodian.Node.Calls;
 
@@ -8,4 +7,20 @@ namespace Custodian.Node.Calls;
 /// <param name="Node">The node's name, which signatures, headers and HSM blobs contain.</param>
 /// <param name="Sets">The sets that the node serves. A request for another set is INVALID_REQUEST (protocol.md section 3).</param>
 /// <param name="Attempts">The delays between attempts.</param>
-internal sealed record NodeProfile(NodeId Node, FrozenSet<SetId> Sets, AttemptPolicy Attempts);
+internal sealed record NodeProfile(NodeId Node, FrozenSet<SetId> Sets, AttemptPolicy Attempts)
+{
+    /// <summary>The caller's account in a set. Issuer and subject come from the verified token, never from the request.</summary>
+    /// <param name="setId">The set that the request names.</param>
+    /// <exception cref="RefusedException">The node does not serve this set.</exception>
+    internal AccountId AccountOf(Caller caller, string setId)
+    {
+        if (!SetId.TryParse(setId, out SetId set))
+        {
+            throw RefusedException.Invalid("set_id", DnsLikeName.Form);
+        }
+
+        return set.IsServedWith(Sets)
+            ? AccountId.Derive(set, caller.Issuer, caller.Subject)
+            : throw RefusedException.Invalid("set_id", "one of the sets that this node serves");
+    }
+}

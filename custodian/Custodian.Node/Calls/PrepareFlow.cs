@@ -1,9 +1,6 @@
 using Custodian.Hosting.Calls;
 using Custodian.Node.Calls.Requests;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
-using Custodian.Storage;
 using Google.Protobuf;
 
 namespace Custodian.Node.Calls;
@@ -20,11 +17,12 @@ internal sealed class PrepareFlow(
     TimeProvider time
 )
 {
-    internal async Task<Outcome<PrepareResponse>> ExecuteAsync(Parsed<PrepareCall> request, CallScope scope)
+    internal async Task<Outcome<PrepareResponse>> ExecuteAsync(PrepareRequest wire, Caller caller, CallScope scope)
     {
+        AccountId account = profile.AccountOf(caller, wire.SetId);
+        PrepareCall call = RequestParser.Prepare(wire);
         using HsmPlace place = await queue.EnterAsync(scope);
-        PrepareCall call = request.Call!;
-        byte[] aad = SealedContext.OfPrepare(profile.Node, store.RowOf(request.Account).Span, call.Record);
+        byte[] aad = SealedContext.OfPrepare(profile.Node, store.RowOf(account).Span, call.Record);
         long expires = (time.GetUtcNow() + Limits.SealedKeyLifetime).ToUnixTimeMilliseconds();
         PreparedKey prepared = await metrics.TimeAsync("prepare", () => hsm.PrepareAsync(place.Admission, call.Point, expires, aad));
         return new PrepareResponse

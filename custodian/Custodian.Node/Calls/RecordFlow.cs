@@ -2,9 +2,7 @@ using Custodian.Core;
 using Custodian.Core.Rules;
 using Custodian.Hosting.Calls;
 using Custodian.Node.Calls.Requests;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
-using Custodian.Storage;
 
 namespace Custodian.Node.Calls;
 
@@ -16,34 +14,42 @@ internal sealed class RecordFlow(NodeProfile profile, IAccountStore store)
 {
     private delegate Decision<StateAnswer> Rule<TCall>(Account account, TCall call, AccountId id, NodeId node);
 
-    internal Task<Outcome<ActivateResponse>> ActivateAsync(Parsed<SignedCall> request, CallScope scope) =>
-        DecideAsync(request, scope, ActivateRule.Decide, answer => new ActivateResponse { State = answer.State });
+    internal Task<Outcome<ActivateResponse>> ActivateAsync(ActivateRequest wire, Caller caller, CallScope scope) =>
+        DecideAsync(
+            profile.AccountOf(caller, wire.SetId),
+            RequestParser.Activate(wire),
+            scope,
+            ActivateRule.Decide,
+            answer => new ActivateResponse { State = answer.State }
+        );
 
-    internal Task<Outcome<ConfirmResponse>> ConfirmAsync(Parsed<ConfirmCall> request, CallScope scope) =>
-        DecideAsync(request, scope, ConfirmRule.Decide, answer => new ConfirmResponse
-        {
-            State = answer.State,
-            AttemptsRemaining = answer.AttemptsRemaining,
-        });
+    internal Task<Outcome<ConfirmResponse>> ConfirmAsync(ConfirmRequest wire, Caller caller, CallScope scope) =>
+        DecideAsync(
+            profile.AccountOf(caller, wire.SetId),
+            RequestParser.Confirm(wire),
+            scope,
+            ConfirmRule.Decide,
+            answer => new ConfirmResponse { State = answer.State, AttemptsRemaining = answer.AttemptsRemaining }
+        );
 
-    internal Task<Outcome<RetireResponse>> RetireAsync(Parsed<SignedCall> request, CallScope scope) =>
-        DecideAsync(request, scope, RetireRule.Decide, _ => new RetireResponse());
+    internal Task<Outcome<RetireResponse>> RetireAsync(RetireRequest wire, Caller caller, CallScope scope) =>
+        DecideAsync(profile.AccountOf(caller, wire.SetId), RequestParser.Retire(wire), scope, RetireRule.Decide, _ => new RetireResponse());
 
-    internal Task<Outcome<DeleteResponse>> DeleteAsync(Parsed<DeleteCall> request, CallScope scope) =>
-        DecideAsync(request, scope, DeleteRule.Decide, _ => new DeleteResponse());
+    internal Task<Outcome<DeleteResponse>> DeleteAsync(DeleteRequest wire, Caller caller, CallScope scope) =>
+        DecideAsync(profile.AccountOf(caller, wire.SetId), RequestParser.Delete(wire), scope, DeleteRule.Decide, _ => new DeleteResponse());
 
     private async Task<Outcome<TResponse>> DecideAsync<TCall, TResponse>(
-        Parsed<TCall> request,
+        AccountId id,
+        TCall call,
         CallScope scope,
         Rule<TCall> rule,
         Func<StateAnswer, TResponse> toResponse
     )
-        where TCall : class
         where TResponse : class
     {
         Decision<StateAnswer> decision = await store.DecideAsync(
-            request.Account,
-            account => rule(account, request.Call!, request.Account, profile.Node).By(scope.Login),
+            id,
+            account => rule(account, call, id, profile.Node).By(scope.Login),
             scope.Waiting
         );
         return decision.Refusal is { } refusal ? refusal : toResponse(decision.Answer!);

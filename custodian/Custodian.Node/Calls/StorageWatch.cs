@@ -1,5 +1,4 @@
 using Custodian.Hosting.Health;
-using Custodian.Storage;
 
 namespace Custodian.Node.Calls;
 

@@ -1,7 +1,3 @@
-using System.CommandLine;
-using Custodian.Node.Server;
-using Custodian.Protocol;
-
 namespace Custodian.Node.CommandLine;
 
 /// <summary>
@@ -22,16 +18,19 @@ internal sealed class AccountOptions(bool required)
     internal bool AreGiven(ParseResult parsed) =>
         parsed.GetValue(_set) is not null || parsed.GetValue(_issuer) is not null || parsed.GetValue(_subject) is not null;
 
-    /// <exception cref="CommandException">The options do not name an account of this node.</exception>
+    /// <exception cref="OperatorException">The options do not name an account of this node.</exception>
     internal AccountId Read(ParseResult parsed, NodeConfiguration configuration)
     {
         if (!SetId.TryParse(parsed.GetValue(_set), out SetId set) || !set.IsServedWith(configuration.Sets))
         {
-            throw new CommandException(ExitCode.Usage, $"--set must be one that this node serves: {string.Join(", ", configuration.Sets)}");
+            throw new OperatorException(
+                $"--set must be one that this node serves: {string.Join(", ", configuration.Sets)}",
+                ExitCode.Usage
+            );
         }
 
         return parsed.GetValue(_issuer) is { Length: > 0 } issuer && parsed.GetValue(_subject) is { Length: > 0 } subject
             ? AccountId.Derive(set, issuer, subject)
-            : throw new CommandException(ExitCode.Usage, "give --set, --issuer and --subject together");
+            : throw new OperatorException("give --set, --issuer and --subject together", ExitCode.Usage);
     }
 }

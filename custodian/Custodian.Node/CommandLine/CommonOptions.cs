@@ -1,8 +1,3 @@
-using Custodian.Hosting;
-using Custodian.Node.Server;
-using Custodian.Pkcs11;
-using Custodian.Storage;
-
 namespace Custodian.Node.CommandLine;
 
 /// <summary>The options that every command of a node has, and its messages for failures.</summary>
@@ -13,14 +8,13 @@ internal sealed class CommonOptions() : ServerOptions<NodeConfiguration>("node.j
         failure switch
         {
             HsmException hsm => HsmAdvice.For(hsm, configuration.Hsm),
-            StartException or StorageException or RefusedPinException => failure.Message,
+            OperatorException or StorageException => failure.Message,
             IOException or UnauthorizedAccessException => FileFailure.Describe(failure),
             _ => null,
         };
 
-    /// <inheritdoc/>
     protected override (string Message, int ExitCode)? Read(Exception failure, NodeConfiguration configuration) =>
         Explain(failure, configuration) is { } why
-            ? (why, failure is HsmException { Class: HsmErrorClass.Pin } or RefusedPinException ? ExitCode.PinRefused : ExitCode.Failed)
+            ? (why, failure is HsmException { Class: HsmErrorClass.Pin } ? ExitCode.PinRefused : ExitCode.Failed)
             : null;
 }

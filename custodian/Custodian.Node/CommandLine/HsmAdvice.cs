@@ -1,6 +1,3 @@
-using Custodian.Node.Server;
-using Custodian.Pkcs11;
-
 namespace Custodian.Node.CommandLine;
 
 /// <summary>Error messages for a failing HSM, with advice.</summary>

@@ -1,6 +1,3 @@
-using System.CommandLine;
-using Custodian.Pkcs11;
-
 namespace Custodian.Node.CommandLine;
 
 /// <summary>Texts about the two places where a node can evaluate records' keys: in the HSM, or in memory.</summary>

@@ -1,12 +1,6 @@
-using System.CommandLine;
 using Custodian.Core;
 using Custodian.Core.Rules;
-using Custodian.Node.CommandLine;
-using Custodian.Node.Server;
-using Custodian.Protocol;
 using Custodian.Protocol.Log;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Custodian.Storage.Sqlite.Verification;
 
 namespace Custodian.Node.Commands;
@@ -46,21 +40,29 @@ internal static class AccountCommand
         {
             Description = "destroy the account even if somebody edited its rows; only its entries in the audit log remain",
         };
+        var forget = new Option<bool>("--forget")
+        {
+            Description =
+                "also forget that there were records, if somebody with the user's login stored some to keep the user from enrolling",
+        };
         return common.Build(
             "destroy",
             """
             Destroys all of the user's records at this node for good. The user's other nodes keep theirs.
             Exit status 3: the node holds no record of this user.
             """,
-            [.. name.All, yes, tampered],
+            [.. name.All, yes, tampered, forget],
             (parsed, configuration, cancellation) =>
             {
                 AccountId account = name.Read(parsed, configuration);
+                Func<Account, Decision<StateAnswer>> rule = parsed.GetValue(forget)
+                    ? DeleteRule.ForgetForOperator
+                    : DeleteRule.DecideForOperator;
                 return parsed.GetValue(yes)
-                    ? DestroyAsync(configuration, account, parsed.GetValue(tampered), parsed.GetValue(common.Json), cancellation)
-                    : throw new CommandException(
-                        ExitCode.Usage,
-                        "this destroys the user's records at this node for good; if you want that, add --yes"
+                    ? DestroyAsync(configuration, account, rule, parsed.GetValue(tampered), parsed.GetValue(common.Json), cancellation)
+                    : throw new OperatorException(
+                        "this destroys the user's records at this node for good; if you want that, add --yes",
+                        ExitCode.Usage
                     );
             }
         );
@@ -72,9 +74,9 @@ internal static class AccountCommand
         Account account = await runtime.Store.AppendAuditAsync(id, AuditKind.ShownToOperator, cancellation);
         if (account.Records.IsEmpty && account.Tombstones.IsEmpty)
         {
-            throw new CommandException(
-                ExitCode.NotFound,
-                "the node holds nothing for this user; check that --issuer and --subject are exactly those of the user's tokens"
+            throw new OperatorException(
+                "the node holds nothing for this user; check that --issuer and --subject are exactly those of the user's tokens",
+                ExitCode.NotFound
             );
         }
 
@@ -86,6 +88,7 @@ internal static class AccountCommand
     private static async Task<int> DestroyAsync(
         NodeConfiguration configuration,
         AccountId id,
+        Func<Account, Decision<StateAnswer>> rule,
         bool evenIfTampered,
         bool json,
         CancellationToken cancellation
@@ -94,10 +97,10 @@ internal static class AccountCommand
         await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation);
         try
         {
-            Decision<StateAnswer> decision = await runtime.Store.DecideAsync(id, DeleteRule.DecideForOperator, cancellation);
+            Decision<StateAnswer> decision = await runtime.Store.DecideAsync(id, rule, cancellation);
             if (decision.Refusal is not null)
             {
-                throw new CommandException(ExitCode.NotFound, "the node holds no record of this user");
+                throw new OperatorException("the node holds no record of this user", ExitCode.NotFound);
             }
 
             Terminal.Print(json, new { }, text => text.WriteLine("destroyed"));
@@ -107,11 +110,14 @@ internal static class AccountCommand
         {
             if (evenIfTampered)
             {
-                return await DestroyTamperedAsync(runtime, id, json, cancellation);
+                int done = await DestroyTamperedAsync(runtime, id, json, cancellation);
+
+                // Only --forget still finds something here: the tombstones of all records in the audit log.
+                await runtime.Store.DecideAsync(id, rule, cancellation);
+                return done;
             }
 
-            throw new CommandException(
-                ExitCode.Failed,
+            throw new OperatorException(
                 $"{tampered.Message}; nothing was changed; 'custodian verify' names what is wrong; keep a copy of the database, then add --tampered to "
                     + "destroy the account, so that its user can enrol again"
             );

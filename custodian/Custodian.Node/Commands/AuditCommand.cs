@@ -1,10 +1,4 @@
-using System.CommandLine;
 using System.Globalization;
-using Custodian.Node.CommandLine;
-using Custodian.Node.Server;
-using Custodian.Protocol;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 
 namespace Custodian.Node.Commands;
 

@@ -1,8 +1,4 @@
-using System.CommandLine;
-using Custodian.Node.CommandLine;
 using Custodian.Node.Keys;
-using Custodian.Node.Server;
-using Custodian.Storage.Sqlite;
 
 namespace Custodian.Node.Commands;
 
@@ -30,7 +26,7 @@ internal static class BackupCommand
     {
         if (Path.Exists(to))
         {
-            throw new CommandException(ExitCode.Failed, $"{to} is there already; name a new file");
+            throw new OperatorException($"{to} is there already; name a new file");
         }
 
         using KeyLock? keyLock = KeyLock.Take(configuration, shared: true);

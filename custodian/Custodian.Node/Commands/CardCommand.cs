@@ -1,12 +1,8 @@
-using System.CommandLine;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using Custodian.Hosting;
 using Custodian.Hosting.Tls;
-using Custodian.Node.CommandLine;
-using Custodian.Node.Server;
 
 namespace Custodian.Node.Commands;
 
@@ -72,21 +68,29 @@ internal static class CardCommand
                 );
                 var card = new Card([.. configuration.Sets.Select(s => s.Value)], entry, roots);
                 Console.Out.WriteLine(JsonSerializer.Serialize(card, Readable));
+                if (entry.SpkiSha256 is not null && !configuration.Tls.Pins.Contains(certificate.Pin))
+                {
+                    Terminal.Note(
+                        "clients with this card refuse a certificate with another key; keep the key at each renewal, and add "
+                            + $"\"pins\": [\"{certificate.Pin}\"] to 'tls' in the node's settings, so that the node takes no other"
+                    );
+                }
+
                 return Task.FromResult(ExitCode.Done);
             },
             sectionsWithFiles: ["tls"]
         );
     }
 
-    /// <exception cref="StartException">There is no address, or the certificate is for another host.</exception>
+    /// <exception cref="OperatorException">There is no address, or the certificate is for another host.</exception>
     private static string AddressOf(string? given, NodeConfiguration configuration, X509Certificate2 certificate)
     {
         if (given is not null)
         {
             return !Uri.TryCreate(given, UriKind.Absolute, out Uri? address) || address.Scheme != Uri.UriSchemeHttps
-                    ? throw new StartException($"--address is '{given}'; it should be https://host:port")
+                    ? throw new OperatorException($"--address is '{given}'; it should be https://host:port")
                 : certificate.MatchesHostname(address.Host) ? given
-                : throw new StartException($"the node's certificate is not for {address.Host}, so clients would refuse it");
+                : throw new OperatorException($"the node's certificate is not for {address.Host}, so clients would refuse it");
         }
 
         string[] hosts =
@@ -95,10 +99,10 @@ internal static class CardCommand
         ];
         return hosts is [var host] && !host.StartsWith('*') && configuration.Listen.Port != 0
             ? $"https://{host}:{configuration.Listen.Port}"
-            : throw new StartException("the certificate and 'listen' do not give a single address; add --address https://host:port");
+            : throw new OperatorException("the certificate and 'listen' do not give a single address; add --address https://host:port");
     }
 
-    /// <exception cref="StartException">The file has no such root.</exception>
+    /// <exception cref="OperatorException">The file has no such root.</exception>
     private static string RootsOf(string file, ServerCertificate own)
     {
         X509Certificate2Collection roots = [];
@@ -108,7 +112,7 @@ internal static class CardCommand
         }
         catch (CryptographicException)
         {
-            throw new StartException($"{file} is no PEM file of certificates");
+            throw new OperatorException($"{file} is no PEM file of certificates");
         }
 
         using X509Chain chain = new();
@@ -119,7 +123,7 @@ internal static class CardCommand
         chain.ChainPolicy.DisableCertificateDownloads = true;
         return chain.Build(own.Certificate)
             ? string.Join('\n', roots.Select(root => root.ExportCertificatePem())) + "\n"
-            : throw new StartException(
+            : throw new OperatorException(
                 $"the node's certificate does not lead to {file}: {chain.ChainStatus[0].StatusInformation.TrimEnd('.', '\n')}"
             );
     }

@@ -1,6 +1,4 @@
-using System.CommandLine;
 using Custodian.Node.Keys;
-using Custodian.Node.Server;
 
 namespace Custodian.Node.Commands;
 

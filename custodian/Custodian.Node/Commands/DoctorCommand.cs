@@ -1,11 +1,6 @@
-using System.CommandLine;
 using System.Globalization;
-using Custodian.Node.CommandLine;
 using Custodian.Node.Keys;
-using Custodian.Node.Server;
-using Custodian.Pkcs11;
 using Custodian.Pkcs11.Examination;
-using Custodian.Storage.Sqlite;
 
 namespace Custodian.Node.Commands;
 

@@ -1,9 +1,4 @@
-using System.CommandLine;
-using Custodian.Node.CommandLine;
 using Custodian.Node.Keys;
-using Custodian.Node.Server;
-using Custodian.Pkcs11;
-using Custodian.Storage.Sqlite;
 
 namespace Custodian.Node.Commands;
 
@@ -55,7 +50,7 @@ internal static class InitCommand
     {
         if (arguments.MakeToken && FindContradiction(configuration.Hsm, arguments) is { } mistake)
         {
-            throw new CommandException(ExitCode.Usage, mistake);
+            throw new OperatorException(mistake, ExitCode.Usage);
         }
 
         DurableFile.MakeFolder(configuration.DataFolder);
@@ -63,16 +58,14 @@ internal static class InitCommand
         using DataLock? alone = await DataLock.TryTakeAloneAsync(configuration.DataFolder, TimeSpan.Zero, cancellation);
         if (File.Exists(configuration.DatabaseFile))
         {
-            throw new CommandException(
-                ExitCode.Failed,
+            throw new OperatorException(
                 $"{configuration.DatabaseFile} is there already, so this node is initialised; start it with 'custodian serve'"
             );
         }
 
         if (alone is null)
         {
-            throw new CommandException(
-                ExitCode.Failed,
+            throw new OperatorException(
                 $"another 'custodian init' or 'custodian restore' is at work on {configuration.DataFolder}; wait for its end"
             );
         }
@@ -89,8 +82,7 @@ internal static class InitCommand
         catch (HsmException lacking) when (lacking.IsOfHsmEvaluation)
         {
             // Evaluation in memory is weaker, so the operator must choose it.
-            throw new CommandException(
-                ExitCode.Failed,
+            throw new OperatorException(
                 $"the HSM's token {configuration.Hsm.TokenName} does not work: {lacking.Message.TrimEnd('.')}; {ModeAdvice.Alternative}"
             );
         }
@@ -120,7 +112,7 @@ internal static class InitCommand
         return ExitCode.Done;
     }
 
-    /// <exception cref="CommandException">The token has such keys already.</exception>
+    /// <exception cref="OperatorException">The token has such keys already.</exception>
     private static async Task<IReadOnlyList<TokenKeyDescription>> MakeKeysAsync(
         HsmSettings hsm,
         Pkcs11HsmOptions options,
@@ -133,12 +125,12 @@ internal static class InitCommand
         }
         catch (TokenKeysExistException exist)
         {
-            throw new CommandException(ExitCode.Failed, KeyAdvice.WhenSomeExist(exist.Labels, hsm, options.Evaluation));
+            throw new OperatorException(KeyAdvice.WhenSomeExist(exist.Labels, hsm, options.Evaluation));
         }
     }
 
     /// <summary>Finds the token's keys of every version.</summary>
-    /// <exception cref="CommandException">A key is missing, or two have the same version.</exception>
+    /// <exception cref="OperatorException">A key is missing, or two have the same version.</exception>
     private static async Task<IReadOnlyList<TokenKey>> FindKeysAsync(
         HsmSettings hsm,
         Pkcs11HsmOptions options,
@@ -148,7 +140,7 @@ internal static class InitCommand
         IReadOnlyList<string> present = await TokenKeys.FindAsync(options, cancellation);
         if (TokenKeys.Lacking(present, options.Evaluation).Count > 0)
         {
-            throw new CommandException(ExitCode.Failed, KeyAdvice.WhenSomeAreMissing(present, hsm, options.Evaluation));
+            throw new OperatorException(KeyAdvice.WhenSomeAreMissing(present, hsm, options.Evaluation));
         }
 
         KeyInventory found = await TokenKeys.ReadAsync(options, cancellation);
@@ -159,7 +151,7 @@ internal static class InitCommand
 
         if (found.Fit.GroupBy(k => (k.Purpose, k.Version)).FirstOrDefault(same => same.Count() > 1) is { } twins)
         {
-            throw new CommandException(ExitCode.Failed, KeyAdvice.WhenThereAreTwo([.. twins]));
+            throw new OperatorException(KeyAdvice.WhenThereAreTwo([.. twins]));
         }
 
         return found.Fit;

@@ -1,10 +1,6 @@
-using System.CommandLine;
-using Custodian.Node.CommandLine;
 using Custodian.Node.Keys;
 using Custodian.Node.Log;
-using Custodian.Node.Server;
 using Custodian.Protocol.Log;
-using Custodian.Storage;
 
 namespace Custodian.Node.Commands;
 

@@ -1,11 +1,4 @@
-using System.CommandLine;
-using Custodian.Hosting;
-using Custodian.Node.CommandLine;
 using Custodian.Node.Keys;
-using Custodian.Node.Server;
-using Custodian.Pkcs11;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Custodian.Storage.Sqlite.Verification;
 using Custodian.Witnessing;
 
@@ -72,9 +65,9 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
         await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation, await IsAloneAsync());
         if (await runtime.Store.ReadRestorationAsync(cancellation) is not { AwaitsAcceptance: true } restoration)
         {
-            throw new CommandException(
-                ExitCode.NotFound,
-                "there is nothing to accept: the database is no copy, or you accepted it before; to restore a backup, name it with --from"
+            throw new OperatorException(
+                "there is nothing to accept: the database is no copy, or you accepted it before; to restore a backup, name it with --from",
+                ExitCode.NotFound
             );
         }
 
@@ -110,7 +103,7 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
         string target = configuration.DatabaseFile;
         if (!File.Exists(from))
         {
-            throw new CommandException(ExitCode.NotFound, $"there is no file {from}");
+            throw new OperatorException(FileFailure.DescribeMissing(from), ExitCode.NotFound);
         }
 
         bool exists = File.Exists(target);
@@ -139,28 +132,24 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
             );
         }
 
-        // The operator can get the words to accept while the node still serves, and stop it afterwards.
-        using FormerDatabase? former = alone is null ? null : FormerDatabase.TryHold(target);
-        return former is null && (arguments.Accept is not null || !exists) ? throw DatabaseInUse() : await CheckAndPlaceAsync(from, former);
+        using FormerDatabase former = (alone is null ? null : FormerDatabase.TryHold(target)) ?? throw DatabaseInUse();
+        return await CheckAndPlaceAsync(from, former);
     }
 
-    private CommandException DatabaseExists() =>
+    private OperatorException DatabaseExists() =>
         new(
-            ExitCode.Failed,
             $"{configuration.DatabaseFile} is there already and stays as it is; to put the backup in its place, add --replace, which keeps the old database beside it"
         );
 
-    private StartException DatabaseInUse() =>
+    private OperatorException DatabaseInUse() =>
         new(
             $"another process uses {configuration.DataFolder}; stop the node or wait for the other 'custodian' command, then restore again; "
                 + "nothing was changed"
         );
 
     /// <summary>Checks the backup, has the operator accept what it has forgotten, and puts it in place.</summary>
-    /// <param name="from">The backup.</param>
-    /// <param name="former">The locked former database, or its locked place. Null if another process uses it; then nothing is
-    /// replaced.</param>
-    private async Task<int> CheckAndPlaceAsync(string from, FormerDatabase? former)
+    /// <param name="former">The locked former database, or its locked place.</param>
+    private async Task<int> CheckAndPlaceAsync(string from, FormerDatabase former)
     {
         using HsmPin pin = PinSource.Read(configuration.Hsm.PinFile);
         using StagedCopy staged = StagedCopy.Take(from, configuration.DatabaseFile);
@@ -170,12 +159,12 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
         );
         await CheckAsync(from, staged, hsm);
         Restored restored = await AcceptStagedAsync(staged, former, hsm);
-        restored = restored with { SetAside = staged.Place(former!, TimeProvider.System) };
+        restored = restored with { SetAside = staged.Place(former, TimeProvider.System) };
         Terminal.Print(arguments.Json, restored, text => Write(restored, text));
         return ExitCode.Done;
     }
 
-    /// <exception cref="CommandException">The backup has findings that the operator does not accept.</exception>
+    /// <exception cref="OperatorException">The backup has findings that the operator does not accept.</exception>
     private async Task CheckAsync(string from, StagedCopy staged, Pkcs11Hsm hsm)
     {
         using NodeSecrets secrets = await OpenSecretsAsync(from, staged, hsm);
@@ -191,9 +180,9 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
             VerificationText.Write(report, Console.Error);
             if (!arguments.WithFindings)
             {
-                throw new CommandException(
-                    ExitCode.Findings,
-                    "the backup has findings, and nothing was changed; use another backup, or add --with-findings"
+                throw new OperatorException(
+                    "the backup has findings, and nothing was changed; use another backup, or add --with-findings",
+                    ExitCode.Findings
                 );
             }
 
@@ -214,7 +203,9 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
         catch (Exception damaged) when (damaged is StorageException { Fault: not StorageFault.Full } or InvalidCastException)
         {
             string why = damaged.Message.Replace(staged.Options.Path, from, StringComparison.Ordinal);
-            Terminal.Note($"the audit log stays damaged, and this node may not sign it any more: {why}");
+            Terminal.Note(
+                $"the audit log stays damaged; if the node cannot sign it, it refuses Evaluate, so restore another backup: {why}"
+            );
         }
     }
 
@@ -225,19 +216,19 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
         {
             return await NodeRuntime.OpenSecretsAsync(configuration, staged.Options, hsm);
         }
-        catch (Exception unfit) when (unfit is StartException or StorageException)
+        catch (Exception unfit) when (unfit is OperatorException or StorageException)
         {
-            throw new StartException(unfit.Message.Replace(staged.Options.Path, from, StringComparison.Ordinal), unfit);
+            throw new OperatorException(unfit.Message.Replace(staged.Options.Path, from, StringComparison.Ordinal), inner: unfit);
         }
     }
 
     /// <summary>Has the operator accept what the copy has forgotten, and copies the tombstones of the former database to it.</summary>
-    private async Task<Restored> AcceptStagedAsync(StagedCopy staged, FormerDatabase? former, Pkcs11Hsm hsm)
+    private async Task<Restored> AcceptStagedAsync(StagedCopy staged, FormerDatabase former, Pkcs11Hsm hsm)
     {
         await using INodeStore store = await NodeRuntime.OpenStoreAsync(staged.Options, hsm);
         Restoration restoration = (await store.ReadRestorationAsync(cancellation))!;
         AcceptanceWords.Require(arguments.Accept, restoration);
-        ReportTombstones(await TombstoneCopier.CopyAsync(configuration, former ?? throw DatabaseInUse(), store, hsm, cancellation));
+        ReportTombstones(await TombstoneCopier.CopyAsync(configuration, former, store, hsm, cancellation));
         await store.AcceptRestorationAsync(cancellation);
         StoreStatus status = await store.ReadStatusAsync(cancellation);
         ReportKeys(await KeyStatus.ReadAsync(store, hsm, cancellation));

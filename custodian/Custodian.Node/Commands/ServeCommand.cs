@@ -1,11 +1,6 @@
-using System.CommandLine;
-using Custodian.Hosting;
-using Custodian.Hosting.Health;
+using System.Collections.Immutable;
 using Custodian.Hosting.Tls;
-using Custodian.Node.CommandLine;
 using Custodian.Node.Keys;
-using Custodian.Node.Server;
-using Custodian.Storage;
 using Custodian.Witnessing;
 
 namespace Custodian.Node.Commands;
@@ -14,6 +9,9 @@ namespace Custodian.Node.Commands;
 internal static class ServeCommand
 {
     internal const string Name = "serve";
+
+    /// <summary>The sections whose files it reads.</summary>
+    internal static readonly string[] SectionsWithFiles = ["hsm", "tls", "issuers", "witness"];
 
     internal static Command Build()
     {
@@ -31,43 +29,59 @@ internal static class ServeCommand
             """,
             [readyFile],
             (parsed, configuration, cancellation) => RunAsync(configuration, parsed.GetValue(readyFile), cancellation),
-            sectionsWithFiles: ["hsm", "tls", "issuers", "witness"]
+            SectionsWithFiles
         );
     }
 
     private static async Task<int> RunAsync(NodeConfiguration configuration, string? readyFile, CancellationToken cancellation)
     {
+        using FileClaim? alone = ServeAlone(configuration);
+        ReadyFile.Forget(readyFile);
         ServerCertificate certificate = ServerCertificate.Load(configuration.Tls);
         await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation, migrate: true, isolate: true);
         if ((await KeyStatus.ReadAsync(runtime.Store, runtime.Hsm, cancellation)).Refusal is { } refusal)
         {
-            throw new StartException(refusal);
+            throw new OperatorException(refusal);
         }
 
-        await SubjectClaims.KeepAsync(runtime, cancellation);
+        ImmutableArray<string> formerIssuers = await SubjectClaims.KeepAsync(runtime, cancellation);
         await using WebApplication app = WebHost.Build(configuration, runtime, certificate);
-        NetworkFolder.WarnOf(app.Logger, configuration.DataFolder);
-        await using AcceptanceWatch acceptance = await AcceptanceWatch.StartAsync(
-            runtime.Store,
-            runtime.Readiness,
-            app.Logger,
-            cancellation
-        );
-        await BareServer.ListenAsync(app, configuration.Listen, cancellation);
-        ServerLog.Serving(app.Logger, configuration.NodeId, BareServer.AddressOf(app), certificate.Pin);
+        foreach (string issuer in formerIssuers)
+        {
+            ServerLog.IssuerLeft(app.Logger, issuer, SubjectClaims.FileName);
+        }
+
         await using KeyWatch keys = KeyWatch.Start(runtime, app);
         await using HealthLoop health = HealthLoop.Start(runtime, app.Lifetime, app.Logger);
-        await using var storage = new StorageLoop(
-            end => StorageProbe.PassesAsync(runtime.Store.ProbeAsync, end),
-            runtime.StoreFailure,
-            runtime.Readiness,
-            app.Logger,
-            new HealthPace().Interval
-        );
+        return
+            await ServerRun.ServeAsync(app, configuration.Server, configuration.DataFolder, certificate.Pin, readyFile, cancellation)
+            && !health.HsmIsLost
+            ? ExitCode.Done
+            : ExitCode.Failed;
+    }
 
-        // The file comes last, so that a script that waits for it never finds the node still starting.
-        using var ready = ReadyFile.Write(readyFile, BareServer.AddressOf(app));
-        await app.WaitForShutdownAsync(cancellation);
-        return runtime.StoreFailure.IsCompleted || health.HsmIsLost ? ExitCode.Failed : ExitCode.Done;
+    /// <summary>
+    /// Keeps a second process, started by mistake, from the HSM and the database: it might upgrade the schema or reseal records before it
+    /// notices that its port is taken. Commands share the data folder with the node, so <see cref="DataLock"/> does not exclude it.
+    /// </summary>
+    /// <returns>Null if there is no database, or the folder takes no file: the store then says what to do.</returns>
+    /// <exception cref="OperatorException">Another process serves.</exception>
+    private static FileClaim? ServeAlone(NodeConfiguration configuration)
+    {
+        if (!File.Exists(configuration.DatabaseFile))
+        {
+            return null;
+        }
+
+        try
+        {
+            return FileClaim.TryTake(Path.Combine(configuration.DataFolder, "serve.lock"))
+                ?? throw new OperatorException($"another 'custodian serve' uses {configuration.DataFolder}; stop it first");
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            // A full disk must not keep the node from serving what it has.
+            return null;
+        }
     }
 }

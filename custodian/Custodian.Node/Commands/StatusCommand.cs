@@ -1,12 +1,6 @@
-using System.CommandLine;
-using Custodian.Hosting;
 using Custodian.Hosting.Tls;
 using Custodian.Hosting.Tokens;
-using Custodian.Node.CommandLine;
 using Custodian.Node.Keys;
-using Custodian.Node.Server;
-using Custodian.Pkcs11;
-using Custodian.Storage;
 using Custodian.Witnessing;
 
 namespace Custodian.Node.Commands;
@@ -52,14 +46,25 @@ internal static class StatusCommand
             Exit status 4: the node does not answer or is not ready.
             """,
             [],
-            (parsed, configuration, cancellation) => RunAsync(configuration, parsed.GetValue(common.Json), cancellation)
+            (parsed, configuration, cancellation) =>
+                RunAsync(
+                    configuration,
+                    common.FindStartProblems(parsed, ServeCommand.SectionsWithFiles),
+                    parsed.GetValue(common.Json),
+                    cancellation
+                )
         );
     }
 
-    private static async Task<int> RunAsync(NodeConfiguration configuration, bool json, CancellationToken cancellation)
+    private static async Task<int> RunAsync(
+        NodeConfiguration configuration,
+        IEnumerable<string> startProblems,
+        bool json,
+        CancellationToken cancellation
+    )
     {
         ReadyAnswer serving = await ReadyProbe.AskAsync(configuration.Server, TimeProvider.System, cancellation);
-        string[] warnings = [.. configuration.Issuers.Select(WarningOf).Prepend(serving.Warning).OfType<string>()];
+        string[] warnings = [.. startProblems.Prepend(serving.Warning).OfType<string>()];
         try
         {
             return await PrintAsync(configuration, serving, warnings, json, cancellation);
@@ -110,11 +115,6 @@ internal static class StatusCommand
         Terminal.Print(json, status, text => Write(status, text));
         return serving.IsReady == true ? ExitCode.Done : ExitCode.NotReady;
     }
-
-    private static string? WarningOf(IssuerSettings issuer) =>
-        issuer.FindJwksProblem() is { } problem
-            ? $"{problem}; a running node keeps the last good keys of {issuer.Issuer}, but no node starts without the file"
-            : null;
 
     private static Keys KeysOf(KeyStatus keys, KeyUse use)
     {

@@ -1,10 +1,5 @@
 using Custodian.Core;
 using Custodian.Core.Rules;
-using Custodian.Hosting;
-using Custodian.Node.Server;
-using Custodian.Pkcs11;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 
 namespace Custodian.Node.Commands;
 
@@ -19,11 +14,8 @@ internal sealed record CopiedTombstones(int Destroyed, string? Problem);
 /// </summary>
 internal static class TombstoneCopier
 {
-    /// <param name="configuration">The node's configuration.</param>
     /// <param name="former">The former database, if there is one. It is locked, so nothing is destroyed in it meanwhile.</param>
-    /// <param name="copy">The restored database.</param>
     /// <param name="hsm">Opens the secrets of the former database.</param>
-    /// <param name="cancellationToken">Ends the copying.</param>
     /// <exception cref="HsmException">The HSM failed.</exception>
     /// <exception cref="StorageException">The restored database cannot be written.</exception>
     internal static async Task<CopiedTombstones> CopyAsync(
@@ -80,7 +72,7 @@ internal static class TombstoneCopier
             SqliteStoreOptions options = configuration.Database;
             return (await NodeRuntime.OpenSecretsAsync(configuration, options, former.ReadIdentity(), hsm).ConfigureAwait(false), null);
         }
-        catch (Exception unreadable) when (unreadable is StartException or StorageException)
+        catch (Exception unreadable) when (unreadable is OperatorException or StorageException)
         {
             return (null, unreadable.Message);
         }

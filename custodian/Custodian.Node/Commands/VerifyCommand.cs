@@ -1,8 +1,3 @@
-using System.CommandLine;
-using Custodian.Node.CommandLine;
-using Custodian.Node.Server;
-using Custodian.Pkcs11;
-using Custodian.Storage.Sqlite;
 using Custodian.Storage.Sqlite.Verification;
 
 namespace Custodian.Node.Commands;

@@ -1,4 +1,3 @@
-using Custodian.Pkcs11;
 using Custodian.Pkcs11.Examination;
 
 namespace Custodian.Node.Keys;
@@ -7,6 +6,11 @@ namespace Custodian.Node.Keys;
 internal static class CloneExaminer
 {
     private const string Lost = "this token cannot take the place of that one: if that one is lost, so are the node's records";
+
+    /// <summary>No data is under an audit key. Some HSMs do not clone it; see docs/hsm.md.</summary>
+    private const string NewAuditKey =
+        "all records open with this token; before a node serves with it, run 'custodian keys rotate --purpose audit' there, and send the "
+        + "other nodes the new key";
 
     /// <summary>Compares the configured token with the one that made the proof.</summary>
     internal static async Task<IReadOnlyList<ExaminedPart>> ExamineAsync(
@@ -36,21 +40,25 @@ internal static class CloneExaminer
         bool hasAuditKey = hsm.Keys.Fit.Any(key =>
             key.Purpose == KeyPurpose.Audit && key.Identity == Convert.ToHexStringLower(proof.AuditPublicKey)
         );
-        return
+        ExaminedPart[] data =
         [
             .. CompareLabels(proof, hsm),
             Compare("opens what that token sealed", "seal", await proof.OpensAsync(hsm)),
             Compare("evaluates that token's record to the same result", sealing, await proof.EvaluatesAsync(hsm, cancellation)),
-            Compare("signs with that token's audit key", "audit", hasAuditKey),
         ];
+        ExaminedPart signing = Compare("signs with that token's audit key", "audit", hasAuditKey);
+        bool opensAll = data.All(part => part.Fitness != Fitness.Unfit);
+        return [.. data, opensAll && !hasAuditKey ? signing with { Fitness = Fitness.Weaker, Meaning = NewAuditKey } : signing];
     }
 
+    /// <summary>Compares the keys that data is under.</summary>
     private static IEnumerable<ExaminedPart> CompareLabels(CloneProof proof, Pkcs11Hsm hsm)
     {
         const string Needed = "every version of that token's keys";
-        string[] missing = [.. proof.Keys.Except(hsm.Keys.Fit).Select(TokenKeys.LabelOf)];
+        TokenKey[] keys = [.. proof.Keys.Where(key => key.Purpose != KeyPurpose.Audit)];
+        string[] missing = [.. keys.Except(hsm.Keys.Fit).Select(TokenKeys.LabelOf)];
         yield return missing.Length == 0
-            ? new(Needed, string.Join(", ", proof.Keys.Select(TokenKeys.LabelOf)), Fitness.Good, "")
+            ? new(Needed, string.Join(", ", keys.Select(TokenKeys.LabelOf)), Fitness.Good, "")
             : new(
                 Needed,
                 $"lacks {string.Join(", ", missing)}",

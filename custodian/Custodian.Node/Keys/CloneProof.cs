@@ -1,8 +1,5 @@
 using System.Security.Cryptography;
 using System.Text.Json;
-using Custodian.Hosting;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
 
 namespace Custodian.Node.Keys;
 
@@ -60,7 +57,7 @@ internal sealed record CloneProof
         ];
 
     /// <summary>Reads a proof from a file.</summary>
-    /// <exception cref="StartException">The file holds no proof; the message names the wrong field.</exception>
+    /// <exception cref="OperatorException">The file holds no proof; the message names the wrong field.</exception>
     internal static CloneProof Read(string file)
     {
         try
@@ -75,12 +72,11 @@ internal sealed record CloneProof
             throw Invalid(malformed.Message.Split('.')[0], malformed);
         }
 
-        StartException Invalid(string reason, Exception? cause) =>
-            new($"{file} is no proof of a token: {reason}; make one on the node with 'custodian doctor --make-proof'", cause);
+        OperatorException Invalid(string reason, Exception? cause) =>
+            new($"{file} is no proof of a token: {reason}; make one on the node with 'custodian doctor --make-proof'", inner: cause);
     }
 
     /// <summary>Has a token make a proof. Leaves nothing in the token.</summary>
-    /// <param name="node">The token's node.</param>
     /// <param name="hsm">The token, which uses the node's listed keys.</param>
     /// <param name="listed">The keys that the node's database lists.</param>
     /// <param name="cancellation">Ends the wait for the HSM.</param>

@@ -1,7 +1,3 @@
-using Custodian.Node.CommandLine;
-using Custodian.Node.Server;
-using Custodian.Pkcs11;
-
 namespace Custodian.Node.Keys;
 
 /// <summary>Error messages of <c>custodian init</c> about the keys that a token has already.</summary>

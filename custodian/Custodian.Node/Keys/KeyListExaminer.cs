@@ -1,9 +1,4 @@
-using Custodian.Hosting;
-using Custodian.Node.Server;
-using Custodian.Pkcs11;
 using Custodian.Pkcs11.Examination;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 
 namespace Custodian.Node.Keys;
 
@@ -46,7 +41,7 @@ internal static class KeyListExaminer
             ReadOnlyMemory<byte> sealedSecrets = NodeDatabase.ReadIdentity(database).SealedSecrets;
             return Compare(await KeyStatus.CompareAsync(KeyListRow.Read(database, secrets), sealedSecrets, hsm));
         }
-        catch (Exception failure) when (failure is HsmException or StorageException or StartException)
+        catch (Exception failure) when (failure is HsmException or StorageException or OperatorException)
         {
             return
             [

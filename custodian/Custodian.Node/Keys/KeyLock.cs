@@ -1,6 +1,3 @@
-using Custodian.Hosting;
-using Custodian.Node.Server;
-
 namespace Custodian.Node.Keys;
 
 /// <summary>
@@ -15,7 +12,7 @@ internal sealed class KeyLock : IDisposable
     private KeyLock(FileStream file) => _file = file;
 
     /// <summary>Null if there is no database, and so nothing to protect.</summary>
-    /// <exception cref="StartException">Another command holds the lock.</exception>
+    /// <exception cref="OperatorException">Another command holds the lock.</exception>
     internal static KeyLock? Take(NodeConfiguration configuration, bool shared = false)
     {
         if (!File.Exists(configuration.DatabaseFile))
@@ -34,13 +31,12 @@ internal sealed class KeyLock : IDisposable
         }
         catch (IOException held) when (File.Exists(path))
         {
-            throw new StartException(
+            throw new OperatorException(
                 "another 'custodian keys', 'custodian restore' or 'custodian backup' is running on this node; wait for its end",
-                held
+                inner: held
             );
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose() => _file.Dispose();
 }

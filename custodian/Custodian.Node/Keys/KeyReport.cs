@@ -1,8 +1,3 @@
-using Custodian.Node.CommandLine;
-using Custodian.Node.Server;
-using Custodian.Pkcs11;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Custodian.Storage.Sqlite.Verification;
 
 namespace Custodian.Node.Keys;
@@ -19,13 +14,9 @@ internal sealed record KeyReport(KeyStatus Status, KeyUse Use, long? LastResealM
         ReadAsync(runtime.Store, runtime.Hsm, runtime.CallTime, TimeProvider.System.GetUtcNow(), cancellation);
 
     /// <summary>Verifies the whole database and counts in the same pass, so that edited rows cannot hide what is under a key.</summary>
-    /// <param name="options">The database.</param>
     /// <param name="store">The store of that database.</param>
-    /// <param name="hsm">The node's HSM.</param>
     /// <param name="callTime">Longer than any call takes.</param>
-    /// <param name="time">The clock.</param>
     /// <param name="checkFindings">Gets the findings, if there are any. Throws to end the reading.</param>
-    /// <param name="cancellation">Ends the verification.</param>
     internal static async Task<KeyReport> ReadVerifiedAsync(
         SqliteStoreOptions options,
         IKeyStore store,

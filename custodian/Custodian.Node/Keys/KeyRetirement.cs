@@ -1,7 +1,3 @@
-using Custodian.Pkcs11;
-using Custodian.Protocol;
-using Custodian.Storage;
-
 namespace Custodian.Node.Keys;
 
 /// <summary>The rules for destroying a version of a key.</summary>
@@ -29,7 +25,6 @@ internal static class KeyRetirement
     /// Why an audit key must stay although a newer one signs: peers that do not know the newer one could no longer witness the node's log.
     /// </summary>
     /// <param name="accepted">The audit key that each peer has accepted alone.</param>
-    /// <param name="peers">The node's peers.</param>
     /// <param name="version">The version to destroy.</param>
     /// <returns>Null if a majority of the peers knows a newer key, or there are no peers.</returns>
     internal static string? PeersObstacle(IReadOnlyDictionary<NodeId, uint> accepted, IReadOnlyCollection<NodeId> peers, uint version)

@@ -1,6 +1,3 @@
-using Custodian.Pkcs11;
-using Custodian.Storage;
-
 namespace Custodian.Node.Keys;
 
 /// <summary>The database's list of the node's keys, compared with the keys in the token.</summary>

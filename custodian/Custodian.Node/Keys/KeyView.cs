@@ -1,12 +1,8 @@
-using Custodian.Pkcs11;
-using Custodian.Storage;
-
 namespace Custodian.Node.Keys;
 
 /// <summary>A key as <c>custodian keys list</c> prints it.</summary>
 /// <param name="Label">Its label in the token.</param>
 /// <param name="Purpose">seal, wrap or audit.</param>
-/// <param name="Version">Its version.</param>
 /// <param name="State">
 /// newest: new data is made under it. kept: an older version. unlisted: in the token, but not on the database's list. retired: an audit key
 /// that was destroyed. unfit: in the token, but not usable. missing: not in the token.

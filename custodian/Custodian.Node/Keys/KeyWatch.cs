@@ -1,8 +1,4 @@
 using System.Diagnostics.Metrics;
-using Custodian.Hosting;
-using Custodian.Node.Server;
-using Custodian.Pkcs11;
-using Custodian.Storage;
 
 namespace Custodian.Node.Keys;
 
@@ -35,11 +31,7 @@ internal sealed class KeyWatch : IAsyncDisposable
     private string? _refusal;
     private int _failures;
 
-    /// <param name="hsm">The node's HSM.</param>
-    /// <param name="store">The node's store.</param>
     /// <param name="pace">How fast records are resealed.</param>
-    /// <param name="metrics">Counts resealed records.</param>
-    /// <param name="logger">Takes the messages.</param>
     /// <param name="interval">Between two checks of the token; null for five seconds.</param>
     internal KeyWatch(IHsm hsm, IKeyStore store, ResealPace pace, KeyMetrics metrics, ILogger logger, TimeSpan? interval = null)
     {
@@ -58,7 +50,6 @@ internal sealed class KeyWatch : IAsyncDisposable
             app.Logger
         );
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         await _loop.DisposeAsync();

@@ -1,9 +1,3 @@
-using System.CommandLine;
-using Custodian.Node.CommandLine;
-using Custodian.Node.Server;
-using Custodian.Pkcs11;
-using Custodian.Storage;
-
 namespace Custodian.Node.Keys;
 
 /// <summary><c>custodian keys adopt</c>: puts a key of the token on the database's list. Only the operator can do that.</summary>
@@ -86,11 +80,11 @@ internal sealed class KeysAdoptCommand(NodeRuntime runtime, KeyPurpose purpose, 
         string unfit = keys.Unused.FirstOrDefault(key => key.Label == Label) is { } unused ? $": {unused.Why}" : "";
         return found.Length == 1
             ? found[0]
-            : throw new CommandException(
-                ExitCode.NotFound,
+            : throw new OperatorException(
                 found.Length > 1
                     ? $"the token has {found.Length} keys {Label}: {string.Join("; ", found.Select(KeyStatus.IdentityOf))}; name the node's with --id"
-                    : $"the token has no usable key {Label}{(identity is null ? "" : " of that identity")}{unfit}; 'custodian keys list' prints the keys there are"
+                    : $"the token has no usable key {Label}{(identity is null ? "" : " of that identity")}{unfit}; 'custodian keys list' prints the keys there are",
+                ExitCode.NotFound
             );
     }
 
@@ -98,8 +92,7 @@ internal sealed class KeysAdoptCommand(NodeRuntime runtime, KeyPurpose purpose, 
     {
         if (list.Find(purpose, version) is { } listed)
         {
-            throw new CommandException(
-                ExitCode.Failed,
+            throw new OperatorException(
                 listed.Key == key
                     ? $"{Label} is on the node's list already"
                     : $"the node's list has another key of that version ({KeyStatus.IdentityOf(listed.Key)}); make a new version with 'custodian keys rotate'"
@@ -114,7 +107,7 @@ internal sealed class KeysAdoptCommand(NodeRuntime runtime, KeyPurpose purpose, 
             if (isNewest && !keys.InUse.Contains(key))
             {
                 string reason = keys.Unused.FirstOrDefault(unused => unused.Label == Label)?.Why ?? "the HSM does not use it";
-                throw new CommandException(ExitCode.Failed, $"{Label} is not usable: {reason}; nothing was changed");
+                throw new OperatorException($"{Label} is not usable: {reason}; nothing was changed");
             }
         }
         catch (HsmException incomplete) when (incomplete.IsOfBadKeys)

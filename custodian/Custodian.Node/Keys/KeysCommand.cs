@@ -1,8 +1,3 @@
-using System.CommandLine;
-using Custodian.Node.CommandLine;
-using Custodian.Node.Server;
-using Custodian.Pkcs11;
-
 namespace Custodian.Node.Keys;
 
 /// <summary><c>custodian keys</c>: manages the node's keys in the HSM.</summary>
@@ -54,12 +49,12 @@ internal static class KeysCommand
         };
 
     /// <summary>A node that evaluates in memory has no wrap key.</summary>
-    /// <exception cref="CommandException">The command is about the wrap key of such a node.</exception>
+    /// <exception cref="OperatorException">The command is about the wrap key of such a node.</exception>
     internal static void RefuseWrapKeyInMemory(NodeRuntime runtime, KeyPurpose purpose)
     {
         if (purpose == KeyPurpose.Wrap && runtime.Evaluation == EvaluationMode.Memory)
         {
-            throw new CommandException(ExitCode.NotFound, ModeAdvice.NoWrapKey);
+            throw new OperatorException(ModeAdvice.NoWrapKey, ExitCode.NotFound);
         }
     }
 }

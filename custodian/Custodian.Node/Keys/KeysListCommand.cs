@@ -1,8 +1,3 @@
-using System.CommandLine;
-using Custodian.Node.CommandLine;
-using Custodian.Node.Server;
-using Custodian.Pkcs11;
-
 namespace Custodian.Node.Keys;
 
 /// <summary><c>custodian keys list</c>: shows the node's keys and what is under them.</summary>

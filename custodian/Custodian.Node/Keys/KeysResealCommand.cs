@@ -1,9 +1,3 @@
-using System.CommandLine;
-using Custodian.Node.CommandLine;
-using Custodian.Node.Server;
-using Custodian.Pkcs11;
-using Custodian.Storage;
-
 namespace Custodian.Node.Keys;
 
 /// <summary><c>custodian keys reseal</c>: allows the serving node to move older data to the newest seal key.</summary>
@@ -32,16 +26,16 @@ internal static class KeysResealCommand
         KeyStatus status = await KeyStatus.ReadAsync(runtime.Store, runtime.Hsm, cancellation);
         if (status.Refusal is { } refusal)
         {
-            throw new CommandException(ExitCode.Failed, refusal);
+            throw new OperatorException(refusal);
         }
 
         TokenKey newest = status.Keys.Used(KeyPurpose.Seal);
         string label = TokenKeys.LabelOf(newest);
         if (newest.Version == 1)
         {
-            throw new CommandException(
-                ExitCode.NotFound,
-                $"{label} is the only seal key, so there is nothing to move; make another with 'custodian keys rotate'"
+            throw new OperatorException(
+                $"{label} is the only seal key, so there is nothing to move; make another with 'custodian keys rotate'",
+                ExitCode.NotFound
             );
         }
 

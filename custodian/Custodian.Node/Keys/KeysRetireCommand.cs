@@ -1,9 +1,3 @@
-using System.CommandLine;
-using Custodian.Node.CommandLine;
-using Custodian.Node.Server;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
-using Custodian.Storage;
 using Custodian.Storage.Sqlite.Verification;
 
 namespace Custodian.Node.Keys;
@@ -70,7 +64,7 @@ internal sealed class KeysRetireCommand(NodeConfiguration configuration, KeyPurp
     }
 
     /// <summary>Returns the list of the node's keys if the key can be destroyed.</summary>
-    /// <exception cref="CommandException">The key cannot be destroyed.</exception>
+    /// <exception cref="OperatorException">The key cannot be destroyed.</exception>
     private async Task<KeyList> CheckAsync(HsmPin pin, bool mustVerify, CancellationToken cancellation)
     {
         await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation, pin: pin);
@@ -86,15 +80,15 @@ internal sealed class KeysRetireCommand(NodeConfiguration configuration, KeyPurp
             )
             : await KeyReport.ReadAsync(runtime, cancellation);
         KeysCommand.RefuseWrapKeyInMemory(runtime, purpose);
-        KeyList list = report.Status.List ?? throw new CommandException(ExitCode.NotFound, KeyStatus.NoList);
+        KeyList list = report.Status.List ?? throw new OperatorException(KeyStatus.NoList, ExitCode.NotFound);
         TokenKey? listed = list.Find(purpose, version)?.Key;
         if (listed is null || report.Status.Keys.Fit.Count(key => key == listed) != 1)
         {
-            throw new CommandException(
-                ExitCode.NotFound,
+            throw new OperatorException(
                 report.Status.Keys.Of(purpose).Contains(version)
                     ? $"the token's {Label} is not the one key that the database lists, so nobody knows what is under it; nothing was changed"
-                    : $"the token has no key {Label}; 'custodian keys list' prints the keys there are"
+                    : $"the token has no key {Label}; 'custodian keys list' prints the keys there are",
+                ExitCode.NotFound
             );
         }
 
@@ -110,10 +104,7 @@ internal sealed class KeysRetireCommand(NodeConfiguration configuration, KeyPurp
 
         return obstacles.Count == 0
             ? list
-            : throw new CommandException(
-                ExitCode.Failed,
-                $"{Label} is still needed, and nothing was changed: {string.Join("; ", obstacles)}"
-            );
+            : throw new OperatorException($"{Label} is still needed, and nothing was changed: {string.Join("; ", obstacles)}");
     }
 
     private void CheckFindings(VerificationReport findings)
@@ -121,17 +112,17 @@ internal sealed class KeysRetireCommand(NodeConfiguration configuration, KeyPurp
         VerificationText.Write(findings, Console.Error);
         if (!findings.AreCountsReliableFor(Label))
         {
-            throw new CommandException(
-                ExitCode.Findings,
-                $"the database has findings that may hide records under {Label}; nothing was changed"
+            throw new OperatorException(
+                $"the database has findings that may hide records under {Label}; nothing was changed",
+                ExitCode.Findings
             );
         }
 
         if (!acceptsFindings)
         {
-            throw new CommandException(
-                ExitCode.Findings,
-                $"the database has findings, and nothing was changed; none of them hides a record under {Label}; to destroy it, add --with-findings"
+            throw new OperatorException(
+                $"the database has findings, and nothing was changed; none of them hides a record under {Label}; to destroy it, add --with-findings",
+                ExitCode.Findings
             );
         }
     }

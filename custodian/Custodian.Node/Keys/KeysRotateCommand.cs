@@ -1,10 +1,3 @@
-using System.CommandLine;
-using Custodian.Hosting;
-using Custodian.Node.CommandLine;
-using Custodian.Node.Server;
-using Custodian.Pkcs11;
-using Custodian.Storage;
-
 namespace Custodian.Node.Keys;
 
 /// <summary><c>custodian keys rotate</c>: makes the next version of a key and puts it on the database's list.</summary>
@@ -68,7 +61,7 @@ internal sealed class KeysRotateCommand(NodeConfiguration configuration, KeyPurp
         // With an older list, the next version could be one that was retired.
         if (status.List is not { } list || (use.Secrets is { } secrets && list.Find(KeyPurpose.Seal, secrets.Seal) is null))
         {
-            throw new CommandException(ExitCode.Failed, status.Refusal ?? KeyStatus.NoList);
+            throw new OperatorException(status.Refusal ?? KeyStatus.NoList);
         }
 
         // Edited rows can raise the new version, but never lower it.
@@ -92,7 +85,7 @@ internal sealed class KeysRotateCommand(NodeConfiguration configuration, KeyPurp
             );
             return await KeyStatus.ReadAsync(runtime.Store, runtime.Hsm, cancellation);
         }
-        catch (Exception failure) when (failure is HsmException or StorageException or StartException)
+        catch (Exception failure) when (failure is HsmException or StorageException or OperatorException)
         {
             Terminal.Note(
                 $"made {made.Label}, {KeyStatus.IdentityOf(made.Key)}, but then failed; if 'custodian keys list' calls it unlisted, run 'custodian keys adopt'"

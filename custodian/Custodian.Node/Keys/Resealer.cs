@@ -1,8 +1,5 @@
 using Custodian.Core;
 using Custodian.Core.Rules;
-using Custodian.Pkcs11;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 
 namespace Custodian.Node.Keys;
 
@@ -42,7 +39,6 @@ internal sealed class Resealer(IHsm hsm, IKeyStore store, ResealPace pace, KeyMe
         _running = RunAsync(target, _cancellation.Token);
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         await _cancellation.CancelAsync();

@@ -1,9 +1,6 @@
 using System.Collections.Immutable;
 using System.Text;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
 using Custodian.Protocol.Log;
-using Custodian.Storage;
 using Custodian.Witnessing;
 
 namespace Custodian.Node.Log;
@@ -12,8 +9,8 @@ namespace Custodian.Node.Log;
 /// Signs checkpoints with the HSM's newest audit key and with the node's Ed25519 key. If other nodes witness the log, the older audit keys
 /// sign too until they are retired, because those nodes may not know the new key yet. Thread-safe.
 /// </summary>
-/// <remarks>Several loops ask for signatures, each about once a second. After a failure they all get the same one again for some seconds,
-/// so that they do not burden an HSM in trouble.</remarks>
+/// <remarks>Several loops ask for signatures, each about once a second. If a signature fails, all of them get the same failure for some
+/// seconds. So they do not burden an HSM in trouble.</remarks>
 internal sealed class CheckpointSigner(INodeStore store, IHsm hsm, LogPeers peers, TimeProvider time) : ILogSigner
 {
     /// <summary>How long the HSM is not asked again after a signature failed.</summary>
@@ -22,10 +19,8 @@ internal sealed class CheckpointSigner(INodeStore store, IHsm hsm, LogPeers peer
     private volatile Versions _versions = new(0, []);
     private volatile Failure? _failure;
 
-    /// <inheritdoc/>
     public NodeId Server => store.Node;
 
-    /// <inheritdoc/>
     public async Task<SignedText> SignAsync(string text, CancellationToken cancellation)
     {
         byte[] message = Encoding.UTF8.GetBytes(text);
@@ -49,12 +44,10 @@ internal sealed class CheckpointSigner(INodeStore store, IHsm hsm, LogPeers peer
         );
     }
 
-    /// <inheritdoc/>
     public async Task<bool> HasSignedAsync(SignedNote note, CancellationToken cancellation) =>
         await store.ReadKeyListAsync(cancellation) is { } keys
         && LogKeys.Of(store, keys).Any(key => key.Type == NoteKeyType.Ecdsa && key.HasSigned(note));
 
-    /// <inheritdoc/>
     public Task NoteAcceptedAsync(NodeId peer, uint version, CancellationToken cancellation) =>
         store.NoteAuditKeyAsync(peer, version, cancellation);
 

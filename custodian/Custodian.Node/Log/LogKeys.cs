@@ -1,7 +1,4 @@
-using Custodian.Pkcs11;
-using Custodian.Protocol;
 using Custodian.Protocol.Log;
-using Custodian.Storage;
 
 namespace Custodian.Node.Log;
 

@@ -1,5 +1,4 @@
 using Custodian.Hosting.Health;
-using Custodian.Pkcs11;
 
 namespace Custodian.Node.Server;
 
@@ -24,9 +23,7 @@ internal sealed record HealthPace
 }
 
 /// <summary>
-/// Watches the HSM and the database while the node serves. Tests the HSM every few seconds; after a failed test, the node is not ready. A
-/// failed commit stops the node, because only a new start shows what is on the disk. The two are watched separately, so that an HSM that
-/// hangs does not hide a failed database.
+/// Watches the HSM while the node serves. Tests it every few seconds; after a failed test, the node is not ready.
 /// </summary>
 /// <remarks>
 /// If the HSM's module runs in this process, it does not recover from a failure of class <see cref="HsmErrorClass.Fatal"/>, nor from a call
@@ -42,14 +39,13 @@ internal sealed class HealthLoop : IAsyncDisposable
     private readonly ILogger _logger;
     private readonly HealthPace _pace;
     private readonly CancellationTokenSource _stop = new();
-    private readonly Task _watches;
+    private readonly Task _watch;
     private Task? _unanswered;
     private int _fatalProbes;
     private volatile bool _hsmIsLost;
 
     internal HealthLoop(
         Func<CancellationToken, ValueTask> probe,
-        Task storeFailure,
         Readiness readiness,
         IHostApplicationLifetime lifetime,
         ILogger logger,
@@ -57,47 +53,23 @@ internal sealed class HealthLoop : IAsyncDisposable
     )
     {
         (_probe, _readiness, _lifetime, _logger, _pace) = (probe, readiness, lifetime, logger, pace);
-        _watches = Task.WhenAll(WatchStoreAsync(storeFailure), WatchHsmAsync());
+        _watch = WatchAsync();
     }
 
     /// <summary>Whether the node stops because its HSM does not come back.</summary>
     internal bool HsmIsLost => _hsmIsLost;
 
-    /// <summary>Declares the start over and begins to watch.</summary>
-    internal static HealthLoop Start(NodeRuntime runtime, IHostApplicationLifetime lifetime, ILogger logger)
-    {
-        runtime.Readiness.Holds(ReadinessPart.Start);
-        lifetime.ApplicationStopping.Register(() => runtime.Readiness.Fails(ReadinessPart.Run, "the node is stopping"));
-        return new HealthLoop(
-            runtime.Hsm.ProbeAsync,
-            runtime.StoreFailure,
-            runtime.Readiness,
-            lifetime,
-            logger,
-            runtime.HsmHeals ? HealthPace.OfHealingHsm : new HealthPace()
-        );
-    }
+    internal static HealthLoop Start(NodeRuntime runtime, IHostApplicationLifetime lifetime, ILogger logger) =>
+        new(runtime.Hsm.ProbeAsync, runtime.Readiness, lifetime, logger, runtime.HsmHeals ? HealthPace.OfHealingHsm : new HealthPace());
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync();
-        await _watches;
+        await _watch;
         _stop.Dispose();
     }
 
-    private async Task WatchStoreAsync(Task storeFailure)
-    {
-        await storeFailure.WaitAsync(_stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (storeFailure.IsCompleted)
-        {
-            _readiness.Fails(ReadinessPart.Storage, "the database failed");
-            ServerLog.StorageLost(_logger);
-            _lifetime.StopApplication();
-        }
-    }
-
-    private async Task WatchHsmAsync()
+    private async Task WatchAsync()
     {
         try
         {

@@ -1,7 +1,5 @@
 using System.Diagnostics.Metrics;
-using Custodian.Hosting;
 using Custodian.Pkcs11.Isolation;
-using Custodian.Storage;
 
 namespace Custodian.Node.Server;
 

@@ -1,5 +1,3 @@
-using Custodian.Pkcs11;
-
 namespace Custodian.Node.Server;
 
 /// <summary>The HSM and its token.</summary>
@@ -29,7 +27,7 @@ internal sealed record HsmSettings(
     /// <summary>The token as messages name it.</summary>
     internal string TokenName => TokenSerial is null ? $"'{TokenLabel}'" : $"'{TokenLabel}' with serial {TokenSerial}";
 
-    /// <summary>Where the module runs.</summary>
+    /// <summary>The settings of the process that runs the module.</summary>
     internal IsolationSettings Isolation { get; init; } = IsolationSettings.Default;
 
     /// <summary>How many records a second the node moves to a new seal key while it serves; 0 moves none. Default 100.</summary>
@@ -37,7 +35,7 @@ internal sealed record HsmSettings(
 
     /// <summary>The options to open the token.</summary>
     /// <param name="pin">Its PIN.</param>
-    /// <param name="mode">Where records' keys are evaluated.</param>
+    /// <param name="mode">Whether records' keys are evaluated in the HSM or in memory.</param>
     /// <param name="authorised">The keys that may be used. Null for all.</param>
     internal Pkcs11HsmOptions Options(HsmPin pin, EvaluationMode mode, IReadOnlyList<TokenKey>? authorised = null) =>
         new()

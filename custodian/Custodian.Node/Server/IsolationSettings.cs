@@ -1,4 +1,3 @@
-using Custodian.Hosting;
 using Custodian.Hosting.Settings;
 using Custodian.Pkcs11.Isolation;
 using Custodian.Pkcs11.Isolation.Host;
@@ -15,6 +14,12 @@ namespace Custodian.Node.Server;
 internal sealed record IsolationSettings(bool InProcess, int DeadlineMs, int MemoryMb, int RecycleAfter)
 {
     private const int LongestDeadlineMs = 600_000;
+
+    /// <summary>A start logs in, tries what the module can do, and reads the labels of all keys. With a slow HSM that takes longer.</summary>
+    private const int ShortestStartMs = 30_000;
+
+    /// <summary>A longer start must be allowed by a longer <c>hsm:deadline_ms</c>. Kubernetes ends a node that is not up after 5 minutes.</summary>
+    private const int LongestStartMs = 240_000;
 
     /// <summary>The longest deadline that can be set.</summary>
     internal static TimeSpan MostDeadline { get; } = TimeSpan.FromMilliseconds(LongestDeadlineMs);
@@ -35,6 +40,7 @@ internal sealed record IsolationSettings(bool InProcess, int DeadlineMs, int Mem
         {
             Program = ThisProgram(),
             Deadline = TimeSpan.FromMilliseconds(DeadlineMs),
+            StartDeadline = TimeSpan.FromMilliseconds(Math.Max(DeadlineMs, Math.Clamp(6L * DeadlineMs, ShortestStartMs, LongestStartMs))),
             MemoryLimit = (long)MemoryMb << 20,
             RecycleAfter = RecycleAfter,
             Observer = observer,
@@ -43,7 +49,7 @@ internal sealed record IsolationSettings(bool InProcess, int DeadlineMs, int Mem
     /// <summary>The command that starts this program again: its own file, or <c>dotnet custodian.dll</c>.</summary>
     private static HostProgram ThisProgram()
     {
-        string program = Environment.ProcessPath ?? throw new StartException("the path of this program is unknown; mount /proc");
+        string program = Environment.ProcessPath ?? throw new OperatorException("the path of this program is unknown; mount /proc");
         return Path.GetFileNameWithoutExtension(program) == "dotnet"
             ? new HostProgram(program, [typeof(IsolationSettings).Assembly.Location, HsmHost.Command])
             : new HostProgram(program, [HsmHost.Command]);

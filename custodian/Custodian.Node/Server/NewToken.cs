@@ -1,6 +1,4 @@
 using System.Security.Cryptography;
-using Custodian.Hosting;
-using Custodian.Pkcs11;
 
 namespace Custodian.Node.Server;
 
@@ -19,20 +17,20 @@ internal static class NewToken
     /// <remarks>The file is on the disk before the token is made: a crash leaves a PIN without a token, never a token without its
     /// PIN.</remarks>
     /// <returns>The path of that file.</returns>
-    /// <exception cref="StartException">The token or the file is there already.</exception>
+    /// <exception cref="OperatorException">The token or the file is there already.</exception>
     /// <exception cref="IOException">The file cannot be written.</exception>
     /// <exception cref="HsmException">The module has no free slot, or refused a PIN.</exception>
     internal static string Make(HsmSettings hsm, HsmPin pin, string folder)
     {
         if (Pkcs11Token.List(hsm.Module).Any(t => t.Initialised && t.Label == hsm.TokenLabel))
         {
-            throw new StartException($"the token '{hsm.TokenLabel}' is there already; run init without --make-token");
+            throw new OperatorException($"the token '{hsm.TokenLabel}' is there already; run init without --make-token");
         }
 
         string file = Path.Combine(folder, "so-pin");
         if (File.Exists(file))
         {
-            throw new StartException($"{file} is there already; move it away, it may be the only copy of another token's PIN");
+            throw new OperatorException($"{file} is there already; move it away, it may be the only copy of another token's PIN");
         }
 
         using HsmPin officer = Draw(file);

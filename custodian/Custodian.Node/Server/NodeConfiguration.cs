@@ -8,9 +8,6 @@ using Custodian.Hosting.Settings;
 using Custodian.Hosting.Tls;
 using Custodian.Hosting.Tokens;
 using Custodian.Node.Calls;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
-using Custodian.Storage.Sqlite;
 using Custodian.Witnessing;
 
 namespace Custodian.Node.Server;
@@ -94,6 +91,7 @@ internal sealed record NodeConfiguration
         HsmSettings hsm = ReadHsm(settings);
         NodeId node = ReadNodeId(settings);
         IPEndPoint listen = ListenAddress.ReadOwn(settings, usualPort: 8443);
+        HsmLimits hsmLimits = HsmLimits.Read(settings, hsm.MaxAdmitted, TimeSpan.FromMilliseconds(hsm.WaitMs));
         var configuration = new NodeConfiguration
         {
             NodeId = node,
@@ -104,8 +102,8 @@ internal sealed record NodeConfiguration
             Hsm = hsm,
             Issuers = IssuerSettings.ReadAll(settings),
             Attempts = ReadAttempts(settings),
-            Limits = LimitSettings.Read(settings),
-            HsmLimits = HsmLimits.Read(settings, hsm.MaxAdmitted, TimeSpan.FromMilliseconds(hsm.WaitMs)),
+            Limits = LimitSettings.Read(settings, hsmLimits.CallsOfAccount),
+            HsmLimits = hsmLimits,
             Deadlines = DeadlineSettings.Read(settings),
             Metrics = MetricsSettings.Read(settings, listen),
             Witnesses = WitnessSettings.Read(settings, node, vault: null),

@@ -1,12 +1,8 @@
 using System.Collections.Frozen;
 using System.Diagnostics.Metrics;
-using Custodian.Hosting;
 using Custodian.Hosting.Health;
 using Custodian.Node.Calls;
-using Custodian.Pkcs11;
 using Custodian.Pkcs11.Isolation;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Custodian.Node.Server;
@@ -41,7 +37,10 @@ internal sealed class NodeRuntime : IAsyncDisposable
 
     internal TokenDescription Token { get; }
 
-    /// <summary>Where records' keys are evaluated. Nobody can fake this: in another mode, the HSM does not open the database.</summary>
+    /// <summary>
+    /// Whether records' keys are evaluated in the HSM or in memory. This is authentic: in the other mode, the HSM does not open the
+    /// database.
+    /// </summary>
     internal EvaluationMode Evaluation { get; private init; }
 
     internal INodeStore Store { get; }
@@ -56,17 +55,13 @@ internal sealed class NodeRuntime : IAsyncDisposable
     /// <summary>Whether the HSM comes back by itself from a failure, or must be opened anew.</summary>
     internal bool HsmHeals => Hsm is IsolatedHsm;
 
-    /// <summary>Completes when a COMMIT failed: the node must stop.</summary>
-    internal Task StoreFailure => Store.Failed;
-
     /// <summary>Logs in to the token and opens the database.</summary>
     /// <param name="configuration">Which token and database.</param>
     /// <param name="cancellation">Checked before the token is touched.</param>
     /// <param name="migrate">Whether an older schema is brought forward, as only <c>serve</c> and <c>restore</c> may, or refused.</param>
     /// <param name="isolate">Whether the PKCS#11 module may have a process of its own, as the settings say: for <c>serve</c>.</param>
     /// <param name="pin">The PIN, of a command that needs it more than once: its source may give it once only.</param>
-    /// <exception cref="StartException">A restore is at work, there is no PIN, or the PIN must not be tried now.</exception>
-    /// <exception cref="RefusedPinException">The HSM refused the PIN at an earlier start, and was not asked again.</exception>
+    /// <exception cref="OperatorException">A restore is at work, there is no PIN, or the PIN must not be tried now.</exception>
     /// <exception cref="HsmException">The token does not work, or the PIN is wrong: it was tried once.</exception>
     /// <exception cref="StorageException">There is no database of this node, or its schema is not this program's.</exception>
     internal static async Task<NodeRuntime> OpenAsync(
@@ -131,12 +126,12 @@ internal sealed class NodeRuntime : IAsyncDisposable
     }
 
     /// <summary>Keeps the node's database in its place until the lock is given back.</summary>
-    /// <exception cref="StartException">There is no database, or a restore is about to replace it.</exception>
+    /// <exception cref="OperatorException">There is no database, or a restore is about to replace it.</exception>
     internal static DataLock ShareDatabase(NodeConfiguration configuration)
     {
         RequireDatabase(configuration);
         return DataLock.TryShare(configuration.DataFolder)
-            ?? throw new StartException($"a 'custodian restore' is at work on {configuration.DataFolder}; wait for its end");
+            ?? throw new OperatorException($"a 'custodian restore' is at work on {configuration.DataFolder}; wait for its end");
     }
 
     /// <summary>
@@ -154,13 +149,13 @@ internal sealed class NodeRuntime : IAsyncDisposable
         );
 
     /// <summary>Has the HSM open the secrets of a database that must be this node's.</summary>
-    /// <exception cref="StartException">It is another node's.</exception>
+    /// <exception cref="OperatorException">It is another node's.</exception>
     /// <exception cref="StorageException">It is no node's database, sealed by another HSM, or cannot be read.</exception>
     internal static async Task<NodeSecrets> OpenSecretsAsync(NodeConfiguration configuration, SqliteStoreOptions options, IHsm hsm) =>
         await OpenSecretsAsync(configuration, options, NodeDatabase.ReadIdentity(options), hsm);
 
     /// <summary>The same for a database whose identity was read already.</summary>
-    /// <exception cref="StartException">It is another node's.</exception>
+    /// <exception cref="OperatorException">It is another node's.</exception>
     /// <exception cref="StorageException">It was sealed by another HSM.</exception>
     internal static async Task<NodeSecrets> OpenSecretsAsync(
         NodeConfiguration configuration,
@@ -171,7 +166,7 @@ internal sealed class NodeRuntime : IAsyncDisposable
     {
         if (identity.Node != configuration.NodeId)
         {
-            throw new StartException(
+            throw new OperatorException(
                 $"{options.Path} is of node {identity.Node}, not of {configuration.NodeId}; check that it is the right file and configuration"
             );
         }
@@ -195,7 +190,6 @@ internal sealed class NodeRuntime : IAsyncDisposable
         );
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         await Store.DisposeAsync();
@@ -223,7 +217,9 @@ internal sealed class NodeRuntime : IAsyncDisposable
     {
         if (!File.Exists(configuration.DatabaseFile))
         {
-            throw new StartException($"there is no database {configuration.DatabaseFile}; run 'custodian init' once, or restore a backup");
+            throw new OperatorException(
+                $"there is no database {configuration.DatabaseFile}; run 'custodian init' once, or restore a backup"
+            );
         }
     }
 
@@ -234,7 +230,7 @@ internal sealed class NodeRuntime : IAsyncDisposable
             return runtime;
         }
 
-        throw new StartException(
+        throw new OperatorException(
             $"the database is that of node {runtime.Store.Node}, not of {runtime._configuration.NodeId}; check node_id and data"
         );
     }

@@ -1,4 +1,3 @@
-using Custodian.Pkcs11;
 using Custodian.Pkcs11.Isolation;
 
 namespace Custodian.Node.Server;

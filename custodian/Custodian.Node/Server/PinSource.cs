@@ -1,7 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using Custodian.Hosting;
-using Custodian.Pkcs11;
 using Microsoft.Win32.SafeHandles;
 
 namespace Custodian.Node.Server;
@@ -25,7 +23,7 @@ internal static class PinSource
     private static ReadOnlySpan<byte> ByteOrderMark => "\uFEFF"u8;
 
     /// <summary>The PIN in pinned memory; the caller disposes it.</summary>
-    /// <exception cref="StartException">There is no PIN, or it is not kept safely.</exception>
+    /// <exception cref="OperatorException">There is no PIN, or it is not kept safely.</exception>
     internal static HsmPin Read(string? pinFile)
     {
         if (pinFile is not null)
@@ -49,7 +47,7 @@ internal static class PinSource
             return ReadFile(Path.Combine(folder, Credential), checkMode: false);
         }
 
-        throw new StartException(
+        throw new OperatorException(
             $"no PIN for the HSM: name a file as hsm:pin_file, set {Variable}, or load the systemd credential '{Credential}'"
         );
     }
@@ -58,7 +56,7 @@ internal static class PinSource
     {
         if (checkMode && (File.GetUnixFileMode(path) & Others) != 0)
         {
-            throw new StartException($"others may read the PIN in {path}; run: chmod 600 {path}");
+            throw new OperatorException($"others may read the PIN in {path}; run: chmod 600 {path}");
         }
 
         // Into memory that the collector does not copy, past every buffer; a byte more than a mark, a PIN and its line end may have.
@@ -94,12 +92,12 @@ internal static class PinSource
     {
         if (content is [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..])
         {
-            throw new StartException("the HSM's PIN is saved as UTF-16; save it as UTF-8");
+            throw new OperatorException("the HSM's PIN is saved as UTF-16; save it as UTF-8");
         }
 
         ReadOnlySpan<byte> line = (content.StartsWith(ByteOrderMark) ? content[ByteOrderMark.Length..] : content).TrimEnd("\r\n"u8);
         return !line.IsEmpty && line.Length <= LongestPin && line.IndexOfAny("\r\n"u8) < 0
             ? line
-            : throw new StartException($"the HSM's PIN must be 1 to {LongestPin} bytes on one line");
+            : throw new OperatorException($"the HSM's PIN must be 1 to {LongestPin} bytes on one line");
     }
 }

@@ -1,10 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
-using Custodian.Hosting;
-using Custodian.Pkcs11;
 using Custodian.Pkcs11.Keys;
-using Custodian.Storage.Sqlite;
 
 namespace Custodian.Node.Server;
 
@@ -14,19 +11,23 @@ namespace Custodian.Node.Server;
 /// cref="UnexplainedLogins"/> says.
 /// </summary>
 /// <remarks>
-/// A file in the data folder holds a slow, salted digest of the PIN and of the token's name. After logins without a reason, it also has
-/// their number and the time of the last one. If the node crashes after the refusal and before the file is there, the next start spends one
-/// more try and leaves the file then. The token's last try is never spent.
+/// A file in the data folder holds two bytes of a slow, salted digest of the PIN and of the token's name. After logins without a reason, it
+/// also has their number and the time of the last one. If the node crashes after the refusal and before the file is there, the next start
+/// spends one more try and leaves the file then. The token's last try is never spent.
 /// </remarks>
 /// <param name="configuration">Which token, and which data folder.</param>
-/// <param name="time">The clock.</param>
-/// <param name="logger">Takes the messages.</param>
 /// <param name="serves">Whether logins without a reason count. Commands run beside a node that serves, and must not keep it from its next
 /// start.</param>
 internal sealed class RefusedPin(NodeConfiguration configuration, TimeProvider time, ILogger logger, bool serves)
 {
     private const string FileName = "refused-pin";
     private const int SaltSize = 16;
+
+    /// <summary>
+    /// So few bytes tell the same PIN again, but fit many others. While the HSM is away, the file is about the right PIN. From a whole
+    /// digest, whoever copies the file could compute a short PIN.
+    /// </summary>
+    private const int DigestSize = 2;
 
     private readonly Lock _turn = new();
     private string _digest = "";
@@ -36,8 +37,8 @@ internal sealed class RefusedPin(NodeConfiguration configuration, TimeProvider t
     internal int Iterations { get; init; } = 600_000;
 
     /// <summary>Opens the HSM, unless this PIN must not be tried now.</summary>
-    /// <exception cref="RefusedPinException">The HSM refused this PIN before. It was not asked.</exception>
-    /// <exception cref="StartException">The last logins failed without a reason. The HSM was not asked.</exception>
+    /// <exception cref="OperatorException">The HSM refused this PIN before, or the last logins failed without a reason. It was not asked.
+    /// </exception>
     /// <exception cref="HsmException">The token does not work, or refuses the PIN now.</exception>
     internal async Task<T> GuardAsync<T>(HsmPin pin, Func<Task<T>> open)
     {
@@ -112,9 +113,12 @@ internal sealed class RefusedPin(NodeConfiguration configuration, TimeProvider t
             return;
         }
 
-        // A file that was cut off or edited fits no PIN.
+        // A file that was cut off or edited fits no PIN. Earlier releases noted the whole digest.
         string[] noted = File.ReadAllText(PathOf(configuration)).Split(' ');
-        if (noted[0].Length <= 2 * SaltSize || noted[0] != Digest(configuration.Hsm, pin, noted[0][..(2 * SaltSize)]))
+        if (
+            noted[0].Length <= 2 * SaltSize
+            || !noted[0].StartsWith(Digest(configuration.Hsm, pin, noted[0][..(2 * SaltSize)]), StringComparison.Ordinal)
+        )
         {
             return;
         }
@@ -125,20 +129,21 @@ internal sealed class RefusedPin(NodeConfiguration configuration, TimeProvider t
             || !long.TryParse(last, CultureInfo.InvariantCulture, out long seconds)
         )
         {
-            throw new RefusedPinException(
+            throw new OperatorException(
                 $"the HSM's token {configuration.Hsm.TokenName} refused this PIN before, and it is not tried again, since an HSM locks after a few "
-                    + "wrong ones; correct the PIN and start again, or, if the token takes it now, run 'custodian doctor', which tries it once"
+                    + "wrong ones; correct the PIN and start again, or, if the token takes it now, run 'custodian doctor', which tries it once",
+                ExitCode.PinRefused
             );
         }
 
-        (_digest, _unexplained) = (noted[0], unexplained);
+        (_digest, _unexplained) = (noted[0][..(2 * (SaltSize + DigestSize))], unexplained);
         TimeSpan passed = time.GetUtcNow() - DateTimeOffset.FromUnixTimeSeconds(seconds);
         TimeSpan left = UnexplainedLogins.PauseAfter(_unexplained) - passed;
 
         // If the clock was set back, the pause has no end that can be trusted.
         if (passed >= TimeSpan.Zero && left > TimeSpan.Zero)
         {
-            throw new StartException(
+            throw new OperatorException(
                 $"the HSM's token {configuration.Hsm.TokenName} is not asked now. {UnexplainedLogins.Explain(left)} "
                     + "If the HSM is there and the PIN is right, run 'custodian doctor', which tries it once, and start again"
             );
@@ -165,16 +170,13 @@ internal sealed class RefusedPin(NodeConfiguration configuration, TimeProvider t
         }
     }
 
-    /// <summary>The salt, and the digest of the PIN at this token under it.</summary>
+    /// <summary>The salt, and the start of the digest of the PIN at this token under it.</summary>
     private string Digest(HsmSettings hsm, HsmPin pin, string salt)
     {
         byte[] place = Encoding.UTF8.GetBytes($"{salt} {hsm.Module} {hsm.TokenName}");
         byte[] digest = Rfc2898DeriveBytes.Pbkdf2(pin.Bytes, place, Iterations, HashAlgorithmName.SHA256, SHA256.HashSizeInBytes);
-        return salt + Convert.ToHexStringLower(digest);
+        return salt + Convert.ToHexStringLower(digest.AsSpan(0, DigestSize));
     }
 
     private static string PathOf(NodeConfiguration configuration) => Path.Combine(configuration.DataFolder, FileName);
 }
-
-/// <summary>The HSM refused this PIN at an earlier start.</summary>
-internal sealed class RefusedPinException(string message) : Exception(message);

@@ -1,14 +1,8 @@
-using Custodian.Pkcs11;
-using Custodian.Protocol;
-
 namespace Custodian.Node.Server;
 
 /// <summary>The log messages of a node's host. They contain no secrets, tokens, shares or account names.</summary>
 internal static partial class ServerLog
 {
-    [LoggerMessage(1, LogLevel.Information, "node {Node} serves at {Address}; its certificate's SPKI pin is {Pin}")]
-    internal static partial void Serving(ILogger logger, NodeId node, string address, string pin);
-
     [LoggerMessage(
         2,
         LogLevel.Error,
@@ -18,13 +12,6 @@ internal static partial class ServerLog
 
     [LoggerMessage(3, LogLevel.Information, "the HSM passes its test again; the node is ready")]
     internal static partial void HsmBack(ILogger logger);
-
-    [LoggerMessage(
-        4,
-        LogLevel.Critical,
-        "the database could not write a change; the node stops, so that it never confirms a change that is not on the disk"
-    )]
-    internal static partial void StorageLost(ILogger logger);
 
     [LoggerMessage(5, LogLevel.Error, "the HSM did not answer its test within {Limit}; the node is not ready until it passes")]
     internal static partial void HsmSilent(ILogger logger, TimeSpan limit);
@@ -51,4 +38,12 @@ internal static partial class ServerLog
         "the HSM takes the PIN, but {File} cannot be deleted; delete it, or the next start may refuse the PIN"
     )]
     internal static partial void RefusedPinStays(ILogger logger, string file, Exception error);
+
+    [LoggerMessage(
+        13,
+        LogLevel.Warning,
+        "{Issuer} is no issuer of this node any more: users who enrolled with its tokens cannot recover here, also if their login only has a "
+            + "new name; if nobody enrolled with them, take it out of {File} in the data folder"
+    )]
+    internal static partial void IssuerLeft(ILogger logger, string issuer, string file);
 }

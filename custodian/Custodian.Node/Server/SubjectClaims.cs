@@ -1,9 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Custodian.Hosting;
 using Custodian.Hosting.Tokens;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 
 namespace Custodian.Node.Server;
 
@@ -30,19 +27,19 @@ internal static class SubjectClaims
 
     private static readonly JsonSerializerOptions Strict = new() { AllowDuplicateProperties = false, WriteIndented = true };
 
-    /// <summary>Remembers the claims of new issuers.</summary>
-    /// <exception cref="StartException">An issuer's claim is not the one that its accounts are under, or the file cannot be
+    /// <summary>Remembers the claims of new issuers. Returns the issuers that the node had and has no more.</summary>
+    /// <exception cref="OperatorException">An issuer's claim is not the one that its accounts are under, or the file cannot be
     /// read.</exception>
     /// <exception cref="IOException">The file cannot be written.</exception>
     /// <exception cref="StorageException">The database cannot be read.</exception>
-    internal static async Task KeepAsync(NodeRuntime runtime, CancellationToken cancellation)
+    internal static async Task<ImmutableArray<string>> KeepAsync(NodeRuntime runtime, CancellationToken cancellation)
     {
         string path = Path.Combine(runtime.Configuration.DataFolder, FileName);
         ImmutableArray<IssuerSettings> issuers = runtime.Configuration.Issuers;
         ImmutableSortedDictionary<string, string>? known = Read(path);
         if (known is null && issuers.Any(i => i.Tokens.SubjectClaim != First) && await HoldsOlderAccountsAsync(runtime.Store, cancellation))
         {
-            throw new StartException(
+            throw new OperatorException(
                 $"{path} is missing, and the database has accounts of a version that named all users by '{First}'; start the node once with the "
                     + $"issuers that it had, each with subject_claim '{First}'; then add new issuers with a claim of their own"
             );
@@ -53,12 +50,14 @@ internal static class SubjectClaims
         {
             DurableFile.Replace(path, JsonSerializer.Serialize(all, Strict));
         }
+
+        return [.. all.Keys.Except(issuers.Select(i => i.Issuer))];
     }
 
     /// <summary>
     /// Adds the claims of new issuers to the known ones. An issuer that is no longer configured stays, because its accounts stay too.
     /// </summary>
-    /// <exception cref="StartException">An issuer's claim was changed.</exception>
+    /// <exception cref="OperatorException">An issuer's claim was changed.</exception>
     internal static ImmutableSortedDictionary<string, string> Merge(
         ImmutableSortedDictionary<string, string> known,
         ImmutableArray<IssuerSettings> issuers,
@@ -70,7 +69,7 @@ internal static class SubjectClaims
             (string issuer, string claim) = (issuers[i].Issuer, issuers[i].Tokens.SubjectClaim);
             if (known.TryGetValue(issuer, out string? former) && former != claim)
             {
-                throw new StartException(
+                throw new OperatorException(
                     $"issuers:{i}:subject_claim is '{claim}', but the accounts of {issuer} at this node are under '{former}': with another "
                         + $"claim no user would find their records again; set it back to '{former}'. Only if no user of this issuer has "
                         + $"enrolled here yet, take the issuer out of {path} and start again"
@@ -102,10 +101,10 @@ internal static class SubjectClaims
         }
         catch (JsonException damaged)
         {
-            throw new StartException(
+            throw new OperatorException(
                 $"{path} is damaged; it should be a JSON object with the subject_claim of each issuer, such as "
                     + "{\"https://login.acme.example\":\"sub\"}; write it again, with the claims that the node had until now",
-                damaged
+                inner: damaged
             );
         }
     }

@@ -4,8 +4,6 @@ using Custodian.Hosting.Server;
 using Custodian.Hosting.Tls;
 using Custodian.Node.Calls;
 using Custodian.Node.Witnessing;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Custodian.Witnessing;
 
 namespace Custodian.Node.Server;

@@ -2,9 +2,7 @@ using System.Collections.Frozen;
 using System.Globalization;
 using System.Text;
 using Custodian.Core.Log;
-using Custodian.Protocol;
 using Custodian.Protocol.Log;
-using Custodian.Storage;
 using Custodian.Witnessing;
 
 namespace Custodian.Node.Witnessing;
@@ -103,7 +101,6 @@ internal sealed class Witness : IDisposable
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         _unproven.Dispose();

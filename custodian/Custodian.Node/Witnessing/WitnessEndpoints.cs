@@ -1,7 +1,5 @@
-using Custodian.Hosting;
 using Custodian.Hosting.Calls;
 using Custodian.Protocol.Log;
-using Custodian.Storage;
 using Custodian.Witnessing;
 
 namespace Custodian.Node.Witnessing;
@@ -9,6 +7,11 @@ namespace Custodian.Node.Witnessing;
 /// <summary>The addresses of a witness on the node's own port, within the limits of its calls.</summary>
 internal static class WitnessEndpoints
 {
+    /// <summary>
+    /// How long a request may take to arrive. It needs no token, so strangers could hold the places with unfinished ones.
+    /// </summary>
+    private static readonly TimeSpan LongestRequest = TimeSpan.FromSeconds(2);
+
     /// <summary>Maps them, if there are logs to witness.</summary>
     internal static void MapWitness(this WebApplication app)
     {
@@ -28,10 +31,8 @@ internal static class WitnessEndpoints
     }
 
     /// <summary>Answers one request.</summary>
-    /// <param name="context">The request.</param>
     /// <param name="answer">Makes the answer to its body.</param>
-    /// <param name="longest">How long a request may take to arrive, and then wait. It has a call's place all that time.</param>
-    /// <param name="time">The clock.</param>
+    /// <param name="longest">How long it may take in all. It has a place all that time.</param>
     internal static async Task AnswerAsync(
         HttpContext context,
         Func<byte[], CancellationToken, Task<WitnessReply>> answer,
@@ -41,10 +42,12 @@ internal static class WitnessEndpoints
     {
         using var limit = new CancellationTokenSource(longest, time);
         using var end = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, context.RequestAborted);
+        using var late = new CancellationTokenSource(LongestRequest, time);
+        using var arrival = CancellationTokenSource.CreateLinkedTokenSource(late.Token, end.Token);
         WitnessReply reply;
         try
         {
-            reply = await ReadAsync(context.Request, end.Token) is { } body
+            reply = await ReadAsync(context.Request, arrival.Token) is { } body
                 ? await answer(body, end.Token)
                 : new WitnessReply(StatusCodes.Status413PayloadTooLarge, $"the body should have at most {WitnessRequest.MaxBytes} bytes\n");
         }

@@ -1,5 +1,3 @@
-using Custodian.Protocol;
-
 namespace Custodian.Node.Witnessing;
 
 /// <summary>The log lines about other servers' logs.</summary>

@@ -1,5 +1,4 @@
 using System.Diagnostics.Metrics;
-using Custodian.Storage;
 
 namespace Custodian.Node.Witnessing;
 

@@ -26,7 +26,6 @@ internal sealed class WitnessedPeer
     internal string? ForkedOrigin { get; set; }
 
     /// <summary>Replaces the checkpoint that is held. In a new epoch the peer owes no proof for the one before.</summary>
-    /// <param name="checkpoint">The new one.</param>
     /// <param name="note">The same with its signatures.</param>
     internal void Hold(Checkpoint checkpoint, string note)
     {
@@ -45,9 +44,7 @@ internal sealed class WitnessedPeer
     /// Notes whether the peer has proven that a log continues the one that is held. A log of another epoch needs no proof: anybody can send
     /// an old checkpoint.
     /// </summary>
-    /// <param name="isProven">Whether it has.</param>
     /// <param name="shown">A checkpoint of that log.</param>
-    /// <param name="now">The present timestamp.</param>
     internal void NoteProof(bool isProven, Checkpoint shown, long now)
     {
         lock (_lock)

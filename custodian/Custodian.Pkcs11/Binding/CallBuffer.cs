@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using Net.Pkcs11Interop.Common;
-
 namespace Custodian.Pkcs11.Binding;
 
 /// <summary>

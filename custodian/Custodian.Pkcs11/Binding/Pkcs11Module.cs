@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using Net.Pkcs11Interop.Common;
 using Net.Pkcs11Interop.LowLevelAPI80;
 
 namespace Custodian.Pkcs11.Binding;

@@ -1,4 +1,3 @@
-using Net.Pkcs11Interop.Common;
 using Net.Pkcs11Interop.LowLevelAPI80;
 using Net.Pkcs11Interop.LowLevelAPI80.MechanismParams;
 
@@ -12,11 +11,8 @@ internal sealed unsafe partial class Pkcs11Session
     /// <summary>
     /// Encrypts with AES-256-GCM. The tag comes last. The AAD must not be empty, because an empty one crashes some modules.
     /// </summary>
-    /// <param name="key">The key.</param>
     /// <param name="origin">The side that makes the IV.</param>
     /// <param name="iv">Receives the IV: <see cref="IvOrigins.IvLength"/> bytes.</param>
-    /// <param name="aad">The context.</param>
-    /// <param name="plaintext">The text.</param>
     /// <param name="destination">Receives ciphertext and tag.</param>
     /// <exception cref="HsmException">The call failed, or the module handled the IV in another way than expected. Then the result must not
     /// be used.</exception>

@@ -1,4 +1,3 @@
-using Net.Pkcs11Interop.Common;
 using Net.Pkcs11Interop.LowLevelAPI80.MechanismParams;
 using static Net.Pkcs11Interop.Common.CKA;
 using static Net.Pkcs11Interop.Common.CKK;

@@ -1,4 +1,3 @@
-using Net.Pkcs11Interop.Common;
 using Net.Pkcs11Interop.LowLevelAPI80;
 using static Net.Pkcs11Interop.Common.CKR;
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Net.Pkcs11Interop.Common;
 using static Net.Pkcs11Interop.Common.CKR;
 
 namespace Custodian.Pkcs11.Binding;

@@ -18,7 +18,7 @@ public enum Fitness
 /// <param name="Found">The finding, in words.</param>
 /// <param name="Fitness">Whether that is enough.</param>
 /// <param name="Meaning">The consequence, or what to do; empty if all is well.</param>
-public sealed record ExaminedPart(string Needed, string Found, Fitness Fitness, string Meaning);
+internal sealed record ExaminedPart(string Needed, string Found, Fitness Fitness, string Meaning);
 
 /// <summary>
 /// How many records a module evaluates in a second. In the HSM, this measures the time to unwrap and derive; in memory, the time to open
@@ -27,13 +27,13 @@ public sealed record ExaminedPart(string Needed, string Found, Fitness Fitness, 
 /// <param name="OnePerSecond">Evaluations a second in one session.</param>
 /// <param name="Sessions">The number of sessions used at once.</param>
 /// <param name="AllPerSecond">Evaluations a second in all these sessions together.</param>
-public sealed record ExaminedSpeed(double OnePerSecond, int Sessions, double AllPerSecond);
+internal sealed record ExaminedSpeed(double OnePerSecond, int Sessions, double AllPerSecond);
 
 /// <summary>The result of <see cref="ModuleExaminer"/>.</summary>
 /// <param name="Token">The token; null if it was not found.</param>
 /// <param name="Parts">All requirements, in the order of the examination.</param>
 /// <param name="Speed">Null if the module does not evaluate.</param>
-public sealed record ModuleExamination(TokenDescription? Token, IReadOnlyList<ExaminedPart> Parts, ExaminedSpeed? Speed)
+internal sealed record ModuleExamination(TokenDescription? Token, IReadOnlyList<ExaminedPart> Parts, ExaminedSpeed? Speed)
 {
     /// <summary>The modes that the module can do. Its token and keys may still be unfit.</summary>
     public IReadOnlyList<EvaluationMode> Modes { get; init; } = [];

@@ -1,7 +1,4 @@
 using System.Globalization;
-using Custodian.Pkcs11.Binding;
-using Custodian.Pkcs11.Keys;
-using Net.Pkcs11Interop.Common;
 using static Net.Pkcs11Interop.Common.CKA;
 
 namespace Custodian.Pkcs11.Examination;
@@ -10,7 +7,7 @@ namespace Custodian.Pkcs11.Examination;
 /// Examines a module and its token in the way in which a node would use them, before <see cref="TokenKeys.CreateAsync"/> or afterwards. It
 /// changes nothing, because it uses only keys that end with their sessions.
 /// </summary>
-public static class ModuleExaminer
+internal static class ModuleExaminer
 {
     private const string Nothing = "nothing else could be looked at";
 
@@ -26,7 +23,6 @@ public static class ModuleExaminer
     /// <exception cref="InvalidOperationException">This process uses the token already.</exception>
     public static Task<ModuleExamination> ExamineAsync(Pkcs11HsmOptions options, CancellationToken cancellationToken)
     {
-        ArgumentNullException.ThrowIfNull(options);
         options.Validate();
         return Task.Run(() => Examine(options), cancellationToken);
     }

@@ -1,5 +1,3 @@
-using Custodian.Pkcs11.Keys;
-
 namespace Custodian.Pkcs11.Examination;
 
 /// <summary>The node's own keys in a token: whether they are there, meet the policy and work.</summary>

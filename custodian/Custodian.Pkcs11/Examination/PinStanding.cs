@@ -1,5 +1,3 @@
-using Net.Pkcs11Interop.Common;
-
 namespace Custodian.Pkcs11.Examination;
 
 /// <summary>The state of a PIN, as the token reports it before anybody tries the PIN.</summary>

@@ -1,5 +1,3 @@
-using Custodian.Pkcs11.Binding;
-using Custodian.Pkcs11.Keys;
 using static Net.Pkcs11Interop.Common.CKA;
 
 namespace Custodian.Pkcs11.Examination;

@@ -1,6 +1,3 @@
-using Custodian.Pkcs11.Binding;
-using Custodian.Pkcs11.Keys;
-
 namespace Custodian.Pkcs11.Examination;
 
 /// <summary>Measures how many evaluations a module does in a second: in one session, and in as many as a node would have.</summary>

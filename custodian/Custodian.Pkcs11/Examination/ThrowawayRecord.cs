@@ -1,7 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Pkcs11.Binding;
-using Custodian.Pkcs11.Keys;
-
 namespace Custodian.Pkcs11.Examination;
 
 /// <summary>A record's key for trials. A session key seals it, in the same way as at a node that evaluates in memory.</summary>

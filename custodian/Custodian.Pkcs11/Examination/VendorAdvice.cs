@@ -1,5 +1,3 @@
-using Custodian.Pkcs11.Keys;
-
 namespace Custodian.Pkcs11.Examination;
 
 /// <summary>
@@ -38,7 +36,6 @@ internal static class VendorAdvice
     ];
 
     /// <summary>Adds advice to the parts that are not as they should be, and a part for a setting that no trial can show.</summary>
-    /// <param name="parts">The findings.</param>
     /// <param name="marks">The name of the library, and the maker that module and token name.</param>
     public static IReadOnlyList<ExaminedPart> AddTo(IReadOnlyList<ExaminedPart> parts, string marks)
     {

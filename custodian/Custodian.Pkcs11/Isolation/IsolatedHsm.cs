@@ -1,6 +1,5 @@
-using Custodian.Pkcs11.Isolation.Frames;
 using Custodian.Pkcs11.Isolation.Supervision;
-using Custodian.Pkcs11.Sessions;
+using Custodian.Pkcs11.Operations;
 
 namespace Custodian.Pkcs11.Isolation;
 
@@ -15,17 +14,12 @@ namespace Custodian.Pkcs11.Isolation;
 /// So this object recovers by itself, while a <see cref="Pkcs11Hsm"/> must be opened again.</para>
 /// <para>If the process ends before it answers, the operation fails, and nobody has its result.</para>
 /// </remarks>
-public sealed class IsolatedHsm : IHsm
+internal sealed class IsolatedHsm : Hsm
 {
     private readonly HostSupervisor supervisor;
-    private readonly AdmissionGate gate;
-    private int disposed;
 
     private IsolatedHsm(Pkcs11HsmOptions options, HostSupervisor supervisor)
-    {
-        this.supervisor = supervisor;
-        gate = new AdmissionGate(options);
-    }
+        : base(options) => this.supervisor = supervisor;
 
     /// <summary>The token in use.</summary>
     public TokenDescription Token => supervisor.Ready.Token;
@@ -35,7 +29,6 @@ public sealed class IsolatedHsm : IHsm
 
     /// <summary>Starts a process that opens the token.</summary>
     /// <param name="options">The token. The PIN is copied, and kept for later starts.</param>
-    /// <param name="isolation">The limits of the process.</param>
     /// <param name="cancellationToken">Gives up, and ends the process.</param>
     /// <exception cref="ArgumentException">An option is outside its range.</exception>
     /// <exception cref="HsmException">The process does not start, the token, a key or an ability is missing, or the PIN was
@@ -46,8 +39,6 @@ public sealed class IsolatedHsm : IHsm
         CancellationToken cancellationToken
     )
     {
-        ArgumentNullException.ThrowIfNull(options);
-        ArgumentNullException.ThrowIfNull(isolation);
         options.Validate();
         isolation.Validate();
         var assignment = new HostAssignment(options, options.Pin.Copy(), isolation);
@@ -62,14 +53,13 @@ public sealed class IsolatedHsm : IHsm
         }
     }
 
-    /// <inheritdoc/>
-    public async ValueTask<HsmAdmission?> AdmitAsync(CancellationToken cancellationToken)
+    public override async ValueTask<HsmAdmission?> AdmitAsync(CancellationToken cancellationToken)
     {
-        ObjectDisposedException.ThrowIf(Volatile.Read(ref disposed) != 0, this);
+        RequireOpen();
 
         // If the HSM is away, nothing is decided or charged. It may have gone while the caller waited.
         supervisor.RequireServing();
-        var admission = await gate.EnterAsync(this, cancellationToken).ConfigureAwait(false);
+        var admission = await base.AdmitAsync(cancellationToken).ConfigureAwait(false);
         try
         {
             supervisor.RequireServing();
@@ -82,78 +72,14 @@ public sealed class IsolatedHsm : IHsm
         }
     }
 
-    /// <inheritdoc/>
-    public ValueTask<PreparedKey> PrepareAsync(
-        HsmAdmission admission,
-        ReadOnlyMemory<byte> point,
-        long expiresUnixMs,
-        ReadOnlyMemory<byte> aad
-    )
-    {
-        OperationRules.RequirePoint(point);
-        return RunAsync(admission, RequestFrames.Prepare(point.Span, expiresUnixMs, aad.Span), AnswerFrames.ReadPrepared, usesKey: true);
-    }
-
-    /// <inheritdoc/>
-    public ValueTask<AdoptedKey> AdoptAsync(
-        HsmAdmission admission,
-        ReadOnlyMemory<byte> sealedKey,
-        long nowUnixMs,
-        ReadOnlyMemory<byte> prepareAad,
-        ReadOnlyMemory<byte> maskedShare,
-        ReadOnlyMemory<byte> recordAad
-    )
-    {
-        OperationRules.RequireMaskedShare(maskedShare);
-        var request = RequestFrames.Adopt(sealedKey.Span, nowUnixMs, prepareAad.Span, maskedShare.Span, recordAad.Span);
-        return RunAsync(admission, request, AnswerFrames.ReadAdopted);
-    }
-
-    /// <inheritdoc/>
-    public ValueTask<Evaluation> EvaluateAsync(
-        HsmAdmission admission,
-        ReadOnlyMemory<byte> sealedRecord,
-        ReadOnlyMemory<byte> aad,
-        ReadOnlyMemory<byte> point
-    )
-    {
-        OperationRules.RequirePoint(point);
-        return RunAsync(
-            admission,
-            RequestFrames.Evaluate(sealedRecord.Span, aad.Span, point.Span),
-            AnswerFrames.ReadEvaluated,
-            usesKey: true
-        );
-    }
-
-    /// <inheritdoc/>
-    public ValueTask<byte[]> ResealAsync(HsmAdmission admission, ReadOnlyMemory<byte> sealedBlob, ReadOnlyMemory<byte> aad) =>
-        RunAsync(admission, RequestFrames.Reseal(sealedBlob.Span, aad.Span), AnswerFrames.ReadBytes);
-
-    /// <inheritdoc/>
-    public ValueTask<byte[]> SealAsync(ReadOnlyMemory<byte> plaintext, ReadOnlyMemory<byte> aad)
-    {
-        OperationRules.RequirePlaintext(plaintext);
-        return new(CallAsync(RequestFrames.Seal(plaintext.Span, aad.Span), AnswerFrames.ReadBytes));
-    }
-
-    /// <inheritdoc/>
-    public ValueTask<byte[]> OpenAsync(ReadOnlyMemory<byte> sealedBlob, ReadOnlyMemory<byte> aad) =>
-        new(CallAsync(RequestFrames.Unseal(sealedBlob.Span, aad.Span), AnswerFrames.ReadSecret));
-
-    /// <inheritdoc/>
-    public ValueTask<HsmSignature> SignAsync(ReadOnlyMemory<byte> message, uint version = 0) =>
-        new(CallAsync(RequestFrames.Sign(message.Span, version), AnswerFrames.ReadSigned));
-
-    /// <inheritdoc/>
-    public async ValueTask<KeyInventory> RefreshKeysAsync(IReadOnlyList<TokenKey>? authorised = null)
+    public override async ValueTask<KeyInventory> RefreshKeysAsync(IReadOnlyList<TokenKey>? authorised = null)
     {
         // This comes before the call, so that a process that takes over meanwhile gets the list, too.
         var before = supervisor.Authorised;
         supervisor.Authorise(authorised ?? before);
         try
         {
-            var keys = await CallAsync(RequestFrames.Keys(authorised ?? before), AnswerFrames.ReadKeys).ConfigureAwait(false);
+            var keys = await base.RefreshKeysAsync(authorised ?? before).ConfigureAwait(false);
             supervisor.Saw(keys);
             return keys;
         }
@@ -165,52 +91,7 @@ public sealed class IsolatedHsm : IHsm
         }
     }
 
-    /// <inheritdoc/>
-    public ValueTask ProbeAsync(CancellationToken cancellationToken) =>
-        new(CallAsync(RequestFrames.Probe(), AnswerFrames.ReadNothing).WaitAsync(cancellationToken));
+    protected override Task<T> StartAsync<T>(HsmOperation<T> operation) => supervisor.SendAsync(operation);
 
-    /// <summary>Finishes what was started and ends the process.</summary>
-    public async ValueTask DisposeAsync()
-    {
-        if (Interlocked.Exchange(ref disposed, 1) != 0)
-        {
-            return;
-        }
-        gate.Close();
-        await supervisor.DisposeAsync().ConfigureAwait(false);
-    }
-
-    private async ValueTask<T> RunAsync<T>(HsmAdmission admission, FrameBuffer request, AnswerDecoder<T> decode, bool usesKey = false)
-    {
-        try
-        {
-            ArgumentNullException.ThrowIfNull(admission);
-            admission.Begin(this);
-        }
-        catch
-        {
-            request.Dispose();
-            throw;
-        }
-        try
-        {
-            return await CallAsync(request, decode, usesKey).ConfigureAwait(false);
-        }
-        finally
-        {
-            admission.End();
-        }
-    }
-
-    private Task<T> CallAsync<T>(FrameBuffer request, AnswerDecoder<T> decode, bool usesKey = false)
-    {
-        if (Volatile.Read(ref disposed) != 0)
-        {
-            request.Dispose();
-            throw new ObjectDisposedException(nameof(IsolatedHsm));
-        }
-        var call = new PendingCall<T>(decode);
-        supervisor.Send(request, call, usesKey);
-        return call.Task;
-    }
+    protected override ValueTask CloseAsync() => supervisor.DisposeAsync();
 }

@@ -23,7 +23,7 @@ public enum HostEndCause
 }
 
 /// <summary>Why a process that works is replaced.</summary>
-public enum RecycleCause
+internal enum RecycleCause
 {
     /// <summary>It has made or unwrapped its maximum of keys.</summary>
     Count,
@@ -34,44 +34,31 @@ public enum RecycleCause
 
 /// <summary>An event of the HSM's processes. Its text is for operators and has no secret.</summary>
 /// <param name="ProcessId">The process; 0 if there is none.</param>
-public abstract record IsolationEvent(int ProcessId);
+internal abstract record IsolationEvent(int ProcessId);
 
 /// <summary>A process is ready, and takes the calls from now on.</summary>
-/// <param name="ProcessId">The process.</param>
 /// <param name="Took">The time from its start until it was ready.</param>
-public sealed record HostStarted(int ProcessId, TimeSpan Took) : IsolationEvent(ProcessId);
+internal sealed record HostStarted(int ProcessId, TimeSpan Took) : IsolationEvent(ProcessId);
 
 /// <summary>A working process was replaced by a fresh one, and has ended. No call was refused because of that.</summary>
-/// <param name="ProcessId">The old process.</param>
-/// <param name="Cause">The reason.</param>
-/// <param name="SuccessorId">The new process.</param>
-public sealed record HostRecycled(int ProcessId, RecycleCause Cause, int SuccessorId) : IsolationEvent(ProcessId);
+internal sealed record HostRecycled(int ProcessId, RecycleCause Cause, int SuccessorId) : IsolationEvent(ProcessId);
 
 /// <summary>A process failed, and has ended. Calls are refused until another is ready, unless its successor serves already.</summary>
-/// <param name="ProcessId">The process.</param>
-/// <param name="Cause">The reason.</param>
-/// <param name="Detail">More about the reason, in words.</param>
 /// <param name="ExitStatus">The exit status; 128 and more is a signal.</param>
 /// <param name="AbandonedCalls">How many operations it did not answer.</param>
-public sealed record HostFailed(int ProcessId, HostEndCause Cause, string Detail, int ExitStatus, int AbandonedCalls)
+internal sealed record HostFailed(int ProcessId, HostEndCause Cause, string Detail, int ExitStatus, int AbandonedCalls)
     : IsolationEvent(ProcessId);
 
 /// <summary>A call failed, but the canary passed afterwards. The process continues.</summary>
-/// <param name="ProcessId">The process.</param>
-/// <param name="Suspicion">The failure of the call.</param>
-public sealed record HostCleared(int ProcessId, HsmException Suspicion) : IsolationEvent(ProcessId);
+internal sealed record HostCleared(int ProcessId, HsmException Suspicion) : IsolationEvent(ProcessId);
 
 /// <summary>A process could not be started or did not become ready.</summary>
-/// <param name="Failure">The reason.</param>
 /// <param name="NextTry">The pause before the next try; null if there is none, because the PIN was refused.</param>
-public sealed record HostNotStarted(HsmException Failure, TimeSpan? NextTry) : IsolationEvent(0);
+internal sealed record HostNotStarted(HsmException Failure, TimeSpan? NextTry) : IsolationEvent(0);
 
 /// <summary>The HSM refused a login, for the PIN or without a reason. It may have used up a try of the PIN.</summary>
-/// <param name="ProcessId">The process.</param>
-/// <param name="Failure">The failure of the login.</param>
-public sealed record HostLoginFailed(int ProcessId, HsmException Failure) : IsolationEvent(ProcessId);
+internal sealed record HostLoginFailed(int ProcessId, HsmException Failure) : IsolationEvent(ProcessId);
 
 /// <summary>A process printed a line. Usually it is the module's.</summary>
-/// <param name="ProcessId">The process.</param>
 /// <param name="Line">The line. If it is long, its end is cut off.</param>
-public sealed record HostSaid(int ProcessId, string Line) : IsolationEvent(ProcessId);
+internal sealed record HostSaid(int ProcessId, string Line) : IsolationEvent(ProcessId);

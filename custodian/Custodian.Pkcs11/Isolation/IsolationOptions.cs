@@ -1,7 +1,7 @@
 namespace Custodian.Pkcs11.Isolation;
 
 /// <summary>The settings for the process of an <see cref="IsolatedHsm"/>. Immutable.</summary>
-public sealed class IsolationOptions
+internal sealed class IsolationOptions
 {
     /// <summary>The program whose <c>Main</c> calls <see cref="Host.HsmHost.Run"/>.</summary>
     public required HostProgram Program { get; init; }

@@ -1,15 +1,9 @@
-using Custodian.Pkcs11.Binding;
-using Net.Pkcs11Interop.Common;
 using static Net.Pkcs11Interop.Common.CKA;
 using static Net.Pkcs11Interop.Common.CKO;
 
 namespace Custodian.Pkcs11.Keys;
 
 /// <summary>An object in the token with the label of a node's key.</summary>
-/// <param name="Purpose">The purpose in the label.</param>
-/// <param name="Version">The version in the label.</param>
-/// <param name="ObjectClass">The class of the object.</param>
-/// <param name="Handle">The handle.</param>
 /// <param name="Identity">In hexadecimal the CKA_ID, or the point of a public key; empty if it has none.</param>
 internal sealed record FoundKey(KeyPurpose Purpose, uint Version, CKO ObjectClass, ulong Handle, string Identity)
 {
@@ -24,7 +18,6 @@ internal sealed record FoundKey(KeyPurpose Purpose, uint Version, CKO ObjectClas
     public bool IsOf(TokenKey key) => (Purpose, Version, Identity) == (key.Purpose, key.Version, key.Identity);
 
     /// <summary>All of them, the oldest versions first. A vanished token has none, and reports no error.</summary>
-    /// <param name="session">The session to look in.</param>
     /// <param name="others">The keys of other programs that an earlier search found. Their labels are not read again, because a shared
     /// token can have thousands. Afterwards it has those that this search found.</param>
     public static List<FoundKey> AllIn(Pkcs11Session session, HashSet<ulong>? others = null)

@@ -1,5 +1,3 @@
-using Custodian.Pkcs11.Binding;
-
 namespace Custodian.Pkcs11.Keys;
 
 /// <summary>A known text that a key seals with AES-GCM, to check that it opens again.</summary>

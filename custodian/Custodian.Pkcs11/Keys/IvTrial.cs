@@ -1,5 +1,3 @@
-using Custodian.Pkcs11.Binding;
-using Net.Pkcs11Interop.Common;
 using static Net.Pkcs11Interop.Common.CKR;
 
 namespace Custodian.Pkcs11.Keys;

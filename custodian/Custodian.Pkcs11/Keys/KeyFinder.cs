@@ -1,4 +1,3 @@
-using Custodian.Pkcs11.Binding;
 using static Net.Pkcs11Interop.Common.CKA;
 
 namespace Custodian.Pkcs11.Keys;

@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Pkcs11.Binding;
-using Net.Pkcs11Interop.Common;
 using static Net.Pkcs11Interop.Common.CKO;
 using static Net.Pkcs11Interop.Common.CKR;
 
@@ -47,9 +44,6 @@ internal sealed class KeyMaker(TokenConnection connection)
     /// Makes another version of a key. Nobody uses it before it is authorised. It is destroyed again if it violates the policy, or is less
     /// protected than the version before.
     /// </summary>
-    /// <param name="mode">Where the node evaluates.</param>
-    /// <param name="purpose">The purpose of the key.</param>
-    /// <param name="version">The version.</param>
     /// <param name="before">The handle of the version before; null if the token has none.</param>
     public TokenKeyDescription MakeVersion(EvaluationMode mode, KeyPurpose purpose, uint version, ulong? before)
     {

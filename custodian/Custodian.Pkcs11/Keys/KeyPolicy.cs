@@ -1,6 +1,4 @@
 using System.Runtime.InteropServices;
-using Custodian.Pkcs11.Binding;
-using Net.Pkcs11Interop.Common;
 using static Net.Pkcs11Interop.Common.CKA;
 using static Net.Pkcs11Interop.Common.CKK;
 

@@ -1,5 +1,3 @@
-using Custodian.Pkcs11.Binding;
-
 namespace Custodian.Pkcs11.Keys;
 
 /// <summary>Login and keys for all threads. It opens sessions, holds the present keys, and repairs a lost login or handle.</summary>

@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Pkcs11.Binding;
-using Net.Pkcs11Interop.Common;
 using static Net.Pkcs11Interop.Common.CKO;
 using static Net.Pkcs11Interop.Common.CKR;
 

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Pkcs11.Binding;
 using Custodian.Protocol;
 
 namespace Custodian.Pkcs11.Keys;

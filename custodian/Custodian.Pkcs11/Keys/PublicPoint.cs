@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Pkcs11.Binding;
-
 namespace Custodian.Pkcs11.Keys;
 
 /// <summary>Converts a point of P-256 between PKCS#11 (65 bytes, 04 || X || Y) and the platform's form.</summary>

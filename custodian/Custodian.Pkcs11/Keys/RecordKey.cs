@@ -1,5 +1,3 @@
-using Custodian.Pkcs11.Binding;
-
 namespace Custodian.Pkcs11.Keys;
 
 /// <summary>
@@ -43,12 +41,9 @@ internal static class RecordKey
     }
 
     /// <summary>Unwraps a key k and writes x(k * point).</summary>
-    /// <param name="session">The session.</param>
     /// <param name="module">How the module wraps; null if keys are evaluated in memory.</param>
     /// <param name="wrapKeys">The keys that may have wrapped it, at least one; none in memory.</param>
     /// <param name="wrapped">The wrapped key; in memory the key itself.</param>
-    /// <param name="point">The point.</param>
-    /// <param name="evaluated">Receives the x-coordinate.</param>
     public static void Evaluate(
         Pkcs11Session session,
         WrapAbility? module,

@@ -1,5 +1,3 @@
-using Custodian.Pkcs11.Binding;
-using Net.Pkcs11Interop.Common;
 using static Net.Pkcs11Interop.Common.CKA;
 using static Net.Pkcs11Interop.Common.CKK;
 using static Net.Pkcs11Interop.Common.CKO;

@@ -1,5 +1,3 @@
-using Custodian.Pkcs11.Binding;
-
 namespace Custodian.Pkcs11.Keys;
 
 /// <summary>Tests of the node's own keys, before and during their use.</summary>

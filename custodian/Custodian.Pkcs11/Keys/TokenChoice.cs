@@ -1,5 +1,3 @@
-using Custodian.Pkcs11.Binding;
-
 namespace Custodian.Pkcs11.Keys;
 
 /// <summary>Finds a token by its label, its serial number, or both.</summary>

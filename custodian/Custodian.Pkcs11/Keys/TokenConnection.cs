@@ -1,6 +1,3 @@
-using Custodian.Pkcs11.Binding;
-using Net.Pkcs11Interop.Common;
-
 namespace Custodian.Pkcs11.Keys;
 
 /// <summary>

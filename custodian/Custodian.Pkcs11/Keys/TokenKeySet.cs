@@ -1,10 +1,8 @@
-using Custodian.Pkcs11.Binding;
 using Custodian.Protocol;
 
 namespace Custodian.Pkcs11.Keys;
 
 /// <summary>The handles of a seal key.</summary>
-/// <param name="Version">The version.</param>
 /// <param name="Token">The key in the token. The canary uses this one, so that it notices if the token is away.</param>
 /// <param name="Use">The key that seals and opens: a session copy if the module allows that, else the same as Token.</param>
 internal sealed record SealKey(uint Version, ulong Token, ulong Use)
@@ -24,7 +22,6 @@ internal sealed record UsedKeys(SealKey Seal, FitKey? Wrap, FitKey Audit);
 /// <param name="Seals">The usable seal keys, the newest version last. A version can have several.</param>
 /// <param name="Wraps">The usable wrap keys, in the same way; none at a node that evaluates in memory.</param>
 /// <param name="Used">The keys for new data; null if none is authorised.</param>
-/// <param name="Inventory">The keys as callers see them.</param>
 /// <param name="IvOrigin">The side that makes the IVs, as a trial has shown.</param>
 /// <param name="Module">How the module wraps records' keys, as a trial has shown; null at a node that evaluates in memory.</param>
 internal sealed record TokenKeySet(
@@ -44,7 +41,7 @@ internal sealed record TokenKeySet(
     /// <summary>The keys that are not the node's. Successive sets share this object, and only <see cref="KeyFinder"/> changes it.</summary>
     public OtherKeys Others { get; init; } = new();
 
-    /// <summary>Where records' keys are evaluated.</summary>
+    /// <summary>Whether records' keys are evaluated in the HSM or in memory.</summary>
     public EvaluationMode Mode => Module is null ? EvaluationMode.Memory : EvaluationMode.Hsm;
 
     /// <summary>In memory mode, overwrites memory that this thread has freed, because a record's key may have been in it.</summary>

@@ -1,7 +1,4 @@
 using System.Formats.Asn1;
-using System.Security.Cryptography;
-using Custodian.Pkcs11.Binding;
-using Net.Pkcs11Interop.Common;
 using static Net.Pkcs11Interop.Common.CKM;
 
 namespace Custodian.Pkcs11.Keys;

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using Custodian.Pkcs11.Binding;
 
 namespace Custodian.Pkcs11.Sealing;
 
@@ -43,8 +42,6 @@ internal static class BlobHeader
 
     public static int Length(EvaluationMode mode, BlobRole role) => HasWrappedKey(mode, role) ? 12 : 8;
 
-    /// <param name="mode">Where the record's key is evaluated.</param>
-    /// <param name="role">The role of the blob.</param>
     /// <param name="iv">The side that makes the IV. The IV's length depends on it.</param>
     /// <param name="versions">The keys of the blob. It has a wrap version exactly if it holds a wrapped key.</param>
     /// <param name="destination">At least <see cref="Length"/> bytes.</param>

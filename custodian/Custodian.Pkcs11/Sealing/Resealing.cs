@@ -1,7 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Pkcs11.Binding;
-using Custodian.Pkcs11.Keys;
-
 namespace Custodian.Pkcs11.Sealing;
 
 /// <summary>

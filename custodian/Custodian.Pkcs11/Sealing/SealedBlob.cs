@@ -1,6 +1,4 @@
 using System.Buffers.Binary;
-using Custodian.Pkcs11.Binding;
-using Custodian.Pkcs11.Keys;
 using static Net.Pkcs11Interop.Common.CKR;
 
 namespace Custodian.Pkcs11.Sealing;
@@ -21,12 +19,7 @@ internal static class SealedBlob
     private static ReadOnlySpan<byte> Domain => "custodian/v1 seal"u8;
 
     /// <summary>Seals under the newest seal key.</summary>
-    /// <param name="session">The session.</param>
-    /// <param name="keys">The keys.</param>
-    /// <param name="role">The role of the blob.</param>
     /// <param name="wrapVersion">The wrap key's version if the blob holds a wrapped key; else null.</param>
-    /// <param name="plaintext">The content.</param>
-    /// <param name="aad">The caller's context.</param>
     public static byte[] Seal(
         Pkcs11Session session,
         TokenKeySet keys,

@@ -1,6 +1,4 @@
 using System.Buffers.Binary;
-using Custodian.Pkcs11.Binding;
-using Custodian.Pkcs11.Keys;
 
 namespace Custodian.Pkcs11.Sealing;
 

@@ -9,18 +9,18 @@ namespace Custodian.Pkcs11.Sessions;
 internal sealed class AdmissionGate
 {
     // Each item is a free place. Reading one takes a place, and writing one gives it back. Readers get them in their order.
-    private readonly Channel<byte> _places = Channel.CreateUnbounded<byte>();
-    private readonly Pkcs11HsmOptions _options;
-    private readonly LinePace _pace;
-    private int _waiting;
+    private readonly Channel<byte> places = Channel.CreateUnbounded<byte>();
+    private readonly Pkcs11HsmOptions options;
+    private readonly LinePace pace;
+    private int waiting;
 
     public AdmissionGate(Pkcs11HsmOptions options)
     {
-        _options = options;
-        _pace = new LinePace(options.TimeProvider);
+        this.options = options;
+        pace = new LinePace(options.TimeProvider);
         for (var i = 0; i < options.MaxAdmitted; i++)
         {
-            _places.Writer.TryWrite(0);
+            places.Writer.TryWrite(0);
         }
     }
 
@@ -28,44 +28,42 @@ internal sealed class AdmissionGate
     public async ValueTask<HsmAdmission?> EnterAsync(object owner, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
-        var entered = _places.Reader.TryRead(out _) || await WaitInLineAsync(cancellationToken).ConfigureAwait(false);
+        var entered = places.Reader.TryRead(out _) || await WaitInLineAsync(cancellationToken).ConfigureAwait(false);
         return entered ? new HsmAdmission(owner, GiveBack) : null;
     }
 
     /// <summary>Refuses everybody who waits or comes.</summary>
-    public void Close() => _places.Writer.TryComplete();
+    public void Close() => places.Writer.TryComplete();
 
     private void GiveBack()
     {
-        _pace.Freed(waited: Volatile.Read(ref _waiting) > 0);
-        _places.Writer.TryWrite(0);
+        pace.Freed(waited: Volatile.Read(ref waiting) > 0);
+        places.Writer.TryWrite(0);
     }
 
     private async Task<bool> WaitInLineAsync(CancellationToken cancellationToken)
     {
         try
         {
-            var position = Interlocked.Increment(ref _waiting);
-            return position <= _options.MaxWaiting
-                && IsInTime(position)
-                && await WaitForPlaceAsync(cancellationToken).ConfigureAwait(false);
+            var position = Interlocked.Increment(ref waiting);
+            return position <= options.MaxWaiting && IsInTime(position) && await WaitForPlaceAsync(cancellationToken).ConfigureAwait(false);
         }
         finally
         {
-            Interlocked.Decrement(ref _waiting);
+            Interlocked.Decrement(ref waiting);
         }
     }
 
     // The first in the queue always waits. Otherwise nobody would wait, and the pace would never be measured again.
-    private bool IsInTime(int position) => position == 1 || _pace.WaitAt(position) is not { } wait || wait <= _options.AdmissionWait;
+    private bool IsInTime(int position) => position == 1 || pace.WaitAt(position) is not { } wait || wait <= options.AdmissionWait;
 
     private async Task<bool> WaitForPlaceAsync(CancellationToken cancellationToken)
     {
-        using var timeout = new CancellationTokenSource(_options.AdmissionWait, _options.TimeProvider);
+        using var timeout = new CancellationTokenSource(options.AdmissionWait, options.TimeProvider);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         try
         {
-            await _places.Reader.ReadAsync(either.Token).ConfigureAwait(false);
+            await places.Reader.ReadAsync(either.Token).ConfigureAwait(false);
             return true;
         }
         catch (ChannelClosedException)

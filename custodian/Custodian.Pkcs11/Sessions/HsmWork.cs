@@ -10,7 +10,7 @@ internal interface IHsmWork
 }
 
 /// <summary>An operation whose caller waits for its result.</summary>
-internal sealed class HsmWork<T>(HsmOperation<T> operation)
+internal sealed class HsmWork<T>(Func<SessionLease, T> operation)
     : TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously),
         IHsmWork
 {

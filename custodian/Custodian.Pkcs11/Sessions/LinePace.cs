@@ -13,24 +13,24 @@ internal sealed class LinePace(TimeProvider time)
     private const int Window = 64;
     private const int Enough = 16;
 
-    private readonly Lock _gate = new();
-    private readonly Queue<long> _freed = new(Window + 1);
+    private readonly Lock gate = new();
+    private readonly Queue<long> freed = new(Window + 1);
 
     /// <summary>Notes that a place came free.</summary>
     /// <param name="waited">Whether somebody waits for it.</param>
     public void Freed(bool waited)
     {
-        lock (_gate)
+        lock (gate)
         {
             if (!waited)
             {
-                _freed.Clear();
+                freed.Clear();
                 return;
             }
-            _freed.Enqueue(time.GetTimestamp());
-            if (_freed.Count > Window)
+            freed.Enqueue(time.GetTimestamp());
+            if (freed.Count > Window)
             {
-                _freed.Dequeue();
+                freed.Dequeue();
             }
         }
     }
@@ -39,9 +39,9 @@ internal sealed class LinePace(TimeProvider time)
     /// <param name="position">Where in the line, from 1.</param>
     public TimeSpan? WaitAt(int position)
     {
-        lock (_gate)
+        lock (gate)
         {
-            return _freed.Count < Enough ? null : time.GetElapsedTime(_freed.Peek()) / (_freed.Count - 1) * position;
+            return freed.Count < Enough ? null : time.GetElapsedTime(freed.Peek()) / (freed.Count - 1) * position;
         }
     }
 }

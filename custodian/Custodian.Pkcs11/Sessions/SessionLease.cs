@@ -1,6 +1,3 @@
-using Custodian.Pkcs11.Binding;
-using Custodian.Pkcs11.Keys;
-
 namespace Custodian.Pkcs11.Sessions;
 
 /// <summary>

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Custodian.Pkcs11.Keys;
 
 namespace Custodian.Pkcs11.Sessions;
 
@@ -17,7 +16,7 @@ internal sealed class SessionPool : IAsyncDisposable
     }
 
     /// <exception cref="ObjectDisposedException">The pool was closed.</exception>
-    public Task<T> RunAsync<T>(HsmOperation<T> operation)
+    public Task<T> RunAsync<T>(Func<SessionLease, T> operation)
     {
         var work = new HsmWork<T>(operation);
         Add(work);

@@ -1,11 +1,6 @@
 using System.Buffers.Binary;
-using System.Diagnostics.CodeAnalysis;
 using System.Security.Cryptography;
-using Custodian.Core;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
 using Custodian.Protocol.Wire;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Storage.Sqlite;
 
@@ -49,7 +44,6 @@ internal sealed class AccountReader : IDisposable
 
     /// <summary>Loads the account with this row name. An account that was never stored is empty.</summary>
     /// <exception cref="StorageException"><see cref="StorageFault.Tampered"/>: one of its rows does not authenticate.</exception>
-    [SuppressMessage("Design", "CA1031:Do not catch general exception types", Justification = "listed by the filter")]
     internal LoadedAccount Load(byte[] row)
     {
         try
@@ -85,7 +79,6 @@ internal sealed class AccountReader : IDisposable
         return faults;
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         _account.Dispose();
@@ -138,7 +131,6 @@ internal sealed class AccountReader : IDisposable
         }
     }
 
-    [SuppressMessage("Design", "CA1031:Do not catch general exception types", Justification = "listed by the filter")]
     private string? FaultOf(Statement.Rows reader, byte[] row)
     {
         try

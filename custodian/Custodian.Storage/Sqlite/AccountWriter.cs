@@ -1,14 +1,9 @@
 using System.Security.Cryptography;
-using Custodian.Core;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Storage.Sqlite;
 
 /// <summary>The result of writing a change.</summary>
 /// <param name="Destroyed">Whether key material was destroyed. The write-ahead log still has it until it is truncated.</param>
-/// <param name="Entry">Its audit entry.</param>
 internal sealed record WrittenChange(bool Destroyed, AuditTail Entry);
 
 /// <summary>
@@ -97,7 +92,6 @@ internal sealed class AccountWriter : IDisposable
         return new WrittenChange(Destroyed: gone.Count > 0, entry);
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         _insertAccount.Dispose();

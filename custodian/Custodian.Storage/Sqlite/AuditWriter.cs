@@ -1,9 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using Custodian.Core;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Storage.Sqlite;
 
@@ -18,10 +14,8 @@ internal sealed class AuditWriter(SqliteConnection connection, NodeId node, Node
     private readonly Statement _insert = new(connection, "INSERT INTO audit (id, account, entry, mac, chain) VALUES (?1, ?2, ?3, ?4, ?5)");
 
     /// <summary>Appends the entry of a change.</summary>
-    /// <param name="change">The change.</param>
     /// <param name="previous">The account's entry before this one.</param>
     /// <param name="account">The account's new row. The entry has the same random bytes as its <c>newest_audit</c>.</param>
-    /// <param name="accountMac">That row's MAC.</param>
     /// <returns>Where the log now ends.</returns>
     internal AuditTail Append(Change change, NewestEntry previous, AccountColumns account, byte[] accountMac) =>
         Append(
@@ -73,7 +67,6 @@ internal sealed class AuditWriter(SqliteConnection connection, NodeId node, Node
         return reader.Read() && RowMacs.AreEqual(tail.Chain, reader.Blob(0));
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         _newest.Dispose();

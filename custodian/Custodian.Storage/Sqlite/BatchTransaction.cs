@@ -1,8 +1,4 @@
 using System.Collections.Immutable;
-using System.Diagnostics.CodeAnalysis;
-using Custodian.Core;
-using Custodian.Protocol;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Storage.Sqlite;
 
@@ -25,36 +21,30 @@ internal sealed class CommitLostException(SqliteException inner) : Exception("th
 /// </summary>
 internal sealed class BatchTransaction : IDisposable
 {
-    private const int RememberedAccounts = 65_536;
-
     private readonly SqliteConnection _connection;
     private readonly TimeSpan _patience;
     private readonly ImmutableArray<Migration> _migrations;
-    private readonly AccountReader _reader;
-    private readonly AccountWriter _writer;
+    private readonly AccountBatch? _accounts;
     private readonly Statement _savepoint;
     private readonly Statement _release;
     private readonly Statement _undo;
     private readonly Statement _rollback;
     private readonly Statement _commit;
     private readonly Statement _schemaCookie;
-    private readonly AuditMemory _memory = new(RememberedAccounts);
     private long _knownCookie = -1;
 
+    /// <param name="connection">The writer's connection.</param>
+    /// <param name="patience">How long to wait for other processes that write.</param>
+    /// <param name="migrations">The steps to the schema that the database must have.</param>
+    /// <param name="accounts">Runs the calls about a node's accounts. Without it, every call must be a <see cref="TableWrite"/>.</param>
     internal BatchTransaction(
         SqliteConnection connection,
         TimeSpan patience,
         ImmutableArray<Migration> migrations,
-        NodeId node,
-        NodeSecrets secrets,
-        BodyCache cache,
-        TimeProvider time
+        AccountBatch? accounts = null
     )
     {
-        (_connection, _patience) = (connection, patience);
-        _migrations = migrations;
-        _reader = new AccountReader(connection, secrets, cache);
-        _writer = new AccountWriter(connection, node, secrets, time);
+        (_connection, _patience, _migrations, _accounts) = (connection, patience, migrations, accounts);
         _savepoint = new Statement(connection, "SAVEPOINT one_call");
         _release = new Statement(connection, "RELEASE one_call");
         _undo = new Statement(connection, "ROLLBACK TO one_call");
@@ -74,14 +64,14 @@ internal sealed class BatchTransaction : IDisposable
                 return RunEach(calls);
             }
 
-            _memory.Clear();
+            _accounts?.Forget();
         }
 
         try
         {
             _connection.BeginWhenFree(_patience);
             CheckSchema();
-            CheckTail();
+            _accounts?.CheckTail();
         }
         catch (Exception failure) when (failure is SqliteException or StorageException)
         {
@@ -101,7 +91,6 @@ internal sealed class BatchTransaction : IDisposable
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         _savepoint.Dispose();
@@ -110,8 +99,7 @@ internal sealed class BatchTransaction : IDisposable
         _rollback.Dispose();
         _commit.Dispose();
         _schemaCookie.Dispose();
-        _writer.Dispose();
-        _reader.Dispose();
+        _accounts?.Dispose();
     }
 
     private BatchResult Attempt(IReadOnlyList<WriteCall> calls)
@@ -134,12 +122,11 @@ internal sealed class BatchTransaction : IDisposable
         }
 
         End(wrote);
-        written.ForEach(w => _memory.Note(w.Row, w.Change.Entry));
+        written.ForEach(w => _accounts?.Note(w.Row, w.Change));
         return new BatchResult(decided, destroyers, wrote ? 1 : 0);
     }
 
     /// <summary>Returns null if the call failed. Then its writes are undone, and its caller has the failure.</summary>
-    [SuppressMessage("Design", "CA1031:Do not catch general exception types", Justification = "whatever a rule throws is its caller's")]
     private Step? RunOne(WriteCall call)
     {
         _savepoint.Run();
@@ -152,9 +139,7 @@ internal sealed class BatchTransaction : IDisposable
                 return new Step(null, Wrote: true);
             }
 
-            LoadedAccount loaded = Load(call.Row);
-            Change? change = call.Decide(loaded.Account);
-            WrittenChange? written = change is null ? null : _writer.Write(loaded, change);
+            WrittenChange? written = _accounts!.Run(call);
             _release.Run();
             return new Step(written, Wrote: written is not null);
         }
@@ -165,22 +150,12 @@ internal sealed class BatchTransaction : IDisposable
                 throw;
             }
 
+            // The caller gets the exception of its rule.
             _undo.Run();
             _release.Run();
             call.Fail(SqliteFaults.ForCaller(failure, _connection.DataSource));
             return null;
         }
-    }
-
-    private LoadedAccount Load(byte[] row)
-    {
-        LoadedAccount loaded = _reader.Load(row);
-        return _memory.IsPutBack(row, loaded.Newest.Id)
-            ? throw new StorageException(
-                StorageFault.Tampered,
-                "the account is older than this process left it: its rows and entries were put back"
-            )
-            : loaded;
     }
 
     /// <summary>
@@ -231,15 +206,6 @@ internal sealed class BatchTransaction : IDisposable
         }
 
         return BatchResult.Nothing;
-    }
-
-    /// <summary>Checks that the audit log still ends where this process last committed.</summary>
-    private void CheckTail()
-    {
-        if (_memory.Tail is { } tail && !_writer.LogContains(tail))
-        {
-            throw new StorageException(StorageFault.Tampered, "the end of the audit log was cut off or put back while the node ran");
-        }
     }
 
     /// <summary>Checks the tables against the schema whenever somebody has changed them.</summary>

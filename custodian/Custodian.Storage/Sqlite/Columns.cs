@@ -1,5 +1,3 @@
-using Custodian.Core;
-
 namespace Custodian.Storage.Sqlite;
 
 /// <summary>The stored columns of an account row that its MAC covers.</summary>

@@ -1,6 +1,3 @@
-using Custodian.Core;
-using Custodian.Protocol;
-
 namespace Custodian.Storage.Sqlite;
 
 /// <summary>Reads an account for callers that are told how long to wait.</summary>

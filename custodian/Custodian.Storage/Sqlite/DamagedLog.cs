@@ -1,5 +1,4 @@
-using Custodian.Protocol.Log;
-using Microsoft.Data.Sqlite;
+using SQLitePCL;
 
 namespace Custodian.Storage.Sqlite;
 
@@ -9,9 +8,7 @@ namespace Custodian.Storage.Sqlite;
 /// </summary>
 /// <remarks>Only for a copy that is not in place yet. The damage may hide that entries were lost, so it must cost as much as that, and the
 /// operator must accept it.</remarks>
-/// <param name="connection">The copy.</param>
 /// <param name="table">The table of the log. Its first columns are <c>id</c> and <c>account</c>.</param>
-/// <param name="blobs">Its other columns.</param>
 internal sealed class DamagedLog(SqliteConnection connection, string table, params string[] blobs)
 {
     /// <summary>Somebody may have given an entry any key. No real log has this many entries.</summary>
@@ -20,13 +17,22 @@ internal sealed class DamagedLog(SqliteConnection connection, string table, para
     /// <summary>
     /// Makes room for new entries, and lets a server read those that are there. Comes before anything is appended.
     /// </summary>
-    /// <exception cref="SqliteException">The log cannot be read. Nothing was changed.</exception>
-    internal void Tidy() =>
-        connection.InTransaction(() =>
+    /// <exception cref="SqliteException">The copy cannot be written.</exception>
+    internal void Tidy()
+    {
+        string readable = "typeof(account) = 'integer'" + string.Concat(blobs.Select(column => $" AND typeof({column}) = 'blob'"));
+        try
         {
-            RemoveUnreadable();
-            LowerFarKeys();
-        });
+            connection.InTransaction(() => RemoveOthers(readable));
+        }
+        catch (SqliteException lost) when (lost.SqliteErrorCode == raw.SQLITE_CORRUPT)
+        {
+            new LogRescue(connection, table, readable).Run();
+        }
+
+        connection.InTransaction(LowerFarKeys);
+        Array.ForEach(["log_blocks", "log_checkpoint"], ClearIfDamaged);
+    }
 
     /// <summary>Keeps the hashes of all entries as they are now. A server does not look at the entries below them one by one.</summary>
     /// <param name="append">Appends the entry that begins an epoch, and returns its key.</param>
@@ -47,13 +53,24 @@ internal sealed class DamagedLog(SqliteConnection connection, string table, para
             keep(ReadBlocks(size));
         });
 
+    /// <summary>
+    /// SQLite cannot write to a table with a damaged page. The hashes in these two are made anew, and the next checkpoint replaces the
+    /// last.
+    /// </summary>
+    private void ClearIfDamaged(string kept)
+    {
+        if (connection.ReadFirst($"PRAGMA integrity_check({kept})", found => found.Text(0)) != "ok")
+        {
+            new LogRescue(connection, kept, condition: "true").Clear();
+        }
+    }
+
     /// <summary>Removes entries with a value of another type. The backup still has them.</summary>
-    private void RemoveUnreadable()
+    private void RemoveOthers(string readable)
     {
         // If the disk changed such a value, the index has the former one. SQLite deletes only what the index has, too.
         connection.Run($"REINDEX {table}");
-        string others = string.Concat(blobs.Select(column => $" OR typeof({column}) <> 'blob'"));
-        connection.Run($"DELETE FROM {table} WHERE typeof(account) <> 'integer'{others}");
+        connection.Run($"DELETE FROM {table} WHERE NOT ({readable})");
     }
 
     /// <summary>

@@ -38,9 +38,7 @@ internal sealed class DataLock : IDisposable
     internal static DataLock? TryShare(string folder) => TryTake(folder, Shared);
 
     /// <summary>Takes the lock alone. Returns null if others still use the database at the end of the wait.</summary>
-    /// <param name="folder">The data folder.</param>
     /// <param name="timeout">How long to wait. Commands such as <c>custodian status</c> end soon.</param>
-    /// <param name="cancellation">Ends the wait.</param>
     /// <exception cref="IOException">The folder cannot be opened.</exception>
     internal static async Task<DataLock?> TryTakeAloneAsync(string folder, TimeSpan timeout, CancellationToken cancellation)
     {
@@ -54,7 +52,6 @@ internal sealed class DataLock : IDisposable
         return taken;
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         if (_folder.IsClosed)

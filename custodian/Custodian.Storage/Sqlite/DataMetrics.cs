@@ -5,11 +5,9 @@ namespace Custodian.Storage.Sqlite;
 /// <summary>Measures the data folder of a server: its free disk space, its last backup and the commits that failed.</summary>
 internal static class DataMetrics
 {
-    /// <param name="meter">The server's meter.</param>
     /// <param name="program">The server's program, for the texts.</param>
     /// <param name="database">The path of its database.</param>
     /// <param name="made">When the database was made.</param>
-    /// <param name="time">The clock.</param>
     internal static void Measure(Meter meter, string program, string database, DateTimeOffset made, TimeProvider time)
     {
         var disk = new DriveInfo(Path.GetDirectoryName(database)!);

@@ -1,5 +1,3 @@
-using Microsoft.Data.Sqlite;
-
 namespace Custodian.Storage.Sqlite;
 
 /// <summary>Copies a node's database while the node serves. The copy shows one moment.</summary>
@@ -9,9 +7,7 @@ namespace Custodian.Storage.Sqlite;
 internal static class DatabaseBackup
 {
     /// <summary>Writes the copy as one file. The file appears complete or not at all.</summary>
-    /// <param name="options">The database.</param>
     /// <param name="path">The new file's path.</param>
-    /// <param name="time">The clock.</param>
     /// <exception cref="IOException">The file exists or cannot be written.</exception>
     /// <exception cref="StorageException">The database cannot be read.</exception>
     internal static void Write(SqliteStoreOptions options, string path, TimeProvider time)

@@ -44,7 +44,15 @@ internal sealed class FileClaim : IDisposable
     /// <summary>Removes the file before unlocking it.</summary>
     public void Dispose()
     {
-        File.Delete(_path);
+        try
+        {
+            File.Delete(_path);
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            // The disk has become read-only. The next process takes the file, as after a crash.
+        }
+
         _file.Dispose();
     }
 

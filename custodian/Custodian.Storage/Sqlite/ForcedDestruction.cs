@@ -1,8 +1,4 @@
 using System.Security.Cryptography;
-using Custodian.Core;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Microsoft.Data.Sqlite;
 using SQLitePCL;
 
 namespace Custodian.Storage.Sqlite;

@@ -1,6 +1,4 @@
 using System.Globalization;
-using Custodian.Core;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Storage.Sqlite;
 

@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using System.Threading.Channels;
 
 namespace Custodian.Storage.Sqlite;
@@ -21,10 +20,13 @@ internal sealed class GroupCommitLoop : IAsyncDisposable
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource<StorageException> _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
+    /// <param name="options">Length of the queue, and how many calls share a transaction.</param>
+    /// <param name="connection">The writer's connection.</param>
+    /// <param name="transaction">Writes on this connection. It is disposed with the loop.</param>
     internal GroupCommitLoop(
         SqliteStoreOptions options,
+        SqliteConnection connection,
         BatchTransaction transaction,
-        LogErasure erasure,
         StoreMetrics metrics,
         ILogger logger
     )
@@ -38,7 +40,8 @@ internal sealed class GroupCommitLoop : IAsyncDisposable
                 AllowSynchronousContinuations = true,
             }
         );
-        (_transaction, _erasure, _metrics, _logger) = (transaction, erasure, metrics, logger);
+        (_transaction, _metrics, _logger) = (transaction, metrics, logger);
+        _erasure = new LogErasure(connection, options, metrics, logger);
         (_batchSize, _path) = (options.BatchSize, options.Path);
         new Thread(Run) { IsBackground = true, Name = "custodian store" }.Start();
     }
@@ -79,13 +82,10 @@ internal sealed class GroupCommitLoop : IAsyncDisposable
         _closed = true;
         _waiting.Writer.TryComplete();
         await _ended.Task.ConfigureAwait(false);
+        _erasure.Dispose();
+        _transaction.Dispose();
     }
 
-    [SuppressMessage(
-        "Design",
-        "CA1031:Do not catch general exception types",
-        Justification = "a thread's last line; what is caught fails the store"
-    )]
     private void Run()
     {
         try
@@ -182,7 +182,7 @@ internal sealed class GroupCommitLoop : IAsyncDisposable
     private void Fail(Exception failure)
     {
         StorageLog.CommitLost(_logger, failure);
-        var lost = new StorageException(StorageFault.Unavailable, "the database failed; the node must be started again", failure);
+        var lost = new StorageException(StorageFault.Unavailable, "the database failed; the server must be started again", failure);
         _failed.TrySetResult(lost);
         _waiting.Writer.TryComplete();
         _erasure.GiveUp();
@@ -196,7 +196,7 @@ internal sealed class GroupCommitLoop : IAsyncDisposable
     }
 
     private Exception Ended() =>
-        _failed.Task.IsCompletedSuccessfully ? Lost(_failed.Task.Result) : new ObjectDisposedException(nameof(SqliteAccountStore));
+        _failed.Task.IsCompletedSuccessfully ? Lost(_failed.Task.Result) : new ObjectDisposedException(nameof(GroupCommitLoop));
 
     private static StorageException Lost(StorageException cause) => new(cause.Fault, cause.Message, cause);
 }

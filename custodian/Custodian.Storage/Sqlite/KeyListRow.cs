@@ -1,6 +1,3 @@
-using Custodian.Pkcs11;
-using Microsoft.Data.Sqlite;
-
 namespace Custodian.Storage.Sqlite;
 
 /// <summary>Reads and writes the row with the <see cref="KeyList"/> and its MAC.</summary>

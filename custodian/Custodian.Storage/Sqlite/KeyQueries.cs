@@ -1,8 +1,4 @@
 using System.Collections.Immutable;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Storage.Sqlite;
 
@@ -50,7 +46,6 @@ internal static class KeyQueries
     }
 
     /// <summary>Reads a page of the records' sealed parts, in the order of their keys.</summary>
-    /// <param name="connection">The database.</param>
     /// <param name="from">The lowest key of the page.</param>
     /// <param name="size">How many parts to read at most.</param>
     internal static List<StoredPart> Parts(SqliteConnection connection, long from, long size = PageSize) =>

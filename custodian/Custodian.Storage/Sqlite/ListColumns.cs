@@ -1,7 +1,5 @@
 using System.Buffers.Binary;
 using System.Collections.Immutable;
-using Custodian.Core;
-using Custodian.Protocol;
 
 namespace Custodian.Storage.Sqlite;
 

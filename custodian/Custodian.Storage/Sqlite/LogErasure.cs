@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Microsoft.Data.Sqlite;
 using SQLitePCL;
 
 namespace Custodian.Storage.Sqlite;
@@ -82,7 +81,6 @@ internal sealed class LogErasure(SqliteConnection connection, SqliteStoreOptions
             )
         );
 
-    /// <inheritdoc/>
     public void Dispose() => _truncate.Dispose();
 
     private bool Truncate()

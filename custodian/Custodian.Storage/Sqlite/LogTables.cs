@@ -1,6 +1,3 @@
-using Custodian.Protocol.Log;
-using Microsoft.Data.Sqlite;
-
 namespace Custodian.Storage.Sqlite;
 
 /// <summary>The tables of the audit log's tree: block hashes, and the newest checkpoint.</summary>
@@ -37,7 +34,7 @@ internal static class LogTables
 
     /// <summary>The entries of one account below a key, newest first.</summary>
     /// <exception cref="StorageException">An entry is not the node's own.</exception>
-    internal static List<AuditRow> ReadHistory(
+    internal static List<(long Id, byte[] Entry)> ReadHistory(
         SqliteConnection connection,
         NodeSecrets secrets,
         ReadOnlyMemory<byte> accountRow,
@@ -50,7 +47,7 @@ internal static class LogTables
             "SELECT id, account, entry, mac FROM audit WHERE account = ?1 AND id < ?2 ORDER BY id DESC"
         );
         using Statement.Rows reader = find.Query(AccountReader.AuditKey(accountRow.Span), before);
-        List<AuditRow> rows = [];
+        List<(long Id, byte[] Entry)> rows = [];
         while (rows.Count < count && reader.Read())
         {
             byte[] bytes = reader.Blob(2);
@@ -62,7 +59,7 @@ internal static class LogTables
             // Two accounts can share the first eight bytes of their names.
             if (entry.AccountRow.Span.SequenceEqual(accountRow.Span))
             {
-                rows.Add(new AuditRow(reader.Number(0), bytes, entry, IsOwn: true, IsAuthentic: true));
+                rows.Add((reader.Number(0), bytes));
             }
         }
 
@@ -70,8 +67,6 @@ internal static class LogTables
     }
 
     /// <summary>The entry that began the newest epoch; null if none was begun.</summary>
-    /// <param name="connection">The database.</param>
-    /// <param name="secrets">The node's secrets.</param>
     /// <param name="size">How many entries of the log count.</param>
     internal static AuditEntry? ReadEpochStart(SqliteConnection connection, NodeSecrets secrets, long size = long.MaxValue)
     {

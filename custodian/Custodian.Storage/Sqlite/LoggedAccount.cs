@@ -1,7 +1,4 @@
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
 using Custodian.Protocol.Wire;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Storage.Sqlite;
 

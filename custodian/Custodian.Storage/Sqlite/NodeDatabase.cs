@@ -1,11 +1,6 @@
-using Custodian.Pkcs11;
-using Custodian.Protocol;
-using Microsoft.Data.Sqlite;
-
 namespace Custodian.Storage.Sqlite;
 
 /// <summary>The node that a database belongs to.</summary>
-/// <param name="Node">The node.</param>
 /// <param name="SealedSecrets">The node's secrets, sealed by its HSM.</param>
 /// <param name="CreatedMs">When the database was made, in Unix milliseconds.</param>
 internal sealed record NodeIdentity(NodeId Node, ReadOnlyMemory<byte> SealedSecrets, long CreatedMs);
@@ -19,10 +14,6 @@ internal static class NodeDatabase
     /// </summary>
     /// <exception cref="IOException">The file exists or cannot be written.</exception>
     /// <exception cref="HsmException">The HSM did not seal the secrets.</exception>
-    /// <param name="options">The new database.</param>
-    /// <param name="node">The node.</param>
-    /// <param name="hsm">The node's HSM.</param>
-    /// <param name="time">The clock.</param>
     /// <param name="keys">The keys to list. Null for those that the HSM uses.</param>
     internal static async Task CreateAsync(
         SqliteStoreOptions options,
@@ -44,7 +35,6 @@ internal static class NodeDatabase
     }
 
     /// <summary>Creates the database with secrets that are sealed already.</summary>
-    /// <param name="options">The new database.</param>
     /// <param name="identity">The node, with its sealed secrets.</param>
     /// <param name="further">Writes further data, in the same step.</param>
     /// <exception cref="IOException">The file exists or cannot be written.</exception>

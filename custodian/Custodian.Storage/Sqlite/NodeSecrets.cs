@@ -1,6 +1,4 @@
 using System.Security.Cryptography;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
 
 namespace Custodian.Storage.Sqlite;
 

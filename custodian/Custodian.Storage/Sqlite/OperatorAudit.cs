@@ -1,7 +1,3 @@
-using Custodian.Core;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-
 namespace Custodian.Storage.Sqlite;
 
 /// <summary>Writes audit entries for operators' actions that change no record.</summary>
@@ -34,11 +30,7 @@ internal static class OperatorAudit
                 return Decision<Written>.Keep(new Written());
             }
 
-            StoredRecord? newest = found.Records.MaxBy(r => r.Header.Generation);
-            AuditEvent entry = newest is null
-                ? new AuditEvent(kind, default, found.HighestGeneration, null, 0)
-                : AuditEvent.Of(kind, newest);
-            return Decision<Written>.Write(new Written(), found, entry);
+            return Decision<Written>.Write(new Written(), found, AuditEvent.OfAccount(kind, found));
         }
     }
 }

@@ -1,67 +1,36 @@
 using System.Collections.Concurrent;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Storage.Sqlite;
-
-/// <summary>A read-only connection and its prepared statements.</summary>
-internal sealed class PooledReader(SqliteConnection connection, NodeSecrets secrets, BodyCache cache) : IDisposable
-{
-    private readonly AccountReader _accounts = new(connection, secrets, cache);
-    private readonly Statement _begin = new(connection, "BEGIN");
-    private readonly Statement _end = new(connection, "ROLLBACK");
-
-    internal SqliteConnection Connection => connection;
-
-    /// <summary>Loads an account. All its rows are from one moment.</summary>
-    internal LoadedAccount Load(byte[] row)
-    {
-        _begin.Run();
-        try
-        {
-            return _accounts.Load(row);
-        }
-        finally
-        {
-            _end.Run();
-        }
-    }
-
-    /// <inheritdoc/>
-    public void Dispose()
-    {
-        _accounts.Dispose();
-        _begin.Dispose();
-        _end.Dispose();
-        connection.Dispose();
-    }
-}
 
 /// <summary>
 /// A few connections for reads, so that reads do not wait for the writer and its fsync. One call at a time uses a connection.
 /// </summary>
-internal sealed class ReaderPool : IDisposable
+internal sealed class ReaderPool<TReader> : IDisposable
+    where TReader : IDisposable
 {
-    private readonly ConcurrentBag<PooledReader> _idle = [];
+    private readonly ConcurrentBag<TReader> _idle = [];
     private readonly SemaphoreSlim _free;
     private readonly int _size;
     private readonly string _path;
 
-    internal ReaderPool(SqliteStoreOptions options, NodeSecrets secrets, BodyCache cache)
+    /// <param name="options">The database, and how many connections read it.</param>
+    /// <param name="prepare">Makes a reader of a connection, and takes it over.</param>
+    internal ReaderPool(SqliteStoreOptions options, Func<SqliteConnection, TReader> prepare)
     {
         (_size, _path) = (options.Readers, options.Path);
         _free = new SemaphoreSlim(_size);
         for (int i = 0; i < _size; i++)
         {
-            _idle.Add(new PooledReader(SqliteConnections.OpenReader(options), secrets, cache));
+            _idle.Add(prepare(SqliteConnections.OpenReader(options)));
         }
     }
 
     /// <summary>Reads with a free connection.</summary>
     /// <exception cref="StorageException">The read failed.</exception>
-    internal async Task<T> ReadAsync<T>(Func<PooledReader, T> read, CancellationToken cancellationToken)
+    internal async Task<T> ReadAsync<T>(Func<TReader, T> read, CancellationToken cancellationToken)
     {
         await _free.WaitAsync(cancellationToken).ConfigureAwait(false);
-        _idle.TryTake(out PooledReader? reader);
+        _idle.TryTake(out TReader? reader);
         try
         {
             return read(reader!);
@@ -89,7 +58,7 @@ internal sealed class ReaderPool : IDisposable
             _free.Wait();
         }
 
-        foreach (PooledReader reader in _idle)
+        foreach (TReader reader in _idle)
         {
             reader.Dispose();
         }

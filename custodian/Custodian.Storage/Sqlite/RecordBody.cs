@@ -1,7 +1,5 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
-using Custodian.Core;
-using Custodian.Protocol;
 
 namespace Custodian.Storage.Sqlite;
 
@@ -106,7 +104,6 @@ internal sealed class BodyCipher(NodeSecrets secrets) : IDisposable
         return plaintext;
     }
 
-    /// <inheritdoc/>
     public void Dispose() => _gcm.Dispose();
 
     private static byte[] Context(ReadOnlySpan<byte> row, ReadOnlySpan<byte> recordId) =>

@@ -1,5 +1,3 @@
-using Microsoft.Data.Sqlite;
-
 namespace Custodian.Storage.Sqlite;
 
 /// <summary>
@@ -34,8 +32,16 @@ internal sealed class RefusedAccounts(SqliteStoreOptions options, TimeProvider t
             limit
         );
 
-    /// <summary>Waits until all records are written.</summary>
-    public async ValueTask DisposeAsync() => await _last.ConfigureAwait(false);
+    /// <summary>Waits until all refusals until now are recorded.</summary>
+    internal Task WhenWrittenAsync()
+    {
+        lock (_gate)
+        {
+            return _last;
+        }
+    }
+
+    public async ValueTask DisposeAsync() => await WhenWrittenAsync().ConfigureAwait(false);
 
     private async Task WriteAfterAsync(Task before, byte[] row, string what)
     {

@@ -1,6 +1,3 @@
-using Custodian.Protocol.Log;
-using Microsoft.Data.Sqlite;
-
 namespace Custodian.Storage.Sqlite;
 
 /// <summary>

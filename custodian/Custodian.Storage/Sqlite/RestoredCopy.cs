@@ -1,7 +1,4 @@
-using Custodian.Core;
 using Custodian.Core.Rules;
-using Custodian.Protocol.Log;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Storage.Sqlite;
 
@@ -38,10 +35,7 @@ internal static class RestoredCopy
     /// transaction. Then the caller limits every account while <see cref="IsMarked"/>, and calls <see cref="EndLimiting"/>. Does nothing if
     /// an earlier call has begun this already: the operator may have accepted the loss since.
     /// </summary>
-    /// <param name="connection">The database.</param>
-    /// <param name="secrets">The node's secrets.</param>
     /// <param name="audit">Writes to the log.</param>
-    /// <param name="nowMs">The time.</param>
     /// <param name="lostEpoch">The newest epoch in which the node has signed entries that the database lacks.</param>
     internal static void BeginWhileServing(SqliteConnection connection, NodeSecrets secrets, AuditWriter audit, long nowMs, long lostEpoch)
     {
@@ -75,6 +69,8 @@ internal static class RestoredCopy
     {
         if (IsMarked(connection))
         {
+            // With other tables, every write would be refused, as for a damaged account, and no record would be limited.
+            Schema.RefuseChanged(connection, Schema.Migrations);
             NoteBehind(connection, secrets, nowMs);
 
             // The original may have signed other entries in this place. A crash from here on begins one epoch more.

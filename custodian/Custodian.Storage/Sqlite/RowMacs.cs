@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Custodian.Protocol;
 
 namespace Custodian.Storage.Sqlite;
 
@@ -72,8 +71,6 @@ internal static class RowMacs
     }
 
     /// <summary>The MAC of an audit row without the chain.</summary>
-    /// <param name="secrets">The node's secrets.</param>
-    /// <param name="id">The row's key.</param>
     /// <param name="account">The account's key in the index.</param>
     /// <param name="entry">The entry's bytes.</param>
     internal static byte[] OfAudit(NodeSecrets secrets, long id, long account, ReadOnlySpan<byte> entry) =>
@@ -88,14 +85,12 @@ internal static class RowMacs
         IsOwnEntry(secrets, audit.Number(0), audit.Number(1), audit.Blob(2), audit.Blob(3));
 
     /// <summary>The MAC that chains an audit row to the rows before it.</summary>
-    /// <param name="secrets">The node's secrets.</param>
     /// <param name="previous">The chain's MAC of the previous row; empty for the first.</param>
     /// <param name="own">The row's own MAC.</param>
     internal static byte[] OfChain(NodeSecrets secrets, ReadOnlySpan<byte> previous, ReadOnlySpan<byte> own) =>
         Mac(secrets, new LengthPrefixed("custodian/store/1 chain").Lp(previous).Lp(own));
 
     /// <summary>Whether an audit row follows the one before it.</summary>
-    /// <param name="secrets">The node's secrets.</param>
     /// <param name="previous">The chain's MAC in the previous row; empty for the first.</param>
     /// <param name="own">The row's own MAC.</param>
     /// <param name="chain">The chain's MAC in the row.</param>

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Globalization;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Storage.Sqlite;
 
@@ -176,8 +175,6 @@ internal static class Schema
     /// Upgrades the database to the last of <paramref name="migrations"/>. Each step and its version number are one transaction. After a
     /// crash, the next opening continues.
     /// </summary>
-    /// <param name="connection">The database.</param>
-    /// <param name="migrations">The steps.</param>
     /// <param name="taken">Gets the number of each step, and can write further data in its transaction.</param>
     /// <exception cref="StorageException"><see cref="StorageFault.NewerSchema"/>: the database has a newer schema than this
     /// program.</exception>
@@ -226,7 +223,6 @@ internal static class Schema
     /// <summary>
     /// Refuses a database with an older schema. Most commands do not upgrade it, because an older server may be running beside them.
     /// </summary>
-    /// <param name="connection">The database.</param>
     /// <param name="migrations">The steps to the present schema.</param>
     /// <param name="upgrade">The command that upgrades it.</param>
     /// <exception cref="StorageException"><see cref="StorageFault.Unavailable"/>.</exception>
@@ -276,7 +272,10 @@ internal static class Schema
     private static List<string> Statements(SqliteConnection connection)
     {
         using SqliteCommand command = connection.CreateCommand();
-        command.CommandText = "SELECT type || ' ' || name || ' ' || ifnull(sql, '') FROM sqlite_schema ORDER BY 1";
+
+        // ANALYZE makes tables of statistics, and changes nothing else.
+        command.CommandText =
+            "SELECT type || ' ' || name || ' ' || ifnull(sql, '') FROM sqlite_schema WHERE name NOT LIKE 'sqlite_stat%' ORDER BY 1";
         using SqliteDataReader reader = command.ExecuteReader();
         List<string> statements = [];
         while (reader.Read())

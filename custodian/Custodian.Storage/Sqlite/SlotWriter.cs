@@ -1,5 +1,3 @@
-using Microsoft.Data.Sqlite;
-
 namespace Custodian.Storage.Sqlite;
 
 /// <summary>
@@ -22,7 +20,6 @@ internal sealed class SlotWriter(SqliteConnection connection) : IDisposable
     private readonly Statement _give = new(connection, "INSERT OR REPLACE INTO free_slots (slot, size) VALUES (?1, ?2)");
 
     /// <summary>Stores a sealed part in a free slot of its size, or in a new one.</summary>
-    /// <returns>The slot.</returns>
     internal long Fill(ReadOnlySpan<byte> part)
     {
         byte[] padded = SealedSlot.Pad(part);
@@ -61,7 +58,6 @@ internal sealed class SlotWriter(SqliteConnection connection) : IDisposable
         _give.Write(slot, (long)size);
     }
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         _append.Dispose();

@@ -1,23 +1,18 @@
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using System.Text;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
 
 namespace Custodian.Storage.Sqlite;
 
 // The audit log, and what its tree keeps.
 internal sealed partial class SqliteAccountStore
 {
-    /// <inheritdoc/>
     public NoteKey LogKey =>
         WithSeed("custodian/v1 log key", seed => NoteKey.Create(LogOrigin.KeyName(Node), NoteKeyType.Ed25519, NoteKey.PublicKeyOf(seed))!);
 
-    /// <inheritdoc/>
     public NoteSignature SignCheckpoint(string text) =>
         WithSeed("custodian/v1 log key", seed => NoteKey.Sign(LogOrigin.KeyName(Node), seed, text));
 
-    /// <inheritdoc/>
     public async IAsyncEnumerable<AuditRow> ReadAuditAsync(
         long from,
         ReadOnlyMemory<byte>? accountRow,
@@ -45,7 +40,6 @@ internal sealed partial class SqliteAccountStore
         }
     }
 
-    /// <inheritdoc/>
     public async IAsyncEnumerable<TreeEntry> ReadTreeEntriesAsync(long from, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         await foreach (AuditRow row in ReadAuditAsync(from, accountRow: null, cancellationToken).ConfigureAwait(false))
@@ -54,35 +48,28 @@ internal sealed partial class SqliteAccountStore
         }
     }
 
-    /// <inheritdoc/>
     public Task<long> ReadEpochAsync(long size, CancellationToken cancellationToken) =>
         ReadFromPoolAsync(reader => LogTables.ReadEpochStart(reader.Connection, _secrets, size)?.Ms ?? 0, cancellationToken);
 
-    /// <inheritdoc/>
     public Task<long> ReadNewestEntryAsync(CancellationToken cancellationToken) =>
         ReadFromPoolAsync(reader => reader.Connection.Number("SELECT ifnull(max(id), 0) FROM audit"), cancellationToken);
 
-    /// <inheritdoc/>
     public Task<List<byte[]>> ReadEntriesAsync(long from, int count, CancellationToken cancellationToken) =>
         ReadFromPoolAsync(reader => LogTables.ReadEntries(reader.Connection, from, count), cancellationToken);
 
-    /// <inheritdoc/>
-    public Task<List<AuditRow>> ReadHistoryAsync(
+    public Task<List<(long Id, byte[] Entry)>> ReadHistoryAsync(
         ReadOnlyMemory<byte> accountRow,
         long before,
         int count,
         CancellationToken cancellationToken
     ) => ReadFromPoolAsync(reader => LogTables.ReadHistory(reader.Connection, _secrets, accountRow, before, count), cancellationToken);
 
-    /// <inheritdoc/>
     public Task<IReadOnlyList<byte[]>> ReadLogBlocksAsync(CancellationToken cancellationToken) =>
         ReadFromPoolAsync<IReadOnlyList<byte[]>>(reader => LogTables.ReadBlocks(reader.Connection, _secrets), cancellationToken);
 
-    /// <inheritdoc/>
     public Task<string?> ReadCheckpointAsync(CancellationToken cancellationToken) =>
         ReadFromPoolAsync(reader => LogTables.ReadCheckpoint(reader.Connection), cancellationToken);
 
-    /// <inheritdoc/>
     public Task KeepCheckpointAsync(string checkpoint, long first, IReadOnlyList<byte[]> blocks, CancellationToken cancellationToken) =>
         WriteAsync(new TableWrite(connection => LogTables.Write(connection, _secrets, checkpoint, first, blocks)), cancellationToken);
 

@@ -1,6 +1,4 @@
 using Custodian.Core.Rules;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
 
 namespace Custodian.Storage.Sqlite;
 
@@ -9,48 +7,38 @@ internal sealed partial class SqliteAccountStore
 {
     private const long AccountsAtOnce = 64;
 
-    /// <inheritdoc/>
     public NoteKey WitnessKey =>
         WithSeed("custodian/v1 witness key", seed =>
             NoteKey.Create(LogOrigin.WitnessName(Node), NoteKeyType.Cosignature, NoteKey.PublicKeyOf(seed))!
         );
 
-    /// <inheritdoc/>
     public NoteSignature Cosign(string text, long unixSeconds) =>
         WithSeed("custodian/v1 witness key", seed => NoteKey.Cosign(LogOrigin.WitnessName(Node), seed, text, unixSeconds));
 
-    /// <inheritdoc/>
     public Task<string?> ReadWitnessedAsync(NodeId node, CancellationToken cancellationToken) =>
         ReadFromPoolAsync(reader => WitnessTables.ReadCheckpoint(reader.Connection, node), cancellationToken);
 
-    /// <inheritdoc/>
     public Task KeepWitnessedAsync(NodeId node, string checkpoint, CancellationToken cancellationToken) =>
         WriteAsync(new TableWrite(connection => WitnessTables.WriteCheckpoint(connection, node, checkpoint)), cancellationToken);
 
-    /// <inheritdoc/>
     public Task KeepForkAsync(LogFork fork, CancellationToken cancellationToken)
     {
         string origin = fork.One[..fork.One.IndexOf('\n', StringComparison.Ordinal)];
         return WriteAsync(new TableWrite(connection => WitnessTables.AddFork(connection, origin, fork)), cancellationToken);
     }
 
-    /// <inheritdoc/>
     public Task<IReadOnlyList<LogFork>> ReadForksAsync(CancellationToken cancellationToken) =>
         ReadFromPoolAsync<IReadOnlyList<LogFork>>(reader => WitnessTables.ReadForks(reader.Connection), cancellationToken);
 
-    /// <inheritdoc/>
     public Task KeepSafeCheckpointAsync(string checkpoint, CancellationToken cancellationToken) =>
         WriteAsync(new TableWrite(connection => WitnessTables.WriteSafe(connection, checkpoint)), cancellationToken);
 
-    /// <inheritdoc/>
     public Task<string?> ReadSafeCheckpointAsync(CancellationToken cancellationToken) =>
         ReadFromPoolAsync(reader => WitnessTables.ReadSafe(reader.Connection), cancellationToken);
 
-    /// <inheritdoc/>
     public Task NoteAuditKeyAsync(NodeId peer, uint version, CancellationToken cancellationToken) =>
         WriteAsync(new TableWrite(connection => WitnessTables.WriteAuditKey(connection, peer, version)), cancellationToken);
 
-    /// <inheritdoc/>
     public Task<IReadOnlyDictionary<NodeId, uint>> ReadAuditKeysAsync(CancellationToken cancellationToken) =>
         ReadFromPoolAsync<IReadOnlyDictionary<NodeId, uint>>(reader => WitnessTables.ReadAuditKeys(reader.Connection), cancellationToken);
 
@@ -103,6 +91,6 @@ internal sealed partial class SqliteAccountStore
     private async Task WriteAsync(TableWrite write, CancellationToken cancellationToken)
     {
         await _loop.EnqueueAsync(write, cancellationToken).ConfigureAwait(false);
-        await write.Written.ConfigureAwait(false);
+        await write.WaitAsync(cancellationToken).ConfigureAwait(false);
     }
 }

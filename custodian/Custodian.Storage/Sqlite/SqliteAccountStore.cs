@@ -1,8 +1,3 @@
-using Custodian.Core;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
-using Microsoft.Data.Sqlite;
-
 namespace Custodian.Storage.Sqlite;
 
 /// <summary>
@@ -19,9 +14,7 @@ internal sealed partial class SqliteAccountStore : INodeStore
     private readonly NodeSecrets _secrets;
     private readonly StoreMetrics _metrics;
     private readonly SqliteConnection _connection;
-    private readonly BatchTransaction _transaction;
-    private readonly LogErasure _erasure;
-    private readonly ReaderPool _readers;
+    private readonly ReaderPool<PooledReader> _readers;
     private readonly GroupCommitLoop _loop;
     private readonly RefusedAccounts _refused;
     private readonly TimeProvider _time;
@@ -43,24 +36,22 @@ internal sealed partial class SqliteAccountStore : INodeStore
         var cache = new BodyCache(BodyCacheBytes);
         (_options, _secrets, _metrics, _connection, Node) = (options, secrets, metrics, connection, identity.Node);
         (_time, _logger) = (time, logger);
-        _transaction = new BatchTransaction(connection, options.BusyTimeout, Schema.Migrations, identity.Node, secrets, cache, time);
-        _erasure = new LogErasure(connection, options, metrics, logger);
+        var accounts = new AccountBatch(connection, identity.Node, secrets, cache, time);
+        var transaction = new BatchTransaction(connection, options.BusyTimeout, Schema.Migrations, accounts);
         using (var audit = new AuditWriter(connection, identity.Node, secrets, time))
         {
-            RestoredCopy.LimitAttempts(connection, secrets, audit, _transaction, NowMs(), logger);
+            RestoredCopy.LimitAttempts(connection, secrets, audit, transaction, NowMs(), logger);
         }
 
         _restorations = new RestorationReader(secrets);
         _acceptance = new AwaitedAcceptance(_restorations.Read(connection) is { AwaitsAcceptance: true });
         _refused = new RefusedAccounts(options, time, logger);
-        _readers = new ReaderPool(options, secrets, cache);
-        _loop = new GroupCommitLoop(options, _transaction, _erasure, metrics, logger);
+        _readers = new ReaderPool<PooledReader>(options, reader => new PooledReader(reader, secrets, cache));
+        _loop = new GroupCommitLoop(options, connection, transaction, metrics, logger);
     }
 
-    /// <inheritdoc/>
     public NodeId Node { get; }
 
-    /// <inheritdoc/>
     public Task<StorageException> Failed => _loop.Failed;
 
     /// <summary>
@@ -90,12 +81,7 @@ internal sealed partial class SqliteAccountStore : INodeStore
     }
 
     /// <summary>Opens the database with open secrets. The store disposes them, also if this fails.</summary>
-    /// <param name="options">The database.</param>
-    /// <param name="identity">The node.</param>
-    /// <param name="secrets">The node's secrets.</param>
     /// <param name="metrics">Counts the store's work.</param>
-    /// <param name="time">The clock.</param>
-    /// <param name="logger">Takes the messages.</param>
     /// <param name="first">The list of keys for a database of an older schema without such a list.</param>
     /// <exception cref="StorageException">The database cannot be opened, or is of a newer schema.</exception>
     internal static SqliteAccountStore Open(
@@ -146,20 +132,16 @@ internal sealed partial class SqliteAccountStore : INodeStore
             }
         });
 
-    /// <inheritdoc/>
     public bool AwaitsAcceptance => _acceptance.IsAwaited;
 
-    /// <inheritdoc/>
     public ReadOnlyMemory<byte> RowOf(AccountId account) => RowMacs.NameOf(_secrets, account);
 
-    /// <inheritdoc/>
     public Task<Account> ReadAsync(AccountId account, CancellationToken cancellationToken)
     {
         byte[] row = RowMacs.NameOf(_secrets, account);
         return CountTamperedAsync(row, ReadFromPoolAsync(reader => reader.Load(row).Account, cancellationToken));
     }
 
-    /// <inheritdoc/>
     public Task<Decision<T>> DecideAsync<T>(AccountId account, Func<Account, Decision<T>> decide, CancellationToken cancellationToken)
         where T : class
     {
@@ -167,7 +149,6 @@ internal sealed partial class SqliteAccountStore : INodeStore
         return CountTamperedAsync(row, QueueAsync(new WriteCall<T>(row, decide), cancellationToken));
     }
 
-    /// <inheritdoc/>
     public Task<Decision<T>> DecidePatientlyAsync<T>(
         AccountId account,
         Func<Account, Decision<T>> decide,
@@ -178,19 +159,15 @@ internal sealed partial class SqliteAccountStore : INodeStore
         return DecidePatientlyAsync(RowMacs.NameOf(_secrets, account), decide, cancellationToken);
     }
 
-    /// <inheritdoc/>
     public Task<Decision<T>> DecidePatientlyAsync<T>(byte[] row, Func<Account, Decision<T>> decide, CancellationToken cancellationToken)
         where T : class => CountTamperedAsync(row, QueuePatientlyAsync(new WriteCall<T>(row, decide), cancellationToken));
 
-    /// <inheritdoc/>
     public Task<StoreStatus> ReadStatusAsync(CancellationToken cancellationToken) =>
         ReadFromPoolAsync(reader => SqliteQueries.Status(reader, _restorations, _metrics.TamperedCount), cancellationToken);
 
-    /// <inheritdoc/>
     public Task<Restoration?> ReadRestorationAsync(CancellationToken cancellationToken) =>
         _acceptance.ReadAsync(() => ReadFromPoolAsync(reader => _restorations.Read(reader.Connection), cancellationToken));
 
-    /// <inheritdoc/>
     public async Task AcceptRestorationAsync(CancellationToken cancellationToken)
     {
         OnOwnConnection(connection =>
@@ -201,19 +178,19 @@ internal sealed partial class SqliteAccountStore : INodeStore
         await ReadRestorationAsync(cancellationToken).ConfigureAwait(false);
     }
 
-    /// <inheritdoc/>
     public async Task<Destruction> DestroyTamperedAsync(AccountId account, OpensPart opens, CancellationToken cancellationToken)
     {
         Suspects suspects = OnOwnConnection(connection => new SuspectSearch(connection, _secrets, RowMacs.NameOf(_secrets, account)).Run());
         IReadOnlyList<SuspectPart> own = await suspects.FindOwnPartsAsync(opens, cancellationToken).ConfigureAwait(false);
+
+        // The destruction deletes the record of a refusal, which may still be on its way into the database.
+        await _refused.WhenWrittenAsync().ConfigureAwait(false);
         return OnOwnConnection(connection => new ForcedDestruction(connection, Node, _secrets, _time).Destroy(suspects, own));
     }
 
-    /// <inheritdoc/>
     public Task BackupAsync(string path, CancellationToken cancellationToken) =>
         Task.Run(() => DatabaseBackup.Write(_options, path, _time), cancellationToken);
 
-    /// <inheritdoc/>
     public Task ProbeAsync(CancellationToken cancellationToken) => Task.Run(() => WriteProbe.Run(_options), cancellationToken);
 
     /// <summary>Refuses new calls, answers the waiting ones, closes the database, and zeroes the node's secrets.</summary>
@@ -227,8 +204,6 @@ internal sealed partial class SqliteAccountStore : INodeStore
         await _loop.DisposeAsync().ConfigureAwait(false);
         await _refused.DisposeAsync().ConfigureAwait(false);
         _readers.Dispose();
-        _erasure.Dispose();
-        _transaction.Dispose();
         await _connection.DisposeAsync().ConfigureAwait(false);
         _secrets.Dispose();
     }

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using Microsoft.Data.Sqlite;
 using SQLitePCL;
 
 namespace Custodian.Storage.Sqlite;
@@ -116,7 +115,6 @@ internal static class SqliteConnections
     }
 
     /// <summary>Writes a copy that shows one moment, also while a server uses the database.</summary>
-    /// <param name="source">A reader's connection.</param>
     /// <param name="path">The empty file to fill.</param>
     /// <param name="mark">Marks it as a copy.</param>
     internal static void CopyTo(this SqliteConnection source, string path, Action<SqliteConnection> mark)
@@ -186,7 +184,6 @@ internal static class SqliteConnections
     /// Begins a transaction that writes. Another busy writer releases the database only for a moment between two transactions. SQLite's own
     /// waiting soon tries only ten times a second and can miss every such moment. This tries some hundred times in the same period.
     /// </summary>
-    /// <param name="connection">The connection.</param>
     /// <param name="patience">How long to wait for other writers. It is the connection's busy timeout.</param>
     /// <exception cref="SqliteException">Another connection writes all the time (SQLITE_BUSY), or the database fails.</exception>
     internal static void BeginWhenFree(this SqliteConnection connection, TimeSpan patience)

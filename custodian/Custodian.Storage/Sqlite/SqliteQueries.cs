@@ -1,7 +1,5 @@
 using System.Globalization;
-using Custodian.Protocol.Log;
 using Custodian.Protocol.Wire;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Storage.Sqlite;
 

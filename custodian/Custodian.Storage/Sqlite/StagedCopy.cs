@@ -1,6 +1,3 @@
-using Custodian.Protocol;
-using Microsoft.Data.Sqlite;
-
 namespace Custodian.Storage.Sqlite;
 
 /// <summary>A backup that is about to be restored: a copy beside the node's database, which is prepared there and then renamed.</summary>
@@ -22,7 +19,6 @@ internal sealed class StagedCopy : IDisposable
     internal SqliteStoreOptions Options { get; }
 
     /// <summary>Copies the backup to the folder of the database.</summary>
-    /// <param name="from">The backup.</param>
     /// <param name="target">The node's database, which may not exist.</param>
     /// <exception cref="IOException">The backup cannot be read or copied, or it is the database itself.</exception>
     internal static StagedCopy Take(string from, string target)

@@ -1,4 +1,3 @@
-using Microsoft.Data.Sqlite;
 using SQLitePCL;
 
 namespace Custodian.Storage.Sqlite;
@@ -46,7 +45,6 @@ internal sealed class Statement : IDisposable
             : throw new StorageException(StorageFault.Tampered, "a row is gone, or a trigger undoes writes");
     }
 
-    /// <inheritdoc/>
     public void Dispose() => _statement.Dispose();
 
     private void Bind(ReadOnlySpan<object> values)

@@ -16,7 +16,7 @@ internal static partial class StorageLog
     [LoggerMessage(
         3,
         LogLevel.Error,
-        "destroyed key material stays in the write-ahead log: it could not be truncated; the node tries again until that works"
+        "the write-ahead log could not be truncated, so data that was destroyed may still be in it; the server tries again until that works"
     )]
     internal static partial void ErasureFailed(ILogger logger, Exception exception);
 

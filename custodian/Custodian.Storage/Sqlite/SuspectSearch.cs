@@ -1,6 +1,3 @@
-using Custodian.Protocol;
-using Microsoft.Data.Sqlite;
-
 namespace Custodian.Storage.Sqlite;
 
 /// <summary>

@@ -1,16 +1,12 @@
-using Custodian.Protocol;
-
 namespace Custodian.Storage.Sqlite;
 
 /// <summary>A record row that points to the account's row, or has the record_id of one of its records.</summary>
-/// <param name="Id">Its key.</param>
 /// <param name="Record">Its record_id; null if it is invalid.</param>
 /// <param name="Slot">Where its sealed part should be.</param>
 /// <param name="Mac">Its MAC. The row is removed only if its MAC is unchanged.</param>
 internal sealed record SuspectRow(long Id, RecordId? Record, long Slot, byte[] Mac);
 
 /// <summary>A sealed part that may belong to the account, because no other account that authenticates has it.</summary>
-/// <param name="Slot">Its slot.</param>
 /// <param name="Stored">The slot's bytes.</param>
 /// <param name="IsOpened">Whether the HSM opened it as the account's.</param>
 internal sealed record SuspectPart(long Slot, byte[] Stored, bool IsOpened = false);
@@ -18,7 +14,6 @@ internal sealed record SuspectPart(long Slot, byte[] Stored, bool IsOpened = fal
 /// <summary>Data that may belong to an account whose rows do not authenticate.</summary>
 /// <param name="Account">The name of its row.</param>
 /// <param name="Logged">The records that the audit log names for the account.</param>
-/// <param name="Rows">Its record rows.</param>
 /// <param name="Parts">Sealed parts that may belong to it.</param>
 internal sealed record Suspects(
     byte[] Account,

@@ -1,6 +1,3 @@
-using Custodian.Protocol;
-using Microsoft.Data.Sqlite;
-
 namespace Custodian.Storage.Sqlite;
 
 /// <summary>The tables of a node that witnesses other nodes' logs, and has its own witnessed.</summary>

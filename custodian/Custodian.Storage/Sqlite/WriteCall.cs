@@ -1,6 +1,3 @@
-using Custodian.Core;
-using Microsoft.Data.Sqlite;
-
 namespace Custodian.Storage.Sqlite;
 
 /// <summary>
@@ -37,8 +34,17 @@ internal abstract class WriteCall(byte[] row)
     /// <summary>Returns a failure to the caller. Nothing of the call was written.</summary>
     internal abstract void Fail(Exception failure);
 
-    /// <summary>Cancels the call if it is still in the queue.</summary>
-    protected bool TryCancel() => Interlocked.CompareExchange(ref _state, Cancelled, Waiting) == Waiting;
+    /// <summary>Cancels the call with the token if it is still in the queue then.</summary>
+    protected CancellationTokenRegistration CancelWith(CancellationToken cancellationToken) =>
+        cancellationToken.UnsafeRegister((call, token) => ((WriteCall)call!).Cancel(token), this);
+
+    private void Cancel(CancellationToken token)
+    {
+        if (Interlocked.CompareExchange(ref _state, Cancelled, Waiting) == Waiting)
+        {
+            Fail(new OperationCanceledException(token));
+        }
+    }
 }
 
 /// <summary>A write that is about no account, in the same transaction as the calls around it.</summary>
@@ -51,8 +57,12 @@ internal sealed class TableWrite(Action<SqliteConnection> write) : WriteCall([])
 
     private readonly TaskCompletionSource _written = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>Completes when it is durable.</summary>
-    internal Task Written => _written.Task;
+    /// <summary>Completes when it is durable. The wait can be cancelled while the write is in the queue.</summary>
+    internal async Task WaitAsync(CancellationToken cancellationToken)
+    {
+        using CancellationTokenRegistration registration = CancelWith(cancellationToken);
+        await _written.Task.ConfigureAwait(false);
+    }
 
     internal override bool IsAnswered => _written.Task.IsCompleted;
 
@@ -86,10 +96,7 @@ internal sealed class WriteCall<T>(byte[] row, Func<Account, Decision<T>> decide
     /// </summary>
     internal async Task<Decision<T>> WaitAsync(CancellationToken cancellationToken)
     {
-        using CancellationTokenRegistration registration = cancellationToken.UnsafeRegister(
-            (call, token) => ((WriteCall<T>)call!).Cancel(token),
-            this
-        );
+        using CancellationTokenRegistration registration = CancelWith(cancellationToken);
         Decision<T> decision = await _outcome.Task.ConfigureAwait(false);
         if (_erasure is { } erasure)
         {
@@ -112,12 +119,4 @@ internal sealed class WriteCall<T>(byte[] row, Func<Account, Decision<T>> decide
     }
 
     internal override void Fail(Exception failure) => _outcome.TrySetException(failure);
-
-    private void Cancel(CancellationToken token)
-    {
-        if (TryCancel())
-        {
-            _outcome.TrySetCanceled(token);
-        }
-    }
 }

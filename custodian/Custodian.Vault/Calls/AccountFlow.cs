@@ -1,16 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
-using Custodian.Hosting;
-using Custodian.Hosting.Calls;
 using Custodian.Hosting.Limits;
-using Custodian.Protocol;
-using Custodian.Storage.Sqlite;
-using Custodian.Vault.Protocol;
 using Custodian.Vault.Protocol.Wire;
-using Custodian.Vault.Service.Rules;
-using Custodian.Vault.Service.Store;
 using Google.Protobuf;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Vault.Service.Calls;
 
@@ -43,11 +35,14 @@ internal sealed class AccountFlow(VaultProfile profile, VaultStore store, CallRa
         }
 
         AccountHead owner = await FindAsync(wire.Iss, wire.Sub, scope.Waiting);
-        if (rates.ByWrites(CallRates.KeyOf(caller)) is { } often)
+
+        // Asks have a count of their own. They need no signature, so otherwise a thief's asks could use up the owner's Changes.
+        if (rates.ByWrites(~CallRates.KeyOf(caller)) is { } often)
         {
             return often;
         }
 
+        store.Contents.RequireReserve(profile.Quotas.ReserveBytes);
         byte[] id = RandomNumberGenerator.GetBytes(Identifier16.Size);
         await store.WriteAsync(connection => AddAsk(connection, owner.Row, asker, id, wire.Ask), scope.Waiting);
         return new AskResponse { AskId = UnsafeByteOperations.UnsafeWrap(id) };

@@ -11,9 +11,7 @@ internal sealed class ActiveUploads
     private readonly ConcurrentDictionary<string, Turn> _turns = [];
 
     /// <summary>Ends the call that writes to the upload now, if there is one, and waits until it has ended.</summary>
-    /// <param name="file">The upload's file.</param>
     /// <param name="gone">Ends when the new caller has gone, or lost its place.</param>
-    /// <param name="waiting">Ends the wait.</param>
     internal async Task<Turn> TakeOverAsync(string file, CancellationToken gone, CancellationToken waiting)
     {
         var turn = new Turn(this, file, gone);

@@ -1,14 +1,7 @@
 using System.Text;
-using Custodian.Hosting;
-using Custodian.Hosting.Calls;
 using Custodian.Hosting.Limits;
-using Custodian.Protocol;
-using Custodian.Vault.Protocol;
 using Custodian.Vault.Protocol.Wire;
-using Custodian.Vault.Service.Rules;
-using Custodian.Vault.Service.Store;
 using Google.Protobuf;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Vault.Service.Calls;
 
@@ -23,6 +16,7 @@ internal sealed class ChangeFlow(
     LongReads reads,
     WholeDatabase database,
     ActiveUploads active,
+    AccountRemoval accounts,
     FileRemoval removal,
     CallRates rates,
     TimeProvider time
@@ -40,28 +34,58 @@ internal sealed class ChangeFlow(
     /// </summary>
     private const long MaxUploadedBytes = 16 << 20;
 
+    /// <summary>
+    /// A Change counts as one more write for each so many bytes that it writes to the database. Otherwise, one account could keep the only
+    /// writer busy with few, but long Changes.
+    /// </summary>
+    private const long BytesOfAWrite = 1 << 20;
+
     private const int CallsAtOnce = 32;
 
-    private readonly WaitingCalls _arriving = new(CallsAtOnce, CallsOfCaller);
-    private readonly HeavyCalls _calls = new(CallsAtOnce, CallsOfCaller);
+    private readonly WaitingCalls _calls = new(CallsAtOnce, CallsOfCaller);
 
-    internal async Task<Outcome<ChangeResponse>> ExecuteAsync(RequestStream<ChangeRequest> request, Caller caller, CallScope scope)
+    /// <summary>
+    /// Keeps the call's place once the account's key has signed the Change. Until then, a newer call can take the place. So Changes that a
+    /// thief makes up keep none of the owner's out.
+    /// </summary>
+    internal Task<Outcome<ChangeResponse>> ExecuteAsync(RequestStream<ChangeRequest> request, Caller caller, CallScope scope)
+    {
+        bool isAccepted = false;
+        return _calls.RunAsync(
+            scope,
+            end => ChangeAsync(request, caller, scope, () => Volatile.Write(ref isAccepted, true), end),
+            scope.Waiting,
+            goesOn: () => Volatile.Read(ref isAccepted)
+        );
+    }
+
+    private async Task<Outcome<ChangeResponse>> ChangeAsync(
+        RequestStream<ChangeRequest> request,
+        Caller caller,
+        CallScope scope,
+        Action keepPlace,
+        CancellationToken end
+    )
     {
         database.Require();
-        ChangeRequest wire = await _arriving.RunAsync(scope, request.ReadAsync, scope.Waiting) ?? throw new MalformedRequestException();
-        using IDisposable place = _calls.Enter(caller);
+        ChangeRequest wire = await request.ReadAsync(end) ?? throw new MalformedRequestException();
         VaultAccount account = profile.AccountOf(caller, wire.VaultId);
         var claimed = VaultChange.ReadUnverified(wire.Change);
         ChangeLength.Check(wire.Change, claimed);
-        BroughtObjects brought = await GatherAsync(wire.Objects, claimed, store.Rows.Of(account), scope.Waiting);
-        if (await AcceptAsync(caller, wire.Change, claimed, account, brought, scope.Waiting) is { } ready)
+        byte[] row = store.Rows.Of(account);
+
+        // Usually there is nothing to do. After a crash or on a full disk, a deletion may have left something.
+        await accounts.TryRunAsync(row, end);
+        BroughtObjects brought = await GatherAsync(wire.Objects, claimed, row, end);
+        if (await AcceptAsync(caller, wire.Change, claimed, account, brought, end) is { } ready)
         {
-            if (rates.ByWrites(CallRates.KeyOf(caller)) is { } often)
+            keepPlace();
+            await store.WriteAsync(connection => Apply(connection, ready, scope), end);
+            if (ready.Change.DeleteAccount)
             {
-                return often;
+                await accounts.TryRunAsync(row, CancellationToken.None);
             }
 
-            await store.WriteAsync(connection => Apply(connection, ready, scope), scope.Waiting);
             await removal.RunAsync();
         }
 
@@ -123,8 +147,22 @@ internal sealed class ChangeFlow(
 
     private bool Apply(SqliteConnection connection, ReadyChange ready, CallScope scope)
     {
+        UInt128 user = CallRates.KeyOf(scope.Caller);
+        if (rates.ByWrites(user) is { } often)
+        {
+            throw new RefusedException(often);
+        }
+
         using var writer = new ChangeWriter(connection, store, profile.Quotas, scope.Login, NowMs());
-        writer.Apply(ready);
+        try
+        {
+            writer.Apply(ready);
+        }
+        finally
+        {
+            rates.CountWrites(user, (int)(writer.Written / BytesOfAWrite));
+        }
+
         if (ready.Begins || ready.Change.ForgetKeyrings)
         {
             ForgetUnfinished(connection, ready.Head.Row);
@@ -173,7 +211,7 @@ internal sealed class ChangeFlow(
         }
 
         var brought = new BroughtObjects(objects, uploads);
-        brought.CheckSizes(claimed);
+        brought.CheckSizes(claimed, MaxRequestBytes + MaxUploadedBytes);
         return brought;
     }
 

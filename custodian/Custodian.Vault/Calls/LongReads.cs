@@ -1,13 +1,10 @@
-using Custodian.Hosting;
 using Custodian.Hosting.Limits;
-using Custodian.Vault.Service.Store;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Vault.Service.Calls;
 
 /// <summary>
-/// Reads of the database that can take seconds. Each caller makes a few of them at once, and their other calls wait in a queue of their
-/// own. So in the common queue, each caller stands behind a few reads of every other caller at most. Thread-safe.
+/// Limits the reads of the database that can take seconds. Each caller can make two at once, and the caller's other reads wait for these.
+/// So nobody waits for more than two reads of any other caller. Thread-safe.
 /// </summary>
 internal sealed class LongReads(VaultStore store) : IDisposable
 {
@@ -18,9 +15,9 @@ internal sealed class LongReads(VaultStore store) : IDisposable
     private const int ForShortReads = 2;
 
     private readonly AccountLines<UInt128> _callers = new(OfCaller, here: 0);
-    private readonly SemaphoreSlim _free = new(VaultReaders.Size - ForShortReads);
+    private readonly SemaphoreSlim _free = new(VaultDatabase.Readers - ForShortReads);
 
-    /// <inheritdoc cref="VaultReaders.ReadAsync"/>
+    /// <inheritdoc cref="VaultStore.ReadAsync"/>
     internal async Task<T> ReadAsync<T>(Caller caller, Func<SqliteConnection, T> read, CancellationToken waiting)
     {
         UInt128 key = CallRates.KeyOf(caller);
@@ -43,6 +40,5 @@ internal sealed class LongReads(VaultStore store) : IDisposable
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose() => _free.Dispose();
 }

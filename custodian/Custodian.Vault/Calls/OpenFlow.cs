@@ -1,9 +1,4 @@
-using Custodian.Hosting;
-using Custodian.Hosting.Calls;
 using Custodian.Vault.Protocol.Wire;
-using Custodian.Vault.Service.Rules;
-using Custodian.Vault.Service.Store;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Vault.Service.Calls;
 
@@ -21,29 +16,19 @@ internal sealed class OpenFlow(VaultProfile profile, VaultStore store, LongReads
 
     private const int CallsAtOnce = 256;
 
-    /// <summary>How long a caller may take for one message before another device gets its place.</summary>
-    internal static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
-
     private readonly WaitingCalls _calls = new(CallsAtOnce, CallsOfCaller);
 
     internal Task<Outcome<Sent>> ExecuteAsync(OpenRequest wire, Caller caller, CallScope scope, AnswerStream<OpenResponse> answer)
     {
-        // While the vault still reads the answer, the caller has nothing to take in.
-        long moved = long.MaxValue;
-        return _calls.RunAsync(
-            scope,
-            end => AnswerAsync(wire, caller, scope, answer, () => Volatile.Write(ref moved, time.GetTimestamp()), end),
-            answer.Gone,
-            goesOn: () => time.GetElapsedTime(Volatile.Read(ref moved)) < Patience
-        );
+        var watched = new WatchedAnswer<OpenResponse>(answer, time);
+        return _calls.RunAsync(scope, end => AnswerAsync(wire, caller, scope, watched, end), watched.Gone, () => watched.GoesOn);
     }
 
     private async Task<Outcome<Sent>> AnswerAsync(
         OpenRequest wire,
         Caller caller,
         CallScope scope,
-        AnswerStream<OpenResponse> answer,
-        Action noteProgress,
+        WatchedAnswer<OpenResponse> answer,
         CancellationToken end
     )
     {
@@ -67,7 +52,6 @@ internal sealed class OpenFlow(VaultProfile profile, VaultStore store, LongReads
         );
         foreach (OpenResponse message in spool.Read(OpenResponse.Parser))
         {
-            noteProgress();
             await answer.SendAsync(message, end);
         }
 

@@ -1,11 +1,5 @@
-using Custodian.Hosting;
-using Custodian.Hosting.Calls;
 using Custodian.Hosting.Limits;
-using Custodian.Protocol;
-using Custodian.Vault.Protocol;
 using Custodian.Vault.Protocol.Wire;
-using Custodian.Vault.Service.Rules;
-using Custodian.Vault.Service.Store;
 using Google.Protobuf;
 using Microsoft.Win32.SafeHandles;
 
@@ -19,7 +13,27 @@ internal sealed class ReadFlow(VaultProfile profile, VaultStore store, WholeData
 {
     private const int MessageBytes = 64 * 1024;
 
-    internal async Task<Outcome<Sent>> ExecuteAsync(ReadRequest wire, Caller caller, CallScope scope, AnswerStream<ReadPart> answer)
+    /// <summary>How many Reads one caller can make at once. A business may read what many people share with it.</summary>
+    private const int CallsOfCaller = 100;
+
+    /// <summary>Half of the usual <c>limits:calls</c>: a large content can take hours on a slow line, and all other calls go on.</summary>
+    private const int CallsAtOnce = 1000;
+
+    private readonly WaitingCalls _calls = new(CallsAtOnce, CallsOfCaller);
+
+    internal Task<Outcome<Sent>> ExecuteAsync(ReadRequest wire, Caller caller, CallScope scope, AnswerStream<ReadPart> answer)
+    {
+        var watched = new WatchedAnswer<ReadPart>(answer, time);
+        return _calls.RunAsync(scope, end => AnswerAsync(wire, caller, scope, watched, end), watched.Gone, () => watched.GoesOn);
+    }
+
+    private async Task<Outcome<Sent>> AnswerAsync(
+        ReadRequest wire,
+        Caller caller,
+        CallScope scope,
+        WatchedAnswer<ReadPart> answer,
+        CancellationToken end
+    )
     {
         database.Require();
         byte[] row = store.Rows.Of(profile.AccountOf(caller, wire.VaultId));
@@ -38,10 +52,10 @@ internal sealed class ReadFlow(VaultProfile profile, VaultStore store, WholeData
         }
 
         using SafeFileHandle file = Open(version.Stored.File);
-        await answer.SendAsync(new ReadPart(StartOf(version)));
+        await answer.SendAsync(new ReadPart(StartOf(version)), end);
         for (long offset = (long)wire.Offset; offset < version.Stored.Size; offset += MessageBytes)
         {
-            await answer.SendAsync(new ReadPart(file, offset, (int)Math.Min(MessageBytes, version.Stored.Size - offset)));
+            await answer.SendAsync(new ReadPart(file, offset, (int)Math.Min(MessageBytes, version.Stored.Size - offset)), end);
         }
 
         return Sent.All;
@@ -50,7 +64,7 @@ internal sealed class ReadFlow(VaultProfile profile, VaultStore store, WholeData
     private async Task<ReadableVersion> FindOwnAsync(byte[] row, AttributeId attribute, uint version, CancellationToken waiting)
     {
         StoredVersion? stored = await store.ReadAsync(
-            connection => VersionTable.Find(connection, AccountTable.Find(connection, row).Id, attribute, version),
+            connection => VersionTable.Find(connection, AccountTable.Find(connection, row).Holder, attribute, version),
             waiting
         );
         return stored is null ? throw new RefusedException(RefusalReason.RecordNotFound) : new ReadableVersion(stored, stored.Key);
@@ -58,6 +72,7 @@ internal sealed class ReadFlow(VaultProfile profile, VaultStore store, WholeData
 
     private async Task<ReadableVersion> FindGrantedAsync(byte[] row, string signed, AttributeId attribute, uint version, CallScope scope)
     {
+        database.RequireLog();
         AccountHead reader = await store.ReadAsync(connection => AccountTable.Find(connection, row), scope.Waiting);
         GrantedRead read = Verify(signed, reader);
         long nowMs = time.GetUtcNow().ToUnixTimeMilliseconds();

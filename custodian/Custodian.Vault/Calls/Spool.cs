@@ -1,4 +1,3 @@
-using Custodian.Vault.Service.Store;
 using Google.Protobuf;
 
 namespace Custodian.Vault.Service.Calls;
@@ -42,7 +41,6 @@ internal sealed class Spool(ContentFolder contents, long reserve) : IDisposable
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose() => _messages.Dispose();
 
     private FileStream MakeFile() =>

@@ -1,12 +1,5 @@
 using System.Security.Cryptography;
-using Custodian.Hosting;
-using Custodian.Hosting.Calls;
-using Custodian.Protocol;
-using Custodian.Vault.Protocol;
 using Custodian.Vault.Protocol.Wire;
-using Custodian.Vault.Service.Rules;
-using Custodian.Vault.Service.Store;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Vault.Service.Calls;
 
@@ -22,7 +15,9 @@ namespace Custodian.Vault.Service.Calls;
 internal sealed partial class UploadFlow(
     VaultProfile profile,
     VaultStore store,
+    LongReads reads,
     ActiveUploads active,
+    AccountRemoval accounts,
     FileRemoval removal,
     TimeProvider time,
     ILogger<UploadFlow> logger
@@ -52,13 +47,16 @@ internal sealed partial class UploadFlow(
         ObjectHash hash = ObjectHash.TryRead(start.Sha256.Span, out ObjectHash read)
             ? read
             : throw RefusedException.Invalid("start.sha256", "32 bytes");
-        StoredUpload upload = await BeginAsync(row, hash, start.Size, scope.Waiting);
+
+        // An upload that has lost its place must leave the account's line for long reads: Open and Change wait in the same one.
+        using var waiting = CancellationTokenSource.CreateLinkedTokenSource(scope.Waiting, end);
+        StoredUpload upload = await BeginAsync(caller, row, hash, start.Size, waiting.Token);
         if (upload.IsWhole)
         {
             return new UploadResponse { Received = start.Size };
         }
 
-        using ActiveUploads.Turn turn = await active.TakeOverAsync(upload.File, end, scope.Waiting);
+        using ActiveUploads.Turn turn = await active.TakeOverAsync(upload.File, end, waiting.Token);
         try
         {
             return new UploadResponse { Received = (ulong)await ReceiveAsync(request, upload, hash, (long)start.Offset, turn.End) };
@@ -71,7 +69,7 @@ internal sealed partial class UploadFlow(
     }
 
     /// <summary>Finds the upload, or begins a new one.</summary>
-    private async Task<StoredUpload> BeginAsync(byte[] row, ObjectHash hash, ulong size, CancellationToken waiting)
+    private async Task<StoredUpload> BeginAsync(Caller caller, byte[] row, ObjectHash hash, ulong size, CancellationToken waiting)
     {
         if (size == 0)
         {
@@ -83,12 +81,14 @@ internal sealed partial class UploadFlow(
             throw new RefusedException(RefusalReason.TooLarge);
         }
 
+        await accounts.RunAsync(row, waiting);
         StoredUpload? upload = await store.ReadAsync(connection => UploadTable.Find(connection, row, hash), waiting);
         if (upload is not { IsWhole: true })
         {
-            bool madeRoom = false;
-            upload = await store.WriteAsync(connection => Begin(connection, row, hash, (long)size, out madeRoom), waiting);
-            if (madeRoom)
+            // An account can have 80,000 uploads, and everybody shares the writer. So the writer does not look through them.
+            List<StoredUpload> surplus = await reads.ReadAsync(caller, connection => FindSurplus(connection, row, hash), waiting);
+            upload = await store.WriteAsync(connection => Begin(connection, row, hash, (long)size, surplus), waiting);
+            if (surplus.Count > 0)
             {
                 removal.Start();
             }
@@ -97,11 +97,14 @@ internal sealed partial class UploadFlow(
         return upload.Size == (long)size ? upload : throw RefusedException.Invalid("start.size", "the size that this upload began with");
     }
 
-    private StoredUpload Begin(SqliteConnection connection, byte[] row, ObjectHash hash, long size, out bool madeRoom)
+    private StoredUpload Begin(SqliteConnection connection, byte[] row, ObjectHash hash, long size, List<StoredUpload> surplus)
     {
-        StoredUpload? begun = UploadTable.Find(connection, row, hash);
-        madeRoom = MakeRoom(connection, [.. UploadTable.Read(connection, row).Where(upload => upload.Id != begun?.Id)]);
-        if (begun is not null)
+        foreach (StoredUpload upload in surplus.Where(upload => !active.Contains(upload.File)))
+        {
+            UploadTable.Forget(connection, upload);
+        }
+
+        if (UploadTable.Find(connection, row, hash) is { } begun)
         {
             return begun;
         }
@@ -111,14 +114,16 @@ internal sealed partial class UploadFlow(
     }
 
     /// <summary>
-    /// Deletes some of the account's other uploads if they exceed the quota: first the unfinished ones, then the whole ones, each from the
-    /// oldest on. If the vault refused the new upload instead, the thief of a token could keep the owner from storing anything for a day.
+    /// Finds the uploads that make room for this one if all together exceed the quota: first the unfinished ones, then the whole ones, each
+    /// from the oldest on. If the vault refused the new upload instead, the thief of a token could keep the owner from storing anything for
+    /// a day.
     /// </summary>
-    /// <returns>Whether it deleted any.</returns>
-    private bool MakeRoom(SqliteConnection connection, List<StoredUpload> others)
+    private List<StoredUpload> FindSurplus(SqliteConnection connection, byte[] row, ObjectHash hash)
     {
-        long all = others.Sum(Counted) + LeastCounted;
-        long counted = all;
+        StoredUpload? begun = UploadTable.Find(connection, row, hash);
+        List<StoredUpload> others = [.. UploadTable.Read(connection, row).Where(upload => upload.Id != begun?.Id)];
+        long counted = others.Sum(Counted) + LeastCounted;
+        List<StoredUpload> surplus = [];
         foreach (StoredUpload upload in others.OrderBy(upload => upload.IsWhole).Where(upload => !active.Contains(upload.File)))
         {
             if (counted <= profile.Quotas.AccountBytes)
@@ -127,10 +132,10 @@ internal sealed partial class UploadFlow(
             }
 
             counted -= Counted(upload);
-            UploadTable.Forget(connection, upload);
+            surplus.Add(upload);
         }
 
-        return counted < all;
+        return surplus;
     }
 
     /// <summary>Counts the bytes that have arrived, not the announced size: a thief could announce much and send nothing.</summary>

@@ -1,4 +1,3 @@
-using Custodian.Hosting.Calls;
 using Custodian.Vault.Protocol.Wire;
 using Google.Protobuf;
 

@@ -1,10 +1,4 @@
-using Custodian.Hosting;
-using Custodian.Hosting.Calls;
 using Custodian.Hosting.Health;
-using Custodian.Protocol;
-using Custodian.Storage;
-using Custodian.Vault.Protocol;
-using Custodian.Vault.Service.Rules;
 
 namespace Custodian.Vault.Service.Calls;
 
@@ -18,8 +12,6 @@ internal sealed partial class VaultFailures(Readiness readiness, CallMetrics met
     {
         switch (failure)
         {
-            case RefusedException refused:
-                return refused.Refusal;
             case VaultFormatException { IsSignature: true }:
                 return new Refusal(RefusalReason.BadSignature);
             case VaultFormatException malformed:

@@ -1,4 +1,3 @@
-using Custodian.Hosting.Calls;
 using Custodian.Vault.Protocol.Wire;
 using Grpc.AspNetCore.Server.Model;
 
@@ -17,7 +16,6 @@ internal sealed class VaultService(
 {
     internal const string FullName = "custodian.vault.v1.Vault";
 
-    /// <inheritdoc/>
     public void OnServiceMethodDiscovery(ServiceMethodProviderContext<VaultService> context)
     {
         RouteTable<VaultService> table = new(context, FullName, pipeline);

@@ -1,8 +1,4 @@
-using Custodian.Hosting;
-using Custodian.Hosting.Calls;
 using Custodian.Hosting.Health;
-using Custodian.Protocol;
-using Custodian.Vault.Service.Store;
 using Custodian.Witnessing;
 using Grpc.AspNetCore.Server.Model;
 
@@ -32,6 +28,7 @@ internal static class VaultServices
         services.AddSingleton<VaultFailures>();
         services.AddSingleton<FailureReading>(provider => provider.GetRequiredService<VaultFailures>().Read);
         services.AddSingleton<ActiveUploads>();
+        services.AddSingleton<AccountRemoval>();
         services.AddSingleton<FileRemoval>();
         services.AddWitnessedLog();
         services.AddSingleton<WholeDatabase>();

@@ -1,21 +1,21 @@
-using Custodian.Hosting;
-using Custodian.Hosting.Calls;
 using Custodian.Hosting.Limits;
-using Custodian.Vault.Service.Rules;
 
 namespace Custodian.Vault.Service.Calls;
 
 /// <summary>
-/// Bounds the calls that wait until their caller has sent or taken in data: so many at once, and of these so many for one caller.
-/// Thread-safe.
+/// Limits the calls that wait for their caller, who sends data or takes in an answer, and the Changes. There is one limit for all calls,
+/// and one for each account. Thread-safe.
 /// </summary>
 /// <remarks>
-/// A phone on a bad connection may need half a minute for one message, so the wait has no limit. Still, a caller who does nothing must not
-/// lock others out. When no place is left, a new call takes the oldest one of whoever holds most: the login with most places if the account
-/// has all of its own, else the account with most places. So a thief with one login who connects again and again takes no place from the
-/// owner's phone. A call that lost its place ends as OVERLOADED. A device then tries again, and its upload goes on where it ended.
-/// <para>An answer begins anew. If slow devices of one person took one another's places, none would ever get a whole answer. So a call can
-/// say that it goes on: then it loses its place only to a login that has at least two places fewer in the account.</para>
+/// <para>A phone on a bad connection may need half a minute for one message, so the wait has no limit. But a caller who does nothing must
+/// not lock others out. So if no place is free, a new call takes the oldest place of the access token that has most places in the account.
+/// If the account has places left, but the server has none, it takes the oldest place of the account that has most.</para>
+/// <para>So a thief who connects with one access token again and again takes no place from the owner's phone. One with several tokens can:
+/// each refresh of a login gives another token. A call that lost its place ends as OVERLOADED. The device tries again, and its upload goes
+/// on at the same byte.</para>
+/// <para>An answer cannot go on: it begins anew. If slow devices of one person took one another's places, none would ever get a whole
+/// answer. So a call whose caller still takes in an answer keeps its place, unless its token has at least two places more than the new
+/// one. The same goes for a Change that the account's key has signed.</para>
 /// </remarks>
 internal sealed class WaitingCalls(int all, int each)
 {
@@ -24,11 +24,9 @@ internal sealed class WaitingCalls(int all, int each)
     // The oldest first.
     private readonly List<Place> _places = [];
 
-    /// <summary>Does what has to wait for the caller while the call has a place.</summary>
-    /// <param name="scope">The call.</param>
+    /// <summary>Runs the part of a call that waits for the caller. The call has a place meanwhile.</summary>
     /// <param name="work">Gets a token that ends with the wait, or when the place is lost.</param>
-    /// <param name="waiting">Ends the wait.</param>
-    /// <param name="goesOn">Whether the caller still takes in an answer; null for a call that can lose its place at any time.</param>
+    /// <param name="goesOn">Whether the call keeps its place as described above; null for one that can lose it at any time.</param>
     /// <exception cref="RefusedException">OVERLOADED: there is no place, or it was lost.</exception>
     internal async Task<T> RunAsync<T>(
         CallScope scope,
@@ -60,7 +58,7 @@ internal sealed class WaitingCalls(int all, int each)
     }
 
     /// <summary>Takes a place.</summary>
-    /// <returns>The one that is lost for it, if there was no other.</returns>
+    /// <returns>The place that another call loses for it; null if there was a free one.</returns>
     private Place? Enter(Place place)
     {
         lock (_gate)

@@ -1,5 +1,3 @@
-using Custodian.Protocol;
-using Custodian.Vault.Service.Rules;
 using Custodian.Witnessing;
 
 namespace Custodian.Vault.Service.Calls;
@@ -8,7 +6,7 @@ namespace Custodian.Vault.Service.Calls;
 /// Refuses Change and Read while the database is older than it was, or may be. An older database can lack the withdrawal of a grant, or the
 /// newest Changes of an account.
 /// </summary>
-internal sealed class WholeDatabase(OwnLog log)
+internal sealed class WholeDatabase(OwnLog log, WitnessedLog witnessed)
 {
     /// <exception cref="RefusedException">The operator has not accepted the loss yet, or the witnesses have not answered yet.</exception>
     internal void Require()
@@ -19,6 +17,22 @@ internal sealed class WholeDatabase(OwnLog log)
                 ? "as new as it was; the vault's operator must first accept the loss of newer changes"
                 : "compared with the checkpoints of the vault's witnesses, who have not answered yet";
             throw new RefusedException(new Refusal(RefusalReason.StorageUnavailable, new FieldFault("database", expected)));
+        }
+    }
+
+    /// <summary>
+    /// Lets nobody read others' data while the log cannot be signed. Owners go on: their devices check their data themselves.
+    /// </summary>
+    /// <exception cref="RefusedException">The log cannot be signed.</exception>
+    internal void RequireLog()
+    {
+        if (!witnessed.TakesEntries)
+        {
+            var fault = new FieldFault(
+                "log",
+                "signed, so that its owner can check who reads; the vault's operator must mend the log first"
+            );
+            throw new RefusedException(new Refusal(RefusalReason.StorageUnavailable, fault));
         }
     }
 }

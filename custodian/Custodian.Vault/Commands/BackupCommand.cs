@@ -1,7 +1,6 @@
 using System.CommandLine;
 using Custodian.Hosting.CommandLine;
 using Custodian.Vault.Service.Server;
-using Custodian.Vault.Service.Store;
 
 namespace Custodian.Vault.Service.Commands;
 
@@ -21,6 +20,7 @@ internal static class BackupCommand
             """
             Copies the database and all contents of one moment. The vault may be serving or stopped.
             The key of the log is not in the backup; keep a copy of it elsewhere.
+            Exit status 5: the backup is written, but it lacks contents that are missing or that the disk cannot read.
             """,
             [to],
             async (parsed, configuration, cancellation) =>
@@ -31,7 +31,13 @@ internal static class BackupCommand
                 Terminal.Print(parsed.GetValue(options.Json), copied, text =>
                     text.WriteLine($"{folder}  {copied.Contents} contents of {copied.Bytes} bytes, {copied.Copied} of them new")
                 );
-                return ExitCode.Done;
+                if (copied.Unreadable.Count == 0)
+                {
+                    return ExitCode.Done;
+                }
+
+                Terminal.Error($"the backup has everything else, but {copied.Missing}; take these files from an older backup");
+                return ExitCode.Findings;
             }
         );
     }

@@ -1,11 +1,9 @@
 using System.CommandLine;
 using System.Diagnostics;
 using System.Globalization;
-using Custodian.Hosting;
 using Custodian.Hosting.CommandLine;
 using Custodian.Hosting.Tls;
 using Custodian.Hosting.Tokens;
-using Custodian.Storage.Sqlite;
 using Custodian.Vault.Service.Server;
 
 namespace Custodian.Vault.Service.Commands;
@@ -107,7 +105,7 @@ internal static class DoctorCommand
             DateTimeOffset end = ServerCertificate.Load(tls).End;
             return new Part("a valid certificate", end > TimeProvider.System.GetUtcNow(), $"ends at {end.UtcDateTime:u}");
         }
-        catch (StartException unusable)
+        catch (OperatorException unusable)
         {
             return new Part("a valid certificate", IsGood: false, unusable.Message);
         }

@@ -1,9 +1,7 @@
 using System.CommandLine;
 using Custodian.Hosting.CommandLine;
-using Custodian.Storage.Sqlite;
 using Custodian.Vault.Service.Log;
 using Custodian.Vault.Service.Server;
-using Custodian.Vault.Service.Store;
 
 namespace Custodian.Vault.Service.Commands;
 
@@ -34,8 +32,7 @@ internal static class InitCommand
         SqliteStoreOptions database = VaultDatabase.Options(data);
         if (alone is null || File.Exists(database.Path))
         {
-            throw new CommandException(
-                ExitCode.Failed,
+            throw new OperatorException(
                 $"{database.Path} exists, so this vault is initialised already; start it with 'custodian-vault serve'"
             );
         }

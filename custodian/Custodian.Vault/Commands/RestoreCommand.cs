@@ -1,14 +1,9 @@
 using System.CommandLine;
 using Custodian.Hosting.CommandLine;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
-using Custodian.Vault.Protocol;
 using Custodian.Vault.Service.Log;
 using Custodian.Vault.Service.Server;
-using Custodian.Vault.Service.Store;
 using Custodian.Vault.Service.Verification;
 using Custodian.Witnessing;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Vault.Service.Commands;
 
@@ -31,7 +26,7 @@ internal static class RestoreCommand
         };
         var findings = new Option<bool>("--with-findings")
         {
-            Description = "restore a backup whose log is damaged; the log goes on with what is there",
+            Description = "restore a backup whose log is damaged, or that lacks contents; the vault goes on with what is there",
         };
         return options.Build(
             "restore",
@@ -41,7 +36,7 @@ internal static class RestoreCommand
             that a person shared until that person changes something: the person may have stopped sharing them after the backup.
             Without --from, accepts that the database in place is older than it was. The vault refuses Change and Read until you type
             the sentence that the command shows.
-            Exit status 5: the log of the backup is damaged.
+            Exit status 5: the log of the backup is damaged, or contents are missing.
             """,
             [from, accept, findings],
             (parsed, configuration, cancellation) =>
@@ -68,9 +63,9 @@ internal static class RestoreCommand
         VaultRestoration.BeginWithCopy(connection, identity, TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds());
         if (VaultRestoration.Read(connection) is not { AwaitsAcceptance: true } restoration)
         {
-            throw new CommandException(
-                ExitCode.NotFound,
-                "there is nothing to accept: the database lacks no changes, or you accepted that; to restore a backup, add --from"
+            throw new OperatorException(
+                "there is nothing to accept: the database lacks no changes, or you accepted that; to restore a backup, add --from",
+                ExitCode.NotFound
             );
         }
 
@@ -99,9 +94,9 @@ internal static class RestoreCommand
         List<string> findings = Check(from, configuration.VaultId);
         if (findings is [var damage, ..] && !withFindings)
         {
-            throw new CommandException(
-                ExitCode.Findings,
-                $"the log of the backup is damaged, and nothing was changed: {damage}; use another backup, or add --with-findings"
+            throw new OperatorException(
+                $"the log of the backup is damaged, and nothing was changed: {damage}; use another backup, or add --with-findings",
+                ExitCode.Findings
             );
         }
 
@@ -110,7 +105,7 @@ internal static class RestoreCommand
         string database = VaultDatabase.Options(data).Path;
         if (alone is null)
         {
-            throw new CommandException(ExitCode.Failed, $"another process serves or restores {data}; stop it first");
+            throw new OperatorException($"another process serves or restores {data}; stop it first");
         }
 
         DurableFile.RefuseExisting(database);
@@ -124,10 +119,22 @@ internal static class RestoreCommand
             );
         }
 
-        (CopiedVault copied, string? logDamage) = VaultBackup.Restore(from, data, findings.Count > 0, TimeProvider.System, cancellation);
-        if (logDamage is not null)
+        CopiedVault copied = VaultBackup.RestoreContents(from, data, cancellation);
+        if (copied.Unreadable.Count > 0 && !withFindings)
+        {
+            throw new OperatorException($"{copied.Missing}; use another backup, or add --with-findings", ExitCode.Findings);
+        }
+
+        if (VaultBackup.RestoreDatabase(from, data, findings.Count > 0, TimeProvider.System) is { } logDamage)
         {
             Terminal.Note($"the log stays damaged, and the vault may not sign it any more: {logDamage}");
+        }
+
+        if (copied.Unreadable.Count > 0)
+        {
+            Terminal.Note(
+                $"{copied.Missing}; put these files into {copied.Folder} if you find them, else their owners must store them again"
+            );
         }
 
         Terminal.Print(json, copied, text =>
@@ -144,7 +151,7 @@ internal static class RestoreCommand
         VaultId vault = VaultDatabase.ReadIdentity(connection).Vault;
         if (vault != expected)
         {
-            throw new CommandException(ExitCode.Failed, $"{from} is a backup of vault {vault}, not of {expected}");
+            throw new OperatorException($"{from} is a backup of vault {vault}, not of {expected}");
         }
 
         List<string> findings = [];

@@ -1,20 +1,17 @@
 using System.CommandLine;
-using Custodian.Hosting;
-using Custodian.Hosting.CommandLine;
-using Custodian.Hosting.Health;
 using Custodian.Hosting.Tls;
-using Custodian.Storage;
 using Custodian.Vault.Service.Server;
 using Custodian.Witnessing;
 
 namespace Custodian.Vault.Service.Commands;
 
 /// <summary><c>custodian-vault serve</c>: runs the vault.</summary>
-internal static partial class ServeCommand
+internal static class ServeCommand
 {
     internal const string Name = "serve";
 
-    private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(5);
+    /// <summary>The sections whose files it reads.</summary>
+    internal static readonly string[] SectionsWithFiles = ["tls", "issuers", "witness"];
 
     internal static Command Build()
     {
@@ -32,7 +29,7 @@ internal static partial class ServeCommand
             """,
             [readyFile],
             (parsed, configuration, cancellation) => RunAsync(configuration, parsed.GetValue(readyFile), cancellation),
-            sectionsWithFiles: ["tls", "issuers", "witness"]
+            SectionsWithFiles
         );
     }
 
@@ -41,40 +38,10 @@ internal static partial class ServeCommand
         var certificate = ServerCertificate.Load(configuration.Tls);
         using ILoggerFactory logs = LoggerFactory.Create(logging => logging.AddServerLog());
         await using VaultRuntime runtime = await VaultRuntime.OpenAsync(configuration, logs.CreateLogger("Custodian.Vault"), cancellation);
+        ReadyFile.Forget(readyFile);
         await using WebApplication app = WebHost.Build(runtime, certificate, TimeProvider.System);
-        NetworkFolder.WarnOf(app.Logger, configuration.DataFolder);
-        await using AcceptanceWatch acceptance = await AcceptanceWatch.StartAsync(
-            runtime.Store,
-            runtime.Readiness,
-            app.Logger,
-            cancellation
-        );
-        await BareServer.ListenAsync(app, configuration.Listen, cancellation);
-        LogServing(app.Logger, configuration.VaultId.Value, BareServer.AddressOf(app), certificate.Pin);
-        runtime.Readiness.Holds(ReadinessPart.Start);
-        app.Lifetime.ApplicationStopping.Register(() => runtime.Readiness.Fails(ReadinessPart.Run, "the vault is stopping"));
-        await using var storage = new StorageLoop(
-            end => StorageProbe.PassesAsync(runtime.Store.ProbeAsync, end),
-            runtime.Store.Failed,
-            runtime.Readiness,
-            app.Logger,
-            ProbeInterval
-        );
-
-        // The file comes last, so that a script that waits for it never finds the vault still starting.
-        using var ready = ReadyFile.Write(readyFile, BareServer.AddressOf(app));
-        Task stopped = app.WaitForShutdownAsync(cancellation);
-        if (await Task.WhenAny(stopped, runtime.Store.Failed) != stopped)
-        {
-            // Only a restart can tell whether the last commit reached the disk.
-            runtime.Readiness.Fails(ReadinessPart.Storage, "the database failed");
-            app.Lifetime.StopApplication();
-        }
-
-        await stopped;
-        return runtime.Store.Failed.IsCompleted ? ExitCode.Failed : ExitCode.Done;
+        return await ServerRun.ServeAsync(app, configuration.Server, configuration.DataFolder, certificate.Pin, readyFile, cancellation)
+            ? ExitCode.Done
+            : ExitCode.Failed;
     }
-
-    [LoggerMessage(1, LogLevel.Information, "vault {Vault} serves at {Address}; its certificate's SPKI pin is {Pin}")]
-    private static partial void LogServing(ILogger logger, string vault, string address, string pin);
 }

@@ -2,13 +2,9 @@ using System.CommandLine;
 using Custodian.Hosting.CommandLine;
 using Custodian.Hosting.Tls;
 using Custodian.Hosting.Tokens;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Custodian.Vault.Service.Log;
 using Custodian.Vault.Service.Server;
-using Custodian.Vault.Service.Store;
 using Custodian.Witnessing;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Vault.Service.Commands;
 
@@ -18,7 +14,7 @@ internal static class StatusCommand
     private sealed record Status(
         string VaultId,
         string Serving,
-        string? Warning,
+        IReadOnlyList<string> Warnings,
         long Accounts,
         long Versions,
         long ContentBytes,
@@ -46,21 +42,37 @@ internal static class StatusCommand
             Exit status 4: the vault does not answer or is not ready.
             """,
             [],
-            (parsed, configuration, cancellation) => RunAsync(configuration, parsed.GetValue(options.Json), cancellation)
+            (parsed, configuration, cancellation) =>
+                RunAsync(
+                    configuration,
+                    options.FindStartProblems(parsed, ServeCommand.SectionsWithFiles),
+                    parsed.GetValue(options.Json),
+                    cancellation
+                )
         );
     }
 
-    private static async Task<int> RunAsync(VaultConfiguration configuration, bool json, CancellationToken cancellation)
+    private static async Task<int> RunAsync(
+        VaultConfiguration configuration,
+        IEnumerable<string> startProblems,
+        bool json,
+        CancellationToken cancellation
+    )
     {
         VaultRuntime.RequireDatabase(configuration);
         ReadyAnswer serving = await ReadyProbe.AskAsync(configuration.Server, TimeProvider.System, cancellation);
         IssuerLook[] issuers = await Task.WhenAll(configuration.Issuers.Select(issuer => IssuerLook.TakeAsync(issuer, cancellation)));
-        Status status = Read(configuration, serving, issuers);
+        Status status = Read(configuration, serving, [.. startProblems.Prepend(serving.Warning).OfType<string>()], issuers);
         Terminal.Print(json, status, text => Write(status, text));
         return serving.IsReady == true ? ExitCode.Done : ExitCode.NotReady;
     }
 
-    private static Status Read(VaultConfiguration configuration, ReadyAnswer serving, IReadOnlyList<IssuerLook> issuers)
+    private static Status Read(
+        VaultConfiguration configuration,
+        ReadyAnswer serving,
+        IReadOnlyList<string> warnings,
+        IReadOnlyList<IssuerLook> issuers
+    )
     {
         SqliteStoreOptions database = VaultDatabase.Options(configuration.DataFolder);
         using var key = LogKey.Load(configuration.DataFolder, configuration.VaultId);
@@ -70,7 +82,7 @@ internal static class StatusCommand
         return new Status(
             identity.Vault.Value,
             serving.Text,
-            serving.Warning,
+            warnings,
             connection.Number("SELECT count(*) FROM accounts WHERE length(keys) > 0"),
             connection.Number("SELECT count(*) FROM versions"),
             connection.Number("SELECT ifnull(sum(size), 0) FROM versions"),
@@ -92,7 +104,7 @@ internal static class StatusCommand
     {
         text.WriteLine($"vault     {status.VaultId}");
         text.WriteLine($"serving   {status.Serving}");
-        if (status.Warning is { } warning)
+        foreach (string warning in status.Warnings)
         {
             text.WriteLine($"warning   {warning}");
         }

@@ -1,6 +1,4 @@
-using Custodian.Hosting;
 using Custodian.Hosting.CommandLine;
-using Custodian.Storage;
 using Custodian.Vault.Service.Server;
 
 namespace Custodian.Vault.Service.Commands;
@@ -9,11 +7,10 @@ namespace Custodian.Vault.Service.Commands;
 internal sealed class VaultOptions()
     : ServerOptions<VaultConfiguration>("vault.json", "quota:account_mib=10240", [], VaultConfiguration.Read)
 {
-    /// <inheritdoc/>
     protected override (string Message, int ExitCode)? Read(Exception failure, VaultConfiguration configuration) =>
         failure switch
         {
-            StartException or StorageException => (failure.Message, ExitCode.Failed),
+            StorageException => (failure.Message, ExitCode.Failed),
             IOException or UnauthorizedAccessException => (FileFailure.Describe(failure), ExitCode.Failed),
             _ => null,
         };

@@ -1,10 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
-using Custodian.Hosting;
-using Custodian.Protocol;
 using Custodian.Protocol.Log;
-using Custodian.Storage.Sqlite;
-using Custodian.Vault.Protocol;
 using Custodian.Witnessing;
 using Microsoft.Win32.SafeHandles;
 
@@ -40,7 +36,6 @@ internal sealed class LogKey : ILogSigner, IDisposable
         Ecdsa = NoteKey.OfPoint(Name, [4, .. point.X!, .. point.Y!])!;
     }
 
-    /// <inheritdoc/>
     public NodeId Server { get; }
 
     /// <summary>The public P-256 key, under the name of the log.</summary>
@@ -71,7 +66,7 @@ internal sealed class LogKey : ILogSigner, IDisposable
         return true;
     }
 
-    /// <exception cref="StartException">There is no such file, or it holds no P-256 key.</exception>
+    /// <exception cref="OperatorException">There is no such file, or it holds no P-256 key.</exception>
     internal static LogKey Load(string dataFolder, VaultId vault)
     {
         string path = PathIn(dataFolder);
@@ -81,9 +76,9 @@ internal sealed class LogKey : ILogSigner, IDisposable
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or CryptographicException)
         {
-            throw new StartException(
+            throw new OperatorException(
                 $"the key of the log cannot be read from {path}: {failure.Message.TrimEnd('.')}; put your copy of the key there",
-                failure
+                inner: failure
             );
         }
     }
@@ -105,7 +100,6 @@ internal sealed class LogKey : ILogSigner, IDisposable
     /// <summary>Signs a message: 64 bytes, r || s.</summary>
     internal byte[] Sign(byte[] message) => _key.SignData(message, HashAlgorithmName.SHA256);
 
-    /// <inheritdoc/>
     public Task<SignedText> SignAsync(string text, CancellationToken cancellation)
     {
         NoteSignature signature = Ecdsa.SignatureOf(Sign(Encoding.UTF8.GetBytes(text)));
@@ -113,14 +107,12 @@ internal sealed class LogKey : ILogSigner, IDisposable
         return Task.FromResult(new SignedText(Version, note, new SignedNote(text, [signature])));
     }
 
-    /// <inheritdoc/>
     public Task<bool> HasSignedAsync(SignedNote note, CancellationToken cancellation) => Task.FromResult(Ecdsa.HasSigned(note));
 
     /// <inheritdoc/>
     /// <remarks>Does nothing: the vault's key never changes, so the vault need not track which peers know it.</remarks>
     public Task NoteAcceptedAsync(NodeId peer, uint version, CancellationToken cancellation) => Task.CompletedTask;
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         CryptographicOperations.ZeroMemory(_seed);

@@ -1,5 +1,3 @@
-using Custodian.Vault.Protocol;
-
 namespace Custodian.Vault.Service.Rules;
 
 /// <summary>

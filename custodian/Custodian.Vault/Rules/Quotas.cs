@@ -18,6 +18,13 @@ internal sealed record Quotas(long VersionBytes, long AccountBytes, int Attribut
     /// </summary>
     internal const long ReaderBytes = 16 << 20;
 
+    /// <summary>
+    /// The most that the objects of an account's versions may have in the database, in bytes, and the most for its grants. One Change can
+    /// give each version a new key, and withdraw each grant. Then SQLite writes all these rows anew, and keeps the former ones in memory
+    /// until the Change ends. With the SDK, 15,000 versions have less than half of this.
+    /// </summary>
+    internal const long ReplaceableBytes = 256 << 20;
+
     private const long Mebibyte = 1 << 20;
 
     /// <summary>Reads <c>quota:*</c>.</summary>

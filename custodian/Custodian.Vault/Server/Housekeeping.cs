@@ -1,17 +1,10 @@
-using Custodian.Hosting;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
-using Custodian.Vault.Protocol;
 using Custodian.Vault.Service.Calls;
-using Custodian.Vault.Service.Rules;
-using Custodian.Vault.Service.Store;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Vault.Service.Server;
 
 /// <summary>
 /// Deletes old data once an hour: uploads that no Change used, files that no row names, old questions, and accounts that were set aside a
-/// year ago.
+/// year ago. Everything but the uploads waits until the clock is steady, because nobody could bring it back.
 /// </summary>
 internal sealed partial class Housekeeping : IAsyncDisposable
 {
@@ -22,31 +15,48 @@ internal sealed partial class Housekeeping : IAsyncDisposable
 
     private readonly VaultStore _store;
     private readonly ActiveUploads _active;
+    private readonly AccountRemoval _accounts;
     private readonly FileRemoval _removal;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
+    private readonly SteadyClock _clock;
     private readonly BackgroundLoop _loop;
 
-    public Housekeeping(VaultStore store, ActiveUploads active, FileRemoval removal, TimeProvider time, ILogger<Housekeeping> logger)
+    public Housekeeping(
+        VaultStore store,
+        ActiveUploads active,
+        AccountRemoval accounts,
+        FileRemoval removal,
+        TimeProvider time,
+        ILogger<Housekeeping> logger
+    )
     {
-        (_store, _active, _removal, _time, _logger) = (store, active, removal, time, logger);
+        (_store, _active, _accounts, _removal, _time, _logger) = (store, active, accounts, removal, time, logger);
+        _clock = new SteadyClock(time);
         _loop = new BackgroundLoop(TurnAsync, logger);
     }
 
-    /// <inheritdoc/>
     public ValueTask DisposeAsync() => _loop.DisposeAsync();
 
     /// <summary>Runs every task once.</summary>
     internal async Task TidyAsync(CancellationToken stop = default)
     {
         DateTimeOffset now = _time.GetUtcNow();
-        await _store.WriteAsync(connection => Forget(connection, now), stop);
+        bool isSteady = _clock.IsSteady();
+        await _store.WriteAsync(connection => Forget(connection, now, isSteady), stop);
         await _removal.RunAsync();
         await SetStraysAsideAsync(now, stop);
-        foreach (string file in Directory.EnumerateFiles(_store.Contents.Aside).Where(file => IsOlder(file, now - StrayTime)))
+        if (isSteady)
         {
-            File.Delete(file);
+            foreach (string file in Directory.EnumerateFiles(_store.Contents.Aside).Where(file => IsOlder(file, now - StrayTime)))
+            {
+                File.Delete(file);
+            }
         }
+
+        // This needs the most room in the database, so everything else is deleted before it.
+        await _accounts.RunAsync(stop);
+        await _removal.RunAsync();
     }
 
     private async Task TurnAsync(CancellationToken stop)
@@ -63,7 +73,7 @@ internal sealed partial class Housekeeping : IAsyncDisposable
         await Task.Delay(Interval, _time, stop);
     }
 
-    private bool Forget(SqliteConnection connection, DateTimeOffset now)
+    private bool Forget(SqliteConnection connection, DateTimeOffset now, bool isSteady)
     {
         foreach (StoredUpload upload in UploadTable.ReadOlder(connection, Ms(now - UploadTime)).Where(u => !_active.Contains(u.File)))
         {
@@ -71,8 +81,12 @@ internal sealed partial class Housekeeping : IAsyncDisposable
         }
 
         connection.Run("DELETE FROM reads WHERE logged_ms < ?1", Ms(now - (3 * GrantedReading.Freshness)));
-        connection.Run("DELETE FROM asks WHERE asked_ms < ?1", Ms(now - AskTime));
-        ForgetAccounts(connection, now);
+        if (isSteady)
+        {
+            connection.Run("DELETE FROM asks WHERE asked_ms < ?1", Ms(now - AskTime));
+            ForgetAccounts(connection, now);
+        }
+
         return true;
     }
 
@@ -82,8 +96,8 @@ internal sealed partial class Housekeeping : IAsyncDisposable
         using var log = new VaultLogWriter(connection, _store.Vault, Ms(now));
         foreach (AccountHead head in AccountTable.ReadAside(connection, Ms(now - AccountHead.AsideTime)))
         {
-            AccountTable.Clear(connection, head);
             AccountTable.Write(connection, head with { Keys = [], ResetMs = 0 });
+            AccountTable.Remove(connection, head);
             log.Append(head.Row[..AccountRows.Size], new LoggedEvent(VaultEvent.Deleted, Signed: null), login: default);
         }
     }

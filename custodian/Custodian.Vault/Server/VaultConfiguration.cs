@@ -6,9 +6,6 @@ using Custodian.Hosting.Server;
 using Custodian.Hosting.Settings;
 using Custodian.Hosting.Tls;
 using Custodian.Hosting.Tokens;
-using Custodian.Protocol;
-using Custodian.Vault.Protocol;
-using Custodian.Vault.Service.Rules;
 using Custodian.Witnessing;
 
 namespace Custodian.Vault.Service.Server;

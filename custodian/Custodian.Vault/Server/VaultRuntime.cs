@@ -1,10 +1,7 @@
-using Custodian.Hosting;
+using System.Diagnostics.Metrics;
 using Custodian.Hosting.Health;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Custodian.Vault.Service.Calls;
 using Custodian.Vault.Service.Log;
-using Custodian.Vault.Service.Store;
 using Custodian.Witnessing;
 
 namespace Custodian.Vault.Service.Server;
@@ -12,6 +9,8 @@ namespace Custodian.Vault.Service.Server;
 /// <summary>The resources of a serving vault: its data folder, locked against other processes, its database and the log's key.</summary>
 internal sealed class VaultRuntime : IAsyncDisposable
 {
+    private static readonly Meter Meter = new(VaultServices.MeterName);
+
     private readonly DataLock _alone;
 
     private VaultRuntime(VaultConfiguration configuration, DataLock alone, VaultStore store, LogKey logKey) =>
@@ -25,23 +24,31 @@ internal sealed class VaultRuntime : IAsyncDisposable
 
     internal Readiness Readiness { get; } = new();
 
-    /// <exception cref="StartException">The data folder has no vault, or another one, or another process serves it.</exception>
+    /// <exception cref="OperatorException">The data folder has no vault, or another one, or another process serves it.</exception>
     /// <exception cref="Custodian.Storage.StorageException">The database cannot be opened.</exception>
     internal static async Task<VaultRuntime> OpenAsync(VaultConfiguration configuration, ILogger logger, CancellationToken cancellation)
     {
         RequireDatabase(configuration);
         DataLock alone = await DataLock.TryTakeAloneAsync(configuration.DataFolder, TimeSpan.Zero, cancellation)
-            ?? throw new StartException($"another process serves or restores {configuration.DataFolder}; stop it first");
+            ?? throw new OperatorException($"another process serves or restores {configuration.DataFolder}; stop it first");
         LogKey? key = null;
         try
         {
             key = LogKey.Load(configuration.DataFolder, configuration.VaultId);
             SqliteStoreOptions options = VaultDatabase.Options(configuration.DataFolder);
-            var store = VaultStore.Open(options with { QueueLength = configuration.DatabaseQueue }, TimeProvider.System, logger);
+            var store = VaultStore.Open(
+                options with
+                {
+                    QueueLength = configuration.DatabaseQueue,
+                },
+                new StoreMetrics(Meter),
+                TimeProvider.System,
+                logger
+            );
             if (store.Vault != configuration.VaultId)
             {
                 await store.DisposeAsync();
-                throw new StartException(
+                throw new OperatorException(
                     $"{options.Path} is of vault {store.Vault}, not of {configuration.VaultId}; check vault_id and data"
                 );
             }
@@ -56,13 +63,13 @@ internal sealed class VaultRuntime : IAsyncDisposable
         }
     }
 
-    /// <exception cref="StartException">There is no database.</exception>
+    /// <exception cref="OperatorException">There is no database.</exception>
     internal static void RequireDatabase(VaultConfiguration configuration)
     {
         string path = VaultDatabase.Options(configuration.DataFolder).Path;
         if (!File.Exists(path))
         {
-            throw new StartException($"there is no database {path}; run 'custodian-vault init' once, or restore a backup");
+            throw new OperatorException($"there is no database {path}; run 'custodian-vault init' once, or restore a backup");
         }
     }
 
@@ -79,7 +86,6 @@ internal sealed class VaultRuntime : IAsyncDisposable
         services.AddVaultService(new VaultProfile(Configuration.VaultId, Configuration.Quotas), Configuration.Deadlines.CallWait);
     }
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
         await Store.DisposeAsync();

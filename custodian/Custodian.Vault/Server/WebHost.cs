@@ -2,9 +2,7 @@ using System.Diagnostics.Metrics;
 using Custodian.Hosting.Metrics;
 using Custodian.Hosting.Server;
 using Custodian.Hosting.Tls;
-using Custodian.Storage.Sqlite;
 using Custodian.Vault.Service.Calls;
-using Custodian.Vault.Service.Store;
 using Custodian.Witnessing;
 
 namespace Custodian.Vault.Service.Server;
@@ -12,8 +10,6 @@ namespace Custodian.Vault.Service.Server;
 /// <summary>Builds the vault's web server.</summary>
 internal static class WebHost
 {
-    /// <param name="runtime">The opened vault.</param>
-    /// <param name="certificate">Its certificate.</param>
     /// <param name="time">The clock of its calls.</param>
     internal static WebApplication Build(VaultRuntime runtime, ServerCertificate certificate, TimeProvider time)
     {

@@ -1,6 +1,4 @@
 using System.Security.Cryptography;
-using Custodian.Protocol;
-using Custodian.Vault.Protocol;
 
 namespace Custodian.Vault.Service.Store;
 

@@ -1,8 +1,3 @@
-using Custodian.Storage.Sqlite;
-using Custodian.Vault.Protocol;
-using Custodian.Vault.Service.Rules;
-using Microsoft.Data.Sqlite;
-
 namespace Custodian.Vault.Service.Store;
 
 /// <summary>The rows of accounts, and their Changes.</summary>
@@ -93,18 +88,22 @@ internal static class AccountTable
     internal static long BytesOf(SqliteConnection connection, long account) =>
         Sum(connection, "versions", account) + Sum(connection, "grants", account) + Sum(connection, "changes", account);
 
-    /// <summary>Deletes everything of an account except its row. Lists the files of its contents for removal.</summary>
-    internal static void Clear(SqliteConnection connection, AccountHead head)
-    {
-        connection.Run("INSERT OR IGNORE INTO removals (file) SELECT file FROM versions WHERE account = ?1", head.Id);
-        connection.Run("INSERT OR IGNORE INTO removals (file) SELECT file FROM uploads WHERE row = ?1", head.Row);
-        connection.Run("DELETE FROM uploads WHERE row = ?1", head.Row);
-        connection.Run("DELETE FROM asks WHERE owner = ?1", head.Row);
-        foreach (string table in (string[])["versions", "grants", "keyrings", "changes"])
-        {
-            connection.Run($"DELETE FROM {table} WHERE account = ?1", head.Id);
-        }
-    }
+    /// <summary>
+    /// The size of the objects of all versions, or that of all grants that are not withdrawn, in bytes: the larger one. One Change can
+    /// replace them.
+    /// </summary>
+    internal static long ReplaceableBytesOf(SqliteConnection connection, long account) =>
+        Math.Max(
+            connection.Number("SELECT ifnull(sum(bytes - size), 0) FROM versions WHERE account = ?1", account),
+            connection.Number("SELECT ifnull(sum(bytes), 0) FROM grants WHERE account = ?1 AND withdrawn_counter = 0", account)
+        );
+
+    /// <summary>
+    /// Lists an account without keys for removal. From then on nobody reads what it had, and <see cref="AccountRemoval"/> deletes all except
+    /// the account's own row.
+    /// </summary>
+    internal static void Remove(SqliteConnection connection, AccountHead head) =>
+        connection.Run("INSERT OR IGNORE INTO removed_accounts (id) VALUES (?1)", head.Id);
 
     private static List<AccountHead> Read(SqliteConnection connection, string which, params ReadOnlySpan<object> values) =>
         connection.ReadAll(

@@ -1,6 +1,3 @@
-using Custodian.Vault.Protocol;
-using Custodian.Vault.Service.Rules;
-
 namespace Custodian.Vault.Service.Store;
 
 /// <summary>The objects that came with a Change, in its request or in earlier uploads.</summary>
@@ -15,26 +12,36 @@ internal sealed record BroughtObjects(IReadOnlyDictionary<ObjectHash, byte[]> By
     private const int MaxSmallBytes = 64 * 1024;
 
     /// <summary>
-    /// The largest withdrawal, in bytes. It has four short fields. Withdrawing is possible beyond the quota, so nothing else bounds it.
+    /// The largest withdrawal, and the largest key that is wrapped for the owner, in bytes. They have a few short fields. Withdrawing and
+    /// wrapping keys anew is possible beyond the quota, so nothing else bounds them.
     /// </summary>
-    private const int MaxWithdrawalBytes = 4096;
+    private const int MaxFreeBytes = 4096;
 
-    /// <summary>Bounds each object by its kind. An account has one keyring, but many cards.</summary>
-    /// <exception cref="RefusedException">An object is larger than any of its kind.</exception>
-    internal void CheckSizes(VaultChange change)
+    /// <summary>
+    /// Bounds each object by its kind, and all of them together. An account has one keyring, but many cards. The vault stores an object for
+    /// each item that names it, so it counts as often.
+    /// </summary>
+    /// <param name="most">The limit for all of them, in bytes.</param>
+    /// <exception cref="RefusedException">An object is larger than any of its kind, or all of them are too large.</exception>
+    internal void CheckSizes(VaultChange change, long most)
     {
+        if (change.NamedObjects.Sum(hash => Find(hash)?.LongLength ?? 0) > most)
+        {
+            throw RefusedException.Invalid("objects", $"at most {most} bytes, counted for each item that names them");
+        }
+
         HashSet<ObjectHash?> large = [change.Keyring, change.FormerKeyring, change.Keys];
         large.UnionWith(change.Grant.SelectMany(item => new ObjectHash?[] { item.Consent, item.OwnConsent }));
-        HashSet<ObjectHash> withdrawals = [.. change.Withdraw.Select(item => item.Withdrawal)];
+        HashSet<ObjectHash> free = [.. change.Withdraw.Select(item => item.Withdrawal), .. change.Put.Select(item => item.Key)];
         foreach ((ObjectHash hash, byte[] bytes) in ByHash)
         {
-            int most =
-                withdrawals.Contains(hash) ? MaxWithdrawalBytes
+            int largest =
+                free.Contains(hash) ? MaxFreeBytes
                 : large.Contains(hash) ? MaxBytes
                 : MaxSmallBytes;
-            if (bytes.Length > most)
+            if (bytes.Length > largest)
             {
-                throw RefusedException.Invalid("objects", $"at most {most} bytes for {hash}");
+                throw RefusedException.Invalid("objects", $"at most {largest} bytes for {hash}");
             }
         }
     }
@@ -42,7 +49,6 @@ internal sealed record BroughtObjects(IReadOnlyDictionary<ObjectHash, byte[]> By
     internal byte[]? Find(ObjectHash hash) => ByHash.GetValueOrDefault(hash);
 
     /// <summary>Returns an object of the Change. <see cref="ChangeRule"/> has already checked that it exists.</summary>
-    /// <param name="hash">Its hash.</param>
     /// <param name="stored">The object that is stored in its place now; null if there is none.</param>
     internal byte[] Resolve(ObjectHash hash, byte[]? stored = null) =>
         Find(hash)

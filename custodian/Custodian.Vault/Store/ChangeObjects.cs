@@ -1,6 +1,3 @@
-using Custodian.Storage.Sqlite;
-using Microsoft.Data.Sqlite;
-
 namespace Custodian.Vault.Service.Store;
 
 /// <summary>
@@ -19,7 +16,6 @@ internal sealed class ChangeObjects(SqliteConnection connection) : IDisposable
 
     /// <param name="account">The key of the account's row.</param>
     /// <param name="counter">The counter of the Change.</param>
-    /// <param name="take">Takes each object.</param>
     internal void Read(long account, long counter, Action<byte[]> take)
     {
         foreach ((Statement find, int columns) in _tables)
@@ -35,6 +31,5 @@ internal sealed class ChangeObjects(SqliteConnection connection) : IDisposable
         }
     }
 
-    /// <inheritdoc/>
     public void Dispose() => Array.ForEach(_tables, table => table.Find.Dispose());
 }

@@ -1,8 +1,3 @@
-using Custodian.Protocol;
-using Custodian.Vault.Protocol;
-using Custodian.Vault.Service.Rules;
-using Microsoft.Data.Sqlite;
-
 namespace Custodian.Vault.Service.Store;
 
 /// <summary>A Change that can be applied to an account.</summary>
@@ -17,16 +12,19 @@ internal sealed record ReadyChange(AcceptedChange Accepted, byte[] Signed, Accou
 }
 
 /// <summary>Applies one Change inside the writer's transaction. If it throws, the whole Change is undone.</summary>
-/// <param name="connection">The writer's.</param>
-/// <param name="store">Names the rows.</param>
 /// <param name="quotas">How much an account may have.</param>
 /// <param name="login">The access token's digest.</param>
-/// <param name="nowMs">The time.</param>
 internal sealed class ChangeWriter(SqliteConnection connection, VaultStore store, Quotas quotas, ReadOnlyMemory<byte> login, long nowMs)
     : IDisposable
 {
+    /// <summary>A row and its entry in the log change at least one page of the database.</summary>
+    private const long ItemBytes = 4096;
+
     private readonly VaultLogWriter _log = new(connection, store.Vault, nowMs);
     private bool _adds;
+
+    /// <summary>About how many bytes it has written to the database until now, also if it fails in the end.</summary>
+    internal long Written { get; private set; }
 
     /// <summary>Applies the Change, unless the account has changed since it was accepted.</summary>
     /// <exception cref="RefusedException">The account has changed, an upload was forgotten, or the quota is reached.</exception>
@@ -49,6 +47,12 @@ internal sealed class ChangeWriter(SqliteConnection connection, VaultStore store
             throw new RefusedException(RefusalReason.Changed);
         }
 
+        // A new account would have the same key as the deleted one, and lose its rows with those that are still to be deleted.
+        if (AccountRemoval.IsGoingOn(connection, head.Id))
+        {
+            throw new RefusedException(RefusalReason.Changed);
+        }
+
         head = AccountTable.Write(connection, Follow(EndReset(head, ready), ready));
         foreach (StoredUpload upload in ready.Brought.Uploads)
         {
@@ -57,7 +61,7 @@ internal sealed class ChangeWriter(SqliteConnection connection, VaultStore store
 
         if (ready.Change.DeleteAccount)
         {
-            AccountTable.Clear(connection, head);
+            AccountTable.Remove(connection, head);
             Log(head, new LoggedEvent(VaultEvent.Deleted, ready.Accepted.Hash));
             return;
         }
@@ -68,7 +72,6 @@ internal sealed class ChangeWriter(SqliteConnection connection, VaultStore store
         CheckQuota(head);
     }
 
-    /// <inheritdoc/>
     public void Dispose() => _log.Dispose();
 
     private static AccountHead Follow(AccountHead head, ReadyChange ready)
@@ -153,6 +156,7 @@ internal sealed class ChangeWriter(SqliteConnection connection, VaultStore store
             AddGrant(head, ready, item, grant);
         }
 
+        CheckReaders(head, ready.Accepted.Grants.Select(grant => grant.Reader).Distinct());
         foreach (WithdrawItem item in change.Withdraw)
         {
             Withdraw(head, ready, item);
@@ -181,6 +185,7 @@ internal sealed class ChangeWriter(SqliteConnection connection, VaultStore store
                 replaced.Bytes - replaced.Key.Length > stored.Bytes - stored.Key.Length
                 || (ready.Change.Keys is null && replaced.Bytes > stored.Bytes);
             VersionTable.Update(connection, ready.Change.Counter, replaced);
+            Written += replaced.ObjectBytes;
         }
         else
         {
@@ -209,6 +214,7 @@ internal sealed class ChangeWriter(SqliteConnection connection, VaultStore store
             ready.Brought.Resolve(item.Key)
         );
         VersionTable.Insert(connection, head.Id, item.Attribute, item.Version, ready.Change.Counter, row);
+        Written += row.ObjectBytes;
     }
 
     private void AddGrant(AccountHead head, ReadyChange ready, GrantItem item, Grant grant)
@@ -227,11 +233,7 @@ internal sealed class ChangeWriter(SqliteConnection connection, VaultStore store
             ready.Brought.Resolve(item.OwnConsent)
         );
         GrantTable.Insert(connection, head.Id, ready.Change.Counter, reader, grant, item.Grant, objects);
-        if (GrantTable.BytesFor(connection, head.Id, reader) > Quotas.ReaderBytes)
-        {
-            throw new RefusedException(RefusalReason.QuotaExceeded);
-        }
-
+        Written += objects.Bytes;
         Log(head, About(VaultEvent.Granted, item.Grant, grant.Attribute, grant.Version) with { Other = reader });
     }
 
@@ -241,6 +243,15 @@ internal sealed class ChangeWriter(SqliteConnection connection, VaultStore store
         GrantTable.Withdraw(connection, stored.Id, ready.Change.Counter, ready.Brought.Resolve(item.Withdrawal));
         Grant grant = stored.Read();
         Log(head, About(VaultEvent.Withdrawn, item.Withdrawal, grant.Attribute, grant.Version) with { Other = stored.Reader });
+    }
+
+    /// <summary>Checks once for each reader how much they have got: the sum reads all their grants, withdrawn ones included.</summary>
+    private void CheckReaders(AccountHead head, IEnumerable<VaultAccount> readers)
+    {
+        if (readers.Any(reader => GrantTable.BytesFor(connection, head.Id, store.Rows.Of(reader)) > Quotas.ReaderBytes))
+        {
+            throw new RefusedException(RefusalReason.QuotaExceeded);
+        }
     }
 
     /// <summary>
@@ -253,8 +264,10 @@ internal sealed class ChangeWriter(SqliteConnection connection, VaultStore store
             return;
         }
 
+        long bytes = AccountTable.BytesOf(connection, head.Id);
         if (
-            AccountTable.BytesOf(connection, head.Id) > quotas.AccountBytes
+            bytes > quotas.AccountBytes
+            || (bytes > Quotas.ReplaceableBytes && AccountTable.ReplaceableBytesOf(connection, head.Id) > Quotas.ReplaceableBytes)
             || VersionTable.CountAttributes(connection, head.Id) > quotas.Attributes
             || VersionTable.Count(connection, head.Id) > ChangeLength.MostVersions
             || GrantTable.CountHeld(connection, head.Id) > ChangeLength.MostGrants
@@ -264,14 +277,15 @@ internal sealed class ChangeWriter(SqliteConnection connection, VaultStore store
         }
 
         // The objects of Changes could fill the disk as well as uploads do.
-        if (store.Contents.FreeBytes < quotas.ReserveBytes)
-        {
-            throw new IOException("the disk has too little free space to store or share more; see quota:reserve_mib");
-        }
+        store.Contents.RequireReserve(quotas.ReserveBytes);
     }
 
     private static LoggedEvent About(VaultEvent kind, ObjectHash signed, AttributeId attribute, uint version) =>
         new(kind, signed) { Attribute = attribute, Version = version };
 
-    private void Log(AccountHead head, LoggedEvent about) => _log.Append(head.Row, about, login);
+    private void Log(AccountHead head, LoggedEvent about)
+    {
+        _log.Append(head.Row, about, login);
+        Written += ItemBytes;
+    }
 }

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Custodian.Storage.Sqlite;
 
 namespace Custodian.Vault.Service.Store;
 
@@ -20,6 +19,16 @@ internal sealed class ContentFolder(string data)
     /// <summary>Free space of the disk, in bytes.</summary>
     internal long FreeBytes => new DriveInfo(data).AvailableFreeSpace;
 
+    /// <summary>Refuses to store more when the disk is nearly full. So people can still read, delete and withdraw.</summary>
+    /// <exception cref="IOException">The disk has less free space than the reserve.</exception>
+    internal void RequireReserve(long reserve)
+    {
+        if (FreeBytes < reserve)
+        {
+            throw new IOException("the disk has too little free space to store, share or ask more; see quota:reserve_mib");
+        }
+    }
+
     /// <summary>Makes the folders that are missing.</summary>
     internal void Make()
     {
@@ -33,6 +42,9 @@ internal sealed class ContentFolder(string data)
 
     /// <summary>A name for a new file.</summary>
     internal static string DrawName() => RandomNumberGenerator.GetHexString(32, lowercase: true);
+
+    /// <summary>Whether a file has such a name. Others are not the vault's.</summary>
+    internal static bool IsName(string file) => file.Length == 32 && file.All(char.IsAsciiHexDigitLower);
 
     internal string PathOf(string file) => Path.Combine(Content, file);
 
@@ -90,7 +102,9 @@ internal sealed class ContentFolder(string data)
     internal void SetAside(string path, DateTimeOffset now)
     {
         string aside = Path.Combine(Aside, Path.GetFileName(path));
+
+        // The time comes first. After a crash in between, a file with its old time would be deleted at once.
+        File.SetLastWriteTimeUtc(path, now.UtcDateTime);
         File.Move(path, aside, overwrite: true);
-        File.SetLastWriteTimeUtc(aside, now.UtcDateTime);
     }
 }

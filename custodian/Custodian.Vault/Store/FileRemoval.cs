@@ -1,6 +1,3 @@
-using Custodian.Storage.Sqlite;
-using Microsoft.Data.Sqlite;
-
 namespace Custodian.Vault.Service.Store;
 
 /// <summary>
@@ -42,8 +39,11 @@ internal sealed class FileRemoval(VaultStore store) : IDisposable
 
     private async Task DeleteAsync()
     {
-        while (await store.ReadAsync(Read, CancellationToken.None) is { Count: > 0 } files)
+        // A deleted account can have thousands of files, which are listed little by little. So nobody waits for files that are listed later.
+        long listed = await store.ReadAsync(connection => connection.Number("SELECT count(*) FROM removals"), CancellationToken.None);
+        for (; listed > 0; listed -= AtOnce)
         {
+            List<string> files = await store.ReadAsync(Read, CancellationToken.None);
             using DataLock? alone = await DataLock.TryTakeAloneAsync(store.Contents.Aside, TimeSpan.Zero, CancellationToken.None);
             if (alone is null)
             {

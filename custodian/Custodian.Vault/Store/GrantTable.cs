@@ -1,7 +1,4 @@
 using System.Text;
-using Custodian.Storage.Sqlite;
-using Custodian.Vault.Protocol;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Vault.Service.Store;
 
@@ -9,7 +6,6 @@ namespace Custodian.Vault.Service.Store;
 /// <param name="Id">The key of its row.</param>
 /// <param name="Account">The key of the owner's row.</param>
 /// <param name="Reader">The name of the reader's row.</param>
-/// <param name="Signed">The grant's JWS.</param>
 /// <param name="Key">The attribute's key for the reader; empty once the grant is withdrawn.</param>
 /// <param name="Withdrawal">The withdrawal's JWS; empty while the grant is not withdrawn.</param>
 internal sealed record StoredGrant(long Id, long Account, byte[] Reader, byte[] Signed, byte[] Key, byte[] Withdrawal)
@@ -21,11 +17,19 @@ internal sealed record StoredGrant(long Id, long Account, byte[] Reader, byte[] 
 }
 
 /// <summary>The objects that a grant brings.</summary>
-internal sealed record GrantObjects(byte[] Signed, byte[] Key, byte[] Consent, byte[] OwnConsent);
+internal sealed record GrantObjects(byte[] Signed, byte[] Key, byte[] Consent, byte[] OwnConsent)
+{
+    internal long Bytes => Signed.Length + Key.Length + Consent.Length + OwnConsent.Length;
+}
 
 /// <summary>The rows of grants.</summary>
 internal static class GrantTable
 {
+    /// <summary>
+    /// SQL's condition that the owner's account was not deleted. The first part keeps SQLite from reading the row of each grant that it skips.
+    /// </summary>
+    internal const string IsKept = "(NOT EXISTS (SELECT 1 FROM removed_accounts) OR account NOT IN (SELECT id FROM removed_accounts))";
+
     internal static StoredGrant? Find(SqliteConnection connection, ObjectHash hash) =>
         connection.ReadFirst(
             "SELECT id, account, reader, signed, key, withdrawal FROM grants WHERE hash = ?1",
@@ -53,7 +57,6 @@ internal static class GrantTable
         GrantObjects objects
     )
     {
-        long bytes = objects.Signed.Length + objects.Consent.Length + objects.OwnConsent.Length + objects.Key.Length;
         connection.Write(
             """
             INSERT INTO grants
@@ -66,7 +69,7 @@ internal static class GrantTable
             grant.Attribute.ToArray(),
             (long)grant.Version,
             counter,
-            bytes,
+            objects.Bytes,
             objects.Signed,
             objects.Consent,
             objects.OwnConsent,
@@ -80,7 +83,7 @@ internal static class GrantTable
 
     /// <summary>How many grants a reader has received, withdrawn ones included.</summary>
     internal static long CountFor(SqliteConnection connection, byte[] reader) =>
-        connection.Number("SELECT count(*) FROM grants WHERE reader = ?1", reader);
+        connection.Number($"SELECT count(*) FROM grants WHERE reader = ?1 AND {IsKept}", reader);
 
     /// <summary>How much an account has ever granted to one reader, in bytes.</summary>
     internal static long BytesFor(SqliteConnection connection, long account, byte[] reader) =>

@@ -1,13 +1,6 @@
-using Custodian.Protocol;
-using Custodian.Storage.Sqlite;
-using Custodian.Vault.Protocol;
-using Custodian.Vault.Service.Rules;
-using Microsoft.Data.Sqlite;
-
 namespace Custodian.Vault.Service.Store;
 
 /// <summary>A version that the caller may read.</summary>
-/// <param name="Stored">The version.</param>
 /// <param name="Key">The attribute's key, wrapped for the caller.</param>
 internal sealed record ReadableVersion(StoredVersion Stored, byte[] Key)
 {
@@ -61,7 +54,6 @@ internal sealed class GrantedReading(SqliteConnection connection, VaultLogWriter
     /// <summary>Logs a reading for the owner and for the reader. If it is resumed within an hour, no second entry is made.</summary>
     /// <param name="version">The version that is read.</param>
     /// <param name="reader">The name of the reader's row.</param>
-    /// <param name="read">The request.</param>
     /// <param name="signed">The hash of the signed request.</param>
     /// <param name="login">The access token's digest.</param>
     /// <param name="limit">Refuses a reader who reads too often.</param>
@@ -102,14 +94,14 @@ internal sealed class GrantedReading(SqliteConnection connection, VaultLogWriter
     }
 
     /// <summary>
-    /// Finds the name of the owner's row, and whether the owner's grants count. They do not count while the account is set aside, nor
-    /// between the restore of a backup and the owner's next Change.
+    /// Finds the name of the owner's row, and whether the owner's grants count. They do not count while the account is set aside,
+    /// after it was deleted, nor between the restore of a backup and the owner's next Change.
     /// </summary>
     private (byte[] Row, bool GrantsCount) FindOwner(long account)
     {
         using var find = new Statement(
             connection,
-            "SELECT row, counter > restored_counter AND (reset_ms = 0 OR reset_ms > ?2) FROM accounts WHERE id = ?1"
+            "SELECT row, length(keys) > 0 AND counter > restored_counter AND (reset_ms = 0 OR reset_ms > ?2) FROM accounts WHERE id = ?1"
         );
         using Statement.Rows found = find.Query(account, nowMs);
         found.Read();

@@ -1,6 +1,3 @@
-using Custodian.Storage.Sqlite;
-using Microsoft.Data.Sqlite;
-
 namespace Custodian.Vault.Service.Store;
 
 /// <summary>The rows of keyrings: the last ten, and the copy under the former root while the root changes.</summary>
@@ -9,8 +6,6 @@ internal static class KeyringTable
     private const int Kept = 10;
 
     /// <summary>The newest keyring; null if there is none.</summary>
-    /// <param name="connection">The database.</param>
-    /// <param name="account">The account.</param>
     /// <param name="isFormer">Whether it is the copy under the former root.</param>
     internal static byte[]? Newest(SqliteConnection connection, long account, bool isFormer) =>
         connection.ReadFirst(
@@ -21,10 +16,7 @@ internal static class KeyringTable
         );
 
     /// <summary>Stores the keyring of a Change, and deletes those that are no longer needed.</summary>
-    /// <param name="connection">The database.</param>
-    /// <param name="account">The account.</param>
     /// <param name="counter">The counter of the Change.</param>
-    /// <param name="keyring">The keyring.</param>
     /// <param name="former">Its copy under the former root; null if the Change names none.</param>
     /// <param name="forget">Whether all older ones are deleted.</param>
     internal static void Write(SqliteConnection connection, long account, long counter, byte[] keyring, byte[]? former, bool forget)

@@ -1,10 +1,6 @@
 using System.Text;
-using Custodian.Storage.Sqlite;
-using Custodian.Vault.Protocol;
 using Custodian.Vault.Protocol.Wire;
-using Custodian.Vault.Service.Rules;
 using Google.Protobuf;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Vault.Service.Store;
 
@@ -13,8 +9,6 @@ namespace Custodian.Vault.Service.Store;
 /// accounts, the newest grants, and questions.
 /// </summary>
 /// <param name="connection">A reader's, in a transaction.</param>
-/// <param name="head">The account.</param>
-/// <param name="send">Takes each message.</param>
 internal sealed class OpenAnswer(SqliteConnection connection, AccountHead head, Action<OpenResponse> send)
 {
     /// <summary>Objects are gathered into messages of about this size.</summary>
@@ -27,7 +21,6 @@ internal sealed class OpenAnswer(SqliteConnection connection, AccountHead head, 
     private const int GrantBytes = 4 << 20;
 
     /// <param name="since">The counter of the last Change that the device knows.</param>
-    /// <param name="nowMs">The time.</param>
     internal void Write(long since, long nowMs)
     {
         send(new OpenResponse { State = State() });
@@ -36,7 +29,7 @@ internal sealed class OpenAnswer(SqliteConnection connection, AccountHead head, 
             connection.ForEach(
                 "SELECT counter, change FROM changes WHERE account = ?1 AND counter > ?2 ORDER BY counter",
                 found => WriteChange(found.Number(0), found.Blob(1), objects),
-                head.Id,
+                head.Holder,
                 since
             );
         }
@@ -48,9 +41,10 @@ internal sealed class OpenAnswer(SqliteConnection connection, AccountHead head, 
 
         WriteGrants(after: 0);
         connection.ForEach(
-            "SELECT ask_id, ask, asked_ms FROM asks WHERE owner = ?1 ORDER BY id",
+            "SELECT ask_id, ask, asked_ms FROM asks WHERE owner = ?1 AND ?2 <> 0 ORDER BY id",
             found => send(new OpenResponse { Ask = ReadAsk(found) }),
-            head.Row
+            head.Row,
+            head.Holder
         );
     }
 
@@ -66,7 +60,7 @@ internal sealed class OpenAnswer(SqliteConnection connection, AccountHead head, 
     {
         using var find = new Statement(
             connection,
-            "SELECT signed, consent, withdrawal FROM grants WHERE reader = ?1 ORDER BY id DESC LIMIT ?2 OFFSET ?3"
+            $"SELECT signed, consent, withdrawal FROM grants WHERE reader = ?1 AND {GrantTable.IsKept} ORDER BY id DESC LIMIT ?2 OFFSET ?3"
         );
         using Statement.Rows found = find.Query(head.Row, (long)MostGrants, after);
         for (int sent = 0; sent < GrantBytes && found.Read(); )
@@ -85,6 +79,7 @@ internal sealed class OpenAnswer(SqliteConnection connection, AccountHead head, 
             Change = ByteString.CopyFrom(head.Newest?.ToArray() ?? []),
             ResetMs = head.ResetMs,
             Grants = (ulong)GrantTable.CountFor(connection, head.Row),
+            Paused = connection.Number("SELECT count(*) FROM accounts WHERE id = ?1 AND counter <= restored_counter", head.Id) > 0,
         };
         state.Keyrings.Add(KeyringsOf(head).Select(keyring => ByteString.CopyFrom(ObjectHash.Of(keyring).ToArray())));
         return state;
@@ -100,8 +95,8 @@ internal sealed class OpenAnswer(SqliteConnection connection, AccountHead head, 
 
     private IEnumerable<byte[]> KeyringsOf(AccountHead account)
     {
-        byte[]? present = KeyringTable.Newest(connection, account.Id, isFormer: false);
-        byte[]? former = KeyringTable.Newest(connection, account.Id, isFormer: true);
+        byte[]? present = KeyringTable.Newest(connection, account.Holder, isFormer: false);
+        byte[]? former = KeyringTable.Newest(connection, account.Holder, isFormer: true);
         return new[] { present, former }.OfType<byte[]>();
     }
 

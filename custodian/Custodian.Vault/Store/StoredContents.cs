@@ -1,13 +1,8 @@
 using System.Text;
-using Custodian.Vault.Protocol;
-using Custodian.Vault.Service.Rules;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Vault.Service.Store;
 
 /// <summary>Shows <see cref="ChangeRule"/> the contents of an account before a Change. Reads within one transaction.</summary>
-/// <param name="connection">The database.</param>
-/// <param name="head">The account.</param>
 /// <param name="signing">The key that must sign the Change; null if the Change brings it.</param>
 /// <param name="change">The Change. Its signature is not checked yet.</param>
 /// <param name="brought">The objects that came with the Change.</param>
@@ -25,37 +20,28 @@ internal sealed class StoredContents(
     /// </summary>
     private Dictionary<ObjectHash, Func<byte[]?>>? _stored;
 
-    /// <inheritdoc/>
     public long Counter => head.Counter;
 
-    /// <inheritdoc/>
     public ObjectHash? LastChange => head.Newest;
 
-    /// <inheritdoc/>
     public PublicJwk? Signing => signing;
 
-    /// <inheritdoc/>
     public string? FindObject(ObjectHash hash) =>
         (brought.Find(hash) ?? FindStored(hash)) is { } bytes ? Encoding.UTF8.GetString(bytes) : null;
 
-    /// <inheritdoc/>
     public bool HasContent(ObjectHash hash) =>
         UploadTable.Find(connection, head.Row, hash) is { IsWhole: true } || VersionTable.HasContent(connection, head.Id, hash);
 
-    /// <inheritdoc/>
     public HeldVersion? FindVersion(AttributeId attribute, uint version) =>
         VersionTable.Find(connection, head.Id, attribute, version) is { } found
             ? new HeldVersion(ObjectHash.Of(found.Manifest), found.Content)
             : null;
 
-    /// <inheritdoc/>
     public uint NewestVersion(AttributeId attribute) => VersionTable.Newest(connection, head.Id, attribute);
 
-    /// <inheritdoc/>
     public bool HasGrant(ObjectHash grant) =>
         GrantTable.Find(connection, grant) is { IsWithdrawn: false } found && found.Account == head.Id;
 
-    /// <inheritdoc/>
     public IEnumerable<ObjectHash> GrantsOf(AttributeId attribute, uint version) =>
         GrantTable.ReadHeld(connection, head.Id, attribute, version);
 

@@ -1,7 +1,3 @@
-using Custodian.Storage.Sqlite;
-using Custodian.Vault.Protocol;
-using Microsoft.Data.Sqlite;
-
 namespace Custodian.Vault.Service.Store;
 
 /// <summary>An upload that no Change has named yet.</summary>
@@ -41,11 +37,15 @@ internal static class UploadTable
     /// <summary>Deletes the row of an upload. Its file stays.</summary>
     internal static void Delete(SqliteConnection connection, long id) => connection.Run("DELETE FROM uploads WHERE id = ?1", id);
 
-    /// <summary>Deletes the row of an upload, and lists its file for removal.</summary>
+    /// <summary>
+    /// Deletes the row of an upload, and lists its file for removal. Does nothing if the row is gone: a version may have the file by now.
+    /// </summary>
     internal static void Forget(SqliteConnection connection, StoredUpload upload)
     {
-        Delete(connection, upload.Id);
-        Remove(connection, upload.File);
+        if (connection.Finds("DELETE FROM uploads WHERE file = ?1 RETURNING id", upload.File))
+        {
+            Remove(connection, upload.File);
+        }
     }
 
     /// <summary>The uploads of an account, the oldest first.</summary>

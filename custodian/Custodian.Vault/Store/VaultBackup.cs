@@ -1,12 +1,6 @@
 using System.Security.Cryptography;
-using Custodian.Storage.Sqlite;
-using Custodian.Vault.Protocol;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Vault.Service.Store;
-
-/// <summary>The result of a backup or a restore.</summary>
-internal sealed record CopiedVault(string Folder, long Contents, long Copied, long Bytes);
 
 /// <summary>Copies a vault into a folder, and back.</summary>
 /// <remarks>
@@ -18,11 +12,12 @@ internal sealed record CopiedVault(string Folder, long Contents, long Copied, lo
 internal static class VaultBackup
 {
     /// <summary>Writes a backup, also while the vault serves.</summary>
-    /// <exception cref="IOException">A file cannot be read or written.</exception>
+    /// <exception cref="IOException">A file cannot be read or written, or the folder has another database.</exception>
     /// <exception cref="Custodian.Storage.StorageException">The database cannot be read.</exception>
     internal static async Task<CopiedVault> WriteAsync(string data, string to, TimeProvider time, CancellationToken cancellation)
     {
         SqliteStoreOptions options = VaultDatabase.Options(data);
+        RequireEarlierBackup(options, VaultDatabase.Options(to));
         DateTimeOffset started = time.GetUtcNow();
         var source = new ContentFolder(data);
         var target = new ContentFolder(to);
@@ -38,7 +33,7 @@ internal static class VaultBackup
                 DurableFile.WriteNew(staged, ".partial", path => VaultDatabase.Copy(connection, path, started.ToUnixTimeMilliseconds()));
             }
 
-            CopiedVault copied = CopyContents(staged, source, target, cancellation);
+            CopiedVault copied = ContentCopy.Run(staged, source, target, cancellation);
             File.Move(staged, VaultDatabase.Options(to).Path, overwrite: true);
             DurableFile.SyncFolderOf(staged);
             DeleteStrays(VaultDatabase.Options(to), target);
@@ -51,40 +46,36 @@ internal static class VaultBackup
         }
     }
 
+    /// <summary>Copies a backup's contents into a data folder.</summary>
+    /// <exception cref="IOException">The folder cannot be written.</exception>
+    internal static CopiedVault RestoreContents(string from, string data, CancellationToken cancellation)
+    {
+        var target = new ContentFolder(data);
+        target.Make();
+        return ContentCopy.Run(VaultDatabase.Options(from).Path, new ContentFolder(from), target, cancellation);
+    }
+
     /// <summary>
-    /// Puts a backup into a data folder without a database. The database is written last, so a crash leaves no database. The operator chose
-    /// the backup, and thereby accepts that it lacks all later changes.
+    /// Puts a backup's database into a data folder that has none. It comes after the contents, so a crash leaves no database without them.
+    /// The operator chose the backup, and thereby accepts that it lacks all later changes.
     /// </summary>
-    /// <param name="from">The backup.</param>
-    /// <param name="data">The data folder.</param>
     /// <param name="isLogDamaged">Whether entries of the backup's log are damaged or missing.</param>
-    /// <param name="time">The clock.</param>
-    /// <param name="cancellation">Stops between two files.</param>
-    /// <returns>The restored vault, and why its log stays damaged; null if the log goes on.</returns>
+    /// <returns>Why the log stays damaged; null if it goes on.</returns>
     /// <exception cref="IOException">There is a database already, or a file cannot be read or written.</exception>
     /// <exception cref="Custodian.Storage.StorageException">The backup's database is damaged in other places than old entries of the
     /// log.</exception>
-    internal static (CopiedVault Copied, string? LogDamage) Restore(
-        string from,
-        string data,
-        bool isLogDamaged,
-        TimeProvider time,
-        CancellationToken cancellation
-    )
+    internal static string? RestoreDatabase(string from, string data, bool isLogDamaged, TimeProvider time)
     {
         string backup = VaultDatabase.Options(from).Path;
-        var target = new ContentFolder(data);
-        target.Make();
         string? logDamage = null;
         try
         {
-            CopiedVault copied = CopyContents(backup, new ContentFolder(from), target, cancellation);
             DurableFile.WriteNew(VaultDatabase.Options(data).Path, ".new", unfinished =>
             {
                 DurableFile.CopyPrivately(backup, unfinished);
                 logDamage = VaultRestoration.AcceptBackup(unfinished, isLogDamaged, time.GetUtcNow().ToUnixTimeMilliseconds());
             });
-            return (copied, logDamage);
+            return logDamage;
         }
         catch (SqliteException failure)
         {
@@ -107,6 +98,58 @@ internal static class VaultBackup
         return hash;
     }
 
+    /// <summary>
+    /// Refuses to replace a database that is no backup of this vault. A mistyped folder can be a data folder, and its vault would go on in
+    /// the deleted file. If somebody made the vault anew, the folder can have the only copy of the former one. And if an older state of the
+    /// vault was put in place, the backup has the changes that this vault forgot.
+    /// </summary>
+    private static void RequireEarlierBackup(SqliteStoreOptions database, SqliteStoreOptions there)
+    {
+        if (!File.Exists(there.Path))
+        {
+            return;
+        }
+
+        VaultIdentity held = Read(there, VaultDatabase.ReadIdentity);
+        if (held.CopiedMs == 0 || !held.RowKey.AsSpan().SequenceEqual(Read(database, VaultDatabase.ReadIdentity).RowKey))
+        {
+            throw new IOException($"{there.Path} is not a backup of this vault; choose another folder");
+        }
+
+        long newest = Read(there, VaultLogTable.ReadNewest);
+        if (!ReadEntry(there, newest).AsSpan().SequenceEqual(ReadEntry(database, newest)))
+        {
+            throw new IOException(
+                $"{there.Path} has changes that this vault lacks or cannot read; choose another folder, and keep this one"
+            );
+        }
+    }
+
+    private static byte[]? ReadEntry(SqliteStoreOptions database, long id)
+    {
+        try
+        {
+            return Read(database, connection => VaultLogTable.ReadEntries(connection, id, 1).FirstOrDefault());
+        }
+        catch (StorageException)
+        {
+            return null;
+        }
+    }
+
+    private static T Read<T>(SqliteStoreOptions database, Func<SqliteConnection, T> read)
+    {
+        try
+        {
+            using SqliteConnection connection = SqliteConnections.OpenReader(database);
+            return read(connection);
+        }
+        catch (SqliteException failure)
+        {
+            throw SqliteFaults.Translate(failure, database.Path);
+        }
+    }
+
     private static async Task<DataLock> WaitForRemovalsAsync(string folder, CancellationToken cancellation)
     {
         DataLock? shared;
@@ -118,39 +161,13 @@ internal static class VaultBackup
         return shared;
     }
 
-    private static CopiedVault CopyContents(string database, ContentFolder source, ContentFolder target, CancellationToken cancellation)
-    {
-        List<(string File, long Size, ObjectHash Hash)> contents;
-        using (SqliteConnection connection = SqliteConnections.OpenReader(VaultDatabase.Options("") with { Path = database }))
-        {
-            contents = ReadContents(connection);
-        }
-
-        long copied = 0;
-        foreach ((string file, long size, _) in contents)
-        {
-            cancellation.ThrowIfCancellationRequested();
-            if (new FileInfo(target.PathOf(file)) is { Exists: true } there && there.Length == size)
-            {
-                continue;
-            }
-
-            string unfinished = Path.Combine(target.Uploads, file);
-            DurableFile.CopyPrivately(source.PathOf(file), unfinished);
-            File.Move(unfinished, target.PathOf(file), overwrite: true);
-            copied++;
-        }
-
-        DurableFile.SyncFolderOf(target.PathOf("any"));
-        return new CopiedVault(Path.GetDirectoryName(target.Content)!, contents.Count, copied, contents.Sum(content => content.Size));
-    }
-
+    /// <summary>Deletes contents that no row names, also those that a crash left half copied.</summary>
     private static void DeleteStrays(SqliteStoreOptions database, ContentFolder folder)
     {
         using SqliteConnection connection = SqliteConnections.OpenReader(database);
-        foreach (string file in Directory.EnumerateFiles(folder.Content))
+        foreach (string file in Directory.EnumerateFiles(folder.Content).Concat(Directory.EnumerateFiles(folder.Uploads)))
         {
-            if (!UploadTable.IsNamed(connection, Path.GetFileName(file)))
+            if (ContentFolder.IsName(Path.GetFileName(file)) && !UploadTable.IsNamed(connection, Path.GetFileName(file)))
             {
                 File.Delete(file);
             }

@@ -1,13 +1,8 @@
 using System.Security.Cryptography;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
-using Custodian.Vault.Protocol;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Vault.Service.Store;
 
 /// <summary>The single row that says which vault a database belongs to.</summary>
-/// <param name="Vault">The vault.</param>
 /// <param name="RowKey">The key of <see cref="AccountRows"/>.</param>
 /// <param name="CreatedMs">When the database was made, in Unix ms.</param>
 /// <param name="CopiedMs">When this copy was made, in Unix ms. 0 if the database is no copy, or if a vault has used the copy since.</param>
@@ -16,8 +11,16 @@ internal sealed record VaultIdentity(VaultId Vault, byte[] RowKey, long CreatedM
 /// <summary>Makes a vault's database, copies it, and reads which vault it belongs to.</summary>
 internal static class VaultDatabase
 {
+    /// <summary>How many connections serve reads. <see cref="Calls.LongReads"/> shares them out.</summary>
+    internal const int Readers = 8;
+
     internal static SqliteStoreOptions Options(string dataFolder) =>
-        new() { Path = Path.Combine(dataFolder, "vault.db"), ApplicationId = VaultSchema.ApplicationId };
+        new()
+        {
+            Path = Path.Combine(dataFolder, "vault.db"),
+            ApplicationId = VaultSchema.ApplicationId,
+            Readers = Readers,
+        };
 
     /// <summary>Makes the database. The file appears whole or not at all.</summary>
     /// <exception cref="IOException">The file exists or cannot be written.</exception>
@@ -50,7 +53,6 @@ internal static class VaultDatabase
     }
 
     /// <summary>Writes a copy that shows one moment, also while the vault serves.</summary>
-    /// <param name="source">A reader's connection.</param>
     /// <param name="path">The empty file to fill.</param>
     /// <param name="nowMs">The time before the copy began.</param>
     internal static void Copy(SqliteConnection source, string path, long nowMs) =>

@@ -1,8 +1,4 @@
 using Custodian.Protocol.Log;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
-using Custodian.Vault.Protocol;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Vault.Service.Store;
 

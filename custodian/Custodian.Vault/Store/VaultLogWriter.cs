@@ -1,9 +1,6 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
 using Custodian.Protocol.Log;
-using Custodian.Storage.Sqlite;
-using Custodian.Vault.Protocol;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Vault.Service.Store;
 
@@ -30,8 +27,6 @@ internal sealed class VaultLogWriter(SqliteConnection connection, VaultId vault,
     internal static long KeyOf(ReadOnlySpan<byte> row) => BinaryPrimitives.ReadInt64BigEndian(row);
 
     /// <summary>Appends an entry to an account's chain.</summary>
-    /// <param name="row">The account's name.</param>
-    /// <param name="about">The event.</param>
     /// <param name="login">The access token's digest; empty if the vault itself acted.</param>
     internal void Append(byte[] row, LoggedEvent about, ReadOnlyMemory<byte> login)
     {
@@ -57,7 +52,6 @@ internal sealed class VaultLogWriter(SqliteConnection connection, VaultId vault,
     /// <summary>
     /// Appends the entry that begins an epoch. Its time is later than that of every earlier epoch, even if the clock was set back.
     /// </summary>
-    /// <returns>The entry's key.</returns>
     internal long Continue(long lastEpoch) =>
         Insert(
             new VaultLogEntry(
@@ -76,7 +70,6 @@ internal sealed class VaultLogWriter(SqliteConnection connection, VaultId vault,
             )
         );
 
-    /// <inheritdoc/>
     public void Dispose()
     {
         _newest.Dispose();

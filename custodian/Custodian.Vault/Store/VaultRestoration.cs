@@ -1,7 +1,3 @@
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
-using Custodian.Vault.Protocol;
-using Microsoft.Data.Sqlite;
 using SQLitePCL;
 
 namespace Custodian.Vault.Service.Store;
@@ -29,11 +25,8 @@ internal static class VaultRestoration
     /// Notes the loss, and begins a new epoch of the log, so that the vault never signs two histories under one name. Grants do not count
     /// until their owner's next Change, because the database may lack their withdrawal. Needs an open transaction.
     /// </summary>
-    /// <param name="connection">The database.</param>
-    /// <param name="vault">The vault.</param>
     /// <param name="copiedMs">When the copy was made; 0 if unknown.</param>
     /// <param name="lostEpoch">The newest epoch in which the vault has signed entries that the database lacks; 0 if unknown.</param>
-    /// <param name="nowMs">The time.</param>
     internal static void Begin(SqliteConnection connection, VaultId vault, long copiedMs, long lostEpoch, long nowMs)
     {
         NoteLoss(connection, copiedMs, nowMs);
@@ -57,9 +50,7 @@ internal static class VaultRestoration
     }
 
     /// <summary>Begins and accepts the restore of a backup that is not in place yet.</summary>
-    /// <param name="path">The backup.</param>
     /// <param name="isLogDamaged">Whether entries of its log are damaged or missing. The log then goes on with what is there.</param>
-    /// <param name="nowMs">The time.</param>
     /// <returns>Why the log stays damaged; null if it goes on.</returns>
     internal static string? AcceptBackup(string path, bool isLogDamaged, long nowMs)
     {

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Custodian.Storage.Sqlite;
 
 namespace Custodian.Vault.Service.Store;
 
@@ -12,7 +11,8 @@ namespace Custodian.Vault.Service.Store;
 /// deleted keeps its row with the counter, so that nobody can replay its old Changes. <c>restored_counter</c> is the counter that the
 /// account had when the vault was last restored. Its grants count again after its next Change.</para>
 /// <para><c>uploads.file</c> and <c>versions.file</c> name files of <see cref="ContentFolder"/>. <c>removals</c> lists files to delete: a
-/// crash after the commit only delays that.</para>
+/// crash after the commit only delays that. In the same way, <c>removed_accounts</c> lists deleted accounts that still have rows in other
+/// tables (<see cref="AccountRemoval"/>).</para>
 /// <para><c>log.account</c> is the first eight bytes of the account's name.</para>
 /// <para><c>restoration</c> says since when a restored database lacks changes. <c>safe_checkpoint</c> is the newest checkpoint that the
 /// witnesses have cosigned. Both tables have the same columns as those of a node.</para>
@@ -156,6 +156,14 @@ internal static class VaultSchema
             CREATE TABLE safe_checkpoint (
               id INTEGER PRIMARY KEY CHECK (id = 1),
               note TEXT NOT NULL
+            ) STRICT;
+            """
+        ),
+        new(
+            3,
+            """
+            CREATE TABLE removed_accounts (
+              id INTEGER PRIMARY KEY REFERENCES accounts (id)
             ) STRICT;
             """
         ),

@@ -1,8 +1,4 @@
 using System.Runtime.CompilerServices;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
-using Custodian.Vault.Protocol;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Vault.Service.Store;
 
@@ -10,8 +6,9 @@ namespace Custodian.Vault.Service.Store;
 internal sealed partial class VaultStore : IWitnessedStore, IAsyncDisposable
 {
     private readonly SqliteStoreOptions _options;
-    private readonly VaultWriter _writer;
-    private readonly VaultReaders _readers;
+    private readonly SqliteConnection _connection;
+    private readonly GroupCommitLoop _loop;
+    private readonly ReaderPool<SqliteConnection> _readers;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
     private readonly AwaitedAcceptance _acceptance;
@@ -19,17 +16,20 @@ internal sealed partial class VaultStore : IWitnessedStore, IAsyncDisposable
     private VaultStore(
         SqliteStoreOptions options,
         VaultIdentity identity,
-        VaultWriter writer,
-        VaultReaders readers,
+        SqliteConnection connection,
+        StoreMetrics metrics,
         TimeProvider time,
-        ILogger logger,
-        bool awaitsAcceptance
+        ILogger logger
     )
     {
-        (_options, Identity, _writer, _readers, _time, _logger) = (options, identity, writer, readers, time, logger);
-        _acceptance = new AwaitedAcceptance(awaitsAcceptance);
+        (_options, Identity, _connection, _time, _logger) = (options, identity, connection, time, logger);
+        _acceptance = new AwaitedAcceptance(VaultRestoration.Read(connection) is { AwaitsAcceptance: true });
         Rows = new AccountRows(identity.RowKey);
         Contents = new ContentFolder(Path.GetDirectoryName(options.Path)!);
+        Contents.Make();
+        _readers = new ReaderPool<SqliteConnection>(options, reader => reader);
+        var transaction = new BatchTransaction(connection, options.BusyTimeout, VaultSchema.Migrations);
+        _loop = new GroupCommitLoop(options, connection, transaction, metrics, logger);
     }
 
     internal VaultIdentity Identity { get; }
@@ -40,29 +40,24 @@ internal sealed partial class VaultStore : IWitnessedStore, IAsyncDisposable
 
     internal ContentFolder Contents { get; }
 
-    /// <summary>Completes if a commit failed and its outcome is unknown. The server must stop then.</summary>
-    internal Task<StorageException> Failed => _writer.Failed;
+    public Task<StorageException> Failed => _loop.Failed;
 
     /// <summary>
     /// Opens the database for the only server that serves it, and upgrades its schema. If the database is a copy, it awaits the operator's
     /// acceptance.
     /// </summary>
-    /// <exception cref="StorageException">There is no vault's database, or it has a newer schema.</exception>
-    internal static VaultStore Open(SqliteStoreOptions options, TimeProvider time, ILogger logger)
+    /// <exception cref="StorageException">There is no vault's database, or it has a newer schema or altered tables.</exception>
+    internal static VaultStore Open(SqliteStoreOptions options, StoreMetrics metrics, TimeProvider time, ILogger logger)
     {
         SqliteConnection? connection = null;
         try
         {
             connection = SqliteConnections.OpenWriter(options);
             Schema.Upgrade(connection, VaultSchema.Migrations);
+            Schema.RefuseChanged(connection, VaultSchema.Migrations);
             VaultIdentity identity = VaultDatabase.ReadIdentity(connection);
             VaultRestoration.BeginWithCopy(connection, identity, time.GetUtcNow().ToUnixTimeMilliseconds());
-            bool awaitsAcceptance = VaultRestoration.Read(connection) is { AwaitsAcceptance: true };
-            var readers = new VaultReaders(options);
-            var writer = new VaultWriter(connection, options.QueueLength, logger);
-            var store = new VaultStore(options, identity, writer, readers, time, logger, awaitsAcceptance);
-            store.Contents.Make();
-            return store;
+            return new VaultStore(options, identity, connection, metrics, time, logger);
         }
         catch (Exception failure)
         {
@@ -71,20 +66,44 @@ internal sealed partial class VaultStore : IWitnessedStore, IAsyncDisposable
         }
     }
 
-    /// <inheritdoc cref="VaultWriter.WriteAsync"/>
-    internal Task<T> WriteAsync<T>(Func<SqliteConnection, T> write, CancellationToken waiting) => _writer.WriteAsync(write, waiting);
+    /// <summary>Writes in a transaction that other calls share. Once this returns, it is durable.</summary>
+    /// <param name="write">Does the writing. If it throws, all of it is undone, and the caller gets the exception. If another call fills
+    /// the disk, it runs again.</param>
+    /// <param name="waiting">Ends the wait for the writer. A write that has begun is finished.</param>
+    /// <exception cref="StorageException">Nothing was written, or the outcome is unknown.</exception>
+    internal async Task<T> WriteAsync<T>(Func<SqliteConnection, T> write, CancellationToken waiting)
+    {
+        waiting.ThrowIfCancellationRequested();
+        T? result = default;
+        var queued = new TableWrite(connection => result = write(connection));
+        _loop.Enqueue(queued);
+        await queued.WaitAsync(waiting);
+        return result!;
+    }
 
-    /// <inheritdoc cref="VaultReaders.ReadAsync"/>
-    internal Task<T> ReadAsync<T>(Func<SqliteConnection, T> read, CancellationToken waiting) => _readers.ReadAsync(read, waiting);
+    /// <summary>Reads in one transaction, so that all data shows the same moment.</summary>
+    /// <exception cref="StorageException">The database cannot be read.</exception>
+    internal Task<T> ReadAsync<T>(Func<SqliteConnection, T> read, CancellationToken waiting) =>
+        _readers.ReadAsync(
+            connection =>
+            {
+                connection.Run("BEGIN");
+                try
+                {
+                    return read(connection);
+                }
+                finally
+                {
+                    connection.RollBackIfOpen();
+                }
+            },
+            waiting
+        );
 
-    /// <summary>Tests whether the database takes writes.</summary>
-    /// <exception cref="StorageException">It takes none.</exception>
-    internal Task ProbeAsync(CancellationToken cancellation) => Task.Run(() => WriteProbe.Run(_options), cancellation);
+    public Task ProbeAsync(CancellationToken cancellationToken) => Task.Run(() => WriteProbe.Run(_options), cancellationToken);
 
-    /// <inheritdoc/>
     public Task<long> ReadNewestEntryAsync(CancellationToken cancellationToken) => ReadAsync(VaultLogTable.ReadNewest, cancellationToken);
 
-    /// <inheritdoc/>
     public async IAsyncEnumerable<TreeEntry> ReadTreeEntriesAsync(long from, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         while (await ReadAsync(connection => VaultLogTable.ReadPage(connection, from), cancellationToken) is { Count: > 0 } page)
@@ -98,19 +117,15 @@ internal sealed partial class VaultStore : IWitnessedStore, IAsyncDisposable
         }
     }
 
-    /// <inheritdoc/>
     public Task<long> ReadEpochAsync(long size, CancellationToken cancellationToken) =>
         ReadAsync(connection => VaultLogTable.ReadEpoch(connection, size), cancellationToken);
 
-    /// <inheritdoc/>
     public Task<List<byte[]>> ReadEntriesAsync(long from, int count, CancellationToken cancellationToken) =>
         ReadAsync(connection => VaultLogTable.ReadEntries(connection, from, count), cancellationToken);
 
-    /// <inheritdoc/>
     public Task<IReadOnlyList<byte[]>> ReadLogBlocksAsync(CancellationToken cancellationToken) =>
         ReadAsync(VaultLogTable.ReadBlocks, cancellationToken);
 
-    /// <inheritdoc/>
     public Task KeepCheckpointAsync(string checkpoint, long first, IReadOnlyList<byte[]> blocks, CancellationToken cancellationToken) =>
         WriteAsync(
             connection =>
@@ -121,10 +136,8 @@ internal sealed partial class VaultStore : IWitnessedStore, IAsyncDisposable
             cancellationToken
         );
 
-    /// <inheritdoc/>
     public bool AwaitsAcceptance => _acceptance.IsAwaited;
 
-    /// <inheritdoc/>
     public Task<Restoration?> ReadRestorationAsync(CancellationToken cancellationToken) =>
         _acceptance.ReadAsync(() => ReadAsync(VaultRestoration.Read, cancellationToken));
 
@@ -149,11 +162,9 @@ internal sealed partial class VaultStore : IWitnessedStore, IAsyncDisposable
         LogBehind(_logger);
     }
 
-    /// <inheritdoc/>
     public Task<string?> ReadCheckpointAsync(CancellationToken cancellationToken) =>
         ReadAsync(VaultLogTable.ReadCheckpoint, cancellationToken);
 
-    /// <inheritdoc/>
     public Task KeepSafeCheckpointAsync(string checkpoint, CancellationToken cancellationToken) =>
         WriteAsync(
             connection =>
@@ -164,15 +175,14 @@ internal sealed partial class VaultStore : IWitnessedStore, IAsyncDisposable
             cancellationToken
         );
 
-    /// <inheritdoc/>
     public Task<string?> ReadSafeCheckpointAsync(CancellationToken cancellationToken) =>
         ReadAsync(WitnessTables.ReadSafe, cancellationToken);
 
-    /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
-        await _writer.DisposeAsync();
+        await _loop.DisposeAsync();
         _readers.Dispose();
+        await _connection.DisposeAsync();
     }
 
     [LoggerMessage(

@@ -1,7 +1,3 @@
-using Custodian.Storage.Sqlite;
-using Custodian.Vault.Protocol;
-using Microsoft.Data.Sqlite;
-
 namespace Custodian.Vault.Service.Store;
 
 /// <summary>One version of an attribute as it is stored.</summary>
@@ -10,12 +6,14 @@ namespace Custodian.Vault.Service.Store;
 /// <param name="Content">SHA-256 of its content.</param>
 /// <param name="File">The name of the content's file.</param>
 /// <param name="Manifest">The owner's JWS.</param>
-/// <param name="Card">The card's JWE.</param>
 /// <param name="Key">The attribute's key as JWE, wrapped for the owner.</param>
 internal sealed record StoredVersion(long Id, long Size, ObjectHash Content, string File, byte[] Manifest, byte[] Card, byte[] Key)
 {
     /// <summary>The size that the version counts for the quota, in bytes.</summary>
-    internal long Bytes => Size + Manifest.Length + Card.Length + Key.Length;
+    internal long Bytes => Size + ObjectBytes;
+
+    /// <summary>The part of it that is in the database.</summary>
+    internal long ObjectBytes => Manifest.Length + Card.Length + Key.Length;
 }
 
 /// <summary>The rows of attributes' versions.</summary>

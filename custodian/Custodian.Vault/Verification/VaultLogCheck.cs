@@ -1,8 +1,4 @@
-using System.Text;
-using Custodian.Protocol.Log;
-using Custodian.Storage;
-using Custodian.Vault.Service.Store;
-using Microsoft.Data.Sqlite;
+using Custodian.Storage.Sqlite.Verification;
 
 namespace Custodian.Vault.Service.Verification;
 
@@ -27,12 +23,11 @@ internal static class VaultLogCheck
         return size;
     }
 
-    /// <summary>The checkpoint may lack the last few entries.</summary>
     private static void Compare(SqliteConnection connection, long size, List<string> findings)
     {
-        Checkpoint? checkpoint = ReadCheckpoint(connection);
-        IReadOnlyList<byte[]> blocks = VaultLogTable.ReadBlocks(connection);
-        var hashes = new TreeHashes();
+        var tree = new TreeCheck(VaultLogTable.ReadBlocks(connection), VaultLogTable.ReadCheckpoint(connection), (where, what) =>
+            findings.Add($"the log, {where}: {what}")
+        );
         for (long id = 1; id <= size; )
         {
             foreach (TreeEntry entry in VaultLogTable.ReadPage(connection, id))
@@ -43,29 +38,10 @@ internal static class VaultLogCheck
                     return;
                 }
 
-                hashes.Add(LogTree.Leaf(entry.Bytes.Span));
-                if (checkpoint?.Size == hashes.Size && !checkpoint.Root.Span.SequenceEqual(hashes.Root()))
-                {
-                    findings.Add($"the log's first {hashes.Size} entries are not those of its newest checkpoint");
-                }
+                tree.Add(entry.Id, entry.Bytes.Span);
             }
         }
 
-        long known = Math.Max(checkpoint?.Size ?? 0, (long)blocks.Count * TreeHashes.BlockSize);
-        if (known > size)
-        {
-            findings.Add($"the log has only {size} entries, but it had {known}");
-        }
-        else if (Enumerable.Range(0, blocks.Count).Any(block => !hashes.Block(block).AsSpan().SequenceEqual(blocks[block])))
-        {
-            findings.Add("the log's entries are not those that its tree was made from");
-        }
+        tree.Finish();
     }
-
-    private static Checkpoint? ReadCheckpoint(SqliteConnection connection) =>
-        VaultLogTable.ReadCheckpoint(connection) is { } kept
-        && SignedNote.TryParse(Encoding.UTF8.GetBytes(kept), out SignedNote? note)
-        && Checkpoint.TryParse(note.Text, out Checkpoint? read)
-            ? read
-            : null;
 }

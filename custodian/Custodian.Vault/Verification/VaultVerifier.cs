@@ -1,10 +1,5 @@
 using System.Text;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
-using Custodian.Vault.Protocol;
-using Custodian.Vault.Service.Rules;
-using Custodian.Vault.Service.Store;
-using Microsoft.Data.Sqlite;
+using Custodian.Storage.Sqlite.Verification;
 
 namespace Custodian.Vault.Service.Verification;
 
@@ -55,17 +50,16 @@ internal sealed class VaultVerifier(string data, VaultId vault)
             _findings.Add("the tables are not those that this program makes");
         }
 
-        List<string> lines = [];
         try
         {
-            connection.ForEach("PRAGMA integrity_check", found => lines.Add(found.Text(0)));
+            StructureCheck.Run(connection, AddDamage, _findings.Add);
         }
         catch (SqliteException damaged)
         {
-            lines.Add(damaged.Message);
+            AddDamage(damaged.Message);
         }
 
-        _findings.AddRange(lines.Where(line => line != "ok").Select(line => $"the database's file is damaged: {line}"));
+        void AddDamage(string what) => _findings.Add($"the database's file is damaged: {what}");
     }
 
     /// <summary>Each account's Changes must follow one another up to its head.</summary>

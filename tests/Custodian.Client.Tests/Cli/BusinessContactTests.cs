@@ -11,6 +11,17 @@ public sealed class BusinessContactTests : IAsyncLifetime, IDisposable
     private const string Domain = "bank.example";
     private const string WellKnown = "/.well-known/custodian-contact.json";
 
+    /// <summary>Websites without an invitation, each with the reason that the command gives.</summary>
+    private static readonly Dictionary<string, Action<TestWebServer>> BadWebsites = new()
+    {
+        ["the server sends us to another one, elsewhere.example"] = site =>
+            site.Redirects[WellKnown] = $"https://elsewhere.example{WellKnown}",
+        ["the server sends us to another one, bank.example"] = site => site.Redirects[WellKnown] = $"http://{Domain}{WellKnown}",
+        ["it is larger than 1024 KiB"] = site => site.Files[WellKnown] = new string(' ', (1024 * 1024) + 1),
+        ["there is no such file"] = _ => { },
+        ["that is no invitation"] = site => site.Files[WellKnown] = "{}",
+    };
+
     private readonly X509Certificate2 _authority = TestCertificate.Authority();
     private readonly List<string> _visited = [];
     private TestVault _vault = null!;
@@ -49,29 +60,13 @@ public sealed class BusinessContactTests : IAsyncLifetime, IDisposable
         Assert.All(_visited, host => Assert.Equal(Domain, host));
     }
 
+    public static TheoryData<string> Reasons => [.. BadWebsites.Keys];
+
     [Theory]
-    [InlineData("another server", "the server sends us to another one, elsewhere.example")]
-    [InlineData("without encryption", "the server sends us to another one, bank.example")]
-    [InlineData("too large", "it is larger than 1024 KiB")]
-    [InlineData("missing", "there is no such file")]
-    [InlineData("no invitation", "that is no invitation")]
-    public async Task Add_OfADomainWithoutAnInvitation_AddsNobody(string what, string why)
+    [MemberData(nameof(Reasons))]
+    public async Task Add_OfADomainWithoutAnInvitation_AddsNobody(string why)
     {
-        switch (what)
-        {
-            case "another server":
-                _website.Redirects[WellKnown] = $"https://elsewhere.example{WellKnown}";
-                break;
-            case "without encryption":
-                _website.Redirects[WellKnown] = $"http://{Domain}{WellKnown}";
-                break;
-            case "too large":
-                _website.Files[WellKnown] = _invitation + new string(' ', 1024 * 1024);
-                break;
-            case "no invitation":
-                _website.Files[WellKnown] = "{}";
-                break;
-        }
+        BadWebsites[why](_website);
 
         await AssertRefusedAsync(why);
         Assert.Equal([Domain], _visited);

@@ -1,64 +1,59 @@
-using System.Text.Json;
-using Custodian.Cli.Reporting;
-
 namespace Custodian.Client.Tests.Cli;
 
 /// <summary>Tests <c>custody change-secret</c> with scripted nodes.</summary>
-public sealed class ChangeSecretCommandTests : IAsyncLifetime
+public sealed class ChangeSecretCommandTests : CustodyTests
 {
-    private CustodyAtNodes _custody = null!;
-    private TemporaryFolder _folder = null!;
-    private ScriptedSet _set = null!;
-
-    public async Task InitializeAsync()
+    /// <summary>The change begins only after every custodian has confirmed the old secret.</summary>
+    [Fact]
+    public async Task ChangeSecret_ACustodianConfirmsLate_SaysWhatIsAwaited()
     {
-        _custody = await CustodyAtNodes.StartAsync();
-        (_folder, _set) = (_custody.Folder, _custody.Set);
-    }
+        await EnrolAsync();
+        TaskCompletionSource said = new();
+        Set[4].Script.Before = (method, cancellation) => method == "Confirm" ? said.Task.WaitAsync(cancellation) : Task.CompletedTask;
+        Custody.OnMessage = line =>
+        {
+            if (line == "still waiting for slow custodians; this can take half a minute")
+            {
+                said.TrySetResult();
+            }
+        };
 
-    public async Task DisposeAsync() => await _custody.DisposeAsync();
+        var (status, _, messages) = await Custody.SayAsync("secret\nfour words make sense\n", "change-secret", []);
+
+        Assert.True(status == ExitCode.Done, messages);
+        Assert.True(said.Task.IsCompleted, messages);
+    }
 
     [Fact]
     public async Task ChangeSecret_ForgottenSecret_IsReplacedUnderTheOwnerKey()
     {
-        await RunAsync("secret\n", "enroll", "--key", _folder["key.pem"], "--owner-key", _folder["owner.key"]);
+        await RunAsync("secret\n", "enroll", "--key", Folder["key.pem"], "--owner-key", Folder["owner.key"]);
 
         var changed = await RunAsync(
             "another\n",
             "change-secret",
             "--owner-key",
-            _folder["owner.key"],
+            Folder["owner.key"],
             "--key",
-            _folder["key.pem"],
+            Folder["key.pem"],
             "--new-owner-key",
-            _folder["new.key"]
+            Folder["new.key"]
         );
 
         Assert.Equal((ExitCode.Done, 2), (changed.Status, changed.Result.GetProperty("generation").GetInt32()));
         Assert.Equal(ExitCode.WrongSecret, (await RunAsync("secret\n", "check")).Status);
         Assert.Equal(ExitCode.Done, (await RunAsync("another\n", "check")).Status);
-        Assert.Equal(ExitCode.Conflict, (await RunAsync("", "delete", "--yes", "--owner-key", _folder["owner.key"])).Status);
-        Assert.Equal(ExitCode.Done, (await RunAsync("", "delete", "--yes", "--owner-key", _folder["new.key"])).Status);
-    }
-
-    [Fact]
-    public async Task ChangeSecret_OldSecret_LeavesTheNewOneInEffect()
-    {
-        await EnrolAsync();
-
-        Assert.Equal(ExitCode.Done, (await RunAsync("secret\nanother\n", "change-secret")).Status);
-
-        Assert.Equal(ExitCode.WrongSecret, (await RunAsync("secret\n", "check")).Status);
-        Assert.Equal(ExitCode.Done, (await RunAsync("another\n", "check")).Status);
+        Assert.Equal(ExitCode.Conflict, (await RunAsync("", "delete", "--yes", "--owner-key", Folder["owner.key"])).Status);
+        Assert.Equal(ExitCode.Done, (await RunAsync("", "delete", "--yes", "--owner-key", Folder["new.key"])).Status);
     }
 
     [Fact]
     public async Task ChangeSecret_ACustodianIsDown_SaysThatTheOldSecretStillWorks()
     {
         await EnrolAsync();
-        await _set.Nodes[4].StopAsync();
+        await Set.Nodes[4].StopAsync();
 
-        var (status, _, messages) = await _custody.SayAsync("secret\nanother\n", "change-secret", []);
+        var (status, _, messages) = await Custody.SayAsync("secret\nanother\n", "change-secret", []);
 
         Assert.Equal(ExitCode.TooFewNodes, status);
         Assert.Contains("your secret is not changed; the old one still works", messages, StringComparison.Ordinal);
@@ -66,18 +61,18 @@ public sealed class ChangeSecretCommandTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task ChangeSecret_NothingElseNamed_KeepsAttemptsLabelAndStretching()
+    public async Task ChangeSecret_NothingElseNamed_KeepsFewerAttemptsAndLabelAndStretchesByTheDefault()
     {
-        _custody.IsAtFullCost = true;
+        Custody.IsAtFullCost = true;
         EnrollOptions beside = new() { Label = "my key" };
-        (await _set.NewClient(o => o.MaxAttempts = 3).EnrollAsync("the private key\n"u8, "secret", beside)).Dispose();
+        (await Set.NewClient(o => o.MaxAttempts = 3).EnrollAsync("the private key\n"u8, "secret", beside)).Dispose();
 
         var changed = await RunAsync("secret\nanother\n", "change-secret");
-        var recovered = await RunAsync("another\n", "recover", "--out", _folder["back.pem"]);
+        var recovered = await RunAsync("another\n", "recover", "--out", Folder["back.pem"]);
 
         Assert.Equal(3, changed.Result.GetProperty("max_attempts").GetInt32());
         Assert.Equal("my key", recovered.Result.GetProperty("label").GetString());
-        Assert.Equal(19456, Assert.Single(_set.At(0).Records).Header.Kdf.MemoryKib);
+        Assert.Equal(StretchingCost.Default.MemoryKib, Assert.Single(Set.At(0).Records).Header.Kdf.MemoryKib);
     }
 
     [Fact]
@@ -86,7 +81,7 @@ public sealed class ChangeSecretCommandTests : IAsyncLifetime
         await EnrolAsync();
 
         var changed = await RunAsync("secret\nanother\n", "change-secret", "--label", "new name", "--max-attempts", "5");
-        var recovered = await RunAsync("another\n", "recover", "--out", _folder["back.pem"]);
+        var recovered = await RunAsync("another\n", "recover", "--out", Folder["back.pem"]);
 
         Assert.Equal(5, changed.Result.GetProperty("max_attempts").GetInt32());
         Assert.Equal("new name", recovered.Result.GetProperty("label").GetString());
@@ -97,12 +92,12 @@ public sealed class ChangeSecretCommandTests : IAsyncLifetime
     [InlineData("your key file is kept unchanged, but a content type that was kept with it is gone", "--label", "my key")]
     public async Task ChangeSecret_OwnerKey_WarnsOfWhatItCannotRead(string warning, params string[] label)
     {
-        await RunAsync("secret\n", "enroll", "--key", _folder["key.pem"], "--owner-key", _folder["owner.key"], "--max-attempts", "3");
+        await RunAsync("secret\n", "enroll", "--key", Folder["key.pem"], "--owner-key", Folder["owner.key"], "--max-attempts", "3");
 
         var changed = await RunAsync(
             "another\n",
             "change-secret",
-            ["--owner-key", _folder["owner.key"], "--key", _folder["key.pem"], .. label]
+            ["--owner-key", Folder["owner.key"], "--key", Folder["key.pem"], .. label]
         );
 
         Assert.Equal(3, changed.Result.GetProperty("max_attempts").GetInt32());
@@ -113,7 +108,7 @@ public sealed class ChangeSecretCommandTests : IAsyncLifetime
     [Fact]
     public async Task ChangeSecret_TheDefaultNumberOfAttemptsIsNamed_HasIt()
     {
-        await RunAsync("secret\n", "enroll", "--key", _folder["key.pem"], "--max-attempts", "3");
+        await RunAsync("secret\n", "enroll", "--key", Folder["key.pem"], "--max-attempts", "3");
 
         var changed = await RunAsync("secret\nanother\n", "change-secret", "--max-attempts", "10");
 
@@ -121,18 +116,18 @@ public sealed class ChangeSecretCommandTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("an owner key file from before this change is useless now; custody recover --owner-key FILE writes the new one\n")]
+    [InlineData("an owner key file from before this change is useless now; custody recover FILE --owner-key FILE writes the new one\n")]
     [InlineData("an owner key file from before this change is useless now\n", "--new-owner-key", "new.key")]
     public async Task ChangeSecret_Done_SaysWhatBecomesOfTheFormerOwnerKey(string said, params string[] newOwnerKey)
     {
-        await RunAsync("secret\n", "enroll", "--key", _folder["key.pem"], "--owner-key", _folder["owner.key"]);
+        await RunAsync("secret\n", "enroll", "--key", Folder["key.pem"], "--owner-key", Folder["owner.key"]);
 
-        (int status, string output, _) = await _custody.SayAsync(
+        (int status, string output, _) = await Custody.SayAsync(
             "secret\nanother\n",
             "change-secret",
-            [.. newOwnerKey.Select(a => a.StartsWith('-') ? a : _folder[a])]
+            [.. newOwnerKey.Select(a => a.StartsWith('-') ? a : Folder[a])]
         );
-        var refused = await RunAsync("", "delete", "--yes", "--owner-key", _folder["owner.key"]);
+        var refused = await RunAsync("", "delete", "--yes", "--owner-key", Folder["owner.key"]);
 
         Assert.Equal((ExitCode.Done, ExitCode.Conflict), (status, refused.Status));
         Assert.EndsWith(said, output, StringComparison.Ordinal);
@@ -145,7 +140,7 @@ public sealed class ChangeSecretCommandTests : IAsyncLifetime
     {
         await EnrolAsync();
         await RunAsync("a guess\n", "check");
-        await _set.Nodes[4].StopAsync();
+        await Set.Nodes[4].StopAsync();
 
         var refused = await RunAsync("secret\nanother\n", "change-secret");
 
@@ -177,18 +172,37 @@ public sealed class ChangeSecretCommandTests : IAsyncLifetime
     [Fact]
     public async Task ChangeSecret_AnotherKeyNamed_KeepsThatOneWithTheFormerLabel()
     {
-        await RunAsync("secret\n", "enroll", "--key", _folder["key.pem"], "--label", "my key");
+        await RunAsync("secret\n", "enroll", "--key", Folder["key.pem"], "--label", "my key");
 
-        var changed = await RunAsync("secret\nanother\n", "change-secret", "--key", _folder.Write("new.pem", "the new key\n"));
-        var recovered = await RunAsync("another\n", "recover", "--out", _folder["back.pem"]);
+        var changed = await RunAsync("secret\nanother\n", "change-secret", "--key", Folder.Write("new.pem", "the new key\n"));
+        var recovered = await RunAsync("another\n", "recover", "--out", Folder["back.pem"]);
 
         Assert.Equal((ExitCode.Done, ExitCode.Done), (changed.Status, recovered.Status));
-        Assert.Equal("the new key\n", await File.ReadAllTextAsync(_folder["back.pem"]));
+        Assert.Equal("the new key\n", await File.ReadAllTextAsync(Folder["back.pem"]));
         Assert.Equal("my key", recovered.Result.GetProperty("label").GetString());
     }
 
-    private async Task EnrolAsync() => (await _set.EnrolAsync("the private key\n"u8.ToArray(), "secret")).Dispose();
+    /// <summary>With the owner key, nobody knows whether the vault needs the key that these custodians kept.</summary>
+    [Fact]
+    public async Task ChangeSecret_OwnerKeyOfAScriptWhereSomebodyHasAVault_WarnsAndGoesOn()
+    {
+        using TemporaryFolder home = new();
+        Custody.Home = home.Path;
+        Directory.CreateDirectory(home[".local/state/custody/vaults"]);
+        home.Write(".local/state/custody/vaults/acme-vault.0123456789abcdef", "what a device knows of a vault");
+        await RunAsync("secret\n", "enroll", "--key", Folder["key.pem"], "--owner-key", Folder["owner.key"]);
 
-    private Task<(int Status, JsonElement Result)> RunAsync(string input, string command, params string[] arguments) =>
-        _custody.RunAsync(input, command, arguments);
+        var changed = await RunAsync(
+            "another\n",
+            "change-secret",
+            ["--owner-key", Folder["owner.key"], "--key", Folder.Write("new.pem", "the new key\n")]
+        );
+
+        Assert.Equal(ExitCode.Done, changed.Status);
+        Assert.Contains(
+            "acme-vault does not open with the new key",
+            changed.Result.GetProperty("warnings")[0].GetString(),
+            StringComparison.Ordinal
+        );
+    }
 }

@@ -3,7 +3,6 @@ using System.Text.Json;
 using Custodian.Cli;
 using Custodian.Cli.Commands;
 using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
 
 namespace Custodian.Client.Tests.Cli;
 
@@ -50,6 +49,16 @@ public sealed class CommandLineTests : IDisposable
         Assert.Matches("hint: custody .*--help\n$", _console.Messages);
         Assert.DoesNotContain("System.", _console.Messages, StringComparison.Ordinal);
         Assert.Equal("", _console.Output);
+    }
+
+    [Theory]
+    [InlineData("put a name with blanks in quotes; see also custody vault get --help", "vault", "get", "Date", "of", "birth")]
+    [InlineData("custody vault contact add --help", "vault", "contact", "add", "Ben")]
+    [InlineData("custody vault --help", "vault", "--bogus")]
+    public async Task Run_WrongUsageOfAVault_NamesTheWholeCommand(string hint, params string[] arguments)
+    {
+        Assert.Equal(ExitCode.Usage, await _console.RunAsync(arguments));
+        Assert.EndsWith($"\nhint: {hint}\n", _console.Messages, StringComparison.Ordinal);
     }
 
     [Theory]

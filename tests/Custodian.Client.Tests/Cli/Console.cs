@@ -1,9 +1,7 @@
 using System.Globalization;
-using System.Text;
 using Custodian.Cli;
 using Custodian.Cli.Commands;
 using Custodian.Cli.Files;
-using Custodian.Protocol;
 
 namespace Custodian.Client.Tests.Cli;
 
@@ -52,15 +50,16 @@ internal sealed class Console : IDisposable
             TerminalPath = terminal,
             Redirected = redirected is { } file ? [file] : [],
             Time = time ?? TimeProvider.System,
+            Adjust = options =>
+            {
+                if (!IsAtFullCost)
+                {
+                    options.Stretching = new StretchingCost(Limits.MinMemoryKib, 1, 1);
+                }
+            },
         };
         environment = web is null ? environment : environment with { NewWebHandler = web };
-        return IsAtFullCost
-            ? environment
-            : environment with
-            {
-                Stretching = new StretchingCost(Limits.MinMemoryKib, 1, 1),
-                ReadingKeyBits = 0,
-            };
+        return IsAtFullCost ? environment : environment with { ReadingKeyBits = 0 };
     }
 
     internal Task<int> RunAsync(params string[] arguments) => CustodyCommand.RunAsync(arguments, CommandEnvironment());

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Custodian.Cli.Commands;
 
@@ -31,41 +32,34 @@ internal sealed class CustodyAtHome : IDisposable
             })
         );
 
-    internal void WriteLogin(string issuer) =>
-        Folder.Write(
-            CustodianLogin.FileName,
-            new JsonObject
-            {
-                ["issuer"] = issuer,
-                ["client_id"] = "custody",
-                ["scope"] = "custody",
-                ["nodes"] = new JsonArray([
-                    .. Enumerable.Range(1, 5).Select(i => new JsonObject { ["node_id"] = $"node-{i}", ["audience"] = $"node-{i}" }),
-                ]),
-            }.ToJsonString()
-        );
-
-    internal static string SetJson(Action<JsonArray>? change = null)
+    internal void WriteLogin(string issuer, string subjectClaim = "sub")
     {
-        JsonArray nodes = new([
-            .. Enumerable
-                .Range(1, 5)
-                .Select(i => new JsonObject
-                {
-                    ["node_id"] = $"node-{i}",
-                    ["region"] = $"region-{i}",
-                    ["operator"] = $"operator-{i}",
-                    ["address"] = $"https://127.0.0.1:{i}",
-                }),
-        ]);
-        change?.Invoke(nodes);
-        return new JsonObject
+        var nodes = Enumerable.Range(1, 5).Select(i => new { node_id = $"node-{i}", audience = $"node-{i}" });
+        var login = new
         {
-            ["set_id"] = "acme-prod",
-            ["threshold"] = 3,
-            ["nodes"] = nodes,
-        }.ToJsonString();
+            issuer,
+            client_id = "custody",
+            scope = "custody",
+            subject_claim = subjectClaim,
+            nodes,
+        };
+        Folder.Write(CustodianLogin.FileName, JsonSerializer.Serialize(login));
     }
+
+    /// <summary>A set whose nodes have addresses on this machine.</summary>
+    internal static string SetJson(Action<JsonArray>? change = null) =>
+        SampleSet
+            .Json(set =>
+            {
+                JsonArray nodes = set["nodes"]!.AsArray();
+                for (int i = 0; i < nodes.Count; i++)
+                {
+                    nodes[i]!["address"] = $"https://127.0.0.1:{i + 1}";
+                }
+
+                change?.Invoke(nodes);
+            })
+            .ToJsonString();
 
     internal string Fingerprint()
     {

@@ -29,30 +29,25 @@ internal sealed class CustodyAtNodes : IAsyncDisposable
     internal static async Task<CustodyAtNodes> StartAsync()
     {
         CustodyAtNodes custody = new(await ScriptedSet.StartAsync());
-        JsonArray nodes = new([
-            .. custody.Set.Nodes.Select(
-                (node, i) =>
-                    (JsonNode)
-                        new JsonObject
-                        {
-                            ["node_id"] = node.Id.Value,
-                            ["region"] = $"region-{i}",
-                            ["operator"] = $"operator-{i}",
-                            ["address"] = node.Address.GetLeftPart(UriPartial.Authority),
-                            ["spki_sha256"] = new JsonArray(TestCertificate.Pin(node.Certificate)),
-                        }
-            ),
-        ]);
         custody.Folder.Write("key.pem", "the private key\n");
-        custody.Folder.Write(
-            "set.json",
-            new JsonObject
-            {
-                ["set_id"] = ScriptedSet.Id.Value,
-                ["threshold"] = 3,
-                ["nodes"] = nodes,
-            }.ToJsonString()
+        var nodes = custody.Set.Nodes.Select(
+            (node, i) =>
+                new
+                {
+                    node_id = node.Id.Value,
+                    region = $"region-{i}",
+                    @operator = $"operator-{i}",
+                    address = node.Address.GetLeftPart(UriPartial.Authority),
+                    spki_sha256 = new[] { TestCertificate.Pin(node.Certificate) },
+                }
         );
+        var set = new
+        {
+            set_id = ScriptedSet.Id.Value,
+            threshold = custody.Set.Threshold,
+            nodes,
+        };
+        custody.Folder.Write("set.json", JsonSerializer.Serialize(set));
         return custody;
     }
 

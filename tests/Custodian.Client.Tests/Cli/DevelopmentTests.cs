@@ -1,10 +1,7 @@
 using System.Buffers.Text;
 using System.Runtime.Versioning;
-using System.Security.Cryptography;
-using System.Text;
 using System.Text.Json;
 using Custodian.Cli.Development;
-using Custodian.Cli.Reporting;
 
 namespace Custodian.Client.Tests.Cli;
 

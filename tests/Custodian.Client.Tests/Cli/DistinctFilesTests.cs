@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Runtime.Versioning;
 using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
 
 namespace Custodian.Client.Tests.Cli;
 

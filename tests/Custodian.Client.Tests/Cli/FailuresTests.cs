@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using Custodian.Cli.Reporting;
-using Custodian.Protocol;
 
 namespace Custodian.Client.Tests.Cli;
 
@@ -69,15 +67,6 @@ public sealed class FailuresTests
     }
 
     [Fact]
-    public void Of_WrongSecret_ShowsTheAttemptsLeftAndTheDelay()
-    {
-        CommandFailedException failure = Failures.Of(new WrongSecretException(1, TimeSpan.FromSeconds(30), true, Nodes()));
-
-        Assert.Equal("wrong secret: 1 attempt left", failure.Message);
-        Assert.Equal("the next attempt can be made in 30 s", failure.Hint);
-    }
-
-    [Fact]
     public void OfWrongSecret_SecretWithABlank_SaysSoFirst()
     {
         var wrong = new WrongSecretException(9, TimeSpan.Zero, true, Nodes());
@@ -88,11 +77,10 @@ public sealed class FailuresTests
             now: null
         );
 
-        Assert.Equal(
-            "what you gave has a blank at the end: try it without; check the keyboard layout and capitals, and try again",
-            failure.Hint
-        );
+        Assert.Equal("what you gave has a blank at the end: try it without", failure.Hint);
     }
+
+    private const string Forgotten = "custody change-secret --forgotten --key private.pem";
 
     [Theory]
     [InlineData(7)]
@@ -101,9 +89,9 @@ public sealed class FailuresTests
     {
         WrongSecretException wrong = new(attemptsLeft, null, true, Nodes());
 
-        string hint = AttemptFailures.OfWrongSecret(wrong, [], now: null, isOwnerKeyHere: true).Hint!;
+        string hint = AttemptFailures.OfWrongSecret(wrong, [], now: null, Forgotten).Hint!;
 
-        Assert.EndsWith("custody change-secret --forgotten --key private.pem", hint, StringComparison.Ordinal);
+        Assert.EndsWith(Forgotten, hint, StringComparison.Ordinal);
         Assert.DoesNotContain("--owner-key", hint, StringComparison.Ordinal);
     }
 
@@ -112,9 +100,9 @@ public sealed class FailuresTests
     {
         var wait = TimeSpan.FromMinutes(8);
 
-        string hint = AttemptFailures.OfLocked(new LockedException(wait, null, 4, Nodes()), isOwnerKeyHere: true).Hint!;
+        string hint = AttemptFailures.OfLocked(new LockedException(wait, null, 4, Nodes()), Forgotten).Hint!;
 
-        Assert.EndsWith("custody change-secret --forgotten --key private.pem", hint, StringComparison.Ordinal);
+        Assert.EndsWith(Forgotten, hint, StringComparison.Ordinal);
         Assert.DoesNotContain("--owner-key", hint, StringComparison.Ordinal);
     }
 
@@ -169,6 +157,15 @@ public sealed class FailuresTests
         Assert.Contains("If you have no such file, run custody start-over", hint, StringComparison.Ordinal);
     }
 
+    /// <summary>A thief of the login may have enrolled a guess. The user's secret, typed there, would show whether it is right.</summary>
+    [Fact]
+    public void Of_AlreadyEnrolledByAThief_WarnsBeforeTheUserTypesASecret() =>
+        Assert.StartsWith(
+            "if you never enrolled one, do not type your secret",
+            Failures.Of(new AlreadyEnrolledException(default, 1, false, Nodes())).Hint,
+            StringComparison.Ordinal
+        );
+
     [Fact]
     public void Of_Untrusted_WarnsOfSomeoneInBetween()
     {
@@ -209,7 +206,7 @@ public sealed class FailuresTests
         reporter.Fail(Failures.Of(new WrongSecretException(7, TimeSpan.FromSeconds(1.5), true, Nodes((One, NodeOutcome.Answered)))));
 
         const string Failure = """
-            {"error":"wrong_secret","message":"wrong secret: 7 attempts left","hint":"the next attempt can be made in 2 s",
+            {"error":"wrong_secret","message":"wrong secret: 7 attempts left","hint":"check the keyboard layout and capitals; the next attempt can be made in 2 s",
             "attempts_left":7,"retry_after_seconds":2,"certain":true,
             "nodes":{"node-1.eu":{"condition":"answered","explanation":"answered"}},"warnings":["careful; do something"]}
             """;

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Custodian.Client.Tests.Log;
 using Custodian.Protocol.Log;
@@ -40,15 +39,24 @@ public sealed class ForeignHistoryTests
     }
 
     /// <summary>The person has not needed the secret since, but somebody else tries to guess it.</summary>
-    [Fact]
-    public async Task History_DeviceThatEnrolledAndTriedNoSecret_MarksAllAttempts()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task History_DeviceThatEnrolledAndTriedNoSecret_MarksAllAttempts(bool isLoggedIn)
     {
         await using LoggedInDevice device = await LoggedInDevice.StartAsync();
         device.Folder.Write("key.txt", "a private key");
         await device.DoAsync("four words make sense", "enroll", "--key", device.Folder["key.txt"]);
         using SigningNode node = ShowAttempts(device);
+        ScriptedSet set = device.Custodians.Set;
+        foreach (NodeId id in set.Nodes.Select(n => n.Id))
+        {
+            device.Folder.Write($"{id}.jwt", TestTokens.For(id.Value, set.Subject));
+        }
 
-        Assert.Equal([false, false, null], Marks(await device.DoAsync("", "history", "--json")));
+        string[] tokens = isLoggedIn ? [] : ["--tokens", device.Folder["{node_id}.jwt"]];
+
+        Assert.Equal([false, false, null], Marks(await device.DoAsync("", ["history", "--json", .. tokens])));
     }
 
     private static IEnumerable<bool?> Marks(string json) =>

@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using Custodian.Cli.Reporting;
-using Custodian.Protocol;
 
 namespace Custodian.Client.Tests.Cli;
 

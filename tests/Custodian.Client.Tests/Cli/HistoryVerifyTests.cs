@@ -1,6 +1,4 @@
-using Custodian.Cli.Reporting;
 using Custodian.Client.Tests.Log;
-using Custodian.Protocol;
 using Custodian.Protocol.Log;
 
 namespace Custodian.Client.Tests.Cli;

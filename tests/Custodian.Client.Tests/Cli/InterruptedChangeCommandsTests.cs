@@ -1,33 +1,21 @@
 using System.Text.Json;
-using Custodian.Cli.Reporting;
-using Custodian.Protocol;
 using static Custodian.Protocol.Wire.RecordState;
 
 namespace Custodian.Client.Tests.Cli;
 
 /// <summary>A change of the secret from "old" to "new" was interrupted. Tests the messages of <c>custody</c> after that.</summary>
-public sealed class InterruptedChangeCommandsTests : IAsyncLifetime
+public sealed class InterruptedChangeCommandsTests : CustodyTests
 {
-    private CustodyAtNodes _custody = null!;
-
-    public async Task InitializeAsync()
-    {
-        _custody = await CustodyAtNodes.StartAsync();
-        _custody.Set.ExpectedWarnings.Add("Attempts at record");
-    }
-
-    public async Task DisposeAsync() => await _custody.DisposeAsync();
-
     [Fact]
     public async Task Recover_NewSecretHasNoAttemptLeft_GivesTheKeyWithTheOldOne()
     {
-        await _custody.Set.EnrolAndDieInAChangeAsync("Retire", 0);
+        await Set.EnrolAndDieInAChangeAsync("Retire", 0);
         Each(Active, record => record.Charges.AddRange(Enumerable.Repeat(new ChargeAtNode(default, [], 0), record.Header.MaxAttempts)));
 
         var recovered = await RecoverAsync("old");
 
         Assert.Equal((ExitCode.Done, true), (recovered.Status, recovered.Result.GetProperty("older_record").GetBoolean()));
-        Assert.Equal(DyingDevice.Key, await File.ReadAllBytesAsync(_custody.Folder["back.pem"]));
+        Assert.Equal(ScriptedSet.Key, await File.ReadAllBytesAsync(Folder["back.pem"]));
     }
 
     [Theory]
@@ -36,10 +24,10 @@ public sealed class InterruptedChangeCommandsTests : IAsyncLifetime
     [InlineData("new\nnewest\n", "change-secret")]
     public async Task Command_NewSecretIsDelayed_SaysWhenEachSecretCanBeTried(string input, string command, params string[] arguments)
     {
-        await _custody.Set.EnrolAndDieInAChangeAsync("Retire", 0);
+        await Set.EnrolAndDieInAChangeAsync("Retire", 0);
         Each(Active, record => record.Delay = TimeSpan.FromSeconds(30));
 
-        (int status, JsonElement result) = await _custody.RunAsync(input, command, arguments);
+        (int status, JsonElement result) = await RunAsync(input, command, arguments);
 
         Assert.Equal((ExitCode.Locked, 30), (status, result.GetProperty("retry_after_seconds").GetInt32()));
         Assert.Matches(
@@ -52,10 +40,10 @@ public sealed class InterruptedChangeCommandsTests : IAsyncLifetime
     [Fact]
     public async Task Check_NewSecretHasNoAttemptLeft_DoesNotCallItWrong()
     {
-        await _custody.Set.EnrolAndDieInAChangeAsync("Retire", 0);
+        await Set.EnrolAndDieInAChangeAsync("Retire", 0);
         Each(Active, record => record.Charges.AddRange(Enumerable.Repeat(new ChargeAtNode(default, [], 0), record.Header.MaxAttempts)));
 
-        (int status, JsonElement result) = await _custody.RunAsync("new\n", "check");
+        (int status, JsonElement result) = await RunAsync("new\n", "check");
 
         Assert.Equal(ExitCode.WrongSecret, status);
         Assert.Equal("wrong secret, or one that is locked: 9 attempts left", result.GetProperty("message").GetString());
@@ -68,7 +56,7 @@ public sealed class InterruptedChangeCommandsTests : IAsyncLifetime
     [Fact]
     public async Task Recover_BothSecretsAreDelayed_SaysWhenEachCanBeTriedAndAsksForNone()
     {
-        await _custody.Set.EnrolAndDieInAChangeAsync("Retire", 0);
+        await Set.EnrolAndDieInAChangeAsync("Retire", 0);
         Each(Active, record => record.Delay = TimeSpan.FromHours(1));
         Each(Superseded, record => record.Delay = TimeSpan.FromSeconds(30));
 
@@ -83,25 +71,26 @@ public sealed class InterruptedChangeCommandsTests : IAsyncLifetime
     [Fact]
     public async Task Recover_NewSecretOfAChangeWhoseActivatesWereLost_IsNotReportedAsTheOldOne()
     {
-        await _custody.Set.EnrolAndDieInAChangeAsync("Activate", 0);
+        Set.ExpectedWarnings.Add("Attempts at record");
+        await Set.EnrolAndDieInAChangeAsync("Activate", 0);
 
         var recovered = await RecoverAsync("new");
 
         Assert.Equal((ExitCode.Done, false), (recovered.Status, recovered.Result.GetProperty("older_record").GetBoolean()));
         Assert.DoesNotContain("the old one", recovered.Result.ToString(), StringComparison.Ordinal);
-        Assert.Equal(["new"], await _custody.Set.WorkingSecretsAsync("old", "new"));
+        Assert.Equal(["new"], await Set.WorkingSecretsAsync("old", "new"));
     }
 
     /// <summary>A change of the key keeps the secret. While the newer record is locked, the secret opens the older one.</summary>
     [Fact]
     public async Task Command_NewerKeyIsLocked_SaysToChangeNothingBeforeItCanBeTried()
     {
-        await _custody.Set.EnrolAndDieInAKeyChangeAsync("Retire", 0);
+        await Set.EnrolAndDieInAKeyChangeAsync("Retire", 0);
         Each(Active, record => record.Delay = TimeSpan.FromSeconds(30));
 
         var recovered = await RecoverAsync("secret");
-        (int checkedStatus, JsonElement check) = await _custody.RunAsync("secret\n", "check");
-        (int changedStatus, JsonElement change) = await _custody.RunAsync("secret\nnewest\n", "change-secret");
+        (int checkedStatus, JsonElement check) = await RunAsync("secret\n", "check");
+        (int changedStatus, JsonElement change) = await RunAsync("secret\nnewest\n", "change-secret");
 
         const string told = "there may be another key under the same secret; it can be tried in 30 s (at ";
         Assert.Equal((ExitCode.Done, ExitCode.Done, ExitCode.Locked), (recovered.Status, checkedStatus, changedStatus));
@@ -112,29 +101,52 @@ public sealed class InterruptedChangeCommandsTests : IAsyncLifetime
         Assert.Equal(30, change.GetProperty("retry_after_seconds").GetInt32());
     }
 
+    /// <summary>A change of key and secret was cut off, and the person types the former secret out of habit.</summary>
+    [Fact]
+    public async Task ChangeSecret_WithTheFormerSecretOfAnotherKey_IsRefusedAndTheNewerKeyStays()
+    {
+        await Set.EnrolAndDieInAKeyChangeAsync("Retire", 0, newSecret: "new");
+
+        (int refused, JsonElement change) = await RunAsync("secret\nnewest\n", "change-secret");
+        (_, JsonElement repeated) = await RunAsync("secret\nnew\n", "change-secret", "--key", Folder["key.pem"]);
+        (int renewed, _) = await RunAsync("secret\n", "renew");
+        (_, JsonElement check) = await RunAsync("secret\n", "check");
+        var recovered = await RecoverAsync("new");
+
+        Assert.Equal((ExitCode.Conflict, ExitCode.Conflict, ExitCode.Done), (refused, renewed, recovered.Status));
+        Assert.Equal("newer_key", change.GetProperty("error").GetString());
+        Assert.Contains(
+            "custody check with its new secret finishes it",
+            repeated.GetProperty("hint").GetString(),
+            StringComparison.Ordinal
+        );
+        Assert.Contains("a newer version of your key", check.GetProperty("warnings").ToString(), StringComparison.Ordinal);
+        Assert.Equal(DyingDevice.NewerKey, await File.ReadAllBytesAsync(Folder["back.pem"]));
+    }
+
     /// <summary>A change of the key was cut off, and kept the secret.</summary>
     [Fact]
     public async Task Recover_SecretOpensTwoKeys_WritesBothAndChangeSecretKeepsTheOneThatIsNamed()
     {
-        await _custody.Set.EnrolAndDieInAKeyChangeAsync("Retire", 0);
-        string first = _custody.Folder["back.pem"];
+        await Set.EnrolAndDieInAKeyChangeAsync("Retire", 0);
+        string first = Folder["back.pem"];
 
         var recovered = await RecoverAsync("secret");
-        (int unnamed, JsonElement refused) = await _custody.RunAsync("secret\nnewest\n", "change-secret");
-        (int wrong, _) = await _custody.RunAsync("secret\nnewest\n", "change-secret", "--key", _custody.Folder["key.pem"]);
-        (int ended, _) = await _custody.RunAsync("secret\nnewest\n", "change-secret", "--key", $"{first}.2");
+        (int unnamed, JsonElement refused) = await RunAsync("secret\nnewest\n", "change-secret");
+        (int wrong, _) = await RunAsync("secret\nnewest\n", "change-secret", "--key", Folder["key.pem"]);
+        (int ended, _) = await RunAsync("secret\nnewest\n", "change-secret", "--key", $"{first}.2");
 
         Assert.Equal((ExitCode.Done, ExitCode.Conflict, ExitCode.Conflict, ExitCode.Done), (recovered.Status, unnamed, wrong, ended));
         Assert.Equal(DyingDevice.NewerKey, await File.ReadAllBytesAsync(first));
-        Assert.Equal(DyingDevice.Key, await File.ReadAllBytesAsync($"{first}.2"));
+        Assert.Equal(ScriptedSet.Key, await File.ReadAllBytesAsync($"{first}.2"));
         Assert.Contains(
             "your secret opens 2 different keys",
             recovered.Result.GetProperty("warnings").ToString(),
             StringComparison.Ordinal
         );
         Assert.Contains("custody recover FILE writes them all", refused.GetProperty("hint").GetString(), StringComparison.Ordinal);
-        (_, JsonElement kept) = await _custody.RunAsync("newest\n", "recover", "--out", _custody.Folder["kept.pem"]);
-        Assert.Equal(DyingDevice.Key, await File.ReadAllBytesAsync(_custody.Folder["kept.pem"]));
+        (_, JsonElement kept) = await RunAsync("newest\n", "recover", "--out", Folder["kept.pem"]);
+        Assert.Equal(ScriptedSet.Key, await File.ReadAllBytesAsync(Folder["kept.pem"]));
         Assert.Equal(("test key", 0), (kept.GetProperty("label").GetString(), kept.GetProperty("other_keys").GetArrayLength()));
     }
 
@@ -142,9 +154,9 @@ public sealed class InterruptedChangeCommandsTests : IAsyncLifetime
     [Fact]
     public async Task Recover_SecretOpensTwoKeys_SpeaksOfOneSecret()
     {
-        await _custody.Set.EnrolAndDieInAKeyChangeAsync("Retire", 0);
+        await Set.EnrolAndDieInAKeyChangeAsync("Retire", 0);
 
-        (int status, _, string messages) = await _custody.SayAsync("secret\n", "recover", ["--out", _custody.Folder["back.pem"]]);
+        (int status, _, string messages) = await Custody.SayAsync("secret\n", "recover", ["--out", Folder["back.pem"]]);
 
         Assert.Equal(ExitCode.Done, status);
         Assert.Matches("the new version has [0-9]+ attempts left; the old version has [0-9]+ attempts left", messages);
@@ -155,18 +167,17 @@ public sealed class InterruptedChangeCommandsTests : IAsyncLifetime
     [Fact]
     public async Task Check_NewSecretWhileACustodianIsSilent_SaysThatTheOldSecretStillWorks()
     {
-        await _custody.Set.EnrolAndDieInAChangeAsync("Retire", 0);
-        _custody.Set[4].Script.Refuse(RefusedCall.Because(RefusalReason.StorageUnavailable), "Describe", "Evaluate");
+        await Set.EnrolAndDieInAChangeAsync("Retire", 0);
+        Set[4].Script.Refuse(RefusedCall.Because(RefusalReason.StorageUnavailable), "Describe", "Evaluate");
 
-        (int early, JsonElement unfinished) = await _custody.RunAsync("new\n", "check");
-        _custody.Set.Heal();
-        (int late, JsonElement finished) = await _custody.RunAsync("new\n", "check");
+        // A check does not wait for all answers, so it may miss a slow custodian, and leave the old version there.
+        (int early, JsonElement unfinished) = await RunAsync("new\n", "check");
+        Set.Heal();
+        (int late, JsonElement finished) = await RecoverAsync("new");
 
         Assert.Equal((ExitCode.Done, ExitCode.Done), (early, late));
-        Assert.Equal(
-            (4, 0),
-            (unfinished.GetProperty("still_holding_old").GetArrayLength(), unfinished.GetProperty("retired").GetArrayLength())
-        );
+        Assert.NotEmpty(unfinished.GetProperty("still_holding_old").EnumerateArray());
+        Assert.Empty(unfinished.GetProperty("retired").EnumerateArray());
         Assert.Equal(
             (0, 5),
             (finished.GetProperty("still_holding_old").GetArrayLength(), finished.GetProperty("retired").GetArrayLength())
@@ -179,16 +190,16 @@ public sealed class InterruptedChangeCommandsTests : IAsyncLifetime
     [Fact]
     public async Task Recover_OtherKeyIsInAFileAlready_WritesNoFurtherCopy()
     {
-        await _custody.Set.EnrolAndDieInAKeyChangeAsync("Retire", 0);
-        string first = _custody.Folder["back.pem"];
-        _custody.Folder.Write("back.pem.2", "something else\n");
+        await Set.EnrolAndDieInAKeyChangeAsync("Retire", 0);
+        string first = Folder["back.pem"];
+        Folder.Write("back.pem.2", "something else\n");
 
         await RecoverAsync("secret");
-        (int status, JsonElement again) = await _custody.RunAsync("secret\n", "recover", "--out", first, "--force");
+        (int status, JsonElement again) = await RunAsync("secret\n", "recover", "--out", first, "--force");
 
         JsonElement other = Assert.Single(again.GetProperty("other_keys").EnumerateArray());
         Assert.Equal((ExitCode.Done, $"{first}.3"), (status, other.GetProperty("out").GetString()));
-        Assert.Equal(DyingDevice.Key, await File.ReadAllBytesAsync($"{first}.3"));
+        Assert.Equal(ScriptedSet.Key, await File.ReadAllBytesAsync($"{first}.3"));
         Assert.False(File.Exists($"{first}.4"));
     }
 
@@ -196,22 +207,22 @@ public sealed class InterruptedChangeCommandsTests : IAsyncLifetime
     [Fact]
     public async Task Recover_OwnerKeyReplacesTheFileOfTheOtherKey_WritesThatKeyAgain()
     {
-        await _custody.Set.EnrolAndDieInAKeyChangeAsync("Retire", 0);
-        string first = _custody.Folder["back.pem"];
+        await Set.EnrolAndDieInAKeyChangeAsync("Retire", 0);
+        string first = Folder["back.pem"];
         await RecoverAsync("secret");
 
-        await _custody.RunAsync("secret\n", "recover", "--out", first, "--force", "--owner-key", $"{first}.2");
+        await RunAsync("secret\n", "recover", "--out", first, "--force", "--owner-key", $"{first}.2");
 
-        Assert.Equal(DyingDevice.Key, await File.ReadAllBytesAsync($"{first}.3"));
+        Assert.Equal(ScriptedSet.Key, await File.ReadAllBytesAsync($"{first}.3"));
     }
 
     [Fact]
     public async Task Status_NewSecretIsDelayed_ShowsTheAttemptsOfBoth()
     {
-        await _custody.Set.EnrolAndDieInAChangeAsync("Retire", 0);
+        await Set.EnrolAndDieInAChangeAsync("Retire", 0);
         Each(Active, record => record.Delay = TimeSpan.FromSeconds(30));
 
-        (int status, JsonElement result) = await _custody.RunAsync("", "status");
+        (int status, JsonElement result) = await RunAsync("", "status");
 
         JsonElement other = Assert.Single(result.GetProperty("other_records").EnumerateArray());
         Assert.Equal((ExitCode.Done, 30), (status, result.GetProperty("retry_after_seconds").GetInt32()));
@@ -220,14 +231,13 @@ public sealed class InterruptedChangeCommandsTests : IAsyncLifetime
 
     private static int Number(JsonElement members, string name) => members.GetProperty(name).GetInt32();
 
-    private Task<(int Status, JsonElement Result)> RecoverAsync(string secret) =>
-        _custody.RunAsync(secret, "recover", "--out", _custody.Folder["back.pem"]);
+    private Task<(int Status, JsonElement Result)> RecoverAsync(string secret) => RunAsync(secret, "recover", "--out", Folder["back.pem"]);
 
     private void Each(Protocol.Wire.RecordState state, Action<StoredAtNode> change)
     {
-        for (int i = 0; i < _custody.Set.Nodes.Count; i++)
+        for (int i = 0; i < Set.Nodes.Count; i++)
         {
-            change(_custody.Set.At(i).In(state)!);
+            change(Set.At(i).In(state)!);
         }
     }
 }

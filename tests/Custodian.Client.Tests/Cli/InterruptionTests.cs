@@ -1,20 +1,12 @@
-using Custodian.Cli.Reporting;
-
 namespace Custodian.Client.Tests.Cli;
 
 /// <summary>Tests the messages after Ctrl-C, and that they are true.</summary>
-public sealed class InterruptionTests : IAsyncLifetime
+public sealed class InterruptionTests : CustodyTests
 {
-    private CustodyAtNodes _custody = null!;
-
-    public async Task InitializeAsync() => _custody = await CustodyAtNodes.StartAsync();
-
-    public async Task DisposeAsync() => await _custody.DisposeAsync();
-
     [Fact]
     public async Task Enroll_InterruptedWhileItStores_SaysThatTheKeyIsNotKeptAndCanBeRunAgain()
     {
-        string[] key = ["--key", _custody.Folder["key.pem"]];
+        string[] key = ["--key", Folder["key.pem"]];
 
         (int status, string messages) = await InterruptAsync("Deposit", "secret\n", "enroll", key);
 
@@ -24,13 +16,13 @@ public sealed class InterruptionTests : IAsyncLifetime
             messages,
             StringComparison.Ordinal
         );
-        Assert.Equal(ExitCode.Done, (await _custody.RunAsync("secret\n", "enroll", key)).Status);
+        Assert.Equal(ExitCode.Done, (await RunAsync("secret\n", "enroll", key)).Status);
     }
 
     [Fact]
     public async Task ChangeSecret_InterruptedWhileItStores_SaysThatTheOldSecretHoldsAndCanBeRunAgain()
     {
-        (await _custody.Set.EnrolAsync(DyingDevice.Key, "old")).Dispose();
+        (await Set.EnrolAsync(ScriptedSet.Key, "old")).Dispose();
 
         (int status, string messages) = await InterruptAsync("Deposit", "old\nnew\n", "change-secret");
 
@@ -40,16 +32,16 @@ public sealed class InterruptionTests : IAsyncLifetime
             messages,
             StringComparison.Ordinal
         );
-        Assert.Equal(["old"], await _custody.Set.WorkingSecretsAsync("old", "new"));
-        Assert.Equal(ExitCode.Done, (await _custody.RunAsync("old\nnew\n", "change-secret")).Status);
+        Assert.Equal(["old"], await Set.WorkingSecretsAsync("old", "new"));
+        Assert.Equal(ExitCode.Done, (await RunAsync("old\nnew\n", "change-secret")).Status);
     }
 
     /// <summary>The change goes on to its end. The process may end earlier, so the message must come at once.</summary>
     [Fact]
     public async Task ChangeSecret_InterruptedWhileItTakesEffect_SaysThatOneOfTheTwoHoldsAndFinishes()
     {
-        _custody.Set.ExpectedWarnings.Add("Attempts at record");
-        (await _custody.Set.EnrolAsync(DyingDevice.Key, "old")).Dispose();
+        Set.ExpectedWarnings.Add("Attempts at record");
+        (await Set.EnrolAsync(ScriptedSet.Key, "old")).Dispose();
 
         (int status, string messages) = await InterruptAsync("Activate", "old\nnew\n", "change-secret");
 
@@ -59,18 +51,18 @@ public sealed class InterruptionTests : IAsyncLifetime
             messages,
             StringComparison.Ordinal
         );
-        Assert.Equal(["new"], await _custody.Set.WorkingSecretsAsync("old", "new"));
+        Assert.Equal(["new"], await Set.WorkingSecretsAsync("old", "new"));
     }
 
     /// <summary>The person has the key, so the interruption ends the waiting and not the command.</summary>
     [Fact]
     public async Task Recover_InterruptedAfterTheKeyWasWritten_IsDone()
     {
-        (await _custody.Set.EnrolAsync(DyingDevice.Key, "secret")).Dispose();
+        (await Set.EnrolAsync(ScriptedSet.Key, "secret")).Dispose();
         TaskCompletionSource over = new();
-        _custody.Set[4].Script.Before = (called, _) => called == "Confirm" ? over.Task : Task.CompletedTask;
+        Set[4].Script.Before = (called, _) => called == "Confirm" ? over.Task : Task.CompletedTask;
         using CancellationTokenSource interruption = new();
-        _custody.OnMessage = line =>
+        Custody.OnMessage = line =>
         {
             if (line.StartsWith("the key is written", StringComparison.Ordinal))
             {
@@ -78,17 +70,12 @@ public sealed class InterruptionTests : IAsyncLifetime
             }
         };
 
-        (int status, string output, _) = await _custody.SayAsync(
-            "secret\n",
-            "recover",
-            ["--out", _custody.Folder["back.pem"]],
-            interruption.Token
-        );
+        (int status, string output, _) = await Custody.SayAsync("secret\n", "recover", ["--out", Folder["back.pem"]], interruption.Token);
         over.SetResult();
 
         Assert.Equal(ExitCode.Done, status);
         Assert.StartsWith("recovered the key \"test key\" to ", output, StringComparison.Ordinal);
-        Assert.Equal(DyingDevice.Key, await File.ReadAllBytesAsync(_custody.Folder["back.pem"]));
+        Assert.Equal(ScriptedSet.Key, await File.ReadAllBytesAsync(Folder["back.pem"]));
     }
 
     [Theory]
@@ -96,7 +83,7 @@ public sealed class InterruptionTests : IAsyncLifetime
     [InlineData("Delete", "hint: some custodians may have deleted the key already, so do not rely on them; ")]
     public async Task Delete_Interrupted_SaysWhetherAnythingMayBeDeleted(string call, string hint)
     {
-        (await _custody.Set.EnrolAsync(DyingDevice.Key, "secret")).Dispose();
+        (await Set.EnrolAsync(ScriptedSet.Key, "secret")).Dispose();
 
         (int status, string messages) = await InterruptAsync(call, "secret\n", "delete", "--yes");
 
@@ -112,8 +99,8 @@ public sealed class InterruptionTests : IAsyncLifetime
     {
         using CancellationTokenSource interruption = new();
         TaskCompletionSource interrupted = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        int missing = _custody.Set.Nodes.Count;
-        foreach (ScriptedNode node in _custody.Set.Nodes)
+        int missing = Set.Nodes.Count;
+        foreach (ScriptedNode node in Set.Nodes)
         {
             node.Script.After = called =>
             {
@@ -127,7 +114,7 @@ public sealed class InterruptionTests : IAsyncLifetime
             };
         }
 
-        (int status, _, string messages) = await _custody.SayAsync(input, command, arguments, interruption.Token);
+        (int status, _, string messages) = await Custody.SayAsync(input, command, arguments, interruption.Token);
         return (status, messages);
     }
 }

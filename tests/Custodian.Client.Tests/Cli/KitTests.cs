@@ -4,9 +4,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Custodian.Cli;
 using Custodian.Cli.Kit;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.State;
-using Custodian.Protocol;
 
 namespace Custodian.Client.Tests.Cli;
 
@@ -36,6 +34,48 @@ public sealed class KitTests : IDisposable
         await MakePageAsync();
 
         await AssertLeadsBackAsync(Page);
+    }
+
+    /// <summary>The message on the new device says how to go on.</summary>
+    [Fact]
+    public async Task Kit_CustodiansHaveChangedSinceItWasPrinted_StillLeadsToThem()
+    {
+        await using TestWebServer web = await TestWebServer.StartAsync();
+        string address = $"{web.Address}custodians.json";
+        string printed = _home.Fingerprint();
+        web.Files["/custodians.json"] = await File.ReadAllTextAsync(_home.SetFile);
+        await _home.RunAsync(["setup", address, "--fingerprint", printed], web: web.NewTrustingHandler);
+        await _home.RunAsync(["kit", Page]);
+        _home.WriteSet(changed: 2);
+        web.Files["/custodians.json"] = await File.ReadAllTextAsync(_home.SetFile);
+
+        var refused = await _newDevice.RunAsync(["setup", address, "--fingerprint", printed], web: web.NewTrustingHandler);
+        var fromPage = await _newDevice.RunAsync(["setup", Page, "--fingerprint", printed], web: web.NewTrustingHandler);
+        var (status, output, _) = await _newDevice.RunAsync(["setup"], web: web.NewTrustingHandler);
+
+        Assert.Equal((ExitCode.Failed, ExitCode.Done, ExitCode.Done), (refused.Status, fromPage.Status, status));
+        Assert.Contains("run custody setup kit.html with the page's file", refused.Messages, StringComparison.Ordinal);
+        Assert.Contains(_home.Fingerprint(), output, StringComparison.Ordinal);
+    }
+
+    /// <summary>A person may have only the paper. It must say that there is a vault, too.</summary>
+    [Fact]
+    public async Task Kit_DeviceHasAVault_NamesIt()
+    {
+        string vault = _home.Folder.Write("vault.json", """{ "vault_id": "vault.acme", "address": "https://data.acme.example:8444" }""");
+        await _home.RunAsync(["vault", "setup", vault]);
+
+        await MakePageAsync();
+
+        string page = await File.ReadAllTextAsync(Page);
+        Assert.Contains("<b>vault.acme</b> at <b>data.acme.example:8444</b>", page, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Kit_FileIsThere_IsReplacedWithoutForceOnlyIfItIsAnOlderPage()
+    {
+        await MakePageAsync();
+
         await File.AppendAllTextAsync(Page, "an older page");
         Assert.Equal(ExitCode.Done, (await _home.RunAsync(["kit", "--out", Page])).Status);
         Assert.DoesNotContain("an older page", await File.ReadAllTextAsync(Page), StringComparison.Ordinal);
@@ -45,7 +85,7 @@ public sealed class KitTests : IDisposable
     }
 
     [Fact]
-    public async Task Question_AnswerIsNeitherYesNorEnter_WritesNothing()
+    public async Task Question_AnswerIsNeitherYesNorEnter_IsTakenForNo()
     {
         await MakePageAsync();
         using PseudoTerminal terminal = new();
@@ -122,13 +162,27 @@ public sealed class KitTests : IDisposable
     {
         const string markup = "<script>alert('&')</script>";
         var set = CustodianSet.Parse(CustodyAtHome.SetJson(nodes => nodes[0]!["operator"] = markup));
-        RecoveryKit kit = new(Kit() with { Source = $"https://{markup}" }, set, "F", markup, markup, markup, 2, new DateOnly(2026, 12, 20));
+        RecoveryKit kit = new(
+            Kit() with
+            {
+                Source = $"https://{markup}",
+            },
+            set,
+            "F",
+            markup,
+            markup,
+            markup,
+            2,
+            null,
+            new DateOnly(2026, 12, 20)
+        );
 
         string page = KitPage.Html(kit);
 
         Assert.DoesNotContain("<script", page, StringComparison.Ordinal);
         Assert.Equal(5, Regex.Count(page, Regex.Escape("&lt;script&gt;alert(&#39;&amp;&#39;)&lt;/script&gt;")));
         Assert.Contains("custody recover private.pem --started-over 2<", page, StringComparison.Ordinal);
+        Assert.Contains("--tokens FOLDER<", KitPage.Html(kit with { Issuer = null }), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -138,7 +192,7 @@ public sealed class KitTests : IDisposable
     {
         var longName = SetId.Parse(new string('a', 63));
 
-        string calendar = Reminder.Calendar(longName, DateTimeOffset.Parse(now, CultureInfo.InvariantCulture));
+        string calendar = Reminder.Calendar(longName, hasLogin: true, DateTimeOffset.Parse(now, CultureInfo.InvariantCulture));
 
         string[] lines = calendar.Split("\r\n");
         Assert.All(lines, line => Assert.InRange(line.Length, 0, 75));
@@ -148,6 +202,19 @@ public sealed class KitTests : IDisposable
         Assert.Contains($"DTSTART;VALUE=DATE:{first}", unfolded);
         Assert.Contains("RRULE:FREQ=MONTHLY;INTERVAL=3", unfolded);
         Assert.Contains(unfolded, line => line.EndsWith($"those of {longName}.", StringComparison.Ordinal));
+    }
+
+    /// <summary>Without a login, a command that names no token files fails. The person reads the reminder months later.</summary>
+    [Theory]
+    [InlineData(true, "custody check")]
+    [InlineData(false, "custody check --tokens FOLDER")]
+    public void Calendar_SetWithOrWithoutALogin_NamesACommandThatWorks(bool hasLogin, string command)
+    {
+        string calendar = Reminder.Calendar(SetId.Parse("acme"), hasLogin, DateTimeOffset.UnixEpoch);
+
+        string[] unfolded = calendar.Replace("\r\n ", "", StringComparison.Ordinal).Split("\r\n");
+        Assert.Contains($"DESCRIPTION:Run {command}", unfolded);
+        Assert.Contains(unfolded, line => line.StartsWith($"DESCRIPTION:Run \"{command}\" on the device", StringComparison.Ordinal));
     }
 
     private string Pin() => Convert.ToBase64String(_pins.Bytes(32));

@@ -1,4 +1,3 @@
-using Custodian.Cli.Reporting;
 using Custodian.Client.Tests.Log;
 using Custodian.Protocol.Log;
 
@@ -28,6 +27,22 @@ public sealed class LogComparisonTests
         Assert.DoesNotContain(Warning, sound, StringComparison.Ordinal);
         Assert.Contains(Warning, changed.Replace("\\u0027", "'", StringComparison.Ordinal), StringComparison.Ordinal);
         Assert.DoesNotContain(Warning, again, StringComparison.Ordinal);
+    }
+
+    /// <summary>Without the keys, a custodian can link the others of its events anew, and make up a checkpoint.</summary>
+    [Fact]
+    public async Task History_WithoutTheKeysOfTheLogs_SaysThatEventsMayBeMissing()
+    {
+        const string unsigned = "the custodians' signatures were not checked";
+        await using LoggedInDevice device = await LoggedInDevice.StartAsync();
+        using SigningNode node = new("node-1");
+        node.Add(AuditKind.Activated);
+        ScriptedSet set = device.Custodians.Set;
+        set[0].Script.History = _ => node.Answer(set.Account);
+        string keys = device.Folder.Write("log-keys.json", SigningNode.KeysOf(node));
+
+        Assert.Contains(unsigned, await device.DoAsync("", "history"), StringComparison.Ordinal);
+        Assert.DoesNotContain(unsigned, await device.DoAsync("", "history", "--keys", keys), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,6 +1,5 @@
 using Custodian.Cli;
 using Custodian.Cli.Commands;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.State;
 
 namespace Custodian.Client.Tests.Cli;

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text.Json;
 using System.Web;
-using Custodian.Cli.Reporting;
 
 namespace Custodian.Client.Tests.Cli;
 
@@ -131,6 +130,35 @@ public sealed class LoggedInTests : IAsyncLifetime
         Assert.Contains("https://custody.test/vault.test", HttpUtility.ParseQueryString((await shown).Query).GetValues("resource")!);
     }
 
+    /// <summary>The vault's service may have ended. The custodians must not be lost with it.</summary>
+    [Theory]
+    [InlineData("invalid_target")]
+    [InlineData("invalid_resource")]
+    public async Task Login_ServerDoesNotKnowTheVault_LogsInForTheCustodiansAndSaysSo(string error)
+    {
+        _device.Server.UnknownResource = await SetUpVaultAsync();
+        _device.Server.UnknownResourceError = error;
+
+        string told = await _device.DoAsync("", "login", "--code");
+
+        Assert.Contains("you are logged in for your custodians, but not for your vault", told, StringComparison.Ordinal);
+        await _device.DoAsync("secret\n", "enroll", Key);
+    }
+
+    /// <summary>This is no fault of the vault. A second login would fail in the same way.</summary>
+    [Fact]
+    public async Task Login_ServerGivesNoRefreshToken_AsksThePersonOnce()
+    {
+        await SetUpVaultAsync();
+        _device.Server.GivesRefreshTokens = false;
+
+        var login = await _device.RunAsync("", ["login", "--code"]);
+
+        Assert.Equal(ExitCode.TokenRefused, login.Status);
+        Assert.Contains("gave no refresh token", login.Messages, StringComparison.Ordinal);
+        Assert.DoesNotContain("without the vault", login.Messages, StringComparison.Ordinal);
+    }
+
     /// <summary>Its server would get the custodian's token, and could use up the person's attempts there.</summary>
     [Theory]
     [InlineData("""{ "vault_id": "node-1", "address": "https://evil.test", "audience": "another" }""")]
@@ -159,6 +187,15 @@ public sealed class LoggedInTests : IAsyncLifetime
         Assert.Equal((ExitCode.Usage, true), (asked.Status, isKept));
         Assert.Contains("your private key files stay", forgotten, StringComparison.Ordinal);
         Assert.False(Directory.Exists(_device.Folder["state/custody"]));
+    }
+
+    /// <summary>Sets a vault up, and returns its resource at the login server.</summary>
+    private async Task<string> SetUpVaultAsync()
+    {
+        const string resource = "https://custody.test/vault.test";
+        string file = $$"""{ "vault_id": "vault.test", "address": "https://vault.test", "resource": "{{resource}}" }""";
+        await _device.DoAsync("", "vault", "setup", _device.Folder.Write("vault.json", file));
+        return resource;
     }
 
     /// <summary>Looks where the page on this device leads, and then gives the login up.</summary>

@@ -1,18 +1,11 @@
 using System.Text.Json;
-using Custodian.Cli.Reporting;
 
 namespace Custodian.Client.Tests.Cli;
 
 /// <summary>The <c>login.json</c> next to the set file is invalid, or belongs to another program.</summary>
-public sealed class LoginInputTests : IAsyncLifetime
+public sealed class LoginInputTests : CustodyTests
 {
     private const string Broken = """{"client_id":"custody"}""";
-
-    private CustodyAtNodes _custody = null!;
-
-    public async Task InitializeAsync() => _custody = await CustodyAtNodes.StartAsync();
-
-    public async Task DisposeAsync() => await _custody.DisposeAsync();
 
     [Theory]
     [InlineData("")]
@@ -22,9 +15,9 @@ public sealed class LoginInputTests : IAsyncLifetime
     [InlineData("""{"\ud800":1}""")]
     public async Task Command_FileOfAnotherProgram_IsIgnoredWithAWarning(string file)
     {
-        _custody.Folder.Write(CustodianLogin.FileName, file);
+        Folder.Write(CustodianLogin.FileName, file);
 
-        var enrolled = await EnrolAsync();
+        var enrolled = await RunEnrollAsync();
 
         Assert.Equal(ExitCode.Done, enrolled.Status);
         Assert.Contains("login.json is ignored", Warning(enrolled.Result), StringComparison.Ordinal);
@@ -33,14 +26,14 @@ public sealed class LoginInputTests : IAsyncLifetime
     [Fact]
     public async Task Command_BrokenLoginFile_StopsOnlyWhatChangesTheRecord()
     {
-        await EnrolAsync();
-        _custody.Folder.Write(CustodianLogin.FileName, Broken);
+        await RunEnrollAsync();
+        Folder.Write(CustodianLogin.FileName, Broken);
 
-        var status = await _custody.RunAsync("", "status");
-        var check = await _custody.RunAsync("secret\n", "check");
-        var recovered = await _custody.RunAsync("secret\n", "recover", "--out", _custody.Folder["back.pem"]);
-        var changed = await _custody.RunAsync("secret\nanother\n", "change-secret");
-        var deleted = await _custody.RunAsync("secret\n", "delete", "--yes");
+        var status = await RunAsync("", "status");
+        var check = await RunAsync("secret\n", "check");
+        var recovered = await RunAsync("secret\n", "recover", "--out", Folder["back.pem"]);
+        var changed = await RunAsync("secret\nanother\n", "change-secret");
+        var deleted = await RunAsync("secret\n", "delete", "--yes");
 
         foreach ((int exit, JsonElement result) in new[] { status, check, recovered })
         {
@@ -62,6 +55,5 @@ public sealed class LoginInputTests : IAsyncLifetime
 
     private static string Warning(JsonElement result) => result.GetProperty("warnings")[0].GetString()!;
 
-    private Task<(int Status, JsonElement Result)> EnrolAsync() =>
-        _custody.RunAsync("secret\n", "enroll", "--key", _custody.Folder["key.pem"]);
+    private Task<(int Status, JsonElement Result)> RunEnrollAsync() => RunAsync("secret\n", "enroll", "--key", Folder["key.pem"]);
 }

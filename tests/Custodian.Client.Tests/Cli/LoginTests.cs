@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.State;
 
 namespace Custodian.Client.Tests.Cli;

@@ -1,59 +1,43 @@
-using System.Security.Cryptography;
-using System.Text;
 using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
 
 namespace Custodian.Client.Tests.Cli;
 
-/// <summary>Files that lie beside a private key, and that somebody names in its place.</summary>
+/// <summary>Files with a public key or a certificate, and something else that may be the secret.</summary>
 public sealed class MistakenKeyTests
 {
-    private static readonly ECDsa s_key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+    private const string Certificate = "-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n";
+    private const string Jwk = """{ "kty": "OKP", "crv": "Ed25519", "x": "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo" }""";
+    private const string Public = "a public key or a certificate";
 
-    [Fact]
-    public void Find_PublicKeysAndCertificates_AreRecognised()
-    {
-        using var certificate = TestCertificate.Authority();
-        string[] all =
-        [
-            s_key.ExportSubjectPublicKeyInfoPem(),
-            "\uFEFF\r\n" + s_key.ExportSubjectPublicKeyInfoPem().ReplaceLineEndings("\r\n"),
-            certificate.ExportCertificatePem(),
-            "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIK maria@laptop\n",
-            "ecdsa-sha2-nistp256 AAAAE2VjZHNhLXNoYTItbmlzdHAyNTY maria@laptop\n",
-            "---- BEGIN SSH2 PUBLIC KEY ----\nAAAA\n",
-            "-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nAAAA\n",
-        ];
+    /// <summary>A vault has no other key than the one it began with, so all that opened one before must open it still.</summary>
+    [Theory]
+    [InlineData($"correct horse battery staple\n{Certificate}", null)]
+    [InlineData(Jwk, null)]
+    [InlineData("age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p", null)]
+    [InlineData($"{Certificate}-----BEGIN PRIVATE KEY-----\nMC4C\n-----END PRIVATE KEY-----\n", null)]
+    [InlineData(Certificate, Public)]
+    [InlineData("\uFEFF\n-----BEGIN PUBLIC KEY-----\nMFkw\n-----END PUBLIC KEY-----\n", Public)]
+    [InlineData("ssh-ed25519 AAAAC3NzaC1lZDI1NTE5 anna", Public)]
+    public void Find_FileForAVault_RefusesNoMoreThanEarlierVersions(string text, string? mistake) =>
+        Assert.Equal(mistake, MistakenKey.Find(Encoding.UTF8.GetBytes(text)));
 
-        Assert.All(all, text => Assert.Equal(MistakenKey.Public, MistakenKey.Find(Encoding.UTF8.GetBytes(text))));
-    }
+    [Theory]
+    [InlineData($"correct horse battery staple\n{Certificate}")]
+    [InlineData($"{Certificate}correct horse battery staple\n")]
+    [InlineData($"{Certificate}  correct horse battery staple\n{Certificate}")]
+    [InlineData($"Bag Attributes\n    friendlyName: anna\npassword: correct horse\n{Certificate}")]
+    [InlineData($$"""{ "publicKeyJwk": {{Jwk}}, "secretKey": "5318b4" }""")]
+    [InlineData("""{ "kty": "OKP", "x": "11qY", "secretKey": "5318b4" }""")]
+    [InlineData($$"""{ "keys": [{{Jwk}}], "password": "correct horse" }""")]
+    [InlineData("""{ "x": "correct horse", "y": "battery staple" }""")]
+    public void Recognise_PublicKeyBesideSomethingElse_IsNotPublic(string text) =>
+        Assert.Equal(KeyKind.Unknown, KeyFile.Recognise(Encoding.UTF8.GetBytes(text)));
 
-    [Fact]
-    public void Find_PrivateKeys_AreTaken()
-    {
-        using var certificate = TestCertificate.Authority();
-        string[] all =
-        [
-            s_key.ExportPkcs8PrivateKeyPem(),
-            certificate.ExportCertificatePem() + "\n" + s_key.ExportECPrivateKeyPem(),
-            "-----BEGIN OPENSSH PRIVATE KEY-----\nAAAA\n",
-            "the private key\n",
-            "",
-        ];
-
-        Assert.All(all, text => Assert.Null(MistakenKey.Find(Encoding.UTF8.GetBytes(text))));
-    }
-
-    [Fact]
-    public async Task Enroll_PublicKeyFile_IsRefusedUnlessItIsMeant()
-    {
-        await using CustodyAtNodes custody = await CustodyAtNodes.StartAsync();
-        string file = custody.Folder.Write("public.pem", s_key.ExportSubjectPublicKeyInfoPem());
-
-        var refused = await custody.RunAsync("secret\n", "enroll", "--key", file);
-        var meant = await custody.RunAsync("secret\n", "enroll", "--key", file, "--allow-public-key");
-
-        Assert.Equal((ExitCode.Usage, ExitCode.Done), (refused.Status, meant.Status));
-        Assert.Contains("public.pem holds a public key", refused.Result.GetProperty("message").GetString(), StringComparison.Ordinal);
-    }
+    [Theory]
+    [InlineData($"{Certificate}\n{Certificate}\n")]
+    [InlineData($"Bag Attributes\n    friendlyName: anna\nsubject=CN = anna\nissuer=CN = anna\n{Certificate}")]
+    [InlineData($$"""{ "keys": [{{Jwk}}, {{Jwk}}] }""")]
+    [InlineData("""{ "kty": "RSA", "n": "0vx7", "e": "AQAB", "alg": "RS256", "use": "sig", "kid": "1", "x5c": ["MIIB"] }""")]
+    public void Recognise_PublicKeysAlone_ArePublic(string text) =>
+        Assert.Equal(KeyKind.Public, KeyFile.Recognise(Encoding.UTF8.GetBytes(text)));
 }

@@ -1,7 +1,4 @@
-using System.Security.Cryptography;
-using System.Text;
 using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
 
 namespace Custodian.Client.Tests.Cli;
 
@@ -51,7 +48,7 @@ public sealed class OwnerKeyFileTests : IDisposable
     [Fact]
     public void Parse_Mutated_IsNoOwnerKeyOrIsWrittenAsItStands()
     {
-        string good = $"custody-owner-key-v1 {Convert.ToBase64String(RepeatableBytes.Of("owner", 32))}\n";
+        string good = $"custody-owner-key-v1 {Convert.ToBase64String(Draws.Bytes("owner", 32))}\n";
         foreach (string mutant in Mutants.OfText(good, Effort.Times(10_000, 1_000_000), "owner key file"))
         {
             using SecretBytes? key = OwnerKeyFile.Parse(Encoding.Latin1.GetBytes(mutant));

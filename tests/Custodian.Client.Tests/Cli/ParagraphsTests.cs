@@ -1,5 +1,3 @@
-using Custodian.Cli.Reporting;
-
 namespace Custodian.Client.Tests.Cli;
 
 public sealed class ParagraphsTests

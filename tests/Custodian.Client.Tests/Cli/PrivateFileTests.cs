@@ -1,6 +1,5 @@
 using System.Runtime.Versioning;
 using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
 
 namespace Custodian.Client.Tests.Cli;
 

@@ -54,6 +54,7 @@ public sealed class ProposalTests
     public void Code_OfAnotherConsent_IsAnother()
     {
         Assert.Equal(Asked.Code, (Asked with { End = End }).Code);
+        Assert.Equal(32, Asked.Code.Length);
         Proposal[] others =
         [
             Asked with

@@ -1,33 +1,22 @@
 using System.Text.Json;
-using Custodian.Cli.Reporting;
 
 namespace Custodian.Client.Tests.Cli;
 
 /// <summary>Tests secrets from files as editors save them, and the messages if such a secret is wrong.</summary>
-public sealed class SecretFileTests : IAsyncLifetime
+public sealed class SecretFileTests : CustodyTests
 {
     private const string Typed = "four words make sense";
-
-    private CustodyAtNodes _custody = null!;
-
-    public async Task InitializeAsync()
-    {
-        _custody = await CustodyAtNodes.StartAsync();
-        _custody.Set.ExpectedWarnings.Add("Attempts at record");
-    }
-
-    public async Task DisposeAsync() => await _custody.DisposeAsync();
 
     [Theory]
     [InlineData("\uFEFFfour words make sense\r\n")]
     [InlineData("four words make sense\r\n\r\n")]
     public async Task Enroll_FileOfAnEditor_IsEnrolledAsTyped(string file)
     {
-        Assert.Equal(ExitCode.Done, (await EnrolAsync(file)).Status);
+        Assert.Equal(ExitCode.Done, (await RunEnrollAsync(file)).Status);
 
-        Assert.Equal(ExitCode.Done, (await _custody.RunAsync(Typed, "check")).Status);
-        Assert.Equal(ExitCode.Done, (await _custody.RunAsync(file, "check")).Status);
-        Assert.All(_custody.Set.Nodes, node => Assert.Equal(2, node.Script.Count("Evaluate")));
+        Assert.Equal(ExitCode.Done, (await RunAsync(Typed, "check")).Status);
+        Assert.Equal(ExitCode.Done, (await RunAsync(file, "check")).Status);
+        Assert.All(Set.Nodes, node => Assert.Equal(2, node.Script.Count("Evaluate")));
     }
 
     [Theory]
@@ -35,11 +24,11 @@ public sealed class SecretFileTests : IAsyncLifetime
     [InlineData("four words make sense \n", "a blank at the end is easily forgotten")]
     public async Task Enroll_WeakSecretFromStandardInput_IsRefusedOnRequest(string file, string message)
     {
-        var refused = await EnrolAsync(file, "--allow-weak-secret=false");
+        var refused = await RunEnrollAsync(file, "--allow-weak-secret=false");
 
         Assert.Equal((ExitCode.Usage, message), (refused.Status, refused.Result.GetProperty("message").GetString()));
-        Assert.Equal(ExitCode.Done, (await EnrolAsync(file)).Status);
-        Assert.Equal(ExitCode.Done, (await _custody.RunAsync(file, "check")).Status);
+        Assert.Equal(ExitCode.Done, (await RunEnrollAsync(file)).Status);
+        Assert.Equal(ExitCode.Done, (await RunAsync(file, "check")).Status);
     }
 
     [Theory]
@@ -51,9 +40,9 @@ public sealed class SecretFileTests : IAsyncLifetime
     [InlineData("it’s four words\n", "the secret has an apostrophe, and phones often type ’ where keyboards type ': try the other; ")]
     public async Task Check_WrongSecretWithSomethingOverlooked_SaysSo(string file, string remark)
     {
-        (await _custody.Set.EnrolAsync("the private key\n"u8.ToArray(), Typed)).Dispose();
+        await EnrolAsync(Typed);
 
-        (int status, JsonElement result) = await _custody.RunAsync(file, "check");
+        (int status, JsonElement result) = await RunAsync(file, "check");
 
         Assert.Equal(ExitCode.WrongSecret, status);
         Assert.StartsWith(remark, result.GetProperty("hint").GetString(), StringComparison.Ordinal);
@@ -62,9 +51,9 @@ public sealed class SecretFileTests : IAsyncLifetime
     [Fact]
     public async Task Check_MarkedFileIsWrongAndNobodyCanBeAsked_IsTriedWithTheMarkAndWarns()
     {
-        (await _custody.Set.EnrolAsync("the private key\n"u8.ToArray(), Typed)).Dispose();
+        await EnrolAsync(Typed);
 
-        (int status, JsonElement result) = await _custody.RunAsync("\uFEFFanother one", "check");
+        (int status, JsonElement result) = await RunAsync("\uFEFFanother one", "check");
 
         Assert.Equal((ExitCode.WrongSecret, 8), (status, result.GetProperty("attempts_left").GetInt32()));
         Assert.Contains("byte-order mark", result.GetProperty("warnings")[0].GetString(), StringComparison.Ordinal);
@@ -76,10 +65,10 @@ public sealed class SecretFileTests : IAsyncLifetime
     public async Task Check_MarkedFileIsWrongAtATerminal_AsksBeforeItCostsAnotherAttempt(string answer, int attemptsLeft)
     {
         using PseudoTerminal terminal = new();
-        (await _custody.Set.EnrolAsync("the private key\n"u8.ToArray(), Typed)).Dispose();
-        _custody.TerminalPath = terminal.Path;
+        await EnrolAsync(Typed);
+        Custody.TerminalPath = terminal.Path;
 
-        var checking = _custody.RunAsync("\uFEFFanother one", "check");
+        var checking = RunAsync("\uFEFFanother one", "check");
         string question = await terminal.SeeAsync("to try it: ");
         terminal.Type(answer);
 
@@ -87,6 +76,6 @@ public sealed class SecretFileTests : IAsyncLifetime
         Assert.Equal(attemptsLeft, (await checking).Result.GetProperty("attempts_left").GetInt32());
     }
 
-    private Task<(int Status, JsonElement Result)> EnrolAsync(string secret, params string[] arguments) =>
-        _custody.RunAsync(secret, "enroll", ["--key", _custody.Folder["key.pem"], .. arguments]);
+    private Task<(int Status, JsonElement Result)> RunEnrollAsync(string secret, params string[] arguments) =>
+        RunAsync(secret, "enroll", ["--key", Folder["key.pem"], .. arguments]);
 }

@@ -1,4 +1,3 @@
-using Custodian.Cli.Reporting;
 using Custodian.Cli.Secrets;
 
 namespace Custodian.Client.Tests.Cli;
@@ -144,22 +143,8 @@ public sealed class SecretInputTests : IDisposable
         await TypeAtAsync("once more: ", "four words make sense\n");
 
         (SecretText old, SecretText next) = await asking;
-        Assert.Equal("1234 ", old.Span.ToString());
+        Assert.Equal(("1234 ", "four words make sense"), (old.Span.ToString(), next.Span.ToString()));
         Assert.Equal("what you gave has a blank at the end: try it without", Assert.Single(input.Remarks));
-        old.Dispose();
-        next.Dispose();
-    }
-
-    [Fact]
-    public async Task AskOldAndNewAsync_Terminal_AsksThreeTimes()
-    {
-        var asking = Input.AskOldAndNewAsync("old secret", "new secret", allowWeak: true, default);
-        await TypeAtAsync("old secret: ", "before\n");
-        await TypeAtAsync("new secret: ", "after\n");
-        await TypeAtAsync("once more: ", "after\n");
-
-        (SecretText old, SecretText next) = await asking;
-        Assert.Equal(("before", "after"), (old.Span.ToString(), next.Span.ToString()));
         old.Dispose();
         next.Dispose();
     }

@@ -1,5 +1,3 @@
-using System.Text;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.Secrets;
 
 namespace Custodian.Client.Tests.Cli;

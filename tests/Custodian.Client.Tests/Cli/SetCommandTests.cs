@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Custodian.Cli.Reporting;
 
 namespace Custodian.Client.Tests.Cli;
 
@@ -94,6 +93,28 @@ public sealed class SetCommandTests : IDisposable
         Assert.Equal(["node-1"], set.Nodes.Where(n => n.Retired).Select(n => n.Id.Value));
         Assert.Equal(5, set.Participants.Length);
         Assert.Equal("moved.example", set.Nodes[1].Address.Host);
+    }
+
+    /// <summary>
+    /// A thief can enrol a key at the new nodes alone. The key of a user who has not renewed must count more than that one.
+    /// </summary>
+    [Theory]
+    [InlineData(3, 5, 0, false)]
+    [InlineData(3, 6, 0, true)]
+    [InlineData(3, 7, 0, true)]
+    [InlineData(5, 9, 0, false)]
+    [InlineData(5, 7, 2, false)]
+    [InlineData(5, 8, 3, true)]
+    public async Task Make_FromASetInUse_WarnsIfTooManyNodesAreNew(int before, int after, int retired, bool warns)
+    {
+        string[] cards = Cards(after);
+        await _console.RunAsync(["set", "make", "--out", Out, .. cards[..before]]);
+        IEnumerable<string> retire = Enumerable.Range(1, retired).SelectMany(i => new[] { "--retire", $"node-{i}" });
+
+        int status = await _console.RunAsync(["set", "make", "--from", Out, "--out", _folder["next.json"], .. retire, .. cards[before..]]);
+
+        Assert.Equal(ExitCode.Done, status);
+        Assert.Equal(warns, _console.Messages.Contains("warning: too many nodes are new at once", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -1,5 +1,4 @@
 using Custodian.Cli.Commands;
-using Custodian.Cli.Reporting;
 
 namespace Custodian.Client.Tests.Cli;
 

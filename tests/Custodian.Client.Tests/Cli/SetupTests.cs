@@ -1,5 +1,4 @@
 using System.Runtime.Versioning;
-using Custodian.Cli.Reporting;
 
 namespace Custodian.Client.Tests.Cli;
 
@@ -104,6 +103,21 @@ public sealed class SetupTests : IDisposable
         Assert.Contains("add the fingerprint with --fingerprint", enough.Messages, StringComparison.Ordinal);
         Assert.Equal(ExitCode.Done, (await _home.RunAsync(["setup", "--fingerprint", _home.Fingerprint()])).Status);
         Assert.Equal(ExitCode.Done, (await _home.RunAsync(["setup"])).Status);
+    }
+
+    [Fact]
+    public async Task Setup_CustodiansHaveChanged_SaysOnceThatThePrintedPageIsOld()
+    {
+        const string warning = "that page is out of date\nhint: run custody kit kit.html";
+
+        var first = await _home.RunAsync(["setup", _home.SetFile, "--fingerprint", _home.Fingerprint()]);
+        _home.WriteSet(changed: 1);
+        var changed = await _home.RunAsync(["setup"]);
+        var same = await _home.RunAsync(["setup"]);
+
+        Assert.DoesNotContain(warning, first.Messages, StringComparison.Ordinal);
+        Assert.Contains(warning, changed.Messages, StringComparison.Ordinal);
+        Assert.DoesNotContain(warning, same.Messages, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
-using Custodian.Cli.Reporting;
 
 namespace Custodian.Client.Tests.Cli;
 
@@ -66,14 +65,16 @@ public sealed partial class StolenDeviceTests : IAsyncLifetime, IDisposable
         Assert.Equal("1990-04-17\n", await DoAsync("", "vault", "get", "Date of birth"));
     }
 
-    /// <summary>The file that the person made does not show what the custodians keep.</summary>
-    [Fact]
-    public async Task Finish_WithTheFileThatThePersonMade_IsRefusedUntilTheCustodiansGaveItBack()
+    /// <summary>A file that was here before, the new key or the former one, does not show what the custodians keep.</summary>
+    [Theory]
+    [InlineData("new.pem")]
+    [InlineData("private.pem")]
+    public async Task Finish_WithAFileOfThisDevice_IsRefusedUntilTheCustodiansGaveItBack(string own)
     {
         string[] lines = PrintedLines();
         await TypeAsync(lines[0]);
 
-        var refused = await RunAsync("", ["vault", "change-root", "--finish", _home.Folder["new.pem"]]);
+        var refused = await RunAsync("", ["vault", "change-root", "--finish", _home.Folder[own]]);
 
         Assert.Equal(ExitCode.Usage, refused.Status);
         Assert.Contains("run custody recover", refused.Messages, StringComparison.Ordinal);
@@ -82,6 +83,24 @@ public sealed partial class StolenDeviceTests : IAsyncLifetime, IDisposable
         {
             await TypeAsync(line);
         }
+    }
+
+    /// <summary>The recovered file of the first change is the former key's file in the second one.</summary>
+    [Fact]
+    public async Task Finish_SecondChangeWithTheSameFileNames_Works()
+    {
+        foreach (string line in PrintedLines())
+        {
+            await TypeAsync(line);
+        }
+
+        string next = _home.Folder.Write("newest.pem", "another new key, which nobody else has seen\n");
+        await DoAsync("", "vault", "change-root", next);
+        await DoAsync("the new secret\nthe newest secret\n", "change-secret", "--key", next);
+        await DoAsync("the newest secret\n", "recover", _home.Folder["recovered.pem"], "--force");
+        await DoAsync("", "vault", "change-root", "--finish", _home.Folder["recovered.pem"]);
+
+        Assert.Equal("1990-04-17\n", await DoAsync("", "vault", "get", "Date of birth"));
     }
 
     /// <summary>The thief's keys count until the last step has ended.</summary>
@@ -103,6 +122,125 @@ public sealed partial class StolenDeviceTests : IAsyncLifetime, IDisposable
 
         Assert.NotEqual(invitation, await DoAsync("", "vault", "contact"));
         Assert.Equal("1990-04-17\n", await DoAsync("", "vault", "get", "Date of birth"));
+    }
+
+    /// <summary>The custodians destroy the key that they kept. The vault would go on working here until this device is lost.</summary>
+    [Fact]
+    public async Task ChangeSecret_ToAKeyThatDoesNotOpenTheVault_IsRefusedUntilItDoes()
+    {
+        string next = _home.Folder["new.pem"];
+
+        var refused = await RunAsync("the old secret\nthe new secret\n", ["change-secret", "--key", next]);
+
+        Assert.Equal(ExitCode.Conflict, refused.Status);
+        Assert.Contains("first run custody vault change-root", refused.Messages, StringComparison.Ordinal);
+        await DoAsync("the old secret\n", "check");
+        await DoAsync("", "vault", "change-root", next);
+        await DoAsync("the old secret\nthe new secret\n", "change-secret", "--key", next);
+    }
+
+    /// <summary>Another device has changed the key. This one learns of it when the person tries the secret, as every few months.</summary>
+    [Fact]
+    public async Task Check_CustodiansKeepAnotherKeyThanTheVaults_Warns()
+    {
+        const string warning = "does not open with the key that your custodians keep";
+        var before = await RunAsync("the old secret\n", ["check"]);
+        await DoAsync("the old secret\nthe new secret\n", "change-secret", "--key", _home.Folder["new.pem"], "--without-vault");
+
+        var after = await RunAsync("the new secret\n", ["check"]);
+
+        Assert.DoesNotContain(warning, before.Messages, StringComparison.Ordinal);
+        Assert.Contains(warning, after.Messages, StringComparison.Ordinal);
+    }
+
+    /// <summary>The check concerns the key of that set, and the secret was right.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Check_WithASetOrWithoutTheVaultsKey_SaysNothingOfTheVault(bool isWithSet)
+    {
+        await DoAsync("the old secret\nthe new secret\n", "change-secret", "--key", _home.Folder["new.pem"], "--without-vault");
+        using FileStream? locked = isWithSet ? null : new(_home.Folder["private.pem"], FileMode.Open, FileAccess.ReadWrite, FileShare.None);
+
+        var check = await RunAsync(
+            "the new secret\n",
+            ["check", .. isWithSet ? ["--set", _custodians.Folder["set.json"]] : Array.Empty<string>()]
+        );
+
+        Assert.Equal(ExitCode.Done, check.Status);
+        Assert.DoesNotContain("your vault", check.Messages, StringComparison.Ordinal);
+    }
+
+    /// <summary>This device does not know of the change yet, so it warns. Its advice must end the warning.</summary>
+    [Fact]
+    public async Task Recover_AnotherDeviceHasChangedTheVaultsKey_SaysHowToGoOnWithThatKey()
+    {
+        (string here, string tablet, string laptop) = (_home.Folder["state"], _home.Folder["tablet"], _home.Folder["laptop"]);
+        string set = _custodians.Folder["set.json"];
+        Directory.Move(here, laptop);
+        await DoAsync("", "setup", set, "--fingerprint", CustodianSet.Fingerprint(CustodianSet.Load(set), null));
+        await DoAsync("", "vault", "setup", _home.Folder["vault.json"], "--root", _home.Folder["private.pem"]);
+        await DoAsync("", "vault", "list");
+        Directory.Move(here, tablet);
+        Directory.Move(laptop, here);
+        foreach (string line in PrintedLines())
+        {
+            await TypeAsync(line);
+        }
+
+        Directory.Move(here, laptop);
+        Directory.Move(tablet, here);
+        string back = _home.Folder["back.pem"];
+        var warned = await RunAsync("the new secret\n", ["recover", back]);
+        await DoAsync("", "vault", "setup", _home.Folder["vault.json"], "--root", back);
+        await DoAsync("", "vault", "list");
+        var after = await RunAsync("the new secret\n", ["recover", back, "--force"]);
+        var check = await RunAsync("the new secret\n", ["check"]);
+
+        Assert.Contains(
+            "if you changed the vault's key on another device, run custody vault setup FILE --root KEY",
+            warned.Messages,
+            StringComparison.Ordinal
+        );
+        Assert.DoesNotContain("your vault", after.Messages + check.Messages, StringComparison.Ordinal);
+    }
+
+    /// <summary>With the owner key, nobody knows which key the custodians keep.</summary>
+    [Fact]
+    public async Task ChangeSecret_WithTheOwnerKey_TakesTheVaultsKeyAndElseIsRefused()
+    {
+        string[] owners = [_home.Folder["1.key"], _home.Folder["2.key"]];
+        string[] change = ["change-secret", "--key", _home.Folder["new.pem"], "--owner-key"];
+        await DoAsync("the old secret\n", "recover", _home.Folder["back.pem"], "--owner-key", owners[0]);
+
+        var refused = await RunAsync("the new secret\n", [.. change, owners[0]]);
+
+        Assert.Equal(ExitCode.Conflict, refused.Status);
+        string[] same = ["change-secret", "--key", _home.Folder["private.pem"], "--owner-key", owners[0], "--new-owner-key", owners[1]];
+        await DoAsync("the new secret\n", same);
+        await DoAsync("the new secret\n", [.. change, owners[1], "--without-vault"]);
+    }
+
+    /// <summary>The device with the vault and its key may be the one that was lost.</summary>
+    [Fact]
+    public async Task ChangeSecret_OnADeviceWithoutTheVault_LeavesTheFormerKeyThere()
+    {
+        File.Delete(_home.Folder["private.pem"]);
+        string here = _home.Folder["state"];
+        string next = _home.Folder["new.pem"];
+        Directory.Move(here, _home.Folder["other device"]);
+        string set = _custodians.Folder["set.json"];
+        await DoAsync("", "setup", set, "--fingerprint", CustodianSet.Fingerprint(CustodianSet.Load(set), null));
+
+        var changed = await RunAsync("the old secret\nthe new secret\n", ["change-secret", "--key", next]);
+
+        Assert.Equal(ExitCode.Done, changed.Status);
+        Assert.Contains($"the former one is in {next}.2", changed.Messages, StringComparison.Ordinal);
+        await DoAsync("", "vault", "setup", _home.Folder["vault.json"], "--root", $"{next}.2");
+        Assert.Equal("1990-04-17\n", await DoAsync("", "vault", "get", "Date of birth"));
+
+        var recovered = await RunAsync("the new secret\n", ["recover", _home.Folder["recovered.pem"]]);
+        Assert.Contains("does not open with the key that your custodians keep", recovered.Messages, StringComparison.Ordinal);
     }
 
     private static string[] PrintedLines()

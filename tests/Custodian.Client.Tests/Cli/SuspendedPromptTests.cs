@@ -24,11 +24,13 @@ public sealed class SuspendedPromptTests : IDisposable
     }
 
     [Fact]
-    public async Task Enroll_SuspendedAtTheHiddenPromptAndContinued_StillHidesWhatIsTyped()
+    public async Task ChangeSecret_SuspendedAtTheHiddenPromptAndContinued_StillHidesWhatIsTyped()
     {
         using Process shell = StartShell();
         await _terminal.SeeAsync(Prompt);
-        _terminal.Type($"{Enroll()}\n");
+        _terminal.Type($"{OnCustodians("change-secret")}\n");
+        await _terminal.SeeAsync("old secret: ");
+        _terminal.Type("the old one\n");
         await _terminal.SeeAsync("new secret: ");
 
         _terminal.Type("for" + CtrlZ);
@@ -76,13 +78,7 @@ public sealed class SuspendedPromptTests : IDisposable
         return Process.Start(start)!;
     }
 
-    /// <summary>A command that asks for the secret before it calls any node.</summary>
-    private string Enroll()
-    {
-        string key = _folder.Write("key.pem", "the private key");
-        return $"{OnCustodians("enroll")} --key '{key}'";
-    }
-
+    /// <summary>The command asks before it calls any node.</summary>
     private string OnCustodians(string command)
     {
         string set = _folder.Write("custodians.json", CommandLineTests.Set);

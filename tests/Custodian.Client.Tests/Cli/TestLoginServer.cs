@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -6,7 +7,9 @@ using Microsoft.AspNetCore.Http;
 
 namespace Custodian.Client.Tests.Cli;
 
-/// <summary>An OpenID provider on loopback that knows one user. It gives tokens for a refresh token, and has no page to log in.</summary>
+/// <summary>
+/// An OpenID provider on loopback that knows one user. It gives tokens for a refresh token or a device code, and has no page to log in.
+/// </summary>
 internal sealed class TestLoginServer : IAsyncDisposable
 {
     private const string ResourceStart = "https://custody.test/";
@@ -27,6 +30,15 @@ internal sealed class TestLoginServer : IAsyncDisposable
     /// <summary>Whether it can end a login.</summary>
     internal bool CanRevoke { get; set; } = true;
 
+    /// <summary>A resource that it does not know; null if it takes all.</summary>
+    internal string? UnknownResource { get; set; }
+
+    /// <summary>How it refuses that resource.</summary>
+    internal string UnknownResourceError { get; set; } = "invalid_target";
+
+    /// <summary>Whether it lets this client stay logged in.</summary>
+    internal bool GivesRefreshTokens { get; set; } = true;
+
     /// <summary>Whether the user has signed out everywhere.</summary>
     internal bool HasEndedLogins { get; set; }
 
@@ -41,21 +53,24 @@ internal sealed class TestLoginServer : IAsyncDisposable
     }
 
     /// <summary>The <c>login.json</c> for these nodes.</summary>
-    internal string LoginFile(IEnumerable<string> nodes) =>
-        new JsonObject
+    internal string LoginFile(IEnumerable<string> names)
+    {
+        var nodes = names.Select(name => new
         {
-            ["issuer"] = Issuer,
-            ["client_id"] = "custody",
-            ["scope"] = "custody",
-            ["nodes"] = new JsonArray([
-                .. nodes.Select(node => new JsonObject
-                {
-                    ["node_id"] = node,
-                    ["resource"] = ResourceStart + node,
-                    ["audience"] = node,
-                }),
-            ]),
-        }.ToJsonString();
+            node_id = name,
+            resource = ResourceStart + name,
+            audience = name,
+        });
+        return JsonSerializer.Serialize(
+            new
+            {
+                issuer = Issuer,
+                client_id = "custody",
+                scope = "custody",
+                nodes,
+            }
+        );
+    }
 
     public ValueTask DisposeAsync() => _server.DisposeAsync();
 
@@ -66,6 +81,7 @@ internal sealed class TestLoginServer : IAsyncDisposable
             "/.well-known/openid-configuration" => Discovery(),
             "/keys" => new JsonObject { ["keys"] = new JsonArray() },
             "/token" when HasEndedLogins => new JsonObject { ["error"] = "invalid_grant" },
+            "/device" => Device(await context.Request.ReadFormAsync()),
             "/token" => Token(await context.Request.ReadFormAsync()),
             _ => [],
         };
@@ -81,6 +97,7 @@ internal sealed class TestLoginServer : IAsyncDisposable
             ["issuer"] = Issuer,
             ["authorization_endpoint"] = $"{Issuer}/authorize",
             ["token_endpoint"] = $"{Issuer}/token",
+            ["device_authorization_endpoint"] = $"{Issuer}/device",
             ["jwks_uri"] = $"{Issuer}/keys",
         };
         if (CanRevoke)
@@ -91,11 +108,24 @@ internal sealed class TestLoginServer : IAsyncDisposable
         return document;
     }
 
+    /// <summary>The user has typed the code at once.</summary>
+    private JsonObject Device(IFormCollection form) =>
+        form["resource"].Contains(UnknownResource)
+            ? new JsonObject { ["error"] = UnknownResourceError }
+            : new JsonObject
+            {
+                ["device_code"] = "a device code",
+                ["user_code"] = "ABCD",
+                ["verification_uri"] = $"{Issuer}/code",
+                ["expires_in"] = 600,
+                ["interval"] = 0,
+            };
+
     private JsonObject Token(IFormCollection form) =>
         new()
         {
-            ["access_token"] = TestTokens.For(form["resource"].ToString()[ResourceStart.Length..], _subject),
-            ["refresh_token"] = $"refresh-{Interlocked.Increment(ref _tokens)}",
+            ["access_token"] = TestTokens.For(form["resource"].ToString().Replace(ResourceStart, "", StringComparison.Ordinal), _subject),
+            ["refresh_token"] = GivesRefreshTokens ? $"refresh-{Interlocked.Increment(ref _tokens)}" : null,
             ["token_type"] = "Bearer",
             ["expires_in"] = 3600,
         };

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Custodian.Cli;
 using Custodian.Cli.Commands;
-using Custodian.Cli.Reporting;
 using Custodian.Vault;
 
 namespace Custodian.Client.Tests.Cli;

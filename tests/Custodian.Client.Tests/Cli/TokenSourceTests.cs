@@ -1,10 +1,9 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Text;
 using System.Text.Json;
-using Custodian.Cli.Reporting;
+using Custodian.Cli;
+using Custodian.Cli.State;
 using Custodian.Cli.Tokens;
-using Custodian.Protocol;
 
 namespace Custodian.Client.Tests.Cli;
 
@@ -56,7 +55,7 @@ public sealed class TokenSourceTests : IDisposable
         await File.WriteAllTextAsync(file, content, Encoding.GetEncoding(encoding));
 
         Assert.Equal("e.y.J", await new FileTokens(NodeFilePattern.Parse(_folder.Path)).GetAsync(Node, default));
-        Assert.Equal("e.y.J", await new CommandTokens($"cat '{file}'", new Console().CommandEnvironment()).GetAsync(Node, default));
+        Assert.Equal("e.y.J", await Command($"cat '{file}'").GetAsync(Node, default));
         string map = JsonSerializer.Serialize(new Dictionary<string, string> { [Node.Value] = content });
         Assert.Equal("e.y.J", await MapTokens.Parse("TOKENS", "\uFEFF" + map).GetAsync(Node, default));
     }
@@ -126,7 +125,7 @@ public sealed class TokenSourceTests : IDisposable
     [Fact]
     public async Task CommandTokens_Command_SeesTheNodeAndPrintsItsToken()
     {
-        CommandTokens tokens = new("printf 'token of %s\\n' \"$CUSTODY_NODE\"", new Console().CommandEnvironment());
+        CommandTokens tokens = Command("printf 'token of %s\\n' \"$CUSTODY_NODE\"", new Console().CommandEnvironment());
 
         Assert.Equal("token of node-1.eu-west", await tokens.GetAsync(Node, default));
     }
@@ -134,7 +133,7 @@ public sealed class TokenSourceTests : IDisposable
     [Fact]
     public async Task CommandTokens_CommandReadsItsInput_FindsItEmpty()
     {
-        CommandTokens tokens = new("cat; echo end", new Console().CommandEnvironment(input: "the user's secret"));
+        CommandTokens tokens = Command("cat; echo end", new Console().CommandEnvironment(input: "the user's secret"));
 
         Assert.Equal("end", await tokens.GetAsync(Node, default));
     }
@@ -145,7 +144,7 @@ public sealed class TokenSourceTests : IDisposable
     public async Task CommandTokens_CommandFails_PassesItsErrorsOn(string command, string expected)
     {
         using Console console = new();
-        CommandTokens tokens = new(command, console.CommandEnvironment());
+        CommandTokens tokens = Command(command, console.CommandEnvironment());
 
         var failure = await Assert.ThrowsAsync<IOException>(() => tokens.GetAsync(Node, default).AsTask());
 
@@ -153,12 +152,65 @@ public sealed class TokenSourceTests : IDisposable
         Assert.Equal("node-1.eu-west: why\n", console.Messages);
     }
 
+    /// <summary>The command may open a browser, or ask for a card. A token that was kept for long may have ended.</summary>
+    [Theory]
+    [InlineData(1, 1)]
+    [InlineData(60, 2)]
+    public async Task CommandTokens_UserWasReadFromTheToken_GivesTheClientTheSameOneSoon(int seconds, int runs)
+    {
+        string log = _folder["log"];
+        TestClock clock = new();
+        CommandEnvironment environment = new Console().CommandEnvironment(time: clock, variables: ("XDG_STATE_HOME", _folder["state"]));
+        string token = TestTokens.For("node-1", "maria");
+        CommandTokens tokens = Command($"echo $CUSTODY_NODE >>'{log}'; echo {token}", environment);
+        var set = CustodianSet.Parse(SampleSet.Json().ToJsonString());
+
+        OpenIdUser? user = await TokenUser.FindAsync(StateFolder.Required(environment), tokens, set, "sub", clock, default);
+        clock.Advance(TimeSpan.FromSeconds(seconds));
+
+        Assert.Equal("maria", user?.Subject);
+        Assert.Equal(token, await tokens.GetAsync(set.Participants[0].Id, default));
+        Assert.Equal(Enumerable.Repeat("node-1", runs), await File.ReadAllLinesAsync(log));
+    }
+
+    [Fact]
+    public async Task CommandTokens_UserWasSoughtInVain_TellsTheClientTheSameFailure()
+    {
+        using Console console = new();
+        CommandEnvironment environment = console.CommandEnvironment(time: new TestClock(), variables: ("XDG_STATE_HOME", _folder["state"]));
+        CommandTokens tokens = Command("echo why >&2; exit 7", environment);
+        var set = CustodianSet.Parse(SampleSet.Json().ToJsonString());
+
+        OpenIdUser? user = await TokenUser.FindAsync(StateFolder.Required(environment), tokens, set, "sub", environment.Time, default);
+        string said = console.Messages;
+
+        Assert.Null(user);
+        await Assert.ThrowsAsync<IOException>(() => tokens.GetAsync(set.Participants[0].Id, default).AsTask());
+        Assert.Equal(said, console.Messages);
+    }
+
+    [Fact]
+    public async Task CommandTokens_CommandHangs_SaysWhatIsAwaited()
+    {
+        TestClock clock = new();
+        TaskCompletionSource<string> said = new();
+        using Console console = new() { OnMessage = line => said.TrySetResult(line) };
+        using CancellationTokenSource cancel = new();
+        ValueTask<string> hanging = Command("exec tail -f /dev/null", console.CommandEnvironment(time: clock)).GetAsync(Node, cancel.Token);
+
+        clock.Advance(StepLines.Silence);
+
+        Assert.Equal("still waiting for the token command; this can take half a minute", await said.Task);
+        await cancel.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => hanging.AsTask());
+    }
+
     [Fact]
     public async Task CommandTokens_Cancelled_KillsTheCommand()
     {
         using CancellationTokenSource cancel = new();
         string started = _folder["started"];
-        CommandTokens tokens = new(
+        CommandTokens tokens = Command(
             $"echo $$ >'{started}.part'; mv '{started}.part' '{started}'; exec tail -f /dev/null",
             new Console().CommandEnvironment()
         );
@@ -171,5 +223,11 @@ public sealed class TokenSourceTests : IDisposable
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => asking);
         await process.WaitForExitAsync().WaitAsync(Patience.Limit);
+    }
+
+    private static CommandTokens Command(string command, CommandEnvironment? environment = null)
+    {
+        environment ??= new Console().CommandEnvironment();
+        return new CommandTokens(command, environment, new Reporter(environment, json: false, quiet: false));
     }
 }

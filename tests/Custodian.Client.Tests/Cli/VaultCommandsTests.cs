@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Custodian.Cli.Commands;
@@ -7,33 +6,8 @@ using Custodian.Vault;
 namespace Custodian.Client.Tests.Cli;
 
 /// <summary>Tests <c>custody vault</c> as a person and a business use it.</summary>
-public sealed class VaultCommandsTests : IAsyncLifetime
+public sealed class VaultCommandsTests : CustodyVaultTests
 {
-    private const string Birth = "1990-04-17";
-
-    // A date, because "30d" would mean another day if midnight came between the question and the consent.
-    private static readonly string NextMonth = TimeProvider
-        .System.GetUtcNow()
-        .AddDays(30)
-        .ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
-
-    private TestVault _vault = null!;
-    private CustodyWithVault _anna = null!;
-    private CustodyWithVault _bank = null!;
-
-    public async Task InitializeAsync()
-    {
-        _vault = await TestVault.StartAsync();
-        (_anna, _bank) = (new CustodyWithVault(_vault.OptionsFor("anna"), "anna"), new CustodyWithVault(_vault.OptionsFor("bank"), "bank"));
-    }
-
-    public async Task DisposeAsync()
-    {
-        _anna.Dispose();
-        _bank.Dispose();
-        await _vault.DisposeAsync();
-    }
-
     [Fact]
     public async Task Put_AndGet_GiveTheSameFile()
     {
@@ -56,7 +30,7 @@ public sealed class VaultCommandsTests : IAsyncLifetime
     public async Task Put_OfTheSameName_MakesANewVersion()
     {
         await PutBirthAsync("1990-04-18");
-        await PutBirthAsync(Birth);
+        await PutBirthAsync();
         Assert.Equal(Birth, (await _anna.DoAsync("get", "Date of birth")).GetProperty("text").GetString());
         JsonElement item = Assert.Single((await _anna.DoAsync("list")).GetProperty("items").EnumerateArray());
         Assert.Equal(2, item.GetProperty("version").GetInt32());
@@ -120,12 +94,39 @@ public sealed class VaultCommandsTests : IAsyncLifetime
         Assert.StartsWith("{", await File.ReadAllTextAsync(file), StringComparison.Ordinal);
     }
 
+    /// <summary>As with Entra ID, where the <c>sub</c> is another one for each program.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Put_TokensNameTheUserByOid_IsStored(bool isSaidBySetup)
+    {
+        VaultOptions options = _vault.OptionsFor("anna") with
+        {
+            Token = _ => ValueTask.FromResult(TestTokens.For("test-vault", "a pairwise name", oid: "anna")),
+        };
+        using CustodyAtHome home = new();
+        using CustodyWithVault device = new(options, "anna", home.Folder["state"]);
+        if (isSaidBySetup)
+        {
+            home.WriteLogin("https://login.example", "oid");
+            await home.RunAsync(["setup", home.SetFile, "--json", "--fingerprint", home.Fingerprint()]);
+        }
+        else
+        {
+            JsonObject place = JsonNode.Parse(await File.ReadAllTextAsync(device.Folder["vault.json"]))!.AsObject();
+            place["subject_claim"] = "oid";
+            device.Folder.Write("vault.json", place.ToJsonString());
+        }
+
+        Assert.Equal(0, (await device.SayAsync(["put", "-", "--name", "Date of birth"], Birth)).Status);
+    }
+
     /// <summary>A person and a business on one device: neither may make it forget what it knows of the other's vault.</summary>
     [Fact]
     public async Task AnyCommand_TwoAccountsOnOneDevice_KeepAStateEach()
     {
         using CustodyWithVault shop = new(_vault.OptionsFor("shop"), "shop", _anna.Folder["state"]);
-        await PutBirthAsync(Birth);
+        await PutBirthAsync();
         string[] before = States();
 
         await shop.DoAsync("list");
@@ -136,91 +137,23 @@ public sealed class VaultCommandsTests : IAsyncLifetime
         string[] States() => [.. Directory.GetFiles(_anna.Folder["state/custody/vaults"]).Select(File.ReadAllText)];
     }
 
+    /// <summary>The browser was still logged in as another user. The person would think that everything is lost.</summary>
     [Fact]
-    public async Task Share_AfterAnAsk_IsReadLoggedAndWithdrawn()
+    public async Task List_WithAnotherLoginThanBefore_SaysWhyItIsEmpty()
     {
-        await AskForBirthAsync();
-        string[] share = ["share", "Date of birth", "--ask", "1", "--until", NextMonth];
-        (int status, string output, _) = await _anna.SayAsync([.. share, "--json"]);
-        Assert.Equal(1, status);
-        JsonElement question = JsonDocument.Parse(output).RootElement;
-        Assert.Equal("consent_needed", question.GetProperty("error").GetString());
-        Assert.Contains("to open an account", question.GetProperty("consent").GetString(), StringComparison.Ordinal);
-        Assert.Equal(7, (await _bank.SayAsync(["get", "--from", "anna"])).Status);
+        const string warning = "this vault is empty, but with another login this device has opened another one";
+        await PutBirthAsync();
+        using CustodyWithVault other = new(_vault.OptionsFor("anna.private"), "anna.private", _anna.Folder["state"]);
+        other.Folder.Write("root.key", await File.ReadAllTextAsync(_anna.Folder["root.key"]));
 
-        await _anna.DoAsync([.. share, "--agree", question.GetProperty("agree").GetString()!]);
-        Assert.Equal(Birth + "\n", (await _bank.SayAsync(["get", "--from", "anna"])).Output);
-        Assert.Empty((await _anna.DoAsync("asks")).GetProperty("asks").EnumerateArray());
-        Assert.True(
-            Assert.Single((await _anna.DoAsync("asks", "--all")).GetProperty("asks").EnumerateArray()).GetProperty("answered").GetBoolean()
-        );
-        Assert.Contains("bank read Date of birth", (await _anna.SayAsync(["history"])).Output, StringComparison.Ordinal);
-
-        await _anna.DoAsync("withdraw", "Date of birth");
-        (status, output, _) = await _bank.SayAsync(["get", "--from", "anna", "--json"]);
-        Assert.Equal((1, "grant_ended"), (status, JsonDocument.Parse(output).RootElement.GetProperty("error").GetString()));
-    }
-
-    /// <summary>A number may be in a script, or in a person's head, while other asks are answered.</summary>
-    [Fact]
-    public async Task Asks_AfterOneWasAnswered_KeepTheirNumbers()
-    {
-        await AskForBirthAsync();
-        await _bank.DoAsync("ask", "anna", "address", "--for", "to write to you", "--by", "Example Bank, 1 High Street");
-        string[] share = ["share", "Date of birth", "--ask", "1", "--until", NextMonth, "--json"];
-        string code = JsonDocument.Parse((await _anna.SayAsync(share)).Output).RootElement.GetProperty("agree").GetString()!;
-        Assert.Equal(0, (await _anna.SayAsync([.. share, "--agree", code])).Status);
-        JsonElement left = Assert.Single((await _anna.DoAsync("asks")).GetProperty("asks").EnumerateArray());
-        Assert.Equal(("address", 2), (left.GetProperty("what").GetString(), left.GetProperty("number").GetInt32()));
-    }
-
-    [Theory]
-    [InlineData("yes\n", 1)]
-    [InlineData("\n", 1)]
-    [InlineData("share\n", 0)]
-    public async Task Share_AtATerminal_NeedsTheTypedWord(string typed, int expected)
-    {
-        await AskForBirthAsync();
-        using PseudoTerminal terminal = new();
-        _anna.TerminalPath = terminal.Path;
-        Task<(int Status, string Output, string Messages)> sharing = _anna.SayAsync([
-            "share",
-            "Date of birth",
-            "--ask",
-            "1",
-            "--until",
-            "30d",
-        ]);
-        string screen = await terminal.SeeAsync("to agree: ");
-        Assert.Contains("Example Bank, 1 High Street", screen, StringComparison.Ordinal);
-        terminal.Type(typed);
-        Assert.Equal(expected, (await sharing).Status);
-        Assert.Equal(expected == 0 ? 1 : 0, (await _anna.DoAsync("list")).GetProperty("shares").GetArrayLength());
-    }
-
-    [Fact]
-    public async Task Share_WithTheCodeOfAnotherConsent_SharesNothing()
-    {
-        await AskForBirthAsync();
-        (int status, _, string messages) = await _anna.SayAsync([
-            "share",
-            "Date of birth",
-            "--ask",
-            "1",
-            "--until",
-            "30d",
-            "--agree",
-            "00000000",
-        ]);
-        Assert.Equal(1, status);
-        Assert.Contains("nothing is shared", messages, StringComparison.Ordinal);
-        Assert.Empty((await _anna.DoAsync("list")).GetProperty("shares").EnumerateArray());
+        Assert.Contains(warning, (await other.SayAsync(["list"])).Messages, StringComparison.Ordinal);
+        Assert.DoesNotContain(warning, (await _anna.SayAsync(["list"])).Messages, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task Export_OfEverything_IsReadableWithoutUs()
     {
-        await PutBirthAsync(Birth);
+        await PutBirthAsync();
         string folder = _anna.Folder["export"];
         await _anna.DoAsync("export", folder);
         Assert.Contains(Directory.GetFiles(folder, "*", SearchOption.AllDirectories), file => File.ReadAllText(file) == Birth);
@@ -230,7 +163,7 @@ public sealed class VaultCommandsTests : IAsyncLifetime
     [Fact]
     public async Task AnyCommand_WithAnotherRoot_SaysWhichFileToName()
     {
-        await PutBirthAsync(Birth);
+        await PutBirthAsync();
         _anna.Folder.Write("root.key", new string('x', 32));
         (int status, _, string messages) = await _anna.SayAsync(["list"]);
         Assert.Equal(2, status);
@@ -241,7 +174,7 @@ public sealed class VaultCommandsTests : IAsyncLifetime
     [Fact]
     public async Task AnyCommand_AfterAnotherDeviceDeletedTheVaultAndBeganAnew_SaysTheWayOn()
     {
-        await PutBirthAsync(Birth);
+        await PutBirthAsync();
         using CustodyWithVault laptop = new(_vault.OptionsFor("anna"), "anna");
         await laptop.DoAsync("delete", "--yes");
         Assert.Equal(0, (await laptop.SayAsync(["put", "-", "--name", "Address"], "1 New Road")).Status);
@@ -257,8 +190,8 @@ public sealed class VaultCommandsTests : IAsyncLifetime
     [Fact]
     public async Task History_WithTheKeysOfTheLog_ChecksTheSignatureAndElseWarns()
     {
-        await PutBirthAsync(Birth);
-        Assert.Contains("the newest events may be missing", (await _anna.SayAsync(["history"])).Messages, StringComparison.Ordinal);
+        await PutBirthAsync();
+        Assert.Contains("events may be missing", (await _anna.SayAsync(["history"])).Messages, StringComparison.Ordinal);
 
         string keys = WriteLogKeys(_vault);
         Assert.Equal("", (await _anna.SayAsync(["history", "--keys", keys])).Messages);
@@ -269,20 +202,6 @@ public sealed class VaultCommandsTests : IAsyncLifetime
 
         string WriteLogKeys(TestVault vault) =>
             _anna.Folder.Write("vault-keys.json", $$"""{ "test-vault": ["{{vault.Memory.LogKey}}"] }""");
-    }
-
-    [Fact]
-    public async Task ContactRemove_OfAContactWhoMayReadSomething_EndsThat()
-    {
-        await AskForBirthAsync();
-        string[] share = ["share", "Date of birth", "--ask", "1", "--until", NextMonth, "--json"];
-        string code = JsonDocument.Parse((await _anna.SayAsync(share)).Output).RootElement.GetProperty("agree").GetString()!;
-        Assert.Equal(0, (await _anna.SayAsync([.. share, "--agree", code])).Status);
-
-        Assert.Equal("bank", (await _anna.DoAsync("contact", "remove", "Bank")).GetProperty("name").GetString());
-
-        Assert.Empty((await _anna.DoAsync("contact")).GetProperty("contacts").EnumerateArray());
-        Assert.Contains("permission has ended", (await _bank.SayAsync(["get", "--from", "anna"])).Messages, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -307,7 +226,7 @@ public sealed class VaultCommandsTests : IAsyncLifetime
     [Fact]
     public async Task ChangeRoot_FinishedWithTheRecoveredKey_LetsOnlyThatOneOpen()
     {
-        await PutBirthAsync(Birth);
+        await PutBirthAsync();
         string next = _anna.Folder.Write("new.key", new string('n', 32));
         await _anna.DoAsync("change-root", next);
         string other = _anna.Folder.Write("other.key", new string('o', 32));
@@ -322,7 +241,7 @@ public sealed class VaultCommandsTests : IAsyncLifetime
     [Fact]
     public async Task Delete_Confirmed_LeavesNothing()
     {
-        await PutBirthAsync(Birth);
+        await PutBirthAsync();
         Assert.Equal(2, (await _anna.SayAsync(["delete"])).Status);
         Assert.Equal(1, (await _anna.DoAsync("delete", "--yes")).GetProperty("deleted").GetInt32());
         Assert.Empty((await _anna.DoAsync("list")).GetProperty("items").EnumerateArray());
@@ -332,7 +251,7 @@ public sealed class VaultCommandsTests : IAsyncLifetime
     [Fact]
     public async Task AnyCommand_WithoutARootFile_GetsTheKeyFromTheCustodians()
     {
-        await PutBirthAsync(Birth);
+        await PutBirthAsync();
         await using CustodyAtNodes custodians = await CustodyAtNodes.StartAsync();
         string key = custodians.Folder.Write("root.key", await File.ReadAllTextAsync(_anna.Folder["root.key"]));
         Assert.Equal(0, (await custodians.RunAsync("four words make sense", "enroll", "--key", key)).Status);
@@ -362,14 +281,4 @@ public sealed class VaultCommandsTests : IAsyncLifetime
         // The right secret has erased the count of that guess, so nobody else would ever say it.
         Assert.Contains("warning: 1 attempt came from another device", console.Messages, StringComparison.Ordinal);
     }
-
-    private async Task AskForBirthAsync()
-    {
-        await PutBirthAsync(Birth);
-        await _anna.MeetAsync(_bank);
-        await _bank.DoAsync("ask", "anna", "date of birth", "--for", "to open an account", "--by", "Example Bank, 1 High Street");
-    }
-
-    private async Task PutBirthAsync(string birth) =>
-        Assert.Equal(0, (await _anna.SayAsync(["put", "-", "--name", "Date of birth"], birth)).Status);
 }

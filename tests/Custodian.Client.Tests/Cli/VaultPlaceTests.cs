@@ -23,8 +23,16 @@ public sealed class VaultPlaceTests
     [InlineData("""{ "vault_id": "v", "address": 1 }""", "address")]
     [InlineData("""{ "vault_id": "v", "address": "https://v:1", "spki_sha256": ["short"] }""", "spki_sha256")]
     [InlineData("""{ "vault_id": "v", "address": "https://v:1", "pins": [] }""", "no field pins")]
+    [InlineData("""{ "vault_id": "v", "address": "https://v:1", "subject_claim": "email" }""", "subject_claim")]
     public void Parse_WrongField_NamesIt(string json, string named) =>
         Assert.Contains(named, Assert.Throws<FormatException>(() => VaultPlace.Parse(json, null)).Message, StringComparison.Ordinal);
+
+    /// <summary>.NET leaves out the usual port, and writes names in small letters.</summary>
+    [Theory]
+    [InlineData("https://vault.example:443")]
+    [InlineData("https://Vault.example:8444/")]
+    public void Parse_AddressInAnotherForm_IsTaken(string address) =>
+        Assert.Equal(new Uri(address), VaultPlace.Parse($$"""{ "vault_id": "v", "address": "{{address}}" }""", null).Address);
 
     [Fact]
     public void Parse_CertificateFileWithoutCertificates_NamesIt() =>

@@ -1,4 +1,3 @@
-using System.Text;
 using Custodian.Cli.Secrets;
 
 namespace Custodian.Client.Tests.Cli;

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Custodian.Cli.Reporting;
 
 namespace Custodian.Client.Tests.Cli;
 

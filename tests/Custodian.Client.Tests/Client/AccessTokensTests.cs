@@ -1,7 +1,5 @@
 using System.Buffers.Text;
-using System.Text;
 using Custodian.Client.Access;
-using Custodian.Protocol;
 
 namespace Custodian.Client.Tests;
 
@@ -21,7 +19,7 @@ public sealed class AccessTokensTests
 
         Assert.Equal(first, await tokens.GetAsync(Node, default));
         Assert.Equal(1, _asked);
-        Assert.Equal(AccountId.Derive(SampleRecord.Set, "i", "s"), tokens.Account);
+        Assert.Equal(AccountId.Derive(ScriptedSet.Id, "i", "s"), tokens.Account);
     }
 
     [Fact]
@@ -76,7 +74,7 @@ public sealed class AccessTokensTests
     public async Task Recover_NodesRejectTheTokensThatWereKept_AsksForNewOnesInTheSameCall()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 3, threshold: 2);
-        await set.EnrolAsync(DyingDevice.Key, "secret");
+        await set.EnrolAsync(ScriptedSet.Key, "secret");
         int asked = 0;
         CustodianClient client = set.NewClient(o =>
             o.Token = (node, _) =>
@@ -97,7 +95,7 @@ public sealed class AccessTokensTests
 
         using RecoverResult recovered = await session.RecoverAsync("secret");
 
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(DyingDevice.Key));
+        Assert.True(recovered.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
         await recovered.Settlement;
         Assert.Equal(6, asked);
     }
@@ -206,7 +204,7 @@ public sealed class AccessTokensTests
         AccessTokens tokens = Tokens(token, Options);
 
         Assert.Equal(token, await tokens.GetAsync(Node, default));
-        Assert.Equal(AccountId.Derive(SampleRecord.Set, "i", "o"), tokens.Account);
+        Assert.Equal(AccountId.Derive(ScriptedSet.Id, "i", "o"), tokens.Account);
 
         AccessTokens bare = Tokens(Token("""{"iss":"i","oid":"o","aud":"node-1"}"""), Options);
         var refused = await Assert.ThrowsAsync<NoTokenException>(async () => await bare.GetAsync(Node, default));
@@ -249,21 +247,7 @@ public sealed class AccessTokensTests
     {
         var options = new CustodianClientOptions { Token = (node, _) => ValueTask.FromResult(source(node)), TimeProvider = _clock };
         change?.Invoke(options);
-        return new AccessTokens(Set(), options);
+        var set = CustodianSet.Create(ScriptedSet.Id, 1, [SampleSet.NodeAt(new Uri("https://node-1:1"))]);
+        return new AccessTokens(set, options);
     }
-
-    private static CustodianSet Set() =>
-        CustodianSet.Create(
-            SampleRecord.Set,
-            1,
-            [
-                new CustodianNode
-                {
-                    Id = Node,
-                    Region = "r",
-                    Operator = "o",
-                    Address = new Uri("https://node-1:1"),
-                },
-            ]
-        );
 }

@@ -1,13 +1,8 @@
-using System.Security.Cryptography;
-using Custodian.Client.Tests.Cli;
-
 namespace Custodian.Client.Tests;
 
 /// <summary>A device recognises its own attempts. Only those of others are reported (protocol.md section 14).</summary>
 public sealed class AttemptStoreTests : IDisposable
 {
-    private static readonly byte[] Key = RepeatableBytes.Of("private key", 64);
-
     private readonly TemporaryFolder _folder = new();
 
     private string Path => _folder["attempts"];
@@ -17,7 +12,7 @@ public sealed class AttemptStoreTests : IDisposable
     [Fact]
     public async Task Recover_OwnWrongSecretsOfAnEarlierStart_AreNotReported()
     {
-        await using ScriptedSet set = await EnrolledAsync();
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         await GuessAsync(set, new FileAttemptStore(Path));
         await GuessAsync(set, new FileAttemptStore(Path));
 
@@ -30,7 +25,7 @@ public sealed class AttemptStoreTests : IDisposable
     [Fact]
     public async Task Recover_OwnWrongSecretsAndOneOfAnotherDevice_ReportsThatOne()
     {
-        await using ScriptedSet set = await EnrolledAsync();
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         set.ExpectedWarnings.Add("Attempts at record");
         await GuessAsync(set, new FileAttemptStore(Path));
         await GuessAsync(set, new MemoryAttemptStore());
@@ -43,6 +38,36 @@ public sealed class AttemptStoreTests : IDisposable
         Assert.Equal(set.Nodes.ToDictionary(n => n.Id, _ => 1), check.ForeignAttempts);
     }
 
+    /// <summary>The Confirm arrives late, and must not erase a guess that nobody has reported yet.</summary>
+    [Fact]
+    public async Task Recover_GuessBetweenAnAttemptAndItsLateConfirm_IsReportedTheNextTime()
+    {
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
+        set.ExpectedWarnings.Add("Attempts at record");
+        using SemaphoreSlim evaluated = new(0);
+        TaskCompletionSource isGuessed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        foreach (ScriptedNode node in set.Nodes)
+        {
+            node.Script.Before = (method, _) => method == "Confirm" ? isGuessed.Task : Task.CompletedTask;
+            node.Script.After = method => Task.FromResult(method == "Evaluate" ? evaluated.Release() : 0);
+        }
+
+        CustodianClient client = NewClient(set, new FileAttemptStore(Path));
+        using RecoverResult recovered = await client.RecoverAsync("secret");
+        for (int i = 0; i < set.Nodes.Count; i++)
+        {
+            await evaluated.WaitAsync();
+        }
+
+        await GuessAsync(set, new MemoryAttemptStore());
+        isGuessed.SetResult();
+        await recovered.Settlement;
+        CheckResult next = await client.CheckAsync("secret");
+
+        Assert.Empty(recovered.ForeignAttempts);
+        Assert.Equal(set.Nodes.ToDictionary(n => n.Id, _ => 1), next.ForeignAttempts);
+    }
+
     /// <summary>
     /// Nodes of version 1.0 list no attempts, so only their numbers can be compared. These include the attempts from before a restart of
     /// the app.
@@ -50,7 +75,7 @@ public sealed class AttemptStoreTests : IDisposable
     [Fact]
     public async Task Describe_NodesListNoAttempts_ComparesNumbers()
     {
-        await using ScriptedSet set = await EnrolledAsync();
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         set.Nodes.ToList().ForEach(node => node.Script.Describe = answer => answer.Records[0].Attempts.Clear());
         await GuessAsync(set, new FileAttemptStore(Path));
 
@@ -62,7 +87,7 @@ public sealed class AttemptStoreTests : IDisposable
     [Fact]
     public async Task Describe_RestoredNodes_ReportListedAttemptsAndNotThoseThatTheRestoreAdded()
     {
-        await using ScriptedSet set = await EnrolledAsync();
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         await GuessAsync(set, new MemoryAttemptStore());
         foreach (ScriptedNode node in set.Nodes)
         {
@@ -78,13 +103,10 @@ public sealed class AttemptStoreTests : IDisposable
     [Fact]
     public async Task Recover_StoreFails_IsLoggedAndTheKeyIsThere()
     {
-        await using ScriptedSet set = await EnrolledAsync();
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         set.ExpectedWarnings.Add("The application's attempt store failed: IOException");
 
-        using RecoverResult recovered = await NewClient(set, new BrokenStore()).RecoverAsync("secret");
-
-        await recovered.Settlement;
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
+        await set.AssertRecoversAsync("secret", NewClient(set, new BrokenStore()));
     }
 
     [Fact]
@@ -142,13 +164,6 @@ public sealed class AttemptStoreTests : IDisposable
     private static byte[] Digest(int number) => SHA256.HashData(BitConverter.GetBytes(number));
 
     private static CustodianClient NewClient(ScriptedSet set, IAttemptStore store) => set.NewClient(o => o.AttemptStore = store);
-
-    private static async Task<ScriptedSet> EnrolledAsync()
-    {
-        ScriptedSet set = await ScriptedSet.StartAsync();
-        (await set.EnrolAsync(Key, "secret")).Dispose();
-        return set;
-    }
 
     private static async Task GuessAsync(ScriptedSet set, IAttemptStore store)
     {

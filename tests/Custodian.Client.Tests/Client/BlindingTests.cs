@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Custodian.Client.Operations;
-using Custodian.Protocol;
 using Google.Protobuf;
 
 namespace Custodian.Client.Tests;
@@ -14,7 +13,7 @@ public sealed class BlindingTests
     public void Blind_SameSecretRecordAndNode_IsAnotherPointEachTime()
     {
         const int Times = 100;
-        using SecretBytes stretched = new(RepeatableBytes.Of("stretched", 32));
+        using SecretBytes stretched = new(Draws.Bytes("stretched", 32));
         var record = RecordId.Draw();
         HashSet<ByteString> points = [];
         for (int i = 0; i < Times; i++)

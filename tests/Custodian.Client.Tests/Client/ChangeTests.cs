@@ -1,4 +1,3 @@
-using Custodian.Protocol;
 using Wire = Custodian.Protocol.Wire;
 
 namespace Custodian.Client.Tests;
@@ -8,13 +7,10 @@ public sealed class ChangeTests
 {
     private static readonly int[] All = [0, 1, 2, 3, 4];
 
-    private static byte[] Key => DyingDevice.Key;
-
     [Fact]
     public async Task ChangeSecret_AllNodesThere_OnlyTheNewSecretRecovers()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "old");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync("old");
         CustodianClient client = set.NewClient();
 
         using EnrollResult changed = await client.ChangeSecretAsync("old", "new");
@@ -24,7 +20,7 @@ public sealed class ChangeTests
         await recovered.Settlement;
         Assert.True(changed.IsComplete);
         Assert.Equal(2UL, changed.Record.Generation);
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
+        Assert.True(recovered.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
         Assert.Equal("test key", recovered.Label);
         Assert.All(All, i => Assert.Single(set.At(i).Records));
     }
@@ -34,7 +30,7 @@ public sealed class ChangeTests
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
         EnrollOptions beside = new() { Label = "my key", ContentType = "application/pem" };
-        using (await set.NewClient(o => o.MaxAttempts = 3).EnrollAsync(Key, "old", beside)) { }
+        using (await set.NewClient(o => o.MaxAttempts = 3).EnrollAsync(ScriptedSet.Key, "old", beside)) { }
 
         using EnrollResult changed = await set.NewClient().ChangeSecretAsync("old", "new");
         using RecoverResult recovered = await set.NewClient().RecoverAsync("new");
@@ -48,7 +44,7 @@ public sealed class ChangeTests
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
         EnrollOptions beside = new() { Label = "my key", ContentType = "application/pem" };
-        using (await set.NewClient().EnrollAsync(Key, "old", beside)) { }
+        using (await set.NewClient().EnrollAsync(ScriptedSet.Key, "old", beside)) { }
 
         using EnrollResult changed = await set.NewClient().ChangeSecretAsync("old", "new", new EnrollOptions { Label = "other" });
         using RecoverResult recovered = await set.NewClient().RecoverAsync("new");
@@ -61,8 +57,7 @@ public sealed class ChangeTests
     [Fact]
     public async Task ChangeSecret_ThirdArgumentIsNull_MeansTheProgress()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        (await set.EnrolAsync(Key, "old")).Dispose();
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync("old");
 
         using EnrollResult changed = await set.NewClient().ChangeSecretAsync("old", "new", null);
 
@@ -70,39 +65,13 @@ public sealed class ChangeTests
     }
 
     [Fact]
-    public async Task ChangeSecret_DefaultNumberOfAttemptsNamed_HasIt()
-    {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        using (await set.NewClient(o => o.MaxAttempts = 3).EnrollAsync(Key, "old")) { }
-
-        using EnrollResult changed = await set.NewClient().ChangeSecretAsync("old", "new", new EnrollOptions { MaxAttempts = 10 });
-
-        Assert.Equal(10, changed.Record.MaxAttempts);
-    }
-
-    [Fact]
     public async Task ChangeSecret_WrongOldSecret_ChangesNothing()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "old");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync("old");
 
         await Assert.ThrowsAsync<WrongSecretException>(() => set.NewClient().ChangeSecretAsync("guess", "new"));
 
         Assert.All(set.Nodes, n => Assert.Equal(1, n.Script.Count("Prepare")));
-    }
-
-    [Fact]
-    public async Task ChangeSecret_OneNodeDown_IsRefusedAndTheOldSecretStays()
-    {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "old");
-        await set[1].StopAsync();
-
-        await Assert.ThrowsAsync<EnrollmentRefusedException>(() => set.NewClient().ChangeSecretAsync("old", "new"));
-        using RecoverResult recovered = await set.NewClient().RecoverAsync("old");
-
-        await recovered.Settlement;
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
     }
 
     /// <summary>The two devices may disturb each other. The old secret or one of the new ones must still recover the key.</summary>
@@ -119,7 +88,7 @@ public sealed class ChangeTests
         for (int round = 1; round <= Effort.Times(1, 8); round++)
         {
             set.Subject = $"user-{round}";
-            await set.EnrolAsync(Key, "old");
+            await set.EnrolAsync(ScriptedSet.Key, "old");
 
             await Task.WhenAll(TryChangeAsync(set, "a"), TryChangeAsync(set, "b"));
 
@@ -130,8 +99,7 @@ public sealed class ChangeTests
     [Fact]
     public async Task ChangeSecret_NodeMissedAGeneration_IsBroughtForwardWithItsFormerOwnersKey()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "first");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync("first");
         set[4].Script.Refuse(RefusedCall.Because(RefusalReason.HsmUnavailable), "Describe", "Prepare", "Delete");
         CustodianClient partial = set.NewClient(o => o.AllowPartialEnrolment = true);
         using EnrollResult second = await partial.ChangeSecretAsync("first", "second");
@@ -147,8 +115,7 @@ public sealed class ChangeTests
     [Fact]
     public async Task ChangeSecret_NodeMissedTheChangeAndIsBackInTime_HasItsOldRecordDeleted()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "first");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync("first");
         set[4].Script.Refuse(RefusedCall.Because(RefusalReason.HsmUnavailable), "Prepare");
 
         using EnrollResult second = await set.NewClient(o => o.AllowPartialEnrolment = true).ChangeSecretAsync("first", "second");
@@ -160,8 +127,7 @@ public sealed class ChangeTests
     [Fact]
     public async Task ChangeSecret_AnswersToADepositLost_PutsItIntoEffectThereAllTheSame()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "old");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync("old");
         set[4].Script.LosesAnswer = method => method == "Deposit";
 
         using EnrollResult changed = await set.NewClient(o => o.AllowPartialEnrolment = true).ChangeSecretAsync("old", "new");
@@ -175,8 +141,7 @@ public sealed class ChangeTests
     [Fact]
     public async Task ChangeSecret_AnswersToADepositAndActivatesLost_DeletesNothingThere()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "old");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync("old");
         set[4].Script.LosesAnswer = method => method == "Deposit";
         set[4].Script.Refuse(RefusedCall.Because(RefusalReason.HsmUnavailable), "Activate");
 

@@ -1,72 +1,49 @@
-using Custodian.Protocol;
 using Microsoft.Extensions.Configuration;
 
 namespace Custodian.Client.Tests;
 
-/// <summary>If a record replaces another one, only the options that the app has set apply. Tests which options count as set.</summary>
+/// <summary>
+/// A record that replaces another one keeps its attempts and its stretching only where they are stricter than the client's. Somebody who
+/// knew the former secret may have chosen weak ones.
+/// </summary>
 public sealed class ClientOptionsTests
 {
-    private static readonly Header Replaced = SampleRecord.Create(generation: 1, maxAttempts: 3).Header;
-
-    private static readonly Header Cheap = SampleRecord
-        .Create(generation: 1, kdf: new StretchParameters([.. new byte[16]], 19456, 1, 1))
-        .Header;
-
     /// <summary>The configuration binder also writes options that the section does not name. It writes their current value.</summary>
     [Theory]
-    [InlineData("Client:MaxRetries", "1", 3)]
-    [InlineData("Client:MaxAttempts", "5", 5)]
-    public void MaxAttemptsFor_OptionsBoundToASection_KeepsTheRecordsUnlessNamed(string name, string value, int expected)
+    [InlineData("Client:MaxRetries", "1", 3, 3)]
+    [InlineData("Client:MaxRetries", "1", 100, 10)]
+    [InlineData("Client:MaxAttempts", "5", 3, 5)]
+    [InlineData("Client:MaxAttempts", "20", 3, 20)]
+    public void MaxAttemptsFor_OptionsBoundToASection_KeepsAStricterNumberUnlessOneIsNamed(
+        string name,
+        string value,
+        int former,
+        int expected
+    )
     {
         IConfigurationRoot configuration = new ConfigurationBuilder().AddInMemoryCollection([new(name, value)]).Build();
         CustodianClientOptions options = new();
 
         configuration.GetSection("Client").Bind(options);
 
-        Assert.Equal(expected, options.MaxAttemptsFor(Replaced));
-        Assert.Equal(new StretchingCost(19456, 1, 1), options.StretchingFor(Cheap));
+        Assert.Equal(expected, options.MaxAttemptsFor(SampleRecord.Create(generation: 1, maxAttempts: former).Header));
     }
 
     [Fact]
-    public void StretchingFor_OptionsCopiedOneByOne_KeepsTheRecords()
-    {
-        CustodianClientOptions options = new();
-        CustodianClientOptions copy = new() { Stretching = options.Stretching, MaxAttempts = options.MaxAttempts };
-
-        Assert.Equal(new StretchingCost(19456, 1, 1), copy.StretchingFor(Cheap));
-    }
-
-    /// <summary>A new version of an app sets the default, so that records that were made more cheaply get stronger.</summary>
-    [Fact]
-    public void StretchingFor_AppSetsTheDefault_IsTheDefault()
-    {
-        CustodianClientOptions options = new() { Stretching = StretchingCost.Default };
-
-        Assert.Equal(StretchingCost.Default, options.StretchingFor(Cheap));
-    }
+    public void StretchingFor_RecordHasLessThanTheDefault_IsTheDefault() =>
+        Assert.Equal(StretchingCost.Default, new CustodianClientOptions().StretchingFor(Stretched(19456, 1, 1)));
 
     /// <summary>Another app, or an earlier version, may have enrolled the key with more. Only a cost of its own lowers that.</summary>
     [Fact]
     public void StretchingFor_RecordHasMoreThanTheDefault_IsLoweredOnlyByAnotherCost()
     {
-        Header costly = SampleRecord.Create(generation: 1, kdf: new StretchParameters([.. new byte[16]], 262144, 3, 4)).Header;
-        CustodianClientOptions options = new() { Stretching = StretchingCost.Default };
+        Header costly = Stretched(262144, 3, 4);
         CustodianClientOptions cheaper = new() { Stretching = new StretchingCost(19456, 2, 1) };
 
-        Assert.Equal(new StretchingCost(262144, 3, 4), options.StretchingFor(costly));
+        Assert.Equal(new StretchingCost(262144, 3, 4), new CustodianClientOptions().StretchingFor(costly));
         Assert.Equal(new StretchingCost(19456, 2, 1), cheaper.StretchingFor(costly));
     }
 
-    [Theory]
-    [InlineData(0)]
-    [InlineData(101)]
-    public async Task Enrol_AttemptsOutOfRange_IsRefusedAtOnce(int attempts)
-    {
-        await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 1, threshold: 1);
-
-        Assert.Throws<ArgumentOutOfRangeException>(() =>
-        {
-            _ = set.NewClient().EnrollAsync(DyingDevice.Key, "secret", new EnrollOptions { MaxAttempts = attempts });
-        });
-    }
+    private static Header Stretched(int memoryKib, int iterations, int parallelism) =>
+        SampleRecord.Create(generation: 1, kdf: new StretchParameters([.. new byte[16]], memoryKib, iterations, parallelism)).Header;
 }

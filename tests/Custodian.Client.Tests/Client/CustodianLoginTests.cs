@@ -1,6 +1,4 @@
-using System.Globalization;
 using System.Text.Json.Nodes;
-using Custodian.Protocol;
 
 namespace Custodian.Client.Tests;
 
@@ -103,38 +101,15 @@ public sealed class CustodianLoginTests
             })
         );
 
-    /// <param name="changes">Values by path, such as <c>nodes/1/scope</c>. Null removes the field.</param>
-    private static string Json(string changes)
-    {
-        JsonNode login = JsonNode.Parse(
-            """
-            { "issuer": "https://login.acme.example/", "client_id": "custody-cli", "scope": "openid custody",
-              "nodes": [
-                { "node_id": "node-1", "resource": "https://acme.example/node-1", "audience": "https://acme.example/node-1" },
-                { "node_id": "node-2", "resource": "https://acme.example/node-2", "audience": "https://acme.example/node-2" } ] }
-            """
-        )!;
-        foreach ((string path, JsonNode? value) in JsonNode.Parse(changes)!.AsObject())
-        {
-            string[] steps = path.Split('/');
-            JsonNode parent = steps[..^1]
-                .Aggregate(login, (node, step) =>
-                    node is JsonArray list ? list[int.Parse(step, CultureInfo.InvariantCulture)]! : node[step]!
-                );
-            if (parent is JsonArray nodes)
-            {
-                nodes[int.Parse(steps[^1], CultureInfo.InvariantCulture)] = value?.DeepClone();
-            }
-            else if (value is null)
-            {
-                parent.AsObject().Remove(steps[^1]);
-            }
-            else
-            {
-                parent[steps[^1]] = value.DeepClone();
-            }
-        }
-
-        return login.ToJsonString();
-    }
+    private static string Json(string changes) =>
+        JsonNode
+            .Parse(
+                """
+                { "issuer": "https://login.acme.example/", "client_id": "custody-cli", "scope": "openid custody",
+                  "nodes": [
+                    { "node_id": "node-1", "resource": "https://acme.example/node-1", "audience": "https://acme.example/node-1" },
+                    { "node_id": "node-2", "resource": "https://acme.example/node-2", "audience": "https://acme.example/node-2" } ] }
+                """
+            )!
+            .With(changes);
 }

@@ -1,9 +1,6 @@
-using System.Security.Cryptography;
 using System.Text.Json;
-using Custodian.Cli.Reporting;
 using Custodian.Client.Enrolment;
 using Custodian.Client.Tests.Cli;
-using Custodian.Protocol;
 using Google.Protobuf;
 using Wire = Custodian.Protocol.Wire;
 
@@ -28,15 +25,15 @@ public sealed class DamagedRecordTests
         {
             using RecoverResult recovered = await client.RecoverAsync("secret");
             Assert.Empty((await recovered.Settlement).Retired);
-            Assert.True(recovered.PrivateKey.FixedTimeEquals(DyingDevice.Key));
+            Assert.True(recovered.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
             Assert.All(All, n => Assert.Equal(state, set.At(n).Records.Single(r => r.Header.Generation == 2).State));
         }
 
         using RecoverResult chosen = await client.RecoverAsync("secret");
         Assert.True(chosen.HasUnreadableRecord);
         await Assert.ThrowsAsync<DamagedRecordException>(() => client.ChangeSecretAsync("secret", "newest"));
-        await Assert.ThrowsAsync<DamagedRecordException>(() => client.RenewAsync(chosen, "secret"));
-        using EnrollResult mended = await client.ReplaceAsync(chosen, DyingDevice.Key, "secret");
+        await Assert.ThrowsAsync<DamagedRecordException>(() => client.RecoverAndRenewAsync("secret"));
+        using EnrollResult mended = await client.ReplaceAsync(chosen, ScriptedSet.Key, "secret");
 
         Assert.True(mended.IsComplete);
         Assert.All(All, n => Assert.Equal(3UL, Assert.Single(set.At(n).Records).Header.Generation));
@@ -92,17 +89,17 @@ public sealed class DamagedRecordTests
     [Fact]
     public void Create_PayloadThatCannotBeRead_Throws()
     {
-        NewRecordPlan plan = new()
+        HeaderFields plan = new()
         {
-            Set = ScriptedSet.Id,
-            Account = AccountId.Derive(ScriptedSet.Id, "issuer", "subject"),
-            Record = RecordId.Draw(),
+            SetId = ScriptedSet.Id,
+            AccountId = AccountId.Derive(ScriptedSet.Id, "issuer", "subject"),
+            RecordId = RecordId.Draw(),
             Generation = 1,
             Threshold = 1,
             MaxAttempts = 10,
             Participants = [new HeaderParticipant(NodeId.Parse("node-1"), 1)],
             Kdf = new StretchingCost(19456, 1, 1).WithSalt(new byte[Limits.NewSaltSize]),
-            Created = DateTimeOffset.UnixEpoch,
+            CreatedUnixMs = 0,
         };
 
         Assert.Throws<InvalidOperationException>(() => NewRecord.Create(plan, [0xff]));
@@ -111,11 +108,8 @@ public sealed class DamagedRecordTests
     /// <summary>A change of the key loses a step, and the envelope of its record is exchanged for one that does not open.</summary>
     private static async Task EnrolAndDamageAsync(ScriptedSet set, string lost, string newSecret)
     {
-        using SecretBytes former = await set.EnrolAsync(DyingDevice.Key, "secret");
-        foreach (ScriptedNode node in set.Nodes)
-        {
-            node.Script.Refuse(RefusedCall.Because(RefusalReason.HsmUnavailable), lost);
-        }
+        using SecretBytes former = await set.EnrolAsync(ScriptedSet.Key, "secret");
+        set.Refuse(RefusedCall.Because(RefusalReason.HsmUnavailable), lost);
 
         using EnrollResult changed = await set.NewClient().ReplaceAsync(former, DyingDevice.NewerKey, newSecret);
         set.Heal();

@@ -1,18 +1,15 @@
-using Custodian.Protocol;
-
 namespace Custodian.Client.Tests;
 
 /// <summary>Only its owner can delete a record, and the deletion covers all nodes.</summary>
 public sealed class DeleteTests
 {
-    private static readonly byte[] Key = RepeatableBytes.Of("private key", 64);
     private static readonly int[] All = [0, 1, 2, 3, 4];
 
     [Fact]
     public async Task Delete_WithTheOwnerKey_LeavesNothingAnywhere()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
-        using SecretBytes ownerKey = await set.EnrolAsync(Key, "secret");
+        using SecretBytes ownerKey = await set.EnrolAsync(ScriptedSet.Key, "secret");
         CustodianClient client = set.NewClient();
 
         DeleteResult deleted = await client.DeleteAsync(ownerKey);
@@ -20,27 +17,15 @@ public sealed class DeleteTests
         Assert.True(deleted.IsComplete);
         Assert.All(All, i => Assert.Empty(set.At(i).Records));
         Assert.Empty((await Assert.ThrowsAsync<RecordNotFoundException>(() => client.RecoverAsync("secret"))).Remains);
-        using EnrollResult again = await client.EnrollAsync(Key, "secret");
+        using EnrollResult again = await client.EnrollAsync(ScriptedSet.Key, "secret");
         Assert.Equal(2UL, again.Record.Generation);
-    }
-
-    [Fact]
-    public async Task Delete_WithTheSecret_LeavesNothingAnywhere()
-    {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "secret");
-
-        DeleteResult deleted = await set.NewClient().DeleteAsync("secret");
-
-        Assert.True(deleted.IsComplete);
-        Assert.All(All, i => Assert.Empty(set.At(i).Records));
     }
 
     [Fact]
     public async Task Delete_OneNodeGone_NamesIt()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
-        using SecretBytes ownerKey = await set.EnrolAsync(Key, "secret");
+        using SecretBytes ownerKey = await set.EnrolAsync(ScriptedSet.Key, "secret");
         await set[2].StopAsync();
 
         DeleteResult deleted = await set.NewClient().DeleteAsync(ownerKey);
@@ -53,7 +38,7 @@ public sealed class DeleteTests
     public async Task Delete_OneNodeShowsTheRecordUnderAnotherId_DeletesItAtTheOthers()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
-        using SecretBytes ownerKey = await set.EnrolAsync(Key, "secret");
+        using SecretBytes ownerKey = await set.EnrolAsync(ScriptedSet.Key, "secret");
         set[0].Script.ShowAnotherRecordId();
 
         DeleteResult deleted = await set.NewClient().DeleteAsync(ownerKey);
@@ -66,7 +51,7 @@ public sealed class DeleteTests
     public async Task Delete_WithTheSecretInterruptedAfterFourNodes_LeavesAnotherToTheOwnerKeyWhichAPartialEnrolmentGoesRound()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
-        using SecretBytes ownerKey = await set.EnrolAsync(Key, "secret");
+        using SecretBytes ownerKey = await set.EnrolAsync(ScriptedSet.Key, "secret");
         await using CustodianClient client = set.NewClient();
         set[4].Script.Refuse(RefusedCall.Because(RefusalReason.WrongState), "Delete");
         Assert.Equal(4, (await client.DeleteAsync("secret")).Empty.Length);
@@ -74,15 +59,15 @@ public sealed class DeleteTests
 
         var remains = await Assert.ThrowsAsync<RecordNotFoundException>(() => client.DeleteAsync("secret"));
         Assert.Equal(new[] { set[4].Id }, remains.Remains.ToArray());
-        var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => client.EnrollAsync(Key, "next"));
+        var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => client.EnrollAsync(ScriptedSet.Key, "next"));
         Assert.Null(refused.RetryAfter);
         await using CustodianClient partial = set.NewClient(o => o.AllowPartialEnrolment = true);
-        (await partial.EnrollAsync(Key, "next")).Dispose();
+        (await partial.EnrollAsync(ScriptedSet.Key, "next")).Dispose();
         using (RecoverResult recovered = await client.RecoverAsync("next"))
         {
             // The next call reads the nodes' counters. If the Confirm were still under way, this attempt would look like somebody else's.
             await recovered.Settlement;
-            Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
+            Assert.True(recovered.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
         }
 
         Assert.Equal(new[] { set[4].Id }, (await client.DeleteAsync(ownerKey)).Empty.ToArray());
@@ -93,9 +78,8 @@ public sealed class DeleteTests
     [Fact]
     public async Task Delete_WithAnotherKey_IsRefusedAndDeletesNothing()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "secret");
-        using SecretBytes other = new(RepeatableBytes.Of("other owner", 32));
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
+        using SecretBytes other = new(Draws.Bytes("other owner", 32));
 
         await Assert.ThrowsAsync<OwnerKeyRejectedException>(() => set.NewClient().DeleteAsync(other));
 

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Net;
 using Custodian.Client.Access;
-using Custodian.Protocol;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -12,6 +11,8 @@ namespace Custodian.Client.Tests;
 /// <summary>A login with a code, at a login server that is out of order now and then.</summary>
 public sealed class DeviceCodeTests : IAsyncLifetime
 {
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(30);
+
     private readonly ConcurrentQueue<string> _answers = [];
     private readonly WebApplication _server;
 
@@ -39,7 +40,7 @@ public sealed class DeviceCodeTests : IAsyncLifetime
         List<double> waits = [];
         for (int i = 0; i < 4; i++)
         {
-            TimeSpan wait = Assert.Single(await clock.WaitsAsync(_ => true));
+            TimeSpan wait = Assert.Single(await clock.WaitsAsync(w => w < RequestTimeout));
             waits.Add(wait.TotalSeconds);
             clock.Advance(wait);
         }
@@ -52,9 +53,13 @@ public sealed class DeviceCodeTests : IAsyncLifetime
     [Fact]
     public async Task Send_ServerNeverAnswers_FailsAndIsNotCancelled()
     {
-        using HttpClient http = new(new PunctualHandler(TimeSpan.FromMilliseconds(100)));
+        TestClock clock = new();
+        using HttpClient http = new(new PunctualHandler(RequestTimeout, clock));
 
-        await Assert.ThrowsAsync<HttpRequestException>(() => http.GetAsync(new Uri($"{_server.Urls.Single()}/never")));
+        Task<HttpResponseMessage> answer = http.GetAsync(new Uri($"{_server.Urls.Single()}/never"));
+        clock.Advance(Assert.Single(await clock.WaitsAsync(_ => true)));
+
+        await Assert.ThrowsAsync<HttpRequestException>(() => answer);
     }
 
     private CustodianLogin Login() =>

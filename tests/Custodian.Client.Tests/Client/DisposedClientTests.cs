@@ -36,12 +36,12 @@ public sealed class DisposedClientTests
 
         Assert.Equal((3, false), (changed.Stored.Length, changed.IsInEffect));
         using RecoverResult recovered = await set.NewClient().RecoverAsync("new");
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(DyingDevice.Key));
+        Assert.True(recovered.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
     }
 
     private async Task<Task<EnrollResult>> ChangeUntilActivateAsync(ScriptedSet set, CustodianClient client)
     {
-        using SecretBytes owner = await set.EnrolAsync(DyingDevice.Key, "old");
+        using SecretBytes owner = await set.EnrolAsync(ScriptedSet.Key, "old");
         foreach (ScriptedNode node in set.Nodes)
         {
             node.Script.Before = (method, _) =>
@@ -56,7 +56,7 @@ public sealed class DisposedClientTests
             };
         }
 
-        Task<EnrollResult> changing = client.ReplaceAsync(owner, DyingDevice.Key, "new");
+        Task<EnrollResult> changing = client.ReplaceAsync(owner, ScriptedSet.Key, "new");
         await _isActivating.Task;
         return changing;
     }

@@ -3,19 +3,17 @@ namespace Custodian.Client.Tests;
 /// <summary>If a caller passes a disposed secret, the call fails at once and leaves no copy of the other secrets.</summary>
 public sealed class DisposedSecretsTests
 {
-    private static readonly byte[] Key = RepeatableBytes.Of("private key", 64);
-
     [Fact]
     public async Task Replace_DisposedOwnerKey_ThrowsAndSendsNothing()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 1, threshold: 1);
         CustodianClient client = set.NewClient();
-        SecretBytes owner = new(Key.AsSpan(0, 32));
+        SecretBytes owner = new(ScriptedSet.Key.AsSpan(0, 32));
         owner.Dispose();
 
         Assert.Throws<ObjectDisposedException>(() =>
         {
-            _ = client.ReplaceAsync(owner, Key, "secret");
+            _ = client.ReplaceAsync(owner, ScriptedSet.Key, "secret");
         });
 
         Assert.Empty(set[0].Script.Calls);

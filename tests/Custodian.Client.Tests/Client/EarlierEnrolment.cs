@@ -1,5 +1,3 @@
-using Custodian.Protocol;
-
 namespace Custodian.Client.Tests;
 
 /// <summary>Makes an enrolment that was interrupted: nodes hold the record, but none has it in effect.</summary>
@@ -14,17 +12,14 @@ internal static class EarlierEnrolment
         IEnumerable<ScriptedNode> absent
     )
     {
-        foreach (ScriptedNode node in set.Nodes)
-        {
-            node.Script.Refuse(RefusedCall.Because(RefusalReason.HsmUnavailable), "Activate");
-        }
+        set.Refuse(RefusedCall.Because(RefusalReason.HsmUnavailable), "Activate");
 
         foreach (ScriptedNode node in absent)
         {
             node.Script.Refuse(RefusedCall.Because(RefusalReason.HsmUnavailable), "Prepare");
         }
 
-        EnrollResult enrolled = await client.EnrollAsync(RepeatableBytes.Of("private key", 64), "first");
+        EnrollResult enrolled = await client.EnrollAsync(ScriptedSet.Key, "first");
         set.Heal();
         return enrolled;
     }

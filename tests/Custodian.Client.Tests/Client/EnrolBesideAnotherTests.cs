@@ -1,4 +1,3 @@
-using Custodian.Protocol;
 using static Custodian.Client.Tests.EarlierEnrolment;
 using Wire = Custodian.Protocol.Wire;
 
@@ -9,14 +8,12 @@ namespace Custodian.Client.Tests;
 /// </summary>
 public sealed class EnrolBesideAnotherTests
 {
-    private static readonly byte[] Key = RepeatableBytes.Of("private key", 64);
     private static readonly int[] All = [0, 1, 2, 3, 4];
 
     [Fact]
     public async Task Enrol_Twice_IsRefusedAndTheFirstRecordStays()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "secret");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
 
         var refused = await Assert.ThrowsAsync<AlreadyEnrolledException>(() => set.NewClient().EnrollAsync([1], "other"));
 
@@ -49,12 +46,12 @@ public sealed class EnrolBesideAnotherTests
     public async Task Enrol_OneNodeKeptAnOldRecord_IsRefusedAndTheNodeNamed()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
-        using SecretBytes ownerKey = await set.EnrolAsync(Key, "secret");
+        using SecretBytes ownerKey = await set.EnrolAsync(ScriptedSet.Key, "secret");
         set[3].Script.Refuse(RefusedCall.Because(RefusalReason.HsmUnavailable), "Delete");
         CustodianClient client = set.NewClient();
         await client.DeleteAsync(ownerKey);
 
-        var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => client.EnrollAsync(Key, "other"));
+        var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => client.EnrollAsync(ScriptedSet.Key, "other"));
 
         Assert.Contains("owner key is not known", refused.Nodes[set[3].Id].Explanation, StringComparison.Ordinal);
         Assert.All(set.Nodes, n => Assert.Equal(1, n.Script.Count("Prepare")));
@@ -70,17 +67,15 @@ public sealed class EnrolBesideAnotherTests
             node.Script.Refuse(RefusedCall.Because(RefusalReason.HsmUnavailable), "Activate");
         }
 
-        using EnrollResult first = await set.NewClient().EnrollAsync(Key, "secret");
+        using EnrollResult first = await set.NewClient().EnrollAsync(ScriptedSet.Key, "secret");
         set[4].Script.Refuse(RefusedCall.Because(RefusalReason.PendingExists, TimeSpan.FromDays(3000)), "Deposit");
         var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() =>
-            set.NewClient().EnrollAsync(Key, "other", new EnrollOptions { ReplacePending = true })
+            set.NewClient().EnrollAsync(ScriptedSet.Key, "other", new EnrollOptions { ReplacePending = true })
         );
-        using RecoverResult recovered = await set.NewClient().RecoverAsync("secret");
+        await set.AssertRecoversAsync("secret");
 
-        await recovered.Settlement;
         Assert.Empty(first.Active);
         Assert.Equal(TimeSpan.FromSeconds(60), refused.RetryAfter);
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
         Assert.All(All, i => Assert.NotNull(set.At(i).In(Wire.RecordState.Active)));
     }
 
@@ -88,12 +83,9 @@ public sealed class EnrolBesideAnotherTests
     public async Task Enrol_ActivateRefusedEverywhere_RecoveryPutsTheRecordIntoEffect()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
-        foreach (ScriptedNode node in set.Nodes)
-        {
-            node.Script.Refuse(RefusedCall.Because(RefusalReason.StorageUnavailable), "Activate");
-        }
+        set.Refuse(RefusedCall.Because(RefusalReason.StorageUnavailable), "Activate");
 
-        using EnrollResult enrolled = await set.NewClient().EnrollAsync(Key, "secret");
+        using EnrollResult enrolled = await set.NewClient().EnrollAsync(ScriptedSet.Key, "secret");
         CheckResult check = await set.NewClient().CheckAsync("secret");
 
         Assert.False(enrolled.IsComplete);
@@ -109,14 +101,12 @@ public sealed class EnrolBesideAnotherTests
         using EnrollResult first = await EnrolWithoutActivateAsync(set);
 
         var refused = await Assert.ThrowsAsync<AlreadyEnrolledException>(() => set.NewClient().EnrollAsync([1], "second"));
-        using RecoverResult recovered = await set.NewClient().RecoverAsync("first");
+        await set.AssertRecoversAsync("first");
 
-        await recovered.Settlement;
         Assert.False(first.IsInEffect);
         Assert.False(first.IsComplete);
         Assert.True(refused.IsPending);
         Assert.Equal(first.Record.Id, refused.Record);
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
     }
 
     [Fact]
@@ -126,7 +116,7 @@ public sealed class EnrolBesideAnotherTests
         using EnrollResult first = await EnrolWithoutActivateAsync(set);
         EnrollOptions options = new() { ReplacePending = true };
 
-        using EnrollResult second = await set.NewClient().EnrollAsync(Key, "second", options);
+        using EnrollResult second = await set.NewClient().EnrollAsync(ScriptedSet.Key, "second", options);
         var refused = await Assert.ThrowsAsync<AlreadyEnrolledException>(() => set.NewClient().EnrollAsync([1], "third", options));
 
         Assert.True(second.IsComplete);
@@ -145,7 +135,7 @@ public sealed class EnrolBesideAnotherTests
             set.At(i).Records.Clear();
         }
 
-        using EnrollResult second = await set.NewClient().EnrollAsync(Key, "second");
+        using EnrollResult second = await set.NewClient().EnrollAsync(ScriptedSet.Key, "second");
 
         Assert.True(second.IsComplete);
     }
@@ -162,7 +152,7 @@ public sealed class EnrolBesideAnotherTests
 
         set[1].Script.Refuse(RefusedCall.Because(RefusalReason.PendingExists, TimeSpan.FromSeconds(30)), "Deposit");
 
-        var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => set.NewClient().EnrollAsync(Key, "second"));
+        var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => set.NewClient().EnrollAsync(ScriptedSet.Key, "second"));
 
         Assert.Equal(TimeSpan.FromSeconds(30), refused.RetryAfter);
         Assert.Equal(NodeCondition.NotAsked, refused.Nodes[set[2].Id].Condition);
@@ -188,7 +178,8 @@ public sealed class EnrolBesideAnotherTests
         };
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
-            set.NewClient().EnrollAsync(Key, "second", new EnrollOptions { ReplacePending = true }, cancellation: cancelled.Token)
+            set.NewClient()
+                .EnrollAsync(ScriptedSet.Key, "second", new EnrollOptions { ReplacePending = true }, cancellation: cancelled.Token)
         );
 
         Assert.Equal(1, set[0].Script.Count("Delete"));
@@ -208,7 +199,7 @@ public sealed class EnrolBesideAnotherTests
         }
 
         var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() =>
-            set.NewClient().EnrollAsync(Key, "second", new EnrollOptions { ReplacePending = true })
+            set.NewClient().EnrollAsync(ScriptedSet.Key, "second", new EnrollOptions { ReplacePending = true })
         );
 
         Assert.NotNull(refused.RetryAfter);
@@ -225,7 +216,7 @@ public sealed class EnrolBesideAnotherTests
             set[i].Script.Refuse(RefusedCall.Because(RefusalReason.RecordDestroyed), "Activate");
         }
 
-        var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => set.NewClient().EnrollAsync(Key, "secret"));
+        var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => set.NewClient().EnrollAsync(ScriptedSet.Key, "secret"));
 
         Assert.Equal(RefusalReason.RecordDestroyed, refused.Nodes[set[1].Id].Refusal!.Reason);
     }
@@ -237,7 +228,7 @@ public sealed class EnrolBesideAnotherTests
         set[0].Script.Refuse(RefusedCall.Because(RefusalReason.PendingExists, TimeSpan.FromSeconds(30)), "Deposit");
         set[1].Script.Refuse(RefusedCall.Because(RefusalReason.StaleGeneration), "Deposit");
 
-        var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => set.NewClient().EnrollAsync(Key, "secret"));
+        var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => set.NewClient().EnrollAsync(ScriptedSet.Key, "secret"));
 
         Assert.Null(refused.RetryAfter);
     }
@@ -251,7 +242,7 @@ public sealed class EnrolBesideAnotherTests
         set.At(0).Records.Clear();
         await set[1].StopAsync();
 
-        var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => set.NewClient().EnrollAsync(Key, "second"));
+        var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => set.NewClient().EnrollAsync(ScriptedSet.Key, "second"));
 
         Assert.Equal(NodeCondition.Unreachable, refused.Nodes[set[1].Id].Condition);
     }

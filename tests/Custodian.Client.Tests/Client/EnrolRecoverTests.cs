@@ -4,7 +4,7 @@ namespace Custodian.Client.Tests;
 
 public sealed class EnrolRecoverTests
 {
-    private static readonly byte[] Key = RepeatableBytes.Of("private key", 121);
+    private static readonly byte[] Key = Draws.Bytes("private key", 121);
 
     [Fact]
     public async Task Recover_OnAFreshClient_GivesTheKeyAndWhatStandsBesideIt()
@@ -22,6 +22,7 @@ public sealed class EnrolRecoverTests
         Assert.Equal(1UL, recovered.Record.Generation);
         Assert.False(recovered.IsOlderRecord);
         Assert.Empty(recovered.ForeignAttempts);
+        Assert.Empty(recovered.MissingAt);
         Assert.True(enrolled.IsComplete);
         SettlementReport settled = await recovered.Settlement;
         Assert.Equal(set.Nodes.Select(n => n.Id), settled.Confirmed);

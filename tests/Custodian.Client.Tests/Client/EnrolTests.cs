@@ -1,17 +1,14 @@
-using Custodian.Protocol;
-
 namespace Custodian.Client.Tests;
 
 public sealed class EnrolTests
 {
-    private static readonly byte[] Key = RepeatableBytes.Of("private key", 64);
     private static readonly int[] All = [0, 1, 2, 3, 4];
 
     [Fact]
     public async Task Enrol_KeyOf60KiB_IsKept()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
-        byte[] large = RepeatableBytes.Of("large key", 60 * 1024);
+        byte[] large = Draws.Bytes("large key", 60 * 1024);
         await set.EnrolAsync(large, "secret");
 
         using RecoverResult recovered = await set.NewClient().RecoverAsync("secret");
@@ -20,67 +17,37 @@ public sealed class EnrolTests
         Assert.True(recovered.PrivateKey.FixedTimeEquals(large));
     }
 
+    /// <summary>These calls throw at once. They do not return a task that fails.</summary>
     [Fact]
-    public async Task Enrol_KeyOf70KiB_IsRefusedBeforeAnythingIsSent()
+    public async Task Call_WithAnImpossibleArgument_IsRefusedBeforeAnythingIsSent()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
         CustodianClient client = set.NewClient();
+        EnrollOptions longLabel = new() { Label = new string('x', 8192) };
 
-        Assert.Throws<KeyTooLargeException>(() =>
-        {
-            _ = client.EnrollAsync(new byte[70 * 1024], "secret");
-        });
-        Assert.All(set.Nodes, n => Assert.Empty(n.Script.Calls));
-    }
+        Refused<KeyTooLargeException>(() => client.EnrollAsync(new byte[70 * 1024], "secret"));
+        var label = Refused<KeyTooLargeException>(() => client.EnrollAsync(new byte[60 * 1024], "secret", longLabel));
+        Refused<ArgumentException>(() => client.EnrollAsync([], "secret"));
+        var empty = Refused<UnsupportedSecretException>(() => client.EnrollAsync(ScriptedSet.Key, ""));
+        var broken = Refused<UnsupportedSecretException>(() => client.EnrollAsync(ScriptedSet.Key, "\ud800"));
+        var recovery = Refused<UnsupportedSecretException>(() => client.RecoverAsync(""));
+        Refused<ArgumentOutOfRangeException>(() => client.EnrollAsync(ScriptedSet.Key, "secret", new EnrollOptions { MaxAttempts = 0 }));
+        Refused<ArgumentOutOfRangeException>(() => client.EnrollAsync(ScriptedSet.Key, "secret", new EnrollOptions { MaxAttempts = 101 }));
 
-    [Fact]
-    public async Task Enrol_LabelThatDoesNotFitBesideTheKey_IsRefusedBeforeAnythingIsSent()
-    {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        CustodianClient client = set.NewClient();
-
-        var refused = Assert.Throws<KeyTooLargeException>(() =>
-        {
-            _ = client.EnrollAsync(new byte[60 * 1024], "secret", new EnrollOptions { Label = new string('x', 8192) });
-        });
-
-        Assert.InRange(refused.Excess, 1, 8192);
-        Assert.All(set.Nodes, n => Assert.Empty(n.Script.Calls));
-    }
-
-    [Fact]
-    public async Task Enrol_EmptyKeyOrSecret_IsRefusedBeforeAnythingIsSent()
-    {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        CustodianClient client = set.NewClient();
-
-        Assert.Throws<ArgumentException>(() =>
-        {
-            _ = client.EnrollAsync([], "secret");
-        });
-        var refused = Assert.Throws<UnsupportedSecretException>(() =>
-        {
-            _ = client.EnrollAsync(Key, "");
-        });
-        var broken = Assert.Throws<UnsupportedSecretException>(() =>
-        {
-            _ = client.EnrollAsync(Key, "\ud800");
-        });
-
-        Assert.Equal((SecretProblem.Empty, SecretProblem.UnpairedSurrogate), (refused.Problem, broken.Problem));
+        Assert.InRange(label.Excess, 1, 8192);
+        Assert.Equal(
+            [SecretProblem.Empty, SecretProblem.UnpairedSurrogate, SecretProblem.Empty],
+            [empty.Problem, broken.Problem, recovery.Problem]
+        );
         Assert.All(set.Nodes, n => Assert.Empty(n.Script.Calls));
     }
 
     [Fact]
     public async Task Enrol_SecretInAnotherUnicodeForm_RecoversAllTheSame()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "caf\u00e9 \u2460");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync("caf\u00e9 \u2460");
 
-        using RecoverResult recovered = await set.NewClient().RecoverAsync("cafe\u0301 1");
-
-        await recovered.Settlement;
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
+        await set.AssertRecoversAsync("cafe\u0301 1");
     }
 
     [Fact]
@@ -89,7 +56,7 @@ public sealed class EnrolTests
         await using ScriptedSet set = await ScriptedSet.StartAsync();
         await set[4].StopAsync();
 
-        var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => set.NewClient().EnrollAsync(Key, "secret"));
+        var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => set.NewClient().EnrollAsync(ScriptedSet.Key, "secret"));
 
         Assert.Equal(NodeCondition.Unreachable, refused.Nodes[set[4].Id].Condition);
         Assert.True(refused.IsTransient);
@@ -102,7 +69,7 @@ public sealed class EnrolTests
         await using ScriptedSet set = await ScriptedSet.StartAsync();
         set[2].Script.Refuse(RefusedCall.Because(RefusalReason.StorageUnavailable), "Deposit");
 
-        var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => set.NewClient().EnrollAsync(Key, "secret"));
+        var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => set.NewClient().EnrollAsync(ScriptedSet.Key, "secret"));
 
         Assert.Equal(RefusalReason.StorageUnavailable, refused.Nodes[set[2].Id].Refusal!.Reason);
         Assert.All(All, i => Assert.Empty(set.At(i).Records));
@@ -115,7 +82,7 @@ public sealed class EnrolTests
         await using ScriptedSet set = await ScriptedSet.StartAsync();
         set[2].Script.LosesAnswer = method => method == "Deposit" && set[2].Script.Count("Deposit") == 1;
 
-        using EnrollResult enrolled = await set.NewClient().EnrollAsync(Key, "secret");
+        using EnrollResult enrolled = await set.NewClient().EnrollAsync(ScriptedSet.Key, "secret");
 
         Assert.True(enrolled.IsComplete);
         Assert.Single(set.At(2).Records);
@@ -127,14 +94,12 @@ public sealed class EnrolTests
         await using ScriptedSet set = await ScriptedSet.StartAsync();
         await set[4].StopAsync();
 
-        using EnrollResult enrolled = await set.NewClient(o => o.AllowPartialEnrolment = true).EnrollAsync(Key, "secret");
+        using EnrollResult enrolled = await set.NewClient(o => o.AllowPartialEnrolment = true).EnrollAsync(ScriptedSet.Key, "secret");
         await set[0].StopAsync();
-        using RecoverResult recovered = await set.NewClient().RecoverAsync("secret");
+        await set.AssertRecoversAsync("secret");
 
-        await recovered.Settlement;
         Assert.Equal(4, enrolled.Active.Length);
         Assert.False(enrolled.IsComplete);
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
     }
 
     [Fact]
@@ -145,8 +110,10 @@ public sealed class EnrolTests
         await set[4].StopAsync();
 
         await Assert.ThrowsAsync<EnrollmentRefusedException>(() =>
-            set.NewClient(o => o.AllowPartialEnrolment = true).EnrollAsync(Key, "secret")
+            set.NewClient(o => o.AllowPartialEnrolment = true).EnrollAsync(ScriptedSet.Key, "secret")
         );
+
+        Assert.All(set.Nodes, n => Assert.Equal(0, n.Script.Count("Prepare")));
     }
 
     [Theory]
@@ -168,7 +135,7 @@ public sealed class EnrolTests
         };
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
-            set.NewClient().EnrollAsync(Key, "secret", cancellation: cancelling.Token)
+            set.NewClient().EnrollAsync(ScriptedSet.Key, "secret", cancellation: cancelling.Token)
         );
 
         Assert.All(set.Nodes, n => Assert.Equal(0, n.Script.Count("Activate")));
@@ -202,7 +169,7 @@ public sealed class EnrolTests
         using CancellationTokenSource cancelling = new();
         set[3].Script.Before = (called, _) => called == "Activate" ? cancelling.CancelAsync() : Task.CompletedTask;
 
-        using EnrollResult enrolled = await set.NewClient().EnrollAsync(Key, "secret", cancellation: cancelling.Token);
+        using EnrollResult enrolled = await set.NewClient().EnrollAsync(ScriptedSet.Key, "secret", cancellation: cancelling.Token);
 
         Assert.True(enrolled.IsComplete);
     }
@@ -214,7 +181,7 @@ public sealed class EnrolTests
         set[1]
             .Script.Refuse(RefusedCall.Because(RefusalReason.InvalidRequest, field: "envelope", expected: "285 to 65536 bytes"), "Deposit");
 
-        var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => set.NewClient().EnrollAsync(Key, "secret"));
+        var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => set.NewClient().EnrollAsync(ScriptedSet.Key, "secret"));
 
         NodeRefusal refusal = refused.Nodes[set[1].Id].Refusal!;
         Assert.Equal(("envelope", "285 to 65536 bytes"), (refusal.Field, refusal.Expected));
@@ -226,7 +193,7 @@ public sealed class EnrolTests
         await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 6);
         CustodianSet custodians = set.Custodians(retired: 5);
 
-        using EnrollResult enrolled = await set.NewClient(custodians: custodians).EnrollAsync(Key, "secret");
+        using EnrollResult enrolled = await set.NewClient(custodians: custodians).EnrollAsync(ScriptedSet.Key, "secret");
 
         Assert.True(enrolled.IsComplete);
         Assert.DoesNotContain(set[5].Id, enrolled.Record.Participants);
@@ -236,8 +203,7 @@ public sealed class EnrolTests
     [Fact]
     public async Task Dispose_WhileASettlementRuns_WaitsForIt()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "secret");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         TaskCompletionSource released = new();
         set[1].Script.Before = (method, _) => method == "Confirm" ? released.Task : Task.CompletedTask;
         CustodianClient client = set.NewClient();
@@ -256,11 +222,19 @@ public sealed class EnrolTests
         });
     }
 
+    private static T Refused<T>(Func<Task> call)
+        where T : Exception => Assert.Throws<T>((Action)(() => _ = call()));
+
     private static async Task<bool> IsEnrolledAsync(CustodianClient client, CancellingProgress progress)
     {
         try
         {
-            using EnrollResult enrolled = await client.EnrollAsync(Key, "secret", progress: progress, cancellation: progress.Token);
+            using EnrollResult enrolled = await client.EnrollAsync(
+                ScriptedSet.Key,
+                "secret",
+                progress: progress,
+                cancellation: progress.Token
+            );
             return enrolled.IsComplete;
         }
         catch (OperationCanceledException)

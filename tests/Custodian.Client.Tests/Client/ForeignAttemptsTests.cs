@@ -1,5 +1,3 @@
-using Custodian.Protocol;
-
 namespace Custodian.Client.Tests;
 
 /// <summary>
@@ -7,8 +5,6 @@ namespace Custodian.Client.Tests;
 /// </summary>
 public sealed class ForeignAttemptsTests
 {
-    private static readonly byte[] Key = RepeatableBytes.Of("private key", 64);
-
     [Fact]
     public async Task RecoverAtOnce_AttemptsMadeOnAnotherDevice_ReportsThoseOfTheNodesThatAnsweredAndThenOfTheLate()
     {
@@ -32,6 +28,22 @@ public sealed class ForeignAttemptsTests
         Assert.Equal(set.Nodes.Take(3).ToDictionary(n => n.Id, _ => 2), recovered.ForeignAttempts);
         Assert.Equal(set.Nodes.ToDictionary(n => n.Id, _ => 2), settled.ForeignAttempts);
         Assert.Equal(5, settled.Confirmed.Length);
+    }
+
+    [Fact]
+    public async Task Recover_AttemptsMadeOnAnotherDevice_ReportsThemBeforeTheyAreErased()
+    {
+        await using ScriptedSet set = await GuessedAtAsync(guesses: 2);
+        CustodianClient owner = set.NewClient();
+
+        AccountDescription described = await owner.DescribeAsync();
+        using RecoverResult recovered = await owner.RecoverAsync("secret");
+        SettlementReport settled = await recovered.Settlement;
+        using RecoverResult again = await owner.RecoverAsync("secret");
+
+        Assert.Equal(set.Nodes.ToDictionary(n => n.Id, _ => 2), settled.ForeignAttempts);
+        Assert.Equal(settled.ForeignAttempts, described.ForeignAttempts);
+        Assert.Empty(again.ForeignAttempts);
     }
 
     [Fact]
@@ -60,8 +72,7 @@ public sealed class ForeignAttemptsTests
     [InlineData(RefusalReason.TokenRejected)]
     public async Task Recover_OwnAnswersWereLostAndTheResendsRefused_DoesNotTakeThemForForeign(RefusalReason reason)
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 3, threshold: 2);
-        await set.EnrolAsync(Key, "secret");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync(nodes: 3, threshold: 2);
         CustodianClient mine = set.NewClient();
         foreach (ScriptedNode node in set.Nodes)
         {
@@ -87,8 +98,7 @@ public sealed class ForeignAttemptsTests
     [Fact]
     public async Task Recover_AgainBeforeASlowNodeHasSettled_DoesNotTakeTheSecondForForeign()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 3, threshold: 2);
-        await set.EnrolAsync(Key, "secret");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync(nodes: 3, threshold: 2);
         TaskCompletionSource[] released = [new(), new()];
         TaskCompletionSource confirming = new();
         NodeScript slow = set[2].Script;
@@ -123,8 +133,7 @@ public sealed class ForeignAttemptsTests
     [Fact]
     public async Task Describe_AConfirmComesBetweenTheReadingAndItsAnswer_DoesNotTakeTheClientsOwnForForeign()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 3, threshold: 2);
-        await set.EnrolAsync(Key, "secret");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync(nodes: 3, threshold: 2);
         CustodianClient client = set.NewClient();
         TaskCompletionSource confirming = new(),
             answering = new();
@@ -154,9 +163,8 @@ public sealed class ForeignAttemptsTests
 
     private static async Task<ScriptedSet> GuessedAtAsync(int guesses)
     {
-        ScriptedSet set = await ScriptedSet.StartAsync();
+        ScriptedSet set = await ScriptedSet.EnrolledAsync();
         set.ExpectedWarnings.Add("Attempts at record");
-        await set.EnrolAsync(Key, "secret");
         CustodianClient thief = set.NewClient();
         for (int i = 0; i < guesses; i++)
         {

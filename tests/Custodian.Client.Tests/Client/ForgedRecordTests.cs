@@ -1,5 +1,3 @@
-using Custodian.Protocol;
-using Google.Protobuf;
 using Wire = Custodian.Protocol.Wire;
 
 namespace Custodian.Client.Tests;
@@ -10,23 +8,16 @@ namespace Custodian.Client.Tests;
 /// </summary>
 public sealed class ForgedRecordTests
 {
-    private static readonly byte[] Key = RepeatableBytes.Of("private key", 64);
-
     [Fact]
     public async Task Recover_ForgedRecordWithoutAttempts_DoesNotLockTheRealOne()
     {
         await using ScriptedSet set = await EnrolledAsync();
         Forge(set, [1], attempts: 0);
 
-        using RecoverResult recovered = await set.NewClient(custodians: Low(set)).RecoverAsync("secret");
-
-        await recovered.Settlement;
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
+        await set.AssertRecoversAsync("secret", set.NewClient(custodians: Low(set)));
     }
 
-    /// <summary>
-    /// The client chooses the forged record, because it is older than the real one and no owner has signed its replacement.
-    /// </summary>
+    /// <summary>The forged record is older than the real one, and no owner has signed its replacement.</summary>
     [Fact]
     public async Task Recover_ForgedRecordIsDelayedForAYear_WrongSecretIsNotALockout()
     {
@@ -49,10 +40,8 @@ public sealed class ForgedRecordTests
         await using ScriptedSet set = await EnrolledAsync();
         Forge(set, Enumerable.Range(3, 8));
 
-        using RecoverResult recovered = await set.NewClient(custodians: Low(set)).RecoverAsync("secret");
+        await set.AssertRecoversAsync("secret", set.NewClient(custodians: Low(set)));
 
-        await recovered.Settlement;
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
         Assert.InRange(set[2].Script.Count("Evaluate"), 1, 2);
     }
 
@@ -66,6 +55,61 @@ public sealed class ForgedRecordTests
 
         Assert.False(wrong.IsCertain);
         Assert.InRange(set[0].Script.Count("Evaluate"), 1, 4);
+    }
+
+    /// <summary>
+    /// The liars choose what a try at their record costs the device, and learn from its Confirm whether a guess at the secret is right.
+    /// </summary>
+    [Fact]
+    public async Task Recover_ForgedRecordBesideTheRealOne_IsNeverTried()
+    {
+        await using ScriptedSet set = await EnrolledAsync();
+        (await set.NewClient().ChangeSecretAsync("secret", "new secret")).Dispose();
+        Forge(set, [1], isBeside: true);
+        CustodianClient client = set.NewClient(custodians: Low(set));
+        int before = set[0].Script.Count("Evaluate");
+
+        AccountDescription described = await client.DescribeAsync();
+        await set.AssertRecoversAsync("new secret", client);
+
+        Assert.Equal(2UL, described.Record!.Generation);
+        Assert.Equal(before + 1, set[0].Script.Count("Evaluate"));
+    }
+
+    [Fact]
+    public async Task Recover_OnlyTheLiarsHaveAnswered_WaitsForTheOthers()
+    {
+        await using ScriptedSet set = await EnrolledAsync();
+        Forge(set, [1]);
+        TaskCompletionSource isAsked = new();
+        foreach (ScriptedNode honest in set.Nodes.Skip(2))
+        {
+            honest.Script.Before = (method, _) => method == "Describe" ? isAsked.Task : Task.CompletedTask;
+        }
+
+        CustodianClient client = set.NewClient(o => o.SlowNodeGrace = TimeSpan.Zero, Low(set));
+        using RecoverySession session = await client.PrepareRecoveryAsync();
+        Task<RecoverResult> recovery = session.RecoverAsync("secret");
+        isAsked.SetResult();
+        using RecoverResult recovered = await recovery;
+
+        await recovered.Settlement;
+        Assert.True(recovered.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
+        Assert.Equal(1, set[0].Script.Count("Evaluate"));
+    }
+
+    [Fact]
+    public async Task Replace_ForgedRecordBesideTheRealOne_TakesTheOwnerKeyOfTheRealOne()
+    {
+        await using ScriptedSet set = await ScriptedSet.StartAsync();
+        (await set.EnrolAsync(ScriptedSet.Key, "secret")).Dispose();
+        using EnrollResult present = await set.NewClient().ChangeSecretAsync("secret", "forgotten");
+        Forge(set, [1], isBeside: true);
+        CustodianClient client = set.NewClient(custodians: Low(set));
+
+        (await client.ReplaceAsync(present.OwnerKey, ScriptedSet.Key, "newest")).Dispose();
+
+        await set.AssertRecoversAsync("newest", client);
     }
 
     [Fact]
@@ -86,25 +130,36 @@ public sealed class ForgedRecordTests
 
     private static async Task<ScriptedSet> EnrolledAsync()
     {
-        ScriptedSet set = await ScriptedSet.StartAsync();
+        ScriptedSet set = await ScriptedSet.EnrolledAsync();
         set.ExpectedWarnings.Add("Attempts at record");
-        (await set.EnrolAsync(Key, "secret")).Dispose();
         return set;
     }
 
     private static CustodianSet Low(ScriptedSet set) =>
         CustodianSet.Create(ScriptedSet.Id, 3, set.Custodians().Nodes, new CustodianSetOptions { MinThreshold = 2 });
 
-    /// <summary>Makes the first two nodes show these records instead of their own. The newest one is ACTIVE.</summary>
-    private static void Forge(ScriptedSet set, IEnumerable<int> generations, uint attempts = 10, TimeSpan delay = default)
+    /// <summary>
+    /// Makes the first two nodes show these records: instead of their own, with the newest one ACTIVE, or beside their own, and SUPERSEDED.
+    /// </summary>
+    private static void Forge(
+        ScriptedSet set,
+        IEnumerable<int> generations,
+        uint attempts = 10,
+        TimeSpan delay = default,
+        bool isBeside = false
+    )
     {
         Wire.RecordStatus[] forged = [.. generations.Select(g => Forged(set, (ulong)g, attempts, delay))];
-        forged[^1].State = Wire.RecordState.Active;
+        forged[^1].State = isBeside ? Wire.RecordState.Superseded : Wire.RecordState.Active;
         foreach (int liar in new[] { 0, 1 })
         {
             set[liar].Script.Describe = answer =>
             {
-                answer.Records.Clear();
+                if (!isBeside)
+                {
+                    answer.Records.Clear();
+                }
+
                 answer.Records.AddRange(forged);
             };
         }
@@ -112,34 +167,10 @@ public sealed class ForgedRecordTests
 
     private static Wire.RecordStatus Forged(ScriptedSet set, ulong generation, uint attempts, TimeSpan delay)
     {
-        RecordId id = RecordId.Draw();
-        RecordKeys keys = RecordKeys.Derive(RepeatableBytes.Of($"key {generation}", 32), id);
-        Header header = Header.Create(
-            new HeaderFields
-            {
-                SetId = ScriptedSet.Id,
-                AccountId = set.Account,
-                RecordId = id,
-                Generation = generation,
-                CreatedUnixMs = 0,
-                Threshold = 2,
-                Participants = [new HeaderParticipant(set[0].Id, 1), new HeaderParticipant(set[1].Id, 2)],
-                Kdf = new StretchParameters([.. new byte[16]], 19456, 1, 1),
-                Commitment = keys.Commitment.ToArray(),
-                OwnerPublicKey = keys.Owner.PublicKey.ToArray(),
-                ConfirmPublicKey = keys.Confirm.PublicKey.ToArray(),
-                MaxAttempts = 10,
-                EnvelopeDigest = new byte[32],
-            }
-        );
-        return new Wire.RecordStatus
-        {
-            Header = ByteString.CopyFrom(header.Bytes.Span),
-            State = Wire.RecordState.Superseded,
-            RecordId = ByteString.CopyFrom(id.ToArray()),
-            Generation = generation,
-            AttemptsRemaining = attempts,
-            RetryAfterMs = (long)delay.TotalMilliseconds,
-        };
+        StretchParameters cheap = new([.. new byte[16]], 19456, 1, 1);
+        SampleRecord record = SampleRecord.Create(generation, nodes: 2, threshold: 2, kdf: cheap, account: set.Account);
+        Wire.RecordStatus status = record.Status(Wire.RecordState.Superseded);
+        (status.AttemptsRemaining, status.RetryAfterMs) = (attempts, (long)delay.TotalMilliseconds);
+        return status;
     }
 }

@@ -11,8 +11,6 @@ namespace Custodian.Client.Tests;
 /// </summary>
 public sealed class HostileBytesTests
 {
-    private static readonly byte[] Key = RepeatableBytes.Of("private key", 64);
-
     public static TheoryData<string> BadDetails => ["1AFFFFFFFF07", "1AFFFFFFFF07120541", "12FFFFFFFF07", "22FEFFFFFF07", "1A7F", "FF"];
 
     [Theory]
@@ -40,9 +38,8 @@ public sealed class HostileBytesTests
     [InlineData("Confirm")]
     public async Task Check_OneNodeRefusesWithBadDetails_DoesWithoutIt(string method)
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync(3, 2);
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync(nodes: 3, threshold: 2);
         set.ExpectedWarnings.Add("node-1 is faulty");
-        await set.EnrolAsync(Key, "secret");
         set[0].Script.Refuse(Refusal(Convert.FromHexString("1AFFFFFFFF07")), method);
 
         CheckResult check = await set.NewClient().CheckAsync("secret").WaitAsync(Patience.Limit);
@@ -53,9 +50,8 @@ public sealed class HostileBytesTests
     [Fact]
     public async Task Check_OneNodeAnswersWithNestedGroups_NamesIt()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync(3, 2);
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync(nodes: 3, threshold: 2);
         set.ExpectedWarnings.Add("node-1 is faulty");
-        await set.EnrolAsync(Key, "secret");
         set[0].Script.Evaluate = (_, answer) => answer.MergeFrom(Groups(100));
 
         CheckResult check = await set.NewClient().CheckAsync("secret").WaitAsync(Patience.Limit);
@@ -69,8 +65,7 @@ public sealed class HostileBytesTests
     [InlineData(0, true)]
     public async Task WhyFaulty_Groups_AreReserved(int depth, bool isGood)
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync(1, 1);
-        await set.EnrolAsync(Key, "secret");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync(nodes: 1, threshold: 1);
         EvaluateResponse? seen = null;
         set[0].Script.Evaluate = (_, answer) => seen = answer.Clone();
         using RecoverResult recovered = await set.NewClient().RecoverAsync("secret");

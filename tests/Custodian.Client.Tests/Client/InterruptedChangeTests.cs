@@ -1,13 +1,9 @@
-using Custodian.Protocol;
-
 namespace Custodian.Client.Tests;
 
 /// <summary>A device dies during a change of the secret. Tests the state after that.</summary>
 public sealed class InterruptedChangeTests
 {
     private static readonly int[] All = [0, 1, 2, 3, 4];
-
-    private static byte[] Key => DyingDevice.Key;
 
     /// <summary>
     /// The device dies when k calls of the change have reached a node, for every k. Afterwards the old or the new secret must recover the
@@ -33,7 +29,7 @@ public sealed class InterruptedChangeTests
             using RecoverResult recovered = await set.NewClient().RecoverAsync("newest");
 
             await recovered.Settlement;
-            Assert.True(recovered.PrivateKey.FixedTimeEquals(Key), $"after {calls} calls of {step}");
+            Assert.True(recovered.PrivateKey.FixedTimeEquals(ScriptedSet.Key), $"after {calls} calls of {step}");
             bool newIsHeld = step is "Activate" or "Retire" || (step is "Deposit" && calls >= set.Threshold);
             Assert.Equal(newIsHeld ? "new" : "old", secret);
             Assert.True(again.IsComplete, $"after {calls} calls of {step}: {string.Join("; ", again.Nodes)}");
@@ -55,7 +51,7 @@ public sealed class InterruptedChangeTests
 
         Assert.True(withOld.IsOlderRecord);
         Assert.False(withNew.IsOlderRecord);
-        Assert.True(withOld.PrivateKey.FixedTimeEquals(Key) && withNew.PrivateKey.FixedTimeEquals(Key));
+        Assert.True(withOld.PrivateKey.FixedTimeEquals(ScriptedSet.Key) && withNew.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
         Assert.Equal(5, settled.Retired.Length);
         Assert.All(All, i => Assert.Single(set.At(i).Records));
     }
@@ -125,6 +121,30 @@ public sealed class InterruptedChangeTests
         Assert.Equal((true, false), (refused.IsOfReplacedRecord, refused.IsTransient));
         Assert.True(changed.IsComplete);
         Assert.All(All, i => Assert.Single(set.At(i).Records));
+    }
+
+    /// <summary>
+    /// The set has moved to other nodes, so the nodes of the new record have never held the old one. The device dies before it deletes
+    /// that.
+    /// </summary>
+    [Fact]
+    public async Task ChangeSecret_ToOtherNodesAndCutOffBeforeTheDeletes_TheNewRecordCounts()
+    {
+        await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 6, threshold: 2);
+        set.ExpectedWarnings.Add("Attempts at record");
+        CustodianSet moved = set.Custodians(retired: [0, 1, 2]);
+        (await set.NewClient(custodians: set.Custodians(retired: [3, 4, 5])).EnrollAsync(ScriptedSet.Key, "old")).Dispose();
+        set.DieAt("Delete", 0);
+        using EnrollResult changed = await set.NewClient(o => o.MaxRetries = 0, moved).ChangeSecretAsync("old", "new");
+        set.Heal();
+
+        using RecoverResult withOld = await set.NewClient(custodians: moved).RecoverAsync("old");
+        await withOld.Settlement;
+        (await set.NewClient(custodians: moved).ReplaceAsync(changed.OwnerKey, ScriptedSet.Key, "newest")).Dispose();
+
+        Assert.Equal(3, changed.StillHoldingOld.Length);
+        Assert.True(withOld.IsOlderRecord);
+        await set.AssertRecoversAsync("newest", set.NewClient(custodians: moved));
     }
 
     private static async Task<string> WorkingSecretAsync(ScriptedSet set)

@@ -1,12 +1,8 @@
-using Custodian.Protocol;
-
 namespace Custodian.Client.Tests;
 
 /// <summary>The device saves its owner keys. A record must never be in effect before its owner key is saved.</summary>
 public sealed class KeepOwnerKeyTests
 {
-    private static readonly byte[] Key = RepeatableBytes.Of("private key", 64);
-
     [Fact]
     public async Task EnrolAndChange_KeepOwnerKey_HasEachKeyBeforeAnyNodeActivatesItsRecord()
     {
@@ -22,7 +18,7 @@ public sealed class KeepOwnerKeyTests
             }
         );
 
-        using EnrollResult enrolled = await client.EnrollAsync(Key, "secret");
+        using EnrollResult enrolled = await client.EnrollAsync(ScriptedSet.Key, "secret");
         using EnrollResult changed = await client.ChangeSecretAsync("secret", "another");
 
         Assert.Equal([0, 5], kept.Select(k => k.Activated));
@@ -34,8 +30,7 @@ public sealed class KeepOwnerKeyTests
     [Fact]
     public async Task Change_KeepOwnerKeyFails_LeavesTheFormerRecordAlone()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        (await set.EnrolAsync(Key, "secret")).Dispose();
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         CustodianClient client = set.NewClient(options => options.KeepOwnerKey = _ => throw new IOException("the disk is full"));
 
         await Assert.ThrowsAsync<IOException>(() => client.ChangeSecretAsync("secret", "another"));

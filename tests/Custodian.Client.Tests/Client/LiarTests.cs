@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Google.Protobuf;
 using Wire = Custodian.Protocol.Wire;
 
@@ -8,35 +7,76 @@ namespace Custodian.Client.Tests;
 public sealed class LiarTests
 {
     private const int Liar = 1;
-    private static readonly byte[] Key = RepeatableBytes.Of("private key", 64);
 
-    public static TheoryData<string> EvaluateLies =>
-        [
-            "evaluated is another point",
-            "evaluated is no point",
-            "evaluated is empty",
-            "masked share",
-            "masked share of another length",
-            "deposit signature",
-            "envelope",
-            "envelope is empty",
-            "attempts: no charge",
-            "attempts: more than there are",
-            "reserved field 10",
-            "reserved field 12",
-        ];
+    private static readonly Dictionary<string, Action<Wire.EvaluateResponse>> EvaluateLies = new()
+    {
+        ["evaluated is another point"] = answer => answer.Evaluated = AnotherPoint(),
+        ["evaluated is no point"] = answer => answer.Evaluated = NoPoint,
+        ["evaluated is empty"] = answer => answer.Evaluated = ByteString.Empty,
+        ["masked share"] = answer => answer.MaskedShare = Flipped(answer.MaskedShare),
+        ["masked share of another length"] = answer => answer.MaskedShare = ByteString.CopyFrom(new byte[31]),
+        ["deposit signature"] = answer => answer.DepositSignature = Flipped(answer.DepositSignature),
+        ["envelope"] = answer => answer.Envelope = Flipped(answer.Envelope),
+        ["envelope is empty"] = answer => answer.Envelope = ByteString.Empty,
+        ["attempts: no charge"] = answer => answer.AttemptsRemaining = 10,
+        ["attempts: more than there are"] = answer => answer.AttemptsRemaining = uint.MaxValue,
+        ["reserved field 10"] = answer => answer.MergeFrom(new byte[] { (10 << 3) | 0, 1 }),
+        ["reserved field 12"] = answer => answer.MergeFrom(new byte[] { (12 << 3) | 2, 1, 0 }),
+    };
+
+    private static readonly Dictionary<string, Action<Wire.DescribeResponse, Wire.RecordStatus>> DescribeLies = new()
+    {
+        ["header: other salt"] = (_, record) => Edit(record, h => h.Kdf.Salt = ByteString.CopyFrom(new byte[16])),
+        ["header: other account"] = (_, record) => Edit(record, h => h.AccountId = ByteString.CopyFrom(new byte[32])),
+        ["header: not a header"] = (_, record) => record.Header = ByteString.CopyFromUtf8("header"),
+        ["header: unknown field"] = (_, record) => record.Header = ByteString.CopyFrom([.. record.Header.Span, (15 << 3) | 0, 1]),
+        ["header: without this node"] = (_, record) => Edit(record, h => h.Participants[Liar].NodeId = "node-9"),
+        ["header: threshold below the set's"] = (_, record) => Edit(record, h => Shrink(h, threshold: 2, ..3)),
+        ["state: none"] = (_, record) => record.State = (Wire.RecordState)7,
+        ["state: destroyed"] = (_, record) => record.State = Wire.RecordState.Destroyed,
+        ["attempts"] = (_, record) => record.AttemptsRemaining = 11,
+        ["delay"] = (_, record) => record.RetryAfterMs = -1,
+        ["record_id"] = (_, record) => record.RecordId = ByteString.CopyFrom(new byte[16]),
+        ["generation beside the header"] = (_, record) => record.Generation = 5,
+        ["generation far away"] = (answer, _) => answer.Records.Add(Tombstone(ulong.MaxValue)),
+        ["node_id"] = (answer, _) => answer.NodeId = "node-3",
+        ["set_id"] = (answer, _) => answer.SetId = "other-set",
+        ["record twice"] = (answer, record) => answer.Records.Add(record.Clone()),
+        ["forged record: threshold 1"] = (_, record) => Forge(record, h => Shrink(h, threshold: 1, Liar..(Liar + 1))),
+        ["forged record: foreign nodes"] = (_, record) => Forge(record, RenameOthers),
+        ["forged record: weak stretching"] = (_, record) => Forge(record, h => (h.Kdf.MemoryKib, h.Kdf.Iterations) = (8, 1)),
+        ["forged record: endless stretching"] = (_, record) =>
+            Forge(record, h => (h.Kdf.MemoryKib, h.Kdf.Iterations) = (uint.MaxValue, uint.MaxValue)),
+    };
+
+    private static readonly Dictionary<string, Action<NodeScript>> Lockouts = new()
+    {
+        ["describe: none left"] = script => script.Describe = answer => answer.Records[0].AttemptsRemaining = 0,
+        ["describe: delayed"] = script => script.Describe = answer => answer.Records[0].RetryAfterMs = long.MaxValue,
+        ["evaluate: none left"] = script => script.Evaluate = (_, answer) => answer.AttemptsRemaining = 0,
+        ["evaluate: exhausted"] = script => script.Refuse(RefusedCall.Because(RefusalReason.AttemptsExhausted), "Evaluate"),
+        ["evaluate: delayed"] = script => script.Refuse(RefusedCall.Because(RefusalReason.Delayed, TimeSpan.FromDays(3650)), "Evaluate"),
+    };
+
+    private static readonly ByteString ForgedId = ByteString.CopyFrom(Enumerable.Repeat((byte)0x5a, RecordId.Size).ToArray());
+    private static readonly ByteString NoPoint = ByteString.CopyFrom(Enumerable.Repeat((byte)0xff, 32).ToArray());
+
+    public static TheoryData<string> EvaluateLieNames => [.. EvaluateLies.Keys];
+
+    public static TheoryData<string> DescribeLieNames => [.. DescribeLies.Keys];
+
+    public static TheoryData<string> LockoutNames => [.. Lockouts.Keys];
 
     [Theory]
-    [MemberData(nameof(EvaluateLies))]
+    [MemberData(nameof(EvaluateLieNames))]
     public async Task Recover_OneNodeLiesInEvaluate_NamesIt(string lie)
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         set.ExpectedWarnings.Add("node-2 is faulty");
-        await set.EnrolAsync(Key, "secret");
         TaskCompletionSource liarAnswered = new();
         set[Liar].Script.Evaluate = (_, answer) =>
         {
-            LieIn(lie, answer);
+            EvaluateLies[lie](answer);
             liarAnswered.TrySetResult();
         };
         foreach (ScriptedNode honest in set.Nodes.Where(n => n != set[Liar]))
@@ -47,74 +87,57 @@ public sealed class LiarTests
         using RecoverResult recovered = await set.NewClient().RecoverAsync("secret");
 
         SettlementReport settled = await recovered.Settlement;
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
+        Assert.True(recovered.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
         Assert.Equal([set[Liar].Id], settled.Faulty.ToArray());
         Assert.Equal(NodeCondition.Faulty, settled.Nodes[set[Liar].Id].Condition);
         Assert.Equal(5, settled.Confirmed.Length);
         Assert.Equal(1, set[Liar].Script.Count("Confirm"));
     }
 
-    public static TheoryData<string> DescribeLies =>
-        [
-            "header: other salt",
-            "header: other account",
-            "header: not a header",
-            "header: unknown field",
-            "header: without this node",
-            "header: threshold below the set's",
-            "state: none",
-            "state: destroyed",
-            "state: superseded by nothing",
-            "attempts",
-            "delay",
-            "record_id",
-            "generation beside the header",
-            "generation far away",
-            "node_id",
-            "set_id",
-            "record twice",
-        ];
-
     [Theory]
-    [MemberData(nameof(DescribeLies))]
+    [MemberData(nameof(DescribeLieNames))]
     public async Task Recover_OneNodeLiesInDescribe_NamesIt(string lie)
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        set.ExpectedWarnings.Add("node-2 is faulty");
-        await set.EnrolAsync(Key, "secret");
-        set[Liar].Script.Describe = answer => LieIn(lie, answer);
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
+        set.ExpectedWarnings.AddRange(["node-2 is faulty", "node-2 is not readable with this device's set file"]);
+        set[Liar].Script.Describe = answer => DescribeLies[lie](answer, answer.Records[0]);
 
         CustodianClient client = set.NewClient();
         AccountDescription described = await client.DescribeAsync();
         using RecoverResult recovered = await client.RecoverAsync("secret");
 
-        await recovered.Settlement;
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
+        Assert.Equal(5, (await recovered.Settlement).Confirmed.Length);
+        Assert.True(recovered.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
         Assert.Equal([set[Liar].Id], described.Nodes.Where(n => n.Value.Condition == NodeCondition.Faulty).Select(n => n.Key));
-        Assert.Equal(10, described.AttemptsLeft);
+        Assert.Equal((1UL, 10), (described.Record!.Generation, described.AttemptsLeft));
+
+        // The client tries no secret at a forged record, also not at the node that shows it.
+        Assert.Equal(1, set[Liar].Script.Count("Evaluate"));
     }
 
-    [Fact]
-    public async Task Prepare_OneNodeAnnouncesALockout_IsNotBelieved()
+    /// <summary>In the most similar existing system, one lying node could make a client report a locked record.</summary>
+    [Theory]
+    [MemberData(nameof(LockoutNames))]
+    public async Task Prepare_OneNodeAnnouncesALockout_IsNotBelieved(string lie)
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         set.ExpectedWarnings.Add("Attempts at record");
-        await set.EnrolAsync(Key, "secret");
-        set[Liar].Script.Describe = answer => answer.Records[0].AttemptsRemaining = 0;
+        Lockouts[lie](set[Liar].Script);
 
         using RecoverySession session = await set.NewClient().PrepareRecoveryAsync();
+        Assert.Equal((10, TimeSpan.Zero), (session.AttemptsLeft, session.Delay));
+        WrongSecretException wrong = await Assert.ThrowsAsync<WrongSecretException>(() => session.RecoverAsync("guess"));
         using RecoverResult recovered = await session.RecoverAsync("secret");
 
         await recovered.Settlement;
-        Assert.Equal((10, TimeSpan.Zero), (session.AttemptsLeft, session.Delay));
+        Assert.Equal((9, TimeSpan.Zero), (wrong.AttemptsLeft, wrong.Delay));
     }
 
     [Fact]
     public async Task Recover_OneNodeHidesAttempts_CountsAsTheOthersDo()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         set.ExpectedWarnings.Add("node-2 is faulty");
-        await set.EnrolAsync(Key, "secret");
         set[Liar].Script.Evaluate = (_, answer) => answer.AttemptsRemaining = 10;
 
         WrongSecretException wrong = await Assert.ThrowsAsync<WrongSecretException>(() => set.NewClient().RecoverAsync("guess"));
@@ -127,9 +150,8 @@ public sealed class LiarTests
     [Fact]
     public async Task Recover_OneNodeLiesInConfirm_NamesIt()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         set.ExpectedWarnings.Add("node-2 is faulty");
-        await set.EnrolAsync(Key, "secret");
         set[Liar].Script.Confirm = answer => answer.State = Wire.RecordState.Pending;
 
         using RecoverResult recovered = await set.NewClient().RecoverAsync("secret");
@@ -140,9 +162,8 @@ public sealed class LiarTests
     [Fact]
     public async Task Recover_TwoNodesLieAndAnswerFirst_RecoversFromTheThreeHonestOnes()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         set.ExpectedWarnings.AddRange(["node-2 is faulty", "node-4 is faulty"]);
-        await set.EnrolAsync(Key, "secret");
         CountdownEvent lied = new(2);
         TaskCompletionSource bothLied = new();
         foreach (ScriptedNode node in set.Nodes)
@@ -153,7 +174,7 @@ public sealed class LiarTests
             {
                 if (lies)
                 {
-                    LieIn("evaluated is another point", answer);
+                    answer.Evaluated = AnotherPoint();
                     if (lied.Signal())
                     {
                         bothLied.SetResult();
@@ -164,7 +185,7 @@ public sealed class LiarTests
 
         using RecoverResult recovered = await set.NewClient().RecoverAsync("secret");
 
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
+        Assert.True(recovered.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
         Assert.Equal([set[1].Id, set[3].Id], (await recovered.Settlement).Faulty.ToArray());
     }
 
@@ -172,134 +193,21 @@ public sealed class LiarTests
     public async Task Enrol_OneNodeEvaluatesToNoPoint_IsRefusedAndTheNodeNamed()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
-        set[Liar].Script.Prepare = answer => answer.Evaluated = ByteString.CopyFrom(Enumerable.Repeat((byte)0xff, 32).ToArray());
+        set[Liar].Script.Prepare = answer => answer.Evaluated = NoPoint;
 
-        var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => set.NewClient().EnrollAsync(Key, "secret"));
+        var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => set.NewClient().EnrollAsync(ScriptedSet.Key, "secret"));
 
         Assert.Equal(NodeCondition.Faulty, refused.Nodes[set[Liar].Id].Condition);
         Assert.All(Enumerable.Range(0, 5), i => Assert.Empty(set.At(i).Records));
     }
 
-    private static void LieIn(string lie, Wire.EvaluateResponse answer)
-    {
-        switch (lie)
+    private static Wire.RecordStatus Tombstone(ulong generation) =>
+        new()
         {
-            case "evaluated is another point":
-                answer.Evaluated = ByteString.CopyFrom(AnotherPoint());
-                break;
-            case "evaluated is no point":
-                answer.Evaluated = ByteString.CopyFrom(Enumerable.Repeat((byte)0xff, 32).ToArray());
-                break;
-            case "evaluated is empty":
-                answer.Evaluated = ByteString.Empty;
-                break;
-            case "masked share":
-                answer.MaskedShare = Flipped(answer.MaskedShare);
-                break;
-            case "masked share of another length":
-                answer.MaskedShare = ByteString.CopyFrom(new byte[31]);
-                break;
-            case "deposit signature":
-                answer.DepositSignature = Flipped(answer.DepositSignature);
-                break;
-            case "envelope":
-                answer.Envelope = Flipped(answer.Envelope);
-                break;
-            case "envelope is empty":
-                answer.Envelope = ByteString.Empty;
-                break;
-            case "attempts: no charge":
-                answer.AttemptsRemaining = 10;
-                break;
-            case "attempts: more than there are":
-                answer.AttemptsRemaining = uint.MaxValue;
-                break;
-            case "reserved field 10":
-                answer.MergeFrom(new byte[] { (10 << 3) | 0, 1 });
-                break;
-            case "reserved field 12":
-                answer.MergeFrom(new byte[] { (12 << 3) | 2, 1, 0 });
-                break;
-            default:
-                throw new ArgumentException(lie);
-        }
-    }
-
-    private static void LieIn(string lie, Wire.DescribeResponse answer)
-    {
-        Wire.RecordStatus record = answer.Records[0];
-        switch (lie)
-        {
-            case "header: other salt":
-                Edit(record, h => h.Kdf.Salt = ByteString.CopyFrom(new byte[16]));
-                break;
-            case "header: other account":
-                Edit(record, h => h.AccountId = ByteString.CopyFrom(new byte[32]));
-                break;
-            case "header: not a header":
-                record.Header = ByteString.CopyFromUtf8("header");
-                break;
-            case "header: unknown field":
-                record.Header = ByteString.CopyFrom([.. record.Header.Span, (15 << 3) | 0, 1]);
-                break;
-            case "header: without this node":
-                Edit(record, h => h.Participants[Liar].NodeId = "node-9");
-                break;
-            case "header: threshold below the set's":
-                Edit(record, h =>
-                {
-                    h.Threshold = 2;
-                    h.Participants.RemoveAt(4);
-                    h.Participants.RemoveAt(3);
-                });
-                break;
-            case "state: none":
-                record.State = (Wire.RecordState)7;
-                break;
-            case "state: destroyed":
-                record.State = Wire.RecordState.Destroyed;
-                break;
-            case "state: superseded by nothing":
-                record.State = Wire.RecordState.Superseded;
-                break;
-            case "attempts":
-                record.AttemptsRemaining = 11;
-                break;
-            case "delay":
-                record.RetryAfterMs = -1;
-                break;
-            case "record_id":
-                record.RecordId = ByteString.CopyFrom(new byte[16]);
-                break;
-            case "generation beside the header":
-                record.Generation = 5;
-                break;
-            case "generation far away":
-                AddTombstone(answer, ulong.MaxValue);
-                break;
-            case "node_id":
-                answer.NodeId = "node-3";
-                break;
-            case "set_id":
-                answer.SetId = "other-set";
-                break;
-            case "record twice":
-                answer.Records.Add(record.Clone());
-                break;
-            default:
-                throw new ArgumentException(lie);
-        }
-    }
-
-    private static void AddTombstone(Wire.DescribeResponse answer, ulong generation) =>
-        answer.Records.Add(
-            new Wire.RecordStatus
-            {
-                State = Wire.RecordState.Destroyed,
-                RecordId = ByteString.CopyFrom(new byte[16]),
-                Generation = generation,
-            }
-        );
+            State = Wire.RecordState.Destroyed,
+            RecordId = ByteString.CopyFrom(new byte[16]),
+            Generation = generation,
+        };
 
     private static void Edit(Wire.RecordStatus record, Action<Wire.RecordHeader> edit)
     {
@@ -308,10 +216,34 @@ public sealed class LiarTests
         record.Header = header.ToByteString();
     }
 
-    private static byte[] AnotherPoint()
+    /// <summary>Shows a newer record of the liar's in the place of the real one.</summary>
+    private static void Forge(Wire.RecordStatus record, Action<Wire.RecordHeader> edit)
+    {
+        Edit(record, h => (h.RecordId, h.Generation) = (ForgedId, h.Generation + 1));
+        Edit(record, edit);
+        (record.RecordId, record.Generation) = (ForgedId, record.Generation + 1);
+    }
+
+    private static void Shrink(Wire.RecordHeader header, uint threshold, Range participants)
+    {
+        Wire.Participant[] kept = header.Participants.ToArray()[participants];
+        header.Participants.Clear();
+        header.Participants.AddRange(kept);
+        header.Threshold = threshold;
+    }
+
+    private static void RenameOthers(Wire.RecordHeader header)
+    {
+        foreach (Wire.Participant other in header.Participants.Where(p => p.NodeId != "node-2"))
+        {
+            other.NodeId = $"elsewhere-{other.Index}";
+        }
+    }
+
+    private static ByteString AnotherPoint()
     {
         using ECDsa key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        return key.ExportParameters(false).Q.X!;
+        return ByteString.CopyFrom(key.ExportParameters(false).Q.X!);
     }
 
     private static ByteString Flipped(ByteString bytes)

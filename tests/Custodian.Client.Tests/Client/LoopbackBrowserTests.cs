@@ -53,6 +53,51 @@ public sealed class LoopbackBrowserTests : IDisposable
         Assert.True((await login).IsError);
     }
 
+    /// <summary>The other user is logged in already, and could bring the answer back before the person's browser has started.</summary>
+    [Fact]
+    public async Task Invoke_BrowserOfAnotherUserIsFaster_IsTurnedAwayAndThePersonLogsIn()
+    {
+        Uri opened = null!;
+        bool isForeign = true;
+        using LoopbackBrowser browser = new(address => opened = address, (_, _) => isForeign);
+        Task<BrowserResult> login = browser.InvokeAsync(s_options);
+
+        using HttpResponseMessage first = await _other.GetAsync(opened);
+        using HttpResponseMessage foreign = await _other.GetAsync($"{browser.RedirectUri}?code=theirs&state=s");
+        isForeign = false;
+        (await _person.GetAsync(opened)).Dispose();
+        (await _person.GetAsync($"{browser.RedirectUri}?code=mine&state=s")).Dispose();
+
+        Assert.All([first, foreign], answer => Assert.Equal(HttpStatusCode.Forbidden, answer.StatusCode));
+        Assert.False(first.Headers.Contains("Set-Cookie"));
+        Assert.Equal("?code=mine&state=s", (await login).Response);
+    }
+
+    /// <summary>The first connection is as Linux lists it; the second one is that of a program that uses IPv6 sockets.</summary>
+    [Theory]
+    [InlineData(40001, 1000, false)]
+    [InlineData(40001, 1001, true)]
+    [InlineData(40002, 1000, true)]
+    [InlineData(40002, 1001, false)]
+    [InlineData(40003, 1000, false)]
+    [InlineData(40004, 1000, false)]
+    [InlineData(40001, 0, false)]
+    public void IsOfAnotherUser_OfAConnection_GoesByItsUser(int from, int self, bool expected)
+    {
+        string[] status = ["Name:\tcustody", $"Uid:\t{self}\t{self}\t{self}\t{self}"];
+        string[] connections =
+        [
+            "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode",
+            "   0: 0100007F:2329 0100007F:9C41 01 00000000:00000000 00:00000000 00000000  1002        0 4001 1 0 20 4 30 10 -1",
+            "   1: 0100007F:9C41 0100007F:2329 01 00000000:00000000 00:00000000 00000000  1000        0 4002 1 0 20 4 30 10 -1",
+            "   0: 0000000000000000FFFF00000100007F:9C42 0000000000000000FFFF00000100007F:2329 05 00000000:00000000 00:00000000 00000000  1001 0 1",
+            "   2: 0100007F:9C43 0100007F:2329 01 00000000:00000000 00:00000000 00000000     0        0 4003 1 0 20 4 30 10 -1",
+            "   3: 0100007F:9C44 0100007F:232A 01 00000000:00000000 00:00000000 00000000  1001        0 4004 1 0 20 4 30 10 -1",
+        ];
+
+        Assert.Equal(expected, LocalPeer.IsOfAnotherUser(status, connections, port: 9001, from));
+    }
+
     [Fact]
     public async Task Invoke_AnswerFromAnotherBrowser_IsNotTaken()
     {

@@ -11,8 +11,6 @@ public sealed class MarkedSecretTests : IAsyncLifetime
     private const string Mark = "\uFEFF";
     private const string Marked = Mark + Typed;
 
-    private static readonly byte[] Key = RepeatableBytes.Of("private key", 64);
-
     private ScriptedSet _set = null!;
 
     public async Task InitializeAsync() => _set = await ScriptedSet.StartAsync(nodes: 3, threshold: 2);
@@ -22,7 +20,7 @@ public sealed class MarkedSecretTests : IAsyncLifetime
     [Fact]
     public async Task Enroll_MarkedSecret_IsTheTypedOne()
     {
-        await _set.EnrolAsync(Key, Marked);
+        await _set.EnrolAsync(ScriptedSet.Key, Marked);
 
         await _set.NewClient().CheckAsync(Typed);
         await _set.NewClient().CheckAsync(Marked);
@@ -33,7 +31,7 @@ public sealed class MarkedSecretTests : IAsyncLifetime
     [Fact]
     public async Task ChangeSecret_MarkedNewSecret_IsTheTypedOne()
     {
-        await _set.EnrolAsync(Key, "another one");
+        await _set.EnrolAsync(ScriptedSet.Key, "another one");
 
         (await _set.NewClient().ChangeSecretAsync("another one", Marked)).Dispose();
 
@@ -45,10 +43,8 @@ public sealed class MarkedSecretTests : IAsyncLifetime
     {
         await EnrolAsBeforeAsync(Marked, maxAttempts: 10);
 
-        using RecoverResult recovered = await _set.NewClient().RecoverAsync(Marked);
+        await _set.AssertRecoversAsync(Marked);
 
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
-        await recovered.Settlement;
         Assert.Equal(10, (await _set.NewClient().DescribeAsync()).AttemptsLeft);
     }
 
@@ -75,7 +71,7 @@ public sealed class MarkedSecretTests : IAsyncLifetime
 
         using RecoverResult recovered = await _set.NewClient().RecoverAsync(Marked);
 
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
+        Assert.True(recovered.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
     }
 
     [Theory]
@@ -163,7 +159,7 @@ public sealed class MarkedSecretTests : IAsyncLifetime
         core.Options.TimeProvider = new TestClock(DateTimeOffset.Parse(created + "Z", CultureInfo.InvariantCulture));
         (
             await new ClientFlows(core).EnrolAsync(
-                KeyMaterial.Copy(Key, null),
+                KeyMaterial.Copy(ScriptedSet.Key, null),
                 CustodianClient.Normalise(secret),
                 new GuardedProgress(null, core.Log),
                 default

@@ -1,5 +1,3 @@
-using Custodian.Protocol;
-
 namespace Custodian.Client.Tests;
 
 /// <summary>Tests the SDK when a node answers OVERLOADED with a time to wait.</summary>
@@ -24,6 +22,24 @@ public sealed class OverloadTests
 
         Assert.Equal(NodeCondition.Answered, Assert.Single((await described).Nodes).Value.Condition);
         Assert.Equal(2, set[0].Script.Count("Describe"));
+    }
+
+    [Fact]
+    public async Task Recover_EveryNodeIsOverloadedOnce_GivesTheKey()
+    {
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
+        foreach (ScriptedNode node in set.Nodes)
+        {
+            node.Script.Before = (method, _) =>
+                method == "Evaluate" && node.Script.Count("Evaluate") == 1
+                    ? throw RefusedCall.Because(RefusalReason.Overloaded, TimeSpan.FromMilliseconds(20))
+                    : Task.CompletedTask;
+        }
+
+        using RecoverResult recovered = await set.NewClient().RecoverAsync("secret");
+
+        await recovered.Settlement;
+        Assert.True(recovered.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
     }
 
     [Fact]

@@ -2,7 +2,6 @@ using Custodian.Client.Access;
 using Custodian.Client.Accounts;
 using Custodian.Client.Recovery;
 using Custodian.Client.Transport;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
 using Google.Protobuf;
 using Grpc.Core;
@@ -20,23 +19,11 @@ public sealed class ParserMutationTests
     [Fact]
     public void Describe_MutatedAnswer_IsReadOrFaulty()
     {
-        CustodianSet set = CustodianSet.Create(
-            SampleRecord.Set,
-            3,
-            Enumerable
-                .Range(1, 5)
-                .Select(i => new CustodianNode
-                {
-                    Id = SampleRecord.Node(i),
-                    Region = $"{i}",
-                    Operator = $"{i}",
-                    Address = new Uri($"https://node-{i}:1"),
-                })
-        );
+        var set = CustodianSet.Parse(SampleSet.Json(set => set["set_id"] = ScriptedSet.Id.Value).ToJsonString());
         byte[] good = GoodDescription();
         List<bool> wasRead = [];
 
-        foreach (DescribeResponse response in Parsed(DescribeResponse.Parser, Mutations(good)))
+        foreach (DescribeResponse response in Parsed(DescribeResponse.Parser, Mutations(good, Rounds, "answers to Describe")))
         {
             wasRead.Add(ViewReading.TryRead(response, SampleRecord.Node(1), set, SampleRecord.Account, out NodeView? view, out _));
             Assert.All(view?.Live ?? [], s => Assert.InRange(s.AttemptsRemaining, 0, s.Header.MaxAttempts));
@@ -58,7 +45,7 @@ public sealed class ParserMutationTests
         );
         EvaluateResponse honest = EvaluateResponse.Parser.ParseFrom(good);
         List<bool> wasRead = [];
-        foreach (EvaluateResponse answer in Parsed(EvaluateResponse.Parser, Mutations(good).Take(good.Length + (Rounds / 4))))
+        foreach (EvaluateResponse answer in Parsed(EvaluateResponse.Parser, Mutations(good, Rounds / 4, "answers to Evaluate")))
         {
             wasRead.Add(AnswerCheck.WhyFaulty(answer, record.Header, SampleRecord.Node(1), SampleRecord.Account) is null);
             if (wasRead[^1])
@@ -81,7 +68,7 @@ public sealed class ParserMutationTests
             FailureReading.ReadRefusal(refusal)!.ToString()
         );
         List<bool> wasRead = [];
-        foreach (byte[] mutated in Mutations(good))
+        foreach (byte[] mutated in Mutations(good, Rounds, "details of a refusal"))
         {
             RpcException broken = new(new Status(StatusCode.InvalidArgument, ""), new Metadata { { "grpc-status-details-bin", mutated } });
             NodeRefusal? read = FailureReading.ReadRefusal(broken);
@@ -100,9 +87,9 @@ public sealed class ParserMutationTests
         string good = TestTokens.For("node-1", "user-1");
         Assert.Equal(new TokenClaims(TestTokens.Issuer, "user-1", "node-1", null, null), TokenClaims.Read(good));
         List<bool> wasRead = [];
-        foreach (byte[] mutated in Mutations(System.Text.Encoding.ASCII.GetBytes(good)))
+        foreach (string mutated in Mutants.OfText(good, Rounds, "tokens"))
         {
-            TokenClaims? read = TokenClaims.Read(System.Text.Encoding.Latin1.GetString(mutated));
+            TokenClaims? read = TokenClaims.Read(mutated);
             Assert.True(read is null or { Issuer.Length: > 0, Subject.Length: > 0 });
             wasRead.Add(read is not null);
         }
@@ -117,25 +104,15 @@ public sealed class ParserMutationTests
     {
         SampleRecord first = SampleRecord.Create(1);
         SampleRecord second = SampleRecord.Create(2);
-        DescribeResponse response = new() { NodeId = "node-1", SetId = SampleRecord.Set.Value };
-        response.Records.Add(Status(first, Protocol.Wire.RecordState.Superseded));
-        response.Records.Add(Status(second, Protocol.Wire.RecordState.Active));
+        DescribeResponse response = new() { NodeId = "node-1", SetId = ScriptedSet.Id.Value };
+        response.Records.Add(first.Status(Protocol.Wire.RecordState.Superseded));
+        response.Records.Add(second.Status(Protocol.Wire.RecordState.Active));
         return response.ToByteArray();
     }
 
-    private static RecordStatus Status(SampleRecord record, Protocol.Wire.RecordState state) =>
-        new()
-        {
-            Header = ByteString.CopyFrom(record.Header.Bytes.Span),
-            State = state,
-            AttemptsRemaining = 10,
-            RecordId = ByteString.CopyFrom(record.Header.RecordId.ToArray()),
-            Generation = record.Header.Generation,
-        };
-
     private static byte[] GoodAnswer(SampleRecord record)
     {
-        byte[] masked = RepeatableBytes.Of("masked", 32);
+        byte[] masked = Draws.Bytes("masked", 32);
         byte[] body = SignatureBody.Deposit(record.Header.Hash.Span, masked);
         return new EvaluateResponse
         {
@@ -175,40 +152,8 @@ public sealed class ParserMutationTests
         }
     }
 
-    /// <summary>
-    /// First flips one bit in each byte. So every field is changed alone, whatever the length of a new signature is. Then changes, removes
-    /// or inserts one to four bytes.
-    /// </summary>
-    private static IEnumerable<byte[]> Mutations(byte[] good)
-    {
-        for (int place = 0; place < good.Length; place++)
-        {
-            yield return [.. good[..place], (byte)(good[place] ^ 1), .. good[(place + 1)..]];
-        }
-
-        for (int round = 0; round < Rounds; round++)
-        {
-            byte[] dice = RepeatableBytes.Of($"mutation {round}", 13);
-            List<byte> bytes = [.. good];
-            for (int i = 0; i <= dice[12] % 4; i++)
-            {
-                int place = ((dice[i * 3] << 8) | dice[(i * 3) + 1]) % bytes.Count;
-                byte value = dice[(i * 3) + 2];
-                switch (value % 3)
-                {
-                    case 0:
-                        bytes[place] = value;
-                        break;
-                    case 1:
-                        bytes.RemoveAt(place);
-                        break;
-                    default:
-                        bytes.Insert(place, value);
-                        break;
-                }
-            }
-
-            yield return [.. bytes];
-        }
-    }
+    /// <summary>First flips one bit in each byte. So every field is changed alone, whatever the length of a new signature is.</summary>
+    private static IEnumerable<byte[]> Mutations(byte[] good, int rounds, string purpose) =>
+        good.Select(byte[] (value, place) => [.. good[..place], (byte)(value ^ 1), .. good[(place + 1)..]])
+            .Concat(Mutants.Of(good, rounds, purpose));
 }

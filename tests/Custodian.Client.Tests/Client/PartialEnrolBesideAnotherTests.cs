@@ -1,4 +1,3 @@
-using Custodian.Protocol;
 using static Custodian.Client.Tests.EarlierEnrolment;
 using Wire = Custodian.Protocol.Wire;
 
@@ -7,8 +6,6 @@ namespace Custodian.Client.Tests;
 /// <summary>Tests partial enrolments when nodes that are down may hold an earlier record.</summary>
 public sealed class PartialEnrolBesideAnotherTests
 {
-    private static readonly byte[] Key = RepeatableBytes.Of("private key", 64);
-
     /// <summary>Threshold + 1 nodes hold the earlier record. Some of them are down now, and others deny that they have it.</summary>
     [Theory]
     [InlineData(7, 4, new[] { 3, 4 }, new int[0])]
@@ -27,11 +24,9 @@ public sealed class PartialEnrolBesideAnotherTests
 
         var refused = await Assert.ThrowsAsync<AlreadyEnrolledException>(() => client.EnrollAsync([1], "second"));
         set.Heal();
-        using RecoverResult recovered = await set.NewClient().RecoverAsync("first");
+        await set.AssertRecoversAsync("first");
 
-        await recovered.Settlement;
         Assert.Equal((first.Record.Id, true, true), (refused.Record, refused.IsPending, refused.IsTransient));
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
     }
 
     [Fact]
@@ -42,7 +37,7 @@ public sealed class PartialEnrolBesideAnotherTests
         Lose(set, down: [3, 4], liars: []);
         CustodianClient client = set.NewClient(o => o.AllowPartialEnrolment = true);
 
-        using EnrollResult second = await client.EnrollAsync(Key, "second", new EnrollOptions { ReplacePending = true });
+        using EnrollResult second = await client.EnrollAsync(ScriptedSet.Key, "second", new EnrollOptions { ReplacePending = true });
 
         Assert.True(second.IsInEffect);
     }
@@ -73,7 +68,7 @@ public sealed class PartialEnrolBesideAnotherTests
         Lose(set, down: [3, 4], liars: [1, 2]);
         CustodianClient client = set.NewClient(o => o.AllowPartialEnrolment = true);
 
-        using EnrollResult second = await client.EnrollAsync(Key, "second");
+        using EnrollResult second = await client.EnrollAsync(ScriptedSet.Key, "second");
 
         Assert.True(second.IsInEffect);
     }
@@ -88,7 +83,7 @@ public sealed class PartialEnrolBesideAnotherTests
         Array.ForEach([0, 1], i => set[i].Script.ShowAnotherRecordId(header => header.Generation = 1UL << 40));
         CustodianClient client = set.NewClient(o => o.AllowPartialEnrolment = true);
 
-        using EnrollResult second = await client.EnrollAsync(Key, "second");
+        using EnrollResult second = await client.EnrollAsync(ScriptedSet.Key, "second");
 
         Assert.Equal(set.Nodes.Skip(2).Select(n => n.Id), second.Active);
     }

@@ -1,6 +1,5 @@
 using Custodian.Client.Accounts;
 using Custodian.Client.Operations;
-using Custodian.Protocol;
 using Wire = Custodian.Protocol.Wire;
 
 namespace Custodian.Client.Tests;
@@ -8,8 +7,6 @@ namespace Custodian.Client.Tests;
 /// <summary>Tests decisions that the client makes before all nodes have answered.</summary>
 public sealed class PartialViewTests
 {
-    private static readonly byte[] Key = RepeatableBytes.Of("private key", 64);
-
     [Fact]
     public async Task Recover_LiarClaimedAFarGenerationOnceAndNoneNow_HonestNodesAreNotBlamed()
     {
@@ -23,7 +20,7 @@ public sealed class PartialViewTests
                     Generation = 1UL << 16,
                 }
             );
-        (await set.NewClient().EnrollAsync(Key, "secret")).Dispose();
+        (await set.NewClient().EnrollAsync(ScriptedSet.Key, "secret")).Dispose();
         set[0].Script.Describe = answer => answer.Records.Clear();
         TaskCompletionSource others = new();
         set[2].Script.Before = (method, _) => method == "Describe" ? others.Task : Task.CompletedTask;
@@ -40,15 +37,14 @@ public sealed class PartialViewTests
         using RecoverResult recovered = await session.RecoverAsync("secret");
 
         await recovered.Settlement;
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
+        Assert.True(recovered.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
         Assert.DoesNotContain(session.Nodes, n => n.Value.Condition == NodeCondition.Faulty);
     }
 
     [Fact]
     public async Task Recover_SecretIsThereAndOneNodeNeverSpeaks_DoesNotWaitForIt()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync(3, 2);
-        await set.EnrolAsync(Key, "secret");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync(nodes: 3, threshold: 2);
         TestClock clock = new();
         TaskCompletionSource released = new();
         int asked = 0;
@@ -73,14 +69,13 @@ public sealed class PartialViewTests
             .RecoverAsync("secret")
             .WaitAsync(Patience.Limit, TimeProvider.System);
 
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
+        Assert.True(recovered.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
     }
 
     [Fact]
     public async Task Recover_NoAttemptIsFreeByWhatTheFirstSay_HearsTheOthersBeforeItSaysWhen()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync(3, 2);
-        await set.EnrolAsync(Key, "secret");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync(nodes: 3, threshold: 2);
         foreach ((int i, int seconds) in new[] { (0, 30_000_000), (1, 20), (2, 30) })
         {
             set[i].Script.Describe = answer => answer.Records[0].RetryAfterMs = seconds * 1000L;
@@ -173,9 +168,8 @@ public sealed class PartialViewTests
     [Fact]
     public async Task Recover_NodeSaysThatNoAttemptIsLeftAndAnotherIsDown_IsNotExhausted()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync(3, 2);
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync(nodes: 3, threshold: 2);
         set.ExpectedWarnings.Add("Attempts at record");
-        await set.EnrolAsync(Key, "secret");
         await set[2].StopAsync();
         set[0].Script.Describe = answer => answer.Records[0].AttemptsRemaining = 0;
 
@@ -187,8 +181,7 @@ public sealed class PartialViewTests
     [Fact]
     public async Task Recover_NodeRunsOutOfAttemptsMeanwhileAndAnotherIsDown_IsNotExhausted()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync(3, 2);
-        await set.EnrolAsync(Key, "secret");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync(nodes: 3, threshold: 2);
         set[0].Script.Refuse(RefusedCall.Because(RefusalReason.AttemptsExhausted), "Evaluate");
         set[2].Script.Refuse(RefusedCall.Because(RefusalReason.HsmUnavailable), "Evaluate");
 
@@ -200,8 +193,7 @@ public sealed class PartialViewTests
     [Fact]
     public async Task Recover_AllButOneRunOutOfAttemptsMeanwhile_IsExhausted()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync(3, 2);
-        await set.EnrolAsync(Key, "secret");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync(nodes: 3, threshold: 2);
         set[0].Script.Refuse(RefusedCall.Because(RefusalReason.AttemptsExhausted), "Evaluate");
         set[2].Script.Refuse(RefusedCall.Because(RefusalReason.AttemptsExhausted), "Evaluate");
 
@@ -213,8 +205,7 @@ public sealed class PartialViewTests
     [Fact]
     public async Task Recover_OlderRecordWaitsForADelay_IsNotCertainThatTheSecretIsWrong()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync(3, 2);
-        await set.EnrolAsync(Key, "old");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync("old", nodes: 3, threshold: 2);
         foreach (int i in new[] { 1, 2 })
         {
             set[i].Script.Refuse(RefusedCall.Because(RefusalReason.HsmUnavailable), "Activate");
@@ -245,7 +236,7 @@ public sealed class PartialViewTests
     private static async Task<ScriptedSet> MovedAsync()
     {
         ScriptedSet set = await ScriptedSet.StartAsync(6, 2);
-        using (await set.NewClient(custodians: set.Custodians(3, 4, 5)).EnrollAsync(Key, "old")) { }
+        using (await set.NewClient(custodians: set.Custodians(3, 4, 5)).EnrollAsync(ScriptedSet.Key, "old")) { }
 
         foreach (int i in new[] { 0, 1, 2 })
         {

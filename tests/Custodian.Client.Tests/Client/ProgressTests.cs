@@ -6,13 +6,11 @@ namespace Custodian.Client.Tests.Client;
 /// <summary>Tests the progress that calls report.</summary>
 public sealed class ProgressTests
 {
-    private static readonly byte[] s_key = RepeatableBytes.Of("private key", 64);
-
     [Fact]
     public async Task Check_ProgressAsked_NamesEachStageAndNode()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(s_key, "secret");
+        await set.EnrolAsync(ScriptedSet.Key, "secret");
         RecordedProgress progress = new();
 
         await set.NewClient().CheckAsync("secret", progress);
@@ -26,7 +24,7 @@ public sealed class ProgressTests
     public async Task Recover_SettlementGoesOn_ReportsNothingAfterTheKey()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(s_key, "secret");
+        await set.EnrolAsync(ScriptedSet.Key, "secret");
         RecordedProgress progress = new();
 
         using RecoverResult recovered = await set.NewClient().RecoverAsync("secret", progress);
@@ -43,7 +41,7 @@ public sealed class ProgressTests
         await using ScriptedSet set = await ScriptedSet.StartAsync();
         RecordedProgress progress = new();
 
-        using EnrollResult enrolled = await set.NewClient().EnrollAsync(s_key, "old", progress: progress);
+        using EnrollResult enrolled = await set.NewClient().EnrollAsync(ScriptedSet.Key, "old", progress: progress);
         using EnrollResult changed = await set.NewClient().ChangeSecretAsync("old", "new", progress);
 
         Assert.Contains(progress.Steps, s => s.Stage == CustodyStage.Stretching);

@@ -1,11 +1,9 @@
-using Custodian.Protocol;
-
 namespace Custodian.Client.Tests.Client;
 
 /// <summary>Tests how apps compare and log record summaries.</summary>
 public sealed class RecordSummaryTests
 {
-    private static readonly RecordId s_id = RecordId.Read(RepeatableBytes.Of("record", RecordId.Size));
+    private static readonly RecordId s_id = RecordId.Read(Draws.Bytes("record", RecordId.Size));
 
     [Fact]
     public void Equals_SameFieldsReadTwice_IsTrue()

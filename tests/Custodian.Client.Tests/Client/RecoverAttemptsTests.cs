@@ -1,4 +1,3 @@
-using Custodian.Protocol;
 using Wire = Custodian.Protocol.Wire;
 
 namespace Custodian.Client.Tests;
@@ -6,28 +5,19 @@ namespace Custodian.Client.Tests;
 /// <summary>Tests the attempts that recoveries use, the reports about them, and the lock after too many wrong secrets.</summary>
 public sealed class RecoverAttemptsTests
 {
-    private static readonly byte[] Key = RepeatableBytes.Of("private key", 64);
-
     [Theory]
     [InlineData(RefusalReason.HsmUnavailable)]
     [InlineData(RefusalReason.Overloaded)]
     [InlineData(RefusalReason.Delayed)]
     public async Task Recover_OwnAttemptsWereRefusedAndSomeoneElseTried_CountsThose(RefusalReason reason)
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 3, threshold: 2);
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync(nodes: 3, threshold: 2);
         set.ExpectedWarnings.Add("Attempts at record");
-        await set.EnrolAsync(Key, "secret");
         CustodianClient mine = set.NewClient(o => o.MaxRetries = 0);
-        foreach (ScriptedNode node in set.Nodes)
-        {
-            node.Script.Refuse(RefusedCall.Because(reason), "Evaluate");
-        }
+        set.Refuse(RefusedCall.Because(reason), "Evaluate");
 
         await Assert.ThrowsAnyAsync<CustodyException>(() => mine.RecoverAsync("secret"));
-        foreach (ScriptedNode node in set.Nodes)
-        {
-            node.Script.Before = (_, _) => Task.CompletedTask;
-        }
+        set.Heal();
 
         await Assert.ThrowsAsync<WrongSecretException>(() => set.NewClient().RecoverAsync("guess"));
         using RecoverResult recovered = await mine.RecoverAsync("secret");
@@ -40,8 +30,7 @@ public sealed class RecoverAttemptsTests
     [Fact]
     public async Task Recover_WrongSecret_CountsTheAttemptsAndSaysThatItIsCertain()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "secret");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         CustodianClient client = set.NewClient();
 
         WrongSecretException first = await Assert.ThrowsAsync<WrongSecretException>(() => client.RecoverAsync("guess"));
@@ -55,9 +44,9 @@ public sealed class RecoverAttemptsTests
     [Fact]
     public async Task Recover_AfterWrongSecrets_GivesTheAttemptsBackAndSeesNoForeignOnes()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "secret");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         using RecoverySession session = await set.NewClient().PrepareRecoveryAsync();
+        Assert.Equal((10, TimeSpan.Zero), (session.AttemptsLeft, session.Delay));
         await Assert.ThrowsAsync<WrongSecretException>(() => session.RecoverAsync("guess"));
         int leftAfterGuess = session.AttemptsLeft;
 
@@ -72,8 +61,7 @@ public sealed class RecoverAttemptsTests
     [Fact]
     public async Task Recover_WrongSecretAndTwoNodesGone_SaysThatANodeMayBeFaulty()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "secret");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         await set[0].StopAsync();
         await set[1].StopAsync();
 
@@ -84,32 +72,9 @@ public sealed class RecoverAttemptsTests
     }
 
     [Fact]
-    public async Task Recover_AttemptsMadeOnAnotherDevice_ReportsThemBeforeTheyAreErased()
-    {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        set.ExpectedWarnings.Add("Attempts at record");
-        await set.EnrolAsync(Key, "secret");
-        CustodianClient thief = set.NewClient();
-        await Assert.ThrowsAsync<WrongSecretException>(() => thief.RecoverAsync("guess 1"));
-        await Assert.ThrowsAsync<WrongSecretException>(() => thief.RecoverAsync("guess 2"));
-
-        CustodianClient owner = set.NewClient();
-        AccountDescription described = await owner.DescribeAsync();
-        using RecoverySession session = await owner.PrepareRecoveryAsync();
-        using RecoverResult recovered = await session.RecoverAsync("secret");
-        await recovered.Settlement;
-        using RecoverResult again = await owner.RecoverAsync("secret");
-
-        Assert.Equal(set.Nodes.ToDictionary(n => n.Id, _ => 2), recovered.ForeignAttempts);
-        Assert.Equal(recovered.ForeignAttempts, described.ForeignAttempts);
-        Assert.Empty(again.ForeignAttempts);
-    }
-
-    [Fact]
     public async Task Recover_DelayRuns_IsLockedUntilThenAndSendsNothing()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "secret");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         foreach (ScriptedNode node in set.Nodes)
         {
             node.Rules.Delay = used => used >= 1 ? TimeSpan.FromSeconds(30) : TimeSpan.Zero;
@@ -129,8 +94,7 @@ public sealed class RecoverAttemptsTests
     [Fact]
     public async Task Recover_WrongSecretBringsADelayAndOneNodeHangs_SaysSoWithoutWaitingForIt()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "secret");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         set[4].Script.Hang("Describe", "Evaluate");
         foreach (ScriptedNode node in set.Nodes)
         {
@@ -156,8 +120,7 @@ public sealed class RecoverAttemptsTests
     [Fact]
     public async Task Recover_DelayIsOverWhenTheSecretIsTyped_TriesIt()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 3, threshold: 2);
-        await set.EnrolAsync(Key, "secret");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync(nodes: 3, threshold: 2);
         TestClock clock = new();
         Array.ForEach([0, 1, 2], i => set.At(i).Records[0].Delay = TimeSpan.FromSeconds(5));
         using RecoverySession session = await set.NewClient(o => o.TimeProvider = clock).PrepareRecoveryAsync();
@@ -168,19 +131,15 @@ public sealed class RecoverAttemptsTests
         using RecoverResult recovered = await session.RecoverAsync("secret");
 
         await recovered.Settlement;
+        Assert.True(recovered.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
         Assert.Equal(TimeSpan.FromSeconds(5), shown);
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
     }
 
     [Fact]
     public async Task Recover_DelayBeginsBetweenDescribeAndEvaluate_IsLocked()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "secret");
-        foreach (ScriptedNode node in set.Nodes)
-        {
-            node.Script.Refuse(RefusedCall.Because(RefusalReason.Delayed, TimeSpan.FromSeconds(40)), "Evaluate");
-        }
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
+        set.Refuse(RefusedCall.Because(RefusalReason.Delayed, TimeSpan.FromSeconds(40)), "Evaluate");
 
         LockedException locked = await Assert.ThrowsAsync<LockedException>(() => set.NewClient().RecoverAsync("secret"));
 
@@ -192,26 +151,23 @@ public sealed class RecoverAttemptsTests
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
         CustodianClient client = set.NewClient(o => o.MaxAttempts = 1);
-        using EnrollResult enrolled = await client.EnrollAsync(Key, "secret");
+        using EnrollResult enrolled = await client.EnrollAsync(ScriptedSet.Key, "secret");
         await Assert.ThrowsAsync<WrongSecretException>(() => client.RecoverAsync("guess"));
 
         LockedException locked = await Assert.ThrowsAsync<LockedException>(() => client.RecoverAsync("secret"));
-        using EnrollResult replaced = await client.ReplaceAsync(enrolled.OwnerKey, Key, "new secret");
-        using RecoverResult recovered = await set.NewClient().RecoverAsync("new secret");
+        using EnrollResult replaced = await client.ReplaceAsync(enrolled.OwnerKey, ScriptedSet.Key, "new secret");
+        await set.AssertRecoversAsync("new secret");
 
-        await recovered.Settlement;
         Assert.True(locked.IsExhausted);
         Assert.Null(locked.Until);
         Assert.Equal(2UL, replaced.Record.Generation);
         Assert.True(replaced.IsComplete);
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
     }
 
     [Fact]
     public async Task Recover_AnswerLost_IsSentAgainAndCostsOneAttempt()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "secret");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         foreach (ScriptedNode node in set.Nodes)
         {
             node.Script.LosesAnswer = method => method == "Evaluate" && node.Script.Count("Evaluate") == 1;
@@ -222,19 +178,5 @@ public sealed class RecoverAttemptsTests
         Assert.Equal(9, wrong.AttemptsLeft);
         Assert.All(set.Nodes, n => Assert.Equal(2, n.Script.Count("Evaluate")));
         Assert.All(Enumerable.Range(0, 5), i => Assert.Equal(1U, set.At(i).In(Wire.RecordState.Active)!.Used));
-    }
-
-    [Fact]
-    public async Task Check_RightSecret_SettlesTheAttempts()
-    {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "secret");
-        CustodianClient client = set.NewClient();
-        await Assert.ThrowsAsync<WrongSecretException>(() => client.CheckAsync("guess"));
-
-        CheckResult check = await client.CheckAsync("secret");
-
-        Assert.Equal(5, check.Settlement.Confirmed.Length);
-        Assert.Equal(10, (await client.DescribeAsync()).AttemptsLeft);
     }
 }

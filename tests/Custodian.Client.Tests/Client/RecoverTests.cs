@@ -1,24 +1,20 @@
-using Custodian.Protocol;
 using Wire = Custodian.Protocol.Wire;
 
 namespace Custodian.Client.Tests;
 
 public sealed class RecoverTests
 {
-    private static readonly byte[] Key = RepeatableBytes.Of("private key", 64);
-
     [Fact]
     public async Task Recover_TwoNodesGone_RecoversFromTheOtherThree()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "secret");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         await set[0].StopAsync();
         await set[3].StopAsync();
 
         using RecoverResult recovered = await set.NewClient().RecoverAsync("secret");
 
         SettlementReport settled = await recovered.Settlement;
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
+        Assert.True(recovered.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
         Assert.Equal(new[] { set[1].Id, set[2].Id, set[4].Id }, settled.Confirmed.ToArray());
         Assert.Equal(NodeCondition.Unreachable, settled.Nodes[set[0].Id].Condition);
     }
@@ -26,8 +22,7 @@ public sealed class RecoverTests
     [Fact]
     public async Task Recover_ThreeNodesGone_SaysWhyForEach()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "secret");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         await set[0].StopAsync();
         await set[1].StopAsync();
         set[2].Script.Refuse(RefusedCall.Because(RefusalReason.HsmUnavailable), "Describe");
@@ -45,8 +40,7 @@ public sealed class RecoverTests
     [Fact]
     public async Task Recover_OneNodeHangsInEvaluate_DoesNotWaitForItAndConfirmsItLate()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "secret");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         TaskCompletionSource released = new();
         set[2].Script.Before = (method, _) => method == "Evaluate" ? released.Task : Task.CompletedTask;
 
@@ -55,7 +49,7 @@ public sealed class RecoverTests
         released.SetResult();
         SettlementReport settled = await recovered.Settlement;
 
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
+        Assert.True(recovered.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
         Assert.False(settledEarly);
         Assert.Equal(5, settled.Confirmed.Length);
         Assert.True(settled.IsHeld);
@@ -66,7 +60,7 @@ public sealed class RecoverTests
     public async Task Recover_RecordDeletedMeanwhile_SettlementSaysThatItIsNotHeld()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
-        using SecretBytes owner = await set.EnrolAsync(Key, "secret");
+        using SecretBytes owner = await set.EnrolAsync(ScriptedSet.Key, "secret");
         TaskCompletionSource deleted = new();
         foreach (ScriptedNode node in set.Nodes)
         {
@@ -78,14 +72,13 @@ public sealed class RecoverTests
         deleted.SetResult();
 
         Assert.False((await recovered.Settlement).IsHeld);
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
+        Assert.True(recovered.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
     }
 
     [Fact]
     public async Task Recover_OneNodeHangsInDescribe_DoesNotWaitForItAndAsksItToEvaluate()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "secret");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         set[2].Script.Hang("Describe");
 
         using RecoverySession session = await set.NewClient(o => o.SlowNodeGrace = TimeSpan.Zero).PrepareRecoveryAsync();
@@ -93,25 +86,6 @@ public sealed class RecoverTests
 
         Assert.Equal(5, (await recovered.Settlement).Confirmed.Length);
         Assert.Equal(NodeCondition.Unanswered, session.Nodes[set[2].Id].Condition);
-    }
-
-    [Fact]
-    public async Task Recover_NodesAreBusy_ComesAgainWhenTheySay()
-    {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "secret");
-        foreach (ScriptedNode node in set.Nodes)
-        {
-            node.Script.Before = (method, _) =>
-                method == "Evaluate" && node.Script.Count("Evaluate") == 1
-                    ? throw RefusedCall.Because(RefusalReason.Overloaded, TimeSpan.FromMilliseconds(20))
-                    : Task.CompletedTask;
-        }
-
-        using RecoverResult recovered = await set.NewClient().RecoverAsync("secret");
-
-        await recovered.Settlement;
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
     }
 
     [Fact]
@@ -136,8 +110,7 @@ public sealed class RecoverTests
     [Fact]
     public async Task Recover_TokensOfAnotherNode_AreRejected()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "secret");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         CustodianClient client = set.NewClient(o => o.Token = (_, _) => ValueTask.FromResult(TestTokens.For("node-1", "user-1")));
 
         var rejected = await Assert.ThrowsAsync<TokenRejectedException>(() => client.RecoverAsync("secret"));
@@ -149,8 +122,7 @@ public sealed class RecoverTests
     [Fact]
     public async Task Recover_TokensOfDifferentUsers_IsRefused()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "secret");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         CustodianClient client = set.NewClient(o =>
             o.Token = (node, _) => ValueTask.FromResult(TestTokens.For(node.Value, node.Value == "node-3" ? "user-2" : "user-1"))
         );
@@ -164,8 +136,7 @@ public sealed class RecoverTests
     [Fact]
     public async Task Recover_NoTokenForTwoNodes_DoesWithoutThem()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "secret");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         CustodianClient client = set.NewClient(o =>
             o.Token = (node, _) =>
                 node.Value is "node-1" or "node-2"
@@ -183,8 +154,7 @@ public sealed class RecoverTests
     [Fact]
     public async Task Recover_Cancelled_ThrowsAndLeavesTheSecretUsable()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "secret");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         using CancellationTokenSource cancelling = new();
         foreach (ScriptedNode node in set.Nodes)
         {
@@ -204,37 +174,15 @@ public sealed class RecoverTests
         using RecoverResult recovered = await client.RecoverAsync("secret");
 
         await recovered.Settlement;
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
+        Assert.True(recovered.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
         Assert.Empty(recovered.ForeignAttempts);
-    }
-
-    [Fact]
-    public void Recover_EmptySecret_IsRefusedAtOnce()
-    {
-        using CustodianClient client = new(
-            CustodianSet.Parse(
-                """{"set_id":"s","threshold":1,"nodes":[{"node_id":"a","region":"r","operator":"o","address":"https://127.0.0.1:9"}]}"""
-            ),
-            new CustodianClientOptions { Token = (_, _) => throw new InvalidOperationException("asked for a token") }
-        );
-
-        Assert.Equal(
-            SecretProblem.Empty,
-            Assert
-                .Throws<UnsupportedSecretException>(() =>
-                {
-                    _ = client.RecoverAsync("");
-                })
-                .Problem
-        );
     }
 
     [Fact]
     public async Task Recover_ProgressThrows_RecoversAllTheSame()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
         set.ExpectedWarnings.Add("progress failed: InvalidTimeZoneException");
-        await set.EnrolAsync(Key, "secret");
 
         using RecoverResult recovered = await set.NewClient().RecoverAsync("secret", new BrokenProgress());
 
@@ -246,7 +194,7 @@ public sealed class RecoverTests
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
         set.ExpectedWarnings.Add("");
-        using EnrollResult enrolled = await set.NewClient().EnrollAsync(Key, "tell-tale secret");
+        using EnrollResult enrolled = await set.NewClient().EnrollAsync(ScriptedSet.Key, "tell-tale secret");
         await set[0].StopAsync();
         CustodianClient client = set.NewClient();
         await Assert.ThrowsAsync<WrongSecretException>(() => client.RecoverAsync("tell-tale guess"));

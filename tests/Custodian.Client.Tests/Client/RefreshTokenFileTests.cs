@@ -1,5 +1,3 @@
-using Custodian.Client.Tests.Cli;
-
 namespace Custodian.Client.Tests.Client;
 
 public sealed class RefreshTokenFileTests : IDisposable

@@ -1,5 +1,3 @@
-using Custodian.Protocol;
-
 namespace Custodian.Client.Tests;
 
 /// <summary>Tests that the client names nodes without the record, and that a renewal gives them a share again.</summary>
@@ -9,13 +7,10 @@ public sealed class RenewTests
 
     private static readonly NodeId[] TwoThatForgot = [NodeId.Parse("node-2"), NodeId.Parse("node-4")];
 
-    private static byte[] Key => DyingDevice.Key;
-
     [Fact]
     public async Task Recover_ANodeThatForgotAndOneThatIsDown_NamesTheFirstAlone()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        (await set.EnrolAsync(Key, Secret)).Dispose();
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync(Secret);
         set.At(1).Records.Clear();
         await set[4].StopAsync();
 
@@ -45,20 +40,17 @@ public sealed class RenewTests
     public async Task Check_RenewalWasCutOff_StillNamesTheNodes()
     {
         await using ScriptedSet set = await ForgetfulAsync();
-        using (RecoverResult recovered = await set.NewClient().RecoverAsync(Secret))
+        foreach (ScriptedNode node in set.Nodes.Where(n => !TwoThatForgot.Contains(n.Id)))
         {
-            foreach (ScriptedNode node in set.Nodes.Where(n => !TwoThatForgot.Contains(n.Id)))
-            {
-                node.Script.Refuse(RefusedCall.Because(RefusalReason.StorageUnavailable), "Deposit");
-            }
-
-            foreach (ScriptedNode node in set.Nodes.Where(n => TwoThatForgot.Contains(n.Id)))
-            {
-                node.Script.Refuse(RefusedCall.Because(RefusalReason.StorageUnavailable), "Delete");
-            }
-
-            await Assert.ThrowsAsync<EnrollmentRefusedException>(() => set.NewClient(o => o.MaxRetries = 0).RenewAsync(recovered, Secret));
+            node.Script.Refuse(RefusedCall.Because(RefusalReason.StorageUnavailable), "Deposit");
         }
+
+        foreach (ScriptedNode node in set.Nodes.Where(n => TwoThatForgot.Contains(n.Id)))
+        {
+            node.Script.Refuse(RefusedCall.Because(RefusalReason.StorageUnavailable), "Delete");
+        }
+
+        await Assert.ThrowsAsync<EnrollmentRefusedException>(() => set.NewClient(o => o.MaxRetries = 0).RecoverAndRenewAsync(Secret));
 
         set.Heal();
         CheckResult check = await set.NewClient().CheckAsync(Secret);
@@ -70,8 +62,7 @@ public sealed class RenewTests
     [Fact]
     public async Task Check_ANodeThatForgotAnswersAfterTheKeyIsThere_IsNamed()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        (await set.EnrolAsync(Key, Secret)).Dispose();
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync(Secret);
         set.At(1).Records.Clear();
         TaskCompletionSource opened = new(TaskCreationOptions.RunContinuationsAsynchronously);
         set.Nodes[0].Script.Before = (method, _) =>
@@ -91,18 +82,6 @@ public sealed class RenewTests
     }
 
     [Fact]
-    public async Task Recover_EveryNodeHasTheRecord_NamesNone()
-    {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        (await set.EnrolAsync(Key, Secret)).Dispose();
-
-        using RecoverResult recovered = await set.NewClient().RecoverAsync(Secret);
-        await recovered.Settlement;
-
-        Assert.Empty(recovered.MissingAt);
-    }
-
-    [Fact]
     public async Task Renew_AfterNodesForgot_EveryThreeOfThemRecover()
     {
         await using ScriptedSet set = await ForgetfulAsync();
@@ -116,11 +95,28 @@ public sealed class RenewTests
         await again.Settlement;
 
         Assert.True(renewed.IsComplete);
-        Assert.True(again.PrivateKey.FixedTimeEquals(Key));
+        Assert.True(again.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
         Assert.Equal("test key", again.Label);
         Assert.NotEqual(recovered.Record.Id, renewed.Record.Id);
         Assert.False(renewed.OwnerKey.FixedTimeEquals(recovered.OwnerKey));
         Assert.True(renewed.OwnerKey.FixedTimeEquals(again.OwnerKey));
+    }
+
+    /// <summary>
+    /// A node went back to a backup in which another record had replaced this one. That other record was destroyed since, and stays so.
+    /// </summary>
+    [Fact]
+    public async Task Renew_NodeHasTheRecordAsReplacedByNothing_TakesTheNewOne()
+    {
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync(Secret);
+        Assert.Single(set.At(1).Records).State = Protocol.Wire.RecordState.Superseded;
+
+        using EnrollResult renewed = await set.NewClient().RecoverAndRenewAsync(Secret);
+
+        Assert.True(renewed.IsComplete);
+        Assert.All(set.Nodes, node =>
+            Assert.Equal(renewed.Record.Id, Assert.Single(node.Rules.Account(set.Account).Records).Header.RecordId)
+        );
     }
 
     [Fact]
@@ -143,10 +139,8 @@ public sealed class RenewTests
     public async Task Renew_SecretWithAByteOrderMark_IsTheSame()
     {
         await using ScriptedSet set = await ForgetfulAsync();
-        CustodianClient client = set.NewClient();
-        using RecoverResult recovered = await client.RecoverAsync("\uFEFF" + Secret);
 
-        using EnrollResult renewed = await client.RenewAsync(recovered, "\uFEFF" + Secret);
+        using EnrollResult renewed = await set.NewClient().RecoverAndRenewAsync("\uFEFF" + Secret);
 
         using RecoverResult again = await set.NewClient().RecoverAsync(Secret);
         await again.Settlement;
@@ -155,8 +149,7 @@ public sealed class RenewTests
 
     private static async Task<ScriptedSet> ForgetfulAsync()
     {
-        ScriptedSet set = await ScriptedSet.StartAsync();
-        (await set.EnrolAsync(Key, Secret)).Dispose();
+        ScriptedSet set = await ScriptedSet.EnrolledAsync(Secret);
         set.At(1).Records.Clear();
         set.At(3).Records.Clear();
         return set;

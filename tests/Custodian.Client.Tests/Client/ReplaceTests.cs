@@ -1,4 +1,4 @@
-using Custodian.Protocol;
+using Google.Protobuf;
 using Wire = Custodian.Protocol.Wire;
 
 namespace Custodian.Client.Tests;
@@ -8,26 +8,22 @@ public sealed class ReplaceTests
 {
     private static readonly int[] All = [0, 1, 2, 3, 4];
 
-    private static byte[] Key => DyingDevice.Key;
-
     [Fact]
     public async Task Replace_SetHasOtherNodes_MovesTheRecordAndDeletesItAtTheRetiredNode()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 6);
         CustodianSet before = set.Custodians(retired: 5);
         CustodianSet after = set.Custodians(retired: 0);
-        using EnrollResult enrolled = await set.NewClient(custodians: before).EnrollAsync(Key, "secret");
+        using EnrollResult enrolled = await set.NewClient(custodians: before).EnrollAsync(ScriptedSet.Key, "secret");
 
         using RecoverResult recovered = await set.NewClient(custodians: after).RecoverAsync("secret");
         await recovered.Settlement;
-        using EnrollResult moved = await set.NewClient(custodians: after).ReplaceAsync(recovered.OwnerKey, Key, "secret");
-        using RecoverResult again = await set.NewClient(custodians: after).RecoverAsync("secret");
+        using EnrollResult moved = await set.NewClient(custodians: after).ReplaceAsync(recovered.OwnerKey, ScriptedSet.Key, "secret");
+        await set.AssertRecoversAsync("secret", set.NewClient(custodians: after));
 
-        await again.Settlement;
         Assert.True(moved.IsComplete);
         Assert.Empty(set.At(0).Records);
         Assert.Single(set.At(5).Records);
-        Assert.True(again.PrivateKey.FixedTimeEquals(Key));
     }
 
     [Fact]
@@ -35,7 +31,7 @@ public sealed class ReplaceTests
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 4);
         set.ExpectedWarnings.Add("set file, which is too old");
-        using EnrollResult enrolled = await set.NewClient().EnrollAsync(Key, "secret");
+        using EnrollResult enrolled = await set.NewClient().EnrollAsync(ScriptedSet.Key, "secret");
         var before = CustodianSet.Create(ScriptedSet.Id, 3, set.Custodians().Nodes.Take(3));
 
         var failed = await Assert.ThrowsAsync<TooFewNodesException>(() => set.NewClient(custodians: before).RecoverAsync("secret"));
@@ -45,24 +41,10 @@ public sealed class ReplaceTests
     }
 
     [Fact]
-    public async Task Describe_OneNodeShowsForeignParticipants_IsFaulty()
-    {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        set.ExpectedWarnings.Add("set file, which is too old");
-        using EnrollResult enrolled = await set.NewClient().EnrollAsync(Key, "secret");
-        set[0].Script.ShowAnotherRecordId(header => header.Participants[4].NodeId = "elsewhere");
-
-        AccountDescription described = await set.NewClient().DescribeAsync();
-
-        Assert.Equal(NodeCondition.Faulty, described.Nodes[set[0].Id].Condition);
-        Assert.Equal(1UL, described.Record!.Generation);
-    }
-
-    [Fact]
     public async Task Replace_KeyIsTheOwnerKey_IsRefused()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
-        using SecretBytes ownerKey = await set.EnrolAsync(Key, "secret");
+        using SecretBytes ownerKey = await set.EnrolAsync(ScriptedSet.Key, "secret");
 
         CustodianClient client = set.NewClient();
         using RecoverResult recovered = await client.RecoverAsync("secret");
@@ -80,14 +62,12 @@ public sealed class ReplaceTests
         CustodianClient client = set.NewClient();
         using RecoverResult recovered = await client.RecoverAsync("old");
 
-        await Assert.ThrowsAsync<OwnerKeyRejectedException>(() => client.ReplaceAsync(recovered.OwnerKey, Key, "newest"));
-        using EnrollResult replaced = await client.ReplaceAsync(recovered, Key, "newest");
-        using RecoverResult again = await set.NewClient().RecoverAsync("newest");
+        await Assert.ThrowsAsync<OwnerKeyRejectedException>(() => client.ReplaceAsync(recovered.OwnerKey, ScriptedSet.Key, "newest"));
+        using EnrollResult replaced = await client.ReplaceAsync(recovered, ScriptedSet.Key, "newest");
+        await set.AssertRecoversAsync("newest");
 
-        await again.Settlement;
         Assert.True(recovered.IsOlderRecord);
         Assert.True(replaced.IsComplete);
-        Assert.True(again.PrivateKey.FixedTimeEquals(Key));
         Assert.All(All, i => Assert.Equal(3UL, Assert.Single(set.At(i).Records).Header.Generation));
     }
 
@@ -96,11 +76,11 @@ public sealed class ReplaceTests
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
         EnrollOptions beside = new() { Label = "my key", ContentType = "application/pem" };
-        using (await set.NewClient(o => o.MaxAttempts = 3).EnrollAsync(Key, "secret", beside)) { }
+        using (await set.NewClient(o => o.MaxAttempts = 3).EnrollAsync(ScriptedSet.Key, "secret", beside)) { }
 
         CustodianClient client = set.NewClient();
         using RecoverResult first = await client.RecoverAsync("secret");
-        using EnrollResult second = await client.ReplaceAsync(first, Key, "secret", new EnrollOptions { Label = "" });
+        using EnrollResult second = await client.ReplaceAsync(first, ScriptedSet.Key, "secret", new EnrollOptions { Label = "" });
         using RecoverResult third = await client.RecoverAsync("secret");
 
         await third.Settlement;
@@ -111,8 +91,10 @@ public sealed class ReplaceTests
     public async Task Replace_AfterARecoveryWithAnotherKey_GivesItNeitherLabelNorContentTypeOfTheOld()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
-        using (await set.NewClient().EnrollAsync(Key, "secret", new EnrollOptions { Label = "my key", ContentType = "application/pem" }))
-        { }
+        using (
+            await set.NewClient()
+                .EnrollAsync(ScriptedSet.Key, "secret", new EnrollOptions { Label = "my key", ContentType = "application/pem" })
+        ) { }
 
         CustodianClient client = set.NewClient();
         using RecoverResult first = await client.RecoverAsync("secret");
@@ -127,34 +109,51 @@ public sealed class ReplaceTests
     public async Task Replace_WithTheOwnerKeyAndNothingNamed_KeepsTheNumberOfAttempts()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
-        using EnrollResult first = await set.NewClient(o => o.MaxAttempts = 3).EnrollAsync(Key, "forgotten");
+        using EnrollResult first = await set.NewClient(o => o.MaxAttempts = 3).EnrollAsync(ScriptedSet.Key, "forgotten");
 
-        using EnrollResult second = await set.NewClient().ReplaceAsync(first.OwnerKey, Key, "second");
+        using EnrollResult second = await set.NewClient().ReplaceAsync(first.OwnerKey, ScriptedSet.Key, "second");
 
         Assert.Equal(3, second.Record.MaxAttempts);
+    }
+
+    /// <summary>
+    /// Somebody with a copy of the owner key has put a record in the place of the user's. It takes 100 attempts, and is stretched so much
+    /// that a small device could not do it.
+    /// </summary>
+    [Fact]
+    public async Task Replace_WithAnOwnerKeyThatAThiefHasToo_KeepsNeitherAttemptsNorStretching()
+    {
+        await using ScriptedSet set = await ScriptedSet.StartAsync();
+        using SecretBytes owner = await set.EnrolAsync(ScriptedSet.Key, "forgotten");
+        Array.ForEach(All, node => ExchangeHeader(set.At(node), maxAttempts: 100, memoryKib: 262144));
+
+        CustodianClient client = set.NewClient(o => o.Stretching = new CustodianClientOptions().Stretching);
+        using EnrollResult replaced = await client.ReplaceAsync(owner, ScriptedSet.Key, "second");
+
+        Assert.Equal(10, replaced.Record.MaxAttempts);
+        Assert.Equal(StretchingCost.Default, StretchingCost.Of(set.At(0).In(Wire.RecordState.Active)!.Header.Kdf));
     }
 
     [Fact]
     public async Task Replace_AnotherDeviceWasFaster_IsRefused()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        await set.EnrolAsync(Key, "old");
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync("old");
         CustodianClient client = set.NewClient();
         using RecoverResult recovered = await client.RecoverAsync("old");
         await recovered.Settlement;
         using EnrollResult other = await set.NewClient().ChangeSecretAsync("old", "other");
 
-        await Assert.ThrowsAsync<OwnerKeyRejectedException>(() => client.ReplaceAsync(recovered, Key, "newest"));
+        await Assert.ThrowsAsync<OwnerKeyRejectedException>(() => client.ReplaceAsync(recovered, ScriptedSet.Key, "newest"));
     }
 
     [Fact]
     public async Task Replace_WithTheKeyOfAnEarlierRecord_IsRefused()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
-        using SecretBytes firstOwner = await set.EnrolAsync(Key, "first");
-        using EnrollResult second = await set.NewClient().ReplaceAsync(firstOwner, Key, "second");
+        using SecretBytes firstOwner = await set.EnrolAsync(ScriptedSet.Key, "first");
+        using EnrollResult second = await set.NewClient().ReplaceAsync(firstOwner, ScriptedSet.Key, "second");
 
-        await Assert.ThrowsAsync<OwnerKeyRejectedException>(() => set.NewClient().ReplaceAsync(firstOwner, Key, "third"));
+        await Assert.ThrowsAsync<OwnerKeyRejectedException>(() => set.NewClient().ReplaceAsync(firstOwner, ScriptedSet.Key, "third"));
     }
 
     /// <summary>The set accepts records with threshold 2. So two nodes can hold a forged record.</summary>
@@ -163,8 +162,8 @@ public sealed class ReplaceTests
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 7, threshold: 4);
         CustodianSet low = CustodianSet.Create(ScriptedSet.Id, 4, set.Custodians().Nodes, new CustodianSetOptions { MinThreshold = 2 });
-        using SecretBytes firstOwner = await set.EnrolAsync(Key, "first");
-        using EnrollResult second = await set.NewClient().ReplaceAsync(firstOwner, Key, "second");
+        using SecretBytes firstOwner = await set.EnrolAsync(ScriptedSet.Key, "first");
+        using EnrollResult second = await set.NewClient().ReplaceAsync(firstOwner, ScriptedSet.Key, "second");
         foreach (int liar in new[] { 0, 1 })
         {
             set[liar]
@@ -179,7 +178,7 @@ public sealed class ReplaceTests
         }
 
         CustodianClient client = set.NewClient(o => o.AllowPartialEnrolment = true, low);
-        using EnrollResult third = await client.ReplaceAsync(second.OwnerKey, Key, "third");
+        using EnrollResult third = await client.ReplaceAsync(second.OwnerKey, ScriptedSet.Key, "third");
 
         Assert.Equal(new[] { 2, 3, 4, 5, 6 }.Select(i => set[i].Id), third.Active);
         Assert.Equal(10, third.Record.MaxAttempts);
@@ -188,15 +187,14 @@ public sealed class ReplaceTests
     [Fact]
     public async Task Replace_WithTheOwnerKeyOfAChangeThatOneNodeHasNotInEffect_GoesThrough()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 3, threshold: 2);
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync("old", nodes: 3, threshold: 2);
         set.ExpectedWarnings.Add("Attempts at record");
-        await set.EnrolAsync(Key, "old");
         set[2].Script.Refuse(RefusedCall.Because(RefusalReason.HsmUnavailable), "Activate");
         using EnrollResult changed = await set.NewClient().ChangeSecretAsync("old", "forgotten");
         set.Heal();
         Assert.NotNull(set.At(2).In(Wire.RecordState.Pending));
 
-        using EnrollResult replaced = await set.NewClient().ReplaceAsync(changed.OwnerKey, Key, "third");
+        using EnrollResult replaced = await set.NewClient().ReplaceAsync(changed.OwnerKey, ScriptedSet.Key, "third");
 
         Assert.True(replaced.IsComplete);
         Assert.Equal(["third"], await set.WorkingSecretsAsync("old", "forgotten", "third"));
@@ -213,12 +211,31 @@ public sealed class ReplaceTests
             node.Script.Refuse(RefusedCall.Because(RefusalReason.HsmUnavailable), "Activate");
         }
 
-        using EnrollResult enrolled = await set.NewClient().EnrollAsync(Key, "forgotten");
+        using EnrollResult enrolled = await set.NewClient().EnrollAsync(ScriptedSet.Key, "forgotten");
         set.Heal();
 
-        using EnrollResult replaced = await set.NewClient().ReplaceAsync(enrolled.OwnerKey, Key, "second");
+        using EnrollResult replaced = await set.NewClient().ReplaceAsync(enrolled.OwnerKey, ScriptedSet.Key, "second");
 
         Assert.True(replaced.IsComplete);
         Assert.Equal(["second"], await set.WorkingSecretsAsync("forgotten", "second"));
+    }
+
+    /// <summary>The node has another record, with the same owner key.</summary>
+    private static void ExchangeHeader(AccountAtNode account, uint maxAttempts, uint memoryKib)
+    {
+        StoredAtNode record = account.Records.Single();
+        Wire.RecordHeader edited = Wire.RecordHeader.Parser.ParseFrom(record.Deposit.Header);
+        (edited.MaxAttempts, edited.Kdf.MemoryKib) = (maxAttempts, memoryKib);
+        Assert.True(Header.TryParse(edited.ToByteArray(), out Header? header, out FieldFault? fault), $"{fault}");
+        Wire.DepositRequest deposit = record.Deposit.Clone();
+        deposit.Header = edited.ToByteString();
+        account.Records[0] = new StoredAtNode
+        {
+            Header = header,
+            Key = record.Key,
+            Deposit = deposit,
+            Stored = record.Stored,
+            State = record.State,
+        };
     }
 }

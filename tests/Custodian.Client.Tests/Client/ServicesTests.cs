@@ -1,4 +1,3 @@
-using Custodian.Protocol;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Custodian.Client.Tests.Client;
@@ -58,17 +57,5 @@ public sealed class ServicesTests
         options.Token = (node, _) => ValueTask.FromResult(TestTokens.For(node.Value, "user-1"));
 
     private static CustodianSet Custodians(string id) =>
-        CustodianSet.Create(
-            SetId.Parse(id),
-            1,
-            [
-                new CustodianNode
-                {
-                    Id = NodeId.Parse("node-1"),
-                    Region = "r",
-                    Operator = "o",
-                    Address = new Uri("https://127.0.0.1:9"),
-                },
-            ]
-        );
+        CustodianSet.Create(SetId.Parse(id), 1, [SampleSet.NodeAt(new Uri("https://127.0.0.1:9"))]);
 }

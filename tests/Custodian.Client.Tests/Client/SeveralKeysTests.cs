@@ -1,4 +1,3 @@
-using Custodian.Protocol;
 using Google.Protobuf;
 
 namespace Custodian.Client.Tests;
@@ -19,9 +18,7 @@ public sealed class SeveralKeysTests
     [InlineData("Retire", 0)]
     public async Task Recover_KeyChangeWasCutOff_GivesBothKeysUntilOneIsChosen(string step, int calls)
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        set.ExpectedWarnings.Add("Attempts at record");
-        await set.EnrolAndDieInAKeyChangeAsync(step, calls);
+        await using ScriptedSet set = await DyingDevice.CutOffAKeyChangeAsync(step, calls);
         CustodianClient client = set.NewClient();
 
         for (int i = 0; i < 2; i++)
@@ -34,13 +31,13 @@ public sealed class SeveralKeysTests
 
         CheckResult check = await client.CheckAsync("secret");
         using RecoverResult chosen = await client.RecoverAsync("secret");
-        using EnrollResult ended = await client.ReplaceAsync(chosen, DyingDevice.Key, "secret");
+        using EnrollResult ended = await client.ReplaceAsync(chosen, ScriptedSet.Key, "secret");
         using RecoverResult after = await client.RecoverAsync("secret");
         await after.Settlement;
 
         Assert.Single(check.OtherKeys);
         Assert.True(ended.IsComplete);
-        Assert.True(after.PrivateKey.FixedTimeEquals(DyingDevice.Key));
+        Assert.True(after.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
         Assert.Equal("test key", after.Label);
         Assert.Empty(after.OtherKeys);
         Assert.All(All, i => Assert.Single(set.At(i).Records));
@@ -49,15 +46,13 @@ public sealed class SeveralKeysTests
     [Fact]
     public async Task Change_SecretOpensTwoKeys_IsRefusedUnlessTheKeyIsOneOfThem()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        set.ExpectedWarnings.Add("Attempts at record");
-        await set.EnrolAndDieInAKeyChangeAsync("Retire", 0);
+        await using ScriptedSet set = await DyingDevice.CutOffAKeyChangeAsync("Retire", 0);
         CustodianClient client = set.NewClient();
         using RecoverResult recovered = await client.RecoverAsync("secret");
 
         SeveralKeysException refused = await Assert.ThrowsAsync<SeveralKeysException>(() => client.ChangeSecretAsync("secret", "newest"));
-        await Assert.ThrowsAsync<SeveralKeysException>(() => client.RenewAsync(recovered, "secret"));
-        await Assert.ThrowsAsync<SeveralKeysException>(() => client.ReplaceAsync(recovered, RepeatableBytes.Of("third", 64), "secret"));
+        await Assert.ThrowsAsync<SeveralKeysException>(() => client.RecoverAndRenewAsync("secret"));
+        await Assert.ThrowsAsync<SeveralKeysException>(() => client.ReplaceAsync(recovered, Draws.Bytes("third", 64), "secret"));
         using RecoverResult again = await client.RecoverAsync("secret");
         await again.Settlement;
 
@@ -69,9 +64,7 @@ public sealed class SeveralKeysTests
     [Fact]
     public async Task Recover_RenewalWasCutOff_FinishesIt()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        set.ExpectedWarnings.Add("Attempts at record");
-        await set.EnrolAndDieInAKeyChangeAsync("Retire", 0, DyingDevice.Key);
+        await using ScriptedSet set = await DyingDevice.CutOffAKeyChangeAsync("Retire", 0, ScriptedSet.Key);
         CustodianClient client = set.NewClient();
         using RecoverySession session = await client.PrepareRecoveryAsync();
 
@@ -115,39 +108,11 @@ public sealed class SeveralKeysTests
         AssertBoth(again);
     }
 
-    /// <summary>
-    /// The app was told that the change of key and secret failed, and goes on with the former key. Somebody who then types the new secret
-    /// gets a key that opens nothing. The former secret must still give the former key.
-    /// </summary>
-    [Theory]
-    [InlineData("Deposit", 4)]
-    [InlineData("Activate", 0)]
-    [InlineData("Activate", 3)]
-    public async Task Recover_ChangeOfKeyAndSecretFailed_LeavesTheFormerKeyToItsSecret(string step, int calls)
-    {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        set.ExpectedWarnings.Add("Attempts at record");
-        await set.EnrolAndDieInAKeyChangeAsync(step, calls, newSecret: "new");
-        CustodianClient client = set.NewClient();
-
-        using RecoverResult newer = await client.RecoverAsync("new");
-        await newer.Settlement;
-        using RecoverResult former = await client.RecoverAsync("secret");
-
-        Assert.True(newer.PrivateKey.FixedTimeEquals(DyingDevice.NewerKey));
-        Assert.True(former.PrivateKey.FixedTimeEquals(DyingDevice.Key));
-        Assert.True(former.IsOlderRecord);
-        Assert.True(newer.HasFormerRecord);
-        Assert.False(former.HasFormerRecord);
-    }
-
     /// <summary>The nodes with the newer key were silent during the recovery. The change would displace their record.</summary>
     [Fact]
     public async Task Replace_NewerRecordTurnsUpAfterTheRecovery_IsRefused()
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        set.ExpectedWarnings.Add("Attempts at record");
-        await set.EnrolAndDieInAKeyChangeAsync("Deposit", 3);
+        await using ScriptedSet set = await DyingDevice.CutOffAKeyChangeAsync("Deposit", 3);
         foreach (int i in All.Where(i => set.At(i).Records.Count == 2).Take(2))
         {
             set[i].Script.Refuse(RefusedCall.Because(RefusalReason.StorageUnavailable), "Describe");
@@ -156,8 +121,8 @@ public sealed class SeveralKeysTests
         using RecoverResult recovered = await set.NewClient(o => o.MaxRetries = 0).RecoverAsync("secret");
         set.Heal();
 
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(DyingDevice.Key));
-        await Assert.ThrowsAsync<OwnerKeyRejectedException>(() => set.NewClient().ReplaceAsync(recovered, DyingDevice.Key, "secret"));
+        Assert.True(recovered.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
+        await Assert.ThrowsAsync<OwnerKeyRejectedException>(() => set.NewClient().ReplaceAsync(recovered, ScriptedSet.Key, "secret"));
         using RecoverResult again = await set.NewClient().RecoverAsync("secret");
         AssertBoth(again);
     }
@@ -170,7 +135,7 @@ public sealed class SeveralKeysTests
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync();
         set.ExpectedWarnings.Add("Attempts at record");
-        (await set.EnrolAsync(DyingDevice.Key, "secret")).Dispose();
+        (await set.EnrolAsync(ScriptedSet.Key, "secret")).Dispose();
         CustodianClient client = set.NewClient(o => o.MaxRetries = 0);
         using RecoverResult recovered = await client.RecoverAsync("secret");
         await recovered.Settlement;
@@ -193,9 +158,7 @@ public sealed class SeveralKeysTests
     [InlineData(true)]
     public async Task Recover_OtherRecordWasTriedAtTooFewHonestNodes_KeepsItsKey(bool areSlow)
     {
-        await using ScriptedSet set = await ScriptedSet.StartAsync();
-        set.ExpectedWarnings.Add("Attempts at record");
-        await set.EnrolAndDieInAKeyChangeAsync("Retire", 0);
+        await using ScriptedSet set = await DyingDevice.CutOffAKeyChangeAsync("Retire", 0);
         ByteString older = ByteString.CopyFrom(set.At(0).Records.MinBy(r => r.Header.Generation)!.Header.RecordId.ToArray());
         foreach (ScriptedNode node in set.Nodes)
         {
@@ -253,7 +216,7 @@ public sealed class SeveralKeysTests
     {
         Assert.True(recovered.PrivateKey.FixedTimeEquals(DyingDevice.NewerKey));
         RecoveredKey older = Assert.Single(recovered.OtherKeys);
-        Assert.True(older.PrivateKey.FixedTimeEquals(DyingDevice.Key));
+        Assert.True(older.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
         Assert.Equal(("test key", 1UL), (older.Label, older.Record.Generation));
     }
 }

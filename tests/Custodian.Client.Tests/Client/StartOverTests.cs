@@ -1,41 +1,37 @@
-using Custodian.Protocol;
-
 namespace Custodian.Client.Tests;
 
 /// <summary>The user has forgotten the secret and lost the owner key. The key is enrolled again next to the old record.</summary>
 public sealed class StartOverTests
 {
-    private static byte[] Key => DyingDevice.Key;
-
     [Fact]
     public async Task StartOver_SecretForgotten_KeepsTheKeyBesideTheOldRecord()
     {
-        await using ScriptedSet set = await EnrolledAsync();
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync("forgotten");
         await using CustodianClient client = set.NewClient();
-        await using CustodianClient restart = client.ForRestart(1);
+        await using CustodianClient startOver = client.ForRestart(1);
 
-        using EnrollResult enrolled = await restart.EnrollAsync(Key, "new secret");
-        using RecoverResult recovered = await restart.RecoverAsync("new secret");
+        using EnrollResult enrolled = await startOver.EnrollAsync(ScriptedSet.Key, "new secret");
+        using RecoverResult recovered = await startOver.RecoverAsync("new secret");
         using RecoverResult old = await client.RecoverAsync("forgotten");
         await Task.WhenAll(recovered.Settlement, old.Settlement);
 
         Assert.True(enrolled.IsComplete);
-        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
-        Assert.True(old.PrivateKey.FixedTimeEquals(Key));
+        Assert.True(recovered.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
+        Assert.True(old.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
         Assert.NotEqual(old.Record.Id, recovered.Record.Id);
     }
 
     [Fact]
     public async Task DescribeRestarts_OneOfThemUsed_NamesThatAlone()
     {
-        await using ScriptedSet set = await EnrolledAsync();
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync("forgotten");
         await using CustodianClient client = set.NewClient();
         Assert.Empty(await client.DescribeRestartsAsync());
-        EnrollResult enrolled = await RestartAsync(client, 2);
+        EnrollResult enrolled = await StartOverAsync(client, 2);
 
-        IReadOnlyDictionary<int, AccountDescription> restarts = await client.DescribeRestartsAsync();
+        IReadOnlyDictionary<int, AccountDescription> startOvers = await client.DescribeRestartsAsync();
 
-        (int number, AccountDescription account) = Assert.Single(restarts);
+        (int number, AccountDescription account) = Assert.Single(startOvers);
         Assert.Equal((2, enrolled.Record), (number, account.Record));
     }
 
@@ -43,57 +39,47 @@ public sealed class StartOverTests
     /// A thief may have enrolled a guess there. If the client tried the secret there, the thief would learn whether the guess is right.
     /// </summary>
     [Fact]
-    public async Task Recover_WrongSecretBesideARestart_TriesNothingThere()
+    public async Task Recover_WrongSecretBesideAStartOver_TriesNothingThere()
     {
-        await using ScriptedSet set = await EnrolledAsync();
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync("forgotten");
         await using CustodianClient client = set.NewClient();
-        (await RestartAsync(client, 1)).Dispose();
+        (await StartOverAsync(client, 1)).Dispose();
 
         await Assert.ThrowsAsync<WrongSecretException>(() => client.RecoverAsync("new secret"));
 
-        AccountDescription restart = (await client.DescribeRestartsAsync())[1];
-        Assert.Equal((9, 10), ((await client.DescribeAsync()).AttemptsLeft, restart.AttemptsLeft));
+        AccountDescription startOver = (await client.DescribeRestartsAsync())[1];
+        Assert.Equal((9, 10), ((await client.DescribeAsync()).AttemptsLeft, startOver.AttemptsLeft));
     }
 
     [Fact]
-    public async Task ForRestart_OutOfRangeOrOfARestart_IsRefused()
+    public async Task ForRestart_OutOfRangeOrOfAStartOver_IsRefused()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 3, threshold: 2);
         await using CustodianClient client = set.NewClient();
-        await using CustodianClient restart = client.ForRestart(9);
+        await using CustodianClient startOver = client.ForRestart(9);
 
         Assert.Throws<ArgumentOutOfRangeException>(() => client.ForRestart(0));
         Assert.Throws<ArgumentOutOfRangeException>(() => client.ForRestart(10));
-        Assert.Throws<NotSupportedException>(() => restart.ForRestart(1));
-        Assert.Empty(await restart.DescribeRestartsAsync());
+        Assert.Throws<NotSupportedException>(() => startOver.ForRestart(1));
+        Assert.Empty(await startOver.DescribeRestartsAsync());
     }
 
     /// <summary>Nodes of version 1.0 refuse these names, so the client cannot know whether one is free.</summary>
     [Fact]
     public async Task DescribeRestarts_NodesRefuseTheNames_CallsNoneFree()
     {
-        await using ScriptedSet set = await EnrolledAsync();
-        foreach (ScriptedNode node in set.Nodes)
-        {
-            node.Script.Refuse(RefusedCall.Because(RefusalReason.InvalidRequest, field: "set_id", expected: "a set"), "Describe");
-        }
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync("forgotten");
+        set.Refuse(RefusedCall.Because(RefusalReason.InvalidRequest, field: "set_id", expected: "a set"), "Describe");
 
-        IReadOnlyDictionary<int, AccountDescription> restarts = await set.NewClient().DescribeRestartsAsync();
+        IReadOnlyDictionary<int, AccountDescription> startOvers = await set.NewClient().DescribeRestartsAsync();
 
-        Assert.Equal(Enumerable.Range(1, 9), restarts.Keys);
-        Assert.All(restarts.Values, account => Assert.IsType<TooFewNodesException>(account.Absence));
+        Assert.Equal(Enumerable.Range(1, 9), startOvers.Keys);
+        Assert.All(startOvers.Values, account => Assert.IsType<TooFewNodesException>(account.Absence));
     }
 
-    private static async Task<EnrollResult> RestartAsync(CustodianClient client, int number)
+    private static async Task<EnrollResult> StartOverAsync(CustodianClient client, int number)
     {
-        await using CustodianClient restart = client.ForRestart(number);
-        return await restart.EnrollAsync(Key, "new secret");
-    }
-
-    private static async Task<ScriptedSet> EnrolledAsync()
-    {
-        ScriptedSet set = await ScriptedSet.StartAsync();
-        (await set.EnrolAsync(Key, "forgotten")).Dispose();
-        return set;
+        await using CustodianClient startOver = client.ForRestart(number);
+        return await startOver.EnrollAsync(ScriptedSet.Key, "new secret");
     }
 }

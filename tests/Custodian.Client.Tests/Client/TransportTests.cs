@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
-using Custodian.Protocol;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Custodian.Client.Tests;
@@ -12,103 +11,44 @@ public sealed class TransportTests
 {
     private static readonly SetId Id = SetId.Parse("test-set");
 
-    [Fact]
-    public async Task Describe_PinnedSelfSignedCertificate_IsTrusted() =>
-        Assert.Equal(
-            NodeOutcome.Answered,
-            await DescribeAsync(TestCertificate.SelfSigned(), (node, c) => node with { Pins = [TestCertificate.Pin(c)] })
-        );
-
-    [Fact]
-    public async Task Describe_CertificateOfTheSetsAuthority_IsTrusted()
+    [Theory]
+    [InlineData("self-signed", "pin", "")]
+    [InlineData("issued", "authority", "")]
+    [InlineData("self-signed", "other pin", "the key of its certificate is not one of the pinned ones")]
+    [InlineData("issued", "nothing", "its certificate leads to no root that this system trusts")]
+    [InlineData("issued by another", "authority", "its certificate does not lead to the authorities of the set")]
+    [InlineData("self-signed", "nothing", "its certificate is self-signed, which this system does not trust")]
+    [InlineData("self-signed", "authority", "its certificate is self-signed, and none of the authorities of the set")]
+    [InlineData("for another name", "pin", "its certificate is not for 127.0.0.1")]
+    [InlineData("expired", "pin", "its certificate expired on")]
+    [InlineData("issued", "authority and other pin", "pinned")]
+    public async Task Describe_Certificate_IsTrustedOnlyAsTheSetSays(string kind, string set, string why)
     {
         using X509Certificate2 authority = TestCertificate.Authority();
+        using X509Certificate2 another = TestCertificate.Authority("CN=another authority");
+        using X509Certificate2 certificate = kind switch
+        {
+            "self-signed" => TestCertificate.SelfSigned(),
+            "for another name" => TestCertificate.SelfSigned("other.example"),
+            "expired" => TestCertificate.SelfSigned(endsAfter: TimeSpan.FromDays(1)),
+            "issued" => TestCertificate.IssuedBy(authority),
+            _ => TestCertificate.IssuedBy(another),
+        };
+        string pin = set.EndsWith("other pin", StringComparison.Ordinal)
+            ? Convert.ToBase64String(new byte[32])
+            : TestCertificate.Pin(certificate);
+        await using ScriptedNode node = await ScriptedNode.StartAsync("node-1", Id, certificate);
 
-        Assert.Equal(
-            NodeOutcome.Answered,
-            await DescribeAsync(TestCertificate.IssuedBy(authority), (node, _) => node with { Authorities = [authority] })
-        );
-    }
-
-    [Fact]
-    public async Task Describe_CertificateOffThePins_SaysSo() =>
-        AssertUntrusted(
-            "the key of its certificate is not one of the pinned ones",
-            await DescribeAsync(TestCertificate.SelfSigned(), (node, _) => node with { Pins = [Convert.ToBase64String(new byte[32])] })
-        );
-
-    [Fact]
-    public async Task Describe_CertificateOfNoKnownRoot_SaysSo()
-    {
-        using X509Certificate2 authority = TestCertificate.Authority();
-
-        AssertUntrusted(
-            "its certificate leads to no root that this system trusts",
-            await DescribeAsync(TestCertificate.IssuedBy(authority), (node, _) => node)
-        );
-    }
-
-    [Fact]
-    public async Task Describe_CertificateOfAnotherAuthority_SaysSo()
-    {
-        using X509Certificate2 authority = TestCertificate.Authority("CN=another authority");
-        using X509Certificate2 own = TestCertificate.Authority();
-
-        AssertUntrusted(
-            "its certificate does not lead to the authorities of the set",
-            await DescribeAsync(TestCertificate.IssuedBy(authority), (node, _) => node with { Authorities = [own] })
-        );
-    }
-
-    [Fact]
-    public async Task Describe_SelfSignedCertificate_SaysSo()
-    {
-        using X509Certificate2 authority = TestCertificate.Authority();
-
-        AssertUntrusted(
-            "its certificate is self-signed, which this system does not trust",
-            await DescribeAsync(TestCertificate.SelfSigned(), (node, _) => node)
-        );
-        AssertUntrusted(
-            "its certificate is self-signed, and none of the authorities of the set",
-            await DescribeAsync(TestCertificate.SelfSigned(), (node, _) => node with { Authorities = [authority] })
-        );
-    }
-
-    [Fact]
-    public async Task Describe_PinnedCertificateForAnotherName_SaysSo() =>
-        AssertUntrusted(
-            "its certificate is not for 127.0.0.1",
-            await DescribeAsync(TestCertificate.SelfSigned("other.example"), (node, c) => node with { Pins = [TestCertificate.Pin(c)] })
+        NodeOutcome outcome = await DescribeAtAsync(node.Address, n =>
+            n with
+            {
+                Authorities = set.StartsWith("authority", StringComparison.Ordinal) ? [authority] : [],
+                Pins = set.EndsWith("pin", StringComparison.Ordinal) ? [pin] : [],
+            }
         );
 
-    [Fact]
-    public async Task Describe_PinnedCertificateThatExpired_SaysSo() =>
-        AssertUntrusted(
-            "its certificate expired on",
-            await DescribeAsync(TestCertificate.SelfSigned(endsAfter: TimeSpan.FromDays(1)), (node, c) =>
-                node with
-                {
-                    Pins = [TestCertificate.Pin(c)],
-                }
-            )
-        );
-
-    [Fact]
-    public async Task Describe_PinAndAuthorityAndOnlyTheAuthorityFits_IsNotTrusted()
-    {
-        using X509Certificate2 authority = TestCertificate.Authority();
-
-        AssertUntrusted(
-            "pinned",
-            await DescribeAsync(TestCertificate.IssuedBy(authority), (node, _) =>
-                node with
-                {
-                    Authorities = [authority],
-                    Pins = [Convert.ToBase64String(new byte[32])],
-                }
-            )
-        );
+        Assert.Equal(why.Length == 0 ? NodeCondition.Answered : NodeCondition.Untrusted, outcome.Condition);
+        Assert.Contains(why, outcome.Explanation, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -120,10 +60,7 @@ public sealed class TransportTests
             cipherSuite: TlsCipherSuite.TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256
         );
 
-        Assert.Equal(
-            NodeOutcome.Answered,
-            await DescribeAtAsync(node.Address, n => n with { Pins = [TestCertificate.Pin(node.Certificate)] })
-        );
+        Assert.Equal(NodeOutcome.Answered, await DescribeAtAsync(node.Address, Pinned(node)));
     }
 
     [Fact]
@@ -137,7 +74,7 @@ public sealed class TransportTests
 
         AssertUntrusted(
             "its encryption is too weak (TLS_ECDHE_ECDSA_WITH_AES_256_CBC_SHA384)",
-            await DescribeAtAsync(node.Address, n => n with { Pins = [TestCertificate.Pin(node.Certificate)] })
+            await DescribeAtAsync(node.Address, Pinned(node))
         );
         Assert.Equal(0, node.Script.Count("Describe"));
     }
@@ -175,11 +112,8 @@ public sealed class TransportTests
         TestClock clock = new();
         TimeSpan timeout = TimeSpan.FromSeconds(10);
 
-        Task<NodeOutcome> described = DescribeAtAsync(
-            node.Address,
-            n => n with { Pins = [TestCertificate.Pin(node.Certificate)] },
-            options =>
-                (options.TimeProvider, options.AttemptTimeout, options.RetryDelay, options.MaxRetries) = (clock, timeout, TimeSpan.Zero, 1)
+        Task<NodeOutcome> described = DescribeAtAsync(node.Address, Pinned(node), options =>
+            (options.TimeProvider, options.AttemptTimeout, options.RetryDelay, options.MaxRetries) = (clock, timeout, TimeSpan.Zero, 1)
         );
         foreach (int attempt in new[] { 1, 2 })
         {
@@ -196,11 +130,7 @@ public sealed class TransportTests
     public async Task Describe_NodeIsBackAfterAnOutage_IsReachedAtOnce()
     {
         await using ScriptedNode node = await ScriptedNode.StartAsync("node-1", Id);
-        await using CustodianClient client = Client(
-            node.Address,
-            n => n with { Pins = [TestCertificate.Pin(node.Certificate)] },
-            options => options.MaxRetries = 0
-        );
+        await using CustodianClient client = Client(node.Address, Pinned(node), options => options.MaxRetries = 0);
         await client.DescribeAsync();
         await node.StopAsync();
         AccountDescription down = await client.DescribeAsync();
@@ -218,7 +148,7 @@ public sealed class TransportTests
         await using ScriptedNode node = await ScriptedNode.StartAsync("node-1", Id);
         node.Script.Before = (_, _) => throw new Grpc.Core.RpcException(new Grpc.Core.Status(Grpc.Core.StatusCode.DataLoss, "inner text"));
 
-        NodeOutcome outcome = await DescribeAtAsync(node.Address, n => n with { Pins = [TestCertificate.Pin(node.Certificate)] });
+        NodeOutcome outcome = await DescribeAtAsync(node.Address, Pinned(node));
 
         Assert.Equal(NodeCondition.Faulty, outcome.Condition);
         Assert.DoesNotContain("inner text", outcome.Explanation, StringComparison.Ordinal);
@@ -263,17 +193,8 @@ public sealed class TransportTests
         Assert.Contains(why, outcome.Explanation, StringComparison.Ordinal);
     }
 
-    private static async Task<NodeOutcome> DescribeAsync(
-        X509Certificate2 certificate,
-        Func<CustodianNode, X509Certificate2, CustodianNode> trust
-    )
-    {
-        using (certificate)
-        {
-            await using ScriptedNode node = await ScriptedNode.StartAsync("node-1", Id, certificate);
-            return await DescribeAtAsync(node.Address, n => trust(n, certificate));
-        }
-    }
+    private static Func<CustodianNode, CustodianNode> Pinned(ScriptedNode node) =>
+        inSet => inSet with { Pins = [TestCertificate.Pin(node.Certificate)] };
 
     private static async Task<NodeOutcome> DescribeAtAsync(
         Uri address,
@@ -293,21 +214,7 @@ public sealed class TransportTests
     }
 
     private static CustodianSet Custodians(Uri address, Func<CustodianNode, CustodianNode> edit) =>
-        CustodianSet.Create(
-            Id,
-            1,
-            [
-                edit(
-                    new CustodianNode
-                    {
-                        Id = NodeId.Parse("node-1"),
-                        Region = "r",
-                        Operator = "o",
-                        Address = address,
-                    }
-                ),
-            ]
-        );
+        CustodianSet.Create(Id, 1, [edit(SampleSet.NodeAt(address))]);
 
     private static ValueTask<string> Token(NodeId node, CancellationToken cancellation) =>
         ValueTask.FromResult(TestTokens.For(node.Value, "user-1"));

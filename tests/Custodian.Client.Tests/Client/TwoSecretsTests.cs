@@ -107,7 +107,7 @@ public sealed class TwoSecretsTests
     {
         try
         {
-            using EnrollResult changed = await client.ReplaceAsync(recovered, DyingDevice.Key, "secret");
+            using EnrollResult changed = await client.ReplaceAsync(recovered, ScriptedSet.Key, "secret");
             return changed.IsComplete ? "done" : "incomplete";
         }
         catch (LockedException locked)

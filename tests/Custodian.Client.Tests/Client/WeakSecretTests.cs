@@ -4,22 +4,20 @@ public sealed class WeakSecretTests
 {
     private const string Weak = "123456";
 
-    private static readonly byte[] Key = RepeatableBytes.Of("private key", 64);
-
     [Fact]
     public async Task Client_WeakSecretsNotAllowed_RefusesNewOnesAloneAndSendsNothing()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 3, threshold: 2);
-        using SecretBytes ownerKey = await set.EnrolAsync(Key, Weak);
+        using SecretBytes ownerKey = await set.EnrolAsync(ScriptedSet.Key, Weak);
         CustodianClient client = set.NewClient(o => o.AllowWeakSecret = false);
         using RecoverResult recovered = await client.RecoverAsync(Weak);
         await recovered.Settlement;
         int[] calls = Calls(set);
 
-        Assert.Throws<UnsupportedSecretException>(() => Forget(client.EnrollAsync(Key, Weak)));
+        Assert.Throws<UnsupportedSecretException>(() => Forget(client.EnrollAsync(ScriptedSet.Key, Weak)));
         Assert.Throws<UnsupportedSecretException>(() => Forget(client.ChangeSecretAsync(Weak, "654321")));
-        Assert.Throws<UnsupportedSecretException>(() => Forget(client.ReplaceAsync(ownerKey, Key, "iloveyou")));
-        Assert.Throws<UnsupportedSecretException>(() => Forget(client.ReplaceAsync(recovered, Key, "short")));
+        Assert.Throws<UnsupportedSecretException>(() => Forget(client.ReplaceAsync(ownerKey, ScriptedSet.Key, "iloveyou")));
+        Assert.Throws<UnsupportedSecretException>(() => Forget(client.ReplaceAsync(recovered, ScriptedSet.Key, "short")));
 
         Assert.Equal(calls, Calls(set));
         (await client.ChangeSecretAsync(Weak, "four words make sense")).Dispose();

@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
-using System.Security.Cryptography;
 using Custodian.Client.History;
-using Custodian.Protocol;
 using Custodian.Protocol.Log;
 using Custodian.Protocol.Wire;
 using Google.Protobuf;
@@ -87,6 +85,24 @@ public sealed class AccountLogTests
 
         Assert.Equal(NodeCondition.Faulty, history.Nodes[set[1].Id].Condition);
         Assert.Equal(HistoryEventKind.Enrolled, Assert.Single(history.Events).Kind);
+    }
+
+    /// <summary>A vault's log has a second key, for public witnesses. Its signature alone says nothing to a user.</summary>
+    [Fact]
+    public void TryRead_CheckpointWithTheEd25519SignatureAlone_IsRefused()
+    {
+        using SigningNode vault = new("vault-1");
+        vault.Add(AuditKind.Deposited);
+        (string name, byte[] seed) = (LogOrigin.KeyName(vault.Id), RandomNumberGenerator.GetBytes(32));
+        NoteKey[] keys = [vault.PublicKey, NoteKey.Create(name, NoteKeyType.Ed25519, NoteKey.PublicKeyOf(seed))!];
+        AccountLog signed = vault.Show(default);
+        Assert.True(SignedNote.TryParse(Encoding.UTF8.GetBytes(signed.Checkpoint), out SignedNote? note));
+        SignedNote forWitnesses = new(note.Text, [NoteKey.Sign(name, seed, note.Text)]);
+
+        Assert.True(keys[1].HasSigned(forWitnesses));
+        Assert.True(signed.TryRead(keys, out _, out string? fault), fault);
+        Assert.False((signed with { Checkpoint = forWitnesses.ToString() }).TryRead(keys, out _, out fault));
+        Assert.Equal("its checkpoint is not signed by its key", fault);
     }
 
     private static HistoryResponse Answer(AccountLog log, ulong index)

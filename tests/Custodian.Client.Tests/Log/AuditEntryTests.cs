@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Protocol;
 using Custodian.Protocol.Log;
 
 namespace Custodian.Client.Tests.Log;

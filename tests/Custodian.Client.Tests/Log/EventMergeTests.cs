@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Custodian.Client.History;
-using Custodian.Protocol;
 using Custodian.Protocol.Log;
 
 namespace Custodian.Client.Tests.Log;
@@ -67,6 +66,31 @@ public sealed class EventMergeTests
         Assert.Equal(4, Assert.Single(found, e => e.Nodes.Length > 1).Nodes.Length);
     }
 
+    /// <summary>
+    /// After a refund, a client sends the same attempt_id again. A thief can also use an old one, so that guesses look like something else.
+    /// </summary>
+    /// <param name="entries">What a node logged, a minute apart: + for a charge, - for a refund, ! for a Confirm, ? for a Confirm after
+    /// which one attempt still counts.</param>
+    /// <param name="expected">The events, oldest first.</param>
+    [Theory]
+    [InlineData("+a -a", "")]
+    [InlineData("+a -a +a", "Attempt@2")]
+    [InlineData("+a -a +a !a", "Recovered@2")]
+    [InlineData("+a !a +b !b +a", "Recovered@0 Recovered@2 Attempt@4")]
+    [InlineData("+a +b !b +a", "Attempt@0 Recovered@1 Attempt@3")]
+    [InlineData("+b +a ?b !a", "Recovered@0 Recovered@1")]
+    [InlineData("+b +a ?b -a", "Recovered@0")]
+    [InlineData("+a +a", "Attempt@1")] // The node's clock was ahead, and it repeats the entry with the right time.
+    public void Merge_AttemptIdIsUsedAgain_EveryAttemptIsListedOnce(string entries, string expected)
+    {
+        var ids = "ab".ToDictionary(name => name, _ => AttemptId.Draw());
+        AuditEntry[] log = [.. entries.Split(' ').Select((entry, minute) => Entry(entry[0], 60 * minute, ids[entry[1]]))];
+
+        ImmutableArray<HistoryEvent> found = EventMerge.Merge([Log("node-1", [.. log.Reverse()])]);
+
+        Assert.Equal(expected, string.Join(' ', found.Reverse().Select(e => $"{e.Kind}@{(e.Time - s_noon).TotalMinutes}")));
+    }
+
     private static DateTimeOffset At(double seconds) => s_noon.AddMilliseconds(Math.Round(seconds * 1000));
 
     private static (NodeId, ImmutableArray<AuditEntry>) Log(string node, params AuditEntry[][] events) =>
@@ -80,11 +104,19 @@ public sealed class EventMergeTests
 
     private static AuditEntry[] Attempt(double seconds, byte[] blinded) => [Entry(AuditKind.Charged, seconds, AttemptId.Draw(), blinded)];
 
-    private static AuditEntry Entry(AuditKind kind, double seconds, AttemptId attempt, ReadOnlyMemory<byte> blinded) =>
+    private static AuditEntry Entry(char kind, double seconds, AttemptId attempt) =>
+        kind switch
+        {
+            '+' => Entry(AuditKind.Charged, seconds, attempt, default),
+            '-' => Entry(AuditKind.Refunded, seconds, attempt, default),
+            _ => Entry(AuditKind.Confirmed, seconds, attempt, default, used: kind == '?' ? 1u : 0),
+        };
+
+    private static AuditEntry Entry(AuditKind kind, double seconds, AttemptId attempt, ReadOnlyMemory<byte> blinded, uint used = 1) =>
         new(
             NodeId.Parse("node-1"),
             At(seconds).ToUnixTimeMilliseconds(),
-            new AuditEvent(kind, s_record, 1, attempt, 1),
+            new AuditEvent(kind, s_record, 1, attempt, used),
             new byte[32],
             new byte[32],
             new byte[16],

@@ -1,4 +1,3 @@
-using Custodian.Protocol;
 using Custodian.Protocol.Log;
 
 namespace Custodian.Client.Tests.Log;

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Custodian.Protocol.Log;
 
 namespace Custodian.Client.Tests.Log;

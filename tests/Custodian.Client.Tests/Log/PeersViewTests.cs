@@ -1,8 +1,5 @@
-using System.Security.Cryptography;
-using System.Text;
 using System.Text.Json;
 using Custodian.Client.History;
-using Custodian.Protocol;
 using Custodian.Protocol.Log;
 
 namespace Custodian.Client.Tests.Log;

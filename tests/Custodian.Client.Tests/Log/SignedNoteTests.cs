@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
 using Custodian.Protocol.Log;
 
 namespace Custodian.Client.Tests.Log;

@@ -1,7 +1,4 @@
-using System.Security.Cryptography;
-using System.Text;
 using System.Text.Json;
-using Custodian.Protocol;
 using Custodian.Protocol.Log;
 using Custodian.Protocol.Wire;
 using Google.Protobuf;
@@ -18,7 +15,7 @@ internal sealed class SigningNode(string name) : IDisposable
 
     internal NodeId Id { get; } = NodeId.Parse(name);
 
-    private NoteKey PublicKey
+    internal NoteKey PublicKey
     {
         get
         {

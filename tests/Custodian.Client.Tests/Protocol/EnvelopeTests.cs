@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-
 namespace Custodian.Protocol.Tests;
 
 public sealed class EnvelopeTests
@@ -111,52 +109,25 @@ public sealed class EnvelopeTests
         }
     }
 
-    public static TheoryData<string, bool> Paddings =>
-        new()
-        {
-            { "payload", true },
-            { "mark alone", true },
-            { "mark at the end", true },
-            { "no mark", false },
-            { "all zeros", false },
-            { "mark before the last block", false },
-            { "something after the mark", false },
-            { "another mark", false },
-        };
-
+    /// <summary>The padded payload is all zeros, except for the places that a row names with their values.</summary>
     [Theory]
-    [MemberData(nameof(Paddings))]
-    public void TryOpen_AuthenticPadding_IsAcceptedOnlyAsSealMakesIt(string padding, bool isAccepted)
+    [InlineData("payload", true, 300, 7, 301, 0x80)]
+    [InlineData("mark alone", true, 256, 0x80)]
+    [InlineData("mark at the end", true, 511, 0x80)]
+    [InlineData("no mark", false, 511, 1)]
+    [InlineData("all zeros", false)]
+    [InlineData("mark before the last block", false, 255, 0x80)]
+    [InlineData("something after the mark", false, 400, 0x80, 511, 1)]
+    [InlineData("another mark", false, 400, 0x81)]
+    public void TryOpen_AuthenticPadding_IsAcceptedOnlyAsSealMakesIt(string what, bool isAccepted, params int[] bytes)
     {
         byte[] padded = new byte[512];
-        switch (padding)
+        for (int i = 0; i < bytes.Length; i += 2)
         {
-            case "payload":
-                padded[300] = 7;
-                padded[301] = 0x80;
-                break;
-            case "mark alone":
-                padded[256] = 0x80;
-                break;
-            case "mark at the end":
-                padded[511] = 0x80;
-                break;
-            case "no mark":
-                padded.AsSpan().Fill(1);
-                break;
-            case "mark before the last block":
-                padded[255] = 0x80;
-                break;
-            case "something after the mark":
-                padded[400] = 0x80;
-                padded[511] = 1;
-                break;
-            case "another mark":
-                padded[400] = 0x81;
-                break;
+            padded[bytes[i]] = (byte)bytes[i + 1];
         }
 
-        Assert.Equal(isAccepted, TryOpen(SealPadded(padded), out _));
+        Assert.True(isAccepted == TryOpen(SealPadded(padded), out _), what);
     }
 
     private static byte[] Seal(byte[] payload) => Envelope.Seal(Key, new byte[12], payload, Case.AccountId, Case.RecordId, 1);

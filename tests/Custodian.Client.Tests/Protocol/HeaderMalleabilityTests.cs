@@ -1,4 +1,3 @@
-using System.Text;
 using Custodian.Protocol.Wire;
 
 namespace Custodian.Protocol.Tests;

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Custodian.Protocol.Wire;
 using Google.Protobuf;
 
@@ -6,6 +5,86 @@ namespace Custodian.Protocol.Tests;
 
 public sealed class HeaderTests
 {
+    /// <summary>Changes that make a valid header wrong, each with the field that the refusal names.</summary>
+    private static readonly Dictionary<string, (string Field, Action<RecordHeader> Change)> Faults = new()
+    {
+        ["version 0"] = ("version", h => h.Version = 0),
+        ["version 2"] = ("version", h => h.Version = 2),
+        ["no set_id"] = ("set_id", h => h.SetId = ""),
+        ["set_id in upper case"] = ("set_id", h => h.SetId = "Acme"),
+        ["set_id of 64 characters"] = ("set_id", h => h.SetId = new string('a', 64)),
+        ["account_id of 31 bytes"] = ("account_id", h => h.AccountId = Zeros(31)),
+        ["account_id of 33 bytes"] = ("account_id", h => h.AccountId = Zeros(33)),
+        ["record_id of 15 bytes"] = ("record_id", h => h.RecordId = Zeros(15)),
+        ["no record_id"] = ("record_id", h => h.RecordId = ByteString.Empty),
+        ["generation 0"] = ("generation", h => h.Generation = 0),
+        ["generation above 2^62"] = ("generation", h => h.Generation = (1UL << 62) + 1),
+        ["threshold 0"] = ("threshold", h => h.Threshold = 0),
+        ["threshold of half"] = ("threshold", h => (h.Threshold, _) = (2, h.Participants.Remove(h.Participants[4]))),
+        ["threshold above n"] = ("threshold", h => h.Threshold = 6),
+        ["threshold of 2^31 + 3"] = ("threshold", h => h.Threshold = (1U << 31) + 3),
+        ["threshold of 2^32 - 1"] = ("threshold", h => h.Threshold = uint.MaxValue),
+        ["no participants"] = ("participants", h => h.Participants.Clear()),
+        ["17 participants"] = ("participants", h => Resize(h, 17)),
+        ["node_id empty"] = ("participants.node_id", h => h.Participants[2].NodeId = ""),
+        ["node_id twice"] = ("participants.node_id", h => h.Participants[2].NodeId = h.Participants[0].NodeId),
+        ["node_id with a space"] = ("participants.node_id", h => h.Participants[4].NodeId = "node 5"),
+        ["index 0"] = ("participants.index", h => h.Participants[3].Index = 0),
+        ["index 256"] = ("participants.index", h => h.Participants[3].Index = 256),
+        ["index of 2^32 - 1"] = ("participants.index", h => h.Participants[4].Index = uint.MaxValue),
+        ["index twice"] = ("participants.index", h => h.Participants[4].Index = 1),
+        ["no kdf"] = ("kdf", h => h.Kdf = null),
+        ["salt of 15 bytes"] = ("kdf.salt", h => h.Kdf.Salt = Zeros(15)),
+        ["salt of 65 bytes"] = ("kdf.salt", h => h.Kdf.Salt = Zeros(65)),
+        ["memory 19455"] = ("kdf.memory_kib", h => h.Kdf.MemoryKib = 19455),
+        ["memory 1048577"] = ("kdf.memory_kib", h => h.Kdf.MemoryKib = 1048577),
+        ["memory of 2^32 - 1"] = ("kdf.memory_kib", h => h.Kdf.MemoryKib = uint.MaxValue),
+        ["iterations 0"] = ("kdf.iterations", h => h.Kdf.Iterations = 0),
+        ["iterations 17"] = ("kdf.iterations", h => h.Kdf.Iterations = 17),
+        ["parallelism 0"] = ("kdf.parallelism", h => h.Kdf.Parallelism = 0),
+        ["parallelism 17"] = ("kdf.parallelism", h => h.Kdf.Parallelism = 17),
+        ["commitment of 31 bytes"] = ("commitment", h => h.Commitment = Zeros(31)),
+        ["envelope_digest of 33 bytes"] = ("envelope_digest", h => h.EnvelopeDigest = Zeros(33)),
+        ["owner key off the curve"] = ("owner_public_key", h => h.OwnerPublicKey = OffTheCurve),
+        ["owner key uncompressed"] = ("owner_public_key", h =>
+            h.OwnerPublicKey = ByteString.CopyFrom(ReferenceCurve.Generator.Uncompressed())
+        ),
+        ["no owner key"] = ("owner_public_key", h => h.OwnerPublicKey = ByteString.Empty),
+        ["confirm key off the curve"] = ("confirm_public_key", h => h.ConfirmPublicKey = OffTheCurve),
+        ["confirm key of 32 bytes"] = ("confirm_public_key", h => h.ConfirmPublicKey = Zeros(32)),
+        ["max_attempts 0"] = ("max_attempts", h => h.MaxAttempts = 0),
+        ["max_attempts 101"] = ("max_attempts", h => h.MaxAttempts = 101),
+    };
+
+    /// <summary>Changes after which a header is still valid.</summary>
+    private static readonly Dictionary<string, Action<RecordHeader>> Bounds = new()
+    {
+        ["generation 1"] = h => h.Generation = 1,
+        ["generation 2^62"] = h => h.Generation = 1UL << 62,
+        ["max_attempts 1"] = h => h.MaxAttempts = 1,
+        ["max_attempts 100"] = h => h.MaxAttempts = 100,
+        ["threshold n"] = h => h.Threshold = 5,
+        ["1 of 1"] = h => Resize(h, 1),
+        ["16 participants"] = h => Resize(h, 16),
+        ["index 255"] = h => h.Participants[3].Index = 255,
+        ["salt of 16 bytes"] = h => h.Kdf.Salt = Zeros(16),
+        ["salt of 64 bytes"] = h => h.Kdf.Salt = Zeros(64),
+        ["memory 19456"] = h => h.Kdf.MemoryKib = 19456,
+        ["memory 1048576"] = h => h.Kdf.MemoryKib = 1048576,
+        ["iterations 1"] = h => h.Kdf.Iterations = 1,
+        ["iterations 16"] = h => h.Kdf.Iterations = 16,
+        ["parallelism 1"] = h => h.Kdf.Parallelism = 1,
+        ["parallelism 16"] = h => h.Kdf.Parallelism = 16,
+        ["set_id of 63 characters"] = h => h.SetId = new string('a', 63),
+        ["created before 1970"] = h => h.CreatedUnixMs = -1,
+    };
+
+    public static TheoryData<string> FaultNames => [.. Faults.Keys];
+
+    public static TheoryData<string> BoundNames => [.. Bounds.Keys];
+
+    private static ByteString OffTheCurve => ByteString.CopyFrom([2, .. ReferenceCurve.Bytes(1)]);
+
     [Fact]
     public void TryParse_EveryVector_ReadsItsValuesAndKeepsItsBytes()
     {
@@ -50,96 +129,35 @@ public sealed class HeaderTests
         );
     }
 
-    public static TheoryData<string, string> Faults =>
-        new()
-        {
-            { "version 0", "header.version" },
-            { "version 2", "header.version" },
-            { "no set_id", "header.set_id" },
-            { "set_id in upper case", "header.set_id" },
-            { "set_id of 64 characters", "header.set_id" },
-            { "account_id of 31 bytes", "header.account_id" },
-            { "account_id of 33 bytes", "header.account_id" },
-            { "record_id of 15 bytes", "header.record_id" },
-            { "no record_id", "header.record_id" },
-            { "generation 0", "header.generation" },
-            { "generation above 2^62", "header.generation" },
-            { "threshold 0", "header.threshold" },
-            { "threshold of half", "header.threshold" },
-            { "threshold above n", "header.threshold" },
-            { "threshold of 2^31 + 3", "header.threshold" },
-            { "threshold of 2^32 - 1", "header.threshold" },
-            { "no participants", "header.participants" },
-            { "17 participants", "header.participants" },
-            { "node_id empty", "header.participants.node_id" },
-            { "node_id twice", "header.participants.node_id" },
-            { "node_id with a space", "header.participants.node_id" },
-            { "index 0", "header.participants.index" },
-            { "index 256", "header.participants.index" },
-            { "index of 2^32 - 1", "header.participants.index" },
-            { "index twice", "header.participants.index" },
-            { "no kdf", "header.kdf" },
-            { "salt of 15 bytes", "header.kdf.salt" },
-            { "salt of 65 bytes", "header.kdf.salt" },
-            { "memory 19455", "header.kdf.memory_kib" },
-            { "memory 1048577", "header.kdf.memory_kib" },
-            { "memory of 2^32 - 1", "header.kdf.memory_kib" },
-            { "iterations 0", "header.kdf.iterations" },
-            { "iterations 17", "header.kdf.iterations" },
-            { "parallelism 0", "header.kdf.parallelism" },
-            { "parallelism 17", "header.kdf.parallelism" },
-            { "commitment of 31 bytes", "header.commitment" },
-            { "envelope_digest of 33 bytes", "header.envelope_digest" },
-            { "owner key off the curve", "header.owner_public_key" },
-            { "owner key uncompressed", "header.owner_public_key" },
-            { "no owner key", "header.owner_public_key" },
-            { "confirm key off the curve", "header.confirm_public_key" },
-            { "confirm key of 32 bytes", "header.confirm_public_key" },
-            { "max_attempts 0", "header.max_attempts" },
-            { "max_attempts 101", "header.max_attempts" },
-        };
-
     [Theory]
-    [MemberData(nameof(Faults))]
-    public void TryParse_ValueOutOfBounds_NamesTheField(string change, string field)
+    [MemberData(nameof(FaultNames))]
+    public void TryParse_ValueOutOfBounds_NamesTheField(string name)
     {
+        (string field, Action<RecordHeader> change) = Faults[name];
         RecordHeader message = RecordHeader.Parser.ParseFrom(Vectors.First.Hex("header"));
-        HeaderChanges.Apply(message, change);
+        change(message);
 
         Assert.False(Header.TryParse(message.ToByteArray(), out Header? header, out FieldFault? fault));
         Assert.Null(header);
-        Assert.Equal(field, fault.Field);
+        Assert.Equal($"header.{field}", fault.Field);
         Assert.NotEmpty(fault.Expected);
     }
 
-    public static TheoryData<string> Bounds =>
-        [
-            "generation 1",
-            "generation 2^62",
-            "max_attempts 1",
-            "max_attempts 100",
-            "threshold n",
-            "1 of 1",
-            "16 participants",
-            "index 255",
-            "salt of 16 bytes",
-            "salt of 64 bytes",
-            "memory 19456",
-            "memory 1048576",
-            "iterations 1",
-            "iterations 16",
-            "parallelism 1",
-            "parallelism 16",
-            "set_id of 63 characters",
-            "created before 1970",
-        ];
+    [Fact]
+    public void Faults_EveryFieldOfAHeader_HasOne() =>
+        Assert.Empty(
+            RecordHeader
+                .Descriptor.Fields.InDeclarationOrder()
+                .Select(f => f.Name)
+                .Except(["created_unix_ms", .. Faults.Values.Select(f => f.Field)])
+        );
 
     [Theory]
-    [MemberData(nameof(Bounds))]
-    public void TryParse_ValueAtItsBound_IsAccepted(string change)
+    [MemberData(nameof(BoundNames))]
+    public void TryParse_ValueAtItsBound_IsAccepted(string name)
     {
         RecordHeader message = RecordHeader.Parser.ParseFrom(Vectors.First.Hex("header"));
-        HeaderChanges.Apply(message, change);
+        Bounds[name](message);
 
         Assert.True(Header.TryParse(message.ToByteArray(), out Header? header, out FieldFault? fault), fault?.ToString());
         Assert.Equal(message, RecordHeader.Parser.ParseFrom(header.Bytes.Span));
@@ -149,7 +167,7 @@ public sealed class HeaderTests
     public void TryParse_EveryFieldAtItsLongest_FitsTheBound()
     {
         RecordHeader message = RecordHeader.Parser.ParseFrom(Vectors.First.Hex("header"));
-        HeaderChanges.MakeLongest(message);
+        MakeLongest(message);
         byte[] bytes = message.ToByteArray();
 
         Assert.Equal(1478, bytes.Length);
@@ -183,4 +201,39 @@ public sealed class HeaderTests
         Assert.Equal("header.participants", header.CheckFor(c.SetId, c.AccountId, c.RecordId, NodeId.Parse("node-9"))?.Field);
         Assert.Equal("header.participants", header.CheckFor(c.SetId, c.AccountId, c.RecordId, default)?.Field);
     }
+
+    private static void MakeLongest(RecordHeader header)
+    {
+        Resize(header, 16);
+        foreach (Participant participant in header.Participants)
+        {
+            participant.NodeId = participant.NodeId.PadRight(63, 'x');
+            participant.Index += 200;
+        }
+
+        header.SetId = new string('a', 63);
+        header.Generation = 1UL << 62;
+        header.CreatedUnixMs = -1;
+        header.MaxAttempts = 100;
+        header.Kdf = new Wire.KdfParameters
+        {
+            Salt = Zeros(64),
+            MemoryKib = 1048576,
+            Iterations = 16,
+            Parallelism = 16,
+        };
+    }
+
+    private static void Resize(RecordHeader header, uint nodes)
+    {
+        header.Participants.Clear();
+        for (uint i = 1; i <= nodes; i++)
+        {
+            header.Participants.Add(new Participant { NodeId = $"node-{i:d2}", Index = i });
+        }
+
+        header.Threshold = nodes;
+    }
+
+    private static ByteString Zeros(int length) => ByteString.CopyFrom(new byte[length]);
 }

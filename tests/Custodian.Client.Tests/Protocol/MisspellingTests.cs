@@ -26,12 +26,12 @@ public sealed class MisspellingTests
         Assert.Equal("unrecognized; required", Misspelling.Explain(["unrecognized", "required"], [typed], Names));
 
     [Fact]
-    public void Explain_OtherMistakesToo_NamesThemFirst() =>
+    public void Explain_MistakesThatFollowFromIt_AsksOnlyForTheNames() =>
         Assert.Equal(
-            "option '--set' is required; '--ste' is not known, did you mean '--set'? '--jsno' is not known, did you mean '--json'?",
+            "'--ste' is not known, did you mean '--set'? '--jsno' is not known, did you mean '--json'?",
             Misspelling.Explain(
-                ["unrecognized '--ste'", "unrecognized 'file.json'", "unrecognized '--jsno'", "option '--set' is required"],
-                ["--ste", "file.json", "--jsno"],
+                ["unrecognized '--ste'", "unrecognized 'sets'", "unrecognized '--jsno'", "option '--set' is required"],
+                ["--ste", "sets", "--jsno"],
                 Names
             )
         );

@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Custodian.Protocol.Tests;
 
 public sealed class NamesTests

@@ -3,70 +3,25 @@ namespace Custodian.Protocol.Tests;
 public sealed class OprfTests
 {
     [Fact]
-    public void Input_EveryVector_IsThatOfTheVector()
+    public void EveryStep_OfEveryVector_GivesItsValues()
     {
-        foreach ((VectorCase c, VectorParticipant p) in Participants())
+        foreach ((VectorCase c, VectorParticipant p) in Vectors.Participants)
         {
-            Assert.Equal(p.Hex("oprf_input"), Input(c, p));
-        }
-    }
+            (byte[] blind, byte[] point) = (p.Hex("blind"), new byte[P256.PointSize]);
+            (byte[] blinded, byte[] evaluated, byte[] unblinded, byte[] mask) = (new byte[32], new byte[32], new byte[32], new byte[32]);
 
-    [Fact]
-    public void HashToCurve_EveryVector_GivesThePointOfTheVector()
-    {
-        foreach ((_, VectorParticipant p) in Participants())
-        {
-            byte[] point = new byte[P256.PointSize];
-            HashToCurve.Oprf(p.Hex("oprf_input"), point);
+            byte[] input = Oprf.Input(c.AccountId, c.RecordId, p.NodeId, c.Hex("stretched"));
+            HashToCurve.Oprf(input, point);
+            Oprf.Blind(input, blind, blinded);
+            P256.MultiplyX(p.Hex("node_key"), blinded, evaluated);
+            Assert.True(Oprf.TryUnblind(blind, evaluated, unblinded));
+            Oprf.Mask(unblinded, input, mask);
 
+            Assert.Equal(p.Hex("oprf_input"), input);
             Assert.Equal(p.Hex("hashed_point_x"), point[1..33]);
-        }
-    }
-
-    [Fact]
-    public void Blind_EveryVector_GivesTheBlindedPointOfTheVector()
-    {
-        foreach ((_, VectorParticipant p) in Participants())
-        {
-            byte[] blinded = new byte[32];
-            Oprf.Blind(p.Hex("oprf_input"), p.Hex("blind"), blinded);
-
             Assert.Equal(p.Hex("blinded"), blinded);
-        }
-    }
-
-    [Fact]
-    public void MultiplyX_ByTheNodeKeyOfEveryVector_GivesTheEvaluatedPoint()
-    {
-        foreach ((_, VectorParticipant p) in Participants())
-        {
-            byte[] evaluated = new byte[32];
-            P256.MultiplyX(p.Hex("node_key"), p.Hex("blinded"), evaluated);
-
             Assert.Equal(p.Hex("evaluated"), evaluated);
-        }
-    }
-
-    [Fact]
-    public void TryUnblind_EveryVector_GivesTheUnblindedPoint()
-    {
-        foreach ((_, VectorParticipant p) in Participants())
-        {
-            byte[] unblinded = new byte[32];
-
-            Assert.True(Oprf.TryUnblind(p.Hex("blind"), p.Hex("evaluated"), unblinded));
             Assert.Equal(p.Hex("unblinded"), unblinded);
-        }
-    }
-
-    [Fact]
-    public void Mask_EveryVector_TurnsTheShareIntoTheMaskedShare()
-    {
-        foreach ((_, VectorParticipant p) in Participants())
-        {
-            byte[] mask = new byte[32];
-            Oprf.Mask(p.Hex("unblinded"), p.Hex("oprf_input"), mask);
-
             Assert.Equal(p.Hex("mask"), mask);
             Assert.Equal(p.Hex("masked_share"), p.Hex("share").Zip(mask, (s, m) => (byte)(s ^ m)));
         }
@@ -114,9 +69,4 @@ public sealed class OprfTests
 
         Assert.Throws<ArgumentOutOfRangeException>(() => Oprf.Input(c.AccountId, c.RecordId, c.Participants[0].NodeId, new byte[31]));
     }
-
-    private static byte[] Input(VectorCase c, VectorParticipant p) => Oprf.Input(c.AccountId, c.RecordId, p.NodeId, c.Hex("stretched"));
-
-    private static IEnumerable<(VectorCase Case, VectorParticipant Participant)> Participants() =>
-        Vectors.Cases.SelectMany(c => c.Participants, (c, p) => (c, p));
 }

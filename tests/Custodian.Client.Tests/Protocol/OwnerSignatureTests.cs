@@ -8,7 +8,7 @@ public sealed class OwnerSignatureTests
     [Fact]
     public void Message_Deposit_IsThatOfEveryVectorAndItsSignatureVerifies()
     {
-        foreach ((VectorCase c, VectorParticipant p) in Participants())
+        foreach ((VectorCase c, VectorParticipant p) in Vectors.Participants)
         {
             byte[] body = SignatureBody.Deposit(c.Hex("header_hash"), p.Hex("masked_share"));
             byte[] message = OwnerSignature.Message(SignaturePurpose.Deposit, p.NodeId, c.AccountId, c.RecordId, body);
@@ -22,7 +22,7 @@ public sealed class OwnerSignatureTests
     [Fact]
     public void Message_Confirm_IsThatOfEveryVectorAndItsSignatureVerifies()
     {
-        foreach ((VectorCase c, VectorParticipant p) in Participants())
+        foreach ((VectorCase c, VectorParticipant p) in Vectors.Participants)
         {
             byte[] body = SignatureBody.Confirm(p.AttemptId, p.Sequence);
             byte[] message = OwnerSignature.Message(SignaturePurpose.Confirm, p.NodeId, c.AccountId, c.RecordId, body);
@@ -165,7 +165,4 @@ public sealed class OwnerSignatureTests
         VectorParticipant p = c.Participants[0];
         return (c.Hex("owner_public_key"), p.Hex("deposit_message"), p.Hex("deposit_signature"));
     }
-
-    private static IEnumerable<(VectorCase Case, VectorParticipant Participant)> Participants() =>
-        Vectors.Cases.SelectMany(c => c.Participants, (c, p) => (c, p));
 }

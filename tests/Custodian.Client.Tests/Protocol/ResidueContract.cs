@@ -10,7 +10,19 @@ internal sealed class ResidueContract<TModulus>(BigInteger modulus, Func<Residue
 
     private BigInteger Modulus => modulus;
 
-    internal void ConstantsAreRight()
+    internal void AssertAll()
+    {
+        ConstantsAreRight();
+        OperatorsAgree();
+        ProductWithAnUnreducedFactorAgrees();
+        MasksAgree();
+        InverseAgrees();
+        ReadMarksWhatIsNotBelow();
+        ReduceWideAgrees();
+        PowerAgrees();
+    }
+
+    private void ConstantsAreRight()
     {
         BigInteger limbs =
             TModulus.N0 + ((BigInteger)TModulus.N1 << 64) + ((BigInteger)TModulus.N2 << 128) + ((BigInteger)TModulus.N3 << 192);
@@ -23,7 +35,7 @@ internal sealed class ResidueContract<TModulus>(BigInteger modulus, Func<Residue
         Assert.Equal(BigInteger.One, Write(Residue<TModulus>.One));
     }
 
-    internal void OperatorsAgree()
+    private void OperatorsAgree()
     {
         foreach ((BigInteger a, BigInteger b) in Pairs())
         {
@@ -41,7 +53,7 @@ internal sealed class ResidueContract<TModulus>(BigInteger modulus, Func<Residue
     /// <summary>
     /// One factor may be any 256-bit number, on either side. If all bits of the digits are set, every row carries into its fifth digit.
     /// </summary>
-    internal void ProductWithAnUnreducedFactorAgrees()
+    private void ProductWithAnUnreducedFactorAgrees()
     {
         const ulong Ones = ulong.MaxValue;
         BigInteger radixInverse = Invert(BigInteger.One << 256);
@@ -58,7 +70,7 @@ internal sealed class ResidueContract<TModulus>(BigInteger modulus, Func<Residue
         }
     }
 
-    internal void MasksAgree()
+    private void MasksAgree()
     {
         foreach ((BigInteger a, BigInteger b) in Pairs())
         {
@@ -73,7 +85,7 @@ internal sealed class ResidueContract<TModulus>(BigInteger modulus, Func<Residue
         }
     }
 
-    internal void InverseAgrees()
+    private void InverseAgrees()
     {
         foreach (BigInteger a in Values().Where(v => !v.IsZero))
         {
@@ -83,7 +95,7 @@ internal sealed class ResidueContract<TModulus>(BigInteger modulus, Func<Residue
         Assert.Equal(BigInteger.Zero, Write(invert(Read(0))));
     }
 
-    internal void ReadMarksWhatIsNotBelow()
+    private void ReadMarksWhatIsNotBelow()
     {
         BigInteger largest = (BigInteger.One << 256) - 1;
         foreach (BigInteger value in new[] { Modulus, Modulus + 1, Modulus + 12345, largest - 1, largest })
@@ -95,7 +107,7 @@ internal sealed class ResidueContract<TModulus>(BigInteger modulus, Func<Residue
         }
     }
 
-    internal void ReduceWideAgrees()
+    private void ReduceWideAgrees()
     {
         Draws random = new("wide");
         BigInteger largest = (BigInteger.One << 384) - 1;
@@ -122,7 +134,7 @@ internal sealed class ResidueContract<TModulus>(BigInteger modulus, Func<Residue
         }
     }
 
-    internal void PowerAgrees()
+    private void PowerAgrees()
     {
         Draws random = new("power");
         foreach (BigInteger exponent in Values())

@@ -8,60 +8,10 @@ public sealed class ResidueTests
     private static readonly ResidueContract<P256Order> Order = new(ReferenceCurve.Q, v => P256Order.Invert(v));
 
     [Fact]
-    public void Modulus_Limbs_AreTheModulusAndItsConstants()
-    {
-        Field.ConstantsAreRight();
-        Order.ConstantsAreRight();
-    }
+    public void Field_EveryOperation_AgreesWithBigIntegers() => Field.AssertAll();
 
     [Fact]
-    public void Operators_EdgeAndRandomValues_AgreeWithBigIntegers()
-    {
-        Field.OperatorsAgree();
-        Order.OperatorsAgree();
-    }
-
-    [Fact]
-    public void Multiply_UnreducedFactor_AgreesWithBigIntegers()
-    {
-        Field.ProductWithAnUnreducedFactorAgrees();
-        Order.ProductWithAnUnreducedFactorAgrees();
-    }
-
-    [Fact]
-    public void Masks_EdgeAndRandomValues_SayWhatTheIntegersSay()
-    {
-        Field.MasksAgree();
-        Order.MasksAgree();
-    }
-
-    [Fact]
-    public void Invert_EdgeAndRandomValues_GivesTheInverseAndZeroForZero()
-    {
-        Field.InverseAgrees();
-        Order.InverseAgrees();
-    }
-
-    [Fact]
-    public void Read_ValuesFromTheModulusOn_AreMarkedAndReduced()
-    {
-        Field.ReadMarksWhatIsNotBelow();
-        Order.ReadMarksWhatIsNotBelow();
-    }
-
-    [Fact]
-    public void ReduceWide_EdgeAndRandomValues_AgreesWithBigIntegers()
-    {
-        Field.ReduceWideAgrees();
-        Order.ReduceWideAgrees();
-    }
-
-    [Fact]
-    public void Power_RandomExponents_AgreesWithBigIntegers()
-    {
-        Field.PowerAgrees();
-        Order.PowerAgrees();
-    }
+    public void Order_EveryOperation_AgreesWithBigIntegers() => Order.AssertAll();
 
     [Fact]
     public void B_OfTheCurve_IsThatOfTheStandard() => Assert.Equal(ReferenceCurve.B, ResidueContract<P256Field>.Write(P256Field.B));

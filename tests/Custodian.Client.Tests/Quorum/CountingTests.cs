@@ -1,7 +1,6 @@
 using Custodian.Client.Accounts;
 using Custodian.Client.Operations;
 using Custodian.Client.Sharing;
-using Custodian.Protocol;
 
 namespace Custodian.Client.Tests;
 
@@ -158,7 +157,7 @@ public sealed class CountingTests
     public void SubsetSearch_SomeSharesWrong_FindsTheKeyAndTellsWhichFit(int nodes, int threshold, string wrong)
     {
         HashSet<int> liars = [.. wrong.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(int.Parse)];
-        byte[] secret = RepeatableBytes.Of("secret", 32);
+        byte[] secret = Draws.Bytes("secret", 32);
         byte[] indexes = [.. Enumerable.Range(1, nodes).Select(i => (byte)i)];
         byte[] shares = new byte[nodes * 32];
         Shamir.Split(secret, threshold, indexes, shares);
@@ -166,7 +165,7 @@ public sealed class CountingTests
         {
             // A false evaluation has this effect. The mask is a hash, so every byte of the share is wrong, and the liar cannot choose the
             // result.
-            RepeatableBytes.Of($"mask {liar}", 32).CopyTo(shares, (liar - 1) * 32);
+            Draws.Bytes($"mask {liar}", 32).CopyTo(shares, (liar - 1) * 32);
         }
 
         using SubsetSearch search = new(threshold, candidate => candidate.SequenceEqual(secret));

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Custodian.Client.Accounts;
-using Custodian.Protocol;
 using static Custodian.Protocol.Wire.RecordState;
 
 namespace Custodian.Client.Tests;
@@ -89,6 +88,26 @@ public sealed class RecordChoiceTests
             [.. Everywhere(_first, Superseded)[..4], _first.At(5, Active), .. Everywhere(_second, Active, _first)]
         );
 
+    /// <summary>The threshold was 2 when the older record was made, and is 3 now. Two liars could make such a record up.</summary>
+    [Fact]
+    public void Choose_OlderUnsignedOneThatFewerShowThanTheThreshold_ChoosesTheNewer()
+    {
+        SampleRecord low = SampleRecord.Create(1, nodes: 2, threshold: 2);
+        ReportedRecord[] shown = [low.At(1, Superseded), low.At(2, Superseded), .. Everywhere(_second, Active)];
+
+        AssertChoice(_second, [low], shown);
+    }
+
+    /// <summary>A change of an old record was interrupted before its Activates. The old one is still in effect.</summary>
+    [Fact]
+    public void Choose_OnlyAPendingOneIsShownByTheThreshold_ChoosesTheActiveOne()
+    {
+        SampleRecord low = SampleRecord.Create(1, nodes: 2, threshold: 2);
+        ReportedRecord[] shown = [low.At(1, Active), low.At(2, Active), .. Everywhere(_second, Pending, low)];
+
+        AssertChoice(low, [_second], shown);
+    }
+
     [Fact]
     public void Contradicting_AnotherHeaderUnderAHeldRecord_NamesTheNode()
     {
@@ -139,7 +158,8 @@ public sealed class RecordChoiceTests
                 ),
         ];
 
-        RecordChoice choice = await Task.Run(() => RecordChoice.Choose(SampleRecord.Views(2, shown))).WaitAsync(Patience.Limit);
+        RecordChoice choice = await Task.Run(() => RecordChoice.Choose(SampleRecord.Views(2, shown), threshold: 2))
+            .WaitAsync(Patience.Limit);
 
         Assert.Equal(stranger.Header.RecordId, choice.Chosen?.Header.RecordId);
     }
@@ -184,7 +204,7 @@ public sealed class RecordChoiceTests
             .. reports.Select(s => s.Header == alsoActive?.Header && s.Node == SampleRecord.Node(5) ? s with { State = Active } : s),
         ];
 
-        RecordChoice choice = RecordChoice.Choose(SampleRecord.Views(5, shown));
+        RecordChoice choice = RecordChoice.Choose(SampleRecord.Views(5, shown), threshold: 3);
 
         Assert.Equal(chosen?.Header.RecordId, choice.Chosen?.Header.RecordId);
         Assert.Equal(others.Select(o => o.Header.RecordId), choice.Others.Select(o => o.Header.RecordId));

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
-using System.Security.Cryptography;
 using Custodian.Client.Accounts;
-using Custodian.Protocol;
+using Google.Protobuf;
 using Wire = Custodian.Protocol.Wire;
 
 namespace Custodian.Client.Tests;
@@ -9,8 +8,7 @@ namespace Custodian.Client.Tests;
 /// <summary>Records without nodes: headers with real keys, and the reports that nodes would give about them.</summary>
 internal sealed class SampleRecord
 {
-    internal static readonly SetId Set = SetId.Parse("paper");
-    internal static readonly AccountId Account = AccountId.Derive(Set, "issuer", "subject");
+    internal static readonly AccountId Account = AccountId.Derive(ScriptedSet.Id, "issuer", "subject");
 
     private SampleRecord(Header header, RecordKeys keys) => (Header, Keys) = (header, keys);
 
@@ -19,7 +17,7 @@ internal sealed class SampleRecord
     internal RecordKeys Keys { get; }
 
     /// <summary>The envelope whose digest is in the header. It does not need to open.</summary>
-    internal byte[] Envelope { get; } = RepeatableBytes.Of("envelope", 285);
+    internal byte[] Envelope { get; } = Draws.Bytes("envelope", 285);
 
     internal static NodeId Node(int i) => NodeId.Parse($"node-{i}");
 
@@ -28,7 +26,8 @@ internal sealed class SampleRecord
         int nodes = 5,
         int threshold = 3,
         int maxAttempts = 10,
-        StretchParameters? kdf = null
+        StretchParameters? kdf = null,
+        AccountId? account = null
     )
     {
         RecordId id = RecordId.Draw();
@@ -36,8 +35,8 @@ internal sealed class SampleRecord
         Header header = Header.Create(
             new HeaderFields
             {
-                SetId = Set,
-                AccountId = Account,
+                SetId = ScriptedSet.Id,
+                AccountId = account ?? Account,
                 RecordId = id,
                 Generation = generation,
                 CreatedUnixMs = 0,
@@ -48,7 +47,7 @@ internal sealed class SampleRecord
                 OwnerPublicKey = keys.Owner.PublicKey.ToArray(),
                 ConfirmPublicKey = keys.Confirm.PublicKey.ToArray(),
                 MaxAttempts = maxAttempts,
-                EnvelopeDigest = Protocol.Envelope.Digest(RepeatableBytes.Of("envelope", 285)),
+                EnvelopeDigest = Protocol.Envelope.Digest(Draws.Bytes("envelope", 285)),
             }
         );
         return new SampleRecord(header, keys);
@@ -74,6 +73,17 @@ internal sealed class SampleRecord
                         SignatureBody.Replace(Header.Hash.Span)
                     )
                 ),
+        };
+
+    /// <summary>The record in a node's answer to Describe.</summary>
+    internal Wire.RecordStatus Status(Wire.RecordState state) =>
+        new()
+        {
+            Header = ByteString.CopyFrom(Header.Bytes.Span),
+            State = state,
+            AttemptsRemaining = 10,
+            RecordId = ByteString.CopyFrom(Header.RecordId.ToArray()),
+            Generation = Header.Generation,
         };
 
     /// <summary>The views of nodes 1, 2 and so on, each with its own reports.</summary>

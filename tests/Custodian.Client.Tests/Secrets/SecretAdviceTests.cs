@@ -74,6 +74,7 @@ public sealed class SecretAdviceTests
     [InlineData("four words make sense\u3000", "end")]
     [InlineData(" four words make sense", "start")]
     [InlineData("\uFEFF four words make sense", "start")]
+    [InlineData(" four words make sense ", "start and end")]
     public void ThrowIfWeak_BlankAtAnEnd_IsRefused(string secret, string end)
     {
         UnsupportedSecretException refused = Refused(secret);
@@ -98,7 +99,18 @@ public sealed class SecretAdviceTests
     }
 
     [Theory]
+    [InlineData("FOUR WORDS", "is mostly in capitals: check Caps Lock")]
+    [InlineData("fOUR wORDS", "is mostly in capitals: check Caps Lock")]
+    [InlineData("ащгк цщквы", "has letters that are not Latin: check the keyboard layout")]
+    [InlineData("f\u043Eur words", "has letters that are not Latin: check the keyboard layout")]
+    public void AfterWrong_KeyboardTypedOtherLetters_SaysWhatToCheck(string secret, string what) =>
+        Assert.Equal($"what you gave {what}", Assert.Single(SecretAdvice.AfterWrong(secret)));
+
+    [Theory]
     [InlineData("four words make sense")]
+    [InlineData("Zq8#mL")]
+    [InlineData("größer als zwölf")]
+    [InlineData("密码是六个字")]
     [InlineData("\uFEFFfour words make sense")]
     [InlineData("")]
     public void AfterWrong_NothingRemarkable_IsSilent(string secret) => Assert.Empty(SecretAdvice.AfterWrong(secret));

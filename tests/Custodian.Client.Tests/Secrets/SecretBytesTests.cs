@@ -6,7 +6,7 @@ namespace Custodian.Client.Tests.Secrets;
 
 public sealed class SecretBytesTests
 {
-    private static readonly byte[] s_bytes = RepeatableBytes.Of("secret", 32);
+    private static readonly byte[] s_bytes = Draws.Bytes("secret", 32);
 
     [Fact]
     public void CopyTo_Alive_GivesTheBytes()

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Custodian.Protocol;
 
 namespace Custodian.Client.Tests;
 
@@ -44,6 +43,7 @@ public sealed class CustodianSetTests
             { "threshold", """{"threshold":null}""" },
             { "min_threshold", """{"min_threshold":0}""" },
             { "min_threshold", """{"min_threshold":4}""" },
+            { "min_threshold", """{"min_threshold":-1}""" },
             { "thresold", """{"thresold":3}""" },
             { "nodes", """{"nodes":[]}""" },
             { "nodes", """{"nodes":{}}""" },
@@ -172,12 +172,34 @@ public sealed class CustodianSetTests
     }
 
     [Fact]
+    public void Parse_AnyThreshold_IsTakenOnlyIfItIsAMajority()
+    {
+        foreach (int nodes in Enumerable.Range(1, 9))
+        {
+            foreach (int threshold in (int[])[-3, .. Enumerable.Range(0, 11), int.MaxValue])
+            {
+                string json = Json(set =>
+                    (set["threshold"], set["nodes"]) = (
+                        threshold,
+                        new JsonArray([.. Enumerable.Range(1, nodes).Select(SampleSet.NodeJson)])
+                    )
+                );
+                CustodianSetException? refused = Record.Exception(() => CustodianSet.Parse(json)) as CustodianSetException;
+
+                bool isMajority = threshold > nodes / 2 && threshold <= nodes;
+                Assert.Equal(isMajority, refused is null);
+                Assert.Equal(!isMajority, refused?.Mistakes.Any(m => m.Field == "threshold") ?? false);
+            }
+        }
+    }
+
+    [Fact]
     public void Parse_SeventeenNodes_IsRefused()
     {
         string json = Json(set =>
         {
             set["threshold"] = 9;
-            set["nodes"] = new JsonArray([.. Enumerable.Range(1, 17).Select(Node)]);
+            set["nodes"] = new JsonArray([.. Enumerable.Range(1, 17).Select(SampleSet.NodeJson)]);
         });
 
         Assert.Equal("nodes", Assert.Single(Assert.Throws<CustodianSetException>(() => CustodianSet.Parse(json)).Mistakes).Field);
@@ -217,36 +239,32 @@ public sealed class CustodianSetTests
     [Fact]
     public void Load_CaFileBesideTheSet_IsRead()
     {
-        string folder = Directory.CreateTempSubdirectory("custodian-set").FullName;
-        try
-        {
-            using var authority = TestCertificate.Authority();
-            File.WriteAllText(Path.Combine(folder, "ca.pem"), authority.ExportCertificatePem());
-            string path = Path.Combine(folder, "custodians.json");
-            File.WriteAllText(path, Json("""{"nodes/0/ca_file":"ca.pem"}"""));
+        using TemporaryFolder folder = new();
+        using var authority = TestCertificate.Authority();
+        folder.Write("ca.pem", authority.ExportCertificatePem());
 
-            CustodianSet set = CustodianSet.Load(path);
+        CustodianSet set = CustodianSet.Load(folder.Write("custodians.json", Json("""{"nodes/0/ca_file":"ca.pem"}""")));
 
-            Assert.Equal(authority.Thumbprint, Assert.Single(set.Nodes[0].Authorities).Thumbprint);
-        }
-        finally
-        {
-            Directory.Delete(folder, recursive: true);
-        }
+        Assert.Equal(authority.Thumbprint, Assert.Single(set.Nodes[0].Authorities).Thumbprint);
+    }
+
+    [Fact]
+    public void Load_AllNodesNameOneMissingFile_SaysSoOnce()
+    {
+        using TemporaryFolder folder = new();
+        string file = folder.Write("custodians.json", Json(set => set["nodes"]!.AsArray().ToList().ForEach(n => n!["ca_file"] = "ca.pem")));
+
+        var refused = Assert.Throws<CustodianSetException>(() => CustodianSet.Load(file));
+
+        Assert.Equal(new SetMistake("nodes[0].ca_file", "there is no file ca.pem beside the set file"), Assert.Single(refused.Mistakes));
     }
 
     [Fact]
     public void Create_InCode_IsUnderTheSameRules()
     {
-        CustodianNode node = new()
-        {
-            Id = NodeId.Parse("a"),
-            Region = "r",
-            Operator = "o",
-            Address = new Uri("http://a:1"),
-        };
-
-        var refused = Assert.Throws<CustodianSetException>(() => CustodianSet.Create(SetId.Parse("s"), 1, [node]));
+        var refused = Assert.Throws<CustodianSetException>(() =>
+            CustodianSet.Create(SetId.Parse("s"), 1, [SampleSet.NodeAt(new Uri("http://a:1"))])
+        );
 
         Assert.Equal("nodes[0].address", Assert.Single(refused.Mistakes).Field);
     }
@@ -266,53 +284,7 @@ public sealed class CustodianSetTests
         );
     }
 
-    private static string Json(Action<JsonObject> edit)
-    {
-        JsonObject set = new()
-        {
-            ["$schema"] = "custodian-set.schema.json",
-            ["set_id"] = "acme-prod",
-            ["threshold"] = 3,
-            ["nodes"] = new JsonArray([.. Enumerable.Range(1, 5).Select(Node)]),
-        };
-        edit(set);
-        return set.ToJsonString();
-    }
+    private static string Json(Action<JsonObject> change) => SampleSet.Json(change).ToJsonString();
 
-    /// <summary>The valid set with changes, given as paths and values. Null removes a field.</summary>
-    private static string Json(string edits) =>
-        Json(set =>
-        {
-            foreach ((string path, JsonNode? value) in JsonNode.Parse(edits)!.AsObject())
-            {
-                string[] steps = path.Split('/');
-                JsonNode place = set;
-                foreach (string step in steps[..^1])
-                {
-                    place = int.TryParse(step, out int index) ? place[index]! : place[step]!;
-                }
-
-                if (place is JsonArray list)
-                {
-                    list[int.Parse(steps[^1], System.Globalization.CultureInfo.InvariantCulture)] = value?.DeepClone();
-                }
-                else if (value is null)
-                {
-                    place.AsObject().Remove(steps[^1]);
-                }
-                else
-                {
-                    place[steps[^1]] = value.DeepClone();
-                }
-            }
-        });
-
-    private static JsonNode Node(int i) =>
-        new JsonObject
-        {
-            ["node_id"] = $"node-{i}",
-            ["region"] = $"region-{i}",
-            ["operator"] = $"operator-{i}",
-            ["address"] = $"https://node-{i}.example:8443",
-        };
+    private static string Json(string changes) => SampleSet.Json().With(changes);
 }

@@ -13,7 +13,7 @@ public sealed class SetFingerprintTests
     [Fact]
     public void Fingerprint_OfAKnownSetAndLogin_NeverChanges()
     {
-        CustodianSet set = Parse(Json());
+        CustodianSet set = Parse(SampleSet.Json());
 
         Assert.Equal("0WQD-1G87-DJZA-G81N-VR1Y", CustodianSet.Fingerprint(set, null));
         Assert.Equal("PMYH-YYBH-4151-KJJS-35N4", CustodianSet.Fingerprint(set, LoginOf(set)));
@@ -22,16 +22,16 @@ public sealed class SetFingerprintTests
     [Fact]
     public void Fingerprint_SameSetInAnotherForm_IsTheSame()
     {
-        JsonObject turned = new(Json().Reverse().Select(field => KeyValuePair.Create(field.Key, field.Value?.DeepClone())));
+        JsonObject turned = new(SampleSet.Json().Reverse().Select(field => KeyValuePair.Create(field.Key, field.Value?.DeepClone())));
         string windows = turned.ToJsonString(new() { WriteIndented = true }).Replace("\n", "\r\n", StringComparison.Ordinal);
 
-        Assert.Equal(CustodianSet.Fingerprint(Parse(Json()), null), CustodianSet.Fingerprint(CustodianSet.Parse(windows), null));
+        Assert.Equal(CustodianSet.Fingerprint(Parse(SampleSet.Json()), null), CustodianSet.Fingerprint(CustodianSet.Parse(windows), null));
     }
 
     [Fact]
     public void Fingerprint_AnyFieldOfSetOrLoginChanged_IsAnother()
     {
-        CustodianSet set = Parse(Json());
+        CustodianSet set = Parse(SampleSet.Json());
         List<string> all = [CustodianSet.Fingerprint(set, null), CustodianSet.Fingerprint(set, LoginOf(set))];
         (string Field, JsonNode Value)[] ofNode =
         [
@@ -42,10 +42,10 @@ public sealed class SetFingerprintTests
             ("retired", true),
             ("spki_sha256", new JsonArray(Pin)),
         ];
-        all.AddRange(ofNode.Select(f => CustodianSet.Fingerprint(Parse(Json(j => j["nodes"]![1]![f.Field] = f.Value)), null)));
-        all.Add(CustodianSet.Fingerprint(Parse(Json(j => j["set_id"] = "other")), null));
-        all.Add(CustodianSet.Fingerprint(Parse(Json(j => j["threshold"] = 4)), null));
-        all.Add(CustodianSet.Fingerprint(Parse(Json(j => j["min_threshold"] = 2)), null));
+        all.AddRange(ofNode.Select(f => CustodianSet.Fingerprint(Parse(SampleSet.Json(j => j["nodes"]![1]![f.Field] = f.Value)), null)));
+        all.Add(CustodianSet.Fingerprint(Parse(SampleSet.Json(j => j["set_id"] = "other")), null));
+        all.Add(CustodianSet.Fingerprint(Parse(SampleSet.Json(j => j["threshold"] = 4)), null));
+        all.Add(CustodianSet.Fingerprint(Parse(SampleSet.Json(j => j["min_threshold"] = 2)), null));
         all.Add(CustodianSet.Fingerprint(WithAuthority(set), null));
         all.Add(CustodianSet.Fingerprint(set, LoginOf(set, j => j["issuer"] = "https://other.example")));
         all.Add(CustodianSet.Fingerprint(set, LoginOf(set, j => j["client_id"] = "other")));
@@ -60,7 +60,7 @@ public sealed class SetFingerprintTests
     [Fact]
     public void IsFingerprint_TypedAsPeopleDo_IsTakenAndAWrongCharacterIsNot()
     {
-        CustodianSet set = Parse(Json());
+        CustodianSet set = Parse(SampleSet.Json());
         string right = CustodianSet.Fingerprint(set, null);
         string sloppy = $" {right.ToLowerInvariant().Replace('-', ' ').Replace('0', 'o').Replace('1', 'l')}\t";
         string wrong = (right[0] == 'A' ? 'B' : 'A') + right[1..];
@@ -83,11 +83,33 @@ public sealed class SetFingerprintTests
         }
     }
 
+    /// <summary>Without threshold nodes that the person has checked, one false node could refuse every recovery of a new key.</summary>
     [Fact]
-    public void NeedsFingerprint_AnotherThresholdOrIssuer_IsTrue()
+    public void NeedsFingerprint_FewerThanThresholdCheckedNodesStay_IsTrue()
     {
-        CustodianSet set = Parse(Json());
+        foreach (Action<JsonArray, int> leaveOut in (Action<JsonArray, int>[])[(n, i) => n.RemoveAt(i), (n, i) => n[i]!["retired"] = true])
+        {
+            Assert.False(Needs(j => LeaveOut(j, 2)));
+            Assert.False(Needs(j => LeaveOut(j, 1, changed: 1)));
+            Assert.True(Needs(j => LeaveOut(j, 2, changed: 1)));
 
+            void LeaveOut(JsonObject set, int count, int changed = 0)
+            {
+                ChangeNodes(set, "address", changed);
+                for (int i = 0; i < count; i++)
+                {
+                    leaveOut(set["nodes"]!.AsArray(), 4 - i);
+                }
+            }
+        }
+    }
+
+    [Fact]
+    public void NeedsFingerprint_AnotherNameThresholdOrIssuer_IsTrue()
+    {
+        CustodianSet set = Parse(SampleSet.Json());
+
+        Assert.True(Needs(j => j["set_id"] = "acme-prod.again-1"));
         Assert.True(Needs(j => j["threshold"] = 4));
         Assert.True(Needs(j => j["min_threshold"] = 2));
         Assert.True(CustodianSet.NeedsFingerprint(set, null, set, LoginOf(set)));
@@ -101,7 +123,7 @@ public sealed class SetFingerprintTests
     public void NeedsFingerprint_RetiredNodesComeBack_TheyCountAsNew()
     {
         static JsonObject Retire(int first, int count) =>
-            Json(j =>
+            SampleSet.Json(j =>
             {
                 for (int i = first; i < first + count; i++)
                 {
@@ -119,7 +141,7 @@ public sealed class SetFingerprintTests
     [Fact]
     public void NeedsFingerprint_ANodeWouldGetTokensForAnother_IsTrue()
     {
-        CustodianSet set = Parse(Json());
+        CustodianSet set = Parse(SampleSet.Json());
         string known = LoginOf(set).Nodes[set.Nodes[0].Id].Audience;
         CustodianLogin exchanged = LoginOf(set, j =>
         {
@@ -132,7 +154,8 @@ public sealed class SetFingerprintTests
         Assert.True(CustodianSet.NeedsFingerprint(set, LoginOf(set), set, LoginOf(set, j => j["subject_claim"] = "oid")));
     }
 
-    private static bool Needs(Action<JsonObject> change) => CustodianSet.NeedsFingerprint(Parse(Json()), null, Parse(Json(change)), null);
+    private static bool Needs(Action<JsonObject> change) =>
+        CustodianSet.NeedsFingerprint(Parse(SampleSet.Json()), null, Parse(SampleSet.Json(change)), null);
 
     private static void ChangeNodes(JsonObject set, string field, int count)
     {
@@ -154,28 +177,6 @@ public sealed class SetFingerprintTests
     }
 
     private static CustodianSet Parse(JsonObject json) => CustodianSet.Parse(json.ToJsonString());
-
-    private static JsonObject Json(Action<JsonObject>? change = null)
-    {
-        JsonObject set = new()
-        {
-            ["set_id"] = "acme-prod",
-            ["threshold"] = 3,
-            ["nodes"] = new JsonArray([
-                .. Enumerable
-                    .Range(1, 5)
-                    .Select(i => new JsonObject
-                    {
-                        ["node_id"] = $"node-{i}",
-                        ["region"] = $"region-{i}",
-                        ["operator"] = $"operator-{i}",
-                        ["address"] = $"https://node-{i}.example:8443",
-                    }),
-            ]),
-        };
-        change?.Invoke(set);
-        return set;
-    }
 
     private static CustodianLogin LoginOf(CustodianSet set, Action<JsonObject>? change = null)
     {

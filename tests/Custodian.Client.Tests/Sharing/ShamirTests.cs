@@ -1,13 +1,13 @@
-using System.Text.Json;
 using Custodian.Client.Sharing;
+using Custodian.Protocol.Tests;
 
 namespace Custodian.Client.Tests.Sharing;
 
 public sealed class ShamirTests
 {
-    private static readonly byte[] s_secret = RepeatableBytes.Of("recovery key", 32);
+    private static readonly byte[] s_secret = Draws.Bytes("recovery key", 32);
 
-    public static TheoryData<string> Cases => ProtocolVectors.Names;
+    public static TheoryData<string> Cases => Vectors.Names;
 
     public static TheoryData<int> Thresholds => [.. Enumerable.Range(1, 5)];
 
@@ -16,7 +16,7 @@ public sealed class ShamirTests
     public void Split_ProtocolVector_GivesItsShares(string name)
     {
         (int threshold, byte[] indexes, byte[] expected) = Sharing(name);
-        JsonElement vector = ProtocolVectors.Case(name);
+        VectorCase vector = Vectors.Case(name);
         byte[] shares = new byte[expected.Length];
 
         Shamir.Split(vector.Hex("recovery_key"), threshold, vector.Hex("shamir_coefficients"), indexes, shares);
@@ -29,7 +29,7 @@ public sealed class ShamirTests
     public void Combine_EverySubsetOfAProtocolVector_GivesItsKey(string name)
     {
         (int threshold, byte[] indexes, byte[] shares) = Sharing(name);
-        byte[] key = ProtocolVectors.Case(name).Hex("recovery_key");
+        byte[] key = Vectors.Case(name).Hex("recovery_key");
 
         foreach (int[] subset in Subsets(indexes.Length, threshold))
         {
@@ -72,8 +72,8 @@ public sealed class ShamirTests
     [InlineData(100)]
     public void SplitCombineExtrapolate_AnyLength_RoundTrip(int length)
     {
-        byte[] secret = RepeatableBytes.Of("lengths", length);
-        byte[] coefficients = RepeatableBytes.Of("coefficients", 2 * length);
+        byte[] secret = Draws.Bytes("lengths", length);
+        byte[] coefficients = Draws.Bytes("coefficients", 2 * length);
         byte[] indexes = [9, 1, 77, 4];
         byte[] given = new byte[4 * length];
         byte[] drawn = new byte[4 * length];
@@ -250,13 +250,8 @@ public sealed class ShamirTests
 
     private static (int Threshold, byte[] Indexes, byte[] Shares) Sharing(string name)
     {
-        JsonElement vector = ProtocolVectors.Case(name);
-        JsonElement[] participants = [.. vector.GetProperty("participants").EnumerateArray()];
-        return (
-            vector.GetProperty("threshold").GetInt32(),
-            [.. participants.Select(p => p.GetProperty("index").GetByte())],
-            [.. participants.SelectMany(p => p.Hex("share"))]
-        );
+        VectorCase vector = Vectors.Case(name);
+        return (vector.Threshold, [.. vector.Participants.Select(p => p.Index)], [.. vector.Participants.SelectMany(p => p.Hex("share"))]);
     }
 
     private static byte[] Combine(int[] subset, byte[] indexes, byte[] shares, int length)

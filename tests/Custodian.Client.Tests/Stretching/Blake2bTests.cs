@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Custodian.Client.Stretching;
 
 namespace Custodian.Client.Tests.Stretching;
@@ -61,7 +60,7 @@ public sealed class Blake2bTests
     [Fact]
     public void Append_InPiecesOfEverySize_IsTheSameAsAtOnce()
     {
-        byte[] input = RepeatableBytes.Of("pieces", 400);
+        byte[] input = Draws.Bytes("pieces", 400);
         for (int piece = 1; piece <= 300; piece++)
         {
             using var hash = new Blake2b(32);

@@ -56,8 +56,7 @@ public sealed unsafe class BlockMixerTests
 
     private static IEnumerable<BlockMixing> Supported => Enum.GetValues<BlockMixing>().Where(BlockMixer.IsSupported);
 
-    private static ulong[] Blocks(string seed) =>
-        MemoryMarshal.Cast<byte, ulong>(RepeatableBytes.Of(seed, 4 * Argon2Memory.BlockSize)).ToArray();
+    private static ulong[] Blocks(string seed) => MemoryMarshal.Cast<byte, ulong>(Draws.Bytes(seed, 4 * Argon2Memory.BlockSize)).ToArray();
 
     private static ulong[] Mix(BlockMixing mixing, ulong[] blocks, int target, bool accumulate)
     {

@@ -1,8 +1,6 @@
 using System.Globalization;
-using System.Text;
-using System.Text.Json;
 using Custodian.Client.Stretching;
-using Custodian.Protocol;
+using Custodian.Protocol.Tests;
 
 namespace Custodian.Client.Tests.Stretching;
 
@@ -19,23 +17,16 @@ public sealed class UserSecretTests
 
     private static readonly Nfkc s_unsupported = new(static (_, _, out _) => throw new PlatformNotSupportedException());
 
-    public static TheoryData<string> Cases => ProtocolVectors.Names;
+    public static TheoryData<string> Cases => Vectors.Names;
 
     [Theory]
     [MemberData(nameof(Cases))]
     public void Stretch_ProtocolVector_GivesItsStretchedSecret(string name)
     {
-        JsonElement vector = ProtocolVectors.Case(name);
-        JsonElement kdf = vector.GetProperty("kdf");
-        Assert.True(UserSecret.TryNormalise(vector.GetProperty("user_secret").GetString(), out SecretBytes? utf8, out _));
+        VectorCase vector = Vectors.Case(name);
+        Assert.True(UserSecret.TryNormalise(vector.Text("user_secret"), out SecretBytes? utf8, out _));
 
-        StretchParameters cost = new(
-            [.. kdf.Hex("salt")],
-            kdf.GetProperty("memory_kib").GetInt32(),
-            kdf.GetProperty("iterations").GetInt32(),
-            kdf.GetProperty("parallelism").GetInt32()
-        );
-        using SecretBytes stretched = UserSecret.Stretch(utf8, cost);
+        using SecretBytes stretched = UserSecret.Stretch(utf8, vector.Kdf);
 
         Assert.True(stretched.FixedTimeEquals(vector.Hex("stretched")));
     }

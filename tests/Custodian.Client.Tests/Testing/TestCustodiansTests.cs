@@ -11,7 +11,7 @@ public sealed partial class TestCustodiansTests
 {
     private const string Secret = "four words make sense";
     private const string ThisFile = "tests/Custodian.Client.Tests/Testing/TestCustodiansTests.cs";
-    private static readonly byte[] s_key = RepeatableBytes.Of("private key", 64);
+    private static readonly byte[] s_key = Draws.Bytes("private key", 64);
 
     [Fact]
     public async Task Sample_OfThePage_GivesTheKey()

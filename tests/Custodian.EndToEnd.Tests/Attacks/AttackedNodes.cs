@@ -1,5 +1,4 @@
 using Custodian.Client;
-using Custodian.EndToEnd.Tests.Harness;
 
 namespace Custodian.EndToEnd.Tests.Attacks;
 
@@ -27,16 +26,14 @@ public sealed class AttackedNodes : IAsyncLifetime, ICollectionFixture<AttackedN
     /// <inheritdoc/>
     public async Task DisposeAsync() => await Realm.DisposeAsync();
 
-    /// <summary>
-    /// Enrols a new user at all five nodes with <see cref="Secret"/> and <see cref="Key"/>. The caller disposes the result.
-    /// </summary>
-    internal async Task<(string Subject, EnrollResult Enrolled)> EnrolAsync(Action<CustodianClientOptions>? change = null)
+    /// <summary>Enrols a new user at all five nodes with <see cref="Secret"/> and <see cref="Key"/>. Returns the subject.</summary>
+    internal async Task<string> EnrolAsync(Action<CustodianClientOptions>? change = null)
     {
         string subject = Realm.NewSubject();
         await using CustodianClient device = Realm.Client(subject, change);
-        EnrollResult enrolled = await device.EnrollAsync(Key, Secret);
+        using EnrollResult enrolled = await device.EnrollAsync(Key, Secret);
         Assert.True(enrolled.IsComplete, $"not complete: {string.Join(", ", enrolled.Nodes)}");
-        return (subject, enrolled);
+        return subject;
     }
 
     /// <summary>Checks that the secret recovers the key on a new device, and that the nodes give the attempt back.</summary>

@@ -1,7 +1,4 @@
-using System.Text.Json.Nodes;
 using Custodian.Client;
-using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Protocol;
 using Xunit.Abstractions;
 
 namespace Custodian.EndToEnd.Tests.Attacks;
@@ -25,8 +22,7 @@ public sealed class GuessBudgetTests(AttackedNodes nodes, ITestOutputHelper outp
     {
         await using var fronts = new Fronts();
         WholeNode[] own = [.. await Task.WhenAll(Enumerable.Range(0, whole).Select(i => fronts.TakeOverAsync(Realm, i)))];
-        (string subject, EnrollResult enrolled) = await nodes.EnrolAsync();
-        enrolled.Dispose();
+        string subject = await nodes.EnrolAsync();
         using var thief = new Thief(Realm, subject);
         Header header = await thief.HeaderAsync(Realm.Nodes[4]);
         NodeProcess[] others = [.. Realm.Nodes.Skip(whole)];
@@ -70,8 +66,7 @@ public sealed class GuessBudgetTests(AttackedNodes nodes, ITestOutputHelper outp
     {
         await using var fronts = new Fronts();
         WholeNode[] own = [.. await Task.WhenAll(Enumerable.Range(0, 3).Select(i => fronts.TakeOverAsync(Realm, i)))];
-        (string subject, EnrollResult enrolled) = await nodes.EnrolAsync(o => o.MaxAttempts = 1);
-        enrolled.Dispose();
+        string subject = await nodes.EnrolAsync(o => o.MaxAttempts = 1);
         using var thief = new Thief(Realm, subject);
         Header header = await thief.HeaderAsync(Realm.Nodes[4]);
         using SecretBytes wrong = Thief.Stretch("guess", header);
@@ -98,8 +93,7 @@ public sealed class GuessBudgetTests(AttackedNodes nodes, ITestOutputHelper outp
     {
         await using var fronts = new Fronts();
         WholeNode[] own = [.. await Task.WhenAll(Enumerable.Range(0, whole).Select(i => fronts.TakeOverAsync(Realm, i)))];
-        (string subject, EnrollResult enrolled) = await nodes.EnrolAsync(o => o.MaxAttempts = 1);
-        enrolled.Dispose();
+        string subject = await nodes.EnrolAsync(o => o.MaxAttempts = 1);
         using var thief = new Thief(Realm, subject);
         Header header = await thief.HeaderAsync(Realm.Nodes[4]);
 

@@ -1,5 +1,3 @@
-using Custodian.EndToEnd.Tests.Harness;
-using Google.Protobuf;
 using Google.Protobuf.Reflection;
 using Wire = Custodian.Protocol.Wire;
 

@@ -1,8 +1,5 @@
 using System.Collections.Concurrent;
 using Custodian.Client;
-using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Protocol;
-using Google.Protobuf;
 using Wire = Custodian.Protocol.Wire;
 
 namespace Custodian.EndToEnd.Tests.Attacks;
@@ -28,8 +25,7 @@ public sealed class LiesBesideAnOlderRecordTests(AttackedNodes nodes)
         try
         {
             Array.ForEach(fronts, f => f.Add(CustodyMethod.Retire, (_, _) => Task.FromResult(new Wire.RetireResponse().ToByteArray())));
-            (string subject, EnrollResult enrolled) = await nodes.EnrolAsync();
-            enrolled.Dispose();
+            string subject = await nodes.EnrolAsync();
             await using CustodianClient device = Realm.Client(subject);
             (await device.ChangeSecretAsync(AttackedNodes.Secret, NewSecret)).Dispose();
             await AssertTheNewerIsChosenAsync(device, NodeId.Parse(fronts[Liar].NodeId));

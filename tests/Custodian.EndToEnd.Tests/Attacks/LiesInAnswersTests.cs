@@ -1,6 +1,4 @@
 using Custodian.Client;
-using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Protocol;
 using Xunit.Abstractions;
 
 namespace Custodian.EndToEnd.Tests.Attacks;
@@ -68,8 +66,7 @@ public sealed class LiesInAnswersTests(AttackedNodes nodes, ITestOutputHelper ou
     public async Task Recover_AnyFieldIsALie_GivesTheKeyAndNamesTheLiar(CustodyMethod method)
     {
         await using LyingNode front = await LyingNode.StartAsync(Realm, Realm.Nodes[Liar]);
-        (string subject, EnrollResult enrolled) = await nodes.EnrolAsync();
-        enrolled.Dispose();
+        string subject = await nodes.EnrolAsync();
         byte[] anothers = await AnothersAsync(front, method);
 
         await AllFieldsAsync(front, method, lie =>
@@ -97,8 +94,7 @@ public sealed class LiesInAnswersTests(AttackedNodes nodes, ITestOutputHelper ou
     public async Task Recover_TheAnswerIsNoMessage_GivesTheKeyAndNamesTheLiar(CustodyMethod method)
     {
         await using LyingNode front = await LyingNode.StartAsync(Realm, Realm.Nodes[Liar]);
-        (string subject, EnrollResult enrolled) = await nodes.EnrolAsync();
-        enrolled.Dispose();
+        string subject = await nodes.EnrolAsync();
 
         await AllAsync(front, Raw(method), raw => RecoverAsync(front, subject, method, _ => raw.Bytes, mustName: true));
     }
@@ -125,8 +121,7 @@ public sealed class LiesInAnswersTests(AttackedNodes nodes, ITestOutputHelper ou
 
         await AllAsync(front, Raw(method), async raw =>
         {
-            (string subject, EnrollResult enrolled) = await nodes.EnrolAsync();
-            using EnrollResult kept = enrolled;
+            string subject = await nodes.EnrolAsync();
             front.Add(method, (_, next) => Then(next, _ => raw.Bytes));
             await using CustodianClient device = Realm.Client(subject);
             using EnrollResult changed = await device.ChangeSecretAsync(AttackedNodes.Secret, "another secret");
@@ -296,8 +291,7 @@ public sealed class LiesInAnswersTests(AttackedNodes nodes, ITestOutputHelper ou
     private async Task<byte[]> AnothersAsync(LyingNode front, CustodyMethod method)
     {
         await using LyingNode other = await LyingNode.StartAsync(Realm, Realm.Nodes[3]);
-        (string subject, EnrollResult enrolled) = await nodes.EnrolAsync();
-        enrolled.Dispose();
+        string subject = await nodes.EnrolAsync();
         await nodes.AssertRecoversAsync(subject);
         Assert.NotEmpty(front.CallsOf(method));
         return other.CallsOf(method)[^1].Answer!;

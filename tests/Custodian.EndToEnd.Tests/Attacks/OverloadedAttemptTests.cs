@@ -1,8 +1,4 @@
-using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
-using Google.Protobuf;
-using Grpc.Core;
 using Xunit.Abstractions;
 
 namespace Custodian.EndToEnd.Tests.Attacks;

@@ -1,9 +1,6 @@
 using Custodian.Client;
 using Custodian.EndToEnd.Tests.Faults;
-using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Protocol.Wire;
-using Google.Protobuf;
-using Grpc.Core;
 using Xunit.Abstractions;
 using WireState = Custodian.Protocol.Wire.RecordState;
 
@@ -55,8 +52,7 @@ public sealed class RacingChangesTests(AttackedNodes nodes, ITestOutputHelper ou
     private async Task RaceAsync(int round, List<string> script)
     {
         await using LyingNode front = await LyingNode.StartAsync(Realm, Realm.Nodes[Liar]);
-        (string subject, EnrollResult enrolled) = await nodes.EnrolAsync();
-        enrolled.Dispose();
+        string subject = await nodes.EnrolAsync();
         var draws = new Draws($"a race of changes, round {round}");
         front.Add((call, next) => TreatAsync(call, next, draws, script));
 

@@ -1,8 +1,5 @@
 using Custodian.Client;
-using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
-using Google.Protobuf;
 
 namespace Custodian.EndToEnd.Tests.Attacks;
 
@@ -43,8 +40,7 @@ public sealed class SingleGuessTests(AttackedNodes nodes)
     {
         await using LyingNode front = await LyingNode.StartAsync(Realm, Realm.Nodes[Liar]);
         WholeNode own = WholeNode.TakeOver(front);
-        (string subject, EnrollResult enrolled) = await nodes.EnrolAsync();
-        enrolled.Dispose();
+        string subject = await nodes.EnrolAsync();
 
         Seen right = await WatchAsync(front, own, subject, test, honestOthers, guess: AttackedNodes.Secret);
         Seen wrong = await WatchAsync(front, own, subject, test, honestOthers, guess: "another secret");
@@ -60,8 +56,7 @@ public sealed class SingleGuessTests(AttackedNodes nodes)
     {
         await using LyingNode front = await LyingNode.StartAsync(Realm, Realm.Nodes[Liar]);
         WholeNode.TakeOver(front);
-        (string subject, EnrollResult enrolled) = await nodes.EnrolAsync();
-        enrolled.Dispose();
+        string subject = await nodes.EnrolAsync();
         await using CustodianClient device = Device(subject, honestOthers: 2);
 
         using RecoverResult recovered = await device.RecoverAsync(AttackedNodes.Secret);

@@ -1,6 +1,4 @@
 using Custodian.Client;
-using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Protocol;
 
 namespace Custodian.EndToEnd.Tests.Attacks;
 
@@ -30,6 +28,7 @@ public sealed class SquattingTests(AttackedNodes nodes)
         );
         using EnrollResult enrolled = await lenient.EnrollAsync(AttackedNodes.Key, AttackedNodes.Secret);
 
+        Assert.Contains(Squatted.NodeId, refused.Message, StringComparison.Ordinal);
         NodeOutcome squatted = refused.Nodes[NodeId.Parse(Squatted.NodeId)];
         Assert.Equal(NodeCondition.NotAsked, squatted.Condition);
         Assert.Contains("owner key is not known", squatted.Explanation, StringComparison.Ordinal);
@@ -72,9 +71,39 @@ public sealed class SquattingTests(AttackedNodes nodes)
             device.EnrollAsync(AttackedNodes.Key, AttackedNodes.Secret)
         );
 
+        Assert.Contains(Squatted.NodeId, refused.Message, StringComparison.Ordinal);
         Assert.Equal(2, refused.Nodes.Values.Count(n => n.Condition == NodeCondition.NotAsked));
         Assert.All(await thief.DescribeAsync(Realm.Nodes[0]), r => Assert.Equal(Protocol.Wire.RecordState.Destroyed, r.State));
         await Assert.ThrowsAsync<RecordNotFoundException>(() => device.RecoverAsync(AttackedNodes.Secret));
+    }
+
+    [Fact]
+    public async Task Enrol_ANodeHasOnlyTombstonesOfHugeGenerations_SucceedsOnceItsOperatorForgetsThem()
+    {
+        string subject = Realm.NewSubject();
+        await SpoilAsync(subject, Squatted);
+        await using CustodianClient device = Realm.Client(subject);
+        await Assert.ThrowsAsync<EnrollmentRefusedException>(() => device.EnrollAsync(AttackedNodes.Key, AttackedNodes.Secret));
+        string[] account = ["--set", Realm.SetId, "--issuer", Realm.Issuer.Name, "--subject", subject];
+        Expect.ExitCode(3, await Squatted.RunAsync(["account", "destroy", "--yes", .. account]));
+
+        Expect.Success(await Squatted.RunAsync(["account", "destroy", "--yes", "--forget", .. account]));
+        using EnrollResult enrolled = await device.EnrollAsync(AttackedNodes.Key, AttackedNodes.Secret);
+
+        Assert.Equal(5, enrolled.Active.Length);
+        await nodes.AssertRecoversAsync(subject);
+    }
+
+    /// <summary>Stores and deletes one record more than the node keeps tombstones.</summary>
+    private async Task SpoilAsync(string subject, NodeProcess node)
+    {
+        using var thief = new Thief(Realm, subject);
+        for (int i = 0; i <= Limits.TombstonesKept; i++)
+        {
+            using ForgedRecord own = ForgedRecord.Make(Realm, thief.Account, f => f with { Generation = FarAbove });
+            await thief.DepositAsync(node, own);
+            await thief.DeleteAsync(node, own);
+        }
     }
 
     private async Task SquatAsync(string subject, ulong generation, params NodeProcess[] squatted)

@@ -1,13 +1,8 @@
-using System.Security.Cryptography;
 using Custodian.Client;
 using Custodian.Client.Operations;
 using Custodian.Client.Sharing;
 using Custodian.Client.Stretching;
-using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
-using Google.Protobuf;
-using Grpc.Core;
 
 namespace Custodian.EndToEnd.Tests.Attacks;
 
@@ -137,6 +132,20 @@ internal sealed class Thief : IDisposable
                 },
                 Headers(node)
             );
+
+    /// <summary>Deletes an attacker's record that is PENDING at a node.</summary>
+    internal async Task DeleteAsync(NodeProcess node, ForgedRecord record)
+    {
+        byte[] body = SignatureBody.Delete(Protocol.Wire.RecordState.Pending, record.Header.Hash.Span);
+        var delete = new DeleteRequest
+        {
+            RecordId = Id(record.Header),
+            State = Protocol.Wire.RecordState.Pending,
+            SetId = _realm.SetId,
+            Signature = Sign(record.Keys.Owner, SignaturePurpose.Delete, node, record.Header, body),
+        };
+        await Stub(node).DeleteAsync(delete, Headers(node));
+    }
 
     internal static ByteString Id(Header header) => ByteString.CopyFrom(header.RecordId.ToArray());
 

@@ -1,10 +1,6 @@
-using System.Security.Cryptography;
 using Custodian.Client;
 using Custodian.Client.Operations;
-using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
-using Google.Protobuf;
 
 namespace Custodian.EndToEnd.Tests.Attacks;
 

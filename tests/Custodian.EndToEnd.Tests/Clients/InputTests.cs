@@ -1,7 +1,5 @@
-using System.Text;
 using System.Text.Json;
 using Custodian.Client;
-using Custodian.EndToEnd.Tests.Harness;
 
 namespace Custodian.EndToEnd.Tests.Clients;
 

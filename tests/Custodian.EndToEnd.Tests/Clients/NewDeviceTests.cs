@@ -1,7 +1,5 @@
-using System.Text.Json.Nodes;
 using Custodian.Client;
 using Custodian.Client.Tests.Cli;
-using Custodian.EndToEnd.Tests.Harness;
 using Custodian.EndToEnd.Tests.Node;
 
 namespace Custodian.EndToEnd.Tests.Clients;
@@ -82,7 +80,7 @@ public sealed class NewDeviceTests(LoginServer server) : IAsyncLifetime
 
         Assert.Contains("enrolled: any 3 of 5 custodians and your secret give the key back", enrolled, StringComparison.Ordinal);
         Assert.Equal((false, true), (File.Exists(phone["custody-check.ics"]), File.Exists(phone["check.ics"])));
-        Assert.Contains("this device has enrolled a key with them", next, StringComparison.Ordinal);
+        Assert.Contains("they keep a private key of yours", next, StringComparison.Ordinal);
     }
 
     /// <summary>The new device knows the custodians from the page that the lost one made, and the fingerprint too.</summary>
@@ -130,7 +128,7 @@ public sealed class NewDeviceTests(LoginServer server) : IAsyncLifetime
             ("once more: ", NewSecret)
         );
 
-        Assert.Contains("the secret is changed", changed, StringComparison.Ordinal);
+        Assert.Contains("your custodians now keep private.pem under the new secret", changed, StringComparison.Ordinal);
     }
 
     private static async Task ForgetTheSecretWithoutOwnerKeyAsync(PersonAtTerminal laptop)
@@ -146,7 +144,7 @@ public sealed class NewDeviceTests(LoginServer server) : IAsyncLifetime
         );
         string deleted = await laptop.RunAsync("custody delete --forgotten --started-over 1", ("type \"delete\" to go on: ", "delete"));
 
-        Assert.Contains("get it back with custody recover --started-over 1", started, StringComparison.Ordinal);
+        Assert.Contains("get it back with custody recover FILE --started-over 1", started, StringComparison.Ordinal);
         Assert.True(File.Exists(laptop["custody-check.ics"]));
         Assert.Contains("deleted at 5 custodians", deleted, StringComparison.Ordinal);
     }

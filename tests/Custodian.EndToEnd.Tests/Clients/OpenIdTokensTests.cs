@@ -1,7 +1,5 @@
 using Custodian.Client;
 using Custodian.Client.Access;
-using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Protocol;
 
 namespace Custodian.EndToEnd.Tests.Clients;
 

@@ -1,5 +1,4 @@
 using Custodian.Client;
-using Custodian.EndToEnd.Tests.Harness;
 
 namespace Custodian.EndToEnd.Tests.Clients;
 
@@ -26,7 +25,7 @@ public sealed class PythonClientTests(FiveNodes five)
         try
         {
             Array.ForEach(gone, node => Realm.Route(node, $"https://{NodeProcess.FreeAddress()}"));
-            Expect.Success(await PythonAsync(subject, "recover", "--out", recovered, "--secret-stdin"));
+            Expect.Success(await PythonAsync(subject, Secret, "recover", recovered));
         }
         finally
         {
@@ -38,10 +37,11 @@ public sealed class PythonClientTests(FiveNodes five)
 
     [PythonFact]
     [Trait("Effort", "Long")]
-    public async Task Recover_BySdk_GivesWhatPythonEnrolled()
+    public async Task Recover_BySdk_GivesWhatPythonEnrolledAndPutUnderAnotherSecret()
     {
         (string subject, string key, string recovered) = (Realm.NewSubject(), Realm.NewKey(), Realm.NewFile("by-sdk"));
-        Expect.Success(await PythonAsync(subject, "enroll", "--key-file", key, "--secret-stdin"));
+        Expect.Success(await PythonAsync(subject, "a former secret", "enroll", key));
+        Expect.Success(await PythonAsync(subject, Secret, "enroll", key, "--old-secret", "a former secret"));
 
         await using (await Realm.Nodes[2].DownAsync())
         {
@@ -51,7 +51,7 @@ public sealed class PythonClientTests(FiveNodes five)
         Assert.Equal(await File.ReadAllBytesAsync(key), await File.ReadAllBytesAsync(recovered));
     }
 
-    private Task<ProcessOutcome> PythonAsync(string subject, params string[] command) =>
+    private Task<ProcessOutcome> PythonAsync(string subject, string secret, params string[] command) =>
         ChildProcess.RunAsync(
             PythonFactAttribute.Python,
             [
@@ -66,6 +66,6 @@ public sealed class PythonClientTests(FiveNodes five)
                 $"{(int)Patience.Limit.TotalSeconds}",
                 .. command,
             ],
-            input: Secret
+            input: secret
         );
 }

@@ -1,8 +1,5 @@
-using System.Text.Json.Nodes;
 using Custodian.Client;
 using Custodian.EndToEnd.Tests.Faults;
-using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Protocol;
 
 namespace Custodian.EndToEnd.Tests.Clients;
 

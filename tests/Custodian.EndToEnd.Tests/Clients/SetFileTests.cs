@@ -1,5 +1,4 @@
 using Custodian.Client;
-using Custodian.EndToEnd.Tests.Harness;
 
 namespace Custodian.EndToEnd.Tests.Clients;
 

@@ -1,6 +1,4 @@
 using Custodian.Client;
-using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Protocol;
 
 namespace Custodian.EndToEnd.Tests.Clients;
 

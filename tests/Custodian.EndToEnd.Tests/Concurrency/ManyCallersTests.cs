@@ -1,8 +1,5 @@
 using System.Collections.Concurrent;
-using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Protocol.Wire;
-using Google.Protobuf;
-using Grpc.Core;
 using Xunit.Abstractions;
 
 namespace Custodian.EndToEnd.Tests.Concurrency;
@@ -71,14 +68,16 @@ public sealed class ManyCallersTests(ITestOutputHelper output)
         SoloRecord after = record.Through(caller);
         Assert.Equal((uint)Max, (await after.StatusAsync()).AttemptsUsed);
         Assert.Equal("ATTEMPTS_EXHAUSTED", (await WireRefusal.OfAsync(after.EvaluateAsync(after.NewAttempt()))).Reason);
+        List<(SoloRecord.Attempt Attempt, ulong Sequence)> charged = [];
         foreach ((SoloRecord.Attempt attempt, ByteString evaluated) in crowd.Answered)
         {
-            Assert.Equal(evaluated, (await after.EvaluateAsync(attempt)).Evaluated);
+            EvaluateResponse again = await after.EvaluateAsync(attempt);
+            Assert.Equal(evaluated, again.Evaluated);
+            charged.Add((attempt, again.Sequence));
         }
 
-        SoloRecord.Attempt last = crowd.Answered.Keys.First();
-        EvaluateResponse charged = await after.EvaluateAsync(last);
-        Assert.Equal((uint)Max, (await after.ConfirmAsync(last, charged.Sequence)).AttemptsRemaining);
+        (SoloRecord.Attempt last, ulong sequence) = charged.MaxBy(each => each.Sequence);
+        Assert.Equal((uint)Max, (await after.ConfirmAsync(last, sequence)).AttemptsRemaining);
     }
 
     private static RawCaller Caller(Realm realm, NodeProcess node) =>

@@ -1,4 +1,3 @@
-using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Protocol.Wire;
 
 namespace Custodian.EndToEnd.Tests.Faults;

@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
 using Custodian.Client.Access;
-using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Protocol;
 
 namespace Custodian.EndToEnd.Tests.Faults;
 

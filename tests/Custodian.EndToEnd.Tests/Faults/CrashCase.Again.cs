@@ -1,6 +1,4 @@
-using System.Text.Json.Nodes;
 using Custodian.Client;
-using Custodian.EndToEnd.Tests.Harness;
 
 namespace Custodian.EndToEnd.Tests.Faults;
 

@@ -1,6 +1,4 @@
-using System.Security.Cryptography;
 using Custodian.Client;
-using Google.Protobuf;
 
 namespace Custodian.EndToEnd.Tests.Faults;
 

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
-using Custodian.EndToEnd.Tests.Harness;
 using Xunit.Abstractions;
 
 namespace Custodian.EndToEnd.Tests.Faults;

@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
-using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Protocol.Wire;
-using Google.Protobuf;
 
 namespace Custodian.EndToEnd.Tests.Faults;
 

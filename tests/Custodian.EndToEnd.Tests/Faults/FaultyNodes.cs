@@ -1,5 +1,3 @@
-using Custodian.EndToEnd.Tests.Harness;
-
 namespace Custodian.EndToEnd.Tests.Faults;
 
 /// <summary>

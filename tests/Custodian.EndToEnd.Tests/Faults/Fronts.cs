@@ -1,6 +1,3 @@
-using Custodian.EndToEnd.Tests.Harness;
-using Grpc.Core;
-
 namespace Custodian.EndToEnd.Tests.Faults;
 
 /// <summary>Puts a <see cref="LyingNode"/> in front of every node of a realm, so that a test can interfere with a single call.</summary>

@@ -1,6 +1,5 @@
 using Custodian.Client;
 using Custodian.Client.Stretching;
-using Custodian.EndToEnd.Tests.Harness;
 using static Custodian.EndToEnd.Tests.Faults.DocumentedExceptions;
 
 namespace Custodian.EndToEnd.Tests.Faults;

@@ -1,6 +1,4 @@
 using Custodian.Client;
-using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Protocol;
 using Xunit.Abstractions;
 
 namespace Custodian.EndToEnd.Tests.Faults;

@@ -8,6 +8,9 @@ internal sealed record ProcessOutcome(int ExitCode, string Output, string Error)
 {
     /// <summary>Standard output and standard error together.</summary>
     internal string All => Output + Error;
+
+    /// <summary>The words that <c>restore</c> asks an operator to accept.</summary>
+    internal string WordsToAccept => Error.Split("--accept \"")[1].Split('"')[0];
 }
 
 /// <summary>A process that a test starts. Its output is kept. Disposal kills it.</summary>

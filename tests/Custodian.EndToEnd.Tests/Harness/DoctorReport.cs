@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace Custodian.EndToEnd.Tests.Harness;
 
 /// <summary>Reads what <c>custodian doctor --json</c> writes.</summary>

@@ -32,9 +32,6 @@ internal sealed class FaultProxy : IAsyncDisposable
     /// <summary>https://127.0.1.1:port, the same for the life of the proxy.</summary>
     internal string Address => $"https://{EndPoint}";
 
-    /// <summary>The number of open connections.</summary>
-    internal int Connections => _lines.Count;
-
     /// <summary>The faults of the line. A change takes effect at once.</summary>
     internal LineFaults Faults
     {

@@ -1,9 +1,6 @@
 using System.Collections.Concurrent;
 using System.Globalization;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
-using Google.Protobuf;
-using Grpc.Core;
 
 namespace Custodian.EndToEnd.Tests.Harness;
 

@@ -1,6 +1,4 @@
 using System.Collections.Concurrent;
-using Google.Protobuf;
-using Grpc.Core;
 
 namespace Custodian.EndToEnd.Tests.Harness;
 
@@ -43,8 +41,7 @@ internal sealed class LyingCall(CustodyMethod method, int number, byte[] request
 
     internal int Number => number;
 
-    /// <summary>The request for the node. At first it is the client's own; a behaviour may replace it.</summary>
-    internal byte[] Request { get; set; } = request;
+    internal byte[] Request => request;
 
     internal Metadata Headers => headers;
 
@@ -53,16 +50,9 @@ internal sealed class LyingCall(CustodyMethod method, int number, byte[] request
     /// <summary>The answer to the client. Null while the client waits, and if the call was refused or cut off.</summary>
     internal byte[]? Answer { get; set; }
 
-    /// <summary>The refusal to the client.</summary>
-    internal RpcException? Refusal { get; set; }
-
     /// <summary>The request as its message.</summary>
     internal T RequestAs<T>()
         where T : IMessage<T>, new() => Parse<T>(Request);
-
-    /// <summary>The answer as its message.</summary>
-    internal T AnswerAs<T>()
-        where T : IMessage<T>, new() => Parse<T>(Answer ?? throw new InvalidOperationException($"{method} {number} was not answered"));
 
     internal static T Parse<T>(byte[] bytes)
         where T : IMessage<T>, new()

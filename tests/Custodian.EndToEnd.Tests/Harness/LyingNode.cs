@@ -1,5 +1,3 @@
-using Google.Protobuf;
-using Grpc.Core;
 using Grpc.Net.Client;
 using Microsoft.AspNetCore.Builder;
 
@@ -61,56 +59,15 @@ internal sealed class LyingNode : IAsyncDisposable
 
     /// <summary>Changes all answers of this type. The change can depend on the call.</summary>
     internal void Alter<TResponse>(Action<LyingCall, TResponse> change)
-        where TResponse : IMessage<TResponse>, new() => Add(MethodOf<TResponse>("Response"), async (call, next) =>
+        where TResponse : IMessage<TResponse>, new() => Add(MethodOf<TResponse>(), async (call, next) =>
         {
             TResponse answer = LyingCall.Parse<TResponse>(await next());
             change(call, answer);
             return answer.ToByteArray();
         });
 
-    /// <summary>Changes all requests of this type before the node gets them.</summary>
-    internal void AlterRequest<TRequest>(Action<TRequest> change)
-        where TRequest : IMessage<TRequest>, new() => Add(MethodOf<TRequest>("Request"), (call, next) =>
-        {
-            TRequest request = call.RequestAs<TRequest>();
-            change(request);
-            call.Request = request.ToByteArray();
-            return next();
-        });
-
     /// <summary>Refuses all calls of a method. The node does not get them.</summary>
     internal void Refuse(CustodyMethod method, RpcException refusal) => Add(method, (_, _) => throw refusal);
-
-    /// <summary>Passes the calls of a method on to the node, and then cuts the connection instead of answering.</summary>
-    internal void LoseAnswers(CustodyMethod method) => Add(method, async (_, next) =>
-        {
-            await next();
-            throw new LostAnswerException();
-        });
-
-    /// <summary>Runs an action before or after one call of a method. The client waits in the meantime.</summary>
-    /// <param name="method">The method.</param>
-    /// <param name="number">The number of the call among those of its method, from 1 since this server started.</param>
-    /// <param name="before">Runs before the node gets the call.</param>
-    /// <param name="after">Runs after the node has answered or refused, and before the client gets the result.</param>
-    internal void At(CustodyMethod method, int number, Func<LyingCall, Task>? before = null, Func<LyingCall, Task>? after = null) =>
-        Add(method, async (call, next) =>
-        {
-            if (call.Number != number)
-            {
-                return await next();
-            }
-
-            await (before?.Invoke(call) ?? Task.CompletedTask);
-            try
-            {
-                return await next();
-            }
-            finally
-            {
-                await (after?.Invoke(call) ?? Task.CompletedTask);
-            }
-        });
 
     /// <summary>Holds the calls of a method back until they are released.</summary>
     internal HeldCalls Hold(CustodyMethod method)
@@ -124,25 +81,16 @@ internal sealed class LyingNode : IAsyncDisposable
         return held;
     }
 
-    /// <summary>Sends an earlier call to the node again without changes. Returns the node's answer.</summary>
-    internal async Task<byte[]> ReplayAsync(LyingCall call) => await HandOnAsync(call, CancellationToken.None);
-
     /// <summary>Records a call and answers it with the added behaviours.</summary>
-    internal async Task<byte[]> AnswerAsync(CustodyMethod method, byte[] request, Metadata headers, ServerCallContext context)
+    internal async Task<byte[]> AnswerAsync(CustodyMethod method, byte[] request, Metadata headers, CancellationToken cancelled)
     {
-        LyingCall call = _script.Note(method, request, headers, context.CancellationToken);
+        LyingCall call = _script.Note(method, request, headers, cancelled);
         try
         {
-            return call.Answer = await _script.RunAsync(call, () => HandOnAsync(call, call.Cancelled));
-        }
-        catch (LostAnswerException)
-        {
-            context.GetHttpContext().Abort();
-            throw;
+            return call.Answer = await _script.RunAsync(call, () => HandOnAsync(call));
         }
         catch (RpcException refusal)
         {
-            call.Refusal = refusal;
             throw new RpcException(refusal.Status, Details(refusal));
         }
     }
@@ -161,11 +109,11 @@ internal sealed class LyingNode : IAsyncDisposable
         _channel.Dispose();
     }
 
-    private async Task<byte[]> HandOnAsync(LyingCall call, CancellationToken cancellation) =>
+    private async Task<byte[]> HandOnAsync(LyingCall call) =>
         await _node.AsyncUnaryCall(
             LyingService.MethodOf(call.Method),
             null,
-            new CallOptions(call.Headers, cancellationToken: cancellation),
+            new CallOptions(call.Headers, cancellationToken: call.Cancelled),
             call.Request
         );
 
@@ -181,9 +129,7 @@ internal sealed class LyingNode : IAsyncDisposable
         return trailers;
     }
 
-    private static CustodyMethod MethodOf<T>(string suffix) => Enum.Parse<CustodyMethod>(typeof(T).Name[..^suffix.Length]);
-
-    private sealed class LostAnswerException : Exception;
+    private static CustodyMethod MethodOf<TResponse>() => Enum.Parse<CustodyMethod>(typeof(TResponse).Name[..^"Response".Length]);
 }
 
 /// <summary>Calls that a <see cref="LyingNode"/> holds back.</summary>

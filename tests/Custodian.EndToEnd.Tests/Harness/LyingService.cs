@@ -1,7 +1,6 @@
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Grpc.AspNetCore.Server.Model;
-using Grpc.Core;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
@@ -64,6 +63,6 @@ internal sealed class LyingService(LyingNode node)
             headers.Add(header);
         }
 
-        return node.AnswerAsync(method, request, headers, context);
+        return node.AnswerAsync(method, request, headers, context.CancellationToken);
     }
 }

@@ -2,9 +2,7 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
-using System.Security.Cryptography;
 using System.Text.Json;
-using System.Text.Json.Nodes;
 
 namespace Custodian.EndToEnd.Tests.Harness;
 
@@ -99,6 +97,18 @@ internal sealed class NodeProcess : IAsyncDisposable
     internal Task<ProcessOutcome> RunWithAsync(string configFile, params string[] command) =>
         ChildProcess.RunAsync(Programs.Custodian, [.. command, "--config", configFile], _environment);
 
+    /// <summary>Runs <c>status</c> while the node serves.</summary>
+    internal Task<ProcessOutcome> StatusAsync(params string[] further) =>
+        RunAsync(["status", "--override", $"listen={new Uri(Address).Authority}", .. further]);
+
+    /// <summary>Runs <c>restore</c> without the words of acceptance, and then with the words that it has printed.</summary>
+    internal async Task<ProcessOutcome> RestoreAsync(string backup, params string[] further)
+    {
+        string[] restore = ["restore", "--from", backup, .. further];
+        string words = Expect.ExitCode(2, await RunAsync(restore)).WordsToAccept;
+        return await RunAsync([.. restore, "--accept", words]);
+    }
+
     /// <summary>Writes a changed copy of the configuration next to it. Returns the copy's name.</summary>
     internal string ChangeConfiguration(Action<JsonObject> change)
     {
@@ -107,6 +117,21 @@ internal sealed class NodeProcess : IAsyncDisposable
         string file = Path.Combine(Folder, $"{Guid.NewGuid():n}.json");
         File.WriteAllText(file, configuration.ToJsonString());
         return file;
+    }
+
+    /// <summary>Copies the data of a serving node to a folder of their own, where another process can serve them.</summary>
+    /// <returns>The name of a configuration with the copy.</returns>
+    internal async Task<string> CopyDataAsync(Action<JsonObject>? change = null)
+    {
+        string data = Directory.CreateDirectory(Path.Combine(Folder, $"{Guid.NewGuid():n}")).FullName;
+        Expect.Success(await RunAsync("backup", "--to", Path.Combine(data, "custodian.db")));
+        const string Claims = "subject-claims.json";
+        File.Copy(Path.Combine(Folder, "data", Claims), Path.Combine(data, Claims));
+        return ChangeConfiguration(c =>
+        {
+            c["data"] = data;
+            change?.Invoke(c);
+        });
     }
 
     internal void Reconfigure(Action<JsonObject> change) => File.Move(ChangeConfiguration(change), ConfigFile, overwrite: true);

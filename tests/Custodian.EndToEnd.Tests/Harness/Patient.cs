@@ -1,7 +1,7 @@
 using System.Globalization;
-using System.Text.Json.Nodes;
 using Custodian.Client;
 using Custodian.Vault;
+using JsonObject = System.Text.Json.Nodes.JsonObject;
 
 namespace Custodian.EndToEnd.Tests.Harness;
 

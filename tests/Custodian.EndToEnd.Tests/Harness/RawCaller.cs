@@ -2,9 +2,7 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
-using Grpc.Core;
 using Grpc.Net.Client;
 
 namespace Custodian.EndToEnd.Tests.Harness;

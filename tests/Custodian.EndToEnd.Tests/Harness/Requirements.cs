@@ -2,23 +2,6 @@ using System.Diagnostics;
 
 namespace Custodian.EndToEnd.Tests.Harness;
 
-/// <summary>A test that needs Debian's Python with gRPC. It is skipped with a reason if that is not installed.</summary>
-internal sealed class PythonFactAttribute : FactAttribute
-{
-    /// <summary>Debian's interpreter. Another one on the PATH does not find Debian's packages.</summary>
-    internal const string Python = "/usr/bin/python3";
-
-    private static readonly bool Present = Requirement.Runs(Python, "-c", "import grpc, cryptography, argon2");
-
-    public PythonFactAttribute()
-    {
-        if (!Present)
-        {
-            Skip = "needs python3-grpcio, python3-cryptography and python3-argon2";
-        }
-    }
-}
-
 /// <summary>A test that needs programs on the PATH. It is skipped with a reason if one is missing.</summary>
 internal sealed class ProgramFactAttribute : FactAttribute
 {
@@ -41,7 +24,7 @@ internal static class Requirement
         programs.All(p => Runs("/bin/sh", "-c", $"command -v {p}")) ? null : $"needs {string.Join(" and ", programs)}";
 
     /// <summary>Whether a program exists and succeeds.</summary>
-    internal static bool Runs(string program, params string[] arguments)
+    private static bool Runs(string program, params string[] arguments)
     {
         if (!File.Exists(program))
         {

@@ -1,4 +1,3 @@
-using Custodian.EndToEnd.Tests.Harness;
 using Xunit.Abstractions;
 
 [assembly: TestCollectionOrderer(SharedFirst.TypeName, SharedFirst.AssemblyName)]

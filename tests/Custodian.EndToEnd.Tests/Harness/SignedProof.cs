@@ -1,7 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.Json.Nodes;
-using Custodian.Protocol;
-
 namespace Custodian.EndToEnd.Tests.Harness;
 
 /// <summary>

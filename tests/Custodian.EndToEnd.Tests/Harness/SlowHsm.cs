@@ -1,6 +1,5 @@
 using System.Globalization;
 using Custodian.Protocol.Wire;
-using Grpc.Core;
 
 namespace Custodian.EndToEnd.Tests.Harness;
 

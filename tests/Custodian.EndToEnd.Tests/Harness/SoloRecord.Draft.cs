@@ -1,8 +1,5 @@
-using System.Security.Cryptography;
 using Custodian.Client;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
-using Google.Protobuf;
 
 namespace Custodian.EndToEnd.Tests.Harness;
 

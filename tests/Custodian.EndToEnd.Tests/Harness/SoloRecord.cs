@@ -1,9 +1,5 @@
 using System.Collections.Immutable;
-using System.Security.Cryptography;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
-using Google.Protobuf;
-using Grpc.Core;
 
 namespace Custodian.EndToEnd.Tests.Harness;
 

@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Custodian.EndToEnd.Tests.Harness;
 
 /// <summary>

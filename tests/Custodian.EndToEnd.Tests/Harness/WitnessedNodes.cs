@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.EndToEnd.Tests.Harness;
@@ -9,7 +7,7 @@ namespace Custodian.EndToEnd.Tests.Harness;
 /// get the set file and the keys.
 /// </summary>
 [CollectionDefinition(Collection)]
-public sealed partial class WitnessedNodes : IAsyncLifetime, ICollectionFixture<WitnessedNodes>
+public sealed class WitnessedNodes : IAsyncLifetime, ICollectionFixture<WitnessedNodes>
 {
     /// <summary>The name of the collection of tests that share these nodes.</summary>
     public const string Collection = "witnessed nodes";
@@ -114,7 +112,7 @@ public sealed partial class WitnessedNodes : IAsyncLifetime, ICollectionFixture<
     /// <summary>Accepts what a node has forgotten, as its operator does, and waits until it is ready.</summary>
     internal static async Task AcceptAsync(NodeProcess node)
     {
-        string words = Words().Match(Expect.ExitCode(2, await node.RunAsync("restore", "--accept", "yes")).Error).Groups[1].Value;
+        string words = Expect.ExitCode(2, await node.RunAsync("restore", "--accept", "yes")).WordsToAccept;
         Expect.Success(await node.RunAsync("restore", "--accept", words));
         await ReadyAsync(node);
     }
@@ -171,7 +169,4 @@ public sealed partial class WitnessedNodes : IAsyncLifetime, ICollectionFixture<
             await poll.WaitForNextTickAsync();
         }
     }
-
-    [GeneratedRegex("--accept \"([^\"]+)\"")]
-    private static partial Regex Words();
 }

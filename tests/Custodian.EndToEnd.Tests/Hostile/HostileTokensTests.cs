@@ -1,8 +1,5 @@
 using System.Buffers.Text;
-using System.Text;
-using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Protocol.Wire;
-using Grpc.Core;
 
 namespace Custodian.EndToEnd.Tests.Hostile;
 

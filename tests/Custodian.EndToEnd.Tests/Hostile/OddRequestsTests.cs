@@ -2,11 +2,7 @@ using System.Buffers.Binary;
 using System.Net;
 using System.Net.Http.Headers;
 using Custodian.EndToEnd.Tests.Attacks;
-using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
-using Google.Protobuf;
-using Grpc.Core;
 
 namespace Custodian.EndToEnd.Tests.Hostile;
 
@@ -106,7 +102,7 @@ public sealed class OddRequestsTests : IDisposable
     }
 
     [Fact]
-    public async Task Request_RandomFramesOfEveryCall_AreInvalidRequestsUnlessWhole()
+    public async Task Request_RandomFramesAndMessagesOfEveryCall_AreRefusedOrAnsweredAndTheUserStillRecovers()
     {
         using RawCaller caller = _attacked.CallerFor("an odd one's neighbour");
         using SoloRecord record = await SoloRecord.EnrolAsync(
@@ -138,6 +134,16 @@ public sealed class OddRequestsTests : IDisposable
         }
 
         Assert.Equal(ValidCall.Names.Count, broken.Count);
+        await _attacked.RecoverAsync();
+    }
+
+    [Fact]
+    public async Task Request_OneFieldOfSeventyThousandBytes_IsInvalidRequest()
+    {
+        byte[] message = new DescribeRequest { SetId = new string('a', 70_000) }.ToByteArray();
+
+        Assert.Equal("INVALID_REQUEST", await SendAsync(Describe, Frame(0, message), _ => { }, "a long field"));
+        await _attacked.RecoverAsync();
     }
 
     public void Dispose() => _http.Dispose();
@@ -185,7 +191,7 @@ public sealed class OddRequestsTests : IDisposable
         && BinaryPrimitives.ReadUInt32BigEndian(body.AsSpan(1)) == body.Length - 5;
 
     private static byte[] Body(Draws draws, byte[] message) =>
-        draws.Next(7) switch
+        draws.Next(8) switch
         {
             0 => draws.Bytes(draws.Next(30)),
             1 => Frame((byte)draws.Next(256), message),
@@ -193,6 +199,7 @@ public sealed class OddRequestsTests : IDisposable
             3 => Frame(0, draws.Bytes(draws.Pick<int>([0, 1, 1000, LongestMessage, LongestMessage + 1]))),
             4 => [.. Frame(0, message), .. Frame(0, message)],
             5 => Frame(0, message)[..draws.Next(message.Length + 5)],
+            6 => Frame(0, Mutants.Of(message, 1, $"hostile/message {draws.Next(int.MaxValue)}").Single()),
             _ => [.. Frame(0, message), .. draws.Bytes(draws.Between(1, 10))],
         };
 

@@ -1,6 +1,4 @@
-using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Protocol.Wire;
-using Google.Protobuf;
 
 namespace Custodian.EndToEnd.Tests.Hostile;
 

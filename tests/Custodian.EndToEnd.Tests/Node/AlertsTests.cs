@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Custodian.EndToEnd.Tests.Harness;
 
 namespace Custodian.EndToEnd.Tests.Node;
 

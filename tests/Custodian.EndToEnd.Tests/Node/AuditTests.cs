@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Protocol.Wire;
 
 namespace Custodian.EndToEnd.Tests.Node;
@@ -77,10 +75,13 @@ public sealed class AuditTests(SingleNode one)
     [Fact]
     public async Task Operator_LooksForAnAccountThatIsNotThere_IsToldSo()
     {
-        ProcessOutcome outcome = await AccountAsync("show", one.NewSubject());
+        string subject = one.NewSubject();
+
+        ProcessOutcome outcome = await AccountAsync("show", subject);
 
         Expect.ExitCode(3, outcome);
         Expect.Says("holds nothing", outcome);
+        Assert.Empty(await AuditAsync(subject));
     }
 
     private static AuditLine Entry(string kind, SoloRecord record, SoloRecord.Attempt? attempt, long used) =>

@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Protocol.Wire;
 
 namespace Custodian.EndToEnd.Tests.Node;
@@ -64,11 +62,7 @@ public sealed class BackupTests(SingleNode one)
     /// <summary>The words of acceptance that <c>status</c> asks for while the node is not ready.</summary>
     private static async Task<string> AwaitedWordsAsync(NodeProcess node)
     {
-        ProcessOutcome outcome = Expect.ExitCode(
-            4,
-            await node.RunAsync("status", "--json", "--override", $"listen={new Uri(node.Address).Authority}")
-        );
-        JsonNode status = JsonNode.Parse(outcome.Output)!;
+        JsonNode status = JsonNode.Parse(Expect.ExitCode(4, await node.StatusAsync("--json")).Output)!;
         Assert.Contains("is a copy", (string?)status["serving"], StringComparison.Ordinal);
         Assert.Contains("custodian restore --accept", (string?)status["restored"]!["next"], StringComparison.Ordinal);
         await node.LoggedAsync("custodian restore --accept");

@@ -1,6 +1,3 @@
-using System.Text.Json.Nodes;
-using Custodian.EndToEnd.Tests.Harness;
-
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>
@@ -113,6 +110,44 @@ public sealed class CloneTests
         await realm.Nodes[2].KillAsync();
         Assert.Equal(key, await RecoverAsync(realm, "alice", "right secret"));
         Expect.Says("the HSM's token 'custodian' does not work", without);
+    }
+
+    /// <summary>The peers hold a checkpoint that only the lost key has signed, so the new one cannot recognise it.</summary>
+    [Fact]
+    public async Task Hsm_LostWithoutACloneAndPeersWitnessTheLog_AnswersEvaluateAfterOneStartWithTheOverride()
+    {
+        await using Realm realm = await Realm.CreateAsync(3);
+        realm.Expected.Add(WitnessedNodes.Uncosigned);
+        await WitnessedNodes.WitnessOneAnotherAsync(realm);
+        NodeProcess node = realm.Nodes[0];
+        NodeProcess[] peers = [realm.Nodes[1], realm.Nodes[2]];
+        (await SoloUser.EnrolAsync(realm, node)).Dispose();
+        await WitnessedNodes.WitnessedAsync(node, peers);
+        await node.StopAsync();
+        Directory.Delete(Path.Combine(node.Folder, "tokens"), recursive: true);
+        Directory.CreateDirectory(Path.Combine(node.Folder, "tokens"));
+        string data = Path.GetDirectoryName(node.DatabaseFile)!;
+        string lost = Directory.CreateDirectory(Path.Combine(node.Folder, "lost")).FullName;
+        foreach (string file in Directory.GetFiles(data, "custodian.db*"))
+        {
+            File.Move(file, Path.Combine(lost, Path.GetFileName(file)));
+        }
+
+        Expect.Success(await node.RunAsync("init", "--make-token"));
+        await WitnessedNodes.ExchangeKeysAsync(realm, node);
+        await node.StartAsync();
+        await WitnessedNodes.UntilSaysAsync(node, "must send their copy of this server's checkpoint");
+        await node.StopAsync();
+
+        realm.Expected.Add("warning: witness:answers: is 0");
+        await node.StartAsync("witness:answers=0");
+        using SoloUser user = await SoloUser.EnrolAsync(realm, node);
+        await user.AssertRecoversAsync();
+        await WitnessedNodes.WitnessedAsync(node, peers);
+        await node.StopAsync();
+        await node.StartAsync();
+        await WitnessedNodes.ReadyAsync(node);
+        await user.AssertRecoversAsync();
     }
 
     private static async Task<byte[]> RecoverAsync(Realm realm, string subject, string secret)

@@ -1,6 +1,3 @@
-using System.Text.Json.Nodes;
-using Custodian.EndToEnd.Tests.Harness;
-
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>Tests the reports of <c>custodian doctor</c> about the token of a node.</summary>

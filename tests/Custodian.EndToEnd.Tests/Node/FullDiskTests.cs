@@ -1,8 +1,6 @@
 using System.Globalization;
 using System.Net;
-using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Protocol.Wire;
-using Grpc.Core;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.EndToEnd.Tests.Node;

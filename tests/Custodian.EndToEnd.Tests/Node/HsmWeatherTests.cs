@@ -1,6 +1,4 @@
 using System.Globalization;
-using System.Text.Json.Nodes;
-using Custodian.EndToEnd.Tests.Harness;
 using Xunit.Abstractions;
 
 namespace Custodian.EndToEnd.Tests.Node;

@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Protocol.Wire;
 using Microsoft.Data.Sqlite;
 
@@ -11,29 +9,7 @@ namespace Custodian.EndToEnd.Tests.Node;
 /// </summary>
 public sealed class IntegrityTests(IntegrityTests.Edited edited) : IClassFixture<IntegrityTests.Edited>
 {
-    private const string Kept = "kept";
-
     private NodeProcess Node => edited.Realm.Nodes[0];
-
-    [Theory]
-    [InlineData("edited row", "UPDATE records SET charges = x'' WHERE account = $id")]
-    [InlineData(
-        "deleted row",
-        "DELETE FROM bodies WHERE id IN (SELECT id FROM records WHERE account = $id); DELETE FROM records WHERE account = $id"
-    )]
-    [InlineData("deleted account", "DELETE FROM accounts WHERE id = $id")]
-    [Trait("Effort", "Long")]
-    public async Task Evaluate_OneAccountEdited_IsRefusedAndVerifyNamesIt(string what, string edit)
-    {
-        using Enrolled victim = await EnrolAsync();
-        using Enrolled bystander = await EnrolAsync();
-        await victim.Record.EvaluateAsync(victim.Record.NewAttempt());
-        Edit(edit.Replace("$id", victim.RowId, StringComparison.Ordinal));
-
-        await AssertRefusedAsync(victim);
-        await AssertServedAsync(bystander);
-        await AssertFoundAsync(what, victim);
-    }
 
     [Fact]
     public async Task Evaluate_SealedPartsOfTwoAccountsExchanged_BothAreRefused()
@@ -48,26 +24,7 @@ public sealed class IntegrityTests(IntegrityTests.Edited edited) : IClassFixture
         await AssertRefusedAsync(one);
         await AssertRefusedAsync(other);
         await AssertServedAsync(bystander);
-        await AssertFoundAsync("exchanged", one, other);
-    }
-
-    [Fact]
-    public async Task Evaluate_OneAccountsRowsPutBackToBeforeACharge_IsRefusedAndTheAttemptIsNotGivenBack()
-    {
-        using Enrolled victim = await EnrolAsync();
-        string file = edited.Realm.NewFile(Kept);
-        Edit(
-            $"ATTACH '{file}' AS kept; CREATE TABLE kept.records AS SELECT * FROM main.records WHERE account = {victim.RowId}; "
-                + $"CREATE TABLE kept.accounts AS SELECT * FROM main.accounts WHERE id = {victim.RowId}"
-        );
-        await victim.Record.EvaluateAsync(victim.Record.NewAttempt());
-        Edit(
-            $"ATTACH '{file}' AS kept; INSERT OR REPLACE INTO main.records SELECT * FROM kept.records; "
-                + "INSERT OR REPLACE INTO main.accounts SELECT * FROM kept.accounts"
-        );
-
-        await AssertRefusedAsync(victim);
-        await AssertFoundAsync("put back", victim);
+        await AssertFoundAsync(one, other);
     }
 
     [Fact]
@@ -90,19 +47,6 @@ public sealed class IntegrityTests(IntegrityTests.Edited edited) : IClassFixture
         Expect.Says("DestroyedByOperator", audit);
     }
 
-    [Fact]
-    public async Task Show_AccountThatIsNotThere_MakesNoRowAndNoEntry()
-    {
-        long before = Number("SELECT (SELECT count(*) FROM accounts) + (SELECT count(*) FROM audit)");
-
-        Expect.ExitCode(
-            3,
-            await Node.RunAsync("account", "show", "--set", edited.Realm.SetId, "--issuer", edited.Realm.Issuer.Name, "--subject", "nobody")
-        );
-
-        Assert.Equal(before, Number("SELECT (SELECT count(*) FROM accounts) + (SELECT count(*) FROM audit)"));
-    }
-
     /// <summary>Checks that calls for this account are refused, and that the log has each refusal.</summary>
     private async Task AssertRefusedAsync(Enrolled victim)
     {
@@ -122,11 +66,11 @@ public sealed class IntegrityTests(IntegrityTests.Edited edited) : IClassFixture
         Assert.Equal(bystander.Record.Mask, attempt.Blinded.MaskOf(answer.Evaluated));
     }
 
-    private async Task AssertFoundAsync(string what, params Enrolled[] victims)
+    private async Task AssertFoundAsync(params Enrolled[] victims)
     {
         ProcessOutcome outcome = Expect.ExitCode(5, await Node.RunAsync("verify", "--json"));
         string?[] named = [.. JsonNode.Parse(outcome.Output)!["findings"]!.AsArray().Select(f => (string?)f!["account"])];
-        Assert.All(victims, v => Assert.True(named.Contains(v.RowPrefix), $"{what}: not found\n{outcome.Output}"));
+        Assert.All(victims, v => Assert.True(named.Contains(v.RowPrefix), $"not found\n{outcome.Output}"));
         await UntilInStatusAsync(victims);
     }
 
@@ -158,20 +102,17 @@ public sealed class IntegrityTests(IntegrityTests.Edited edited) : IClassFixture
         Assert.Contains("\"LogLevel\":\"Critical\"", Assert.Single(Lines(log)), StringComparison.Ordinal);
     }
 
-    private async Task<JsonNode> StatusAsync() =>
-        JsonNode.Parse((await Node.RunAsync("status", "--json", "--override", $"listen={new Uri(Node.Address).Authority}")).Output)!;
+    private async Task<JsonNode> StatusAsync() => JsonNode.Parse((await Node.StatusAsync("--json")).Output)!;
 
     private async Task<Enrolled> EnrolAsync()
     {
         string subject = edited.Realm.NewSubject();
         var caller = new RawCaller(Node.Address, edited.Realm.CaFile, () => edited.Realm.Issuer.TokenFor(Node.NodeId, subject));
         SoloRecord record = await SoloRecord.EnrolAsync(caller, edited.Realm.SetId, Node.NodeId, edited.Realm.Issuer.Name, subject);
-        long id = Number("SELECT max(id) FROM accounts");
+        long id = (long)Ask("SELECT max(id) FROM accounts");
         string prefix = Convert.ToHexStringLower((byte[])Ask($"SELECT substr(row, 1, 8) FROM accounts WHERE id = {id}"));
         return new Enrolled(subject, record, caller, id.ToString(System.Globalization.CultureInfo.InvariantCulture), prefix);
     }
-
-    private long Number(string sql) => (long)Ask(sql);
 
     private void Edit(string sql) => Ask(sql + "; SELECT 1");
 

@@ -1,7 +1,4 @@
 using System.Globalization;
-using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
-using Custodian.EndToEnd.Tests.Harness;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.EndToEnd.Tests.Node;
@@ -10,7 +7,7 @@ namespace Custodian.EndToEnd.Tests.Node;
 /// The token has newer keys than the database lists, or somebody has edited the list. Nothing may be lost, and only the operator can accept
 /// keys.
 /// </summary>
-public sealed partial class KeyAdoptionTests
+public sealed class KeyAdoptionTests
 {
     [Fact]
     [Trait("Effort", "Long")]
@@ -29,7 +26,7 @@ public sealed partial class KeyAdoptionTests
         Expect.Success(await node.RunAsync("verify", "--hsm", "--file", backup));
 
         Expect.Success(await node.StopAsync());
-        ProcessOutcome restored = Expect.Success(await RestoreAsync(node, backup));
+        ProcessOutcome restored = Expect.Success(await node.RestoreAsync(backup, "--replace"));
         Expect.Says("before this node serves", restored);
         Expect.Says("custodian/audit/2: the database does not list it", restored);
         await AssertToldByAsync(node, "custodian/audit/1", findings: 0);
@@ -61,7 +58,7 @@ public sealed partial class KeyAdoptionTests
         Expect.Success(await node.RunAsync("keys", "rotate", "--purpose", "seal"));
         Expect.Success(await node.StopAsync());
 
-        ProcessOutcome restored = Expect.Success(await RestoreAsync(node, backup));
+        ProcessOutcome restored = Expect.Success(await node.RestoreAsync(backup, "--replace"));
         await node.StartAsync();
         ProcessOutcome doctor = Expect.Success(await node.RunAsync("doctor"));
         ProcessOutcome listed = Expect.Success(await node.RunAsync("keys", "list"));
@@ -133,7 +130,7 @@ public sealed partial class KeyAdoptionTests
         }
 
         Assert.Equal(before, await File.ReadAllBytesAsync(node.DatabaseFile));
-        Expect.Success(await RestoreAsync(node, backup));
+        Expect.Success(await node.RestoreAsync(backup, "--replace"));
     }
 
     [Fact]
@@ -180,13 +177,6 @@ public sealed partial class KeyAdoptionTests
     private static Task<ProcessOutcome> AdoptAsync(NodeProcess node, string purpose, int version, params string[] rest) =>
         node.RunAsync(["keys", "adopt", "--purpose", purpose, "--version", version.ToString(CultureInfo.InvariantCulture), .. rest]);
 
-    /// <summary>Runs restore without the words of acceptance, and then with the words that it has printed.</summary>
-    private static async Task<ProcessOutcome> RestoreAsync(NodeProcess node, string backup)
-    {
-        ProcessOutcome asked = Expect.ExitCode(2, await node.RunAsync("restore", "--from", backup, "--replace"));
-        return await node.RunAsync("restore", "--from", backup, "--replace", "--accept", Words().Match(asked.Error).Groups[1].Value);
-    }
-
     private static async Task<JsonNode> ListAsync(NodeProcess node) =>
         JsonNode.Parse(Expect.Success(await node.RunAsync("keys", "list", "--json")).Output)!;
 
@@ -201,7 +191,4 @@ public sealed partial class KeyAdoptionTests
         command.CommandText = sql;
         Assert.Equal(1, command.ExecuteNonQuery());
     }
-
-    [GeneratedRegex("--accept \"([^\"]+)\"")]
-    private static partial Regex Words();
 }

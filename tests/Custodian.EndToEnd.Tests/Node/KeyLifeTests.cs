@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-using Custodian.EndToEnd.Tests.Harness;
 using Microsoft.Data.Sqlite;
 using Xunit.Abstractions;
 

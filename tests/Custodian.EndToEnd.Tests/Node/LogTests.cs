@@ -1,10 +1,5 @@
 using System.Globalization;
-using System.Security.Cryptography;
-using System.Text.Json.Nodes;
-using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Protocol.Wire;
-using Google.Protobuf;
-using Grpc.Core;
 
 namespace Custodian.EndToEnd.Tests.Node;
 

@@ -1,5 +1,3 @@
-using Custodian.EndToEnd.Tests.Harness;
-
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>Four nodes witness one another. Some of them lie in every field of their answers.</summary>

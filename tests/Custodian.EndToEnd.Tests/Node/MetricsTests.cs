@@ -1,7 +1,4 @@
 using System.Net;
-using System.Text;
-using System.Text.Json.Nodes;
-using Custodian.EndToEnd.Tests.Harness;
 
 namespace Custodian.EndToEnd.Tests.Node;
 
@@ -83,8 +80,9 @@ public sealed class MetricsTests(MetricsTests.MeasuredNode measured) : IClassFix
     {
         Realm realm = measured.Realm;
         Uri taken = await MetricsPage.AddressAsync(realm.Nodes[0]);
+        string copy = await realm.Nodes[0].CopyDataAsync();
 
-        ProcessOutcome outcome = await realm.Nodes[0].RunAsync("serve", "--override", $"metrics:listen={taken.Authority}");
+        ProcessOutcome outcome = await realm.Nodes[0].RunWithAsync(copy, "serve", "--override", $"metrics:listen={taken.Authority}");
 
         Expect.ExitCode(1, outcome);
         Expect.Says($"another process listens at {taken.Authority}; name another address as 'metrics:listen'", outcome);
@@ -115,9 +113,8 @@ public sealed class MetricsTests(MetricsTests.MeasuredNode measured) : IClassFix
         await File.WriteAllTextAsync($"{jwks}.new", """{"keys":[]}""");
         File.Move($"{jwks}.new", jwks, overwrite: true);
 
-        ProcessOutcome outcome = await node.RunAsync("status", "--json", "--override", $"listen={new Uri(node.Address).Authority}");
+        JsonNode status = JsonNode.Parse(Expect.Success(await node.StatusAsync("--json")).Output)!;
 
-        JsonNode status = JsonNode.Parse(Expect.Success(outcome).Output)!;
         Assert.Equal("ready", (string?)status["serving"]);
         Assert.Equal((realm.Issuer.Name, 0), ((string?)status["issuers"]![0]!["issuer"], (int)status["issuers"]![0]!["keys"]!));
         Assert.True((DateTime)status["certificate_ends"]! > TimeProvider.System.GetUtcNow().UtcDateTime);

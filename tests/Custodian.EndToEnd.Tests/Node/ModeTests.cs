@@ -1,6 +1,3 @@
-using System.Text.Json.Nodes;
-using Custodian.EndToEnd.Tests.Harness;
-
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>One node evaluates in memory, the others in the HSM. Clients notice no difference, but the operator is told.</summary>
@@ -20,10 +17,10 @@ public sealed class ModeTests
         await realm.Nodes[2].KillAsync();
         Assert.Equal(key, await RecoverAsync(realm));
 
-        Expect.Says("evaluates in memory: anybody who reads the memory", await StatusAsync(memory));
-        Expect.Says("evaluates in the HSM, which records' keys leave only wrapped", await StatusAsync(hsm));
-        Assert.Equal("memory", Parse(await StatusAsync(memory, "--json"))["evaluation"]!.ToString());
-        Assert.Equal("hsm", Parse(await StatusAsync(hsm, "--json"))["evaluation"]!.ToString());
+        Expect.Says("evaluates in memory: anybody who reads the memory", Expect.Success(await memory.StatusAsync()));
+        Expect.Says("evaluates in the HSM, which records' keys leave only wrapped", Expect.Success(await hsm.StatusAsync()));
+        Assert.Equal("memory", Parse(Expect.Success(await memory.StatusAsync("--json")))["evaluation"]!.ToString());
+        Assert.Equal("hsm", Parse(Expect.Success(await hsm.StatusAsync("--json")))["evaluation"]!.ToString());
 
         await memory.StopAsync();
         await memory.StartAsync();
@@ -66,17 +63,12 @@ public sealed class ModeTests
         await node.StopAsync();
         File.Delete(node.DatabaseFile);
 
-        ProcessOutcome asked = Expect.ExitCode(2, await node.RunAsync("restore", "--from", backup));
-        string words = asked.Error.Split("--accept \"")[1].Split('"')[0];
-        Expect.Success(await node.RunAsync("restore", "--from", backup, "--accept", words));
+        Expect.Success(await node.RestoreAsync(backup));
         await node.StartAsync();
 
         Assert.Equal(await File.ReadAllBytesAsync(keyFile), await RecoverAsync(realm));
-        Expect.Says("evaluates in memory", await StatusAsync(node));
+        Expect.Says("evaluates in memory", Expect.Success(await node.StatusAsync()));
     }
-
-    private static async Task<ProcessOutcome> StatusAsync(NodeProcess node, params string[] further) =>
-        Expect.Success(await node.RunAsync(["status", "--override", $"listen={new Uri(node.Address).Authority}", .. further]));
 
     private static async Task<byte[]> RecoverAsync(Realm realm)
     {

@@ -1,7 +1,4 @@
-using System.Text.Json.Nodes;
-using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Protocol.Wire;
-using Grpc.Core;
 
 namespace Custodian.EndToEnd.Tests.Node;
 

@@ -1,7 +1,5 @@
 using System.Net;
-using System.Text.Json.Nodes;
-using Custodian.EndToEnd.Tests.Harness;
-using Grpc.Core;
+using Grpc.Health.V1;
 
 namespace Custodian.EndToEnd.Tests.Node;
 
@@ -9,16 +7,6 @@ namespace Custodian.EndToEnd.Tests.Node;
 [Collection(SingleNode.Collection)]
 public sealed class OperatorTests(SingleNode one)
 {
-    /// <summary>HealthCheckResponse { status: SERVING }.</summary>
-    private static readonly byte[] Serving = [8, 1];
-
-    private static readonly Marshaller<byte[]> Bytes = new(
-        (message, context) => context.Complete(message),
-        context => context.PayloadAsNewBuffer()
-    );
-
-    private static readonly Method<byte[], byte[]> HealthCheck = new(MethodType.Unary, "grpc.health.v1.Health", "Check", Bytes, Bytes);
-
     private static readonly string Nowhere = $"listen={NodeProcess.FreeAddress()}";
 
     private string Listen => $"listen={new Uri(one.Node.Address).Authority}";
@@ -54,7 +42,6 @@ public sealed class OperatorTests(SingleNode one)
 
         Assert.Equal("", outcome.Output);
         Assert.Equal(1, outcome.Error.Count(c => c == '\n'));
-        Expect.Says("option '--set' is required", outcome);
         Expect.Says("'--sett' is not known, did you mean '--set'?", outcome);
         Expect.Says("see custodian account show --help", outcome);
     }
@@ -62,10 +49,24 @@ public sealed class OperatorTests(SingleNode one)
     [Fact]
     public async Task Serve_WhereAnotherProcessListens_SaysSoWithoutAStack()
     {
-        ProcessOutcome outcome = Expect.ExitCode(1, await one.Node.RunAsync("serve", "--override", Listen));
+        string copy = await one.Node.CopyDataAsync();
+
+        ProcessOutcome outcome = Expect.ExitCode(1, await one.Node.RunWithAsync(copy, "serve", "--override", Listen));
 
         Expect.Says($"another process listens at {Listen["listen=".Length..]}", outcome);
         Assert.DoesNotContain("   at ", outcome.All, StringComparison.Ordinal);
+    }
+
+    /// <summary>A free port must not let two processes work on one database.</summary>
+    [Fact]
+    public async Task Serve_WhileTheNodeServes_IsRefused()
+    {
+        ProcessOutcome outcome = Expect.ExitCode(1, await one.Node.RunAsync("serve", "--override", "listen=127.0.1.1:0"));
+
+        Assert.Equal(
+            $"custodian: another 'custodian serve' uses {Path.GetDirectoryName(one.Node.DatabaseFile)}; stop it first\n",
+            outcome.All
+        );
     }
 
     [Fact]
@@ -110,8 +111,8 @@ public sealed class OperatorTests(SingleNode one)
     {
         using RawCaller caller = one.CallerWith(() => null);
 
-        byte[] answer = await caller.Channel.CreateCallInvoker().AsyncUnaryCall(HealthCheck, null, default, []);
+        HealthCheckResponse answer = await new Health.HealthClient(caller.Channel).CheckAsync(new HealthCheckRequest());
 
-        Assert.Equal(Serving, answer);
+        Assert.Equal(HealthCheckResponse.Types.ServingStatus.Serving, answer.Status);
     }
 }

@@ -1,13 +1,10 @@
-using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
-using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Protocol.Wire;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>A node is lost and continues from its backup on a new machine with the same HSM keys.</summary>
-public sealed partial class RestoreTests
+public sealed class RestoreTests
 {
     private const int Accounts = 6;
 
@@ -38,7 +35,7 @@ public sealed partial class RestoreTests
             await node.KillAsync();
 
             await using NodeProcess fresh = NewMachine(realm, node);
-            Expect.Success(await RestoreAsync(fresh, backup));
+            Expect.Success(await fresh.RestoreAsync(backup));
             await fresh.StartAsync();
             await AllRecoverOnceAsync(fresh, users.Skip(1));
             using RawCaller gone = deleted.CallerAt(fresh);
@@ -46,7 +43,7 @@ public sealed partial class RestoreTests
                 "RECORD_DESTROYED",
                 (await WireRefusal.OfAsync(deleted.Record.Through(gone).EvaluateAsync(deleted.Record.NewAttempt()))).Reason
             );
-            JsonNode status = await StatusAsync(fresh);
+            JsonNode status = JsonNode.Parse(Expect.Success(await fresh.StatusAsync("--json")).Output)!;
             Assert.Equal("ready", (string?)status["serving"]);
             Assert.NotNull((string?)status["restored"]!["copied_at"]);
             Assert.NotNull((string?)status["restored"]!["accepted_at"]);
@@ -71,11 +68,11 @@ public sealed partial class RestoreTests
         await leaves.Record.DeleteAsync(RecordState.Active);
 
         Expect.Says("is there already and stays as it is", Expect.ExitCode(1, await node.RunAsync("restore", "--from", backup)));
-        ProcessOutcome serving = await RestoreAsync(node, backup, "--replace");
+        ProcessOutcome serving = await node.RunAsync("restore", "--from", backup, "--replace");
         Expect.Says("stop the node", Expect.ExitCode(1, serving));
         Assert.Equal(RecordState.Active, (await stays.Record.StatusAsync()).State);
         Expect.Success(await node.StopAsync());
-        ProcessOutcome outcome = Expect.Success(await RestoreAsync(node, backup, "--replace"));
+        ProcessOutcome outcome = Expect.Success(await node.RestoreAsync(backup, "--replace"));
         Expect.Says("1 records that were destroyed after the backup stay destroyed", outcome);
         string kept = Assert.Single(Directory.GetFiles(Path.GetDirectoryName(node.DatabaseFile)!, "custodian.db.before-*"));
         Expect.Success(await node.RunAsync("verify", "--file", kept));
@@ -112,7 +109,7 @@ public sealed partial class RestoreTests
         string backup = realm.NewFile("damaged.db");
         Expect.Success(await node.RunAsync("backup", "--to", backup));
         Expect.ExitCode(5, await node.RunAsync("restore", "--from", backup, "--replace"));
-        Expect.Success(await RestoreAsync(node, backup, "--replace", "--with-findings"));
+        Expect.Success(await node.RestoreAsync(backup, "--replace", "--with-findings"));
 
         for (int start = 0; start < 2; start++)
         {
@@ -124,30 +121,57 @@ public sealed partial class RestoreTests
         }
     }
 
-    /// <summary>The disk lost old entries, which the node does not read any more, and there is no sound backup.</summary>
-    [Fact]
+    /// <summary>
+    /// The disk lost a page of the log, the first or the newest one, and there is no sound backup. The node refuses accounts whose newest
+    /// entry is lost.
+    /// </summary>
+    [Theory]
     [Trait("Effort", "Long")]
-    public async Task Restore_PageOfOldLogEntriesLost_ServesEveryAccount()
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(-1)]
+    public async Task Restore_PageOfTheLogLost_ServesTheOtherAccounts(int leaf)
     {
         await using Realm realm = await Realm.StartAsync(1);
         NodeProcess node = realm.Nodes[0];
-        using SoloUser user = await SoloUser.EnrolAsync(realm, node);
+        using SoloUser early = await SoloUser.EnrolAsync(realm, node);
+        using SoloUser late = await SoloUser.EnrolAsync(realm, node);
         for (int i = 0; i < 30; i++)
         {
-            await user.AssertRecoversAsync();
+            await late.AssertRecoversAsync();
         }
 
         Expect.Success(await node.StopAsync());
 
-        // The first page has the entry that began the log's epoch.
-        LostPage.Clear(node.DatabaseFile, "audit", leaf: 1);
+        LostPage.Clear(node.DatabaseFile, "audit", leaf);
         string backup = realm.NewFile("damaged.db");
         Expect.Success(await node.RunAsync("backup", "--to", backup));
 
         await using NodeProcess fresh = NewMachine(realm, node);
-        Expect.Says("the audit log stays damaged", Expect.Success(await RestoreAsync(fresh, backup, "--with-findings")));
+        Expect.Success(await fresh.RestoreAsync(backup, "--with-findings"));
+        await fresh.StartAsync();
+        await AllRecoverOnceAsync(fresh, leaf < 0 ? [early] : [late]);
+    }
+
+    /// <summary>The hashes of the log's blocks follow from its entries.</summary>
+    [Fact]
+    [Trait("Effort", "Long")]
+    public async Task Restore_HashesOfTheLogLost_SignsTheLogAgainAndServes()
+    {
+        await using Realm realm = await Realm.StartAsync(1);
+        NodeProcess node = realm.Nodes[0];
+        using SoloUser user = await SoloUser.EnrolAsync(realm, node);
+        Expect.Success(await node.StopAsync());
+        LostPage.ClearFirst(node.DatabaseFile, "log_blocks");
+        string backup = realm.NewFile("damaged.db");
+        Expect.Success(await node.RunAsync("backup", "--to", backup));
+
+        await using NodeProcess fresh = NewMachine(realm, node);
+        ProcessOutcome restored = Expect.Success(await fresh.RestoreAsync(backup, "--with-findings"));
+        Assert.DoesNotContain("stays damaged", restored.All, StringComparison.Ordinal);
         await fresh.StartAsync();
         await AllRecoverOnceAsync(fresh, [user]);
+        await WitnessedNodes.ReadyAsync(fresh);
     }
 
     [Fact]
@@ -241,14 +265,6 @@ public sealed partial class RestoreTests
         }
     }
 
-    /// <summary>Runs restore without the words of acceptance, and then with the words that it has printed.</summary>
-    private static async Task<ProcessOutcome> RestoreAsync(NodeProcess node, string backup, params string[] further)
-    {
-        ProcessOutcome asked = Expect.ExitCode(2, await node.RunAsync(["restore", "--from", backup, .. further]));
-        string words = Words().Match(asked.Error).Groups[1].Value;
-        return await node.RunAsync(["restore", "--from", backup, "--accept", words, .. further]);
-    }
-
     private static async Task AllRecoverOnceAsync(NodeProcess node, IEnumerable<SoloUser> users)
     {
         foreach (SoloUser user in users)
@@ -263,12 +279,6 @@ public sealed partial class RestoreTests
         }
     }
 
-    private static async Task<JsonNode> StatusAsync(NodeProcess node)
-    {
-        ProcessOutcome outcome = await node.RunAsync("status", "--json", "--override", $"listen={new Uri(node.Address).Authority}");
-        return JsonNode.Parse(Expect.Success(outcome).Output)!;
-    }
-
     private static async Task LoadAsync(Realm realm, NodeProcess node, CancellationToken stop)
     {
         while (!stop.IsCancellationRequested)
@@ -277,7 +287,4 @@ public sealed partial class RestoreTests
             await user.Record.EvaluateAsync(user.Record.NewAttempt(), cancel: CancellationToken.None);
         }
     }
-
-    [GeneratedRegex("--accept \"([^\"]+)\"")]
-    private static partial Regex Words();
 }

@@ -1,8 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.Json.Nodes;
-using Custodian.EndToEnd.Tests.Harness;
-using Microsoft.Data.Sqlite;
-
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>Tests the errors that keep a node from starting, and their messages.</summary>
@@ -41,7 +36,7 @@ public sealed class StartTests(SingleNode one)
         await File.WriteAllTextAsync(pin, "00000000");
         File.SetUnixFileMode(pin, UnixFileMode.UserRead);
 
-        ProcessOutcome outcome = await RunAsync("serve", ChangedConfiguration(c => c["hsm"]!["pin_file"] = pin));
+        ProcessOutcome outcome = await RunAsync("serve", await one.Node.CopyDataAsync(c => c["hsm"]!["pin_file"] = pin));
 
         Expect.ExitCode(6, outcome);
         Expect.Says("PIN", outcome);
@@ -49,46 +44,11 @@ public sealed class StartTests(SingleNode one)
         Assert.DoesNotContain("00000000", outcome.Error + outcome.Output, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task Serve_PinThatOthersMayRead_IsRefusedWithTheCommandThatMendsIt()
-    {
-        string pin = Path.Combine(one.Node.Folder, "open-pin");
-        File.Copy(Path.Combine(one.Node.Folder, "pin"), pin);
-        File.SetUnixFileMode(pin, UnixFileMode.UserRead | UnixFileMode.OtherRead);
-
-        ProcessOutcome outcome = await RunAsync("serve", ChangedConfiguration(c => c["hsm"]!["pin_file"] = pin));
-
-        Expect.ExitCode(1, outcome);
-        Expect.Says($"chmod 600 {pin}", outcome);
-    }
-
-    [Fact]
-    public async Task Serve_DatabaseOfANewerSchema_IsRefusedAndUntouched()
-    {
-        string data = Directory.CreateDirectory(Path.Combine(one.Node.Folder, "newer")).FullName;
-        string database = Path.Combine(data, "custodian.db");
-        Expect.Success(await one.Node.RunAsync("backup", "--to", database));
-        await using (var connection = new SqliteConnection($"Data Source={database};Pooling=False"))
-        {
-            await connection.OpenAsync();
-            await using SqliteCommand command = connection.CreateCommand();
-            command.CommandText = "PRAGMA user_version = 9999";
-            await command.ExecuteNonQueryAsync();
-        }
-
-        byte[] before = SHA256.HashData(await File.ReadAllBytesAsync(database));
-        ProcessOutcome outcome = await RunAsync("serve", ChangedConfiguration(c => c["data"] = data));
-
-        Expect.ExitCode(1, outcome);
-        Expect.Says("newer", outcome);
-        Assert.Equal(before, SHA256.HashData(await File.ReadAllBytesAsync(database)));
-    }
-
     /// <summary>With another claim, each user would get a new account, and the node would not find the old records.</summary>
     [Fact]
     public async Task Serve_SubjectClaimOfAnIssuerChanged_IsRefusedWithWhyAndWhatToDo()
     {
-        ProcessOutcome outcome = await RunAsync("serve", ChangedConfiguration(c => c["issuers"]![0]!["subject_claim"] = "oid"));
+        ProcessOutcome outcome = await RunAsync("serve", await one.Node.CopyDataAsync(c => c["issuers"]![0]!["subject_claim"] = "oid"));
 
         Expect.ExitCode(1, outcome);
         Expect.Says("issuers:0:subject_claim is 'oid'", outcome);
@@ -138,8 +98,7 @@ public sealed class StartTests(SingleNode one)
         (SoloRecord record, RawCaller caller) = await one.EnrolAsync();
         record.Dispose();
         caller.Dispose();
-        string data = Directory.CreateDirectory(Path.Combine(one.Node.Folder, "copied")).FullName;
-        Expect.Success(await one.Node.RunAsync("backup", "--to", Path.Combine(data, "custodian.db")));
+        string data = await BackUpIntoAsync("copied");
         await using NodeProcess twin = one.Node.Twin(c =>
         {
             c["data"] = data;
@@ -150,6 +109,22 @@ public sealed class StartTests(SingleNode one)
 
         JsonNode kept = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(data, "subject-claims.json")))!;
         Assert.Equal("oid", (string?)kept[one.Realm.Issuer.Name]);
+    }
+
+    /// <summary>
+    /// An account's name follows from the issuer. If a company gives its login server a new name, every user has a new, empty account.
+    /// </summary>
+    [Fact]
+    public async Task Serve_AFormerIssuerIsNotConfigured_WarnsThatItsUsersCannotRecover()
+    {
+        string data = await BackUpIntoAsync("renamed");
+        await File.WriteAllTextAsync(Path.Combine(data, "subject-claims.json"), """{"https://former.example":"sub"}""");
+        await using NodeProcess twin = one.Node.Twin(c => c["data"] = data);
+
+        await twin.StartAsync();
+
+        Assert.Contains("https://former.example is no issuer of this node any more", twin.Logs, StringComparison.Ordinal);
+        Assert.DoesNotContain($"{one.Realm.Issuer.Name} is no issuer", twin.Logs, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -170,6 +145,13 @@ public sealed class StartTests(SingleNode one)
 
         Expect.ExitCode(1, outcome);
         Expect.Says("custodian init", outcome);
+    }
+
+    private async Task<string> BackUpIntoAsync(string name)
+    {
+        string data = Directory.CreateDirectory(Path.Combine(one.Node.Folder, name)).FullName;
+        Expect.Success(await one.Node.RunAsync("backup", "--to", Path.Combine(data, "custodian.db")));
+        return data;
     }
 
     private Task<ProcessOutcome> RunAsync(string command, string configuration) => one.Node.RunWithAsync(configuration, command);

@@ -1,7 +1,6 @@
 using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Authentication;
-using Custodian.EndToEnd.Tests.Harness;
 using Custodian.EndToEnd.Tests.Tls;
 
 namespace Custodian.EndToEnd.Tests.Node;

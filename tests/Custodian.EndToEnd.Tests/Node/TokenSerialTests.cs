@@ -1,6 +1,3 @@
-using System.Text.Json.Nodes;
-using Custodian.EndToEnd.Tests.Harness;
-
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>Two tokens have the same label, as some HSMs are delivered. The setting <c>hsm:serial</c> chooses one.</summary>

@@ -1,12 +1,10 @@
-using System.Text.RegularExpressions;
-using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Vault;
 
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>A vault whose log nodes witness notices that its database was put back.</summary>
 [Collection(WitnessedNodes.Collection)]
-public sealed partial class VaultWitnessTests(WitnessedNodes nodes)
+public sealed class VaultWitnessTests(WitnessedNodes nodes)
 {
     [Fact]
     public async Task Database_OfAVaultPutBack_IsNoticedAndRefusesChangeAndReadUntilAccepted()
@@ -63,7 +61,7 @@ public sealed partial class VaultWitnessTests(WitnessedNodes nodes)
             "not accepted yet",
             Expect.ExitCode(4, await vault.RunAsync("status", "--override", $"listen={new Uri(vault.Address).Authority}"))
         );
-        string words = Words().Match(Expect.ExitCode(2, await vault.RunAsync("restore", "--accept", "yes")).Error).Groups[1].Value;
+        string words = Expect.ExitCode(2, await vault.RunAsync("restore", "--accept", "yes")).WordsToAccept;
         Expect.Success(await vault.RunAsync("restore", "--accept", words));
         await WitnessedNodes.UntilSaysAsync(vault.Address, "ready\n");
     }
@@ -80,7 +78,4 @@ public sealed partial class VaultWitnessTests(WitnessedNodes nodes)
             return false;
         }
     }
-
-    [GeneratedRegex("--accept \"([^\"]+)\"")]
-    private static partial Regex Words();
 }

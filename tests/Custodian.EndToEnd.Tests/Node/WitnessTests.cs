@@ -1,44 +1,28 @@
-using System.Text.Json.Nodes;
-using Custodian.EndToEnd.Tests.Harness;
+using Xunit.Abstractions;
 
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>If other nodes witness a node's audit log, the node notices that its database was put back.</summary>
 [Collection(WitnessedNodes.Collection)]
-public sealed class WitnessTests(WitnessedNodes nodes)
+public sealed class WitnessTests(WitnessedNodes nodes, ITestOutputHelper output)
 {
     private Realm Realm => nodes.Realm;
 
     /// <summary>ResidualRisk_WholeOlderDatabasePutBackAsFiles_GivesItsAttemptsBackUnnoticed shows the same without witnesses.</summary>
     [Fact]
-    public async Task Database_PutBackUnderAStoppedNode_IsNoticedBeforeItEvaluates()
-    {
-        NodeProcess node = Realm.Nodes[0];
-        using SoloUser user = await SoloUser.EnrolAsync(Realm, node);
-        string older = Realm.NewFile("older.db");
-        WitnessedNodes.CopyDatabase(node.DatabaseFile, older);
-        await TryTwiceAsync(node, user);
-        Expect.Success(await node.StopAsync());
-        File.Copy(older, node.DatabaseFile, overwrite: true);
-
-        await node.StartAsync();
-
-        await AssertNoticedAsync(node, user);
-    }
+    public Task Database_PutBackUnderAStoppedNode_IsNoticedBeforeItEvaluates() => AssertNoticedAsync(Realm.Nodes[0], async (node, older) =>
+        {
+            Expect.Success(await node.StopAsync());
+            File.Copy(older, node.DatabaseFile, overwrite: true);
+            await node.StartAsync();
+        });
 
     [Fact]
-    public async Task Database_PutBackUnderARunningNode_IsNoticedWithinSeconds()
-    {
-        NodeProcess node = Realm.Nodes[1];
-        using SoloUser user = await SoloUser.EnrolAsync(Realm, node);
-        string older = Realm.NewFile("older.db");
-        WitnessedNodes.CopyDatabase(node.DatabaseFile, older);
-        await TryTwiceAsync(node, user);
-
-        WitnessedNodes.CopyDatabase(older, node.DatabaseFile);
-
-        await AssertNoticedAsync(node, user);
-    }
+    public Task Database_PutBackUnderARunningNode_IsNoticedWithinSeconds() => AssertNoticedAsync(Realm.Nodes[1], (node, older) =>
+        {
+            WitnessedNodes.CopyDatabase(older, node.DatabaseFile);
+            return Task.CompletedTask;
+        });
 
     [Fact]
     [Trait("Effort", "Long")]
@@ -100,23 +84,39 @@ public sealed class WitnessTests(WitnessedNodes nodes)
         );
     }
 
-    private async Task TryTwiceAsync(NodeProcess node, SoloUser user)
-    {
-        await WitnessedNodes.ReadyAsync(node);
-        await user.Record.EvaluateAsync(user.Record.NewAttempt());
-        await user.Record.EvaluateAsync(user.Record.NewAttempt());
-        await WitnessedNodes.WitnessedAsync(node, [.. Realm.Nodes.Where(peer => peer != node)]);
-    }
-
     /// <summary>
-    /// Checks that the node refuses Evaluate until its operator accepts the loss. After that, each record has one attempt.
+    /// Puts an older database back. The node must refuse Evaluate until its operator accepts the loss. After that, each record has one
+    /// attempt. The long run does this a hundred times, and prints for docs/performance.md how soon the node noticed it.
     /// </summary>
-    private static async Task AssertNoticedAsync(NodeProcess node, SoloUser user)
+    private async Task AssertNoticedAsync(NodeProcess node, Func<NodeProcess, string, Task> putBackAsync)
     {
-        await WitnessedNodes.UntilBehindAsync(node);
-        Assert.Equal("STORAGE_UNAVAILABLE", (await WireRefusal.OfAsync(user.Record.EvaluateAsync(user.Record.NewAttempt()))).Reason);
-        Assert.Equal(9U, (await user.Record.StatusAsync()).AttemptsUsed);
-        await WitnessedNodes.AcceptAsync(node);
-        await user.AssertRecoversAsync();
+        using SoloUser user = await SoloUser.EnrolAsync(Realm, node);
+        string older = Realm.NewFile("older.db");
+        List<double> seconds = [];
+        for (int i = 0; i < Effort.Times(1, 100); i++)
+        {
+            WitnessedNodes.CopyDatabase(node.DatabaseFile, older);
+            await WitnessedNodes.ReadyAsync(node);
+            await user.Record.EvaluateAsync(user.Record.NewAttempt());
+            await user.Record.EvaluateAsync(user.Record.NewAttempt());
+            await WitnessedNodes.WitnessedAsync(node, [.. Realm.Nodes.Where(peer => peer != node)]);
+
+            await putBackAsync(node, older);
+            long begun = TimeProvider.System.GetTimestamp();
+            await WitnessedNodes.UntilBehindAsync(node);
+            seconds.Add(TimeProvider.System.GetElapsedTime(begun).TotalSeconds);
+
+            Assert.Equal("STORAGE_UNAVAILABLE", (await WireRefusal.OfAsync(user.Record.EvaluateAsync(user.Record.NewAttempt()))).Reason);
+            Assert.Equal(9U, (await user.Record.StatusAsync()).AttemptsUsed);
+            await WitnessedNodes.AcceptAsync(node);
+            await user.AssertRecoversAsync();
+        }
+
+        seconds.Sort();
+        string quantiles = string.Join(
+            ", ",
+            new[] { 10, 50, 90, 100 }.Select(p => $"{p} %: {seconds[(seconds.Count - 1) * p / 100]:0.0} s")
+        );
+        output.WriteLine($"noticed {seconds.Count} times; {quantiles}");
     }
 }

@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using System.Text.Json.Nodes;
-using Custodian.EndToEnd.Tests.Harness;
 using static Custodian.EndToEnd.Tests.Released.Release;
 
 namespace Custodian.EndToEnd.Tests.Released;

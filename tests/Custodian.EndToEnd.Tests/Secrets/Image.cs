@@ -1,5 +1,4 @@
 using System.Globalization;
-using Custodian.EndToEnd.Tests.Harness;
 using Microsoft.Win32.SafeHandles;
 
 namespace Custodian.EndToEnd.Tests.Secrets;
@@ -54,6 +53,7 @@ internal static class Image
                 if (
                     new FileInfo(link).LinkTarget is ['/', ..] target
                     && !elsewhere.Any(e => target.StartsWith(e, StringComparison.Ordinal))
+                    && !IsEmpty(target)
                 )
                 {
                     SearchFile(search, link);
@@ -72,11 +72,17 @@ internal static class Image
     /// <param name="except">Selects files that are left out, because they may contain a mark.</param>
     internal static void SearchFolder(this MarkSearch search, string folder, Predicate<string>? except = null)
     {
-        foreach (string file in Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories).Where(f => except?.Invoke(f) != true))
+        foreach (string file in Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories))
         {
-            SearchFile(search, file);
+            if (!IsEmpty(file) && except?.Invoke(file) != true)
+            {
+                SearchFile(search, file);
+            }
         }
     }
+
+    /// <summary>A file that only locks something is empty, and .NET cannot open it.</summary>
+    private static bool IsEmpty(string path) => new FileInfo(path) is { Exists: true, Length: 0 };
 
     internal static void SearchFile(this MarkSearch search, string path)
     {

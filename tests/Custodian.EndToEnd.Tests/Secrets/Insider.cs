@@ -1,13 +1,8 @@
-using System.Security.Cryptography;
-using System.Text;
 using Custodian.Client;
 using Custodian.Client.Operations;
 using Custodian.Client.Sharing;
 using Custodian.Client.Stretching;
-using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
-using Google.Protobuf;
 
 namespace Custodian.EndToEnd.Tests.Secrets;
 

@@ -1,8 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
-using System.Text.Json.Nodes;
-using Custodian.EndToEnd.Tests.Harness;
-
 namespace Custodian.EndToEnd.Tests.Secrets;
 
 /// <summary>

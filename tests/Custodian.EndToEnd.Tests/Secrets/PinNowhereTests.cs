@@ -1,7 +1,3 @@
-using System.Text;
-using System.Text.Json.Nodes;
-using Custodian.EndToEnd.Tests.Harness;
-
 namespace Custodian.EndToEnd.Tests.Secrets;
 
 /// <summary>The PIN of a running node's HSM must not be in any command line, environment, log, database or core dump.</summary>
@@ -25,9 +21,10 @@ public sealed class PinNowhereTests(SingleNode one)
             .. new[] { one.Node.Process.Id, host.Id }.SelectMany(id =>
                 new[] { File.ReadAllText($"/proc/{id}/cmdline"), File.ReadAllText($"/proc/{id}/environ") }
             ),
-            .. Directory
-                .EnumerateFiles(Path.GetDirectoryName(one.Node.DatabaseFile)!)
-                .Select(f => Encoding.Latin1.GetString(FileInUse.Read(f))),
+            .. new DirectoryInfo(Path.GetDirectoryName(one.Node.DatabaseFile)!)
+                .EnumerateFiles()
+                .Where(file => file.Length > 0)
+                .Select(file => Encoding.Latin1.GetString(FileInUse.Read(file.FullName))),
         ];
         Assert.All(texts[..7], text => Assert.NotEmpty(text));
         string utf16 = Encoding.Latin1.GetString(Encoding.Unicode.GetBytes(Pin));

@@ -1,5 +1,3 @@
-using System.Text;
-using Custodian.EndToEnd.Tests.Harness;
 using Xunit.Abstractions;
 
 namespace Custodian.EndToEnd.Tests.Secrets;

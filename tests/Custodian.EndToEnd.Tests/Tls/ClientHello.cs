@@ -1,7 +1,6 @@
 using System.Buffers.Binary;
 using System.Net.Security;
 using System.Net.Sockets;
-using System.Security.Cryptography;
 
 namespace Custodian.EndToEnd.Tests.Tls;
 

@@ -1,6 +1,4 @@
-using System.Security.Cryptography;
 using System.Xml.Linq;
-using Custodian.EndToEnd.Tests.Harness;
 
 namespace Custodian.EndToEnd.Tests.Tls;
 

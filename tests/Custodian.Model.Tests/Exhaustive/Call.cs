@@ -1,6 +1,3 @@
-using Custodian.Protocol;
-using Custodian.Protocol.Wire;
-
 namespace Custodian.Model.Tests.Exhaustive;
 
 internal enum CallKind

@@ -10,13 +10,12 @@ public sealed class CallSequenceTests
 {
     private const int Nodes = 3;
     private const int Threshold = 2;
-    private static readonly byte[] s_key = RepeatableBytes.Of("private key", 64);
 
     [Fact]
     public async Task Enrol_RealClientAndModel_MakeTheSameCalls()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync(Nodes, Threshold);
-        using EnrollResult enrolled = await set.NewClient().EnrollAsync(s_key, "old");
+        using EnrollResult enrolled = await set.NewClient().EnrollAsync(ScriptedSet.Key, "old");
         Assert.True(enrolled.IsComplete);
         AssertSame(set, Operation.Enrol);
     }
@@ -34,9 +33,9 @@ public sealed class CallSequenceTests
     public async Task Replace_RealClientAndModel_MakeTheSameCalls()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync(Nodes, Threshold);
-        using SecretBytes ownerKey = await set.EnrolAsync(s_key, "old");
+        using SecretBytes ownerKey = await set.EnrolAsync(ScriptedSet.Key, "old");
         Forget(set);
-        using EnrollResult replaced = await set.NewClient().ReplaceAsync(ownerKey, s_key, "new");
+        using EnrollResult replaced = await set.NewClient().ReplaceAsync(ownerKey, ScriptedSet.Key, "new");
         Assert.True(replaced.IsComplete);
         AssertSame(set, Operation.Replace);
     }
@@ -60,8 +59,7 @@ public sealed class CallSequenceTests
 
     private static async Task<ScriptedSet> EnrolledAsync()
     {
-        ScriptedSet set = await ScriptedSet.StartAsync(Nodes, Threshold);
-        using SecretBytes ownerKey = await set.EnrolAsync(s_key, "old");
+        ScriptedSet set = await ScriptedSet.EnrolledAsync("old", Nodes, Threshold);
         Forget(set);
         return set;
     }

@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
-using System.Security.Cryptography;
 using Custodian.Client;
-using Custodian.Protocol;
 
 namespace Custodian.Model.Tests.Exhaustive;
 
@@ -11,6 +9,7 @@ namespace Custodian.Model.Tests.Exhaustive;
 internal sealed class ModelRecord
 {
     private readonly RecordKeys _keys;
+    private readonly Dictionary<string, byte[]> _signatures = [];
 
     /// <param name="name">See <see cref="Name"/>.</param>
     /// <param name="generation">The generation.</param>
@@ -85,8 +84,18 @@ internal sealed class ModelRecord
 
     internal FormerOwnerKey FormerOwner() => new(Id, _keys.OwnerPrivateKey);
 
-    internal byte[] Sign(SignaturePurpose purpose, NodeId node, ModelRecord record, ReadOnlySpan<byte> body) =>
-        SignerOf(purpose).Sign(OwnerSignature.Message(purpose, node, Header.AccountId, record.Id, body));
+    /// <summary>Signs each message once, because many accounts hold the same signature.</summary>
+    internal byte[] Sign(SignaturePurpose purpose, NodeId node, ModelRecord record, ReadOnlySpan<byte> body)
+    {
+        byte[] message = OwnerSignature.Message(purpose, node, Header.AccountId, record.Id, body);
+        string key = Convert.ToHexString(message);
+        if (!_signatures.TryGetValue(key, out byte[]? signature))
+        {
+            _signatures[key] = signature = SignerOf(purpose).Sign(message);
+        }
+
+        return signature;
+    }
 
     public override string ToString() => Name;
 

@@ -1,12 +1,6 @@
 using System.Collections.Immutable;
-using System.Security.Cryptography;
-using System.Text;
 using Custodian.Client;
 using Custodian.Client.Accounts;
-using Custodian.Core;
-using Custodian.Core.Rules;
-using Custodian.Protocol;
-using Custodian.Protocol.Wire;
 using Google.Protobuf;
 using RecordState = Custodian.Protocol.Wire.RecordState;
 
@@ -25,6 +19,7 @@ internal sealed class World
 
     private readonly AccountId _account = AccountId.Derive(s_set, "issuer", "subject");
     private readonly Dictionary<string, ModelRecord> _records = [];
+    private readonly Dictionary<RecordId, ModelRecord> _recordsById = [];
     private readonly Dictionary<AttemptId, string> _attempts = [];
     private readonly List<Account> _accounts = [];
     private readonly Dictionary<string, int> _numbers = [];
@@ -82,12 +77,13 @@ internal sealed class World
         if (!_records.TryGetValue(name, out ModelRecord? record))
         {
             _records[name] = record = new ModelRecord(name, generation, carried, secretOf, keyOf, recovered, Set, _account);
+            _recordsById[record.Id] = record;
         }
 
         return record;
     }
 
-    internal ModelRecord RecordOf(RecordId id) => _records.Values.First(p => p.Id == id);
+    internal ModelRecord RecordOf(RecordId id) => _recordsById[id];
 
     internal Account At(int account) => _accounts[account];
 

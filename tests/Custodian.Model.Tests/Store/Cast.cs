@@ -1,7 +1,4 @@
 using System.Globalization;
-using System.Security.Cryptography;
-using Custodian.Node.Tests.Records;
-using Custodian.Protocol;
 
 namespace Custodian.Model.Tests.Store;
 

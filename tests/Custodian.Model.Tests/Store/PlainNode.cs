@@ -22,7 +22,6 @@ internal sealed class PlainNode(Flaw flaw = Flaw.None)
     private const ulong Leap = 1UL << 32;
 
     private const int MostLive = 8;
-    private const int MostTombstones = 16;
     private PlainAccount[] _accounts = [new(), new()];
     private List<string> _log = [];
     private (PlainAccount[] Accounts, List<string> Log)? _backup;
@@ -269,10 +268,10 @@ internal sealed class PlainNode(Flaw flaw = Flaw.None)
 
         if (r.Charges.Find(c => c.Attempt == s.Attempt) is not { } charge || charge.Sequence != sequence || sequence <= r.ConfirmedSequence)
         {
-            return r.Confirmed == s.Attempt && r.ConfirmedSequence == sequence && r.Charges.Count == 0 ? Told(r) : "ATTEMPT_UNKNOWN";
+            return r.Confirmed == s.Attempt && r.ConfirmedSequence == sequence ? Told(r) : "ATTEMPT_UNKNOWN";
         }
 
-        r.Charges.Clear();
+        r.Charges.RemoveAll(c => c.Sequence <= sequence);
         (r.Confirmed, r.ConfirmedSequence) = (s.Attempt, sequence);
         string answer = r.State == 'P' ? Promote(s.Record, r) : "";
         return Tell(answer + Told(r)[answer.Length..], "Confirmed", r, s.Attempt);
@@ -284,87 +283,5 @@ internal sealed class PlainNode(Flaw flaw = Flaw.None)
         List<PlainRecord> gone = r.State == 'A' ? [.. account.Live.OrderBy(x => x.Generation)] : [r];
         gone.ForEach(x => account.Bury(x));
         return "D 0";
-    }
-
-    internal sealed record PlainCharge(int Attempt, int Point, long ChargedMs, ulong Sequence)
-    {
-        internal long Ms { get; set; } = ChargedMs;
-
-        internal int Evaluations { get; set; } = 1;
-    }
-
-    internal sealed record PlainRecord(char Name, ulong Generation, int Allowed, bool OtherShare, long DepositedMs)
-    {
-        internal long StoredMs { get; set; } = DepositedMs;
-
-        internal char State { get; set; } = 'P';
-
-        internal List<PlainCharge> Charges { get; init; } = [];
-
-        internal ulong Last { get; set; }
-
-        internal int? Confirmed { get; set; }
-
-        internal ulong ConfirmedSequence { get; set; }
-
-        internal int Left => Math.Max(0, Allowed - Charges.Count);
-    }
-
-    internal sealed class PlainAccount
-    {
-        internal List<PlainRecord> Live { get; init; } = [];
-
-        internal List<(char Name, ulong Generation)> Gone { get; init; } = [];
-
-        internal ulong Highest { get; set; }
-
-        internal ulong Forgotten { get; set; }
-
-        internal int? Born { get; set; }
-
-        internal PlainRecord? Find(char name) => Live.Find(r => r.Name == name);
-
-        internal PlainRecord? In(char state) => Live.Find(r => r.State == state);
-
-        internal bool IsGone(char name) => Gone.Exists(g => g.Name == name);
-
-        /// <summary>
-        /// Keeps the 16 tombstones with the highest generations. A record that is as old as a removed tombstone can never be stored again.
-        /// </summary>
-        internal string Bury(PlainRecord record)
-        {
-            Live.Remove(record);
-            Gone.Add((record.Name, record.Generation));
-            if (Gone.Count > MostTombstones)
-            {
-                (char Name, ulong Generation) oldest = Gone.MinBy(g => g.Generation);
-                Gone.Remove(oldest);
-                Forgotten = Math.Max(Forgotten, oldest.Generation);
-            }
-
-            return "D 0";
-        }
-
-        internal string Describe(PlainNode node) =>
-            string.Join(
-                ' ',
-                Live.OrderBy(r => r.Name)
-                    .Select(r =>
-                        $"{r.State}{r.Name}:{string.Join(',', r.Charges.Select(c => $"{(c.Attempt < 0 ? "lost" : $"{c.Attempt}")}*{c.Evaluations}#{c.Sequence}"))}"
-                        + $"/{r.Last}[{(r.Confirmed is { } c ? $"{c}" : "-")}#{r.ConfirmedSequence}]{r.Left}w{node.WaitMs(r)}"
-                    )
-                    .Concat(Gone.Select(g => $"D{g.Name}{g.Generation}"))
-                    .Append($"highest {Highest} forgotten {Forgotten}")
-            );
-
-        internal PlainAccount Copy() =>
-            new()
-            {
-                Live = [.. Live.Select(r => r with { Charges = [.. r.Charges.Select(c => c with { })] })],
-                Gone = [.. Gone],
-                Highest = Highest,
-                Forgotten = Forgotten,
-                Born = Born,
-            };
     }
 }

@@ -1,13 +1,5 @@
 using System.Diagnostics;
-using Custodian.Core;
-using Custodian.Core.Rules;
-using Custodian.Node.Tests.Records;
 using Custodian.Node.Tests.Storage;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Protocol.Wire;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 
 namespace Custodian.Model.Tests.Store;
 

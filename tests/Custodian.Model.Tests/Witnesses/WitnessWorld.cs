@@ -1,7 +1,4 @@
-using System.Text;
 using Custodian.Core.Log;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
 
 namespace Custodian.Model.Tests.Witnesses;
 
@@ -44,7 +41,7 @@ internal sealed record WitnessWorld(string Log, bool Awaits, int Answered, long 
 
     private static readonly Dictionary<string, Checkpoint> Checkpoints = [];
 
-    /// <summary>What a peer that holds the first log decides about the second one.</summary>
+    /// <summary>The decision about the second log, by a peer that holds the first one.</summary>
     private static readonly Dictionary<(string Held, string Signed), WitnessDecision> Decisions = [];
 
     /// <summary>An older state of database and process, to be put back; null if none was kept.</summary>

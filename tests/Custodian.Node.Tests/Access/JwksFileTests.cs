@@ -1,6 +1,5 @@
 using Custodian.Hosting.Tokens;
 using Custodian.Node.Tests.Host;
-using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 
 namespace Custodian.Node.Tests.Access;
 
@@ -22,51 +21,49 @@ public sealed class JwksFileTests : IDisposable
     [InlineData("{\"keys\":{\"kty\":\"EC\"}}")]
     [InlineData("{\"keys\":[null]}")]
     [InlineData("null")]
-    public async Task GetConfiguration_FileSpoilt_KeepsTheLastGoodKeysAndSaysSoOnce(string? spoilt)
+    public void Current_FileSpoilt_KeepsTheLastGoodKeysAndSaysSoOnce(string? spoilt)
     {
         Write(TestKeys.Jwks("a"));
         JwksFile keys = Open();
-        Assert.Equal(["a"], await KeyIdsAsync(keys));
+        Assert.Equal(["a"], KeyIds(keys));
         Write(spoilt);
-        Assert.Equal(["a"], await KeyIdsAsync(keys));
-        Assert.Equal(["a"], await KeyIdsAsync(keys));
+        Assert.Equal(["a"], KeyIds(keys));
+        Assert.Equal(["a"], KeyIds(keys));
         Assert.Contains("cannot be used", Assert.Single(_log.TakeWarnings()), StringComparison.Ordinal);
         Write(TestKeys.Jwks("a", "b"));
-        Assert.Equal(["a", "b"], await KeyIdsAsync(keys));
+        Assert.Equal(["a", "b"], KeyIds(keys));
         Assert.Empty(_log.TakeWarnings());
     }
 
     [Fact]
-    public async Task GetConfiguration_NeverAnyKeys_GivesNoneAndDoesNotThrow()
+    public void Current_NeverAnyKeys_GivesNoneAndDoesNotThrow()
     {
         JwksFile keys = Open();
-        Assert.Empty(await KeyIdsAsync(keys));
+        Assert.Empty(KeyIds(keys));
         Assert.Single(_log.TakeWarnings());
         Write(TestKeys.Jwks("a"));
-        Assert.Equal(["a"], await KeyIdsAsync(keys));
+        Assert.Equal(["a"], KeyIds(keys));
     }
 
     [Fact]
-    public async Task RequestRefresh_FileUnchanged_DoesNotReadItAgain()
+    public void Current_FileUnchanged_IsTheSameObject()
     {
         Write(TestKeys.Jwks("a"));
         JwksFile keys = Open();
-        OpenIdConnectConfiguration first = await keys.GetConfigurationAsync(CancellationToken.None);
-        keys.RequestRefresh();
-        Assert.Same(first, await keys.GetConfigurationAsync(CancellationToken.None));
+        Assert.Same(keys.Current, keys.Current);
     }
 
     [Fact]
-    public async Task GetConfiguration_LinkInThePathExchanged_TakesTheNewKeysThoughTimeAndLengthAreTheSame()
+    public void Current_LinkInThePathExchanged_TakesTheNewKeysThoughTimeAndLengthAreTheSame()
     {
         using var volume = new SecretVolume();
         volume.Renew(("jwks.json", TestKeys.Jwks("a")));
         var keys = new JwksFile(Issuer, volume.PathOf("jwks.json"), _log.CreateLogger("access"));
-        Assert.Equal(["a"], await KeyIdsAsync(keys));
+        Assert.Equal(["a"], KeyIds(keys));
 
         volume.Renew(("jwks.json", TestKeys.Jwks("b")));
 
-        Assert.Equal(["b"], await KeyIdsAsync(keys));
+        Assert.Equal(["b"], KeyIds(keys));
     }
 
     [Theory]
@@ -78,16 +75,16 @@ public sealed class JwksFileTests : IDisposable
     )]
     [InlineData("""{"keys":[{"kty":"EC"}]}""")]
     [InlineData("""{"keys":[{"kty":["EC"],"kid":{}}]}""")]
-    public async Task GetConfiguration_ListHasNoKeyForSignatures_WithdrawsTheOnlyOneAndWarnsOnce(string list)
+    public void Current_ListHasNoKeyForSignatures_WithdrawsTheOnlyOneAndWarnsOnce(string list)
     {
         Write(TestKeys.Jwks("a"));
         JwksFile keys = Open();
-        Assert.Equal(["a"], await KeyIdsAsync(keys));
+        Assert.Equal(["a"], KeyIds(keys));
 
         Write(list);
 
-        Assert.Empty(await KeyIdsAsync(keys));
-        Assert.Empty(await KeyIdsAsync(keys));
+        Assert.Empty(KeyIds(keys));
+        Assert.Empty(KeyIds(keys));
         Assert.Contains("lists no key that can be used", Assert.Single(_log.TakeWarnings()), StringComparison.Ordinal);
     }
 
@@ -99,13 +96,13 @@ public sealed class JwksFileTests : IDisposable
     public void Parse_Mutated_IsKeysOrNoJwks()
     {
         string good = TestKeys.Jwks("a", "b");
-        Assert.Equal(2, Jwks.Parse(Issuer, good).SigningKeys.Count);
+        Assert.Equal(2, Jwks.Parse(good).Count);
         int refused = 0;
         foreach (string mutant in Mutants.OfText(good, Effort.Times(4_000, 400_000), "jwks"))
         {
             try
             {
-                Assert.InRange(Jwks.Parse(Issuer, mutant).SigningKeys.Count, 0, 4);
+                Assert.InRange(Jwks.Parse(mutant).Count, 0, 4);
             }
             catch (InvalidDataException)
             {
@@ -122,8 +119,7 @@ public sealed class JwksFileTests : IDisposable
         Directory.Delete(_folder, recursive: true);
     }
 
-    private static async Task<IEnumerable<string>> KeyIdsAsync(JwksFile keys) =>
-        (await keys.GetConfigurationAsync(CancellationToken.None)).SigningKeys.Select(k => k.KeyId);
+    private static IEnumerable<string> KeyIds(JwksFile keys) => keys.Current.Select(k => k.KeyId);
 
     private JwksFile Open() => new(Issuer, File, _log.CreateLogger("access"));
 

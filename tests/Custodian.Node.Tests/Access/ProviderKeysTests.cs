@@ -1,5 +1,5 @@
 using Custodian.Hosting.Tokens;
-using Microsoft.IdentityModel.Protocols.OpenIdConnect;
+using Microsoft.IdentityModel.Tokens;
 
 namespace Custodian.Node.Tests.Access;
 
@@ -13,7 +13,7 @@ public sealed class ProviderKeysTests : IDisposable
     public ProviderKeysTests() => _keys = new ProviderKeys(_provider.Issuer, _clock, _log.CreateLogger("access"));
 
     [Fact]
-    public async Task GetConfiguration_ProviderExchangedItsKey_CountsTheNewOneAloneAfterTenMinutes()
+    public async Task Current_ProviderExchangedItsKey_CountsTheNewOneAloneAfterTenMinutes()
     {
         Assert.Equal(["a"], await KeyIdsAsync());
         _provider.Keys = TestKeys.Jwks("b");
@@ -26,7 +26,7 @@ public sealed class ProviderKeysTests : IDisposable
     [Theory]
     [InlineData("""{"keys":[]}""")]
     [InlineData("""{"keys":[{"kty":"OKP","crv":"Ed25519","use":"sig","kid":"b","x":"11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo"}]}""")]
-    public async Task GetConfiguration_ProviderListsNoKeyThatCanBeUsed_HasNoneAndWarnsOnce(string list)
+    public async Task Current_ProviderListsNoKeyThatCanBeUsed_HasNoneAndWarnsOnce(string list)
     {
         Assert.Equal(["a"], await KeyIdsAsync());
         _provider.Keys = list;
@@ -70,7 +70,7 @@ public sealed class ProviderKeysTests : IDisposable
     }
 
     [Fact]
-    public async Task GetConfiguration_ProviderFails_CountsTheLastKeysForOneMoreHourAndNotLonger()
+    public async Task Current_ProviderFails_CountsTheLastKeysForOneMoreHourAndNotLonger()
     {
         Assert.Equal(["a"], await KeyIdsAsync());
         _provider.Keys = null;
@@ -95,7 +95,7 @@ public sealed class ProviderKeysTests : IDisposable
     [InlineData("{}", null)]
     [InlineData(null, "<html>come back later</html>")]
     [InlineData(null, "{\"error\":\"come back later\"}")]
-    public async Task GetConfiguration_AnswerIsNoKeySet_DropsNothing(string? configuration, string? keys)
+    public async Task Current_AnswerIsNoKeySet_DropsNothing(string? configuration, string? keys)
     {
         Assert.Equal(["a"], await KeyIdsAsync());
         (_provider.Configuration, _provider.Keys) = (configuration, keys ?? TestKeys.Jwks("b"));
@@ -107,17 +107,17 @@ public sealed class ProviderKeysTests : IDisposable
     }
 
     [Fact]
-    public async Task RequestRefresh_AgainAndAgain_AsksOnceASecondAndWarnsOnceAMinute()
+    public async Task Ask_AgainAndAgain_AsksOnceASecondAndWarnsOnceAMinute()
     {
         Assert.Equal(["a"], await KeyIdsAsync());
         _provider.Keys = null;
         for (int second = 0; second < 59; second++)
         {
             _clock.Advance(TimeSpan.FromSeconds(1));
-            _keys.RequestRefresh();
-            _keys.RequestRefresh();
+            _ = _keys.AskAsync();
+            _ = _keys.AskAsync();
             await _keys.AskAsync();
-            _keys.RequestRefresh();
+            _ = _keys.AskAsync();
         }
 
         // Two documents were read at first. The 59 later requests failed.
@@ -126,15 +126,15 @@ public sealed class ProviderKeysTests : IDisposable
     }
 
     [Fact]
-    public async Task GetConfiguration_ProviderGivesTheSameKeySetAgain_IsTheSameObject()
+    public async Task Current_ProviderGivesTheSameKeySetAgain_IsTheSameObject()
     {
         Assert.Equal(["a"], await KeyIdsAsync());
-        OpenIdConnectConfiguration first = await _keys.GetConfigurationAsync(CancellationToken.None);
+        IReadOnlyList<SecurityKey> first = _keys.Current;
 
         await PassAsync(TimeSpan.FromMinutes(10));
 
         Assert.Equal(2, _provider.KeyAsks);
-        Assert.Same(first, await _keys.GetConfigurationAsync(CancellationToken.None));
+        Assert.Same(first, _keys.Current);
     }
 
     [Fact]
@@ -175,9 +175,9 @@ public sealed class ProviderKeysTests : IDisposable
         await keys.FindAsync("a", CancellationToken.None);
         _clock.Advance(TimeSpan.FromSeconds(1));
 
-        OpenIdConnectConfiguration? found = await keys.FindAsync("a", CancellationToken.None);
+        IReadOnlyList<SecurityKey>? found = await keys.FindAsync("a", CancellationToken.None);
 
-        Assert.True(string.IsNullOrEmpty(Assert.Single(found!.SigningKeys).KeyId));
+        Assert.True(string.IsNullOrEmpty(Assert.Single(found!).KeyId));
         Assert.Equal(1, provider.KeyAsks);
     }
 
@@ -190,16 +190,16 @@ public sealed class ProviderKeysTests : IDisposable
         // This is created only now, because it asks the provider at once.
         using var keys = new ProviderKeys(_provider.Issuer, _clock, _log.CreateLogger("access"));
 
-        Task<OpenIdConnectConfiguration?>[] waiting = [.. Enumerable.Range(0, 32).Select(_ => keys.FindAsync("a", CancellationToken.None))];
+        Task<IReadOnlyList<SecurityKey>?>[] waiting = [.. Enumerable.Range(0, 32).Select(_ => keys.FindAsync("a", CancellationToken.None))];
         Assert.Null(await keys.FindAsync("a", CancellationToken.None));
         Assert.DoesNotContain(waiting, call => call.IsCompleted);
         _clock.Advance(TimeSpan.FromSeconds(2));
         Assert.All(await Task.WhenAll(waiting), Assert.Null);
 
-        Task<OpenIdConnectConfiguration?> next = keys.FindAsync("a", CancellationToken.None);
+        Task<IReadOnlyList<SecurityKey>?> next = keys.FindAsync("a", CancellationToken.None);
         Assert.False(next.IsCompleted);
         ready.SetResult();
-        Assert.Single((await next)!.SigningKeys);
+        Assert.Single((await next)!);
     }
 
     public void Dispose()
@@ -210,7 +210,7 @@ public sealed class ProviderKeysTests : IDisposable
     }
 
     private async Task<IEnumerable<string>> KeyIdsAsync() =>
-        (await _keys.FindAsync(keyId: null, CancellationToken.None))!.SigningKeys.Select(k => k.KeyId);
+        (await _keys.FindAsync(keyId: null, CancellationToken.None))!.Select(k => k.KeyId);
 
     /// <summary>Advances the clock until the provider is asked again without any call. Returns when its answer was processed.</summary>
     private async Task PassAsync(TimeSpan time)

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Security.Cryptography;
 using Microsoft.IdentityModel.Tokens;
 
 namespace Custodian.Node.Tests.Access;

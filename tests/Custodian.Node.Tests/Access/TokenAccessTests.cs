@@ -1,16 +1,11 @@
-using System.Security.Cryptography;
-using System.Text;
 using Custodian.Hosting;
 using Custodian.Hosting.Tokens;
 using Custodian.Node.Server;
 using Custodian.Node.Tests.Host;
-using Custodian.Protocol;
 using Microsoft.AspNetCore.Authentication;
-using Microsoft.AspNetCore.Authentication.JwtBearer;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Options;
 using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Tokens;
 
@@ -27,10 +22,7 @@ public sealed class TokenAccessTests : IDisposable
     {
         await using ServiceProvider services = Services();
 
-        var schemes = services.GetRequiredService<IAuthenticationSchemeProvider>();
-
-        Assert.Single(await schemes.GetAllSchemesAsync());
-        Assert.Null(await schemes.GetDefaultAuthenticateSchemeAsync());
+        Assert.Null(services.GetService<IAuthenticationSchemeProvider>());
     }
 
     [Fact]
@@ -94,13 +86,15 @@ public sealed class TokenAccessTests : IDisposable
     [Fact]
     public async Task Check_ProviderFailsSlowly_AsksItOnceForACall()
     {
-        using var provider = new LoopbackProvider { Asked = () => _clock.Advance(TimeSpan.FromSeconds(1.5)) };
+        var ready = new TaskCompletionSource();
+        using var provider = new LoopbackProvider { Asked = () => _clock.Advance(TimeSpan.FromSeconds(1.5)), Ready = ready.Task };
         await using ServiceProvider services = Services($"issuers:0:issuer={provider.Address}", "issuers:0:jwks_file=");
 
-        Assert.Equal(RefusalReason.TokenRejected, (await CheckAsync(services, TokenOf(provider.Address))).Refusal?.Reason);
+        Task<AccessDecision> waiting = CheckAsync(services, TokenOf(provider.Address));
+        ready.SetResult();
 
+        Assert.Equal(RefusalReason.TokenRejected, (await waiting).Refusal?.Reason);
         Assert.Equal(1, provider.Asks);
-        Assert.False(services.GetRequiredService<IOptionsMonitor<JwtBearerOptions>>().Get("issuer-0").RefreshOnIssuerKeyNotFound);
         Assert.Single(_log.TakeWarnings());
     }
 
@@ -127,6 +121,8 @@ public sealed class TokenAccessTests : IDisposable
     [InlineData("\"\\ud800\"", false)]
     [InlineData("\"\"", true)]
     [InlineData("\"a\"", true)]
+    [InlineData("\"b\"", true)]
+    [InlineData("\"unknown\"", true)]
     public async Task Check_KeyIdOfAnyKind_IsTakenOnlyIfItIsText(string keyId, bool isTaken)
     {
         using var provider = new LoopbackProvider { Keys = TestKeys.Jwks("a") };
@@ -138,6 +134,61 @@ public sealed class TokenAccessTests : IDisposable
         AccessDecision decision = await CheckAsync(services, $"{text}.{Base64UrlEncoder.Encode(signature)}");
 
         Assert.Equal(isTaken ? null : RefusalReason.TokenRejected, decision.Refusal?.Reason);
+    }
+
+    [Theory]
+    [InlineData("RS256", true)]
+    [InlineData("PS256", true)]
+    [InlineData("RS384", false)]
+    [InlineData("RS512", false)]
+    [InlineData("PS384", false)]
+    [InlineData("PS512", false)]
+    public async Task Check_RsaKeyHasSigned_TakesOnlyTheAlgorithmsOfTheProtocol(string algorithm, bool isTaken)
+    {
+        using var key = RSA.Create(2048);
+        RSAParameters open = key.ExportParameters(includePrivateParameters: false);
+        using var provider = new LoopbackProvider
+        {
+            Keys =
+                $$"""{"keys":[{"kty":"RSA","n":"{{Base64UrlEncoder.Encode(open.Modulus)}}","e":"{{Base64UrlEncoder.Encode(open.Exponent)}}"}]}""",
+        };
+        await using ServiceProvider services = Services($"issuers:0:issuer={provider.Address}", "issuers:0:jwks_file=");
+        string text = $"{Base64UrlEncoder.Encode($$"""{"alg":"{{algorithm}}"}""")}.{TokenOf(provider.Address).Split('.')[1]}";
+        byte[] signature = key.SignData(
+            Encoding.ASCII.GetBytes(text),
+            new HashAlgorithmName($"SHA{algorithm[2..]}"),
+            algorithm[0] == 'P' ? RSASignaturePadding.Pss : RSASignaturePadding.Pkcs1
+        );
+
+        AccessDecision decision = await CheckAsync(services, $"{text}.{Base64UrlEncoder.Encode(signature)}");
+
+        Assert.Equal(isTaken ? null : RefusalReason.TokenRejected, decision.Refusal?.Reason);
+    }
+
+    [Theory]
+    [InlineData(" {0}", true)]
+    [InlineData("{0}\t ", true)]
+    [InlineData("{0} x", false)]
+    [InlineData("{0}=", false)]
+    public async Task Check_MoreThanTheTokenInTheHeader_IsTakenOnlyIfItIsBlank(string form, bool isTaken)
+    {
+        using var provider = new LoopbackProvider { Keys = TestKeys.Jwks("a") };
+        await using ServiceProvider services = Services($"issuers:0:issuer={provider.Address}", "issuers:0:jwks_file=");
+        string token = form.Replace("{0}", TokenOf(provider.Address), StringComparison.Ordinal);
+
+        AccessDecision decision = await CheckAsync(services, token);
+
+        Assert.Equal(isTaken ? null : RefusalReason.TokenRejected, decision.Refusal?.Reason);
+    }
+
+    /// <summary>The provider has the key that signed the token, but the token names another one.</summary>
+    [Fact]
+    public async Task Check_TokenNamesAnotherKeyOfTheIssuer_IsRejected()
+    {
+        using var provider = new LoopbackProvider { Keys = TestKeys.Jwks("a", "b") };
+        await using ServiceProvider services = Services($"issuers:0:issuer={provider.Address}", "issuers:0:jwks_file=");
+
+        Assert.Equal(RefusalReason.TokenRejected, (await CheckAsync(services, TokenOf(provider.Address, "b"))).Refusal?.Reason);
     }
 
     /// <summary>
@@ -187,7 +238,7 @@ public sealed class TokenAccessTests : IDisposable
     public void Dispose() => _settings.Dispose();
 
     private static ProviderKeys KeysOf(ServiceProvider services) =>
-        Assert.IsType<ProviderKeys>(services.GetRequiredService<IOptionsMonitor<JwtBearerOptions>>().Get("issuer-0").ConfigurationManager);
+        Assert.IsType<ProviderKeys>(Assert.Single(services.GetRequiredService<TokenAccess>().Issuers).Keys);
 
     private ServiceProvider Services(params string[] overrides)
     {

@@ -1,5 +1,4 @@
 using System.Buffers.Text;
-using System.Text;
 using Custodian.Hosting.Tokens;
 
 namespace Custodian.Node.Tests.Access;

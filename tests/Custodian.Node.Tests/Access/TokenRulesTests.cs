@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using Custodian.Hosting;
 using Custodian.Hosting.Tokens;
-using Custodian.Protocol;
 using Microsoft.IdentityModel.JsonWebTokens;
 
 namespace Custodian.Node.Tests.Access;

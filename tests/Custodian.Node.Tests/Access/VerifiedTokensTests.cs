@@ -52,7 +52,7 @@ public sealed class VerifiedTokensTests
     {
         long at = Now.ToUnixTimeSeconds();
         return new VerifiedToken(
-            new IssuerScheme("issuer-0", null!, new TokenProfile()),
+            new TrustedIssuer("https://issuer.example", null!, new TokenProfile()),
             Keys,
             new TokenTimes(at, at + 600, null),
             new AccessDecision(new Caller("https://issuer.example", subject), null)

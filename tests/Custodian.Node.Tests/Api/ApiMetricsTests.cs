@@ -1,10 +1,5 @@
-using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using Custodian.Node.Tests.Api.Node;
-using Custodian.Node.Tests.Records;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
-using Custodian.Storage;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Custodian.Node.Tests.Api;
@@ -15,10 +10,8 @@ public sealed class ApiMetricsTests(TestNode node) : IClassFixture<TestNode>
     [Fact]
     public async Task Calls_AnsweredRefusedAndFailed_AreCountedByMethodAndOutcome()
     {
-        var measured = new ConcurrentBag<string>();
-        using MeterListener listener = Listen(measured);
-        TestUser user = node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
+        using var measured = new Measured(node.Services.GetRequiredService<IMeterFactory>());
+        (TestUser user, ClientRecord record) = await node.EnrolAsync();
         await Refused.ByAsync(user.Node.EvaluateAsync(user.NewRecord().Evaluate(AttemptId.Draw()), user.Token));
         node.Hsm.FailNext(new HsmException(HsmErrorClass.Session, 0xB3, "C_Decrypt", "gone"));
         await Refused.ByAsync(user.Node.EvaluateAsync(record.Evaluate(AttemptId.Draw()), user.Token));
@@ -37,37 +30,7 @@ public sealed class ApiMetricsTests(TestNode node) : IClassFixture<TestNode>
                 "custodian.hsm.duration operation=evaluate outcome=FAILED",
                 "custodian.refunds outcome=REFUNDED",
             },
-            measured.ToHashSet()
+            measured.All.Select(m => m.What).ToHashSet()
         );
-    }
-
-    private MeterListener Listen(ConcurrentBag<string> measured)
-    {
-        Meter meter = node.Services.GetRequiredService<IMeterFactory>().Create(StoreMetrics.MeterName);
-        var listener = new MeterListener
-        {
-            InstrumentPublished = (instrument, l) =>
-            {
-                if (ReferenceEquals(instrument.Meter, meter))
-                {
-                    l.EnableMeasurementEvents(instrument);
-                }
-            },
-        };
-        listener.SetMeasurementEventCallback<long>((instrument, _, tags, _) => measured.Add(Text(instrument, tags)));
-        listener.SetMeasurementEventCallback<double>((instrument, _, tags, _) => measured.Add(Text(instrument, tags)));
-        listener.Start();
-        return listener;
-    }
-
-    private static string Text(Instrument instrument, ReadOnlySpan<KeyValuePair<string, object?>> tags)
-    {
-        string text = instrument.Name;
-        foreach (KeyValuePair<string, object?> tag in tags)
-        {
-            text += $" {tag.Key}={tag.Value}";
-        }
-
-        return text;
     }
 }

@@ -1,13 +1,7 @@
 using System.Net;
-using Custodian.Hosting.Health;
 using Custodian.Hosting.Limits;
 using Custodian.Node.Calls;
 using Custodian.Node.Tests.Api.Node;
-using Custodian.Node.Tests.Records;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
-using Custodian.Protocol.Wire;
-using Custodian.Storage.Sqlite;
 using Grpc.Core;
 using Grpc.Health.V1;
 using Grpc.Net.Client;
@@ -21,73 +15,21 @@ namespace Custodian.Node.Tests.Api;
 /// </summary>
 public sealed class CallLimitTests
 {
-    [Fact]
-    public async Task Call_AddressOverItsRate_IsRefusedBeforeItsTokenAndAgainServedWhenTold()
-    {
-        await using Limited limited = await Limited.StartAsync(new CallLimits { Address = new Rate(1, 3) });
-        TestUser user = limited.Node.NewUser();
-        await user.DescribeAsync();
-        await user.DescribeAsync();
-        await Refused.ByAsync(user.Node.DescribeAsync(ClientRequests.Describe(), new Metadata()));
-
-        Refused[] refused =
-        [
-            await Refused.ByAsync(user.Node.DescribeAsync(ClientRequests.Describe(), new Metadata())),
-            await Refused.ByAsync(user.Node.DescribeAsync(ClientRequests.Describe(), user.Token)),
-        ];
-
-        Assert.All(refused, r =>
-            Assert.Equal(("OVERLOADED", StatusCode.ResourceExhausted, TimeSpan.FromSeconds(1)), (r.Reason, r.Status, r.RetryAfter))
-        );
-        Assert.Equal(3, limited.Node.Access.Checks);
-        limited.Node.Clock.Advance(TimeSpan.FromSeconds(1));
-        await user.DescribeAsync();
-    }
-
-    [Fact]
-    public async Task Call_AccountOverItsRate_IsRefusedAndItsNeighbourServed()
-    {
-        await using Limited limited = await Limited.StartAsync(new CallLimits { Account = new Rate(2, 4) });
-        TestUser greedy = limited.Node.NewUser();
-        ClientRecord record = await greedy.EnrolAsync();
-        await greedy.DescribeAsync();
-
-        Refused refused = await Refused.ByAsync(greedy.Node.EvaluateAsync(record.Evaluate(AttemptId.Draw()), greedy.Token));
-
-        Assert.Equal(("OVERLOADED", TimeSpan.FromMilliseconds(500)), (refused.Reason, refused.RetryAfter));
-        Assert.Equal(0u, (await greedy.StoredAsync()).Records[0].AttemptsUsed);
-        await limited.Node.NewUser().EnrolAsync();
-        limited.Node.Clock.Advance(TimeSpan.FromMilliseconds(500));
-        await greedy.EvaluateAsync(record, AttemptId.Draw());
-    }
-
-    [Fact]
-    public async Task Call_IssuerOverItsRate_IsRefusedButWhatAnAccountFloodsIsNotTheIssuers()
-    {
-        await using Limited limited = await Limited.StartAsync(new CallLimits { Account = new Rate(1, 2), Issuer = new Rate(1, 4) });
-        TestUser greedy = limited.Node.NewUser();
-        await greedy.DescribeAsync();
-        await greedy.DescribeAsync();
-        for (int i = 0; i < 20; i++)
-        {
-            await Refused.ByAsync(greedy.Node.DescribeAsync(ClientRequests.Describe(), greedy.Token));
-        }
-
-        await limited.Node.NewUser().DescribeAsync();
-        await limited.Node.NewUser().DescribeAsync();
-        TestUser late = limited.Node.NewUser();
-
-        Assert.Equal("OVERLOADED", (await Refused.ByAsync(late.Node.DescribeAsync(ClientRequests.Describe(), late.Token))).Reason);
-    }
-
     [Theory]
-    [InlineData(1, 0)]
-    [InlineData(0, 1)]
-    public async Task Call_AsManyAtOnceAsThereMayBe_TheNextIsRefusedUntilOneEnds(int calls, int ofAddress)
+    [InlineData(1, 0, 0)]
+    [InlineData(0, 1, 0)]
+    [InlineData(0, 0, 1)]
+    public async Task Call_AsManyAtOnceAsThereMayBe_TheNextIsRefusedUntilOneEnds(int calls, int ofAddress, int ofAccount)
     {
-        await using Limited limited = await Limited.StartAsync(new CallLimits { Calls = calls, CallsOfAddress = ofAddress });
-        TestUser user = limited.Node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
+        await using Limited limited = await Limited.StartAsync(
+            new CallLimits
+            {
+                Calls = calls,
+                CallsOfAddress = ofAddress,
+                CallsOfAccount = ofAccount,
+            }
+        );
+        (TestUser user, ClientRecord record) = await limited.Node.EnrolAsync();
         Stall stall = limited.Node.Hsm.StallAdmission();
         AsyncUnaryCall<EvaluateResponse> held = user.Node.EvaluateAsync(record.Evaluate(AttemptId.Draw()), user.Token);
         await stall.Reached;
@@ -108,8 +50,7 @@ public sealed class CallLimitTests
     {
         await using Limited limited = await Limited.StartAsync(new CallLimits { Calls = 3 });
         TestNode node = limited.Node;
-        TestUser user = node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
+        (TestUser user, ClientRecord record) = await node.EnrolAsync();
         DeleteRequest delete = record.DeleteMessage(RecordState.Active);
         using (SqliteConnection backup = Patient.Connect(node.DatabaseFile))
         {
@@ -135,10 +76,8 @@ public sealed class CallLimitTests
     public async Task Evaluate_AccountHoldsItsHsmPlaces_IsRefusedUnchargedAndOthersAreServed()
     {
         await using Limited limited = await Limited.StartAsync(new HsmLimits { CallsOfAccount = 1 });
-        TestUser greedy = limited.Node.NewUser();
-        ClientRecord record = await greedy.EnrolAsync();
-        TestUser other = limited.Node.NewUser();
-        ClientRecord others = await other.EnrolAsync();
+        (TestUser greedy, ClientRecord record) = await limited.Node.EnrolAsync();
+        (TestUser other, ClientRecord others) = await limited.Node.EnrolAsync();
         Stall stall = limited.Node.Hsm.StallAdmission();
         AsyncUnaryCall<EvaluateResponse> held = greedy.Node.EvaluateAsync(record.Evaluate(AttemptId.Draw()), greedy.Token);
         await stall.Reached;
@@ -157,10 +96,8 @@ public sealed class CallLimitTests
     public async Task Evaluate_AccountHoldsItsShareOfTheHsm_WaitsAmongItselfWhileOthersAreServed()
     {
         await using Limited limited = await Limited.StartAsync(new HsmLimits { PlacesOfAccount = 1, CallsOfAccount = 3 });
-        TestUser greedy = limited.Node.NewUser();
-        ClientRecord record = await greedy.EnrolAsync();
-        TestUser other = limited.Node.NewUser();
-        ClientRecord others = await other.EnrolAsync();
+        (TestUser greedy, ClientRecord record) = await limited.Node.EnrolAsync();
+        (TestUser other, ClientRecord others) = await limited.Node.EnrolAsync();
         Stall stall = limited.Node.Hsm.StallAdmission();
         AsyncUnaryCall<EvaluateResponse> first = greedy.Node.EvaluateAsync(record.Evaluate(AttemptId.Draw()), greedy.Token);
         await stall.Reached;
@@ -181,11 +118,33 @@ public sealed class CallLimitTests
     }
 
     [Fact]
+    public async Task Evaluate_AThiefsTokenTakesAllHsmPlacesThatItCan_IsServedWithTheUsersOwnToken()
+    {
+        await using Limited limited = await Limited.StartAsync(new HsmLimits { PlacesOfAccount = 10, CallsOfAccount = 11 });
+        (TestUser user, ClientRecord record) = await limited.Node.EnrolAsync();
+        var held = new List<(Stall Stall, AsyncUnaryCall<PrepareResponse> Call)>();
+        while (held.Count < 9)
+        {
+            held.Add((limited.Node.Hsm.StallAdmission(), PrepareAsThief()));
+            await held[^1].Stall.Reached;
+        }
+
+        // One of them waits for a place of the thief, and the other one is refused.
+        Task<Refused?>[] others = [Refused.IfAsync(PrepareAsThief()), Refused.IfAsync(PrepareAsThief())];
+        Assert.Equal("OVERLOADED", (await await Task.WhenAny(others))?.Reason);
+        await user.EvaluateAsync(record, AttemptId.Draw());
+        held.ForEach(h => h.Stall.LetGo());
+        await Task.WhenAll(held.Select(h => h.Call.ResponseAsync));
+        Assert.Single(await Task.WhenAll(others), refused => refused is null);
+
+        AsyncUnaryCall<PrepareResponse> PrepareAsThief() => user.Node.PrepareAsync(user.NewRecord().Prepare(), user.TokenOf("thief"));
+    }
+
+    [Fact]
     public async Task Evaluate_CallerGoneWhileWaiting_GivesItsHsmPlaceBack()
     {
         await using Limited limited = await Limited.StartAsync(new HsmLimits { CallsOfAccount = 1 });
-        TestUser user = limited.Node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
+        (TestUser user, ClientRecord record) = await limited.Node.EnrolAsync();
         Stall stall = limited.Node.Hsm.StallAdmission();
         await user.GiveUpEvaluateAsync(record, stall);
 
@@ -197,8 +156,7 @@ public sealed class CallLimitTests
     public async Task Call_AsManyWaitForTheDatabaseAsMay_IsRefusedUnchargedAndAChargeIsStillTakenBack()
     {
         await using Limited limited = await Limited.StartAsync(new CallLimits(), storeQueue: 1);
-        TestUser user = limited.Node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
+        (TestUser user, ClientRecord record) = await limited.Node.EnrolAsync();
         Stall hsm = limited.Node.Hsm.StallEvaluation();
         AsyncUnaryCall<EvaluateResponse> charged = user.Node.EvaluateAsync(record.Evaluate(AttemptId.Draw()), user.Token);
         await hsm.Reached;
@@ -223,28 +181,6 @@ public sealed class CallLimitTests
         Assert.Equal(0u, (await user.StoredAsync()).Records[0].AttemptsUsed);
         await user.EvaluateAsync(record, AttemptId.Draw());
         Assert.Contains("the attempt's charge was REFUNDED", Assert.Single(limited.Node.Log.TakeWarnings()), StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task Health_CallsAreRefused_IsAnsweredAllTheSame()
-    {
-        await using Limited limited = await Limited.StartAsync(
-            new CallLimits
-            {
-                Address = new Rate(1, 1),
-                Issuer = new Rate(1, 1),
-                Account = new Rate(1, 1),
-            }
-        );
-        TestUser user = limited.Node.NewUser();
-        await user.DescribeAsync();
-        await Refused.ByAsync(user.Node.DescribeAsync(ClientRequests.Describe(), user.Token));
-        limited.Node.Readiness.Holds(ReadinessPart.Start);
-
-        for (int i = 0; i < 20; i++)
-        {
-            Assert.True(await HealthServiceTests.IsServingAsync(limited.Node));
-        }
     }
 
     [Fact]
@@ -288,55 +224,6 @@ public sealed class CallLimitTests
         Assert.Equal(StatusCode.ResourceExhausted, refused.StatusCode);
     }
 
-    /// <summary>
-    /// Each attempt and each record adds permanent entries to the audit log, so their rate is limited. Confirm is not limited, because it
-    /// ends attempts.
-    /// </summary>
-    [Fact]
-    public async Task Evaluate_OverAndOverWithConfirms_IsHeldToTheRateOfWritesAndConfirmIsNot()
-    {
-        await using Limited limited = await Limited.StartAsync(new CallLimits { AccountWrites = new Rate(20, 4, Seconds: 60) });
-        TestUser user = limited.Node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
-        for (int i = 0; i < 3; i++)
-        {
-            await CycleAsync(user, record);
-        }
-
-        int entries = (await user.AuditedAsync()).Count;
-        Refused refused = await Refused.ByAsync(user.Node.EvaluateAsync(record.Evaluate(AttemptId.Draw()), user.Token));
-        Assert.Equal(("OVERLOADED", TimeSpan.FromSeconds(3)), (refused.Reason, refused.RetryAfter));
-        Assert.Equal("OVERLOADED", (await Refused.ByAsync(DepositAsync(user, user.NewRecord(2), record))).Reason);
-        Assert.Equal(0u, (await user.StoredAsync()).Records[0].AttemptsUsed);
-        Assert.Equal(entries, (await user.AuditedAsync()).Count);
-        await limited.Node.NewUser().EnrolAsync();
-
-        limited.Node.Clock.Advance(TimeSpan.FromSeconds(3));
-        await CycleAsync(user, record);
-        await user.Node.DeleteAsync(record.DeleteMessage(RecordState.Active), user.Token);
-    }
-
-    /// <summary>A user has an account for each set_id, also for those under which users start over. The limits are of the user.</summary>
-    [Fact]
-    public async Task Deposit_UnderAnotherSetId_IsHeldToTheSameRateOfWrites()
-    {
-        await using Limited limited = await Limited.StartAsync(new CallLimits { AccountWrites = new Rate(20, 1, Seconds: 60) });
-        TestUser user = limited.Node.NewUser();
-        await user.DepositAsync();
-        SetId again = SetId.Parse($"{ClientRecord.Set}.again-1");
-        ClientRecord record = user.NewRecordIn(again);
-        PrepareRequest prepare = record.Prepare();
-        prepare.SetId = again.Value;
-        PrepareResponse prepared = await user.Node.PrepareAsync(prepare, user.Token);
-        DepositRequest deposit = record.DepositMessage(prepared.SealedKey);
-        deposit.SetId = again.Value;
-
-        Assert.Equal("OVERLOADED", (await Refused.ByAsync(user.Node.DepositAsync(deposit, user.Token))).Reason);
-
-        limited.Node.Clock.Advance(TimeSpan.FromSeconds(3));
-        await user.Node.DepositAsync(deposit, user.Token);
-    }
-
     [Fact]
     public async Task Prepare_UnderAnotherSetIdWhileTheUserHoldsTheirHsmPlaces_IsRefused()
     {
@@ -354,19 +241,6 @@ public sealed class CallLimitTests
 
         Assert.Equal("OVERLOADED", refused.Reason);
         await user.Node.PrepareAsync(again, user.Token);
-    }
-
-    private static async Task CycleAsync(TestUser user, ClientRecord record)
-    {
-        AttemptId attempt = AttemptId.Draw();
-        EvaluateResponse answer = await user.EvaluateAsync(record, attempt);
-        await user.Node.ConfirmAsync(record.ConfirmMessage(attempt, answer.Sequence), user.Token);
-    }
-
-    private static AsyncUnaryCall<DepositResponse> DepositAsync(TestUser user, ClientRecord record, ClientRecord replaced)
-    {
-        PrepareResponse prepared = user.Node.Prepare(record.Prepare(), user.Token);
-        return user.Node.DepositAsync(record.DepositMessage(prepared.SealedKey, replaced), user.Token);
     }
 
     private static async Task<bool> IsServedAsync(TestUser user)

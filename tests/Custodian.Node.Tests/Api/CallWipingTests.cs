@@ -1,7 +1,4 @@
 using Custodian.Node.Tests.Api.Node;
-using Custodian.Node.Tests.Records;
-using Custodian.Protocol;
-using Custodian.Protocol.Wire;
 using Google.Protobuf;
 
 namespace Custodian.Node.Tests.Api;
@@ -14,8 +11,7 @@ public sealed class CallWipingTests(TestNode node) : IClassFixture<TestNode>, ID
     [Fact]
     public async Task Evaluate_Answered_LeavesZerosInTheHsmsArrays()
     {
-        TestUser user = node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
+        (TestUser user, ClientRecord record) = await node.EnrolAsync();
 
         EvaluateResponse answer = await user.EvaluateAsync(record, AttemptId.Draw());
 
@@ -38,8 +34,7 @@ public sealed class CallWipingTests(TestNode node) : IClassFixture<TestNode>, ID
     [Fact]
     public async Task Evaluate_CallerGoneBeforeTheAnswer_LeavesZerosInTheHsmsArrays()
     {
-        TestUser user = node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
+        (TestUser user, ClientRecord record) = await node.EnrolAsync();
         Stall stall = node.Hsm.StallEvaluation();
         await user.GiveUpEvaluateAsync(record, stall);
         stall.LetGo();

@@ -1,7 +1,4 @@
 using Custodian.Node.Tests.Api.Node;
-using Custodian.Node.Tests.Records;
-using Custodian.Protocol;
-using Custodian.Protocol.Wire;
 
 namespace Custodian.Node.Tests.Api;
 

@@ -1,10 +1,4 @@
-using System.Security.Cryptography;
-using Custodian.Core.Rules;
 using Custodian.Node.Tests.Api.Node;
-using Custodian.Node.Tests.Records;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Protocol.Wire;
 using Google.Protobuf;
 
 namespace Custodian.Node.Tests.Api;
@@ -114,8 +108,7 @@ public sealed class CustodyCycleTests(TestNode node) : IClassFixture<TestNode>, 
     [Fact]
     public async Task Describe_ARestoredRecord_ListsTheAttemptsThatSomebodyMadeAlone()
     {
-        TestUser user = node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
+        (TestUser user, ClientRecord record) = await node.EnrolAsync();
         EvaluateRequest attempt = record.Evaluate(AttemptId.Draw());
         await user.Node.EvaluateAsync(attempt, user.Token);
         await node.Store.DecideAsync(user.Account, RestoreRule.Decide, CancellationToken.None);
@@ -176,8 +169,7 @@ public sealed class CustodyCycleTests(TestNode node) : IClassFixture<TestNode>, 
     [Fact]
     public async Task Deposit_SentAgainWithoutAKeyThatOpens_IsStillAnswered()
     {
-        TestUser user = node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
+        (TestUser user, ClientRecord record) = await node.EnrolAsync();
 
         DepositResponse again = await user.Node.DepositAsync(record.DepositMessage(ByteString.CopyFrom(1)), user.Token);
 
@@ -202,8 +194,7 @@ public sealed class CustodyCycleTests(TestNode node) : IClassFixture<TestNode>, 
     [Fact]
     public async Task Evaluate_FourthAttempt_IsDelayedAndDescribeSaysHowLong()
     {
-        TestUser user = node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
+        (TestUser user, ClientRecord record) = await node.EnrolAsync();
         for (int i = 0; i < 3; i++)
         {
             await user.EvaluateAsync(record, AttemptId.Draw());
@@ -234,8 +225,7 @@ public sealed class CustodyCycleTests(TestNode node) : IClassFixture<TestNode>, 
     [Fact]
     public async Task Evaluate_KnownAttemptWithAnotherPoint_IsAttemptReused()
     {
-        TestUser user = node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
+        (TestUser user, ClientRecord record) = await node.EnrolAsync();
         AttemptId attempt = AttemptId.Draw();
         await user.EvaluateAsync(record, attempt);
 
@@ -247,8 +237,7 @@ public sealed class CustodyCycleTests(TestNode node) : IClassFixture<TestNode>, 
     [Fact]
     public async Task Account_OfAnotherSubject_IsOutOfReach()
     {
-        TestUser owner = node.NewUser();
-        ClientRecord record = await owner.EnrolAsync();
+        (TestUser owner, ClientRecord record) = await node.EnrolAsync();
         TestUser stranger = node.NewUser();
 
         Refused refused = await Refused.ByAsync(stranger.Node.EvaluateAsync(record.Evaluate(AttemptId.Draw()), stranger.Token));

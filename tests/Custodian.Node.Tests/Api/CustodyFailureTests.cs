@@ -1,9 +1,4 @@
 using Custodian.Node.Tests.Api.Node;
-using Custodian.Node.Tests.Records;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Protocol.Wire;
 using Grpc.Core;
 
 namespace Custodian.Node.Tests.Api;
@@ -18,8 +13,7 @@ public sealed class CustodyFailureTests(TestNode node) : IClassFixture<TestNode>
     [Fact]
     public async Task Evaluate_HsmFails_TakesTheChargeBack()
     {
-        TestUser user = node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
+        (TestUser user, ClientRecord record) = await node.EnrolAsync();
         AttemptId attempt = AttemptId.Draw();
         node.Hsm.FailNext(Broken);
 
@@ -35,8 +29,7 @@ public sealed class CustodyFailureTests(TestNode node) : IClassFixture<TestNode>
     [Fact]
     public async Task Evaluate_HsmFailsOnAResend_KeepsTheCharge()
     {
-        TestUser user = node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
+        (TestUser user, ClientRecord record) = await node.EnrolAsync();
         AttemptId attempt = AttemptId.Draw();
         await user.EvaluateAsync(record, attempt);
         node.Hsm.FailNext(Broken);
@@ -51,8 +44,7 @@ public sealed class CustodyFailureTests(TestNode node) : IClassFixture<TestNode>
     [Fact]
     public async Task Evaluate_ResentWhileTheFirstFails_KeepsTheCharge()
     {
-        TestUser user = node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
+        (TestUser user, ClientRecord record) = await node.EnrolAsync();
         AttemptId attempt = AttemptId.Draw();
         Stall stall = node.Hsm.StallEvaluation();
         AsyncUnaryCall<EvaluateResponse> first = user.Node.EvaluateAsync(record.Evaluate(attempt), user.Token);
@@ -70,8 +62,7 @@ public sealed class CustodyFailureTests(TestNode node) : IClassFixture<TestNode>
     [Fact]
     public async Task Evaluate_CallerGoneAfterTheCharge_KeepsTheChargeAndTheResendIsFree()
     {
-        TestUser user = node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
+        (TestUser user, ClientRecord record) = await node.EnrolAsync();
         AttemptId attempt = AttemptId.Draw();
         Stall stall = node.Hsm.StallEvaluation();
         StatusCode cancelled = await user.GiveUpEvaluateAsync(record, stall, attempt);
@@ -87,8 +78,7 @@ public sealed class CustodyFailureTests(TestNode node) : IClassFixture<TestNode>
     [Fact]
     public async Task Evaluate_HsmFailsAfterTheCallerHasGone_TakesTheChargeBack()
     {
-        TestUser user = node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
+        (TestUser user, ClientRecord record) = await node.EnrolAsync();
         Stall stall = node.Hsm.StallEvaluation();
         await user.GiveUpEvaluateAsync(record, stall);
         node.Hsm.FailNext(Broken);
@@ -104,8 +94,7 @@ public sealed class CustodyFailureTests(TestNode node) : IClassFixture<TestNode>
     [Fact]
     public async Task Evaluate_CallerGoneBeforeTheCharge_ChargesNothing()
     {
-        TestUser user = node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
+        (TestUser user, ClientRecord record) = await node.EnrolAsync();
         Stall stall = node.Hsm.StallAdmission();
         await user.GiveUpEvaluateAsync(record, stall);
 
@@ -118,8 +107,7 @@ public sealed class CustodyFailureTests(TestNode node) : IClassFixture<TestNode>
     [Fact]
     public async Task Evaluate_WaitsBeyondTheServersLimit_IsOverloadedAndChargesNothing()
     {
-        TestUser user = node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
+        (TestUser user, ClientRecord record) = await node.EnrolAsync();
         Stall stall = node.Hsm.StallAdmission();
         AsyncUnaryCall<EvaluateResponse> call = user.Node.EvaluateAsync(record.Evaluate(AttemptId.Draw()), user.Token);
         await stall.Reached;
@@ -135,8 +123,7 @@ public sealed class CustodyFailureTests(TestNode node) : IClassFixture<TestNode>
     [Fact]
     public async Task Hsm_Full_IsOverloadedAndNothingIsStoredOrCharged()
     {
-        TestUser user = node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
+        (TestUser user, ClientRecord record) = await node.EnrolAsync();
         ClientRecord next = user.NewRecord(2);
         PrepareResponse prepared = await user.Node.PrepareAsync(next.Prepare(), user.Token);
         node.Hsm.IsFull = true;
@@ -173,8 +160,7 @@ public sealed class CustodyFailureTests(TestNode node) : IClassFixture<TestNode>
     [Fact]
     public async Task Call_MeetsAFaultOfTheProgram_AnswersInternalWithoutAWordOfIt()
     {
-        TestUser user = node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
+        (TestUser user, ClientRecord record) = await node.EnrolAsync();
         node.Hsm.FailNext(new InvalidOperationException("secret words"));
 
         RpcException fault = await Assert.ThrowsAsync<RpcException>(async () =>

@@ -1,9 +1,5 @@
 using Custodian.Node.Calls;
 using Custodian.Node.Tests.Api.Node;
-using Custodian.Node.Tests.Records;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Protocol.Wire;
 using Google.Protobuf;
 using Grpc.Core;
 
@@ -39,8 +35,13 @@ public sealed class CustodyRefusalTests(TestNode node) : IClassFixture<TestNode>
             [0xff, 0xff, 0xff],
             [0x0a, 0x7f],
             [0x0a, 0xff, 0xff, 0xff, 0xff, 0x0f],
+            [0x0a, .. Repeated(0xff, 8), 0x7f],
+            [0x28, .. Repeated(0xff, 11), 0x01],
             [0x07],
             [0x00],
+            // Groups inside each other, first complete ones, and then ones without their ends.
+            [.. Repeated(0x73, 101), .. Repeated(0x74, 101)],
+            Repeated(0x73, 5000),
         ];
         foreach (byte[] bytes in hostile)
         {
@@ -68,11 +69,11 @@ public sealed class CustodyRefusalTests(TestNode node) : IClassFixture<TestNode>
         byte[] valid = RequestFaults.Valid(method, record).ToByteArray();
         foreach (byte[] mutated in Mutants.Of(valid, Effort.Times(200, 2_000), $"requests of {method}"))
         {
-            StatusCode status = await StatusOfAsync(RawCall(user, method, mutated));
+            Refused? refused = await Refused.IfAsync(RawCall(user, method, mutated));
 
             Assert.True(
-                status is not (StatusCode.Internal or StatusCode.Unknown or StatusCode.Unavailable),
-                $"seed {Effort.Seed}: {method} answered {status} to {Convert.ToHexString(mutated)}"
+                refused is null or { IsOfAHealthyNode: true },
+                $"seed {Effort.Seed}: {method} answered {refused} to {Convert.ToHexString(mutated)}"
             );
         }
     }
@@ -108,8 +109,7 @@ public sealed class CustodyRefusalTests(TestNode node) : IClassFixture<TestNode>
     [Fact]
     public async Task Call_EveryFieldOutsideItsForm_IsNamedAndNothingIsStoredChargedOrLogged()
     {
-        TestUser user = node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
+        (TestUser user, ClientRecord record) = await node.EnrolAsync();
         DescribeResponse before = await user.DescribeAsync();
         foreach (RequestFault fault in RequestFaults.All.Where(f => f.Field != "header.account_id"))
         {
@@ -142,6 +142,18 @@ public sealed class CustodyRefusalTests(TestNode node) : IClassFixture<TestNode>
 
         Assert.Equal(("INVALID_REQUEST", "header.account_id"), (refused.Reason, refused.Field));
         Assert.Empty(await user.AuditedAsync());
+    }
+
+    [Fact]
+    public async Task Deposit_OtherShareUnderAStoredId_IsRecordConflict()
+    {
+        TestUser user = node.NewUser();
+        DepositRequest deposit = (await user.EnrolAsync()).DepositMessage(ByteString.CopyFrom(1));
+        deposit.MaskedShare = ByteString.CopyFrom(new byte[32]);
+
+        Refused refused = await Refused.ByAsync(user.Node.DepositAsync(deposit, user.Token));
+
+        Assert.Equal(("RECORD_CONFLICT", StatusCode.Aborted), (refused.Reason, refused.Status));
     }
 
     [Fact]
@@ -258,18 +270,7 @@ public sealed class CustodyRefusalTests(TestNode node) : IClassFixture<TestNode>
         return user.Channel.CreateCallInvoker().AsyncUnaryCall(raw, null, new CallOptions(headers ?? user.Token), request);
     }
 
-    private static async Task<StatusCode> StatusOfAsync(AsyncUnaryCall<byte[]> call)
-    {
-        try
-        {
-            await call;
-            return StatusCode.OK;
-        }
-        catch (RpcException refused)
-        {
-            return refused.StatusCode;
-        }
-    }
+    private static byte[] Repeated(byte value, int times) => [.. Enumerable.Repeat(value, times)];
 
     /// <summary>The same request, but for the user's own account, so that only the intended fault remains.</summary>
     private static IMessage OwnedBy(TestUser user, IMessage message)

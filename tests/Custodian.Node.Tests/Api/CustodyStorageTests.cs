@@ -1,8 +1,5 @@
 using Custodian.Hosting.Health;
 using Custodian.Node.Tests.Api.Node;
-using Custodian.Node.Tests.Records;
-using Custodian.Protocol;
-using Custodian.Protocol.Wire;
 using Grpc.Core;
 using Microsoft.Data.Sqlite;
 
@@ -14,10 +11,9 @@ public sealed class CustodyStorageTests
     [Fact]
     public async Task Deposit_DatabaseFull_IsStorageUnavailableAndReadsGoOn()
     {
-        await using var disposed = await RunAsync(new TestNode { MaxPages = 60 });
-        TestNode node = disposed.Node;
-        TestUser first = node.NewUser();
-        ClientRecord stored = await first.EnrolAsync();
+        await using Limited served = await Limited.StartAsync(new TestNode { MaxPages = 60 });
+        TestNode node = served.Node;
+        (TestUser first, ClientRecord stored) = await node.EnrolAsync();
         int before = (await first.AuditedAsync()).Count;
 
         (TestUser user, Refused refused) = await FillAsync(node);
@@ -40,12 +36,14 @@ public sealed class CustodyStorageTests
     [Fact]
     public async Task Evaluate_ChargesErasedBehindTheNodesBack_IsStorageUnavailableAndLoggedAsTampered()
     {
-        await using var disposed = await RunAsync(new TestNode());
-        TestNode node = disposed.Node;
-        TestUser user = node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
+        await using Limited served = await Limited.StartAsync(new TestNode());
+        TestNode node = served.Node;
+        (TestUser user, ClientRecord record) = await node.EnrolAsync();
         await user.EvaluateAsync(record, AttemptId.Draw());
-        await EditAsync(node, "UPDATE records SET charges = x''");
+        using (SqliteConnection connection = Patient.Connect(node.DatabaseFile))
+        {
+            connection.Run("UPDATE records SET charges = x''");
+        }
 
         Refused evaluate = await Refused.ByAsync(user.Node.EvaluateAsync(record.Evaluate(AttemptId.Draw()), user.Token));
         Refused describe = await Refused.ByAsync(user.Node.DescribeAsync(ClientRequests.Describe(), user.Token));
@@ -54,8 +52,7 @@ public sealed class CustodyStorageTests
         IReadOnlyList<string> warnings = node.Log.TakeWarnings();
         Assert.Equal(2, warnings.Count);
         Assert.All(warnings, w => Assert.StartsWith("Critical: ", w, StringComparison.Ordinal));
-        TestUser other = node.NewUser();
-        ClientRecord unharmed = await other.EnrolAsync();
+        (TestUser other, ClientRecord unharmed) = await node.EnrolAsync();
         Assert.Equal(RecordState.Active, (await other.StoredAsync()).Find(unharmed.Id)!.State);
     }
 
@@ -74,31 +71,6 @@ public sealed class CustodyStorageTests
             {
                 return (user, await Refused.ByAsync(user.Node.DepositAsync(record.DepositMessage(prepared.SealedKey), user.Token)));
             }
-        }
-    }
-
-    private static async Task EditAsync(TestNode node, string sql)
-    {
-        await using SqliteConnection connection = Patient.Connect(node.DatabaseFile);
-        await using SqliteCommand command = connection.CreateCommand();
-        command.CommandText = sql;
-        Assert.Equal(1, await command.ExecuteNonQueryAsync());
-    }
-
-    private static async Task<Running> RunAsync(TestNode node)
-    {
-        await node.InitializeAsync();
-        return new Running(node);
-    }
-
-    private sealed class Running(TestNode node) : IAsyncDisposable
-    {
-        internal TestNode Node => node;
-
-        public async ValueTask DisposeAsync()
-        {
-            await node.DisposeAsync();
-            node.Dispose();
         }
     }
 }

@@ -1,9 +1,4 @@
 using Custodian.Node.Tests.Api.Node;
-using Custodian.Node.Tests.Records;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Storage;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Custodian.Node.Tests.Api;
@@ -62,8 +57,7 @@ public sealed class ForeignPartTests(TestNode node) : IClassFixture<TestNode>
 
     private async Task AssertRefusedAsync(TestUser user, ClientRecord record, byte[] part)
     {
-        TestUser neighbour = node.NewUser();
-        ClientRecord sound = await neighbour.EnrolAsync();
+        (TestUser neighbour, ClientRecord sound) = await node.EnrolAsync();
         await user.StoreAsync(record, part);
 
         Refused refused = await Refused.ByAsync(user.Node.EvaluateAsync(record.Evaluate(AttemptId.Draw()), user.Token));

@@ -1,6 +1,5 @@
 using Custodian.Hosting.Health;
 using Custodian.Node.Tests.Api.Node;
-using Google.Protobuf;
 using Grpc.Core;
 using Grpc.Health.V1;
 using Grpc.Net.Client;
@@ -87,40 +86,14 @@ public sealed class HealthServiceTests(TestNode node) : IClassFixture<TestNode>
     private AsyncServerStreamingCall<HealthCheckResponse> Watch(string service) => Watch(node.Channel, service);
 
     private static async Task<ServingStatus> CheckAsync(TestNode node, string service) =>
-        (
-            await node
-                .Channel.CreateCallInvoker()
-                .AsyncUnaryCall(Method(MethodType.Unary, "Check"), null, default, new HealthCheckRequest { Service = service })
-        ).Status;
+        (await new Health.HealthClient(node.Channel).CheckAsync(new HealthCheckRequest { Service = service })).Status;
 
     private static AsyncServerStreamingCall<HealthCheckResponse> Watch(GrpcChannel client, string service) =>
-        client
-            .CreateCallInvoker()
-            .AsyncServerStreamingCall(
-                Method(MethodType.ServerStreaming, "Watch"),
-                null,
-                default,
-                new HealthCheckRequest { Service = service }
-            );
+        new Health.HealthClient(client).Watch(new HealthCheckRequest { Service = service });
 
     private static async Task<ServingStatus> NextAsync(AsyncServerStreamingCall<HealthCheckResponse> watch)
     {
         Assert.True(await watch.ResponseStream.MoveNext(CancellationToken.None));
         return watch.ResponseStream.Current.Status;
     }
-
-    private static Method<HealthCheckRequest, HealthCheckResponse> Method(MethodType type, string name) =>
-        new(
-            type,
-            "grpc.health.v1.Health",
-            name,
-            Marshallers.Create<HealthCheckRequest>(
-                (m, c) => c.Complete(m.ToByteArray()),
-                c => HealthCheckRequest.Parser.ParseFrom(c.PayloadAsNewBuffer())
-            ),
-            Marshallers.Create<HealthCheckResponse>(
-                (m, c) => c.Complete(m.ToByteArray()),
-                c => HealthCheckResponse.Parser.ParseFrom(c.PayloadAsNewBuffer())
-            )
-        );
 }

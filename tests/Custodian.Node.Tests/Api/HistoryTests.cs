@@ -1,10 +1,6 @@
 using System.Collections.Immutable;
 using Custodian.Node.Log;
 using Custodian.Node.Tests.Api.Node;
-using Custodian.Node.Tests.Records;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Protocol.Wire;
 
 namespace Custodian.Node.Tests.Api;
 
@@ -14,8 +10,7 @@ public sealed class HistoryTests(TestNode node) : IClassFixture<TestNode>
     [Fact]
     public async Task History_OfACycle_IsAllThatHappenedAndVerifies()
     {
-        TestUser user = node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
+        (TestUser user, ClientRecord record) = await node.EnrolAsync();
         AttemptId attempt = AttemptId.Draw();
         EvaluateResponse evaluated = await user.EvaluateAsync(record, attempt);
         await user.Node.ConfirmAsync(record.ConfirmMessage(attempt, evaluated.Sequence), user.Token);
@@ -58,8 +53,7 @@ public sealed class HistoryTests(TestNode node) : IClassFixture<TestNode>
     [Fact]
     public async Task History_AlteredInAnyPart_DoesNotVerify()
     {
-        TestUser user = node.NewUser();
-        ClientRecord record = await user.EnrolAsync();
+        (TestUser user, ClientRecord record) = await node.EnrolAsync();
         await user.EvaluateAsync(record, AttemptId.Draw());
         AccountLog log = await ReadAsync(user, entries: 3);
         IReadOnlyList<NoteKey> keys = await KeysAsync();

@@ -1,9 +1,6 @@
 using Custodian.Hosting.Limits;
 using Custodian.Node.Tests.Api.Node;
-using Custodian.Node.Tests.Records;
 using Custodian.Node.Tests.Storage;
-using Custodian.Protocol;
-using Custodian.Protocol.Wire;
 
 namespace Custodian.Node.Tests.Api;
 
@@ -17,8 +14,7 @@ public sealed class LostHistoryTests
     {
         await using Limited limited = await Limited.StartAsync(new CallLimits());
         TestNode own = limited.Node;
-        TestUser user = own.NewUser();
-        ClientRecord record = await user.EnrolAsync();
+        (TestUser user, ClientRecord record) = await own.EnrolAsync();
         string older = own.DatabaseFile + ".older";
         StoreFolder.Copy(own.DatabaseFile, older);
         await user.EvaluateAsync(record, AttemptId.Draw());

@@ -1,6 +1,4 @@
 using Custodian.Hosting.Calls;
-using Custodian.Protocol;
-using Custodian.Protocol.Wire;
 using Grpc.Core;
 using RpcStatus = Custodian.Protocol.Wire.Status;
 
@@ -9,37 +7,20 @@ namespace Custodian.Node.Tests.Api;
 /// <summary>Tests the encoding of refusals (protocol.md section 13).</summary>
 public sealed class RefusalStatusTests
 {
-    [Theory]
-    [InlineData("INVALID_REQUEST", StatusCode.InvalidArgument)]
-    [InlineData("TOKEN_REJECTED", StatusCode.Unauthenticated)]
-    [InlineData("SCOPE_MISSING", StatusCode.PermissionDenied)]
-    [InlineData("BAD_SIGNATURE", StatusCode.PermissionDenied)]
-    [InlineData("SEALED_KEY_REJECTED", StatusCode.PermissionDenied)]
-    [InlineData("RECORD_NOT_FOUND", StatusCode.NotFound)]
-    [InlineData("RECORD_DESTROYED", StatusCode.NotFound)]
-    [InlineData("PENDING_EXISTS", StatusCode.Aborted)]
-    [InlineData("RECORD_CONFLICT", StatusCode.Aborted)]
-    [InlineData("STALE_GENERATION", StatusCode.FailedPrecondition)]
-    [InlineData("ATTEMPT_REUSED", StatusCode.FailedPrecondition)]
-    [InlineData("ATTEMPT_UNKNOWN", StatusCode.FailedPrecondition)]
-    [InlineData("WRONG_STATE", StatusCode.FailedPrecondition)]
-    [InlineData("DELAYED", StatusCode.FailedPrecondition)]
-    [InlineData("ATTEMPTS_EXHAUSTED", StatusCode.FailedPrecondition)]
-    [InlineData("OVERLOADED", StatusCode.ResourceExhausted)]
-    [InlineData("HSM_UNAVAILABLE", StatusCode.Unavailable)]
-    [InlineData("STORAGE_UNAVAILABLE", StatusCode.Unavailable)]
-    public void Of_EveryReason_HasItsStatusAndErrorInfo(string name, StatusCode status)
-    {
-        Assert.True(Refusals.TryParse(name, out RefusalReason reason));
+    /// <summary>The tests of the protocol pin the names and statuses themselves.</summary>
+    [Fact]
+    public void Of_EveryReason_HasItsStatusAndErrorInfo() => Assert.All(Enum.GetValues<RefusalReason>(), reason =>
+        {
+            (string name, int status) = (reason.WireName(), reason.StatusCode());
 
-        RpcException refusal = RefusalStatus.Of(new Refusal(reason), Refusals.Domain, "0123456789abcdef");
+            RpcException refusal = RefusalStatus.Of(new Refusal(reason), Refusals.Domain, "0123456789abcdef");
 
-        RpcStatus details = Details(refusal);
-        ErrorInfo info = details.Details[0].Unpack<ErrorInfo>();
-        Assert.Equal((status, name), (refusal.StatusCode, refusal.Status.Detail));
-        Assert.Equal(((int)status, name, 1), (details.Code, details.Message, details.Details.Count));
-        Assert.Equal((name, "custodian", "0123456789abcdef"), (info.Reason, info.Domain, info.Metadata["request_id"]));
-    }
+            RpcStatus details = Details(refusal);
+            ErrorInfo info = details.Details[0].Unpack<ErrorInfo>();
+            Assert.Equal((status, name), ((int)refusal.StatusCode, refusal.Status.Detail));
+            Assert.Equal((status, name, 1), (details.Code, details.Message, details.Details.Count));
+            Assert.Equal((name, "custodian", "0123456789abcdef"), (info.Reason, info.Domain, info.Metadata["request_id"]));
+        });
 
     [Fact]
     public void Of_InvalidRequest_NamesTheFieldAndWhatItShouldBe()

@@ -1,7 +1,5 @@
 using Custodian.Hosting.Limits;
 using Custodian.Node.Tests.Api.Node;
-using Custodian.Node.Tests.Records;
-using Custodian.Protocol;
 using Grpc.Core;
 
 namespace Custodian.Node.Tests.Api;

@@ -1,6 +1,3 @@
-using Custodian.Node.Tests.Records;
-using Custodian.Protocol;
-using Custodian.Protocol.Wire;
 using Google.Protobuf;
 
 namespace Custodian.Node.Tests.Api;
@@ -38,18 +35,7 @@ internal static class RequestFaults
     private static readonly AttemptId Attempt = AttemptId.Draw();
 
     internal static IEnumerable<RequestFault> All =>
-        [
-            .. Prepare,
-            .. Deposit,
-            .. HeaderFaults.All(Record).Select(f => HeaderFault(f.Field, f.Wrong, f.Header)),
-            .. Activate,
-            .. Describe,
-            .. Evaluate,
-            .. Confirm,
-            .. Retire,
-            .. Delete,
-            .. History,
-        ];
+        [.. Prepare, .. Deposit, .. DepositedHeader, .. Activate, .. Describe, .. Evaluate, .. Confirm, .. Retire, .. Delete, .. History];
 
     /// <summary>A valid request for a record.</summary>
     internal static IMessage Valid(string method, ClientRecord record) =>
@@ -136,6 +122,15 @@ internal static class RequestFaults
             .. Lengths("Deposit", "replaces_pending", DepositRequest, (m, b) => m.ReplacesPending = b, 1, 15, 17),
         ];
 
+    /// <summary>One fault that the header's own parser finds, and those that only a node can find.</summary>
+    private static IEnumerable<RequestFault> DepositedHeader =>
+        [
+            HeaderFault("header.threshold", "1 of 3", h => h.Threshold = 1),
+            HeaderFault("header.set_id", "another set", h => h.SetId = "acme-test"),
+            HeaderFault("header.account_id", "another account", h => h.AccountId = Bytes(32)),
+            HeaderFault("header.participants", "without this node", h => h.Participants[0].NodeId = "node-z.example"),
+        ];
+
     private static EvaluateRequest EvaluateRequest() => Record.Evaluate(Attempt);
 
     private static ConfirmRequest ConfirmRequest() => Record.ConfirmMessage(Attempt, 1);
@@ -148,8 +143,13 @@ internal static class RequestFaults
 
     private static DepositRequest Replacing() => Record.DepositMessage(Bytes(200), Former);
 
-    private static RequestFault HeaderFault(string field, string wrong, byte[] header) =>
-        Fault("Deposit", field, wrong, DepositRequest, m => m.Header = ByteString.CopyFrom(header));
+    private static RequestFault HeaderFault(string field, string wrong, Action<RecordHeader> spoil) =>
+        Fault("Deposit", field, wrong, DepositRequest, m =>
+        {
+            RecordHeader header = RecordHeader.Parser.ParseFrom(m.Header);
+            spoil(header);
+            m.Header = header.ToByteString();
+        });
 
     private static IEnumerable<RequestFault> Sets<T>(string method, Func<T> valid, Action<T, string> put)
         where T : IMessage => NoSet.Select(set => Fault(method, "set_id", $"'{set}'", valid, m => put(m, set)));

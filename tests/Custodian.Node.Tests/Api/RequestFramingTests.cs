@@ -2,7 +2,6 @@ using System.Buffers.Binary;
 using System.IO.Compression;
 using System.Net;
 using Custodian.Node.Tests.Api.Node;
-using Custodian.Protocol.Wire;
 using Google.Protobuf;
 using Grpc.Health.V1;
 using RpcStatus = Custodian.Protocol.Wire.Status;
@@ -40,6 +39,8 @@ public sealed class RequestFramingTests(TestNode node) : IClassFixture<TestNode>
         ["two frames"] = ([.. Frame(Message), .. Frame(Message)], null),
         ["beyond the server's limit"] = (new byte[40 * 1024 * 1024], null),
     };
+
+    private static readonly byte[] Half = Frame(Message)[..8];
 
     public static TheoryData<string> Names => [.. Broken.Keys];
 
@@ -125,7 +126,12 @@ public sealed class RequestFramingTests(TestNode node) : IClassFixture<TestNode>
     public async Task Call_GivenUpInTheMiddleOfItsRequest_LeavesNoWarning()
     {
         using var gone = new CancellationTokenSource();
-        using HttpRequestMessage request = Request("/custodian.v1.Custody/Confirm", new Unfinished(gone), encoding: null, "framing-user");
+        using HttpRequestMessage request = Request(
+            "/custodian.v1.Custody/Confirm",
+            new UnfinishedRequest(Half, gone),
+            encoding: null,
+            "framing-user"
+        );
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => node.Http.SendAsync(request, gone.Token));
 
@@ -140,11 +146,34 @@ public sealed class RequestFramingTests(TestNode node) : IClassFixture<TestNode>
     public async Task Call_RequestNeverEnds_IsRefusedAfterTheLongestWait()
     {
         using var sent = new CancellationTokenSource();
-        using HttpRequestMessage request = Request(Describe, new Unfinished(sent, goes: false), encoding: null, "framing-user");
+        using HttpRequestMessage request = Request(
+            Describe,
+            new UnfinishedRequest(Half, sent, goes: false),
+            encoding: null,
+            "framing-user"
+        );
         Task<HttpResponseMessage> answering = node.Http.SendAsync(request);
         await Eventually.HoldsAsync(() => node.Clock.Waits.Contains(TimeSpan.FromSeconds(30)));
 
         node.Clock.Advance(TimeSpan.FromSeconds(30));
+
+        using HttpResponseMessage answer = await answering;
+        Assert.Equal(InvalidArgument, Trailer(answer, "grpc-status"));
+    }
+
+    /// <summary>No limit counts health checks, so they must not be open for long.</summary>
+    [Theory]
+    [InlineData("Check")]
+    [InlineData("Watch")]
+    public async Task Health_RequestNeverEnds_IsRefusedAfterTwoSeconds(string method)
+    {
+        using var sent = new CancellationTokenSource();
+        var content = new UnfinishedRequest(Half, sent, goes: false);
+        using HttpRequestMessage request = Request($"/grpc.health.v1.Health/{method}", content, encoding: null, subject: null);
+        Task<HttpResponseMessage> answering = node.Http.SendAsync(request);
+        await node.Clock.WaitsAsync(wait => wait == TimeSpan.FromSeconds(2));
+
+        node.Clock.Advance(TimeSpan.FromSeconds(2));
 
         using HttpResponseMessage answer = await answering;
         Assert.Equal(InvalidArgument, Trailer(answer, "grpc-status"));
@@ -207,27 +236,5 @@ public sealed class RequestFramingTests(TestNode node) : IClassFixture<TestNode>
             .Parser.ParseFrom(Convert.FromBase64String(text.PadRight((text.Length + 3) / 4 * 4, '=')))
             .Details[0]
             .Unpack<ErrorInfo>();
-    }
-
-    /// <summary>Sends half a frame. Then the sender disconnects, or stays connected but sends nothing more.</summary>
-    private sealed class Unfinished(CancellationTokenSource gone, bool goes = true) : HttpContent
-    {
-        protected override async Task SerializeToStreamAsync(Stream stream, TransportContext? context)
-        {
-            await stream.WriteAsync(Frame(Message).AsMemory(0, 8));
-            await stream.FlushAsync();
-            if (goes)
-            {
-                await gone.CancelAsync();
-            }
-
-            await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, gone.Token);
-        }
-
-        protected override bool TryComputeLength(out long length)
-        {
-            length = 0;
-            return false;
-        }
     }
 }

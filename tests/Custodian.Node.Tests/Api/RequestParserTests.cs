@@ -1,11 +1,7 @@
 using System.Collections.Frozen;
-using Custodian.Core;
 using Custodian.Hosting;
 using Custodian.Node.Calls;
 using Custodian.Node.Calls.Requests;
-using Custodian.Node.Tests.Records;
-using Custodian.Protocol;
-using Custodian.Protocol.Wire;
 using Google.Protobuf;
 
 namespace Custodian.Node.Tests.Api;
@@ -44,12 +40,8 @@ public sealed class RequestParserTests
             from field in message.Fields.InDeclarationOrder()
             where field.Name != "header"
             select $"{message.Name[..^"Request".Length]} {field.Name}";
-        IEnumerable<string> headerFields =
-            from field in RecordHeader.Descriptor.Fields.InDeclarationOrder()
-            where field.Name != "created_unix_ms"
-            select $"Deposit header.{field.Name}";
 
-        Assert.Empty(fields.Concat(headerFields).Except(Faults.Values.Select(f => $"{f.Method} {f.Field}")));
+        Assert.Empty(fields.Except(Faults.Values.Select(f => $"{f.Method} {f.Field}")));
     }
 
     [Fact]
@@ -91,14 +83,14 @@ public sealed class RequestParserTests
         ClientRecord record = new(1);
         AttemptId attempt = AttemptId.Draw();
 
-        Parsed<PointedEvaluate> parsed = RequestParser.Evaluate(record.Evaluate(attempt), Fields());
+        PointedEvaluate parsed = RequestParser.Evaluate(record.Evaluate(attempt));
 
         byte[] digest = System.Security.Cryptography.SHA256.HashData(ClientRequests.Blinded.Span);
-        Assert.Equal((record.Account, record.Id, attempt), (parsed.Account, parsed.Call!.Call.Record, parsed.Call.Call.Attempt));
-        Assert.Equal(digest, parsed.Call.Call.BlindedDigest.ToArray());
-        Assert.Equal((65, 4), (parsed.Call.Point.Length, parsed.Call.Point.Span[0]));
-        Assert.Equal(ClientRequests.Blinded.ToByteArray(), parsed.Call.Point[1..33].ToArray());
-        Assert.Equal(0, parsed.Call.Point.Span[64] & 1);
+        Assert.Equal((record.Id, attempt), (parsed.Call.Record, parsed.Call.Attempt));
+        Assert.Equal(digest, parsed.Call.BlindedDigest.ToArray());
+        Assert.Equal((65, 4), (parsed.Point.Length, parsed.Point.Span[0]));
+        Assert.Equal(ClientRequests.Blinded.ToByteArray(), parsed.Point[1..33].ToArray());
+        Assert.Equal(0, parsed.Point.Span[64] & 1);
     }
 
     [Fact]
@@ -108,7 +100,7 @@ public sealed class RequestParserTests
         ClientRecord former = new(1);
         RecordId pending = RecordId.Draw();
 
-        SealedDeposit call = DepositParser.Parse(record.DepositMessage(Bytes(77), former, pending), Fields()).Call!;
+        SealedDeposit call = DepositParser.Parse(record.DepositMessage(Bytes(77), former, pending), record.Account, ClientRecord.Node);
 
         Assert.True(call.Deposit.Header.IsSameAs(record.Header));
         Assert.Equal(record.MaskedShare, call.Deposit.MaskedShare.ToArray());
@@ -127,27 +119,43 @@ public sealed class RequestParserTests
     }
 
     [Fact]
-    public void Parse_AccountOfAnotherSubject_IsAnotherAccount()
+    public void AccountOf_AnotherSubject_IsAnotherAccount()
     {
-        var stranger = new FieldReader(Profile, new Caller(ClientRecord.Issuer, "another user"));
+        string set = ClientRequests.Describe().SetId;
 
-        Assert.NotEqual(new ClientRecord(1).Account, RequestParser.Describe(ClientRequests.Describe(), stranger).Account);
+        Assert.Equal(new ClientRecord(1).Account, AccountIn(set));
+        Assert.NotEqual(new ClientRecord(1).Account, AccountIn(set, "another user"));
     }
 
-    private static FieldReader Fields() => new(Profile, new Caller(ClientRecord.Issuer, ClientRecord.Subject));
+    private static AccountId AccountIn(string set, string subject = ClientRecord.Subject) =>
+        Profile.AccountOf(new Caller(ClientRecord.Issuer, subject), set);
 
-    private static FieldFault? FaultIn(IMessage message) =>
+    private static FieldFault? FaultIn(IMessage message)
+    {
+        try
+        {
+            Parse(message);
+            return null;
+        }
+        catch (RefusedException refused)
+        {
+            Assert.Equal(RefusalReason.InvalidRequest, refused.Refusal.Reason);
+            return refused.Refusal.Fault;
+        }
+    }
+
+    private static object Parse(IMessage message) =>
         message switch
         {
-            PrepareRequest m => RequestParser.Prepare(m, Fields()).Fault,
-            DepositRequest m => DepositParser.Parse(m, Fields()).Fault,
-            ActivateRequest m => RequestParser.Activate(m, Fields()).Fault,
-            DescribeRequest m => RequestParser.Describe(m, Fields()).Fault,
-            EvaluateRequest m => RequestParser.Evaluate(m, Fields()).Fault,
-            ConfirmRequest m => RequestParser.Confirm(m, Fields()).Fault,
-            RetireRequest m => RequestParser.Retire(m, Fields()).Fault,
-            DeleteRequest m => RequestParser.Delete(m, Fields()).Fault,
-            HistoryRequest m => RequestParser.History(m, Fields()).Fault,
+            PrepareRequest m => (AccountIn(m.SetId), RequestParser.Prepare(m)),
+            DepositRequest m => DepositParser.Parse(m, AccountIn(m.SetId), ClientRecord.Node),
+            ActivateRequest m => (AccountIn(m.SetId), RequestParser.Activate(m)),
+            DescribeRequest m => AccountIn(m.SetId),
+            EvaluateRequest m => (AccountIn(m.SetId), RequestParser.Evaluate(m)),
+            ConfirmRequest m => (AccountIn(m.SetId), RequestParser.Confirm(m)),
+            RetireRequest m => (AccountIn(m.SetId), RequestParser.Retire(m)),
+            DeleteRequest m => (AccountIn(m.SetId), RequestParser.Delete(m)),
+            HistoryRequest m => (AccountIn(m.SetId), RequestParser.History(m)),
             _ => throw new ArgumentOutOfRangeException(nameof(message)),
         };
 

@@ -1,8 +1,3 @@
-using Custodian.Core;
-using Custodian.Core.Rules;
-using Custodian.Node.Tests.Records;
-using Custodian.Protocol;
-
 namespace Custodian.Node.Tests.Core;
 
 /// <summary>Tests Activate in every state (protocol.md section 11).</summary>
@@ -31,10 +26,7 @@ public sealed class ActivateRuleTests
 
         Decision<StateAnswer> decision = Decide(account, _sketch[record].Activate());
 
-        Assert.Equal(
-            (answer, after, audited),
-            (RuleTable.AnswerOf(decision), _sketch.After(account, decision), RuleTable.Audited(decision))
-        );
+        Assert.Equal((answer, after, audited), _sketch.Outcome(account, decision));
     }
 
     [Theory]
@@ -46,12 +38,9 @@ public sealed class ActivateRuleTests
         Account account = _sketch.Read(before);
         ClientRecord record = _sketch["1"];
         byte[] body = SignatureBody.Activate(record.Header.Hash.Span);
-        foreach (byte[] signature in WrongSignatures.For(record, record.Owner, SignaturePurpose.Activate, SignaturePurpose.Retire, body))
-        {
-            Decision<StateAnswer> decision = Decide(account, new SignedCall(record.Id, signature));
-
-            Assert.Equal(("BAD_SIGNATURE", before), (RuleTable.AnswerOf(decision), _sketch.After(account, decision)));
-        }
+        Assert.All(WrongSignatures.For(record, record.Owner, SignaturePurpose.Activate, SignaturePurpose.Retire, body), signature =>
+            Assert.Equal(("BAD_SIGNATURE", before, "none"), _sketch.Outcome(account, Decide(account, new SignedCall(record.Id, signature))))
+        );
     }
 
     private static Decision<StateAnswer> Decide(Account account, SignedCall call) =>

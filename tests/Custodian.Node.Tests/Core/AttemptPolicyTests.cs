@@ -1,5 +1,3 @@
-using Custodian.Core;
-
 namespace Custodian.Node.Tests.Core;
 
 /// <summary>

@@ -1,6 +1,3 @@
-using Custodian.Core;
-using Custodian.Protocol.Log;
-
 namespace Custodian.Node.Tests.Core;
 
 /// <summary>

@@ -1,8 +1,3 @@
-using Custodian.Core;
-using Custodian.Core.Rules;
-using Custodian.Node.Tests.Records;
-using Custodian.Protocol;
-
 namespace Custodian.Node.Tests.Core;
 
 /// <summary>Tests Confirm for every state, attempt and sequence (protocol.md section 11).</summary>
@@ -13,7 +8,7 @@ public sealed class ConfirmRuleTests
     [Theory]
     //          before          record  attempt  sequence  answer             after           audited
     [InlineData("A1(a)", "1", 'a', 1, "ACTIVE", "A1[a]", "Confirmed")]
-    [InlineData("A1(abc)", "1", 'a', 1, "ACTIVE", "A1[a]", "Confirmed")]
+    [InlineData("A1(abc)", "1", 'a', 1, "ACTIVE", "A1[a](bc)", "Confirmed")]
     [InlineData("A1(abc2)", "1", 'c', 3, "ACTIVE", "A1[c]", "Confirmed")]
     [InlineData("A1(abcde)", "1", 'e', 5, "ACTIVE", "A1[e]", "Confirmed")]
     [InlineData("A1[a](b)", "1", 'b', 2, "ACTIVE", "A1[b]", "Confirmed")]
@@ -22,7 +17,7 @@ public sealed class ConfirmRuleTests
     [InlineData("S1(a) A2(b)", "1", 'a', 1, "SUPERSEDED", "S1[a] A2(b)", "Confirmed")]
     [InlineData("A1[a]", "1", 'a', 1, "ACTIVE", "A1[a]", "none")]
     [InlineData("S1[a] A2", "1", 'a', 1, "SUPERSEDED", "S1[a] A2", "none")]
-    [InlineData("A1[a](b)", "1", 'a', 1, "ATTEMPT_UNKNOWN", "A1[a](b)", "none")]
+    [InlineData("A1[a](b)", "1", 'a', 1, "ACTIVE", "A1[a](b)", "none")]
     [InlineData("A1(a)", "1", 'a', 2, "ATTEMPT_UNKNOWN", "A1(a)", "none")]
     [InlineData("A1(ab)", "1", 'b', 1, "ATTEMPT_UNKNOWN", "A1(ab)", "none")]
     [InlineData("A1(a)", "1", 'z', 1, "ATTEMPT_UNKNOWN", "A1(a)", "none")]
@@ -44,19 +39,16 @@ public sealed class ConfirmRuleTests
 
         Decision<StateAnswer> decision = Decide(account, _sketch[record].Confirm(AccountSketch.Attempt(attempt), sequence));
 
-        Assert.Equal(
-            (answer, after, audited),
-            (RuleTable.AnswerOf(decision), _sketch.After(account, decision), RuleTable.Audited(decision))
-        );
+        Assert.Equal((answer, after, audited), _sketch.Outcome(account, decision));
     }
 
     [Fact]
-    public void Decide_Accepted_AnswersAllAttemptsFree()
+    public void Decide_Accepted_LaterAttemptsStillCount()
     {
         Decision<StateAnswer> decision = Decide(_sketch.Read("A1(abcde)"), _sketch["1"].Confirm(AccountSketch.Attempt('c'), 3));
 
-        Assert.Equal(5U, decision.Answer!.AttemptsRemaining);
-        Assert.Equal((AccountSketch.Attempt('c'), 0U), (decision.Change!.Event.Attempt, decision.Change.Event.AttemptsUsed));
+        Assert.Equal(3U, decision.Answer!.AttemptsRemaining);
+        Assert.Equal((AccountSketch.Attempt('c'), 2U), (decision.Change!.Event.Attempt, decision.Change.Event.AttemptsUsed));
     }
 
     [Fact]
@@ -96,7 +88,7 @@ public sealed class ConfirmRuleTests
             SignaturePurpose.Activate,
             body
         );
-        foreach (byte[] signature in wrong.Append(record.Sign(record.Owner, SignaturePurpose.Confirm, body)))
+        foreach (byte[] signature in wrong.Concat(Enum.GetValues<SignaturePurpose>().Select(p => record.Sign(record.Owner, p, body))))
         {
             Decision<StateAnswer> decision = Decide(account, new ConfirmCall(record.Id, attempt, 1, signature));
 

@@ -1,9 +1,3 @@
-using Custodian.Core;
-using Custodian.Core.Rules;
-using Custodian.Node.Tests.Records;
-using Custodian.Protocol;
-using Custodian.Protocol.Wire;
-
 namespace Custodian.Node.Tests.Core;
 
 /// <summary>Tests Delete for every state, and for every state that the client expects (protocol.md section 11).</summary>
@@ -41,10 +35,7 @@ public sealed class DeleteRuleTests
 
         Decision<StateAnswer> decision = Decide(account, _sketch[record].Delete(AccountSketch.StateOf(believed)));
 
-        Assert.Equal(
-            (answer, after, audited),
-            (RuleTable.AnswerOf(decision), _sketch.After(account, decision), RuleTable.Audited(decision))
-        );
+        Assert.Equal((answer, after, audited), _sketch.Outcome(account, decision));
     }
 
     [Theory]
@@ -57,12 +48,12 @@ public sealed class DeleteRuleTests
         ClientRecord record = _sketch["1"];
         RecordState believed = AccountSketch.StateOf(state);
         byte[] body = SignatureBody.Delete(believed, record.Header.Hash.Span);
-        foreach (byte[] signature in WrongSignatures.For(record, record.Owner, SignaturePurpose.Delete, SignaturePurpose.Activate, body))
-        {
-            Decision<StateAnswer> decision = Decide(account, new DeleteCall(record.Id, believed, signature));
-
-            Assert.Equal(("BAD_SIGNATURE", before), (RuleTable.AnswerOf(decision), _sketch.After(account, decision)));
-        }
+        Assert.All(WrongSignatures.For(record, record.Owner, SignaturePurpose.Delete, SignaturePurpose.Activate, body), signature =>
+            Assert.Equal(
+                ("BAD_SIGNATURE", before, "none"),
+                _sketch.Outcome(account, Decide(account, new DeleteCall(record.Id, believed, signature)))
+            )
+        );
     }
 
     [Fact]
@@ -87,10 +78,21 @@ public sealed class DeleteRuleTests
 
         Decision<StateAnswer> decision = DeleteRule.DecideForOperator(account);
 
-        Assert.Equal(
-            (answer, after, audited),
-            (RuleTable.AnswerOf(decision), _sketch.After(account, decision), RuleTable.Audited(decision))
-        );
+        Assert.Equal((answer, after, audited), _sketch.Outcome(account, decision));
+    }
+
+    [Theory]
+    [InlineData("S1 A2 P3", "DESTROYED", "", "DestroyedByOperator")]
+    [InlineData("D1", "DESTROYED", "", "DestroyedByOperator")]
+    [InlineData("", "RECORD_NOT_FOUND", "", "none")]
+    public void ForgetForOperator_AnyAccount_LeavesNothing(string before, string answer, string after, string audited)
+    {
+        Account account = _sketch.Read(before);
+
+        Decision<StateAnswer> decision = DeleteRule.ForgetForOperator(account);
+
+        Assert.Equal((answer, after, audited), _sketch.Outcome(account, decision));
+        Assert.Equal(0UL, (decision.Change?.Next ?? account).HighestGeneration);
     }
 
     private Decision<StateAnswer> Decide(Account account, DeleteCall call) =>

@@ -1,8 +1,3 @@
-using Custodian.Core;
-using Custodian.Core.Rules;
-using Custodian.Node.Tests.Records;
-using Custodian.Protocol;
-
 namespace Custodian.Node.Tests.Core;
 
 /// <summary>Tests Deposit for every state and condition (protocol.md section 11). All records were stored at time 0.</summary>
@@ -66,10 +61,7 @@ public sealed class DepositRuleTests
 
         Decision<StateAnswer> decision = Decide(account, Read(deposited), nowMs);
 
-        Assert.Equal(
-            (answer, after, audited),
-            (RuleTable.AnswerOf(decision), _sketch.After(account, decision), RuleTable.Audited(decision))
-        );
+        Assert.Equal((answer, after, audited), _sketch.Outcome(account, decision));
     }
 
     [Theory]

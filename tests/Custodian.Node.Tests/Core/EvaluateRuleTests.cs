@@ -1,7 +1,3 @@
-using Custodian.Core;
-using Custodian.Core.Rules;
-using Custodian.Protocol.Log;
-
 namespace Custodian.Node.Tests.Core;
 
 /// <summary>
@@ -26,6 +22,7 @@ public sealed class EvaluateRuleTests
     [InlineData("A1(abcd)", "1", 'e', 59_999, "DELAYED 0.001s", "A1(abcd)", "none")]
     [InlineData("A1(abcd)", "1", 'e', 60_000, "granted 5, 0 left", "A1(abcde)", "Charged")]
     [InlineData("A1(abcde)", "1", 'f', 100_000_000, "ATTEMPTS_EXHAUSTED", "A1(abcde)", "none")]
+    [InlineData("S1(abcde) A2", "1", 'f', 100_000_000, "ATTEMPTS_EXHAUSTED", "S1(abcde) A2", "none")]
     [InlineData("A1(a)", "1", 'a', 0, "granted 1, 4 left", "A1(a2)", "Resent")]
     [InlineData("A1(abc)", "1", 'b', 0, "granted 2, 2 left", "A1(ab2c)", "Resent")]
     [InlineData("A1(abcde)", "1", 'a', 0, "granted 1, 0 left", "A1(a2bcde)", "Resent")]

@@ -1,6 +1,4 @@
 using Custodian.Core.Log;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
 
 namespace Custodian.Node.Tests.Core;
 

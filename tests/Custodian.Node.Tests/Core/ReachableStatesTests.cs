@@ -1,9 +1,3 @@
-using Custodian.Core;
-using Custodian.Core.Rules;
-using Custodian.Node.Tests.Records;
-using Custodian.Protocol;
-using Custodian.Protocol.Wire;
-
 namespace Custodian.Node.Tests.Core;
 
 /// <summary>
@@ -41,6 +35,12 @@ public sealed class ReachableStatesTests
                 string step = $"{_sketch.Write(account)} --{name}--> {_sketch.Write(next)}";
                 Assert.True(audited == (_sketch.Write(next) != _sketch.Write(account)), $"audited exactly when changed: {step}");
                 HoldPromises(account, next, step);
+                Assert.True(
+                    name.StartsWith("confirm", StringComparison.Ordinal)
+                        || name.StartsWith("refund", StringComparison.Ordinal)
+                        || account.Records.All(r => next.Find(r.Id) is not { } later || later.AttemptsUsed >= r.AttemptsUsed),
+                    $"only a confirm or a refund gives attempts back: {step}"
+                );
                 if (seen.Add(_sketch.Write(next)))
                 {
                     open.Enqueue(next);

@@ -1,8 +1,3 @@
-using Custodian.Core;
-using Custodian.Core.Rules;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-
 namespace Custodian.Node.Tests.Core;
 
 /// <summary>A sealed part under a newer key replaces the part that it was made from. Nothing else may change.</summary>

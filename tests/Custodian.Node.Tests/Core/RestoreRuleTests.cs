@@ -1,9 +1,3 @@
-using Custodian.Core;
-using Custodian.Core.Rules;
-using Custodian.Node.Tests.Records;
-using Custodian.Protocol;
-using Custodian.Protocol.Wire;
-
 namespace Custodian.Node.Tests.Core;
 
 /// <summary>A database that was restored from a copy does not know the latest attempts (protocol.md section 11).</summary>
@@ -79,6 +73,15 @@ public sealed class RestoreRuleTests
         ConfirmCall confirm = _sketch["1"].Confirm(AccountSketch.Attempt('y'), charged.Answer!.Sequence);
         Decision<StateAnswer> confirmed = ConfirmRule.Decide(charged.Change!.Next, confirm, _sketch["1"].Account, ClientRecord.Node);
         Assert.Equal(new StateAnswer(RecordState.Active, 5), confirmed.Answer);
+    }
+
+    [Fact]
+    public void Decide_ThenLateConfirmOfAnAttemptInTheCopy_GivesBackNoForgottenOne()
+    {
+        Account account = RestoreRule.Decide(_sketch.Read("A1(a)")).Change!.Next;
+        ConfirmCall confirm = _sketch["1"].Confirm(AccountSketch.Attempt('a'), 1);
+        Decision<StateAnswer> confirmed = ConfirmRule.Decide(account, confirm, _sketch["1"].Account, ClientRecord.Node);
+        Assert.Equal(new StateAnswer(RecordState.Active, 2), confirmed.Answer);
     }
 
     [Fact]

@@ -1,8 +1,3 @@
-using Custodian.Core;
-using Custodian.Core.Rules;
-using Custodian.Node.Tests.Records;
-using Custodian.Protocol;
-
 namespace Custodian.Node.Tests.Core;
 
 /// <summary>Tests Retire for every state and every signer (protocol.md section 11).</summary>
@@ -30,10 +25,7 @@ public sealed class RetireRuleTests
 
         Decision<StateAnswer> decision = Decide(account, _sketch[record].Retire(_sketch[signer]));
 
-        Assert.Equal(
-            (answer, after, audited),
-            (RuleTable.AnswerOf(decision), _sketch.After(account, decision), RuleTable.Audited(decision))
-        );
+        Assert.Equal((answer, after, audited), _sketch.Outcome(account, decision));
     }
 
     [Fact]

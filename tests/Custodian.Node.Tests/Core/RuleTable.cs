@@ -1,6 +1,3 @@
-using Custodian.Core;
-using Custodian.Protocol;
-
 namespace Custodian.Node.Tests.Core;
 
 /// <summary>Writes the decision of a rule in the notation of the tables.</summary>
@@ -14,6 +11,13 @@ internal static class RuleTable
         refusal.RetryAfter is { } wait
             ? FormattableString.Invariant($"{refusal.Reason.WireName()} {wait.TotalSeconds:0.###}s")
             : refusal.Reason.WireName();
+
+    /// <summary>A decision in the notation of the tables: the answer, the account afterwards, and the audit entry.</summary>
+    internal static (string Answer, string After, string Audited) Outcome(
+        this AccountSketch sketch,
+        Account before,
+        Decision<StateAnswer> decision
+    ) => (AnswerOf(decision), sketch.After(before, decision), Audited(decision));
 
     /// <summary>The account after the decision. If the decision changes nothing, that is the account before it.</summary>
     internal static string After<T>(this AccountSketch sketch, Account before, Decision<T> decision)

@@ -1,7 +1,4 @@
 using System.Globalization;
-using Custodian.Core;
-using Custodian.Core.Rules;
-using Custodian.Node.Tests.Records;
 
 namespace Custodian.Node.Tests.Core;
 

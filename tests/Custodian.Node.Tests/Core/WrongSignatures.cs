@@ -1,6 +1,3 @@
-using Custodian.Node.Tests.Records;
-using Custodian.Protocol;
-
 namespace Custodian.Node.Tests.Core;
 
 /// <summary>Signatures that are valid, but for something else than this call (protocol.md section 10).</summary>

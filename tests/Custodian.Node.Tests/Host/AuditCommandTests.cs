@@ -1,6 +1,4 @@
-using Custodian.Hosting.CommandLine;
-using Custodian.Protocol.Log;
-using Custodian.Storage.Sqlite;
+using Custodian.Hosting;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Host;

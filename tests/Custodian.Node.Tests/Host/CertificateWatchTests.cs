@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Custodian.Hosting;
 using Custodian.Hosting.Tls;
@@ -48,7 +47,7 @@ public sealed class CertificateWatchTests : IDisposable
             isPlain ? key.ExportPkcs8PrivateKeyPem() : key.ExportEncryptedPkcs8PrivateKeyPem(Password, encryption)
         );
 
-        var failure = Assert.Throws<StartException>(() =>
+        var failure = Assert.Throws<OperatorException>(() =>
             ServerCertificate.Load(new TlsSettings(_volume.PathOf("tls.crt"), _volume.PathOf("tls.key"), null, null))
         );
 

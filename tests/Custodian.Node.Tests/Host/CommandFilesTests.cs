@@ -1,6 +1,5 @@
-using Custodian.Hosting.CommandLine;
+using Custodian.Hosting;
 using Custodian.Node.Tests.Storage;
-using Custodian.Storage.Sqlite;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Host;
@@ -15,8 +14,7 @@ public sealed class CommandFilesTests : IDisposable
     public async Task RestoreAccept_NodeServesWithAnOlderSchema_LeavesTheSchema()
     {
         Assert.Equal(ExitCode.Done, (await _node.RunAsync("init")).Status);
-        using var connection = new SqliteConnection($"Data Source={_node["data/custodian.db"]};Pooling=False");
-        connection.Open();
+        using SqliteConnection connection = Patient.Connect(_node["data/custodian.db"]);
         connection.Run(StoreFolder.BackTo(3));
         using (DataLock.TryShare(_node["data"]))
         {
@@ -29,6 +27,56 @@ public sealed class CommandFilesTests : IDisposable
 
         Assert.Equal(ExitCode.NotFound, (await _node.RunAsync("restore", "--accept", "yes")).Status);
         Assert.Equal(Schema.Migrations[^1].To, connection.Number("PRAGMA user_version"));
+    }
+
+    /// <summary>Otherwise the operator would type the acceptance in vain.</summary>
+    [Fact]
+    public async Task RestoreReplace_NodeServes_SaysSoBeforeItNeedsTheAcceptance()
+    {
+        Assert.Equal(ExitCode.Done, (await _node.RunAsync("init")).Status);
+        Assert.Equal(ExitCode.Done, (await _node.RunAsync("backup", "--to", _node["copy"])).Status);
+        using (DataLock.TryShare(_node["data"]))
+        {
+            (int status, string said) = await _node.RunAsync("restore", "--from", _node["copy"], "--replace");
+
+            Assert.Equal(ExitCode.Failed, status);
+            Assert.Contains("stop the node", said, StringComparison.Ordinal);
+            Assert.DoesNotContain("accept", said, StringComparison.Ordinal);
+        }
+    }
+
+    /// <summary>The second process must not upgrade the schema, reseal records, or use up a try of the PIN.</summary>
+    [Fact]
+    public async Task Serve_AnotherProcessServes_IsRefusedBeforeItUsesTheHsmOrTheDatabase()
+    {
+        Assert.Equal(ExitCode.Done, (await _node.RunAsync("init")).Status);
+        using SqliteConnection connection = Patient.Connect(_node["data/custodian.db"]);
+        connection.Run(StoreFolder.BackTo(3));
+        string ready = _node["ready"];
+        File.WriteAllText(ready, "the address of the first process");
+        string[] serve = ["serve", "--override", "listen=127.0.0.1:0", "--ready-file", ready];
+        using (FileClaim.TryTake(_node["data/serve.lock"]))
+        {
+            (int status, string said) = await _node.RunAsync(serve);
+
+            Assert.Equal((ExitCode.Failed, $"custodian: another 'custodian serve' uses {_node["data"]}; stop it first\n"), (status, said));
+            Assert.Equal(3, connection.Number("PRAGMA user_version"));
+            Assert.True(File.Exists(ready));
+        }
+    }
+
+    /// <summary>A script that waits for the file would go on while this process still starts.</summary>
+    [Fact]
+    public async Task Serve_ReadyFileLeftByACrash_IsDeletedAtOnce()
+    {
+        Assert.Equal(ExitCode.Done, (await _node.RunAsync("init")).Status);
+        File.WriteAllText(_node["ready"], "the address of the last process");
+
+        // The certificate is no certificate, so the node does not start.
+        string[] serve = ["serve", "--override", "listen=127.0.0.1:0", "--ready-file", _node["ready"]];
+        Assert.Equal(ExitCode.Failed, (await _node.RunAsync(serve)).Status);
+
+        Assert.False(File.Exists(_node["ready"]));
     }
 
     /// <summary>The operator moved the database away, and not its log.</summary>
@@ -77,8 +125,21 @@ public sealed class CommandFilesTests : IDisposable
         // The settings name no port, so the command cannot ask the node.
         Assert.Equal(ExitCode.NotReady, status);
         Assert.Contains("serving   unknown", said, StringComparison.Ordinal);
-        Assert.Matches($"(?m)^warning   .*{warning}.*https://login.example", said);
+        Assert.Matches($"(?m)^warning   issuers:0:jwks_file: .*{warning}.*does not start again", said);
         Assert.Contains("passes its test", said, StringComparison.Ordinal);
+    }
+
+    /// <summary>A running node goes on with the former keys. So a mistake in all nodes' files would keep the set down after a patch day.</summary>
+    [Fact]
+    public async Task Status_KeysOfAWitnessedLogAreMissing_WarnsThatTheNodeWouldNotStart()
+    {
+        Assert.Equal(ExitCode.Done, (await _node.RunAsync("init")).Status);
+        File.WriteAllText(_node["log-keys.json"], "{}");
+        string[] witness = ["--override", "witness:logs:0=vault.example", "--override", "witness:log_keys=log-keys.json"];
+
+        (_, string said) = await _node.RunAsync(["status", .. witness]);
+
+        Assert.Matches("(?m)^warning   witness:log_keys: .*cannot be used.*does not start again", said);
     }
 
     [Fact]

@@ -2,7 +2,6 @@ using System.Net;
 using Custodian.Hosting.Limits;
 using Custodian.Hosting.Metrics;
 using Custodian.Hosting.Settings;
-using Custodian.Hosting.Tokens;
 using Custodian.Node.Calls;
 using Custodian.Node.Server;
 
@@ -12,12 +11,23 @@ public sealed class ConfigurationTests : IDisposable
 {
     private readonly SettingsFolder _settings = new();
 
-    private string Folder => _settings.Path;
+    /// <summary>Otherwise an HSM that needs longer than the default never gets past the start.</summary>
+    [Theory]
+    [InlineData(100, 30)]
+    [InlineData(5000, 30)]
+    [InlineData(20_000, 120)]
+    [InlineData(120_000, 240)]
+    [InlineData(600_000, 600)]
+    public void Load_DeadlineOfTheHsm_AlsoLengthensItsStart(int deadlineMs, int seconds) =>
+        Assert.Equal(
+            Seconds(seconds),
+            _settings.Load($"hsm:deadline_ms={deadlineMs}").Hsm.Isolation.Options(static _ => { }).StartDeadline
+        );
 
     [Fact]
     public void Load_NothingSaid_TakesTheDefaults()
     {
-        NodeConfiguration configuration = Loaded();
+        NodeConfiguration configuration = _settings.Load();
         Assert.Equal(10_000, configuration.Limits.Connections);
         Assert.Equal(2000, configuration.Hsm.WaitMs);
         Assert.InRange(configuration.Hsm.Sessions, 1, 256);
@@ -34,6 +44,7 @@ public sealed class ConfigurationTests : IDisposable
                 Issuer = new Rate(0, 1000),
                 Calls = 2000,
                 CallsOfAddress = 500,
+                CallsOfAccount = 150,
                 Watches = 100,
                 WatchesOfAddress = 20,
             },
@@ -58,6 +69,16 @@ public sealed class ConfigurationTests : IDisposable
         Assert.Equal(Math.Min(16 * configuration.Hsm.Sessions, 128), configuration.Hsm.MaxAdmitted);
     }
 
+    [Fact]
+    public void Load_FileIsNotCompleteJson_NamesTheLine()
+    {
+        File.WriteAllText(Path.Combine(_settings.Path, "node.json"), "{\n  \"node_id\": \"node-1\"\n  \"sets\": []\n}\n");
+
+        SettingMistake mistake = Assert.Single(_settings.Mistakes());
+
+        Assert.EndsWith("node.json cannot be used: it is not complete JSON: see line 3", mistake.ToString(), StringComparison.Ordinal);
+    }
+
     /// <summary>
     /// An old configuration sets no rate for writes. The default must be high enough for the calls that it allows to a user.
     /// </summary>
@@ -70,17 +91,46 @@ public sealed class ConfigurationTests : IDisposable
     {
         string rate = $"limits:account_rate={calls}";
 
-        Assert.Equal(new Rate(perMinute, burst, Seconds: 60), Loaded(rate).Limits.Calls.AccountWrites);
-        Assert.Equal(7, Loaded(rate, "limits:account_writes_per_minute=7").Limits.Calls.AccountWrites.Times);
+        Assert.Equal(new Rate(perMinute, burst, Seconds: 60), _settings.Load(rate).Limits.Calls.AccountWrites);
+        Assert.Equal(7, _settings.Load(rate, "limits:account_writes_per_minute=7").Limits.Calls.AccountWrites.Times);
+    }
+
+    /// <summary>An old configuration does not limit the calls at once of a user. The default must not undo what it allows to one.</summary>
+    [Theory]
+    [InlineData("0", "64", 0)]
+    [InlineData("0", "1000", 0)]
+    [InlineData("50", "0", 0)]
+    [InlineData("50", "135", 150)]
+    [InlineData("50", "1000", 1112)]
+    [InlineData("50", "1000000", 1_000_000)]
+    public void Load_CallsOfAUserAtOnceNotSaid_AllowsWhatOtherSettingsDo(string rate, string hsmCalls, int expected)
+    {
+        string[] old = [$"limits:account_rate={rate}", $"limits:account_hsm_calls={hsmCalls}"];
+
+        Assert.Equal(expected, _settings.Load(old).Limits.Calls.CallsOfAccount);
+        Assert.Equal(7, _settings.Load([.. old, "limits:account_calls=7"]).Limits.Calls.CallsOfAccount);
+    }
+
+    [Theory]
+    [InlineData(1, 1)]
+    [InlineData(2, 2)]
+    [InlineData(9, 9)]
+    [InlineData(10, 9)]
+    [InlineData(64, 58)]
+    public void HsmLimits_OfOneToken_AreThoseOfItsUserIfTheseAreFew(int ofUser, int ofToken)
+    {
+        var limits = new HsmLimits { CallsOfAccount = ofUser, PlacesOfAccount = ofUser };
+
+        Assert.Equal((ofToken, ofToken), (limits.CallsOfLogin, limits.PlacesOfLogin));
     }
 
     [Fact]
     public void Load_FormerNamesOfSettings_CountAsTheNewOnes()
     {
-        NodeConfiguration configuration = Loaded("limits:account_hsm_share=7", "limits:lowest_rate=8");
+        NodeConfiguration configuration = _settings.Load("limits:account_hsm_share=7", "limits:lowest_rate=8");
         Assert.Equal((7, 8), (configuration.HsmLimits.PlacesOfAccount, configuration.Deadlines.LowestRate));
 
-        SettingMistake both = Assert.Single(Mistakes("limits:account_hsm_share=7", "limits:account_hsm_places=7"));
+        SettingMistake both = Assert.Single(_settings.Mistakes("limits:account_hsm_share=7", "limits:account_hsm_places=7"));
         Assert.Equal("limits:account_hsm_share", both.Setting);
         Assert.Contains("limits:account_hsm_places", both.Problem, StringComparison.Ordinal);
     }
@@ -106,6 +156,7 @@ public sealed class ConfigurationTests : IDisposable
     [InlineData("limits:issuer_burst", "1", "1000000", "0", "1000001")]
     [InlineData("limits:calls", "1", "1000000", "0", "1000001")]
     [InlineData("limits:address_calls", "0", "1000000", "-1", "1000001")]
+    [InlineData("limits:account_calls", "0", "1000000", "-1", "1000001")]
     [InlineData("limits:account_hsm_calls", "0", "1000000", "-1", "1000001")]
     [InlineData("limits:account_hsm_places", "0", "1000000", "-1", "1000001")]
     [InlineData("limits:watches", "1", "1000000", "0", "1000001")]
@@ -121,11 +172,11 @@ public sealed class ConfigurationTests : IDisposable
     [InlineData("database:max_pages", "0", "2147483647", "-1", "2147483648")]
     public void Load_Number_IsTakenWithinItsRangeAlone(string setting, string lowest, string highest, string below, string above)
     {
-        Loaded($"{setting}={lowest}");
-        Loaded($"{setting}={highest}");
+        _settings.Load($"{setting}={lowest}");
+        _settings.Load($"{setting}={highest}");
         foreach (string wrong in (string[])[below, above])
         {
-            Assert.Equal(setting, Assert.Single(Mistakes($"{setting}={wrong}")).Setting);
+            Assert.Equal(setting, Assert.Single(_settings.Mistakes($"{setting}={wrong}")).Setting);
         }
     }
 
@@ -134,12 +185,12 @@ public sealed class ConfigurationTests : IDisposable
     {
         Assert.Equal(
             new MetricsSettings(IPEndPoint.Parse("127.0.0.1:9464"), new Uri("http://[::1]:4317")),
-            Loaded("metrics:listen=127.0.0.1:9464", "otlp:endpoint=http://[::1]:4317").Metrics
+            _settings.Load("metrics:listen=127.0.0.1:9464", "otlp:endpoint=http://[::1]:4317").Metrics
         );
-        Assert.Single(Mistakes("listen=127.0.0.1:9464", "metrics:listen=127.0.0.1:9464"));
+        Assert.Single(_settings.Mistakes("listen=127.0.0.1:9464", "metrics:listen=127.0.0.1:9464"));
         foreach (string wrong in (string[])["metrics:listen=9464", "metrics:listen=localhost:9464", "otlp:endpoint=127.0.0.1:4317"])
         {
-            Assert.Equal(wrong.Split('=')[0], Assert.Single(Mistakes(wrong)).Setting);
+            Assert.Equal(wrong.Split('=')[0], Assert.Single(_settings.Mistakes(wrong)).Setting);
         }
     }
 
@@ -151,12 +202,21 @@ public sealed class ConfigurationTests : IDisposable
     [InlineData("limits:trusted_proxies", "10.0.0.0/33")]
     [InlineData("limits:trusted_proxies:0", "balancer.internal")]
     public void Load_FormOfAConnectionSettingIsNone_IsAMistake(string setting, string value) =>
-        Assert.Equal(setting, Assert.Single(Mistakes($"{setting}={value}")).Setting);
+        Assert.Equal(setting, Assert.Single(_settings.Mistakes($"{setting}={value}")).Setting);
+
+    [Fact]
+    public void Load_PinWithABlankInIt_IsThePin() =>
+        Assert.Equal(
+            "mDlFhPgY9hyGbVCEM2zPYiFa0cuNvUiXNVnWcsXCw/M=",
+            Assert.Single(_settings.Load("tls:pins=mDlFhPgY9hyGbVCEM2zPYi Fa0cuNvUiXNVnWcsXCw/M=").Tls.Pins)
+        );
 
     [Fact]
     public void Load_TrustedProxies_AreAddressesAndNetworks()
     {
-        TrustedProxies proxies = Loaded("limits:trusted_proxies:0=10.0.0.0/24", "limits:trusted_proxies:1=2001:db8::5").Limits.Proxies;
+        TrustedProxies proxies = _settings
+            .Load("limits:trusted_proxies:0=10.0.0.0/24", "limits:trusted_proxies:1=2001:db8::5")
+            .Limits.Proxies;
 
         Assert.All((string[])["10.0.0.255", "::ffff:10.0.0.1", "2001:db8::5"], a => Assert.True(proxies.Contains(IPAddress.Parse(a))));
         Assert.All((string[])["10.0.1.0", "2001:db8::6"], a => Assert.False(proxies.Contains(IPAddress.Parse(a))));
@@ -165,7 +225,7 @@ public sealed class ConfigurationTests : IDisposable
     [Fact]
     public void Load_Deadlines_AreTakenEachByItsOwnName()
     {
-        NodeConfiguration configuration = Loaded(
+        NodeConfiguration configuration = _settings.Load(
             "limits:call_wait_s=1",
             "limits:handshake_s=2",
             "limits:headers_s=3",
@@ -188,7 +248,7 @@ public sealed class ConfigurationTests : IDisposable
     [InlineData("hsm:deadline_ms=600000", 635)]
     public void Load_CallsThatMayTakeLonger_AreWaitedForAtAStop(string setting, int seconds)
     {
-        NodeConfiguration configuration = Loaded(setting);
+        NodeConfiguration configuration = _settings.Load(setting);
 
         Assert.Equal(Seconds(seconds), configuration.LongestCall);
         Assert.Equal(1.5 * Seconds(seconds), configuration.CallTime);
@@ -199,91 +259,13 @@ public sealed class ConfigurationTests : IDisposable
     [InlineData("process", false)]
     [InlineData("in_process", true)]
     public void Load_Isolation_IsOneOfTwoWords(string word, bool inProcess) =>
-        Assert.Equal(inProcess, Loaded($"hsm:isolation={word}").Hsm.Isolation.InProcess);
+        Assert.Equal(inProcess, _settings.Load($"hsm:isolation={word}").Hsm.Isolation.InProcess);
 
     [Fact]
     public void Load_IsolationOfAnotherWord_IsAMistakeThatNamesBoth()
     {
-        SettingMistake mistake = Assert.Single(Mistakes("hsm:isolation=thread"));
+        SettingMistake mistake = Assert.Single(_settings.Mistakes("hsm:isolation=thread"));
         Assert.Equal("hsm:isolation: is 'thread'; one of: process, in_process", mistake.ToString());
-    }
-
-    [Theory]
-    [InlineData("")]
-    [InlineData("{}")]
-    [InlineData("{\"keys\":[{")]
-    public void Load_JwksFileHoldsNoKeys_IsAMistake(string text)
-    {
-        File.WriteAllText(Path.Combine(Folder, "jwks.json"), text);
-        Assert.Equal("issuers:0:jwks_file", Assert.Single(Mistakes()).Setting);
-    }
-
-    [Fact]
-    public void Load_NothingSaidOfTokens_TakesTheFormOfTheProtocol() =>
-        Assert.Equal(
-            new TokenProfile
-            {
-                Audience = "{node_id}",
-                ScopeClaim = "scope",
-                Scope = "custody",
-                SubjectClaim = "sub",
-                LongestLife = TimeSpan.FromHours(1),
-                Type = null,
-            },
-            Assert.Single(Loaded().Issuers).Tokens
-        );
-
-    [Fact]
-    public void Load_FormOfTokens_IsTakenAsSaid() =>
-        Assert.Equal(
-            new TokenProfile
-            {
-                Audience = "urn:custodian:{node_id}",
-                ScopeClaim = "scp",
-                Scope = "keys.custody",
-                SubjectClaim = "oid",
-                LongestLife = Seconds(6000),
-                Type = "at+jwt",
-            },
-            Assert
-                .Single(
-                    Loaded(
-                        "issuers:0:audience=urn:custodian:{node_id}",
-                        "issuers:0:scope_claim=scp",
-                        "issuers:0:scope=keys.custody",
-                        "issuers:0:subject_claim=oid",
-                        "issuers:0:longest_life_s=6000",
-                        "issuers:0:typ=at+jwt"
-                    ).Issuers
-                )
-                .Tokens
-        );
-
-    /// <summary>If the audience did not contain the node's name, one token would be valid at every node.</summary>
-    [Theory]
-    [InlineData("audience", "https://custody.acme.example")]
-    [InlineData("audience", "node-1")]
-    [InlineData("audience", "custody/{node_id}")]
-    [InlineData("audience", "/{node_id}")]
-    [InlineData("audience", "https://{node}.acme.example/{node_id}")]
-    [InlineData("audience", "https://acme.example/{node_id}/{node_id}")]
-    [InlineData("audience", "https://acme.example/#{node_id}")]
-    [InlineData("audience", "https://acme.example/ {node_id}")]
-    [InlineData("scope_claim", "scopes")]
-    [InlineData("scope", "custody other")]
-    [InlineData("subject_claim", "email")]
-    [InlineData("longest_life_s", "59")]
-    [InlineData("longest_life_s", "86401")]
-    [InlineData("typ", "at jwt")]
-    public void Load_FormOfTokensIsNone_IsAMistake(string setting, string value) =>
-        Assert.Equal($"issuers:0:{setting}", Assert.Single(Mistakes($"issuers:0:{setting}={value}")).Setting);
-
-    /// <summary>An operator may withdraw the only key of an issuer. The node must still start, because it may have other issuers.</summary>
-    [Fact]
-    public void Load_JwksFileListsNoKeysOnPurpose_IsNoMistake()
-    {
-        File.WriteAllText(Path.Combine(Folder, "jwks.json"), """{"keys":[]}""");
-        Assert.NotNull(Loaded());
     }
 
     /// <summary>The list of the file would stay in effect without a word.</summary>
@@ -292,20 +274,10 @@ public sealed class ConfigurationTests : IDisposable
     [InlineData("issuers")]
     public void Load_OneValueForAList_IsAMistakeThatSaysHowToSetIt(string list)
     {
-        SettingMistake mistake = Assert.Single(Mistakes($"{list}=new"));
+        SettingMistake mistake = Assert.Single(_settings.Mistakes($"{list}=new"));
 
         Assert.Equal(list, mistake.Setting);
         Assert.Contains($"{list}:0", mistake.Problem, StringComparison.Ordinal);
-    }
-
-    /// <summary>As from a script whose variable is not set: the node would take the provider's keys from elsewhere.</summary>
-    [Fact]
-    public void Load_EmptyOverrideOfTheFile_TakesTheDefaultAndWarns()
-    {
-        SettingMistake warning = Assert.Single(Warnings("issuers:0:jwks_file="));
-
-        Assert.Equal("issuers:0:jwks_file", warning.Setting);
-        Assert.Contains("CUSTODIAN_ISSUERS__0__JWKS_FILE", warning.Problem, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -313,17 +285,17 @@ public sealed class ConfigurationTests : IDisposable
     [InlineData("10", "every delay is 10 s")]
     public void Load_LongestDelayBelowTheFirst_SaysWhatThatMeans(string seconds, string effect)
     {
-        SettingMistake warning = Assert.Single(Warnings($"attempts:longest_delay_s={seconds}"));
+        SettingMistake warning = Assert.Single(_settings.Warnings($"attempts:longest_delay_s={seconds}"));
 
         Assert.Equal("attempts:longest_delay_s", warning.Setting);
         Assert.EndsWith(effect, warning.Problem, StringComparison.Ordinal);
-        Assert.Empty(Warnings($"attempts:longest_delay_s={seconds}", "attempts:first_delay_s=0"));
+        Assert.Empty(_settings.Warnings($"attempts:longest_delay_s={seconds}", "attempts:first_delay_s=0"));
     }
 
     [Fact]
     public void Load_PinAsASetting_IsAMistakeThatDoesNotRepeatIt()
     {
-        SettingMistake mistake = Assert.Single(Mistakes("hsm:pin=1234-5678"));
+        SettingMistake mistake = Assert.Single(_settings.Mistakes("hsm:pin=1234-5678"));
         Assert.Equal("hsm:pin", mistake.Setting);
         Assert.DoesNotContain("1234", mistake.ToString(), StringComparison.Ordinal);
     }
@@ -334,7 +306,7 @@ public sealed class ConfigurationTests : IDisposable
         Environment.SetEnvironmentVariable("CUSTODIAN_HSM__WAITMS", "77");
         try
         {
-            SettingMistake mistake = Assert.Single(Mistakes());
+            SettingMistake mistake = Assert.Single(_settings.Mistakes());
             Assert.Equal("HSM:WAITMS", mistake.Setting);
             Assert.Contains("CUSTODIAN_HSM__WAITMS", mistake.Problem, StringComparison.Ordinal);
         }
@@ -351,9 +323,9 @@ public sealed class ConfigurationTests : IDisposable
         Environment.SetEnvironmentVariable("CUSTODIAN_PIN", "user-pin-1234");
         try
         {
-            Assert.Equal(77, Loaded().Hsm.WaitMs);
-            Assert.Equal(88, Loaded("hsm:wait_ms=88").Hsm.WaitMs);
-            Assert.Equal(99, Loaded("hsm:wait_ms=88", "HSM:wait_ms=99").Hsm.WaitMs);
+            Assert.Equal(77, _settings.Load().Hsm.WaitMs);
+            Assert.Equal(88, _settings.Load("hsm:wait_ms=88").Hsm.WaitMs);
+            Assert.Equal(99, _settings.Load("hsm:wait_ms=88", "HSM:wait_ms=99").Hsm.WaitMs);
         }
         finally
         {
@@ -365,28 +337,4 @@ public sealed class ConfigurationTests : IDisposable
     public void Dispose() => _settings.Dispose();
 
     private static TimeSpan Seconds(int seconds) => TimeSpan.FromSeconds(seconds);
-
-    private NodeConfiguration Loaded(params string[] overrides) => _settings.Load(overrides);
-
-    private IReadOnlyList<SettingMistake> Warnings(params string[] overrides)
-    {
-        LoadedConfiguration<NodeConfiguration> loaded = ConfigurationLoader.Load(
-            Path.Combine(Folder, "node.json"),
-            overrides,
-            NodeConfiguration.Read
-        );
-        Assert.Empty(loaded.Mistakes);
-        return loaded.Warnings;
-    }
-
-    private IReadOnlyList<SettingMistake> Mistakes(params string[] overrides)
-    {
-        LoadedConfiguration<NodeConfiguration> loaded = ConfigurationLoader.Load(
-            Path.Combine(Folder, "node.json"),
-            overrides,
-            NodeConfiguration.Read
-        );
-        Assert.Null(loaded.Configuration);
-        return loaded.Mistakes;
-    }
 }

@@ -51,17 +51,7 @@ public sealed class ConnectionGateTests : IDisposable
     public async Task Pass_LimitReached_CountsEachConnectionAndLogsOnceASecond(int connections, int ofAddress, string limit)
     {
         ConnectionGate gate = Gate(connections, ofAddress);
-        List<string?> counted = [];
-        using var listener = new MeterListener();
-        listener.InstrumentPublished = (instrument, l) =>
-        {
-            if (instrument.Name == "custodian.connections.closed")
-            {
-                l.EnableMeasurementEvents(instrument);
-            }
-        };
-        listener.SetMeasurementEventCallback<long>((_, _, tags, _) => counted.Add(tags[0].Value?.ToString()));
-        listener.Start();
+        using var measured = new Measured(_services.GetRequiredService<IMeterFactory>(), "test");
         _ = gate.PassAsync(_ => _work.Task, Connection(CancellationToken.None));
 
         for (int i = 0; i < 5; i++)
@@ -72,7 +62,7 @@ public sealed class ConnectionGateTests : IDisposable
         _clock.Advance(TimeSpan.FromSeconds(1));
         await gate.PassAsync(_ => throw new InvalidOperationException("it was let in"), Connection(CancellationToken.None));
 
-        Assert.Equal(Enumerable.Repeat(limit, 6), counted);
+        Assert.Equal(Enumerable.Repeat($"custodian.connections.closed limit={limit}", 6), measured.All.Select(m => m.What));
         Assert.Equal(2, _log.Lines.Count);
         Assert.Contains($"limits:{limit} is reached; 4 more since", _log.Lines.Last(), StringComparison.Ordinal);
     }

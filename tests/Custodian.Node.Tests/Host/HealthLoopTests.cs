@@ -1,6 +1,5 @@
 using Custodian.Hosting.Health;
 using Custodian.Node.Server;
-using Custodian.Pkcs11;
 using Microsoft.Extensions.Hosting.Internal;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -28,21 +27,9 @@ public sealed class HealthLoopTests : IDisposable
 
     private readonly Readiness _readiness = new();
     private readonly ApplicationLifetime _lifetime = new(NullLogger<ApplicationLifetime>.Instance);
-    private readonly TaskCompletionSource _storeFailure = new();
     private readonly TestLog _log = new();
 
     public HealthLoopTests() => _readiness.Holds(ReadinessPart.Start);
-
-    [Fact]
-    public async Task Database_FailsWhileAProbeHangs_StopsTheNodeAtOnce()
-    {
-        var never = new TaskCompletionSource();
-        await using HealthLoop loop = Start(_ => new ValueTask(never.Task), Slow);
-        _storeFailure.SetResult();
-        await StoppedAsync();
-        Assert.True(_readiness.Current.Faults.ContainsKey(ReadinessPart.Storage));
-        Assert.False(loop.HsmIsLost);
-    }
 
     [Fact]
     public async Task Probe_Hangs_MakesTheNodeUnreadyAndIsNotAskedAgainUntilItAnswers()
@@ -92,21 +79,21 @@ public sealed class HealthLoopTests : IDisposable
     [Fact]
     public async Task Probe_FatalAgainAndAgainFromAnHsmThatHeals_WaitsForItUnready()
     {
-        var healed = new TaskCompletionSource();
-        int probes = 0;
+        List<bool> wasReady = [];
         await using HealthLoop loop = Start(
-            _ => ++probes <= 10 ? throw Failure(HsmErrorClass.Fatal) : new ValueTask(healed.Task),
+            _ =>
+            {
+                wasReady.Add(_readiness.Current.IsReady);
+                return wasReady.Count <= 10 ? throw Failure(HsmErrorClass.Fatal) : default;
+            },
             Slow with
             {
                 IntervalWhenFailing = TimeSpan.FromMilliseconds(1),
                 FatalProbesToStop = HealthPace.OfHealingHsm.FatalProbesToStop,
             }
         );
-        await Eventually.HoldsAsync(() => probes == 11);
-        Assert.False(_readiness.Current.IsReady);
-        healed.SetResult();
         await UntilAsync(state => state.IsReady);
-        Assert.Equal(11, probes);
+        Assert.Equal([true, .. Enumerable.Repeat(false, 10)], wasReady);
         Assert.False(loop.HsmIsLost);
         Assert.Single(_log.TakeWarnings());
     }
@@ -168,7 +155,7 @@ public sealed class HealthLoopTests : IDisposable
     private static HsmException Failure(HsmErrorClass kind) => new(kind, 5, "C_Test", "it does not work");
 
     private HealthLoop Start(Func<CancellationToken, ValueTask> probe, HealthPace pace) =>
-        new(probe, _storeFailure.Task, _readiness, _lifetime, _log.CreateLogger("health"), pace);
+        new(probe, _readiness, _lifetime, _log.CreateLogger("health"), pace);
 
     private Task StoppedAsync()
     {

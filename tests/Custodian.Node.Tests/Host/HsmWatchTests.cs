@@ -1,9 +1,7 @@
 using System.Diagnostics.Metrics;
 using Custodian.Hosting.Health;
 using Custodian.Node.Server;
-using Custodian.Pkcs11;
 using Custodian.Pkcs11.Isolation;
-using Custodian.Storage;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -23,8 +21,7 @@ public sealed class HsmWatchTests : IDisposable
     [Fact]
     public void See_StartsFailuresAndReplacements_AreCountedByCause()
     {
-        var counted = new Dictionary<string, long>();
-        using MeterListener listener = Listen(Meters, counted);
+        using var measured = new Measured(Meters);
         var watch = new HsmWatch(new Readiness(), new HsmMetrics(Meters), NullLogger.Instance);
         IsolationEvent[] happened =
         [
@@ -43,23 +40,23 @@ public sealed class HsmWatchTests : IDisposable
         ];
 
         Array.ForEach(happened, watch.See);
-        listener.RecordObservableInstruments();
+        measured.Observe();
 
         Assert.Equal(
-            new Dictionary<string, long>
+            new Dictionary<string, double>
             {
                 ["custodian.hsm.starts"] = 3,
-                ["custodian.hsm.recycles Count"] = 1,
-                ["custodian.hsm.recycles Memory"] = 2,
-                ["custodian.hsm.failures Died"] = 1,
-                ["custodian.hsm.failures Hung"] = 1,
-                ["custodian.hsm.failures OutOfMemory"] = 0,
-                ["custodian.hsm.failures BadFrame"] = 0,
-                ["custodian.hsm.failures CanaryFailed"] = 0,
-                ["custodian.hsm.failures NotStarted"] = 2,
+                ["custodian.hsm.recycles cause=Count"] = 1,
+                ["custodian.hsm.recycles cause=Memory"] = 2,
+                ["custodian.hsm.failures cause=Died"] = 1,
+                ["custodian.hsm.failures cause=Hung"] = 1,
+                ["custodian.hsm.failures cause=OutOfMemory"] = 0,
+                ["custodian.hsm.failures cause=BadFrame"] = 0,
+                ["custodian.hsm.failures cause=CanaryFailed"] = 0,
+                ["custodian.hsm.failures cause=NotStarted"] = 2,
                 ["custodian.hsm.pin_refused"] = 1,
             },
-            counted
+            measured.All.ToDictionary(m => m.What, m => m.Value)
         );
     }
 
@@ -104,26 +101,4 @@ public sealed class HsmWatchTests : IDisposable
         _readiness.Holds(ReadinessPart.Start);
         return new HsmWatch(_readiness, new HsmMetrics(Meters), _log.CreateLogger("hsm"));
     }
-
-    private static MeterListener Listen(IMeterFactory meters, Dictionary<string, long> counted)
-    {
-        Meter meter = meters.Create(StoreMetrics.MeterName);
-        var listener = new MeterListener
-        {
-            InstrumentPublished = (instrument, l) =>
-            {
-                if (ReferenceEquals(instrument.Meter, meter))
-                {
-                    l.EnableMeasurementEvents(instrument);
-                }
-            },
-        };
-        listener.SetMeasurementEventCallback<long>((instrument, count, tags, _) => counted[NameOf(instrument, tags)] = count);
-        listener.SetMeasurementEventCallback<int>((instrument, count, tags, _) => counted[NameOf(instrument, tags)] = count);
-        listener.Start();
-        return listener;
-    }
-
-    private static string NameOf(Instrument instrument, ReadOnlySpan<KeyValuePair<string, object?>> tags) =>
-        tags.Length == 0 ? instrument.Name : $"{instrument.Name} {tags[0].Value}";
 }

@@ -1,8 +1,6 @@
 using Custodian.Hosting;
 using Custodian.Node.Keys;
 using Custodian.Node.Server;
-using Custodian.Pkcs11;
-using Custodian.Pkcs11.Tests.SoftHsm;
 
 namespace Custodian.Node.Tests.Host;
 
@@ -40,7 +38,7 @@ public sealed class InitTests : IDisposable
         string kept = File.ReadAllText(NewToken.Make(_settings, pin, _folder));
         Assert.Contains(
             "without --make-token",
-            Assert.Throws<StartException>(() => NewToken.Make(_settings, pin, _folder)).Message,
+            Assert.Throws<OperatorException>(() => NewToken.Make(_settings, pin, _folder)).Message,
             StringComparison.Ordinal
         );
         Assert.Equal(kept, File.ReadAllText(Path.Combine(_folder, "so-pin")));

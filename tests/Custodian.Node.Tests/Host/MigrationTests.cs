@@ -1,5 +1,4 @@
 using Custodian.Node.Tests.Storage;
-using Custodian.Storage;
 
 namespace Custodian.Node.Tests.Host;
 

@@ -1,13 +1,8 @@
 using System.Diagnostics.Metrics;
 using System.Text.Json.Nodes;
-using Custodian.Hosting.CommandLine;
+using Custodian.Hosting;
 using Custodian.Node.Keys;
 using Custodian.Node.Tests.Storage;
-using Custodian.Pkcs11;
-using Custodian.Pkcs11.Tests.SoftHsm;
-using Custodian.Protocol;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -22,46 +17,11 @@ public sealed class ModeTests : IDisposable
 {
     private static readonly NodeId Node = NodeId.TryParse("node-1", out NodeId id) ? id : throw new InvalidOperationException();
 
-    private readonly SoftHsmToken _token = new();
-    private readonly string _folder = Directory.CreateTempSubdirectory("custodian-mode-").FullName;
+    private readonly NodeOnDisk _node = new();
 
-    public ModeTests()
-    {
-        foreach (string name in (string[])["tls.pem", "tls.key"])
-        {
-            File.WriteAllText(Path.Combine(_folder, name), "");
-        }
+    private SoftHsmToken Token => _node.Token;
 
-        File.WriteAllText(Path.Combine(_folder, "jwks.json"), Jwks);
-        File.WriteAllText(Path.Combine(_folder, "pin"), "user-pin-1234");
-        File.SetUnixFileMode(Path.Combine(_folder, "pin"), UnixFileMode.UserRead | UnixFileMode.UserWrite);
-        File.WriteAllText(
-            ConfigFile,
-            new JsonObject
-            {
-                ["node_id"] = Node.Value,
-                ["sets"] = new JsonArray("acme"),
-                ["listen"] = "127.0.0.1:0",
-                ["data"] = "data",
-                ["tls"] = new JsonObject { ["certificate"] = "tls.pem", ["key"] = "tls.key" },
-                ["hsm"] = new JsonObject
-                {
-                    ["module"] = SoftHsmDirectory.ModulePath,
-                    ["token"] = SoftHsmToken.Label,
-                    ["pin_file"] = "pin",
-                    ["sessions"] = 2,
-                },
-                ["issuers"] = new JsonArray(new JsonObject { ["issuer"] = "https://login.example", ["jwks_file"] = "jwks.json" }),
-            }.ToJsonString()
-        );
-    }
-
-    private const string Jwks =
-        """{"keys":[{"kty":"EC","crv":"P-256","kid":"a","x":"axfR8uEsQkf4vOblY6RA8ncDfYEt6zOg9KE5RdiYwpY","y":"T-NC4v4af5uO5-tKfA-eFivOM1drMV7Oy7ZAaDe_UfU"}]}""";
-
-    private string ConfigFile => Path.Combine(_folder, "node.json");
-
-    private SqliteStoreOptions Database => Patient.Store(Path.Combine(_folder, "data", "custodian.db"));
+    private SqliteStoreOptions Database => _node.Database;
 
     [Fact]
     public async Task Init_ModuleWithoutRawEcdh_IsRefusedWithTheOptionAndItsCostAndServesWithIt()
@@ -78,7 +38,7 @@ public sealed class ModeTests : IDisposable
             StringComparison.Ordinal
         );
         Assert.False(File.Exists(Database.Path));
-        Assert.Empty(await TokenKeys.FindAsync(_token.Options(), CancellationToken.None));
+        Assert.Empty(await TokenKeys.FindAsync(Token.Options(), CancellationToken.None));
 
         (int unfit, said) = await RunAsync("doctor");
         Assert.Equal(ExitCode.Findings, unfit);
@@ -116,7 +76,7 @@ public sealed class ModeTests : IDisposable
     [Fact]
     public async Task Init_AgainOnTheKeysOfANodeThatEvaluatesInMemory_ReusesThemThereOnly()
     {
-        await _token.CreateKeysAsync(EvaluationMode.Memory);
+        await Token.CreateKeysAsync(EvaluationMode.Memory);
 
         (int refused, string said) = await RunAsync("init", "--reuse-keys");
         (int made, _) = await RunAsync("init", "--reuse-keys", "--evaluate-in-memory");
@@ -131,7 +91,7 @@ public sealed class ModeTests : IDisposable
     [InlineData(EvaluationMode.Memory, EvaluationMode.Hsm)]
     public async Task Secrets_WhoseModeWasEditedInTheDatabase_DoNotOpen(EvaluationMode made, EvaluationMode edited)
     {
-        await _token.CreateKeysAsync();
+        await Token.CreateKeysAsync();
         Directory.CreateDirectory(Path.GetDirectoryName(Database.Path)!);
         await using (Pkcs11Hsm hsm = await OpenAsync(made))
         {
@@ -219,7 +179,7 @@ public sealed class ModeTests : IDisposable
         // The public half of a retired audit key is kept.
         Assert.Equal(
             ["custodian/audit/1", "custodian/audit/2", "custodian/seal/2"],
-            (await TokenKeys.FindAsync(_token.Options(), CancellationToken.None)).Order(StringComparer.Ordinal)
+            (await TokenKeys.FindAsync(Token.Options(), CancellationToken.None)).Order(StringComparer.Ordinal)
         );
         Assert.Equal(ExitCode.Done, (await RunAsync("verify", "--hsm")).Status);
         Assert.Contains("seal 2, no wrap key, audit 2", (await RunAsync("status")).Said, StringComparison.Ordinal);
@@ -234,13 +194,9 @@ public sealed class ModeTests : IDisposable
         Assert.Equal(EvaluationMode.Hsm, NodeMode.Claimed(Database));
     }
 
-    public void Dispose()
-    {
-        _token.Dispose();
-        Directory.Delete(_folder, recursive: true);
-    }
+    public void Dispose() => _node.Dispose();
 
-    private Task<(int Status, string Said)> RunAsync(params string[] command) => CommandRun.RunAsync([.. command, "--config", ConfigFile]);
+    private Task<(int Status, string Said)> RunAsync(params string[] command) => _node.RunAsync(command);
 
     /// <summary>The labels and states of the keys in the command's output.</summary>
     private async Task<IEnumerable<string>> ListAsync()
@@ -282,7 +238,7 @@ public sealed class ModeTests : IDisposable
         connection.Run("UPDATE key_uses SET first_ms = 1");
     }
 
-    private Task<Pkcs11Hsm> OpenAsync(EvaluationMode mode) => Pkcs11Hsm.OpenAsync(_token.Options(evaluation: mode), CancellationToken.None);
+    private Task<Pkcs11Hsm> OpenAsync(EvaluationMode mode) => Pkcs11Hsm.OpenAsync(Token.Options(evaluation: mode), CancellationToken.None);
 
     private async Task OpenSecretsAsync(IHsm hsm)
     {

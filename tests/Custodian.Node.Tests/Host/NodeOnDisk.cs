@@ -1,12 +1,10 @@
 using System.Text.Json.Nodes;
-using Custodian.Pkcs11.Tests.SoftHsm;
 
 namespace Custodian.Node.Tests.Host;
 
 /// <summary>The settings and files of a node with a SoftHSM token, and its <c>custodian</c> commands.</summary>
 internal sealed class NodeOnDisk : IDisposable
 {
-    private readonly SoftHsmToken _token = new();
     private readonly SettingsFolder _settings = new();
 
     internal NodeOnDisk()
@@ -19,9 +17,14 @@ internal sealed class NodeOnDisk : IDisposable
             ["module"] = SoftHsmDirectory.ModulePath,
             ["token"] = SoftHsmToken.Label,
             ["pin_file"] = "pin",
+            ["sessions"] = 2,
         };
         File.WriteAllText(this["node.json"], settings.ToJsonString());
     }
+
+    internal SoftHsmToken Token { get; } = new();
+
+    internal SqliteStoreOptions Database => Patient.Store(this["data/custodian.db"]);
 
     /// <summary>The path of a file in the settings folder.</summary>
     internal string this[string name] => Path.Combine(_settings.Path, name);
@@ -32,6 +35,6 @@ internal sealed class NodeOnDisk : IDisposable
     public void Dispose()
     {
         _settings.Dispose();
-        _token.Dispose();
+        Token.Dispose();
     }
 }

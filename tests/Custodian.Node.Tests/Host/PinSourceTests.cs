@@ -1,8 +1,6 @@
 using System.Runtime.InteropServices;
-using System.Text;
 using Custodian.Hosting;
 using Custodian.Node.Server;
-using Custodian.Pkcs11;
 
 namespace Custodian.Node.Tests.Host;
 
@@ -36,7 +34,7 @@ public sealed partial class PinSourceTests : IDisposable
     [InlineData("\uFEFF\r\n")]
     public void Read_TextThatIsNoPin_IsRefusedWithoutATryOfTheToken(string text)
     {
-        string message = Assert.Throws<StartException>(() => PinSource.Read(Write("pin", text, Owner))).Message;
+        string message = Assert.Throws<OperatorException>(() => PinSource.Read(Write("pin", text, Owner))).Message;
         Assert.Equal("the HSM's PIN must be 1 to 255 bytes on one line", message);
     }
 
@@ -47,7 +45,7 @@ public sealed partial class PinSourceTests : IDisposable
     {
         string file = Write("pin", "", Owner);
         File.WriteAllText(file, "1234\r\n", new UnicodeEncoding(bigEndian, byteOrderMark: true));
-        Assert.Contains("save it as UTF-8", Assert.Throws<StartException>(() => PinSource.Read(file)).Message, StringComparison.Ordinal);
+        Assert.Contains("save it as UTF-8", Assert.Throws<OperatorException>(() => PinSource.Read(file)).Message, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -58,7 +56,7 @@ public sealed partial class PinSourceTests : IDisposable
     public void Read_FileThatOthersMayReadOrWrite_IsRefusedWithWhatToDoAndWithoutThePin(UnixFileMode others)
     {
         string file = Write("pin", "user-pin-1234", Owner | others);
-        string message = Assert.Throws<StartException>(() => PinSource.Read(file)).Message;
+        string message = Assert.Throws<OperatorException>(() => PinSource.Read(file)).Message;
         Assert.Equal($"others may read the PIN in {file}; run: chmod 600 {file}", message);
     }
 
@@ -68,7 +66,7 @@ public sealed partial class PinSourceTests : IDisposable
     [InlineData(100_000)]
     public void Read_FileOfAnotherLength_IsRefusedWithoutThePin(int length)
     {
-        string message = Assert.Throws<StartException>(() => PinSource.Read(Write("pin", new string('7', length), Owner))).Message;
+        string message = Assert.Throws<OperatorException>(() => PinSource.Read(Write("pin", new string('7', length), Owner))).Message;
         Assert.DoesNotContain("77", message, StringComparison.Ordinal);
     }
 
@@ -113,7 +111,7 @@ public sealed partial class PinSourceTests : IDisposable
     [Fact]
     public void Read_NoPinAnywhere_NamesEveryPlace()
     {
-        string message = Assert.Throws<StartException>(() => PinSource.Read(pinFile: null)).Message;
+        string message = Assert.Throws<OperatorException>(() => PinSource.Read(pinFile: null)).Message;
         Assert.Contains("hsm:pin_file", message, StringComparison.Ordinal);
         Assert.Contains(Variable, message, StringComparison.Ordinal);
     }

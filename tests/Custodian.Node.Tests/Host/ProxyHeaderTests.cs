@@ -1,5 +1,4 @@
 using System.Net;
-using System.Text;
 using Custodian.Hosting.Limits;
 
 namespace Custodian.Node.Tests.Host;

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
+using Custodian.Hosting;
 using Custodian.Hosting.CommandLine;
 using Custodian.Node.Commands;
 using Microsoft.AspNetCore.Builder;

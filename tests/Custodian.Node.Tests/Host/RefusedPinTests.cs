@@ -1,10 +1,7 @@
 using System.Diagnostics.Metrics;
 using Custodian.Hosting;
-using Custodian.Hosting.CommandLine;
 using Custodian.Hosting.Health;
 using Custodian.Node.Server;
-using Custodian.Pkcs11;
-using Custodian.Pkcs11.Binding;
 using Custodian.Pkcs11.Isolation;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -30,30 +27,45 @@ public sealed class RefusedPinTests : IDisposable
     {
         await Assert.ThrowsAsync<HsmException>(() => OpenAsync("1234", accepts: false));
 
-        await Assert.ThrowsAsync<RefusedPinException>(() => OpenAsync("1234", accepts: false));
-        await Assert.ThrowsAsync<RefusedPinException>(() => OpenAsync("1234", accepts: true));
+        Assert.Equal(ExitCode.PinRefused, (await RefusalAsync(accepts: false)).ExitCode);
+        Assert.Equal(ExitCode.PinRefused, (await RefusalAsync(accepts: true)).ExitCode);
 
         Assert.Equal(1, _tries);
         string note = Directory.GetFiles(_node.DataFolder).Single();
 
-        // A salt and a digest, and nothing else.
-        Assert.Matches("^[0-9a-f]{96}$", File.ReadAllText(note));
+        // A salt and the start of a digest, and nothing else.
+        Assert.Matches("^[0-9a-f]{36}$", File.ReadAllText(note));
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(note));
     }
 
-    /// <summary>The digest is PBKDF2 with SHA-256 and 600,000 iterations. Python's hashlib computed this one.</summary>
-    [Fact]
-    public async Task Guard_NoteWithTheSlowDigestOfThePin_DoesNotAskTheHsm()
+    /// <summary>
+    /// The digest is PBKDF2 with SHA-256 and 600,000 iterations. Python's hashlib computed this one. Earlier releases noted all of it.
+    /// </summary>
+    [Theory]
+    [InlineData("2bbf")]
+    [InlineData("2bbfc265ab3a48a579f1937139bfd0abf32287d1371e5dd9c449ffe6a3eb8e80")]
+    public async Task Guard_NoteWithTheSlowDigestOfThePin_DoesNotAskTheHsm(string digest)
     {
         NodeConfiguration node = _node with { Hsm = _node.Hsm with { Module = "/usr/lib/softhsm/libsofthsm2.so" } };
-        File.WriteAllText(
-            Path.Combine(node.DataFolder, "refused-pin"),
-            "000102030405060708090a0b0c0d0e0f2bbfc265ab3a48a579f1937139bfd0abf32287d1371e5dd9c449ffe6a3eb8e80"
-        );
+        File.WriteAllText(Path.Combine(node.DataFolder, "refused-pin"), "000102030405060708090a0b0c0d0e0f" + digest);
         using var pin = new HsmPin("1234"u8);
         var guard = new RefusedPin(node, _clock, NullLogger.Instance, serves: true);
 
-        await Assert.ThrowsAsync<RefusedPinException>(() => guard.GuardAsync(pin, () => Task.FromResult(true)));
+        OperatorException refusal = await Assert.ThrowsAsync<OperatorException>(() => guard.GuardAsync(pin, () => Task.FromResult(true)));
+
+        Assert.Equal(ExitCode.PinRefused, refusal.ExitCode);
+    }
+
+    /// <summary>
+    /// While the HSM is away, the file is about the right PIN. Whoever copies it must not be able to compute a short PIN.
+    /// </summary>
+    [Fact]
+    public async Task Guard_LoginFailsWithoutAReason_NotesTwoBytesOfTheDigest()
+    {
+        await Assert.ThrowsAsync<HsmException>(() => OpenAsync("1234", accepts: false, @class: HsmErrorClass.Fatal));
+
+        string noted = File.ReadAllText(Directory.GetFiles(_node.DataFolder).Single()).Split(' ')[0];
+        Assert.Equal(16 + 2, Convert.FromHexString(noted).Length);
     }
 
     [Fact]
@@ -92,14 +104,15 @@ public sealed class RefusedPinTests : IDisposable
         }
 
         _clock.Advance(TimeSpan.FromMinutes(9));
-        StartException paused = await Assert.ThrowsAsync<StartException>(() => OpenAsync("1234", accepts: true));
+        OperatorException paused = await RefusalAsync(accepts: true);
+        Assert.Equal(ExitCode.Failed, paused.ExitCode);
         Assert.Contains("the HSM is away, or the PIN is wrong", paused.Message, StringComparison.Ordinal);
         Assert.Equal(3, _tries);
 
         _clock.Advance(TimeSpan.FromMinutes(1));
         await Assert.ThrowsAsync<HsmException>(() => OpenAsync("1234", accepts: false, @class: HsmErrorClass.Fatal));
         _clock.Advance(TimeSpan.FromMinutes(19));
-        await Assert.ThrowsAsync<StartException>(() => OpenAsync("1234", accepts: true));
+        Assert.Equal(ExitCode.Failed, (await RefusalAsync(accepts: true)).ExitCode);
         _clock.Advance(TimeSpan.FromMinutes(1));
         Assert.True(await OpenAsync("1234", accepts: true));
         Assert.Empty(Directory.GetFiles(_node.DataFolder));
@@ -130,7 +143,7 @@ public sealed class RefusedPinTests : IDisposable
 
         watch.See(new HostLoginFailed(1, new HsmException(HsmErrorClass.Pin, 0xA0, Pkcs11Session.LoginFunction, "no")));
 
-        await Assert.ThrowsAsync<RefusedPinException>(() => OpenAsync("1234", accepts: true));
+        Assert.Equal(ExitCode.PinRefused, (await RefusalAsync(accepts: true)).ExitCode);
     }
 
     /// <summary>The serving process may have logged in before somebody changed the PIN. Its canary then says nothing of the PIN.</summary>
@@ -188,6 +201,8 @@ public sealed class RefusedPinTests : IDisposable
     public void Dispose() => _settings.Dispose();
 
     private RefusedPin Guard(NodeConfiguration node, bool serves) => new(node, _clock, NullLogger.Instance, serves) { Iterations = 1 };
+
+    private Task<OperatorException> RefusalAsync(bool accepts) => Assert.ThrowsAsync<OperatorException>(() => OpenAsync("1234", accepts));
 
     private async Task<bool> OpenAsync(
         string pin,

@@ -35,14 +35,29 @@ internal sealed class SettingsFolder : IDisposable
 
     internal NodeConfiguration Load(params string[] overrides)
     {
-        LoadedConfiguration<NodeConfiguration> loaded = ConfigurationLoader.Load(
-            System.IO.Path.Combine(Path, "node.json"),
-            overrides,
-            NodeConfiguration.Read
-        );
+        LoadedConfiguration<NodeConfiguration> loaded = Read(overrides);
         Assert.Empty(loaded.Mistakes);
         return loaded.Configuration!;
     }
 
+    /// <summary>The mistakes because of which these settings cannot be used.</summary>
+    internal IReadOnlyList<SettingMistake> Mistakes(params string[] overrides)
+    {
+        LoadedConfiguration<NodeConfiguration> loaded = Read(overrides);
+        Assert.Null(loaded.Configuration);
+        return loaded.Mistakes;
+    }
+
+    /// <summary>The warnings about settings that can be used.</summary>
+    internal IReadOnlyList<SettingMistake> Warnings(params string[] overrides)
+    {
+        LoadedConfiguration<NodeConfiguration> loaded = Read(overrides);
+        Assert.Empty(loaded.Mistakes);
+        return loaded.Warnings;
+    }
+
     public void Dispose() => Directory.Delete(Path, recursive: true);
+
+    private LoadedConfiguration<NodeConfiguration> Read(string[] overrides) =>
+        ConfigurationLoader.Load(System.IO.Path.Combine(Path, "node.json"), overrides, NodeConfiguration.Read);
 }

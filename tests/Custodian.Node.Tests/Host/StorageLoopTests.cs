@@ -1,10 +1,8 @@
-using Custodian.Core;
 using Custodian.Hosting.Health;
 using Custodian.Node.Calls;
 using Custodian.Node.Tests.Storage;
-using Custodian.Protocol;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
+using Custodian.Witnessing;
+using Microsoft.Extensions.Hosting.Internal;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Custodian.Node.Tests.Host;
@@ -16,6 +14,7 @@ public sealed class StorageLoopTests : IDisposable
 
     private readonly StoreFolder _folder = new();
     private readonly Readiness _readiness = new();
+    private readonly ApplicationLifetime _lifetime = new(NullLogger<ApplicationLifetime>.Instance);
     private readonly TestLog _log = new();
 
     public StorageLoopTests() => _readiness.Holds(ReadinessPart.Start);
@@ -29,20 +28,14 @@ public sealed class StorageLoopTests : IDisposable
         StorageException full = await FillAsync(store, stored);
         Watch().Report(full);
         Assert.Equal("the database is full", _readiness.Current.Summary);
-        await using var loop = new StorageLoop(
-            end => StorageProbe.PassesAsync(store.ProbeAsync, end),
-            store.Failed,
-            _readiness,
-            _log.CreateLogger("storage"),
-            Fast
-        );
+        await using var loop = new StorageLoop(store.ProbeAsync, store.Failed, _readiness, _lifetime, _log.CreateLogger("storage"), Fast);
 
         await Assert.ThrowsAsync<StorageException>(() => store.ProbeAsync(CancellationToken.None));
         Assert.False(_readiness.Current.IsReady);
         await Task.WhenAll(stored.Select(s => store.DestroyAsync(s.Key, s.Value)));
 
         await ReadyAsync();
-        await Eventually.HoldsAsync(() => _log.Lines.Contains("the database takes writes again; the node is ready"));
+        await Eventually.HoldsAsync(() => _log.Lines.Contains("the database takes writes again; the server is ready"));
     }
 
     [Fact]
@@ -59,10 +52,11 @@ public sealed class StorageLoopTests : IDisposable
                     probed.SetResult();
                 }
 
-                return Task.FromResult(true);
+                return Task.CompletedTask;
             },
             Task.CompletedTask,
             _readiness,
+            _lifetime,
             _log.CreateLogger("storage"),
             Fast
         );
@@ -70,6 +64,37 @@ public sealed class StorageLoopTests : IDisposable
         await probed.Task.WaitAsync(Patience.Limit);
 
         Assert.False(_readiness.Current.IsReady);
+        Assert.Single(_log.TakeWarnings());
+    }
+
+    [Fact]
+    public async Task Database_LostWhileAProbeHangs_StopsTheServerAtOnce()
+    {
+        var never = new TaskCompletionSource();
+        var lost = new TaskCompletionSource();
+        var probed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _readiness.Fails(ReadinessPart.Storage, "the database is full");
+        await using var loop = new StorageLoop(
+            stop =>
+            {
+                probed.TrySetResult();
+                return never.Task.WaitAsync(stop);
+            },
+            lost.Task,
+            _readiness,
+            _lifetime,
+            _log.CreateLogger("storage"),
+            Fast
+        );
+        await probed.Task.WaitAsync(Patience.Limit);
+        var stopped = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        _lifetime.ApplicationStopping.Register(stopped.SetResult);
+
+        lost.SetResult();
+
+        await stopped.Task.WaitAsync(Patience.Limit);
+        Assert.Equal("the database failed", _readiness.Current.Summary);
+        Assert.Single(_log.TakeWarnings(), line => line.StartsWith("Critical: the database could not write", StringComparison.Ordinal));
     }
 
     [Fact]

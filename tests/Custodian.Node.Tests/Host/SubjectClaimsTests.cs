@@ -20,7 +20,9 @@ public sealed class SubjectClaimsTests
     [Fact]
     public void Merge_ClaimIsAnother_IsRefusedWithBothAndWhatToDo()
     {
-        var refused = Assert.Throws<StartException>(() => SubjectClaims.Merge(Known, [Issuer("b", "sub"), Issuer("a", "oid")], "the-file"));
+        var refused = Assert.Throws<OperatorException>(() =>
+            SubjectClaims.Merge(Known, [Issuer("b", "sub"), Issuer("a", "oid")], "the-file")
+        );
 
         Assert.StartsWith("issuers:1:subject_claim is 'oid'", refused.Message, StringComparison.Ordinal);
         Assert.Contains("set it back to 'sub'", refused.Message, StringComparison.Ordinal);

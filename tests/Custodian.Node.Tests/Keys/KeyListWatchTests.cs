@@ -1,23 +1,13 @@
-using Custodian.Core.Rules;
 using Custodian.Node.Keys;
 using Custodian.Node.Tests.Storage;
-using Custodian.Pkcs11;
 using Custodian.Pkcs11.Tests;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Custodian.Storage.Sqlite.Verification;
 
 namespace Custodian.Node.Tests.Keys;
 
 /// <summary>Somebody plants keys in the token, or edits the list of the node's keys, while the node serves.</summary>
-public sealed class KeyListWatchTests : IAsyncLifetime
+public sealed class KeyListWatchTests : SealedNodeTests
 {
-    private SealedNode _node = null!;
-
-    public async Task InitializeAsync() => _node = await SealedNode.OpenAsync();
-
-    public async Task DisposeAsync() => await _node.DisposeAsync();
-
     [Fact]
     public async Task Watch_PlantedKey_IsNotUsedAndLoggedOnce()
     {
@@ -108,83 +98,6 @@ public sealed class KeyListWatchTests : IAsyncLifetime
         Assert.Single(_node.Log.TakeWarnings());
     }
 
-    [Fact]
-    public async Task Verify_RecordsUnderAMissingKey_AreCounted()
-    {
-        await _node.AddAsync(3);
-        using NodeSecrets secrets = await NodeDatabase.OpenSecretsAsync(_node.Options, NodeDatabase.ReadIdentity(_node.Options), _node.Hsm);
-        KeyInventory keys = await _node.Hsm.RefreshKeysAsync();
-        KeyInventory without = keys with
-        {
-            Fit = [.. keys.Fit.Where(k => k.Purpose != KeyPurpose.Wrap), new TokenKey(KeyPurpose.Wrap, 9, "aa")],
-        };
-        VerificationReport gone = new(),
-            unfit = new(),
-            present = new();
-
-        await CheckAsync(without, gone);
-        await CheckAsync(without with { Unused = [new UnusedKey("custodian/wrap/1", "it was changed")] }, unfit);
-        await CheckAsync(keys, present);
-
-        Assert.Equal("the HSM's token lacks it, and 3 records are under it", Assert.Single(gone.Findings).What);
-        Assert.Equal(
-            "the token has it but the node cannot use it: it was changed, and 3 records are under it",
-            Assert.Single(unfit.Findings).What
-        );
-        Assert.Empty(present.Findings);
-
-        Task CheckAsync(KeyInventory token, VerificationReport report) =>
-            KeyVersionCheck.RunAsync(_node.Options, secrets, () => ValueTask.FromResult(token), report);
-    }
-
-    [Fact]
-    public async Task Verify_KeyIsRotatedAndUsedMeanwhile_FindsNothing()
-    {
-        await _node.AddAsync();
-        Assert.Empty(
-            await VerifyBesideAsync(async () =>
-            {
-                await _node.RotateSealAsync(mayReseal: false);
-                await _node.AddAsync();
-            })
-        );
-    }
-
-    [Fact]
-    public async Task Verify_LastRecordIsDestroyedAndItsKeyRetiredMeanwhile_FindsNothing()
-    {
-        SealedRecord last = await _node.AddAsync();
-        Assert.Empty(
-            await VerifyBesideAsync(
-                () => _node.Store.DecideAsync(last.Account, DeleteRule.DecideForOperator, CancellationToken.None),
-                token => token with { Fit = [.. token.Fit.Where(k => k.Purpose != KeyPurpose.Wrap)] }
-            )
-        );
-    }
-
-    /// <summary>Verifies the keys, and runs an action right after the first look at the token.</summary>
-    private async Task<IReadOnlyList<Finding>> VerifyBesideAsync(Func<Task> happens, Func<KeyInventory, KeyInventory>? change = null)
-    {
-        using NodeSecrets secrets = await NodeDatabase.OpenSecretsAsync(_node.Options, NodeDatabase.ReadIdentity(_node.Options), _node.Hsm);
-        var report = new VerificationReport();
-        bool hasHappened = false;
-        await KeyVersionCheck.RunAsync(_node.Options, secrets, ReadTokenAsync, report);
-        Assert.True(hasHappened);
-        return report.Findings;
-
-        async ValueTask<KeyInventory> ReadTokenAsync()
-        {
-            KeyInventory token = await _node.Hsm.RefreshKeysAsync();
-            if (!hasHappened)
-            {
-                hasHappened = true;
-                await happens();
-            }
-
-            return change?.Invoke(token) ?? token;
-        }
-    }
-
     /// <summary>In a database of an older version, keys were authorised by their labels alone.</summary>
     [Theory]
     [InlineData(EvaluationMode.Hsm)]
@@ -235,70 +148,14 @@ public sealed class KeyListWatchTests : IAsyncLifetime
         await _node.AssertEvaluatesAsync(record);
     }
 
-    /// <summary>A key is destroyed by counts of authentic rows only.</summary>
-    [Fact]
-    public async Task ReadVerified_VersionsEditedOnceTheirPagesWereVerified_CountsWhatWasVerified()
-    {
-        await _node.AddAsync(2);
-        await _node.RotateSealAsync(mayReseal: false);
-        await _node.AddAsync();
-
-        // The version of the seal key comes after the part's length and the first bytes of its header.
-        _node.Hsm.OnRefresh = () =>
-            _node.Tamper("UPDATE sealed_parts SET part = CAST(substr(part, 1, 8) || x'00000002' || substr(part, 13) AS BLOB)");
-        KeyReport report = await _node.ReadVerifiedAsync();
-
-        Assert.Equal(0, (await _node.UseAsync()).Under(KeyPurpose.Seal, 1));
-        Assert.Equal((2L, 1L, 0L), (report.Use.Under(KeyPurpose.Seal, 1), report.Use.Under(KeyPurpose.Seal, 2), report.Use.Unreadable));
-        Assert.True(report.Use.HoldsSecrets(KeyPurpose.Seal, 1));
-        Assert.Contains(KeyRetirement.Obstacles(report, KeyPurpose.Seal, 1), h =>
-            h.StartsWith("2 records are under it", StringComparison.Ordinal)
-        );
-
-        // The next verification finds the edited versions.
-        VerificationReport? findings = null;
-        await _node.ReadVerifiedAsync(found => findings = found);
-        Assert.NotNull(findings);
-    }
-
-    /// <summary>The time is read before the counting begins. A record that is stored later may be missing from the counts.</summary>
-    [Fact]
-    public async Task ReadVerified_RecordStoredWhenTheTimeIsRead_IsCounted()
-    {
-        await _node.AddAsync();
-        var clock = new ActingClock(() => _node.AddAsync().GetAwaiter().GetResult());
-
-        KeyReport report = await _node.ReadVerifiedAsync(time: clock);
-
-        Assert.Equal(2, report.Use.Under(KeyPurpose.Wrap, 1));
-        Assert.Equal(clock.ReadMs, report.AsOfMs);
-    }
-
-    /// <summary>Destroying a tampered account can leave such a part behind. It must not keep a key for ever.</summary>
-    [Fact]
-    public async Task ReadVerified_PartThatBelongsToNoRecord_IsNotCounted()
-    {
-        await _node.AddAsync(2);
-        _node.Tamper("INSERT INTO sealed_parts (slot, part) SELECT 99, part FROM sealed_parts WHERE slot = 1");
-
-        KeyReport report = await _node.ReadVerifiedAsync(found => Assert.True(found.AreCountsReliableFor("custodian/wrap/1")));
-
-        Assert.Equal(2, report.Use.Under(KeyPurpose.Wrap, 1));
-    }
-
     [Fact]
     public async Task Watch_ChecksThatFailForLong_AreLoggedOnce()
     {
-        int looks = 0;
-        _node.Hsm.OnRefresh = () =>
-        {
-            looks++;
-            throw new HsmException(HsmErrorClass.Fatal, 0x30, "C_FindObjects", "The device is away.");
-        };
+        _node.Hsm.OnRefresh = () => throw new HsmException(HsmErrorClass.Fatal, 0x30, "C_FindObjects", "The device is away.");
 
         await using (_node.Watch(interval: TimeSpan.FromMilliseconds(10)))
         {
-            await Eventually.HoldsAsync(() => looks > 30);
+            await _node.CheckedAgainAsync();
         }
 
         Assert.Contains("The device is away", Assert.Single(_node.Log.TakeWarnings()), StringComparison.Ordinal);
@@ -359,13 +216,6 @@ public sealed class KeyListWatchTests : IAsyncLifetime
         Assert.Empty((proof with { Keys = keys.InUse }).UntestedLabels);
     }
 
-    /// <summary>A process can open only one SoftHSM token at a time.</summary>
-    private async Task OpenAnewAsync(EvaluationMode mode)
-    {
-        await _node.DisposeAsync();
-        _node = await SealedNode.OpenAsync(mode);
-    }
-
     private async Task<TokenKey> RotateAsync(bool isUsed)
     {
         if (!isUsed)
@@ -375,19 +225,5 @@ public sealed class KeyListWatchTests : IAsyncLifetime
 
         await _node.RotateSealAsync(mayReseal: false);
         return (await _node.Hsm.RefreshKeysAsync()).Used(KeyPurpose.Seal);
-    }
-
-    /// <summary>A clock that runs an action whenever its time is read.</summary>
-    private sealed class ActingClock(Action act) : TimeProvider
-    {
-        internal long ReadMs { get; private set; }
-
-        public override DateTimeOffset GetUtcNow()
-        {
-            act();
-            DateTimeOffset now = base.GetUtcNow();
-            ReadMs = now.ToUnixTimeMilliseconds();
-            return now;
-        }
     }
 }

@@ -1,8 +1,5 @@
 using System.Collections.Immutable;
 using Custodian.Node.Keys;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
-using Custodian.Storage;
 using Custodian.Storage.Sqlite.Verification;
 
 namespace Custodian.Node.Tests.Keys;

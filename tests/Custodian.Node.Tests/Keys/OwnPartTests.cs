@@ -1,5 +1,4 @@
 using Custodian.Node.Tests.Storage;
-using Custodian.Storage;
 using Custodian.Storage.Sqlite.Verification;
 
 namespace Custodian.Node.Tests.Keys;

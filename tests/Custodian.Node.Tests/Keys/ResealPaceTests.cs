@@ -1,23 +1,8 @@
-using System.Diagnostics.Metrics;
-using Custodian.Pkcs11;
-using Custodian.Storage;
-
 namespace Custodian.Node.Tests.Keys;
 
 /// <summary>The rate of resealing, and its metrics.</summary>
-public sealed class ResealPaceTests : IAsyncLifetime
+public sealed class ResealPaceTests : SealedNodeTests
 {
-    private SealedNode _node = null!;
-
-    public async Task InitializeAsync() => _node = await SealedNode.OpenAsync();
-
-    public async Task DisposeAsync()
-    {
-        string[] warnings = [.. _node.Log.TakeWarnings()];
-        await _node.DisposeAsync();
-        Assert.Empty(warnings);
-    }
-
     [Fact]
     public async Task Watch_Rate_IsKept()
     {
@@ -52,44 +37,15 @@ public sealed class ResealPaceTests : IAsyncLifetime
     {
         await _node.AddAsync(5);
         uint version = await _node.RotateSealAsync();
-        long done = 0;
-        long left = -1;
-        using var listener = new MeterListener
-        {
-            InstrumentPublished = (instrument, listening) =>
-            {
-                if (
-                    instrument.Meter.Name == StoreMetrics.MeterName
-                    && instrument.Name.StartsWith("custodian.reseal", StringComparison.Ordinal)
-                )
-                {
-                    listening.EnableMeasurementEvents(instrument);
-                }
-            },
-        };
-        listener.SetMeasurementEventCallback<long>(
-            (instrument, value, _, _) =>
-            {
-                // Several records are resealed at once, so their counts come on several threads.
-                if (instrument.Name == "custodian.reseal.records")
-                {
-                    Interlocked.Add(ref done, value);
-                }
-                else if (instrument.Name == "custodian.reseal.left")
-                {
-                    left = value;
-                }
-            }
-        );
-        listener.Start();
+        using var measured = new Measured(_node.Meters);
 
         await using (_node.Watch())
         {
             await _node.ResealedAsync(version);
-            await Eventually.HoldsAsync(() => Interlocked.Read(ref done) == 5);
+            await Eventually.HoldsAsync(() => measured.All.Count(m => m.What == "custodian.reseal.records") == 5);
         }
 
-        listener.RecordObservableInstruments();
-        Assert.Equal((5L, 0L), (done, left));
+        measured.Observe();
+        Assert.Equal(0, measured.All.Last(m => m.What == "custodian.reseal.left").Value);
     }
 }

@@ -1,38 +1,20 @@
-using Custodian.Core;
 using Custodian.Node.Keys;
 using Custodian.Node.Tests.Api.Node;
 using Custodian.Node.Tests.Storage;
-using Custodian.Pkcs11;
 using Custodian.Pkcs11.Tests;
-using Custodian.Protocol.Log;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Keys;
 
 /// <summary>Moving records and the node's secrets to a new seal key, while other things happen.</summary>
-public sealed class ResealingTests : IAsyncLifetime
+public sealed class ResealingTests : SealedNodeTests
 {
-    private SealedNode _node = null!;
-
-    public async Task InitializeAsync() => _node = await SealedNode.OpenAsync();
-
-    public async Task DisposeAsync()
-    {
-        string[] warnings = [.. _node.Log.TakeWarnings()];
-        await _node.DisposeAsync();
-        Assert.Empty(warnings);
-    }
-
     [Theory]
     [InlineData(EvaluationMode.Hsm)]
     [InlineData(EvaluationMode.Memory)]
     public async Task Watch_NewSealKey_MovesRecordsAndSecretsAndKeepsTheirContent(EvaluationMode mode)
     {
-        // A process can open only one SoftHSM token at a time.
-        await _node.DisposeAsync();
-        _node = await SealedNode.OpenAsync(mode);
+        await OpenAnewAsync(mode);
         List<SealedRecord> records = await _node.AddAsync(12);
         await _node.Store.EvaluateAsync(records[0].Account, records[0].Record.Id);
         StoredRecord charged = (await _node.Store.ReadAsync(records[0].Account)).Records[0];

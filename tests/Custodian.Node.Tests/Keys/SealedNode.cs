@@ -1,15 +1,8 @@
 using System.Diagnostics.Metrics;
-using System.Security.Cryptography;
-using Custodian.Core;
 using Custodian.Node.Keys;
 using Custodian.Node.Tests.Api.Node;
 using Custodian.Node.Tests.Storage;
-using Custodian.Pkcs11;
 using Custodian.Pkcs11.Tests;
-using Custodian.Pkcs11.Tests.SoftHsm;
-using Custodian.Protocol;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Custodian.Storage.Sqlite.Verification;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;

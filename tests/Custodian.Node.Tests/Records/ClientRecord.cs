@@ -1,9 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Core;
-using Custodian.Core.Rules;
-using Custodian.Protocol;
-using Custodian.Protocol.Wire;
-
 namespace Custodian.Node.Tests.Records;
 
 /// <summary>A record as a client makes it for one node: header, share and envelope, with the keys and all signatures.</summary>

@@ -1,5 +1,3 @@
-using Custodian.Protocol;
-using Custodian.Protocol.Wire;
 using Google.Protobuf;
 
 namespace Custodian.Node.Tests.Records;

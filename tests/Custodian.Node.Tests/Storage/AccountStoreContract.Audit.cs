@@ -1,10 +1,3 @@
-using Custodian.Core;
-using Custodian.Core.Rules;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
-
 namespace Custodian.Node.Tests.Storage;
 
 /// <content>The audit log of the store.</content>

@@ -1,12 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Core;
-using Custodian.Core.Rules;
-using Custodian.Node.Tests.Records;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Protocol.Wire;
-using Custodian.Storage;
-
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>The tests that every <see cref="IAccountStore"/> must pass, whichever database it uses.</summary>
@@ -180,9 +171,7 @@ public abstract partial class AccountStoreContract
     public async Task Decide_RuleChangesWhatWasDeposited_IsRefused()
     {
         await using IAccountStore store = Open();
-        AccountId id = Samples.NewAccount();
-        StoredRecord record = Samples.Record(id);
-        await store.AddAsync(id, record);
+        (AccountId id, StoredRecord record) = await store.AddNewAsync();
         Task Changed() =>
             store.DecideAsync(id, a => Write(a.With(a.Records[0] with { SealedPart = new byte[] { 1 } }), record), CancellationToken.None);
         await Assert.ThrowsAsync<InvalidOperationException>(Changed);

@@ -1,6 +1,3 @@
-using Custodian.Core;
-using Custodian.Protocol;
-using Custodian.Storage.Sqlite;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;
@@ -9,7 +6,7 @@ namespace Custodian.Node.Tests.Storage;
 /// Tries many systematic edits. It sets every column of every row of an account to several odd values, and deletes and copies every row.
 /// The operator must always be able to destroy the account with its key material, and no other account may be affected.
 /// </summary>
-public sealed class AnyEditTests : IDisposable
+public sealed class AnyEditTests : StoreTests
 {
     private static readonly string[] s_numbers = ["0", "-1", $"{long.MinValue}", $"{long.MaxValue}"];
     private static readonly string[] s_bytes = ["x''", "randomblob(16)", "randomblob(32)"];
@@ -25,7 +22,6 @@ public sealed class AnyEditTests : IDisposable
         ("audit", "id", "id = 3"),
     ];
 
-    private readonly StoreFolder _folder = new();
     private readonly KnownParts _parts = new();
     private readonly AccountId _victim = Samples.NewAccount();
     private readonly AccountId _other = Samples.NewAccount();
@@ -34,8 +30,6 @@ public sealed class AnyEditTests : IDisposable
     private int _copies;
 
     public AnyEditTests() => (_record, _otherRecord) = (Samples.Record(_victim, 7), Samples.Record(_other));
-
-    public void Dispose() => _folder.Dispose();
 
     [Fact]
     public async Task DestroyTampered_AnyOneEdit_LeavesNoKeyMaterialAndNobodyElseSuffers()

@@ -1,19 +1,9 @@
-using System.Security.Cryptography;
-using Custodian.Core;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
-
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>Compares the tree of a real database's audit log with a tree that is computed from the entries' bytes.</summary>
-public sealed class AuditTreeTests : IDisposable
+public sealed class AuditTreeTests : StoreTests
 {
     private const int Entries = 700;
-
-    private readonly StoreFolder _folder = new();
-    private readonly AccountId _account = Samples.NewAccount();
 
     [Fact]
     public async Task Grow_MoreThanTwoBlocks_IsTheTreeOfTheEntries()
@@ -118,7 +108,7 @@ public sealed class AuditTreeTests : IDisposable
         await tree.KeepAsync("a note", CancellationToken.None);
         Assert.Equal("a note", await store.ReadCheckpointAsync(CancellationToken.None));
         Assert.Equal(2, (await store.ReadLogBlocksAsync(CancellationToken.None)).Count);
-        await AppendAsync(store, 100);
+        await store.FillLogAsync(_account, 100);
 
         AuditTree again = await AuditTree.LoadAsync(store, CancellationToken.None);
         await again.GrowAsync(CancellationToken.None);
@@ -194,8 +184,7 @@ public sealed class AuditTreeTests : IDisposable
         }
 
         await using SqliteAccountStore again = _folder.Open();
-        AccountId other = Samples.NewAccount();
-        await again.AddAsync(other, Samples.Record(other));
+        await again.AddNewAsync();
         AuditTree tree = await AuditTree.LoadAsync(again, CancellationToken.None);
         await tree.GrowAsync(CancellationToken.None);
 
@@ -231,9 +220,8 @@ public sealed class AuditTreeTests : IDisposable
     public async Task Entries_OfOneAccount_AreChained()
     {
         await using SqliteAccountStore store = await FilledAsync(5);
-        AccountId other = Samples.NewAccount();
-        await store.AddAsync(other, Samples.Record(other));
-        await AppendAsync(store, 5);
+        await store.AddNewAsync();
+        await store.FillLogAsync(_account, 5);
 
         List<AuditRow> rows = await store.ReadAuditAsync(_account);
 
@@ -248,22 +236,6 @@ public sealed class AuditTreeTests : IDisposable
             (number, leaf) = ((ulong)row.Id, LogTree.Leaf(row.Bytes.Span));
         }
     }
-
-    public void Dispose() => _folder.Dispose();
-
-    /// <summary>A store whose log has this many entries.</summary>
-    private async Task<SqliteAccountStore> FilledAsync(int entries)
-    {
-        SqliteAccountStore store = _folder.Open();
-        await store.AddAsync(_account, Samples.Record(_account));
-        await AppendAsync(store, entries - 1);
-        return store;
-    }
-
-    private Task<Account[]> AppendAsync(SqliteAccountStore store, int entries) =>
-        Task.WhenAll(
-            Enumerable.Range(0, entries).Select(_ => store.AppendAuditAsync(_account, AuditKind.ShownToOperator, CancellationToken.None))
-        );
 
     private static async Task<byte[][]> LeavesAsync(SqliteAccountStore store) =>
         [.. (await store.ReadAuditAsync()).Select(row => LogTree.Leaf(row.Bytes.Span))];

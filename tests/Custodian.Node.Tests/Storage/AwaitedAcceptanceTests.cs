@@ -1,5 +1,3 @@
-using Custodian.Storage;
-
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>A server looks every second whether its operator has accepted a loss. Meanwhile a witness may show that there is one.</summary>

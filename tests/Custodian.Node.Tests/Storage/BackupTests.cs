@@ -1,16 +1,7 @@
-using Custodian.Core;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Protocol.Wire;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
-
 namespace Custodian.Node.Tests.Storage;
 
-public sealed class BackupTests : IDisposable
+public sealed class BackupTests : StoreTests
 {
-    private readonly StoreFolder _folder = new();
-    private readonly AccountId _account = Samples.NewAccount();
     private readonly StoredRecord _record;
 
     public BackupTests() => _record = Samples.Record(_account, maxAttempts: 100);
@@ -116,9 +107,7 @@ public sealed class BackupTests : IDisposable
         await store.AddAsync(_account, _record with { State = RecordState.Superseded });
         await store.AddAsync(_account, Samples.Record(_account, 2));
         await store.AddAsync(_account, Samples.Record(_account, 3) with { State = RecordState.Pending });
-        AccountId gone = Samples.NewAccount();
-        StoredRecord destroyed = Samples.Record(gone);
-        await store.AddAsync(gone, destroyed);
+        (AccountId gone, StoredRecord destroyed) = await store.AddNewAsync();
         await store.DestroyAsync(gone, destroyed.Id);
         StoreStatus status = await store.ReadStatusAsync(CancellationToken.None);
         Assert.Equal(
@@ -129,8 +118,6 @@ public sealed class BackupTests : IDisposable
         Assert.Equal(3, status.Records.Count);
         Assert.InRange(status.DatabaseBytes, 40_000, 1_000_000);
     }
-
-    public void Dispose() => _folder.Dispose();
 
     private async Task ChargeUntilAsync(SqliteAccountStore store, CancellationToken stop)
     {

@@ -1,18 +1,11 @@
-using Custodian.Core;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Custodian.Witnessing;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>While the node serves, its database turns out to be older than it was.</summary>
-public sealed class BehindTests : IDisposable
+public sealed class BehindTests : StoreTests
 {
-    private readonly StoreFolder _folder = new();
-    private readonly AccountId _account = Samples.NewAccount();
     private readonly StoredRecord _record;
 
     public BehindTests() => _record = Samples.Record(_account, maxAttempts: 10);
@@ -61,10 +54,8 @@ public sealed class BehindTests : IDisposable
         await using SqliteAccountStore store = _folder.Open();
         await store.AddAsync(_account, _record);
         Task destroyed;
-        using (SqliteConnection reader = _folder.Connect())
+        using (SqliteConnection reader = _folder.Reading())
         {
-            reader.Run("BEGIN");
-            reader.Number("SELECT count(*) FROM records");
             destroyed = store.DestroyAsync(_account, _record.Id);
 
             await store.MarkBehindAsync(0, CancellationToken.None).WaitAsync(Patience.Limit);
@@ -117,9 +108,7 @@ public sealed class BehindTests : IDisposable
         {
             await before.AddAsync(_account, _record);
             StoreFolder.Copy(_folder.Options.Path, older);
-            await Task.WhenAll(
-                Enumerable.Range(0, 300).Select(_ => before.AppendAuditAsync(_account, AuditKind.ShownToOperator, CancellationToken.None))
-            );
+            await before.FillLogAsync(_account, 300);
         }
 
         await using SqliteAccountStore store = _folder.Open();
@@ -173,9 +162,7 @@ public sealed class BehindTests : IDisposable
         await store.AddAsync(_account, _record);
         await store.MarkBehindAsync(0, CancellationToken.None);
         await store.AcceptRestorationAsync(CancellationToken.None);
-        await Task.WhenAll(
-            Enumerable.Range(0, 600).Select(_ => store.AppendAuditAsync(_account, AuditKind.ShownToOperator, CancellationToken.None))
-        );
+        await store.FillLogAsync(_account, 600);
         Checkpoint signed;
         using (var before = new OwnLog(store, new LogPeers(Count: 1, AnswersNeeded: 1), TimeProvider.System))
         {
@@ -224,8 +211,6 @@ public sealed class BehindTests : IDisposable
         await store.ReadRestorationAsync(CancellationToken.None);
         Assert.False(store.AwaitsAcceptance);
     }
-
-    public void Dispose() => _folder.Dispose();
 
     private static async Task<IEnumerable<long>> EpochsAsync(SqliteAccountStore store) =>
         (await store.ReadAuditAsync()).Where(row => row.Entry!.Event.Kind == AuditKind.LogContinued).Select(row => row.Entry!.Ms);

@@ -1,6 +1,3 @@
-using Custodian.Protocol;
-using Custodian.Storage.Sqlite;
-
 namespace Custodian.Node.Tests.Storage;
 
 public sealed class BodyCacheTests

@@ -1,9 +1,4 @@
 using System.Runtime.InteropServices;
-using Custodian.Core;
-using Custodian.Core.Rules;
-using Custodian.Protocol;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;
 
@@ -13,10 +8,8 @@ namespace Custodian.Node.Tests.Storage;
 /// </summary>
 [Collection(nameof(CommitFailureTests))]
 [CollectionDefinition(nameof(CommitFailureTests), DisableParallelization = true)]
-public sealed partial class CommitFailureTests : IDisposable
+public sealed partial class CommitFailureTests : StoreTests
 {
-    private readonly StoreFolder _folder = new();
-    private readonly AccountId _account = Samples.NewAccount();
     private readonly StoredRecord _record;
 
     public CommitFailureTests() => _record = Samples.Record(_account);
@@ -51,9 +44,7 @@ public sealed partial class CommitFailureTests : IDisposable
     {
         await using SqliteAccountStore store = _folder.Open();
         await store.AddAsync(_account, _record);
-        AccountId gone = Samples.NewAccount();
-        StoredRecord destroyed = Samples.Record(gone);
-        await store.AddAsync(gone, destroyed);
+        (AccountId gone, StoredRecord destroyed) = await store.AddNewAsync();
         // This empties the log, so that nothing needs to be read from it.
         await store.DestroyAsync(gone, destroyed.Id);
         using (new DescriptorFault(_folder.Options.Path + "-wal", "/dev/full", 2))
@@ -71,8 +62,6 @@ public sealed partial class CommitFailureTests : IDisposable
         Assert.NotNull((await store.EvaluateAsync(_account, _record.Id)).Answer);
         Assert.Equal(1u, (await store.ReadAsync(_account)).Records[0].AttemptsUsed);
     }
-
-    public void Dispose() => _folder.Dispose();
 
     /// <summary>Redirects all of this process's descriptors for one file to another file until disposal.</summary>
     private sealed partial class DescriptorFault : IDisposable

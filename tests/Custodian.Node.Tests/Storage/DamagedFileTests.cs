@@ -1,7 +1,3 @@
-using Custodian.Core;
-using Custodian.Protocol;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;
@@ -10,11 +6,10 @@ namespace Custodian.Node.Tests.Storage;
 /// A disk returns wrong bytes, in any page. Every call must then be right or refused by name, and a start must tell the operator what to
 /// do.
 /// </summary>
-public sealed class DamagedFileTests : IDisposable
+public sealed class DamagedFileTests : StoreTests
 {
     private const int PageSize = 4096;
 
-    private readonly StoreFolder _folder = new();
     private readonly AccountId[] _accounts = [.. Enumerable.Range(0, 12).Select(_ => Samples.NewAccount())];
     private readonly Dictionary<AccountId, StoredRecord> _records;
     private int _right;
@@ -77,8 +72,7 @@ public sealed class DamagedFileTests : IDisposable
     {
         using var folder = new StoreFolder();
         await using SqliteAccountStore store = folder.Open();
-        AccountId user = Samples.NewAccount();
-        await store.AddAsync(user, Samples.Record(user));
+        await store.AddNewAsync();
         folder.Tamper("PRAGMA writable_schema = ON; UPDATE sqlite_schema SET sql = replace(sql, 'STRICT', '') WHERE name = 'audit'");
         folder.Tamper("UPDATE audit SET entry = 5");
 
@@ -86,8 +80,6 @@ public sealed class DamagedFileTests : IDisposable
 
         Assert.Equal(StorageFault.Tampered, failure.Fault);
     }
-
-    public void Dispose() => _folder.Dispose();
 
     private async Task AssertRightOrRefusedAsync(byte[] file, string what)
     {

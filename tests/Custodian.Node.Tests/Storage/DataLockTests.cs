@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.InteropServices;
-using Custodian.Storage.Sqlite;
 using Microsoft.Win32.SafeHandles;
 
 namespace Custodian.Node.Tests.Storage;

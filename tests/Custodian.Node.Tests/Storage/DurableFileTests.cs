@@ -1,5 +1,3 @@
-using Custodian.Storage.Sqlite;
-
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>A new file gets its final name only when it is complete, even if several programs write it at the same time.</summary>

@@ -1,8 +1,4 @@
 using System.Runtime.InteropServices;
-using System.Security.Cryptography;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Storage.Sqlite;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;

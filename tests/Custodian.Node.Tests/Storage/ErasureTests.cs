@@ -1,17 +1,11 @@
-using Custodian.Core;
-using Custodian.Protocol;
-using Custodian.Protocol.Wire;
-using Custodian.Storage.Sqlite;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>Destroyed key material must be gone from the database file and from its log before the caller gets an answer.</summary>
-public sealed class ErasureTests : IDisposable
+public sealed class ErasureTests : StoreTests
 {
     private const int Window = 16;
-
-    private readonly StoreFolder _folder = new();
 
     [Theory]
     [InlineData(300)]
@@ -97,14 +91,10 @@ public sealed class ErasureTests : IDisposable
     public async Task Destroy_AnotherProcessReads_WaitsWhileOthersAreServedAndThenErases()
     {
         await using SqliteAccountStore store = _folder.Open();
-        AccountId id = Samples.NewAccount();
-        StoredRecord record = Samples.Record(id);
-        await store.AddAsync(id, record);
+        (AccountId id, StoredRecord record) = await store.AddNewAsync();
         Task<Decision<StateAnswer>> destroyed;
-        using (SqliteConnection reader = _folder.Connect())
+        using (SqliteConnection reader = _folder.Reading())
         {
-            reader.Run("BEGIN");
-            reader.Number("SELECT count(*) FROM records");
             using var gate = new ManualResetEventSlim();
             AccountId[] others = [.. Enumerable.Range(0, 3).Select(_ => Samples.NewAccount())];
             Task first = store.DecideAsync(
@@ -141,12 +131,9 @@ public sealed class ErasureTests : IDisposable
         await using (SqliteAccountStore store = _folder.Open())
         {
             await store.AddAsync(id, record);
-            using SqliteConnection reader = _folder.Connect();
-            reader.Run("BEGIN");
-            reader.Number("SELECT count(*) FROM records");
+            using SqliteConnection reader = _folder.Reading();
             Task destroyed = store.DestroyAsync(id, record.Id);
-            AccountId other = Samples.NewAccount();
-            await store.AddAsync(other, Samples.Record(other));
+            await store.AddNewAsync();
             Assert.False(destroyed.IsCompleted);
             crashed = _folder.CopyAsAfterACrash();
             reader.Run("ROLLBACK");
@@ -166,23 +153,18 @@ public sealed class ErasureTests : IDisposable
     public async Task Destroy_SentAgainWhileTheLogCannotBeErased_WaitsToo()
     {
         await using SqliteAccountStore store = _folder.Open();
-        AccountId id = Samples.NewAccount();
-        StoredRecord record = Samples.Record(id);
-        await store.AddAsync(id, record);
+        (AccountId id, StoredRecord record) = await store.AddNewAsync();
         Task destroyed;
         Task<Decision<StateAnswer>> repeated;
-        using (SqliteConnection reader = _folder.Connect())
+        using (SqliteConnection reader = _folder.Reading())
         {
-            reader.Run("BEGIN");
-            reader.Number("SELECT count(*) FROM records");
             destroyed = store.DestroyAsync(id, record.Id);
             repeated = store.DecideAsync(
                 id,
                 _ => Decision<StateAnswer>.KeepDestroyed(new StateAnswer(RecordState.Destroyed, 0)),
                 CancellationToken.None
             );
-            AccountId other = Samples.NewAccount();
-            await store.AddAsync(other, Samples.Record(other));
+            (AccountId other, _) = await store.AddNewAsync();
             await store.EvaluateAsync(other, RecordId.Draw());
 
             Assert.False(repeated.IsCompleted);
@@ -199,14 +181,10 @@ public sealed class ErasureTests : IDisposable
     public async Task Destroy_CallerGoesWhileTheLogCannotBeErased_EndsTheCallAndKeepsTheChange()
     {
         await using SqliteAccountStore store = _folder.Open();
-        AccountId id = Samples.NewAccount();
-        StoredRecord record = Samples.Record(id);
-        await store.AddAsync(id, record);
+        (AccountId id, StoredRecord record) = await store.AddNewAsync();
         using var gone = new CancellationTokenSource();
-        using (SqliteConnection reader = _folder.Connect())
+        using (SqliteConnection reader = _folder.Reading())
         {
-            reader.Run("BEGIN");
-            reader.Number("SELECT count(*) FROM records");
             Task[] calls =
             [
                 store.DecideAsync(id, a => Samples.Destroy(a, record.Id), gone.Token),
@@ -233,20 +211,15 @@ public sealed class ErasureTests : IDisposable
     {
         await using SqliteAccountStore command = _folder.Open();
         await using SqliteAccountStore node = _folder.Open();
-        AccountId id = Samples.NewAccount();
-        StoredRecord record = Samples.Record(id);
-        await command.AddAsync(id, record);
+        (AccountId id, StoredRecord record) = await command.AddNewAsync();
         Task destroyed;
-        using (SqliteConnection reader = _folder.Connect())
+        using (SqliteConnection reader = _folder.Reading())
         {
-            reader.Run("BEGIN");
-            reader.Number("SELECT count(*) FROM records");
             destroyed = command.DestroyAsync(id, record.Id);
             await Eventually.HoldsAsync(async () => (await node.ReadAsync(id)).Records.IsEmpty);
             for (int i = 0; i < 20; i++)
             {
-                AccountId user = Samples.NewAccount();
-                await node.AddAsync(user, Samples.Record(user));
+                await node.AddNewAsync();
             }
 
             Assert.False(destroyed.IsCompleted);
@@ -264,9 +237,7 @@ public sealed class ErasureTests : IDisposable
         await using (SqliteAccountStore store = _folder.Open())
         {
             await store.AddAsync(id, record);
-            using SqliteConnection reader = _folder.Connect();
-            reader.Run("BEGIN");
-            reader.Number("SELECT count(*) FROM records");
+            using SqliteConnection reader = _folder.Reading();
             Task destroyed = store.DestroyAsync(id, record.Id);
             await Eventually.HoldsAsync(async () => (await store.ReadAsync(id)).Records.IsEmpty);
             _folder.Options = _folder.CopyAsAfterACrash();
@@ -274,20 +245,15 @@ public sealed class ErasureTests : IDisposable
             await destroyed;
         }
 
-        using SqliteConnection backup = _folder.Connect();
-        backup.Run("BEGIN");
-        backup.Number("SELECT count(*) FROM records");
+        using SqliteConnection backup = _folder.Reading();
         await using SqliteAccountStore reopened = _folder.Open();
-        AccountId other = Samples.NewAccount();
-        await reopened.AddAsync(other, Samples.Record(other));
+        await reopened.AddNewAsync();
         AssertIsOnDisk(record.SealedPart);
         backup.Run("ROLLBACK");
 
         await Eventually.HoldsAsync(() => new FileInfo(_folder.Options.Path + "-wal").Length == 0);
         AssertNoPieceOf(record.SealedPart, _folder.BytesOnDisk());
     }
-
-    public void Dispose() => _folder.Dispose();
 
     private static KeyValuePair<AccountId, StoredRecord>[] Some(Dictionary<AccountId, StoredRecord> from, int count, Draws draws) =>
         [.. from.OrderBy(_ => draws.Next(int.MaxValue)).Take(count)];

@@ -1,21 +1,11 @@
-using System.Security.Cryptography;
-using Custodian.Core;
-using Custodian.Core.Rules;
-using Custodian.Protocol;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
-using Custodian.Storage.Sqlite.Verification;
-
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>
 /// A record's sealed part is replaced by the same content under another key. The new part must be authenticated, and no trace of the old
 /// one may remain.
 /// </summary>
-public sealed class ExchangedPartTests : IDisposable
+public sealed class ExchangedPartTests : StoreTests
 {
-    private readonly StoreFolder _folder = new();
-    private readonly AccountId _account = Samples.NewAccount();
     private readonly StoredRecord _record;
 
     public ExchangedPartTests() => _record = Samples.Record(_account);
@@ -39,13 +29,7 @@ public sealed class ExchangedPartTests : IDisposable
             await store.EvaluateAsync(_account, _record.Id);
         }
 
-        using NodeSecrets secrets = _folder.Secrets();
-        VerificationReport report = new DatabaseVerifier(
-            _folder.Options,
-            secrets,
-            new VerificationProgress(_ => { }, TimeProvider.System)
-        ).Run(CancellationToken.None);
-        Assert.Empty(report.Findings);
+        Assert.Empty(_folder.Verify().Findings);
         Assert.Equal(1, _folder.Number("SELECT count(*) FROM sealed_parts"));
     }
 
@@ -116,8 +100,6 @@ public sealed class ExchangedPartTests : IDisposable
         Assert.True(await store.ReplaceSealedSecretsAsync(now, [8], CancellationToken.None));
         Assert.Equal([8], await store.ReadSealedSecretsAsync(CancellationToken.None));
     }
-
-    public void Dispose() => _folder.Dispose();
 
     private Task<Decision<StateAnswer>> ExchangeAsync(SqliteAccountStore store, byte[] next) =>
         store.DecideAsync(_account, a => ResealRule.Decide(a, _record.Id, _record.SealedPart, next), CancellationToken.None);

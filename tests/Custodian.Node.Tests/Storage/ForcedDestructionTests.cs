@@ -1,16 +1,10 @@
-using Custodian.Core;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>An operator can destroy an account whose rows do not authenticate. No other account may lose anything.</summary>
-public sealed class ForcedDestructionTests : IDisposable
+public sealed class ForcedDestructionTests : StoreTests
 {
-    private readonly StoreFolder _folder = new();
     private readonly AccountId _victim = Samples.NewAccount();
     private readonly AccountId _other = Samples.NewAccount();
     private readonly StoredRecord _record;
@@ -59,9 +53,7 @@ public sealed class ForcedDestructionTests : IDisposable
         await FillAsync();
         _folder.Tamper("UPDATE records SET charges = x'' WHERE id = 1");
         await using SqliteAccountStore store = _folder.Open(_folder.Options with { BusyTimeout = TimeSpan.FromHours(1) });
-        using SqliteConnection reader = _folder.Connect();
-        reader.Run("BEGIN");
-        reader.Number("SELECT count(*) FROM records");
+        using SqliteConnection reader = _folder.Reading();
 
         Destruction? done = await Task.Run(() => _parts.DestroyAsync(store, _victim)).WaitAsync(Patience.Limit);
 
@@ -107,9 +99,7 @@ public sealed class ForcedDestructionTests : IDisposable
             "UPDATE sealed_parts SET part = zeroblob(length(part)) WHERE slot = 1; INSERT INTO free_slots SELECT slot, length(part) FROM sealed_parts WHERE slot = 1"
         );
         await using SqliteAccountStore store = _folder.Open();
-        AccountId next = Samples.NewAccount();
-        StoredRecord record = Samples.Record(next);
-        await store.AddAsync(next, record);
+        (AccountId next, StoredRecord record) = await store.AddNewAsync();
         Assert.Equal(2, _folder.Number("SELECT count(*) FROM records WHERE slot = 1"));
 
         // The search does not find the row. Before anything is destroyed, the row is back.
@@ -209,8 +199,6 @@ public sealed class ForcedDestructionTests : IDisposable
         StoreStatus status = await again.ReadStatusAsync(CancellationToken.None);
         Assert.Equal((1, 0), (status.Refused.Count, status.StillRefused));
     }
-
-    public void Dispose() => _folder.Dispose();
 
     /// <summary>
     /// Stores account 1 with record 1 in slot 1, and account 2 with record 2 in slot 2. A third account supplies rows for some edits.

@@ -1,27 +1,17 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Text;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>Go's packages for transparency logs must accept the node's checkpoints and proofs, and reject changed ones.</summary>
-public sealed class ForeignVerifierTests : IDisposable
+public sealed class ForeignVerifierTests : StoreTests
 {
-    private readonly StoreFolder _folder = new();
-
     [GoFact]
     public async Task Go_ChecksCheckpointAndEveryProof()
     {
         await using SqliteAccountStore store = _folder.Open();
-        AccountId account = Samples.NewAccount();
-        await store.AddAsync(account, Samples.Record(account));
-        await Task.WhenAll(
-            Enumerable.Range(0, 299).Select(_ => store.AppendAuditAsync(account, AuditKind.ShownToOperator, CancellationToken.None))
-        );
+        (AccountId account, _) = await store.AddNewAsync();
+        await store.FillLogAsync(account, 299);
         AuditTree tree = await AuditTree.LoadAsync(store, CancellationToken.None);
         await tree.GrowAsync(CancellationToken.None);
         Checkpoint checkpoint = tree.Checkpoint(store.Node);
@@ -47,8 +37,6 @@ public sealed class ForeignVerifierTests : IDisposable
         string altered = input.ToString().Replace("\n299 ", "\n298 ", StringComparison.Ordinal);
         Assert.Contains("entry 298", await RunAsync(_folder.PathOf("checklog"), key, altered), StringComparison.Ordinal);
     }
-
-    public void Dispose() => _folder.Dispose();
 
     /// <summary>Runs a program. Returns its output, including errors.</summary>
     private async Task<string> RunAsync(string program, string arguments, string input)

@@ -1,19 +1,10 @@
-using Custodian.Core;
-using Custodian.Core.Rules;
-using Custodian.Protocol;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
-
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>
 /// A full database must refuse calls that need space and serve the others. It must accept all calls again when there is space.
 /// </summary>
-public sealed class FullDatabaseTests : IDisposable
+public sealed class FullDatabaseTests : StoreTests
 {
-    private readonly StoreFolder _folder = new();
-    private readonly AccountId _account = Samples.NewAccount();
-
     [Fact]
     public async Task Decide_PageLimitReached_IsFullUntilItIsRaised()
     {
@@ -71,6 +62,4 @@ public sealed class FullDatabaseTests : IDisposable
         Assert.Equal(8u, (await store.ReadAsync(_account)).Records[0].AttemptsUsed);
         Assert.Empty((await store.ReadAsync(late)).Records);
     }
-
-    public void Dispose() => _folder.Dispose();
 }

@@ -1,28 +1,16 @@
-using Custodian.Core;
-using Custodian.Core.Rules;
 using Custodian.Node.Tests.Api.Node;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Protocol.Wire;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>Tests the database after the node's clock was a year ahead and was corrected.</summary>
-public sealed class FutureTimeTests : IDisposable
+public sealed class FutureTimeTests : StoreTests
 {
     private const long Year = 365L * 24 * 3600 * 1000;
 
-    private readonly StoreFolder _folder = new();
-    private readonly AccountId _account = Samples.NewAccount();
     private readonly StoredRecord _record;
     private readonly long _start;
 
     public FutureTimeTests() => (_record, _start) = (Samples.Record(_account), _folder.Time.Ms);
-
-    public void Dispose() => _folder.Dispose();
 
     [Fact]
     public async Task ReadCorrected_ChargeInTheFuture_IsStoredAsTheTimeOfTheFirstReadAndAuditedOnce()

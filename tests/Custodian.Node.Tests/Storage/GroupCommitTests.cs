@@ -1,32 +1,26 @@
 using System.Diagnostics;
-using Custodian.Core;
-using Custodian.Core.Rules;
 using Custodian.Node.Tests.Api.Node;
-using Custodian.Protocol;
-using Custodian.Protocol.Wire;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;
 
-public sealed class GroupCommitTests : IDisposable
+public sealed class GroupCommitTests : StoreTests
 {
-    private readonly StoreFolder _folder = new();
-
-    [Fact]
-    public async Task Decide_SixtyFourWaiting_ShareOneCommit()
+    [Theory]
+    [InlineData(1)]
+    [InlineData(64)]
+    public async Task Decide_SixtyFourWaiting_ShareOneCommit(int accounts)
     {
         await using SqliteAccountStore store = _folder.Open();
-        AccountId[] ids = [.. Enumerable.Range(0, 64).Select(_ => Samples.NewAccount())];
-        StoredRecord[] records = [.. ids.Select(id => Samples.Record(id))];
+        AccountId[] ids = [.. Enumerable.Range(0, accounts).Select(_ => Samples.NewAccount())];
+        StoredRecord[] records = [.. ids.Select(id => Samples.Record(id, maxAttempts: 64))];
         await Task.WhenAll(ids.Zip(records, store.AddAsync));
         long before = _folder.Metrics.CommitCount;
 
         Task<Decision<EvaluateGrant>>[] charges;
         using (await HeldWriter.HoldAsync(store))
         {
-            charges = [.. ids.Zip(records, (id, r) => store.EvaluateAsync(id, r.Id))];
+            charges = [.. Enumerable.Range(0, 64).Select(i => store.EvaluateAsync(ids[i % accounts], records[i % accounts].Id))];
         }
 
         Assert.All(await Task.WhenAll(charges), d => Assert.NotNull(d.Answer));
@@ -125,9 +119,7 @@ public sealed class GroupCommitTests : IDisposable
     public async Task Decide_NothingToWrite_CommitsNothing()
     {
         await using SqliteAccountStore store = _folder.Open();
-        AccountId id = Samples.NewAccount();
-        StoredRecord record = Samples.Record(id);
-        await store.AddAsync(id, record);
+        (AccountId id, StoredRecord record) = await store.AddNewAsync();
         long before = _folder.Metrics.CommitCount;
         await store.DecideAsync(id, _ => Keep(), CancellationToken.None);
         await store.DecideAsync(id, _ => Decision<StateAnswer>.Refuse(RefusalReason.Delayed), CancellationToken.None);
@@ -166,8 +158,6 @@ public sealed class GroupCommitTests : IDisposable
         Assert.Equal(40u, (await other.ReadAsync(id)).Records[0].AttemptsUsed);
         Assert.All(await one.ReadAuditAsync(), r => Assert.True(r.IsAuthentic));
     }
-
-    public void Dispose() => _folder.Dispose();
 
     /// <summary>
     /// Locks the database again and again, as a node's writer does under full load. It spins, because no sleep is short enough.

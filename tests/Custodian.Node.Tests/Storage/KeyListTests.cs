@@ -1,20 +1,15 @@
 using System.Globalization;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>The database's list of the node's keys: only a complete and unchanged list is read.</summary>
-public sealed class KeyListTests : IDisposable
+public sealed class KeyListTests : StoreTests
 {
     private static readonly TokenKey Seal = new(KeyPurpose.Seal, 1, "00ff");
     private static readonly TokenKey Wrap = new(KeyPurpose.Wrap, 1, "");
     private static readonly TokenKey Audit = new(KeyPurpose.Audit, uint.MaxValue, "04aa");
 
-    private readonly StoreFolder _folder = new();
     private readonly NodeSecrets _secrets;
 
     public KeyListTests() => _secrets = _folder.Secrets();
@@ -118,23 +113,17 @@ public sealed class KeyListTests : IDisposable
     {
         await using SqliteAccountStore store = _folder.Open();
         const int Count = 2001;
-        await Task.WhenAll(Enumerable.Range(0, Count).Select(_ => AddAsync(store)));
+        await Task.WhenAll(Enumerable.Range(0, Count).Select(_ => store.AddNewAsync()));
 
         KeyUse use = await store.ReadKeyUseAsync(CancellationToken.None);
 
         Assert.Equal(Count, use.Unreadable + use.Records.Sum(r => r.Value));
     }
 
-    public void Dispose()
+    public override void Dispose()
     {
         _secrets.Dispose();
-        _folder.Dispose();
-    }
-
-    private static async Task AddAsync(SqliteAccountStore store)
-    {
-        AccountId account = Samples.NewAccount();
-        await store.AddAsync(account, Samples.Record(account));
+        base.Dispose();
     }
 
     private void Write(KeyList list)

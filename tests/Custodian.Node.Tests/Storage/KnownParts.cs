@@ -1,9 +1,3 @@
-using Custodian.Core;
-using Custodian.Core.Rules;
-using Custodian.Protocol;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
-
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>

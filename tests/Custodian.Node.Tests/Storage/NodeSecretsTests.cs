@@ -1,9 +1,3 @@
-using Custodian.Pkcs11;
-using Custodian.Pkcs11.Tests.SoftHsm;
-using Custodian.Protocol;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
-
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>Only the node's own HSM can open the node's secrets.</summary>

@@ -1,14 +1,8 @@
-using Custodian.Core;
-using Custodian.Protocol;
-using Custodian.Storage.Sqlite;
-
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>Tests which data a stolen database file reveals.</summary>
-public sealed class PlainTextTests : IDisposable
+public sealed class PlainTextTests : StoreTests
 {
-    private readonly StoreFolder _folder = new();
-
     [Fact]
     public async Task Files_OfADatabaseWithARecord_ShowNeitherItsHeaderNorItsEnvelope()
     {
@@ -26,8 +20,6 @@ public sealed class PlainTextTests : IDisposable
         Assert.False(Holds(files, record.DepositSignature.Span), "the signature");
         Assert.False(Holds(files, account.ToArray()), "the account_id");
     }
-
-    public void Dispose() => _folder.Dispose();
 
     /// <summary>Whether the files contain the first 16 bytes of the data. They cannot match by chance.</summary>
     private static bool Holds(ReadOnlySpan<byte> files, ReadOnlySpan<byte> data) => files.IndexOf(data[..16]) >= 0;

@@ -1,7 +1,3 @@
-using Custodian.Core;
-using Custodian.Protocol;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;
@@ -9,10 +5,8 @@ namespace Custodian.Node.Tests.Storage;
 /// <summary>
 /// Follows a copy from its mark to the operator's acceptance. Also tests the states after a crash or a second start in between.
 /// </summary>
-public sealed class RestoredCopyTests : IDisposable
+public sealed class RestoredCopyTests : StoreTests
 {
-    private readonly StoreFolder _folder = new();
-    private readonly AccountId _account = Samples.NewAccount();
     private readonly StoredRecord _record;
 
     public RestoredCopyTests() => _record = Samples.Record(_account, maxAttempts: 10);
@@ -66,6 +60,20 @@ public sealed class RestoredCopyTests : IDisposable
 
         await using SqliteAccountStore store = _folder.Open();
 
+        Assert.Equal(1u, (await store.ReadAsync(_account)).Records[0].AttemptsRemaining);
+    }
+
+    /// <summary>With a foreign table, every write is refused. That must not count as "all records are limited".</summary>
+    [Fact]
+    public async Task Open_CopyWithAForeignTable_IsRefusedUntilTheTableIsGone()
+    {
+        _folder.Options = await BackUpAsync();
+        _folder.Tamper("CREATE TABLE foreign_one (id INTEGER PRIMARY KEY)");
+
+        Assert.Equal(StorageFault.Tampered, Assert.Throws<StorageException>(() => _folder.Open()).Fault);
+
+        _folder.Tamper("DROP TABLE foreign_one");
+        await using SqliteAccountStore store = _folder.Open();
         Assert.Equal(1u, (await store.ReadAsync(_account)).Records[0].AttemptsRemaining);
     }
 
@@ -207,8 +215,6 @@ public sealed class RestoredCopyTests : IDisposable
         Assert.True(store.AwaitsAcceptance);
         Assert.Equal(1u, (await store.ReadAsync(_account)).Records[0].AttemptsRemaining);
     }
-
-    public void Dispose() => _folder.Dispose();
 
     private static void Run(SqliteStoreOptions options, string sql)
     {

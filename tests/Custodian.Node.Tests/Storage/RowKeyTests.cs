@@ -1,25 +1,13 @@
-using Custodian.Core;
-using Custodian.Core.Rules;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
-using Custodian.Storage.Sqlite.Verification;
-
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>Somebody gave rows unusual keys. No MAC covers a row's key, so the accounts must be served as before.</summary>
-public sealed class RowKeyTests : IDisposable
+public sealed class RowKeyTests : StoreTests
 {
-    private readonly StoreFolder _folder = new();
-    private readonly AccountId _account = Samples.NewAccount();
     private readonly StoredRecord _record;
 
     public RowKeyTests() => _record = Samples.Record(_account, maxAttempts: 10);
 
     public static TheoryData<long> Keys => [0, -1, long.MinValue, long.MaxValue, long.MaxValue - 1, long.MaxValue - 100_000];
-
-    public void Dispose() => _folder.Dispose();
 
     [Theory]
     [MemberData(nameof(Keys))]
@@ -31,16 +19,14 @@ public sealed class RowKeyTests : IDisposable
         Assert.NotNull((await store.EvaluateAsync(_account, _record.Id)).Answer);
         for (int i = 0; i < 3; i++)
         {
-            AccountId next = Samples.NewAccount();
-            StoredRecord record = Samples.Record(next);
-            await store.AddAsync(next, record);
+            (AccountId next, StoredRecord record) = await store.AddNewAsync();
             Samples.AssertSame(record, Assert.Single((await store.ReadAsync(next)).Records));
         }
 
         Assert.Equal(1U, (await store.ReadAsync(_account)).Records[0].AttemptsUsed);
         await store.AddAsync(_account, Samples.Record(_account, 2));
         Assert.Equal(2, (await store.ReadAsync(_account)).Records.Length);
-        Assert.Empty(Verify().Findings);
+        Assert.Empty(_folder.Verify().Findings);
         await store.DecideAsync(_account, DeleteRule.DecideForOperator, CancellationToken.None);
         Assert.Empty((await store.ReadAsync(_account)).Records);
     }
@@ -60,8 +46,7 @@ public sealed class RowKeyTests : IDisposable
         await using SqliteAccountStore store = _folder.Open();
         for (int i = 0; i < 3; i++)
         {
-            AccountId next = Samples.NewAccount();
-            await store.AddAsync(next, Samples.Record(next));
+            (AccountId next, _) = await store.AddNewAsync();
             await store.AddAsync(next, Samples.Record(next, 2));
             Assert.Equal(2, (await store.ReadAsync(next)).Records.Length);
             await store.DecideAsync(next, DeleteRule.DecideForOperator, CancellationToken.None);
@@ -91,7 +76,7 @@ public sealed class RowKeyTests : IDisposable
         await FillAsync(key);
         _folder.Tamper("UPDATE accounts SET highest_generation = 9");
 
-        Assert.Contains(Verify().Findings, f => f.Part == "account");
+        Assert.Contains(_folder.Verify().Findings, f => f.Part == "account");
     }
 
     [Theory]
@@ -108,7 +93,7 @@ public sealed class RowKeyTests : IDisposable
         Assert.Empty((await store.ReadAsync(next)).Records);
 
         await Assert.ThrowsAsync<StorageException>(() => store.ReadAsync(_account));
-        Assert.Contains(Verify().Findings, f => f.Part == "audit");
+        Assert.Contains(_folder.Verify().Findings, f => f.Part == "audit");
         Assert.NotEmpty(await store.ReadAuditAsync(from: long.MinValue));
     }
 
@@ -126,8 +111,7 @@ public sealed class RowKeyTests : IDisposable
         SqliteStoreOptions copy = _folder.Options with { Path = _folder.PathOf("copy.db") };
         await using (SqliteAccountStore store = _folder.Open())
         {
-            AccountId next = Samples.NewAccount();
-            await store.AddAsync(next, Samples.Record(next));
+            (AccountId next, _) = await store.AddNewAsync();
             await store.AppendAuditAsync(next, AuditKind.Resealed, CancellationToken.None);
             Assert.Equal(later, await store.ReadResealedAfterAsync(later - 1, CancellationToken.None));
             await store.BackupAsync(copy.Path, CancellationToken.None);
@@ -147,12 +131,5 @@ public sealed class RowKeyTests : IDisposable
         }
 
         _folder.Tamper($"UPDATE accounts SET id = {key}; UPDATE records SET id = {key}, account = {key}; UPDATE bodies SET id = {key}");
-    }
-
-    private VerificationReport Verify()
-    {
-        using NodeSecrets secrets = _folder.Secrets();
-        var progress = new VerificationProgress(_ => { }, TimeProvider.System);
-        return new DatabaseVerifier(_folder.Options, secrets, progress).Run(CancellationToken.None);
     }
 }

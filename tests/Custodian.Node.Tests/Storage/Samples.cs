@@ -1,12 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Core;
-using Custodian.Core.Rules;
-using Custodian.Node.Tests.Records;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Protocol.Wire;
-using Custodian.Storage;
-
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>Accounts, records and decisions to store.</summary>
@@ -65,6 +56,21 @@ internal static class Samples
 
     internal static Task<Decision<StateAnswer>> AddAsync(this IAccountStore store, AccountId account, StoredRecord record) =>
         store.DecidePatientlyAsync(account, a => Add(a, record), CancellationToken.None);
+
+    /// <summary>Stores a record of a new account.</summary>
+    internal static async Task<(AccountId Account, StoredRecord Record)> AddNewAsync(this IAccountStore store)
+    {
+        AccountId account = NewAccount();
+        StoredRecord record = Record(account);
+        await store.AddAsync(account, record);
+        return (account, record);
+    }
+
+    /// <summary>Adds entries of an account to the audit log.</summary>
+    internal static Task FillLogAsync(this IAccountStore store, AccountId account, int entries) =>
+        Task.WhenAll(
+            Enumerable.Range(0, entries).Select(_ => store.AppendAuditAsync(account, AuditKind.ShownToOperator, CancellationToken.None))
+        );
 
     internal static Task<Decision<StateAnswer>> DestroyAsync(this IAccountStore store, AccountId account, RecordId id) =>
         store.DecideAsync(account, a => Destroy(a, id), CancellationToken.None);

@@ -1,22 +1,18 @@
 using System.Collections.Immutable;
-using Custodian.Protocol;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;
 
-public sealed class SchemaTests : IDisposable
+public sealed class SchemaTests : StoreTests
 {
     /// <summary>The newest schema version that this program knows.</summary>
     private static readonly int Newest = Schema.Migrations[^1].To;
-
-    private readonly StoreFolder _folder = new();
 
     [Fact]
     public void Open_NewerSchema_IsRefusedWithWhatToDo()
     {
         _folder.Tamper("PRAGMA user_version = 99");
+        byte[] before = _folder.BytesOnDisk();
         foreach (Action open in (Action[])[() => NodeDatabase.ReadIdentity(_folder.Options), () => _folder.Open()])
         {
             StorageException refused = Assert.Throws<StorageException>(open);
@@ -24,14 +20,15 @@ public sealed class SchemaTests : IDisposable
             Assert.Contains("schema 99", refused.Message, StringComparison.Ordinal);
             Assert.Contains("run the newer program again, or restore the backup", refused.Message, StringComparison.Ordinal);
         }
+
+        Assert.Equal(before, _folder.BytesOnDisk());
     }
 
     [Fact]
     public async Task Decide_BroughtForwardByANewerProgramWhileServing_WritesNothingMore()
     {
         await using SqliteAccountStore store = _folder.Open();
-        AccountId id = Samples.NewAccount();
-        await store.AddAsync(id, Samples.Record(id));
+        (AccountId id, _) = await store.AddNewAsync();
         _folder.Tamper($"ALTER TABLE node ADD COLUMN later INTEGER; PRAGMA user_version = {Newest + 1}");
         StorageException refused = await Assert.ThrowsAsync<StorageException>(() => store.AddAsync(id, Samples.Record(id, 2)));
         Assert.Equal(StorageFault.NewerSchema, refused.Fault);
@@ -127,6 +124,19 @@ public sealed class SchemaTests : IDisposable
         );
     }
 
+    /// <summary>Operators run it on any SQLite database. It makes tables of statistics.</summary>
+    [Fact]
+    public async Task Write_AfterAnalyze_IsTaken()
+    {
+        _folder.Tamper("ANALYZE");
+        await using SqliteAccountStore store = _folder.Open();
+        AccountId account = Samples.NewAccount();
+
+        await store.AddAsync(account, Samples.Record(account));
+
+        Assert.Single((await store.ReadAsync(account)).Records);
+    }
+
     [Fact]
     public void Create_FileThere_IsRefusedAndLeftAsItIs()
     {
@@ -168,6 +178,4 @@ public sealed class SchemaTests : IDisposable
         command.CommandText = $"PRAGMA {pragma}";
         Assert.Equal(expected, Convert.ToString(command.ExecuteScalar(), System.Globalization.CultureInfo.InvariantCulture));
     }
-
-    public void Dispose() => _folder.Dispose();
 }

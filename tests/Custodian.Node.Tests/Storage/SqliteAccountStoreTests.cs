@@ -1,5 +1,3 @@
-using Custodian.Storage;
-
 namespace Custodian.Node.Tests.Storage;
 
 public sealed class SqliteAccountStoreTests : AccountStoreContract, IDisposable

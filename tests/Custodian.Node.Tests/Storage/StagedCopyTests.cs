@@ -1,7 +1,3 @@
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Custodian.Storage.Sqlite.Verification;
 using Custodian.Witnessing;
 using Microsoft.Data.Sqlite;
@@ -9,10 +5,8 @@ using Microsoft.Data.Sqlite;
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>A backup replaces a database in one step, and the old files are kept.</summary>
-public sealed class StagedCopyTests : IDisposable
+public sealed class StagedCopyTests : StoreTests
 {
-    private readonly StoreFolder _folder = new();
-    private readonly AccountId _account = Samples.NewAccount();
     private readonly AccountId _later = Samples.NewAccount();
     private readonly string _backup;
 
@@ -186,9 +180,7 @@ public sealed class StagedCopyTests : IDisposable
             AccountId other = Samples.NewAccount();
             await store.AddAsync(_account, Samples.Record(_account, maxAttempts: 10));
             await store.AddAsync(other, Samples.Record(other));
-            await Task.WhenAll(
-                Enumerable.Range(0, 598).Select(_ => store.AppendAuditAsync(other, AuditKind.ShownToOperator, CancellationToken.None))
-            );
+            await store.FillLogAsync(other, 598);
             using var log = new OwnLog(store, peers, TimeProvider.System);
             AuditTree tree = await log.GrowAsync(CancellationToken.None);
             held = tree.Checkpoint(StoreFolder.Node);
@@ -229,9 +221,7 @@ public sealed class StagedCopyTests : IDisposable
         {
             await store.AddAsync(_account, Samples.Record(_account));
             await store.AddAsync(_later, Samples.Record(_later));
-            await Task.WhenAll(
-                Enumerable.Range(0, 998).Select(_ => store.AppendAuditAsync(_later, AuditKind.ShownToOperator, CancellationToken.None))
-            );
+            await store.FillLogAsync(_later, 998);
         }
 
         _folder.Tamper("DELETE FROM audit WHERE id BETWEEN 201 AND 800");
@@ -241,8 +231,7 @@ public sealed class StagedCopyTests : IDisposable
         _folder.Options = staged.Options;
         Assert.Equal(1, _folder.Tamper("UPDATE accounts SET highest_generation = 9 WHERE id = 1"));
 
-        var progress = new VerificationProgress(_ => { }, TimeProvider.System);
-        VerificationReport report = new DatabaseVerifier(staged.Options, _secrets, progress).Run(CancellationToken.None);
+        VerificationReport report = _folder.Verify();
 
         Assert.Equal(report.FindingCount, report.Findings.Count);
         Assert.Single(report.Findings, finding => finding.Part == "account");
@@ -272,10 +261,10 @@ public sealed class StagedCopyTests : IDisposable
     public void Take_TheDatabaseItself_IsRefused() =>
         Assert.Throws<IOException>(() => StagedCopy.Take(_folder.Options.Path, _folder.Options.Path));
 
-    public void Dispose()
+    public override void Dispose()
     {
         _secrets.Dispose();
-        _folder.Dispose();
+        base.Dispose();
     }
 
     private static byte[] Damaged(char with) => [.. Enumerable.Repeat((byte)with, 8192)];

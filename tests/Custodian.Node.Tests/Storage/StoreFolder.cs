@@ -1,9 +1,5 @@
 using System.Diagnostics.Metrics;
-using System.Security.Cryptography;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
+using Custodian.Storage.Sqlite.Verification;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -75,6 +71,24 @@ internal sealed class StoreFolder : IDisposable
 
     /// <summary>Opens another connection to the database, as another program would.</summary>
     internal SqliteConnection Connect() => Patient.Connect(Options.Path);
+
+    /// <summary>
+    /// A connection that reads the database as it is now, until it is disposed. Meanwhile nobody can erase the write-ahead log.
+    /// </summary>
+    internal SqliteConnection Reading()
+    {
+        SqliteConnection reader = Connect();
+        reader.Run("BEGIN");
+        reader.Number("SELECT count(*) FROM records");
+        return reader;
+    }
+
+    /// <summary>Does what <c>custodian verify</c> does.</summary>
+    internal VerificationReport Verify()
+    {
+        using NodeSecrets secrets = Secrets();
+        return new DatabaseVerifier(Options, secrets, new VerificationProgress(_ => { }, TimeProvider.System)).Run(CancellationToken.None);
+    }
 
     /// <summary>Edits the database directly.</summary>
     internal int Tamper(string sql)

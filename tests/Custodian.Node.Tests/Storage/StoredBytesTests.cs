@@ -1,8 +1,5 @@
 using System.Buffers.Binary;
 using System.Collections.Immutable;
-using Custodian.Core;
-using Custodian.Protocol;
-using Custodian.Storage.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;
 

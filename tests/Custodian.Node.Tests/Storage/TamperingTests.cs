@@ -1,8 +1,3 @@
-using Custodian.Core;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Custodian.Node.Tests.Storage;
@@ -11,11 +6,10 @@ namespace Custodian.Node.Tests.Storage;
 /// An attacker edits the database's file but has no access to the node's HSM. The changed account must be refused, reported and left as it
 /// is. All other accounts must be served.
 /// </summary>
-public sealed class TamperingTests : IDisposable
+public sealed class TamperingTests : StoreTests
 {
     private const string VictimRecord = "account = 1 AND id = 1";
 
-    private readonly StoreFolder _folder = new();
     private readonly AccountId _victim = Samples.NewAccount();
     private readonly AccountId _other = Samples.NewAccount();
     private readonly AccountId _bystander = Samples.NewAccount();
@@ -116,6 +110,8 @@ public sealed class TamperingTests : IDisposable
         await using SqliteAccountStore store = _folder.Open();
         await AssertTamperedAsync(store, _victim);
         await AssertServedAsync(store, _bystander, _records.Bystander);
+        string named = Convert.ToHexStringLower(store.RowOf(_victim).Span[..8]);
+        Assert.Contains(_folder.Verify().Findings, f => f.Account == named);
     }
 
     /// <summary>
@@ -229,16 +225,12 @@ public sealed class TamperingTests : IDisposable
         await using SqliteAccountStore store = _folder.Open();
         for (int i = 0; i < 3; i++)
         {
-            AccountId next = Samples.NewAccount();
-            StoredRecord record = Samples.Record(next);
-            await store.AddAsync(next, record);
+            (AccountId next, StoredRecord record) = await store.AddNewAsync();
             Samples.AssertSame(record, Assert.Single((await store.ReadAsync(next)).Records));
         }
 
         await AssertServedAsync(store, _other, _records.Other);
     }
-
-    public void Dispose() => _folder.Dispose();
 
     private sealed record StoredRecords(StoredRecord Victim, StoredRecord Other, StoredRecord Bystander);
 

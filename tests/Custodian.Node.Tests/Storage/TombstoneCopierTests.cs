@@ -1,16 +1,12 @@
-using Custodian.Core.Rules;
 using Custodian.Node.Commands;
-using Custodian.Protocol;
-using Custodian.Storage.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>
 /// After a restore, records that were destroyed after the backup must stay destroyed, if the former database can be read.
 /// </summary>
-public sealed class TombstoneCopierTests : IDisposable
+public sealed class TombstoneCopierTests : StoreTests
 {
-    private readonly StoreFolder _folder = new();
     private readonly AccountId[] _accounts = [.. Enumerable.Range(0, 4).Select(_ => Samples.NewAccount())];
     private readonly SqliteStoreOptions _backup;
 
@@ -65,8 +61,6 @@ public sealed class TombstoneCopierTests : IDisposable
         Assert.Equal(0, copied.Destroyed);
         Assert.NotNull(copied.Problem);
     }
-
-    public void Dispose() => _folder.Dispose();
 
     private async Task DestroyAfterABackupAsync()
     {

@@ -1,16 +1,10 @@
-using Custodian.Core;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Custodian.Storage.Sqlite.Verification;
 
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>Tests that <c>custodian verify</c> finds every edit of a database, and finds nothing in an unchanged one.</summary>
-public sealed class VerificationTests : IDisposable
+public sealed class VerificationTests : StoreTests
 {
-    private readonly StoreFolder _folder = new();
     private readonly AccountId _victim = Samples.NewAccount();
     private readonly AccountId _other = Samples.NewAccount();
     private readonly StoredRecord _record;
@@ -25,7 +19,7 @@ public sealed class VerificationTests : IDisposable
     public async Task Verify_DatabaseThatLivedThroughEverything_IsSound()
     {
         await FillAsync();
-        VerificationReport report = Verify();
+        VerificationReport report = _folder.Verify();
 
         Assert.Empty(report.Findings);
         Assert.True(report.IsSound);
@@ -38,7 +32,7 @@ public sealed class VerificationTests : IDisposable
     {
         await FillAsync();
         _folder.Tamper(edit);
-        VerificationReport report = Verify();
+        VerificationReport report = _folder.Verify();
 
         Assert.NotEmpty(report.Findings);
         string[] innocent = [RowPrefix(_other)];
@@ -74,9 +68,56 @@ public sealed class VerificationTests : IDisposable
     {
         await FillAsync();
         _folder.Tamper(edit);
-        VerificationReport report = Verify();
+        VerificationReport report = _folder.Verify();
 
         Assert.Contains(report.Findings, f => f.Part == part && f.What.Contains(what, StringComparison.Ordinal));
+    }
+
+    /// <summary>
+    /// After a log was mended on a full disk, thousands of pages may belong to nothing. SQLite names them before damaged rows.
+    /// </summary>
+    [Fact]
+    public async Task Verify_ManyUnusedPages_StillShowsDamageInTheFile()
+    {
+        await FillAsync();
+        _folder.Tamper(
+            """
+            CREATE TABLE former (x); INSERT INTO former VALUES (zeroblob(2000000));
+            PRAGMA writable_schema = ON;
+            DELETE FROM sqlite_schema WHERE name = 'former';
+            PRAGMA writable_schema = RESET;
+            """
+        );
+        Finding unused = Assert.Single(_folder.Verify().Findings);
+        Assert.Equal(("file", FindingAdvice.Unused), (unused.Part, unused.Next));
+        Assert.True(unused.AreCountsReliable);
+
+        _folder.Tamper(
+            """
+            PRAGMA writable_schema = ON;
+            UPDATE sqlite_schema SET sql = replace(sql, 'STRICT', '') WHERE name = 'bodies';
+            PRAGMA writable_schema = RESET;
+            UPDATE bodies SET body = 'text';
+            PRAGMA writable_schema = ON;
+            UPDATE sqlite_schema SET sql = sql || 'STRICT' WHERE name = 'bodies';
+            """
+        );
+
+        Assert.Contains(_folder.Verify().Findings, f => f.Part == "file" && f.What.Contains("bodies.body", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void Findings_ManyInTheLog_HideNoAccount()
+    {
+        var report = new VerificationReport();
+        for (int i = 0; i <= VerificationReport.MostListed; i++)
+        {
+            report.Add(new Finding("audit", null, $"entry {i}", "it was edited", FindingAdvice.Audit));
+        }
+
+        report.Add(new Finding("account", "00", null, "it was edited", FindingAdvice.Account));
+
+        Assert.Contains(report.Findings, f => f.Part == "account");
     }
 
     [Fact]
@@ -99,7 +140,7 @@ public sealed class VerificationTests : IDisposable
             _folder.Tamper($"ATTACH '{kept}' AS kept; INSERT OR REPLACE INTO main.{table} SELECT * FROM kept.{table} WHERE id = 1");
         }
 
-        Finding finding = Assert.Single(Verify().Findings);
+        Finding finding = Assert.Single(_folder.Verify().Findings);
         Assert.Equal("audit", finding.Part);
     }
 
@@ -112,7 +153,7 @@ public sealed class VerificationTests : IDisposable
         Task writing = WriteUntilAsync(store, stop.Token);
         for (int i = 0; i < 5; i++)
         {
-            Assert.Empty(Verify().Findings);
+            Assert.Empty(_folder.Verify().Findings);
         }
 
         await stop.CancelAsync();
@@ -140,27 +181,17 @@ public sealed class VerificationTests : IDisposable
         Assert.Equal(0, missed);
     }
 
-    public void Dispose() => _folder.Dispose();
-
     private bool IsFound()
     {
         try
         {
-            return !Verify().IsSound;
+            return !_folder.Verify().IsSound;
         }
         catch (StorageException)
         {
             // The database was refused at its opening, with a message.
             return true;
         }
-    }
-
-    private VerificationReport Verify()
-    {
-        using NodeSecrets secrets = _folder.Secrets();
-        return new DatabaseVerifier(_folder.Options, secrets, new VerificationProgress(_ => { }, TimeProvider.System)).Run(
-            CancellationToken.None
-        );
     }
 
     private string RowPrefix(AccountId account)
@@ -193,9 +224,7 @@ public sealed class VerificationTests : IDisposable
     {
         while (!stop.IsCancellationRequested)
         {
-            AccountId account = Samples.NewAccount();
-            StoredRecord record = Samples.Record(account);
-            await store.AddAsync(account, record);
+            (AccountId account, StoredRecord record) = await store.AddNewAsync();
             await store.DestroyAsync(account, record.Id);
         }
     }

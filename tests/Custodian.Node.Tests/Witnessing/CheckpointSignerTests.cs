@@ -1,6 +1,5 @@
 using Custodian.Node.Log;
 using Custodian.Node.Tests.Keys;
-using Custodian.Pkcs11;
 using Custodian.Witnessing;
 
 namespace Custodian.Node.Tests.Witnessing;

@@ -1,16 +1,11 @@
 using Custodian.Node.Tests.Storage;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Custodian.Witnessing;
 
 namespace Custodian.Node.Tests.Witnessing;
 
 /// <summary>The tree over the server's own log, as its loops use it.</summary>
-public sealed class OwnLogTests : IDisposable
+public sealed class OwnLogTests : StoreTests
 {
-    private readonly StoreFolder _folder = new();
     private readonly TestClock _clock = new();
 
     [Fact]
@@ -27,7 +22,7 @@ public sealed class OwnLogTests : IDisposable
         using var log = new OwnLog(store, peers, _clock);
         string first = await DamageAsync(log);
 
-        // Whoever reads the log now finds it whole.
+        // From now on, the log is whole again.
         Assert.Equal(1, _folder.Tamper("UPDATE audit SET id = 200 WHERE id = 1000"));
         Assert.Equal(first, await DamageAsync(log));
 
@@ -35,24 +30,10 @@ public sealed class OwnLogTests : IDisposable
         Assert.Equal(300, (await log.GrowAsync(CancellationToken.None)).Size);
     }
 
-    public void Dispose() => _folder.Dispose();
-
     private static async Task<string> DamageAsync(OwnLog log)
     {
         StorageException damaged = await Assert.ThrowsAsync<StorageException>(() => log.GrowAsync(CancellationToken.None));
         Assert.Equal(StorageFault.Tampered, damaged.Fault);
         return damaged.Message;
-    }
-
-    /// <summary>A store whose log has this many entries.</summary>
-    private async Task<SqliteAccountStore> FilledAsync(int entries)
-    {
-        AccountId account = Samples.NewAccount();
-        SqliteAccountStore store = _folder.Open();
-        await store.AddAsync(account, Samples.Record(account));
-        await Task.WhenAll(
-            Enumerable.Range(1, entries - 1).Select(_ => store.AppendAuditAsync(account, AuditKind.ShownToOperator, CancellationToken.None))
-        );
-        return store;
     }
 }

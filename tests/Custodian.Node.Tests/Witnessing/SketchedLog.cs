@@ -1,8 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-
 namespace Custodian.Node.Tests.Witnessing;
 
 /// <summary>The log of another node. Tests can give it any entries, and it has its own audit key.</summary>

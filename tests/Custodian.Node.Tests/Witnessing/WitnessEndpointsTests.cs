@@ -7,9 +7,9 @@ namespace Custodian.Node.Tests.Witnessing;
 
 public sealed class WitnessEndpointsTests
 {
-    /// <summary>Such a request occupies a place that other calls need.</summary>
+    /// <summary>Such a request occupies a place that witnesses need, and a stranger can send it.</summary>
     [Fact]
-    public async Task Answer_BodyThatNeverEnds_GetsNoMoreTimeThanACall()
+    public async Task Answer_BodyThatNeverEnds_IsRefusedAfterTwoSeconds()
     {
         var clock = new TestClock();
         var context = new DefaultHttpContext { Request = { Body = new Pipe().Reader.AsStream() } };
@@ -21,7 +21,7 @@ public sealed class WitnessEndpointsTests
         );
         Assert.False(answer.IsCompleted);
 
-        clock.Advance(TimeSpan.FromSeconds(30));
+        clock.Advance(TimeSpan.FromSeconds(2));
 
         await answer;
         Assert.Equal(StatusCodes.Status408RequestTimeout, context.Response.StatusCode);

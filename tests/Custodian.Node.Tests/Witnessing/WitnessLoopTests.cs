@@ -1,15 +1,10 @@
 using System.Net;
-using System.Text;
 using System.Text.Json;
 using Custodian.Node.Log;
 using Custodian.Node.Tests.Keys;
 using Custodian.Node.Tests.Storage;
 using Custodian.Node.Witnessing;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
 using Custodian.Protocol.Sets;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Custodian.Witnessing;
 using Microsoft.Extensions.Logging;
 

@@ -105,6 +105,27 @@ public sealed class WitnessSettingsTests : IDisposable
         Assert.Equal((0, 0), (vaultAlone.Peers.Length, vaultAlone.Answers));
     }
 
+    /// <summary>The setting is for a single start, and is easily forgotten.</summary>
+    [Theory]
+    [InlineData(null, true)]
+    [InlineData("hsm", true)]
+    [InlineData(null, false)]
+    [InlineData("hsm", false)]
+    public void Load_NoAnswersNeeded_WarnsEachCommandIfItIsSet(string? filesOf, bool isSet)
+    {
+        WriteSet("set.json", "node-1", "node-2");
+        WriteKeys("node-2");
+
+        LoadedConfiguration<NodeConfiguration> loaded = ConfigurationLoader.Load(
+            Path.Combine(_settings.Path, "node.json"),
+            ["witness:set_files=set.json", "witness:keys=log-keys.json", .. isSet ? ["witness:answers=0"] : Array.Empty<string>()],
+            NodeConfiguration.Read,
+            filesOf is null ? null : [filesOf]
+        );
+
+        Assert.Equal(isSet ? ["witness:answers"] : [], loaded.Warnings.Select(warning => warning.Setting));
+    }
+
     /// <summary>Most commands do not read the witnesses' files, so they do not know how many witnesses there are.</summary>
     [Fact]
     public void Load_ForACommandWithoutTheseFiles_TakesAnyNumberOfAnswers()

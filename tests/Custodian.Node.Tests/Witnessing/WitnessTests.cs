@@ -1,21 +1,15 @@
 using System.Globalization;
-using System.Text;
 using Custodian.Node.Tests.Storage;
 using Custodian.Node.Witnessing;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
 using Custodian.Protocol.Sets;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Custodian.Witnessing;
 using Microsoft.Extensions.Logging;
 
 namespace Custodian.Node.Tests.Witnessing;
 
 /// <summary>A node witnesses another node's log by C2SP tlog-witness, with a real database.</summary>
-public sealed class WitnessTests : IDisposable
+public sealed class WitnessTests : StoreTests
 {
-    private readonly StoreFolder _folder = new();
     private readonly SketchedLog _log = new();
     private readonly TestClock _clock = new();
     private readonly TestLog _lines = new();
@@ -186,13 +180,13 @@ public sealed class WitnessTests : IDisposable
         Assert.Equal(400, (await NewestAsync("x"u8.ToArray())).Status);
     }
 
-    public void Dispose()
+    public override void Dispose()
     {
         _witness.Dispose();
         _store.DisposeAsync().AsTask().GetAwaiter().GetResult();
         _loggers.Dispose();
         _log.Dispose();
-        _folder.Dispose();
+        base.Dispose();
         _lines.Dispose();
     }
 

@@ -1,14 +1,12 @@
+using System.Buffers.Binary;
 using System.Net;
 using System.Net.Sockets;
 using Custodian.Hosting.Health;
 using Custodian.Hosting.Limits;
 using Custodian.Node.Tests.Api.Node;
-using Custodian.Node.Tests.Records;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
 using Custodian.Protocol.Sets;
 using Custodian.Witnessing;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Custodian.Node.Tests.Witnessing;
 
@@ -65,7 +63,7 @@ public sealed class WitnessedNodeTests : IDisposable
         Refused refused = await Refused.ByAsync(user.Node.EvaluateAsync(record.Evaluate(AttemptId.Draw()), user.Token));
 
         Assert.Equal("STORAGE_UNAVAILABLE", refused.Reason);
-        Assert.Contains(_log.Node.Value, limited.Node.Readiness.Current.Faults[ReadinessPart.Peers], StringComparison.Ordinal);
+        Assert.Contains(_log.Node.Value, limited.Node.Readiness.Current.Faults[ReadinessPart.Log], StringComparison.Ordinal);
     }
 
     [Fact]
@@ -85,11 +83,31 @@ public sealed class WitnessedNodeTests : IDisposable
         {
             node.Clock.Advance(TimeSpan.FromSeconds(1));
             return node.Log.Lines.Any(line => line.Contains("audit key: The key is disabled", StringComparison.Ordinal))
-                && node.Readiness.Current.Faults[ReadinessPart.Peers]
-                    .StartsWith("the audit log cannot be read or signed", StringComparison.Ordinal);
+                && node.Readiness.Current.Faults.TryGetValue(ReadinessPart.Log, out string? fault)
+                && fault.StartsWith("the audit log cannot be read or signed", StringComparison.Ordinal);
         });
 
         Assert.Single(node.Log.TakeWarnings());
+    }
+
+    /// <summary>Somebody who cuts a node off from its peers must not hide that by restarting it.</summary>
+    [Fact]
+    public async Task Age_RestartedEveryMinuteWhileThePeerIsSilent_GoesOnCounting()
+    {
+        using var node = new TestNode { Witnesses = Of(answers: 1) };
+        await node.InitializeAsync();
+        await node.Store.KeepSafeCheckpointAsync(CosignedAt(node.Clock.GetUtcNow()), CancellationToken.None);
+        TimeSpan age = TimeSpan.Zero;
+        for (int minute = 1; minute <= 6; minute++)
+        {
+            await using WitnessedLog started = ActivatorUtilities.CreateInstance<WitnessedLog>(node.Services);
+            node.Clock.Advance(TimeSpan.FromMinutes(1));
+            await Eventually.HoldsAsync(() => started.Age >= TimeSpan.FromMinutes(minute));
+            age = started.Age;
+        }
+
+        Assert.InRange(age, TimeSpan.FromMinutes(6), TimeSpan.FromMinutes(6) + TimeSpan.FromSeconds(1));
+        await node.DisposeAsync();
     }
 
     public void Dispose()
@@ -106,6 +124,14 @@ public sealed class WitnessedNodeTests : IDisposable
             KeysFile = _keys,
             Answers = answers,
         };
+
+    /// <summary>A checkpoint that the peer cosigned. The node has verified it before, so its signature is not checked again.</summary>
+    private string CosignedAt(DateTimeOffset time)
+    {
+        byte[] value = new byte[sizeof(long) + 64];
+        BinaryPrimitives.WriteInt64BigEndian(value, time.ToUnixTimeSeconds());
+        return new SignedNote(_log.Grow(1).Checkpoint().Text, [new NoteSignature(_log.WitnessKey.Name, 1, value)]).ToString();
+    }
 
     private static async Task<HttpStatusCode> PostAsync(TestNode node, byte[] body)
     {

@@ -1,6 +1,5 @@
 using Custodian.Pkcs11.Examination;
 using Custodian.Pkcs11.Tests.Faults;
-using Custodian.Pkcs11.Tests.SoftHsm;
 
 namespace Custodian.Pkcs11.Tests.Examination;
 
@@ -27,7 +26,7 @@ public static class Lacks
         Assert.False(found.CanServe);
         var part = found.Parts.First(p => p.Fitness == Fitness.Unfit);
         Assert.Equal(ability, part.Needed);
-        Assert.Matches("refuse|cannot use this module", part.Meaning);
+        Assert.Equal(ability is Ability.RawEcdh or Ability.KeyWrap ? ModePart.RefusedInTheHsm : ModePart.Refused, part.Meaning);
         if (code != 0x70 || ability[0] != 'w')
         {
             Assert.Contains(ErrorCodes.Describe(code), part.Found, StringComparison.Ordinal);

@@ -1,7 +1,4 @@
-using Custodian.Pkcs11.Binding;
 using Custodian.Pkcs11.Examination;
-using Custodian.Pkcs11.Keys;
-using Custodian.Pkcs11.Tests.SoftHsm;
 using Net.Pkcs11Interop.LowLevelAPI80;
 using static Net.Pkcs11Interop.Common.CKA;
 using static Net.Pkcs11Interop.Common.CKM;

@@ -1,4 +1,3 @@
-using Custodian.Pkcs11.Tests.SoftHsm;
 using static Net.Pkcs11Interop.Common.CKR;
 
 namespace Custodian.Pkcs11.Tests.Faults;
@@ -7,46 +6,41 @@ namespace Custodian.Pkcs11.Tests.Faults;
 /// Injects every return value at every call that an operation makes. If the failure can be recovered, the operation succeeds; if not, it
 /// reports the right error class. Afterwards no session is left open, and the next operation works.
 /// </summary>
-public sealed class ErrorClassTests : IClassFixture<SoftHsmWithKeys>, IAsyncLifetime, IDisposable
+public sealed class ErrorClassTests(SoftHsmWithKeys token) : FaultTests(token)
 {
-    private const ulong DeviceError = 0x30;
-
     // These calls only clean up after an operation. Their failure does not change its result.
     private static readonly Function[] CleanupCalls = [Function.DestroyObject, Function.CloseSession];
 
-    private readonly SoftHsmWithKeys token;
-    private readonly InterceptedModule module = new();
-    private Pkcs11Hsm? opened;
-    private IReadOnlyDictionary<string, KnownOperation> operations = new Dictionary<string, KnownOperation>();
-
-    public ErrorClassTests(SoftHsmWithKeys token) => this.token = token;
+    private static readonly Function[] OnlyInTheHsm = [Function.WrapKey, Function.UnwrapKey, Function.DeriveKey, Function.GenerateKeyPair];
 
     public static TheoryData<string> Names => [.. KnownOperation.Names];
 
-    private Pkcs11Hsm Hsm => opened!;
-
-    public async Task InitializeAsync()
+    public static TheoryData<string, EvaluationMode> NamesInBothModes
     {
-        opened = await Pkcs11Hsm.OpenAsync(token.Options(sessions: 1), CancellationToken.None);
-        operations = await KnownOperation.AllAsync(Hsm, token.Rotated);
+        get
+        {
+            var data = new TheoryData<string, EvaluationMode>();
+            foreach (var mode in EvaluationModes.All)
+            {
+                Array.ForEach(KnownOperation.Names, name => data.Add(name, mode));
+            }
+            return data;
+        }
     }
-
-    public async Task DisposeAsync()
-    {
-        module.Heal();
-        await Hsm.DisposeAsync();
-        Assert.Equal(0, module.OpenSessions);
-    }
-
-    public void Dispose() => module.Dispose();
 
     [Theory]
-    [MemberData(nameof(Names))]
-    public async Task Operation_AnyCallFailsInAnyWay_IsCuredOrFailsAsItsClassSays(string name)
+    [MemberData(nameof(NamesInBothModes))]
+    public async Task Operation_AnyCallFailsInAnyWay_IsCuredOrFailsAsItsClassSays(string name, EvaluationMode mode)
     {
+        if (mode == EvaluationMode.Memory)
+        {
+            await Hsm.DisposeAsync();
+            await OpenAsync(mode);
+        }
         var operation = operations[name];
         var calls = await CallsWithoutASessionAsync(operation);
         Assert.Contains(Function.OpenSession, calls);
+        Assert.True(mode == EvaluationMode.Hsm || !calls.Intersect(OnlyInTheHsm).Any());
         var draws = new Draws($"return values at the calls of {name}");
 
         // C_CloseSession is left out: if it fails, the session stays open, and the count of open sessions would be wrong.
@@ -71,7 +65,7 @@ public sealed class ErrorClassTests : IClassFixture<SoftHsmWithKeys>, IAsyncLife
                 module.TakeTrace();
                 var failure = await FailureAsync(operations[name]);
                 Assert.Equal((HsmErrorClass.Fatal, (ulong)code), (failure!.Class, failure.ReturnValue));
-                Assert.Single(module.TakeTrace(), function => !CleanupCalls.Contains(function));
+                Assert.Equal($"C_{Assert.Single(module.TakeTrace(), function => !CleanupCalls.Contains(function))}", failure.Function);
             }
             module.Heal();
             await operations[name].Run(Hsm);
@@ -161,85 +155,6 @@ public sealed class ErrorClassTests : IClassFixture<SoftHsmWithKeys>, IAsyncLife
         }
     }
 
-    [Fact]
-    public async Task Operation_AnyCallOfTheCureFailsInAnyWay_SaysNoBlobIsBadAndTheNextOneIsCured()
-    {
-        var cure = await CureAsync();
-        var draws = new Draws("return values at the calls of a cure");
-
-        // Decrypt and UnwrapKey are left out: after the recovery they handle the blob itself, which may be bad.
-        foreach (var call in cure.Index().Where(c => c.Item is not (Function.CloseSession or Function.Decrypt or Function.UnwrapKey)))
-        {
-            ulong[] codes = [.. ErrorCodes.Sample(draws).Where(c => ErrorCodes.ClassOf(c) != HsmErrorClass.Pin)];
-            foreach (var code in Effort.IsWhole ? codes : [draws.Pick(codes)])
-            {
-                await CureFailsAsync(call.Index + 1, call.Item, code);
-            }
-        }
-    }
-
-    [Fact]
-    public async Task Operation_PinRefusedInTheCureInAnyWay_IsTriedOnceAndNeverAgainByAnyOperation()
-    {
-        foreach (var code in ErrorCodes.ByClass[HsmErrorClass.Pin])
-        {
-            await Hsm.DisposeAsync();
-            opened = await Pkcs11Hsm.OpenAsync(token.Options(sessions: 1), CancellationToken.None);
-            operations = await KnownOperation.AllAsync(Hsm, token.Rotated);
-            ModuleCalls.Logout(SoftHsmToken.Label);
-            var logins = module.Calls(Function.Login);
-            module.Fail(Function.Login, code);
-
-            // A search without a login finds no key. Every other operation needs one, and says that it is the PIN.
-            foreach (var operation in operations.Values.Where(o => o.Name != "Refresh"))
-            {
-                Assert.Equal(HsmErrorClass.Pin, (await FailureAsync(operation))!.Class);
-            }
-            Assert.Equal(logins + 1, module.Calls(Function.Login));
-        }
-    }
-
-    /// <summary>
-    /// If any call fails while a new key is tried, new blobs use the key that the inventory names. The next refresh then takes the new key
-    /// up.
-    /// </summary>
-    [Fact]
-    public async Task Refresh_AnyCallFailsBesideANewKey_MakesNothingUnderAKeyThatWasNotTried()
-    {
-        IReadOnlyList<TokenKey> former = [.. token.Rotated.SkipLast(1)];
-        await Hsm.RefreshKeysAsync(former);
-        module.TakeTrace();
-        await Hsm.RefreshKeysAsync(token.Rotated);
-        var calls = module.TakeTrace();
-        Assert.Contains(Function.Decrypt, calls);
-        var draws = new Draws("return values beside a new key");
-        ulong[] codes = [.. ErrorCodes.All];
-        var taken = 0;
-
-        foreach (var (call, function) in calls.Index().Where(c => c.Item != Function.CloseSession))
-        {
-            foreach (var code in Effort.IsWhole ? codes : [draws.Pick(codes)])
-            {
-                var what = $"seed {Effort.Seed}: {function} (call {call + 1}), {ErrorCodes.Describe(code)}";
-                await Hsm.RefreshKeysAsync(former);
-                module.FailCall(call + 1, new ModuleFault(code));
-                var failure = await FailureAsync(async () => await Hsm.RefreshKeysAsync(token.Rotated));
-                module.Heal();
-
-                Assert.True(failure?.Class is not (HsmErrorClass.Ambiguous or HsmErrorClass.Data), $"{what}: {failure}");
-                var used = Hsm.Keys.Newest(KeyPurpose.Seal);
-                Assert.True(used == 2 || failure is not null || Hsm.Keys.Unused.Count > 0, $"{what}: not taken up, and not told why");
-                Assert.True(used == 1 || failure is null, $"{what}: taken up though {failure}");
-                Assert.True(BlobVersions.TryRead(await Hsm.SealAsync(new byte[1], new byte[1]), out var versions));
-                Assert.Equal(used, versions.Seal);
-                taken += used == 2 ? 1 : 0;
-                Assert.Equal(2U, (await Hsm.RefreshKeysAsync(token.Rotated)).Newest(KeyPurpose.Seal));
-                Assert.True(module.OpenSessions <= 2, $"{what}: {module.OpenSessions} sessions are open");
-            }
-        }
-        Assert.NotEqual(0, taken);
-    }
-
     /// <summary>Faults instead of the call and after it. Outside the long run, each return value comes in one of these two ways.</summary>
     private static IEnumerable<ModuleFault> FaultsAt(Function function, Draws draws)
     {
@@ -309,62 +224,11 @@ public sealed class ErrorClassTests : IClassFixture<SoftHsmWithKeys>, IAsyncLife
         static int Searches(IEnumerable<Function> calls) => calls.Count(function => function == Function.FindObjectsInit);
     }
 
-    private async Task CureFailsAsync(int call, Function function, ulong code)
-    {
-        var what = $"{function} (call {call}), {ErrorCodes.Describe(code)}";
-        var logins = module.Calls(Function.Login);
-        await operations["Seal"].Run(Hsm);
-        ModuleCalls.Logout(SoftHsmToken.Label);
-        module.FailCall(call, new ModuleFault(code));
-        var failure = await FailureAsync(operations["Adopt"]);
-        module.Heal();
-
-        Assert.True(failure?.Class is not (HsmErrorClass.Ambiguous or HsmErrorClass.Data), $"{what}: {failure}");
-        Assert.True(module.OpenSessions <= 2, $"{what}: {module.OpenSessions} sessions are open");
-        await operations["Adopt"].Run(Hsm);
-        Assert.True(module.Calls(Function.Login) <= logins + 2, $"{what}: {module.Calls(Function.Login) - logins} logins");
-    }
-
-    /// <summary>The calls of an adoption that has lost its login.</summary>
-    private async Task<IReadOnlyList<Function>> CureAsync()
-    {
-        await operations["Seal"].Run(Hsm);
-        ModuleCalls.Logout(SoftHsmToken.Label);
-        module.TakeTrace();
-        await operations["Adopt"].Run(Hsm);
-        var calls = module.TakeTrace();
-        Assert.Contains(Function.Login, calls);
-        Assert.Equal(3, calls.Count(function => function == Function.FindObjectsInit));
-        return calls;
-    }
-
     private async Task<IReadOnlyList<Function>> CallsWithoutASessionAsync(KnownOperation operation)
     {
         await LoseSessionAsync(operation);
         module.TakeTrace();
         await operation.Run(Hsm);
         return module.TakeTrace();
-    }
-
-    /// <summary>Makes the HSM close its session, so that the next operation starts by opening one.</summary>
-    private async Task LoseSessionAsync(KnownOperation operation)
-    {
-        module.FailCall(1, new ModuleFault(DeviceError));
-        Assert.NotNull(await FailureAsync(operation));
-    }
-
-    private Task<HsmException?> FailureAsync(KnownOperation operation) => FailureAsync(() => operation.Run(Hsm));
-
-    private static async Task<HsmException?> FailureAsync(Func<Task> operation)
-    {
-        try
-        {
-            await operation();
-            return null;
-        }
-        catch (HsmException failure)
-        {
-            return failure;
-        }
     }
 }

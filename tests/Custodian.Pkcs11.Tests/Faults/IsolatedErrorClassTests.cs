@@ -1,14 +1,11 @@
-using Custodian.Pkcs11.Isolation;
-using Custodian.Pkcs11.Isolation.Frames;
 using Custodian.Pkcs11.Isolation.Supervision;
-using Custodian.Pkcs11.Keys;
+using Custodian.Pkcs11.Operations;
 using Custodian.Pkcs11.Tests.Isolation;
-using Custodian.Pkcs11.Tests.SoftHsm;
 
 namespace Custodian.Pkcs11.Tests.Faults;
 
 /// <summary>Tests which error classes make the supervisor replace the process that holds the module, and what a caller sees then.</summary>
-public sealed class IsolatedErrorClassTests : IAsyncLifetime, IDisposable
+public sealed class IsolatedErrorClassTests : HostTests
 {
     private static readonly (Function At, string Name)[] EveryCall =
     [
@@ -25,8 +22,6 @@ public sealed class IsolatedErrorClassTests : IAsyncLifetime, IDisposable
         (Function.Sign, "Sign"),
     ];
 
-    private readonly SoftHsmToken token = new();
-    private readonly SeenEvents events = new();
     private readonly HangDeadline deadline;
 
     public IsolatedErrorClassTests() => deadline = new HangDeadline(events);
@@ -60,12 +55,6 @@ public sealed class IsolatedErrorClassTests : IAsyncLifetime, IDisposable
             return data;
         }
     }
-
-    public Task InitializeAsync() => token.CreateKeysAsync();
-
-    public Task DisposeAsync() => Task.CompletedTask;
-
-    public void Dispose() => token.Dispose();
 
     [Theory]
     [MemberData(nameof(CodesOfALostDevice))]
@@ -211,9 +200,7 @@ public sealed class IsolatedErrorClassTests : IAsyncLifetime, IDisposable
         }
 
         Order(new ModuleOrder(Enum.Parse<Function>(at), code, Times: 1, losesLogin));
-        var probe = new PendingCall<bool>(AnswerFrames.ReadNothing);
-        Assert.True(child.TrySend(RequestFrames.Probe(), probe));
-        await Assert.ThrowsAsync<HsmException>(() => probe.Task);
+        await Assert.ThrowsAsync<HsmException>(() => child.TrySendAsync(new ProbeOperation())!);
         await events.NextAsync<HostCleared>();
 
         Assert.Equal(losesLogin, assignment.Unexplained.Pause == TimeSpan.Zero);
@@ -270,9 +257,9 @@ public sealed class IsolatedErrorClassTests : IAsyncLifetime, IDisposable
 
     private Task HangsAsync() => Eventually.HoldsAsync(() => File.Exists(TestHosts.OrdersOf(token) + ModuleOrder.Hangs));
 
-    /// <param name="hangs">The clock in tests where a call hangs. Other tests have a longer deadline, because a machine may be
-    /// slow.</param>
-    /// <param name="recycleAfter">The keys after which a process is replaced.</param>
+    /// <summary>Opens an HSM whose process takes the test's orders.</summary>
+    /// <param name="hangs">The clock if a call hangs in the test. Without it, the deadline is long, because a machine may be slow.</param>
+    /// <param name="recycleAfter">How many keys a process uses before it is replaced.</param>
     private Task<IsolatedHsm> OpenAsync(TestClock? hangs = null, long recycleAfter = 0) =>
         IsolatedHsm.OpenAsync(
             token.Options(sessions: 2, timeProvider: hangs),

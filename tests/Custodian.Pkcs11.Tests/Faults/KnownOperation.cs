@@ -1,5 +1,3 @@
-using Custodian.Pkcs11.Tests.SoftHsm;
-
 namespace Custodian.Pkcs11.Tests.Faults;
 
 /// <summary>An operation of an <see cref="IHsm"/> with a known result.</summary>
@@ -17,8 +15,8 @@ internal sealed record KnownOperation(string Name, Func<IHsm, Task> Run, params 
     /// to that key.</param>
     internal static async Task<IReadOnlyDictionary<string, KnownOperation>> AllAsync(IHsm hsm, IReadOnlyList<TokenKey>? rotated = null)
     {
-        var prepared = await AdmittedAsync(hsm, a => hsm.PrepareAsync(a, P256.Generator, long.MaxValue, Aad));
-        var record = (await AdmittedAsync(hsm, a => hsm.AdoptAsync(a, prepared.SealedKey, 0, Aad, Share, Aad))).SealedRecord!;
+        var prepared = await hsm.AdmittedAsync(a => hsm.PrepareAsync(a, P256.Generator, long.MaxValue, Aad));
+        var record = (await hsm.AdmittedAsync(a => hsm.AdoptAsync(a, prepared.SealedKey, 0, Aad, Share, Aad))).SealedRecord!;
         var secret = await hsm.SealAsync(Share, Aad);
         var seals = (await hsm.RefreshKeysAsync(rotated)).Of(KeyPurpose.Seal);
         KnownOperation[] all =
@@ -38,13 +36,13 @@ internal sealed record KnownOperation(string Name, Func<IHsm, Task> Run, params 
 
     private static async Task PrepareAsync(IHsm hsm)
     {
-        var prepared = await AdmittedAsync(hsm, a => hsm.PrepareAsync(a, P256.Generator, long.MaxValue, Aad));
+        var prepared = await hsm.AdmittedAsync(a => hsm.PrepareAsync(a, P256.Generator, long.MaxValue, Aad));
         Assert.NotEqual(new byte[32], prepared.Evaluated);
     }
 
     private static async Task AdoptAsync(IHsm hsm, byte[] sealedKey)
     {
-        var adopted = await AdmittedAsync(hsm, a => hsm.AdoptAsync(a, sealedKey, 0, Aad, Share, Aad));
+        var adopted = await hsm.AdmittedAsync(a => hsm.AdoptAsync(a, sealedKey, 0, Aad, Share, Aad));
 
         // This throws, so that a rejected adoption looks like a blob that does not open.
         if (adopted.Outcome == AdoptOutcome.Rejected)
@@ -56,22 +54,16 @@ internal sealed record KnownOperation(string Name, Func<IHsm, Task> Run, params 
 
     private static async Task EvaluateAsync(IHsm hsm, byte[] record, byte[] expected)
     {
-        var evaluation = await AdmittedAsync(hsm, a => hsm.EvaluateAsync(a, record, Aad, P256.Generator));
+        var evaluation = await hsm.AdmittedAsync(a => hsm.EvaluateAsync(a, record, Aad, P256.Generator));
         Assert.Equal(expected, evaluation.Evaluated);
         Assert.Equal(Share, evaluation.MaskedShare);
     }
 
     private static async Task ResealAsync(IHsm hsm, byte[] record, uint newest)
     {
-        var next = await AdmittedAsync(hsm, a => hsm.ResealAsync(a, record, Aad));
+        var next = await hsm.AdmittedAsync(a => hsm.ResealAsync(a, record, Aad));
         Assert.True(BlobVersions.TryRead(next, out var versions));
         Assert.Equal((newest, 1U), (versions.Seal, versions.Wrap ?? 1));
         Assert.Equal(record.Length, next.Length);
-    }
-
-    private static async Task<T> AdmittedAsync<T>(IHsm hsm, Func<HsmAdmission, ValueTask<T>> operation)
-    {
-        using var admission = await hsm.AdmitAsync(CancellationToken.None);
-        return await operation(admission!);
     }
 }

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Custodian.Pkcs11.Tests.SoftHsm;
 
 namespace Custodian.Pkcs11.Tests.Faults;
 

@@ -1,6 +1,5 @@
 using Custodian.Pkcs11.Isolation.Host;
 using Custodian.Pkcs11.Tests.Isolation;
-using Custodian.Pkcs11.Tests.SoftHsm;
 
 namespace Custodian.Pkcs11.Tests.Faults;
 

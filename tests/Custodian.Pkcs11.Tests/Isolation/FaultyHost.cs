@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 using System.Globalization;
-using Custodian.Pkcs11.Isolation.Frames;
+using Custodian.Pkcs11.Frames;
 using Custodian.Pkcs11.Isolation.Host;
 
 namespace Custodian.Pkcs11.Tests.Isolation;

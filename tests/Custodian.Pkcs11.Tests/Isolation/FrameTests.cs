@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
-using System.Security.Cryptography;
-using Custodian.Pkcs11.Isolation.Frames;
+using Custodian.Pkcs11.Frames;
+using Custodian.Pkcs11.Operations;
 
 namespace Custodian.Pkcs11.Tests.Isolation;
 
@@ -60,14 +60,30 @@ public sealed class FrameTests
     [Fact]
     public void Buffer_GivenBack_IsZero()
     {
-        var buffer = FrameBuffer.CopyOf(Bytes);
-        var memory = buffer.Memory;
+        var buffer = new FrameBuffer(FrameKind.Seal).Bytes(Bytes);
+        var memory = buffer.Payload;
 
         buffer.Dispose();
         buffer.Dispose();
 
-        Assert.Equal(new byte[Bytes.Length], memory.ToArray());
+        Assert.Equal(new byte[4 + Bytes.Length], memory.ToArray());
         Assert.Throws<ObjectDisposedException>(() => buffer.Span.Length);
+    }
+
+    [Fact]
+    public void Buffer_Grown_IsCompleteAndLeavesZeros()
+    {
+        var secret = RandomNumberGenerator.GetBytes(9000);
+        using var buffer = new FrameBuffer(FrameKind.Seal).Bytes(secret);
+        var former = buffer.Payload;
+
+        buffer.Bytes(secret);
+
+        Assert.Equal(new byte[4 + secret.Length], former.ToArray());
+        var fields = new FrameReader(buffer.Payload);
+        Assert.Equal(secret, fields.Bytes().ToArray());
+        Assert.Equal(secret, fields.Bytes().ToArray());
+        fields.End();
     }
 
     [Theory]
@@ -142,7 +158,7 @@ public sealed class FrameTests
             Authorised = [new(KeyPurpose.Wrap, uint.MaxValue, "00ff"), new(KeyPurpose.Audit, 2, "")],
         };
 
-        var read = OpeningFrames.ReadOpen(PayloadOf(OpeningFrames.Open(options, options.Authorised, pin)));
+        var read = OpenRequest.Read(PayloadOf(new OpenRequest(options, options.Authorised, pin).ToFrame()));
 
         Assert.Equal(
             (options.ModulePath, options.TokenLabel, null, options.ModuleParameters, 256),
@@ -160,48 +176,43 @@ public sealed class FrameTests
     public void Open_EvaluationInNoKnownPlace_IsMalformed(byte mode)
     {
         using var pin = new HsmPin("1234"u8);
-        var payload = PayloadOf(
-                OpeningFrames.Open(
-                    new Pkcs11HsmOptions
-                    {
-                        ModulePath = "/m",
-                        TokenLabel = "t",
-                        Pin = pin,
-                    },
-                    [],
-                    pin
-                )
-            )
-            .ToArray();
+        var options = new Pkcs11HsmOptions
+        {
+            ModulePath = "/m",
+            TokenLabel = "t",
+            Pin = pin,
+        };
+        var payload = PayloadOf(new OpenRequest(options, [], pin).ToFrame()).ToArray();
         Assert.Equal((byte)EvaluationMode.Hsm, payload[^14]);
         payload[^14] = mode;
 
-        Assert.Throws<MalformedFrameException>(() => OpeningFrames.ReadOpen(payload));
+        Assert.Throws<MalformedFrameException>(() => OpenRequest.Read(payload));
     }
 
     [Fact]
     public void Answers_Everything_ReadAsWritten()
     {
         var token = new TokenDescription("label", "serial", "maker", "model", true);
-        var ready = Read(OpeningFrames.Ready(new HostReady(token, Keys)), OpeningFrames.ReadReady);
+        using var pin = new HsmPin("1234"u8);
+        var ready = Read(OpenRequest.Answer(new HostReady(token, Keys)), new OpenRequest(null!, null, pin));
         Assert.Equal(token, ready.Token);
         AssertSame(Keys, ready.Keys);
-        AssertSame(Keys, Read(AnswerFrames.Keys(1, Keys), AnswerFrames.ReadKeys));
-        var signed = Read(AnswerFrames.Signed(1, new HsmSignature(7, Signature)), AnswerFrames.ReadSigned);
+        AssertSame(Keys, AsRead(new RefreshOperation(null), Keys));
+        var signed = AsRead(new SignOperation(Bytes, 0), new HsmSignature(7, Signature));
         Assert.Equal((7U, Convert.ToHexString(Signature)), (signed.KeyVersion, Convert.ToHexString(signed.Value)));
-        var prepared = Read(AnswerFrames.Prepared(1, new PreparedKey(Bytes[..32], Bytes)), AnswerFrames.ReadPrepared);
+        var prepared = AsRead(new PrepareOperation(Point, 0, Bytes), new PreparedKey(Bytes[..32], Bytes));
         Assert.Equal(Bytes[..32], prepared.Evaluated);
         Assert.Equal(Bytes, prepared.SealedKey);
-        var evaluated = Read(AnswerFrames.Evaluated(1, new Evaluation(Bytes[..32], Bytes[8..])), AnswerFrames.ReadEvaluated);
+        var evaluated = AsRead(new EvaluateOperation(Bytes, Bytes, Point), new Evaluation(Bytes[..32], Bytes[8..]));
         Assert.Equal(Bytes[..32], evaluated.Evaluated);
         Assert.Equal(Bytes[8..], evaluated.MaskedShare);
-        Assert.Equal(
-            new AdoptedKey(AdoptOutcome.Expired, null),
-            Read(AnswerFrames.Adopted(1, new(AdoptOutcome.Expired, null)), AnswerFrames.ReadAdopted)
-        );
-        Assert.Equal(Bytes, Read(AnswerFrames.Adopted(1, new(AdoptOutcome.Adopted, Bytes)), AnswerFrames.ReadAdopted).SealedRecord);
-        Assert.Equal(Bytes, Read(AnswerFrames.Bytes(1, Bytes), AnswerFrames.ReadSecret));
-        Assert.True(Read(AnswerFrames.Nothing(1), AnswerFrames.ReadNothing));
+        var adopt = new AdoptOperation(Bytes, 0, Bytes, Bytes, Bytes);
+        Assert.Equal(new AdoptedKey(AdoptOutcome.Expired, null), AsRead(adopt, new(AdoptOutcome.Expired, null)));
+        Assert.Equal(Bytes, AsRead(adopt, new(AdoptOutcome.Adopted, Bytes)).SealedRecord);
+        Assert.Equal(Bytes, AsRead(new OpenOperation(Bytes, Bytes), Bytes));
+        Assert.Equal(Bytes, AsRead(new SealOperation(Bytes, Bytes), Bytes));
+        Assert.Equal(Bytes, AsRead(new ResealOperation(Bytes, Bytes), Bytes));
+        Assert.True(AsRead(new ProbeOperation(), true));
     }
 
     [Fact]
@@ -209,7 +220,7 @@ public sealed class FrameTests
     {
         foreach (var errorClass in Enum.GetValues<HsmErrorClass>())
         {
-            var failure = Read(AnswerFrames.Failed(1, new(errorClass, 0x30, "C_Sign", new string('é', 9000))), AnswerFrames.ReadFailed);
+            var failure = FailureFrame.Read(new(PayloadOf(FailureFrame.Of(new(errorClass, 0x30, "C_Sign", new string('é', 9000))))));
             Assert.Equal((errorClass, 0x30UL, "C_Sign"), (failure.Class, failure.ReturnValue, failure.Function));
             Assert.Equal(new string('é', 512), failure.Message);
         }
@@ -226,8 +237,8 @@ public sealed class FrameTests
             Pin = pin,
         };
 
-        Assert.Null(OpeningFrames.ReadOpen(PayloadOf(OpeningFrames.Open(options, null, pin))).Authorised);
-        Assert.Empty(OpeningFrames.ReadOpen(PayloadOf(OpeningFrames.Open(options, [], pin))).Authorised!);
+        Assert.Null(OpenRequest.Read(PayloadOf(new OpenRequest(options, null, pin).ToFrame())).Authorised);
+        Assert.Empty(OpenRequest.Read(PayloadOf(new OpenRequest(options, [], pin).ToFrame())).Authorised!);
     }
 
     [Theory]
@@ -245,7 +256,7 @@ public sealed class FrameTests
             var fields = new FrameReader(
                 (byte[])[.. Convert.FromHexString(fit.Replace(" ", "", StringComparison.Ordinal)), 0, 0, 0, 0, 0, 0, 0, 0]
             );
-            AnswerFrames.ReadKeys(ref fields);
+            InventoryField.Read(ref fields);
         });
         Assert.Contains(why, refused.Message, StringComparison.Ordinal);
     }
@@ -264,7 +275,7 @@ public sealed class FrameTests
                 ]
         )
         {
-            Assert.Throws<MalformedFrameException>(() => Read(AnswerFrames.Keys(1, Keys with { InUse = used }), AnswerFrames.ReadKeys));
+            Assert.Throws<MalformedFrameException>(() => AsRead(new RefreshOperation(null), Keys with { InUse = used }));
         }
     }
 
@@ -275,10 +286,14 @@ public sealed class FrameTests
         Assert.Equal(expected.Unused, read.Unused);
     }
 
-    private static T Read<T>(FrameBuffer frame, Custodian.Pkcs11.Isolation.Supervision.AnswerDecoder<T> decode)
+    /// <summary>The answer as the node reads it.</summary>
+    private static T AsRead<T>(HsmOperation<T> operation, T answer) =>
+        Read(operation.WriteAnswer(new FrameBuffer(FrameKind.Done), answer), operation);
+
+    private static T Read<T>(FrameBuffer frame, Request<T> request)
     {
         var fields = new FrameReader(PayloadOf(frame));
-        var value = decode(ref fields);
+        var value = request.ReadAnswer(ref fields);
         fields.End();
         return value;
     }
@@ -287,7 +302,7 @@ public sealed class FrameTests
     {
         using (frame)
         {
-            return frame.Span[FrameFormat.HeadSize..].ToArray();
+            return frame.Payload.ToArray();
         }
     }
 

@@ -1,5 +1,3 @@
-using Custodian.Pkcs11.Isolation;
-
 namespace Custodian.Pkcs11.Tests.Isolation;
 
 /// <summary>The deadline for calls that hang, on a clock that only the test moves.</summary>
@@ -17,7 +15,7 @@ internal sealed class HangDeadline(SeenEvents events)
     internal void LookOnce() => Clock.Advance(Look);
 
     /// <summary>Lets the deadline of a call pass that hangs already.</summary>
-    /// <param name="serves">Uses the process at the last moment. It must still work then.</param>
+    /// <param name="serves">Uses the process at the last moment, if other calls must still work then.</param>
     internal async Task PassAsync(Func<Task>? serves = null)
     {
         Clock.Advance(Look);

@@ -1,20 +1,10 @@
-using Custodian.Pkcs11.Isolation;
 using Custodian.Pkcs11.Isolation.Supervision;
-using Custodian.Pkcs11.Tests.SoftHsm;
 
 namespace Custodian.Pkcs11.Tests.Isolation;
 
 /// <summary>Tests one process of the HSM without its supervisor. A call may arrive when the process is gone.</summary>
-public sealed class HostChildTests : IAsyncLifetime, IDisposable
+public sealed class HostChildTests : HostTests
 {
-    private readonly SoftHsmToken token = new();
-
-    public Task InitializeAsync() => token.CreateKeysAsync();
-
-    public Task DisposeAsync() => Task.CompletedTask;
-
-    public void Dispose() => token.Dispose();
-
     [Fact]
     public async Task Retire_ProcessThatIsGone_ChangesNothing()
     {

@@ -1,27 +1,16 @@
-using Custodian.Pkcs11.Isolation;
-using Custodian.Pkcs11.Tests.SoftHsm;
-
 namespace Custodian.Pkcs11.Tests.Isolation;
 
 /// <summary>
 /// Tests a process that fails in the middle of many calls. It is killed and reported once. Each of its calls gets a correct answer or
 /// fails, and the next process serves.
 /// </summary>
-public sealed class HostFaultTests : IAsyncLifetime, IDisposable
+public sealed class HostFaultTests : HostTests
 {
     private const int Callers = 16;
 
-    private readonly SoftHsmToken token = new();
-    private readonly SeenEvents events = new();
     private readonly HangDeadline deadline;
 
     public HostFaultTests() => deadline = new HangDeadline(events);
-
-    public Task InitializeAsync() => token.CreateKeysAsync();
-
-    public Task DisposeAsync() => Task.CompletedTask;
-
-    public void Dispose() => token.Dispose();
 
     [Theory]
     [InlineData(HostFaultKind.Truncated, HostEndCause.BadFrame)]

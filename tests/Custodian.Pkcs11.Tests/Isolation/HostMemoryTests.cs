@@ -1,5 +1,3 @@
-using Custodian.Pkcs11.Isolation;
-using Custodian.Pkcs11.Tests.SoftHsm;
 using Xunit.Abstractions;
 
 namespace Custodian.Pkcs11.Tests.Isolation;
@@ -7,19 +5,11 @@ namespace Custodian.Pkcs11.Tests.Isolation;
 /// <summary>
 /// SoftHSM leaks half a kilobyte for every key that it unwraps, until it is finalised. Recycling the process frees that memory.
 /// </summary>
-public sealed class HostMemoryTests(ITestOutputHelper output) : IAsyncLifetime, IDisposable
+public sealed class HostMemoryTests(ITestOutputHelper output) : HostTests
 {
     private const int Callers = 8;
 
-    private readonly SoftHsmToken token = new();
-    private readonly SeenEvents events = new();
     private long evaluated;
-
-    public Task InitializeAsync() => token.CreateKeysAsync();
-
-    public Task DisposeAsync() => Task.CompletedTask;
-
-    public void Dispose() => token.Dispose();
 
     [Fact]
     [Trait("Effort", "Long")]

@@ -1,24 +1,11 @@
-using Custodian.Pkcs11.Binding;
-using Custodian.Pkcs11.Isolation;
-using Custodian.Pkcs11.Keys;
-using Custodian.Pkcs11.Tests.SoftHsm;
 using Net.Pkcs11Interop.Common;
 using static Net.Pkcs11Interop.Common.CKA;
 
 namespace Custodian.Pkcs11.Tests.Isolation;
 
 /// <summary>Tests failures that keep a process from becoming ready, at the first start and at later ones.</summary>
-public sealed class HostStartTests : IAsyncLifetime, IDisposable
+public sealed class HostStartTests : HostTests
 {
-    private readonly SoftHsmToken token = new();
-    private readonly SeenEvents events = new();
-
-    public Task InitializeAsync() => token.CreateKeysAsync();
-
-    public Task DisposeAsync() => Task.CompletedTask;
-
-    public void Dispose() => token.Dispose();
-
     [Fact]
     public async Task Open_WrongPin_SaysSo()
     {

@@ -1,23 +1,11 @@
-using Custodian.Pkcs11.Isolation;
-using Custodian.Pkcs11.Tests.SoftHsm;
-
 namespace Custodian.Pkcs11.Tests.Isolation;
 
 /// <summary>Tests a sound process of the HSM, and signals that reach it from outside.</summary>
-public sealed class IsolatedHsmTests : IAsyncLifetime, IDisposable
+public sealed class IsolatedHsmTests : HostTests
 {
     // The scheduling policies SCHED_OTHER and SCHED_BATCH (sched(7)).
     private const string Ordinary = "0";
     private const string Batch = "3";
-
-    private readonly SoftHsmToken token = new();
-    private readonly SeenEvents events = new();
-
-    public Task InitializeAsync() => token.CreateKeysAsync();
-
-    public Task DisposeAsync() => Task.CompletedTask;
-
-    public void Dispose() => token.Dispose();
 
     [Fact]
     public async Task Host_KilledAgainAndAgainUnderLoad_GivesNoWrongAnswerAndServesAgain()

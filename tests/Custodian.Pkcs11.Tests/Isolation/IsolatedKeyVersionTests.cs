@@ -1,6 +1,3 @@
-using Custodian.Pkcs11.Isolation;
-using Custodian.Pkcs11.Tests.SoftHsm;
-
 namespace Custodian.Pkcs11.Tests.Isolation;
 
 /// <summary>The HSM runs in a process of its own, and an operator's commands run in another one.</summary>

@@ -17,18 +17,15 @@ internal sealed class KnownRecord
     internal static async Task<KnownRecord> MakeAsync(IHsm hsm)
     {
         var point = P256.NewPoint();
-        using var first = await hsm.AdmitAsync(CancellationToken.None);
-        using var second = await hsm.AdmitAsync(CancellationToken.None);
-        var prepared = await hsm.PrepareAsync(first!, point, long.MaxValue, Aad);
-        var adopted = await hsm.AdoptAsync(second!, prepared.SealedKey, 0, Aad, Share, Aad);
+        var prepared = await hsm.AdmittedAsync(a => hsm.PrepareAsync(a, point, long.MaxValue, Aad));
+        var adopted = await hsm.AdmittedAsync(a => hsm.AdoptAsync(a, prepared.SealedKey, 0, Aad, Share, Aad));
         return new KnownRecord(adopted.SealedRecord!, point, prepared.Evaluated);
     }
 
     /// <summary>Evaluates the record. Fails the test if the result is wrong.</summary>
     internal async Task EvaluateAsync(IHsm hsm)
     {
-        using var admission = await hsm.AdmitAsync(CancellationToken.None);
-        var evaluation = await hsm.EvaluateAsync(admission!, sealedRecord, Aad, point);
+        var evaluation = await hsm.AdmittedAsync(a => hsm.EvaluateAsync(a, sealedRecord, Aad, point));
         Assert.Equal(expected, evaluation.Evaluated);
         Assert.Equal(Share, evaluation.MaskedShare);
     }

@@ -1,6 +1,6 @@
-using Custodian.Pkcs11.Isolation.Frames;
+using Custodian.Pkcs11.Frames;
 using Custodian.Pkcs11.Isolation.Host;
-using Custodian.Pkcs11.Isolation.Supervision;
+using Custodian.Pkcs11.Operations;
 
 namespace Custodian.Pkcs11.Tests.Isolation;
 
@@ -22,72 +22,78 @@ public sealed class MutatedFrameTests
         Unused = [new("custodian/seal/9", "because")],
     };
 
+    private static readonly PrepareOperation Prepare = new(Point, 7, Bytes);
+    private static readonly AdoptOperation Adopt = new(Bytes, 7, Bytes, Bytes.AsMemory(0, 32), Bytes);
+    private static readonly EvaluateOperation Evaluate = new(Bytes, Bytes, Point);
+    private static readonly SealOperation Seal = new(Bytes, Bytes);
+    private static readonly OpenOperation Unseal = new(Bytes, Bytes);
+    private static readonly ResealOperation Reseal = new(Bytes, Bytes);
+    private static readonly SignOperation Sign = new(Bytes, 0);
+    private static readonly ProbeOperation Probe = new();
+    private static readonly RefreshOperation Refresh = new([new(KeyPurpose.Seal, 2, "ab")]);
+    private static readonly HsmPin Pin = new("1234"u8);
+    private static readonly OpenRequest Open = new(
+        new Pkcs11HsmOptions
+        {
+            ModulePath = "/m",
+            TokenLabel = "t",
+            Pin = Pin,
+        },
+        [new(KeyPurpose.Seal, 2, "ab")],
+        Pin
+    );
+
     [Fact]
     public void Requests_Mutated_AreOperationsOrRefused() =>
         Mutate(
             "requests",
             [
-                RequestFrames.Prepare(Point, 7, Bytes),
-                RequestFrames.Adopt(Bytes, 7, Bytes, Bytes.AsSpan(0, 32), Bytes),
-                RequestFrames.Evaluate(Bytes, Bytes, Point),
-                RequestFrames.Seal(Bytes, Bytes),
-                RequestFrames.Unseal(Bytes, Bytes),
-                RequestFrames.Sign(Bytes, 0),
-                RequestFrames.Probe(),
-                RequestFrames.Reseal(Bytes, Bytes),
-                RequestFrames.Keys([new(KeyPurpose.Seal, 2, "ab")]),
+                Prepare.ToFrame(),
+                Adopt.ToFrame(),
+                Evaluate.ToFrame(),
+                Seal.ToFrame(),
+                Unseal.ToFrame(),
+                Sign.ToFrame(),
+                Probe.ToFrame(),
+                Reseal.ToFrame(),
+                Refresh.ToFrame(),
             ],
-            frame => HostOperation.Parse(frame.Kind, frame.Id, frame.Payload)
+            frame => HostWork.Parse(frame.Kind, frame.Payload)
         );
 
     [Fact]
-    public void Answers_Mutated_AreReadOrRefused()
-    {
-        using var pin = new HsmPin("1234"u8);
+    public void Answers_Mutated_AreReadOrRefused() =>
         Mutate(
             "answers",
             [
-                AnswerFrames.Prepared(1, new(Bytes[..32], Bytes)),
-                AnswerFrames.Evaluated(1, new(Bytes[..32], Bytes[..32])),
-                AnswerFrames.Adopted(1, new(AdoptOutcome.Adopted, Bytes)),
-                AnswerFrames.Failed(1, new(HsmErrorClass.Data, 1, "f", "m")),
-                OpeningFrames.Ready(new(new("l", "s", "m", "m", true), Keys)),
-                OpeningFrames.Open(
-                    new Pkcs11HsmOptions
-                    {
-                        ModulePath = "/m",
-                        TokenLabel = "t",
-                        Pin = pin,
-                    },
-                    [new(KeyPurpose.Seal, 2, "ab")],
-                    pin
-                ),
-                AnswerFrames.Keys(1, Keys),
-                AnswerFrames.Signed(1, new HsmSignature(1, new byte[64])),
+                Prepare.WriteAnswer(new FrameBuffer(FrameKind.Done), new(Bytes[..32], Bytes)),
+                Evaluate.WriteAnswer(new FrameBuffer(FrameKind.Done), new(Bytes[..32], Bytes[..32])),
+                Adopt.WriteAnswer(new FrameBuffer(FrameKind.Done), new(AdoptOutcome.Adopted, Bytes)),
+                Seal.WriteAnswer(new FrameBuffer(FrameKind.Done), Bytes),
+                FailureFrame.Of(new(HsmErrorClass.Data, 1, "f", "m")),
+                OpenRequest.Answer(new(new("l", "s", "m", "m", true), Keys)),
+                Open.ToFrame(),
+                Refresh.WriteAnswer(new FrameBuffer(FrameKind.Done), Keys),
+                Sign.WriteAnswer(new FrameBuffer(FrameKind.Done), new HsmSignature(1, new byte[64])),
             ],
-            Readers
+            frame => ReadWhole(frame, Prepare),
+            frame => ReadWhole(frame, Evaluate),
+            frame => ReadWhole(frame, Adopt),
+            frame => ReadWhole(frame, Seal),
+            frame => ReadWhole(frame, Unseal),
+            frame => ReadWhole(frame, Reseal),
+            frame => ReadWhole(frame, Probe),
+            frame => ReadWhole(frame, Refresh),
+            frame => ReadWhole(frame, Sign),
+            frame => ReadWhole(frame, Open),
+            frame => FailureFrame.Read(new(frame.Payload)),
+            frame => OpenRequest.Read(frame.Payload).Pin.Dispose()
         );
-    }
 
-    private static readonly Action<Frame>[] Readers =
-    [
-        frame => ReadWhole(frame, AnswerFrames.ReadPrepared),
-        frame => ReadWhole(frame, AnswerFrames.ReadEvaluated),
-        frame => ReadWhole(frame, AnswerFrames.ReadAdopted),
-        frame => ReadWhole(frame, AnswerFrames.ReadFailed),
-        frame => ReadWhole(frame, AnswerFrames.ReadBytes),
-        frame => ReadWhole(frame, AnswerFrames.ReadSecret),
-        frame => ReadWhole(frame, AnswerFrames.ReadNothing),
-        frame => ReadWhole(frame, AnswerFrames.ReadKeys),
-        frame => ReadWhole(frame, AnswerFrames.ReadSigned),
-        frame => ReadWhole(frame, OpeningFrames.ReadReady),
-        frame => OpeningFrames.ReadOpen(frame.Payload).Pin.Dispose(),
-    ];
-
-    private static void ReadWhole<T>(Frame frame, AnswerDecoder<T> decode)
+    private static void ReadWhole<T>(Frame frame, Request<T> request)
     {
         var fields = new FrameReader(frame.Payload);
-        decode(ref fields);
+        request.ReadAnswer(ref fields);
         fields.End();
     }
 
@@ -97,7 +103,9 @@ public sealed class MutatedFrameTests
         var draws = new Draws("mutated " + purpose);
         for (var round = 0; round < Effort.Times(3000, 300_000); round++)
         {
-            var bytes = draws.Pick(frames).Span.ToArray();
+            var frameAsSent = draws.Pick(frames);
+            frameAsSent.Number(1);
+            var bytes = frameAsSent.Span.ToArray();
             for (var flips = draws.Between(1, 4); flips > 0; flips--)
             {
                 bytes[draws.Next(bytes.Length)] = (byte)draws.Next(256);

@@ -1,5 +1,4 @@
 using System.Threading.Channels;
-using Custodian.Pkcs11.Isolation;
 
 namespace Custodian.Pkcs11.Tests.Isolation;
 

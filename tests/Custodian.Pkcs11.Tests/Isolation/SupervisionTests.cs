@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using Custodian.Pkcs11.Isolation.Supervision;
 
 namespace Custodian.Pkcs11.Tests.Isolation;
@@ -119,5 +118,5 @@ public sealed class SupervisionTests
         Assert.False(calls.TryAdd(NewCall(), out _));
     }
 
-    private static PendingCall<bool> NewCall() => new(Custodian.Pkcs11.Isolation.Frames.AnswerFrames.ReadNothing);
+    private static PendingCall<bool> NewCall() => new(new Custodian.Pkcs11.Operations.ProbeOperation());
 }

@@ -1,6 +1,3 @@
-using Custodian.Pkcs11.Isolation;
-using Custodian.Pkcs11.Tests.SoftHsm;
-
 namespace Custodian.Pkcs11.Tests.Isolation;
 
 /// <summary>Starts this test assembly as the HSM's process.</summary>

@@ -1,10 +1,6 @@
-using System.Security.Cryptography;
-using Custodian.Pkcs11.Isolation;
-using Custodian.Pkcs11.Keys;
 using Custodian.Pkcs11.Sealing;
 using Custodian.Pkcs11.Tests.Isolation;
 using Custodian.Pkcs11.Tests.Pins;
-using Custodian.Pkcs11.Tests.SoftHsm;
 
 namespace Custodian.Pkcs11.Tests.Modes;
 
@@ -32,11 +28,11 @@ public sealed class KeyInHostMemoryTests : IDisposable
         );
         var host = (await events.NextAsync<HostStarted>()).ProcessId;
 
-        var prepared = await AdmittedAsync(hsm, a => hsm.PrepareAsync(a, P256.Generator, long.MaxValue, Aad));
+        var prepared = await hsm.AdmittedAsync(a => hsm.PrepareAsync(a, P256.Generator, long.MaxValue, Aad));
         var key = KeyIn(BlobRole.PreparedKey, prepared.SealedKey);
         AssertNowhere(host, key);
 
-        var record = (await AdmittedAsync(hsm, a => hsm.AdoptAsync(a, prepared.SealedKey, 0, Aad, new byte[32], Aad))).SealedRecord!;
+        var record = (await hsm.AdmittedAsync(a => hsm.AdoptAsync(a, prepared.SealedKey, 0, Aad, new byte[32], Aad))).SealedRecord!;
         Assert.Equal(key, KeyIn(BlobRole.Record, record));
         AssertNowhere(host, key);
 
@@ -51,7 +47,7 @@ public sealed class KeyInHostMemoryTests : IDisposable
 
         async Task EvaluateAsync()
         {
-            var evaluation = await AdmittedAsync(hsm, a => hsm.EvaluateAsync(a, record, Aad, P256.Generator));
+            var evaluation = await hsm.AdmittedAsync(a => hsm.EvaluateAsync(a, record, Aad, P256.Generator));
             Assert.Equal(prepared.Evaluated, evaluation.Evaluated);
         }
     }
@@ -112,12 +108,6 @@ public sealed class KeyInHostMemoryTests : IDisposable
         var found = HostMemory.Holding(host, [key[..16], key[16..], reversed[..16], reversed[16..], known]);
         Assert.All(found.SkipLast(1), Assert.Empty);
         Assert.NotEmpty(found[^1]);
-    }
-
-    private static async Task<T> AdmittedAsync<T>(IsolatedHsm hsm, Func<HsmAdmission, ValueTask<T>> operation)
-    {
-        using var admission = await hsm.AdmitAsync(CancellationToken.None);
-        return await operation(admission!);
     }
 
     // Anybody with the PIN and the token can open what the seal key sealed. In this mode the key inside is not wrapped.

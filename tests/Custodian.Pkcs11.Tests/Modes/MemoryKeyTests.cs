@@ -1,8 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Pkcs11.Binding;
-using Custodian.Pkcs11.Keys;
-using Custodian.Pkcs11.Tests.SoftHsm;
-
 namespace Custodian.Pkcs11.Tests.Modes;
 
 /// <summary>Tests a record's key in memory: which numbers are valid keys, and the result of an evaluation.</summary>

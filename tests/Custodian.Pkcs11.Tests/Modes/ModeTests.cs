@@ -1,7 +1,5 @@
-using System.Security.Cryptography;
 using Custodian.Pkcs11.Examination;
 using Custodian.Pkcs11.Tests.Isolation;
-using Custodian.Pkcs11.Tests.SoftHsm;
 using Net.Pkcs11Interop.LowLevelAPI80;
 using Net.Pkcs11Interop.LowLevelAPI80.MechanismParams;
 using static Net.Pkcs11Interop.Common.CKM;
@@ -84,12 +82,14 @@ public sealed class ModeTests : IDisposable
         await using (var hsm = await OpenAsync(made))
         {
             secret = await hsm.SealAsync(Aad, Aad);
-            prepared = (await PrepareAsync(hsm)).SealedKey;
+            prepared = (await hsm.AdmittedAsync(admission => hsm.PrepareAsync(admission, P256.Generator, long.MaxValue, Aad))).SealedKey;
             record = (await AdoptAsync(hsm, prepared)).SealedRecord!;
         }
         await using var other = await OpenAsync(opened);
 
-        var evaluated = await Assert.ThrowsAsync<HsmException>(async () => await EvaluateAsync(other, record));
+        var evaluated = await Assert.ThrowsAsync<HsmException>(() =>
+            other.AdmittedAsync(admission => other.EvaluateAsync(admission, record, Aad, P256.Generator))
+        );
         var unsealed = await Assert.ThrowsAsync<HsmException>(async () => await other.OpenAsync(secret, Aad));
 
         Assert.All([evaluated, unsealed], refused =>
@@ -196,23 +196,8 @@ public sealed class ModeTests : IDisposable
     private static ExaminedPart Place(ModuleExamination found) =>
         Assert.Single(found.Parts, part => part.Needed.StartsWith("a place where", StringComparison.Ordinal));
 
-    private static async Task<PreparedKey> PrepareAsync(Pkcs11Hsm hsm)
-    {
-        using var admission = await hsm.AdmitAsync(CancellationToken.None);
-        return await hsm.PrepareAsync(admission!, P256.Generator, long.MaxValue, Aad);
-    }
-
-    private static async Task<AdoptedKey> AdoptAsync(Pkcs11Hsm hsm, byte[] prepared)
-    {
-        using var admission = await hsm.AdmitAsync(CancellationToken.None);
-        return await hsm.AdoptAsync(admission!, prepared, 0, Aad, new byte[32], Aad);
-    }
-
-    private static async Task EvaluateAsync(Pkcs11Hsm hsm, byte[] record)
-    {
-        using var admission = await hsm.AdmitAsync(CancellationToken.None);
-        await hsm.EvaluateAsync(admission!, record, Aad, P256.Generator);
-    }
+    private static Task<AdoptedKey> AdoptAsync(Pkcs11Hsm hsm, byte[] prepared) =>
+        hsm.AdmittedAsync(admission => hsm.AdoptAsync(admission, prepared, 0, Aad, new byte[32], Aad));
 
     private Task<Pkcs11Hsm> OpenAsync(EvaluationMode mode) => Pkcs11Hsm.OpenAsync(token.Options(evaluation: mode), CancellationToken.None);
 

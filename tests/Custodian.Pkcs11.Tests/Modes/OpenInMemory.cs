@@ -1,41 +1,15 @@
-using Custodian.Pkcs11.Isolation;
 using Custodian.Pkcs11.Tests.Isolation;
-using Custodian.Pkcs11.Tests.SoftHsm;
 
 namespace Custodian.Pkcs11.Tests.Modes;
 
-/// <summary>A token of a node that evaluates in memory, opened with four sessions. One test class shares it.</summary>
-public sealed class OpenInMemory : SoftHsmToken, IAsyncLifetime
+/// <summary>The token of a node that evaluates in memory.</summary>
+public sealed class OpenInMemory : OpenSoftHsm
 {
-    private Pkcs11Hsm? hsm;
-
-    public Pkcs11Hsm Hsm => hsm ?? throw new InvalidOperationException("The fixture is not initialised.");
-
-    public async Task InitializeAsync()
-    {
-        await CreateKeysAsync(EvaluationMode.Memory);
-        hsm = await Pkcs11Hsm.OpenAsync(Options(sessions: 4, evaluation: EvaluationMode.Memory), CancellationToken.None);
-    }
-
-    public async Task DisposeAsync() => await Hsm.DisposeAsync();
+    private protected override EvaluationMode Mode => EvaluationMode.Memory;
 }
 
 /// <summary>The same token, opened in a separate process.</summary>
-public sealed class OpenIsolatedInMemory : SoftHsmToken, IAsyncLifetime
+public sealed class OpenIsolatedInMemory : OpenIsolatedHsm
 {
-    private IsolatedHsm? hsm;
-
-    public IsolatedHsm Hsm => hsm ?? throw new InvalidOperationException("The fixture is not initialised.");
-
-    public async Task InitializeAsync()
-    {
-        await CreateKeysAsync(EvaluationMode.Memory);
-        hsm = await IsolatedHsm.OpenAsync(
-            Options(sessions: 4, evaluation: EvaluationMode.Memory),
-            TestHosts.Isolation(TestHosts.Sound(this)),
-            CancellationToken.None
-        );
-    }
-
-    public async Task DisposeAsync() => await Hsm.DisposeAsync();
+    private protected override EvaluationMode Mode => EvaluationMode.Memory;
 }

@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Pkcs11.Binding;
-using Custodian.Pkcs11.Keys;
 using static Net.Pkcs11Interop.Common.CKA;
 using static Net.Pkcs11Interop.Common.CKK;
 using static Net.Pkcs11Interop.Common.CKO;
@@ -35,20 +32,5 @@ public sealed class NssContractTests(OpenNss fixture) : HsmContract(fixture.Hsm)
         var failure = Assert.Throws<HsmException>(() => KeyPolicy.RequireSeal(session, session.Create(known), "custodian/seal/1"));
 
         Assert.Contains("CKA_ALWAYS_SENSITIVE off", failure.Message, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task Sign_Message_VerifiesUnderTheAuditPublicKey()
-    {
-        var point = fixture.Hsm.Keys.SigningPoint.ToArray();
-        using var key = ECDsa.Create(
-            new ECParameters
-            {
-                Curve = ECCurve.NamedCurves.nistP256,
-                Q = new ECPoint { X = point[1..33], Y = point[33..] },
-            }
-        );
-
-        Assert.True(key.VerifyData("entry"u8.ToArray(), (await Hsm.SignAsync("entry"u8.ToArray())).Value, HashAlgorithmName.SHA256));
     }
 }

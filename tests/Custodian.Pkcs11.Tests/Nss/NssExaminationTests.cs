@@ -1,6 +1,5 @@
 using Custodian.Pkcs11.Examination;
 using Custodian.Pkcs11.Tests.Examination;
-using Custodian.Pkcs11.Tests.SoftHsm;
 
 namespace Custodian.Pkcs11.Tests.Nss;
 

@@ -1,5 +1,3 @@
-using Custodian.Pkcs11.Keys;
-
 namespace Custodian.Pkcs11.Tests.Nss;
 
 public sealed class NssKeyVersionTests(OpenNss fixture) : KeyVersionContract(fixture.Hsm), IClassFixture<OpenNss>

@@ -1,5 +1,3 @@
-using Custodian.Pkcs11.Binding;
-using Custodian.Pkcs11.Keys;
 using Net.Pkcs11Interop.Common;
 
 namespace Custodian.Pkcs11.Tests.Nss;
@@ -21,18 +19,18 @@ public class NssToken : IDisposable
 
     internal string Parameters => $"configdir='sql:{root}' certPrefix='' keyPrefix='' secmod='secmod.db' flags=";
 
-    public Pkcs11HsmOptions Options => OptionsOf(EvaluationMode.Hsm);
-
-    public Pkcs11HsmOptions OptionsOf(EvaluationMode evaluation) =>
+    internal Pkcs11HsmOptions Options =>
         new()
         {
-            Evaluation = evaluation,
+            Evaluation = Mode,
             ModulePath = ModulePath,
             ModuleParameters = Parameters,
             TokenLabel = Label,
             Pin = pin,
             Sessions = 4,
         };
+
+    private protected virtual EvaluationMode Mode => EvaluationMode.Hsm;
 
     /// <summary>Opens one more session. It is logged in, because the HSM has logged in this process.</summary>
     internal Pkcs11Session OpenSession(bool readWrite = false)
@@ -60,13 +58,13 @@ public class NssToken : IDisposable
 }
 
 /// <summary>The same token with keys, opened with four sessions. One test class shares it.</summary>
-public sealed class OpenNss : NssToken, IAsyncLifetime
+public class OpenNss : NssToken, IAsyncLifetime
 {
     private Pkcs11Hsm? hsm;
 
-    public Pkcs11Hsm Hsm => hsm ?? throw new InvalidOperationException("The fixture is not initialised.");
+    internal Pkcs11Hsm Hsm => hsm ?? throw new InvalidOperationException("The fixture is not initialised.");
 
-    public IReadOnlyList<TokenKeyDescription> Keys { get; private set; } = [];
+    internal IReadOnlyList<TokenKeyDescription> Keys { get; private set; } = [];
 
     public async Task InitializeAsync()
     {
@@ -79,19 +77,7 @@ public sealed class OpenNss : NssToken, IAsyncLifetime
 }
 
 /// <summary>The same token with the keys of a node that evaluates in memory.</summary>
-public sealed class OpenNssInMemory : NssToken, IAsyncLifetime
+public sealed class OpenNssInMemory : OpenNss
 {
-    private Pkcs11Hsm? hsm;
-
-    public Pkcs11Hsm Hsm => hsm ?? throw new InvalidOperationException("The fixture is not initialised.");
-
-    public async Task InitializeAsync()
-    {
-        var options = OptionsOf(EvaluationMode.Memory);
-        var keys = await TokenKeys.CreateAsync(options, CancellationToken.None);
-        hsm = await Pkcs11Hsm.OpenAsync(options, CancellationToken.None);
-        await hsm.RefreshKeysAsync([.. keys.Select(key => key.Key)]);
-    }
-
-    public async Task DisposeAsync() => await Hsm.DisposeAsync();
+    private protected override EvaluationMode Mode => EvaluationMode.Memory;
 }

@@ -1,9 +1,5 @@
 using System.Diagnostics;
-using System.Security.Cryptography;
-using System.Text;
-using Custodian.Pkcs11.Isolation;
 using Custodian.Pkcs11.Tests.Isolation;
-using Custodian.Pkcs11.Tests.SoftHsm;
 
 namespace Custodian.Pkcs11.Tests.Pins;
 

@@ -1,7 +1,4 @@
-using Custodian.Pkcs11.Binding;
-using Custodian.Pkcs11.Keys;
 using Custodian.Pkcs11.Sealing;
-using Custodian.Pkcs11.Tests.SoftHsm;
 using Net.Pkcs11Interop.Common;
 using static Net.Pkcs11Interop.Common.CKA;
 using static Net.Pkcs11Interop.Common.CKK;
@@ -115,7 +112,10 @@ public sealed class StoredRecordTests : IClassFixture<SoftHsmWithKeys>, IAsyncLi
 
         ulong[] keys = [wrap, Find(TokenKeyNames.Seal, CKO_SECRET_KEY), Find(TokenKeyNames.Audit, CKO_PRIVATE_KEY)];
 
-        Assert.All(keys, key => Assert.NotEqual(CKR_OK, PinHolder.Wrap(Session, CKM_AES_KEY_WRAP_PAD, thief, key)));
+        foreach (var wrapping in new[] { thief, wrap })
+        {
+            Assert.All(keys, key => Assert.NotEqual(CKR_OK, PinHolder.Wrap(Session, CKM_AES_KEY_WRAP_PAD, wrapping, key)));
+        }
     }
 
     /// <summary>threat-model.md lists this residual risk: the HSM does not count attempts, the node does.</summary>

@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using Custodian.Pkcs11.Binding;
 using Net.Pkcs11Interop.LowLevelAPI80;
 
 namespace Custodian.Pkcs11.Tests.SoftHsm;

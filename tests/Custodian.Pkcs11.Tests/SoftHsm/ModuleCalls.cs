@@ -1,5 +1,3 @@
-using Custodian.Pkcs11.Binding;
-using Custodian.Pkcs11.Keys;
 using Net.Pkcs11Interop.Common;
 
 namespace Custodian.Pkcs11.Tests.SoftHsm;

@@ -1,4 +1,5 @@
-using System.Runtime.CompilerServices;
+using System.Reflection;
+using System.Reflection.Emit;
 using System.Runtime.InteropServices;
 
 namespace Custodian.Pkcs11.Tests.SoftHsm;
@@ -9,6 +10,7 @@ namespace Custodian.Pkcs11.Tests.SoftHsm;
 /// </summary>
 internal static unsafe class ModuleStubs
 {
+    private static readonly Type Stubs = MakeStubs();
     private static readonly nint[] Originals = new nint[Enum.GetValues<Function>().Length];
 
     /// <summary>The object that decides about every call.</summary>
@@ -17,36 +19,11 @@ internal static unsafe class ModuleStubs
     /// <summary>Replaces the module's functions by the stubs.</summary>
     internal static void Put(ModuleFunctions functions)
     {
-        Put(functions, Function.GetSlotList, &GetSlotList);
-        Put(functions, Function.GetTokenInfo, &GetTokenInfo);
-        Put(functions, Function.GetMechanismList, &GetMechanismList);
-        Put(functions, Function.InitToken, &InitToken);
-        Put(functions, Function.InitPIN, &InitPIN);
-        Put(functions, Function.OpenSession, &OpenSession);
-        Put(functions, Function.CloseSession, &CloseSession);
-        Put(functions, Function.GetSessionInfo, &GetSessionInfo);
-        Put(functions, Function.Login, &Login);
-        Put(functions, Function.Logout, &Logout);
-        Put(functions, Function.CreateObject, &CreateObject);
-        Put(functions, Function.CopyObject, &CopyObject);
-        Put(functions, Function.DestroyObject, &DestroyObject);
-        Put(functions, Function.GetAttributeValue, &GetAttributeValue);
-        Put(functions, Function.SetAttributeValue, &SetAttributeValue);
-        Put(functions, Function.FindObjectsInit, &FindObjectsInit);
-        Put(functions, Function.FindObjects, &FindObjects);
-        Put(functions, Function.FindObjectsFinal, &FindObjectsFinal);
-        Put(functions, Function.EncryptInit, &EncryptInit);
-        Put(functions, Function.Encrypt, &Encrypt);
-        Put(functions, Function.DecryptInit, &DecryptInit);
-        Put(functions, Function.Decrypt, &Decrypt);
-        Put(functions, Function.SignInit, &SignInit);
-        Put(functions, Function.Sign, &Sign);
-        Put(functions, Function.GenerateKey, &GenerateKey);
-        Put(functions, Function.GenerateKeyPair, &GenerateKeyPair);
-        Put(functions, Function.WrapKey, &WrapKey);
-        Put(functions, Function.UnwrapKey, &UnwrapKey);
-        Put(functions, Function.DeriveKey, &DeriveKey);
-        Put(functions, Function.GenerateRandom, &GenerateRandom);
+        foreach (var function in Enum.GetValues<Function>())
+        {
+            Originals[(int)function] = functions[function];
+            functions[function] = Stubs.GetMethod(function.ToString())!.MethodHandle.GetFunctionPointer();
+        }
     }
 
     /// <summary>Restores the module's own functions.</summary>
@@ -62,14 +39,31 @@ internal static unsafe class ModuleStubs
         }
     }
 
-    private static void Put(
-        ModuleFunctions functions,
-        Function function,
-        delegate* unmanaged[Cdecl]<nuint, nuint, nuint, nuint, nuint, nuint, nuint, nuint, nuint> stub
-    )
+    /// <summary>Makes a method for each function, which calls <see cref="Pass"/> with the function and its arguments.</summary>
+    private static Type MakeStubs()
     {
-        Originals[(int)function] = functions[function];
-        functions[function] = (nint)stub;
+        var module = AssemblyBuilder
+            .DefineDynamicAssembly(new AssemblyName("Stubs"), AssemblyBuilderAccess.Run)
+            .DefineDynamicModule("Stubs");
+        var type = module.DefineType("Stubs", TypeAttributes.Public);
+        delegate* <Function, nuint, nuint, nuint, nuint, nuint, nuint, nuint, nuint, nuint> pass = &Pass;
+        Type[] words = [.. Enumerable.Repeat(typeof(nuint), 8)];
+        foreach (var function in Enum.GetValues<Function>())
+        {
+            var stub = type.DefineMethod(function.ToString(), MethodAttributes.Public | MethodAttributes.Static, typeof(nuint), words);
+            stub.SetCustomAttribute(new(typeof(UnmanagedCallersOnlyAttribute).GetConstructor([])!, []));
+            var code = stub.GetILGenerator();
+            code.Emit(OpCodes.Ldc_I4, (int)function);
+            for (byte word = 0; word < words.Length; word++)
+            {
+                code.Emit(OpCodes.Ldarg_S, word);
+            }
+            code.Emit(OpCodes.Ldc_I8, (long)pass);
+            code.Emit(OpCodes.Conv_I);
+            code.EmitCalli(OpCodes.Calli, CallingConventions.Standard, typeof(nuint), [typeof(int), .. words], null);
+            code.Emit(OpCodes.Ret);
+        }
+        return type.CreateType();
     }
 
     private static nuint Pass(Function function, nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h)
@@ -90,124 +84,4 @@ internal static unsafe class ModuleStubs
         Interceptor.After(function, answer, b, c);
         return (nuint?)fault?.ReturnValue ?? answer;
     }
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint GetSlotList(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.GetSlotList, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint GetTokenInfo(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.GetTokenInfo, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint GetMechanismList(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.GetMechanismList, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint InitToken(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.InitToken, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint InitPIN(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.InitPIN, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint OpenSession(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.OpenSession, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint CloseSession(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.CloseSession, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint GetSessionInfo(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.GetSessionInfo, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint Login(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.Login, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint Logout(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.Logout, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint CreateObject(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.CreateObject, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint CopyObject(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.CopyObject, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint DestroyObject(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.DestroyObject, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint GetAttributeValue(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.GetAttributeValue, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint SetAttributeValue(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.SetAttributeValue, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint FindObjectsInit(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.FindObjectsInit, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint FindObjects(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.FindObjects, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint FindObjectsFinal(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.FindObjectsFinal, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint EncryptInit(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.EncryptInit, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint Encrypt(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.Encrypt, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint DecryptInit(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.DecryptInit, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint Decrypt(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.Decrypt, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint SignInit(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.SignInit, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint Sign(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.Sign, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint GenerateKey(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.GenerateKey, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint GenerateKeyPair(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.GenerateKeyPair, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint WrapKey(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.WrapKey, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint UnwrapKey(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.UnwrapKey, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint DeriveKey(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.DeriveKey, a, b, c, d, e, f, g, h);
-
-    [UnmanagedCallersOnly(CallConvs = [typeof(CallConvCdecl)])]
-    private static nuint GenerateRandom(nuint a, nuint b, nuint c, nuint d, nuint e, nuint f, nuint g, nuint h) =>
-        Pass(Function.GenerateRandom, a, b, c, d, e, f, g, h);
 }

@@ -19,15 +19,15 @@ public class SoftHsmToken : IDisposable
     /// <summary>The path of the module through which the token is used.</summary>
     public virtual string ModulePath => SoftHsmDirectory.ModulePath;
 
-    public HsmPin Pin { get; } = new("user-pin-1234"u8);
+    internal HsmPin Pin { get; } = new("user-pin-1234"u8);
 
-    public TokenDescription Description { get; }
+    internal TokenDescription Description { get; }
 
     /// <summary>The keys that were made last; null if none were made.</summary>
-    public IReadOnlyList<TokenKey>? Made { get; private set; }
+    internal IReadOnlyList<TokenKey>? Made { get; private set; }
 
     /// <summary>Options that authorise the given keys, or by default the keys that were made.</summary>
-    public Pkcs11HsmOptions Options(
+    internal Pkcs11HsmOptions Options(
         int sessions = 2,
         int maxAdmitted = 128,
         int maxWaiting = 256,
@@ -51,10 +51,10 @@ public class SoftHsmToken : IDisposable
         };
 
     /// <summary>Options that authorise these keys in addition to the ones that were made.</summary>
-    public Pkcs11HsmOptions With(params IReadOnlyList<TokenKey> further) => Options(authorised: [.. Made ?? [], .. further]);
+    internal Pkcs11HsmOptions With(params IReadOnlyList<TokenKey> further) => Options(authorised: [.. Made ?? [], .. further]);
 
     /// <summary>Options that authorise no key. Existing blobs can still be opened.</summary>
-    public Pkcs11HsmOptions OpenOnly() =>
+    internal Pkcs11HsmOptions OpenOnly() =>
         new()
         {
             ModulePath = ModulePath,
@@ -64,19 +64,27 @@ public class SoftHsmToken : IDisposable
         };
 
     /// <summary>Examines the module. The clock jumps ahead whenever it is read, so the trial of speed makes only a few evaluations.</summary>
-    public Task<ModuleExamination> ExamineAsync(int sessions = 2, HsmPin? pin = null, EvaluationMode evaluation = EvaluationMode.Hsm)
+    internal Task<ModuleExamination> ExamineAsync(int sessions = 2, HsmPin? pin = null, EvaluationMode evaluation = EvaluationMode.Hsm)
     {
         var time = new TestClock { AutoAdvanceAmount = TimeSpan.FromMilliseconds(100) };
         return ModuleExaminer.ExamineAsync(Options(sessions, timeProvider: time, pin: pin, evaluation: evaluation), CancellationToken.None);
     }
 
-    public Task<IReadOnlyList<TokenKeyDescription>> CreateKeysAsync() => CreateKeysAsync(EvaluationMode.Hsm);
+    internal Task<IReadOnlyList<TokenKeyDescription>> CreateKeysAsync() => CreateKeysAsync(EvaluationMode.Hsm);
 
-    public async Task<IReadOnlyList<TokenKeyDescription>> CreateKeysAsync(EvaluationMode evaluation)
+    internal async Task<IReadOnlyList<TokenKeyDescription>> CreateKeysAsync(EvaluationMode evaluation)
     {
         var made = await TokenKeys.CreateAsync(Options(evaluation: evaluation), CancellationToken.None);
         Made = [.. made.Select(key => key.Key)];
         return made;
+    }
+
+    /// <summary>Changes the objects in the token, as anybody with the PIN can.</summary>
+    internal void Edit(Action<Pkcs11Session> edit)
+    {
+        using var connection = TokenConnection.Open(Options());
+        using var session = connection.OpenSession(readWrite: true);
+        edit(session);
     }
 
     public void Dispose()

@@ -5,12 +5,12 @@ public sealed class SoftHsmWithKeys : SoftHsmToken, IAsyncLifetime
 {
     private TokenKey? nextSeal;
 
-    public IReadOnlyList<TokenKeyDescription> Keys { get; private set; } = [];
+    internal IReadOnlyList<TokenKeyDescription> Keys { get; private set; } = [];
 
     /// <summary>
     /// The node's keys and a second seal key. The second one is made at the first use, in a process that has the token open.
     /// </summary>
-    public IReadOnlyList<TokenKey> Rotated => [.. Made ?? [], nextSeal ??= TokenVersions.MakeInSoftHsm(KeyPurpose.Seal, 2)];
+    internal IReadOnlyList<TokenKey> Rotated => [.. Made ?? [], nextSeal ??= TokenVersions.MakeInSoftHsm(KeyPurpose.Seal, 2)];
 
     public async Task InitializeAsync() => Keys = await CreateKeysAsync();
 

@@ -1,5 +1,3 @@
-using Custodian.Pkcs11.Keys;
-
 namespace Custodian.Pkcs11.Tests.Vendors;
 
 /// <summary>

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
-using Custodian.Pkcs11.Tests.SoftHsm;
 
 namespace Custodian.Pkcs11.Tests.Vendors;
 

@@ -1,5 +1,3 @@
-using Custodian.Pkcs11.Tests.SoftHsm;
-
 namespace Custodian.Pkcs11.Tests.Vendors;
 
 /// <summary>A SoftHSM token that is used through a vendor's module.</summary>
@@ -26,7 +24,7 @@ public abstract class OpenVendor(string module, EvaluationMode mode) : VendorTok
 {
     private Pkcs11Hsm? hsm;
 
-    public Pkcs11Hsm Hsm => hsm ?? throw new InvalidOperationException("The fixture is not initialised.");
+    internal Pkcs11Hsm Hsm => hsm ?? throw new InvalidOperationException("The fixture is not initialised.");
 
     public async Task InitializeAsync()
     {

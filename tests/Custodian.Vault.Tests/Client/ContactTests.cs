@@ -1,27 +1,22 @@
 using Custodian.Vault.Accounts;
-using Custodian.Vault.Protocol;
 
 namespace Custodian.Vault.Tests.Client;
 
 /// <summary>Contacts keep their checked knowledge of each other, even if the vault lies later or one of them replaces keys.</summary>
-public sealed class ContactTests : IAsyncLifetime
+public sealed class ContactTests : VaultUserTests
 {
-    private People _people = null!;
-    private VaultClient _anna = null!;
     private VaultClient _bank = null!;
     private VaultContact _asOwner = null!;
     private VaultContact _asReader = null!;
     private VaultItem _passport = null!;
 
-    public async Task InitializeAsync()
+    public override async Task InitializeAsync()
     {
-        _people = await People.StartAsync();
-        (_anna, _bank) = (await _people.DeviceOf("anna"), await _people.DeviceOf("bank"));
+        await base.InitializeAsync();
+        _bank = await _people.DeviceOf("bank");
         (_asOwner, _asReader) = await People.IntroduceAsync(_anna, _bank);
         _passport = await People.PutAsync(_anna, "Passport", "P123");
     }
-
-    public async Task DisposeAsync() => await _people.DisposeAsync();
 
     [Fact]
     public async Task Shares_WithAConsentThatCannotBeRead_AreStillListedAndCanBeWithdrawn()

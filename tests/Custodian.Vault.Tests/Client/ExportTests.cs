@@ -1,6 +1,4 @@
-using System.Security.Cryptography;
 using Custodian.Vault.Accounts;
-using Custodian.Vault.Protocol;
 
 namespace Custodian.Vault.Tests.Client;
 

@@ -1,34 +1,31 @@
 using Custodian.Client.Testing.Vault;
-using Custodian.Vault.Protocol;
 using Custodian.Vault.Protocol.Wire;
 using Google.Protobuf;
 
 namespace Custodian.Vault.Tests.Client;
 
 /// <summary>A vault that lies. The client must notice before it uses anything.</summary>
-public sealed class HostileVaultTests
+public sealed class HostileVaultTests : VaultUserTests
 {
     [Fact]
     public async Task Get_OfAnotherAttributesKeyAndManifest_IsNoticed()
     {
-        await using People people = await People.StartAsync();
-        VaultClient anna = await people.DeviceOf("anna");
-        VaultItem passport = await People.PutAsync(anna, "Passport", "P123");
-        await People.PutAsync(anna, "Diary", "secret");
-        ReadStart diary = StartOf(people, anna, "Diary");
+        VaultItem passport = await People.PutAsync(_anna, "Passport", "P123");
+        await People.PutAsync(_anna, "Diary", "secret");
+        ReadStart diary = StartOf("Diary");
 
-        people.Vault.Script.Read = (start, content) =>
+        _people.Vault.Script.Read = (start, content) =>
         {
             start.Key = diary.Key;
             return content;
         };
-        await AssertUntrustworthy(() => People.ReadAsync(anna, passport));
-        people.Vault.Script.Read = (start, content) =>
+        await AssertUntrustworthy(() => People.ReadAsync(_anna, passport));
+        _people.Vault.Script.Read = (start, content) =>
         {
             (start.Manifest, start.Card, start.Key) = (diary.Manifest, diary.Card, diary.Key);
             return content;
         };
-        await AssertUntrustworthy(() => People.ReadAsync(anna, passport));
+        await AssertUntrustworthy(() => People.ReadAsync(_anna, passport));
     }
 
     /// <summary>
@@ -37,76 +34,67 @@ public sealed class HostileVaultTests
     [Fact]
     public async Task Share_WithAnotherAttributesKeyFromTheVault_IsNoticed()
     {
-        await using People people = await People.StartAsync();
-        VaultClient anna = await people.DeviceOf("anna");
-        (_, VaultContact asReader) = await People.IntroduceAsync(anna, await people.DeviceOf("bank"));
-        VaultItem passport = await People.PutAsync(anna, "Passport", "P123");
-        await People.PutAsync(anna, "Diary", "secret");
-        ByteString key = StartOf(people, anna, "Diary").Key;
-        people.Vault.Script.Read = (start, content) =>
+        (_, VaultContact asReader) = await People.IntroduceAsync(_anna, await _people.DeviceOf("bank"));
+        VaultItem passport = await People.PutAsync(_anna, "Passport", "P123");
+        await People.PutAsync(_anna, "Diary", "secret");
+        ByteString key = StartOf("Diary").Key;
+        _people.Vault.Script.Read = (start, content) =>
         {
             start.Key = key;
             return content;
         };
-        await AssertUntrustworthy(() => anna.ShareAsync(passport.Id, asReader, People.Words, People.Tomorrow));
-        Assert.Empty(anna.Shares);
+        await AssertUntrustworthy(() => _anna.ShareAsync(passport.Id, asReader, People.Words, People.Tomorrow));
+        Assert.Empty(_anna.Shares);
     }
 
     [Fact]
     public async Task Get_OfAnOlderVersion_IsNoticed()
     {
-        await using People people = await People.StartAsync();
-        VaultClient anna = await people.DeviceOf("anna");
-        VaultItem address = await People.PutAsync(anna, "Address", "1 Old Road");
-        (ReadStart Start, byte[] Content) older = ReadOf(people, anna, "Address");
-        await anna.PutVersionAsync(address.Id, new MemoryStream([1, 2, 3]), address.Card);
-        people.Vault.Script.Read = (start, _) =>
+        VaultItem address = await People.PutAsync(_anna, "Address", "1 Old Road");
+        (ReadStart Start, byte[] Content) older = ReadOf("Address");
+        await _anna.PutVersionAsync(address.Id, new MemoryStream([1, 2, 3]), address.Card);
+        _people.Vault.Script.Read = (start, _) =>
         {
             start.MergeFrom(older.Start);
             return older.Content;
         };
-        await AssertUntrustworthy(() => People.ReadAsync(anna, address));
+        await AssertUntrustworthy(() => People.ReadAsync(_anna, address));
     }
 
     [Fact]
     public async Task Get_OfAChangedContent_IsNoticedBeforeAnythingIsWritten()
     {
-        await using People people = await People.StartAsync();
-        VaultClient anna = await people.DeviceOf("anna");
-        VaultItem passport = await People.PutAsync(anna, "Passport", "P123");
-        people.Vault.Script.Read = (_, content) => [.. content[..^1], (byte)(content[^1] ^ 1)];
+        VaultItem passport = await People.PutAsync(_anna, "Passport", "P123");
+        _people.Vault.Script.Read = (_, content) => [.. content[..^1], (byte)(content[^1] ^ 1)];
         using var data = new MemoryStream();
-        await AssertUntrustworthy(() => anna.GetAsync(passport.Id, data));
+        await AssertUntrustworthy(() => _anna.GetAsync(passport.Id, data));
         Assert.Equal(0, data.Length);
     }
 
     [Fact]
     public async Task Refresh_OfAnOlderAccount_IsNoticed()
     {
-        await using People people = await People.StartAsync();
-        VaultClient anna = await people.DeviceOf("anna");
-        await People.PutAsync(anna, "Passport", "P123");
-        OpenResponse[] older = [.. people.Vault.Memory.Open(AccountOf("anna"), since: 0)];
-        await People.PutAsync(anna, "Diary", "secret");
-        people.Vault.Script.Open = _ => older[..1];
-        await AssertUntrustworthy(() => anna.RefreshAsync());
-        people.Vault.Script.Open = _ => older;
-        await AssertUntrustworthy(() => anna.RefreshAsync());
-        Assert.Equal(2, anna.List().Count);
+        await People.PutAsync(_anna, "Passport", "P123");
+        OpenResponse[] older = [.. _people.Vault.Memory.Open(AccountOf("anna"), since: 0)];
+        await People.PutAsync(_anna, "Diary", "secret");
+        _people.Vault.Script.Open = _ => older[..1];
+        await AssertUntrustworthy(() => _anna.RefreshAsync());
+        _people.Vault.Script.Open = _ => older;
+        await AssertUntrustworthy(() => _anna.RefreshAsync());
+        Assert.Equal(2, _anna.List().Count);
     }
 
     /// <summary>Without this check, the device would sign a Change that brings back an older state of the account.</summary>
     [Fact]
     public async Task UndoReset_OfAnOlderAccountThanThisDeviceSaw_IsRefused()
     {
-        await using People people = await People.StartAsync();
         var store = new MemoryVaultStore();
-        VaultClient anna = await people.DeviceOf("anna", store);
-        MemoryAccount account = people.Vault.Memory.Account(AccountOf("anna"));
+        VaultClient device = await _people.DeviceOf("anna", store);
+        MemoryAccount account = _people.Vault.Memory.Account(AccountOf("anna"));
         Protocol.Wire.AccountState before = account.Describe();
         ObjectHash.TryRead(before.Keyrings[0].Span, out ObjectHash keyring);
         string last = account.Changes[^1];
-        await People.PutAsync(anna, "Passport", "P123");
+        await People.PutAsync(device, "Passport", "P123");
 
         var older = new OlderAccount
         {
@@ -114,8 +102,8 @@ public sealed class HostileVaultTests
             Change = last,
             Keyrings = { ByteString.CopyFromUtf8(account.FindObject(keyring)!) },
         };
-        people.Vault.Script.Open = _ => [new OpenResponse { State = new() { Counter = 9 } }, new OpenResponse { Older = older }];
-        VaultOptions options = people.Vault.OptionsFor("anna") with { Store = store };
+        _people.Vault.Script.Open = _ => [new OpenResponse { State = new() { Counter = 9 } }, new OpenResponse { Older = older }];
+        VaultOptions options = _people.Vault.OptionsFor("anna") with { Store = store };
         await AssertUntrustworthy(() => VaultClient.UndoResetAsync(People.RootOf("anna"), options));
         Assert.Equal(2, account.Counter);
     }
@@ -123,11 +111,9 @@ public sealed class HostileVaultTests
     [Fact]
     public async Task Open_WithAnOlderKeyring_IsNoticed()
     {
-        await using People people = await People.StartAsync();
-        VaultClient anna = await people.DeviceOf("anna");
-        OpenResponse[] older = [.. people.Vault.Memory.Open(AccountOf("anna"), since: 0)];
-        await People.PutAsync(anna, "Passport", "P123");
-        people.Vault.Script.Open = honest =>
+        OpenResponse[] older = [.. _people.Vault.Memory.Open(AccountOf("anna"), since: 0)];
+        await People.PutAsync(_anna, "Passport", "P123");
+        _people.Vault.Script.Open = honest =>
         {
             // The newest Change, with the objects of the first one.
             OpenResponse[] messages = [.. honest];
@@ -135,7 +121,7 @@ public sealed class HostileVaultTests
             messages[^1].Change.Objects.Add(older[^1].Change.Objects);
             return messages;
         };
-        await AssertUntrustworthy(() => people.DeviceOf("anna"));
+        await AssertUntrustworthy(() => _people.DeviceOf("anna"));
     }
 
     /// <summary>
@@ -145,10 +131,9 @@ public sealed class HostileVaultTests
     [Fact]
     public async Task Open_WithALastChangeThatTheOwnerDidNotSign_IsNoticed()
     {
-        await using People people = await People.StartAsync();
-        await People.PutAsync(await people.DeviceOf("anna"), "Passport", "P123");
+        await People.PutAsync(await _people.DeviceOf("anna"), "Passport", "P123");
         using PrivateJwk own = PrivateJwk.GeneratePoint();
-        people.Vault.Script.Open = honest =>
+        _people.Vault.Script.Open = honest =>
         {
             OpenResponse[] messages = [.. honest];
             AppliedChange last = messages.Last(message => message.Change is not null).Change;
@@ -156,51 +141,46 @@ public sealed class HostileVaultTests
             messages[0].State.Change = ByteString.CopyFrom(ObjectHash.Of(last.Change).ToArray());
             return messages;
         };
-        await AssertUntrustworthy(() => people.DeviceOf("anna"));
+        await AssertUntrustworthy(() => _people.DeviceOf("anna"));
     }
 
     [Fact]
     public async Task Open_WithoutOneOfTheChanges_IsNoticed()
     {
-        await using People people = await People.StartAsync();
-        VaultClient anna = await people.DeviceOf("anna");
-        await People.PutAsync(anna, "Passport", "P123");
-        await People.PutAsync(anna, "Diary", "secret");
-        people.Vault.Script.Open = honest => honest.Where((_, i) => i != 2);
-        await AssertUntrustworthy(() => people.DeviceOf("anna"));
+        await People.PutAsync(_anna, "Passport", "P123");
+        await People.PutAsync(_anna, "Diary", "secret");
+        _people.Vault.Script.Open = honest => honest.Where((_, i) => i != 2);
+        await AssertUntrustworthy(() => _people.DeviceOf("anna"));
 
         // Now the first Change is missing, too. A new device accepts a high first counter, because a deleted account may have come before.
         // The hash in the keyring still shows the lie.
-        people.Vault.Script.Open = honest => honest.Where((_, i) => i is not (1 or 2));
-        await AssertUntrustworthy(() => people.DeviceOf("anna"));
+        _people.Vault.Script.Open = honest => honest.Where((_, i) => i is not (1 or 2));
+        await AssertUntrustworthy(() => _people.DeviceOf("anna"));
     }
 
     [Fact]
     public async Task Share_WithKeysThatTheVaultPutInBetween_IsNoticed()
     {
-        await using People people = await People.StartAsync();
-        VaultClient anna = await people.DeviceOf("anna");
-        VaultClient bank = await people.DeviceOf("bank");
-        (_, VaultContact asReader) = await People.IntroduceAsync(anna, bank);
-        VaultItem passport = await People.PutAsync(anna, "Passport", "P123");
+        VaultClient bank = await _people.DeviceOf("bank");
+        (_, VaultContact asReader) = await People.IntroduceAsync(_anna, bank);
+        VaultItem passport = await People.PutAsync(_anna, "Passport", "P123");
         using PrivateJwk own = PrivateJwk.GeneratePoint();
-        people.Vault.Script.Keys = _ => new AccountKeys(AccountOf("bank"), 9, own.Public, [own.Public]).Sign(own);
-        await AssertUntrustworthy(() => anna.ShareAsync(passport.Id, asReader, People.Words, People.Tomorrow));
-        people.Vault.Script.Keys = honest => AccountKeys.Verify(honest) is var keys ? (keys with { Reading = [own.Public] }).Sign(own) : "";
-        await AssertUntrustworthy(() => anna.ShareAsync(passport.Id, asReader, People.Words, People.Tomorrow));
+        _people.Vault.Script.Keys = _ => new AccountKeys(AccountOf("bank"), 9, own.Public, [own.Public]).Sign(own);
+        await AssertUntrustworthy(() => _anna.ShareAsync(passport.Id, asReader, People.Words, People.Tomorrow));
+        _people.Vault.Script.Keys = honest =>
+            AccountKeys.Verify(honest) is var keys ? (keys with { Reading = [own.Public] }).Sign(own) : "";
+        await AssertUntrustworthy(() => _anna.ShareAsync(passport.Id, asReader, People.Words, People.Tomorrow));
     }
 
     [Fact]
     public async Task SharedWithMe_WithAGrantThatItsOwnerDidNotSign_LeavesItOut()
     {
-        await using People people = await People.StartAsync();
-        VaultClient anna = await people.DeviceOf("anna");
-        VaultClient bank = await people.DeviceOf("bank");
-        (_, VaultContact asReader) = await People.IntroduceAsync(anna, bank);
-        VaultItem passport = await People.PutAsync(anna, "Passport", "P123");
-        await anna.ShareAsync(passport.Id, asReader, People.Words, People.Tomorrow);
+        VaultClient bank = await _people.DeviceOf("bank");
+        (_, VaultContact asReader) = await People.IntroduceAsync(_anna, bank);
+        VaultItem passport = await People.PutAsync(_anna, "Passport", "P123");
+        await _anna.ShareAsync(passport.Id, asReader, People.Words, People.Tomorrow);
         using PrivateJwk own = PrivateJwk.GeneratePoint();
-        people.Vault.Script.Open = honest =>
+        _people.Vault.Script.Open = honest =>
             honest.Select(message =>
             {
                 if (message.Grant is { } grant)
@@ -220,13 +200,11 @@ public sealed class HostileVaultTests
     [Fact]
     public async Task GetShared_OfAGrantThatTheVaultCallsWithdrawn_IsRefused()
     {
-        await using People people = await People.StartAsync();
-        VaultClient anna = await people.DeviceOf("anna");
-        VaultClient bank = await people.DeviceOf("bank");
-        (_, VaultContact asReader) = await People.IntroduceAsync(anna, bank);
-        VaultItem passport = await People.PutAsync(anna, "Passport", "P123");
-        await anna.ShareAsync(passport.Id, asReader, People.Words, People.Tomorrow);
-        people.Vault.Script.Open = honest =>
+        VaultClient bank = await _people.DeviceOf("bank");
+        (_, VaultContact asReader) = await People.IntroduceAsync(_anna, bank);
+        VaultItem passport = await People.PutAsync(_anna, "Passport", "P123");
+        await _anna.ShareAsync(passport.Id, asReader, People.Words, People.Tomorrow);
+        _people.Vault.Script.Open = honest =>
             honest.Select(message =>
             {
                 message.Grant?.Withdrawal = "x";
@@ -242,49 +220,45 @@ public sealed class HostileVaultTests
     [Fact]
     public async Task History_WithoutAnEntry_IsNoticed()
     {
-        await using People people = await People.StartAsync();
-        VaultClient anna = await people.DeviceOf("anna");
         for (int i = 0; i < 12; i++)
         {
-            await People.PutAsync(anna, $"Note {i}", "text");
+            await People.PutAsync(_anna, $"Note {i}", "text");
         }
 
-        Assert.Equal(13, (await anna.HistoryAsync()).Events.Length);
-        people.Vault.Script.History = page => page.Entries.RemoveAt(4);
-        await AssertUntrustworthy(() => anna.HistoryAsync());
-        people.Vault.Script.History = page => page.Entries.RemoveAt(0);
-        await AssertUntrustworthy(() => anna.HistoryAsync());
+        Assert.Equal(13, (await _anna.HistoryAsync()).Events.Length);
+        _people.Vault.Script.History = page => page.Entries.RemoveAt(4);
+        await AssertUntrustworthy(() => _anna.HistoryAsync());
+        _people.Vault.Script.History = page => page.Entries.RemoveAt(0);
+        await AssertUntrustworthy(() => _anna.HistoryAsync());
     }
 
     /// <summary>The rest of the chain is complete. Only the vault's signed statement shows that newer entries are missing.</summary>
     [Fact]
     public async Task History_WithoutTheNewestEntries_IsNoticed()
     {
-        await using People people = await People.StartAsync();
-        VaultClient anna = await people.DeviceOf("anna");
-        await People.PutAsync(anna, "Passport", "P123");
-        VaultHistory history = await anna.HistoryAsync();
+        await People.PutAsync(_anna, "Passport", "P123");
+        VaultHistory history = await _anna.HistoryAsync();
         Assert.True(history.IsSigned);
         Assert.Contains("statementSignature", history.Evidence, StringComparison.Ordinal);
-        people.Vault.Script.History = page =>
+        _people.Vault.Script.History = page =>
         {
-            HistoryResponse older = people.Vault.Memory.History(AccountOf("anna"), before: page.Entries[0].Index + 1);
+            HistoryResponse older = _people.Vault.Memory.History(AccountOf("anna"), before: page.Entries[0].Index + 1);
             page.Entries.Clear();
             page.Proof.Clear();
             page.MergeFrom(older);
         };
-        await AssertUntrustworthy(() => anna.HistoryAsync());
+        await AssertUntrustworthy(() => _anna.HistoryAsync());
     }
 
     private static VaultAccount AccountOf(string user) => new(VaultId.Parse("test-vault"), "https://login.test", user);
 
-    private static ReadStart StartOf(People people, VaultClient client, string name) => ReadOf(people, client, name).Start;
+    private ReadStart StartOf(string name) => ReadOf(name).Start;
 
-    private static (ReadStart Start, byte[] Content) ReadOf(People people, VaultClient client, string name)
+    private (ReadStart Start, byte[] Content) ReadOf(string name)
     {
-        VaultItem item = client.List().Single(item => item.Card.Name == name);
+        VaultItem item = _anna.List().Single(item => item.Card.Name == name);
         var request = new ReadRequest { Attribute = ByteString.CopyFrom(item.Id.ToArray()), Version = item.Version };
-        return people.Vault.Memory.Read(AccountOf("anna"), request);
+        return _people.Vault.Memory.Read(AccountOf("anna"), request);
     }
 
     private static async Task AssertUntrustworthy(Func<Task> action)

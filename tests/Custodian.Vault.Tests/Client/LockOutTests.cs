@@ -1,25 +1,21 @@
-using System.Security.Cryptography;
 using Custodian.Client.Testing;
 using Custodian.Client.Testing.Vault;
 using Custodian.Vault.Accounts;
-using Custodian.Vault.Protocol;
 using Custodian.Vault.Protocol.Wire;
 using Google.Protobuf;
 
 namespace Custodian.Vault.Tests.Client;
 
 /// <summary>No action of the owner or of the vault's operator may lock the owner out forever.</summary>
-public sealed class LockOutTests
+public sealed class LockOutTests : VaultUserTests
 {
     private static readonly VaultAccount Anna = new(VaultId.Parse("test-vault"), "https://login.test", "anna");
 
     [Fact]
     public async Task Card_ThatBreaksTheFormat_IsListedWithoutNameAndCanBeReadAndRemoved()
     {
-        await using People people = await People.StartAsync();
-        VaultClient anna = await people.DeviceOf("anna");
-        VaultItem passport = await People.PutAsync(anna, "Passport", "P123");
-        using (VaultSession session = await Opening.OpenAsync(People.RootOf("anna"), people.Vault.OptionsFor("anna"), default))
+        VaultItem passport = await People.PutAsync(_anna, "Passport", "P123");
+        using (VaultSession session = await Opening.OpenAsync(People.RootOf("anna"), _people.Vault.OptionsFor("anna"), default))
         using (AttributeKey key = AttributeKey.Draw())
         {
             using var ciphertext = new MemoryStream();
@@ -39,8 +35,8 @@ public sealed class LockOutTests
         }
 
         var store = new MemoryVaultStore();
-        await people.DeviceOf("anna", store);
-        VaultClient again = await people.DeviceOf("anna", store);
+        await _people.DeviceOf("anna", store);
+        VaultClient again = await _people.DeviceOf("anna", store);
         VaultItem scan = Assert.Single(again.List());
         Assert.Equal("", scan.Card.Name);
         Assert.Equal("\x1\x2\x3", await People.ReadAsync(again, scan));
@@ -51,9 +47,7 @@ public sealed class LockOutTests
     [Fact]
     public async Task ReadingKeys_BeyondTheMost_AreRefusedAndATheftIsStillAnswered()
     {
-        await using People people = await People.StartAsync();
-        VaultClient anna = await people.DeviceOf("anna");
-        using (VaultSession session = await Opening.OpenAsync(People.RootOf("anna"), people.Vault.OptionsFor("anna"), default))
+        using (VaultSession session = await Opening.OpenAsync(People.RootOf("anna"), _people.Vault.OptionsFor("anna"), default))
         {
             await session.ChangeAsync(
                 draft =>
@@ -65,28 +59,27 @@ public sealed class LockOutTests
             );
         }
 
-        await anna.RefreshAsync();
-        VaultException full = await Assert.ThrowsAsync<VaultException>(() => anna.ChangeReadingKeyAsync(0));
+        await _anna.RefreshAsync();
+        VaultException full = await Assert.ThrowsAsync<VaultException>(() => _anna.ChangeReadingKeyAsync(0));
         Assert.Equal(VaultFailure.TooLarge, full.Failure);
-        await anna.ReplaceKeysAsync();
-        await people.DeviceOf("anna");
+        await _anna.ReplaceKeysAsync();
+        await _people.DeviceOf("anna");
     }
 
     /// <summary>The operator restored a backup from before a withdrawal.</summary>
     [Fact]
     public async Task Open_OfARestoredVault_GoesOnWithDiscardStoreAndWithdrawsAgain()
     {
-        await using People people = await People.StartAsync();
         var store = new MemoryVaultStore();
-        VaultClient anna = await people.DeviceOf("anna", store);
-        (_, VaultContact asReader) = await People.IntroduceAsync(anna, await people.DeviceOf("bank"));
-        VaultItem passport = await People.PutAsync(anna, "Passport", "P123");
-        VaultShare share = await anna.ShareAsync(passport.Id, asReader, People.Words, People.Tomorrow);
-        int backup = people.Vault.Memory.Account(Anna).Changes.Count;
-        await anna.WithdrawAsync(share.Id);
+        _anna = await _people.DeviceOf("anna", store);
+        (_, VaultContact asReader) = await People.IntroduceAsync(_anna, await _people.DeviceOf("bank"));
+        VaultItem passport = await People.PutAsync(_anna, "Passport", "P123");
+        VaultShare share = await _anna.ShareAsync(passport.Id, asReader, People.Words, People.Tomorrow);
+        int backup = _people.Vault.Memory.Account(Anna).Changes.Count;
+        await _anna.WithdrawAsync(share.Id);
 
         await using TestVault restored = await TestVault.StartAsync();
-        Restore(people.Vault.Memory, restored.Memory, backup);
+        Restore(_people.Vault.Memory, restored.Memory, backup);
         VaultOptions options = restored.OptionsFor("anna") with { Store = store };
         VaultException older = await Assert.ThrowsAsync<VaultException>(() => VaultClient.OpenAsync(People.RootOf("anna"), options));
         Assert.Equal(VaultFailure.Untrustworthy, older.Failure);
@@ -102,13 +95,12 @@ public sealed class LockOutTests
     [Fact]
     public async Task Open_AfterAnotherDeviceDeletedTheAccount_BeginsAnewWithDiscardStore()
     {
-        await using People people = await People.StartAsync();
         var store = new MemoryVaultStore();
-        await people.DeviceOf("anna", store);
-        await (await people.DeviceOf("anna")).DeleteAccountAsync();
-        VaultException gone = await Assert.ThrowsAsync<VaultException>(() => people.DeviceOf("anna", store));
+        await _people.DeviceOf("anna", store);
+        await _anna.DeleteAccountAsync();
+        VaultException gone = await Assert.ThrowsAsync<VaultException>(() => _people.DeviceOf("anna", store));
         Assert.Equal(VaultFailure.AccountGone, gone.Failure);
-        VaultOptions options = people.Vault.OptionsFor("anna") with { Store = store, DiscardStore = true };
+        VaultOptions options = _people.Vault.OptionsFor("anna") with { Store = store, DiscardStore = true };
         using VaultClient anew = await VaultClient.OpenAsync(People.RootOf("anna"), options);
         Assert.Empty(anew.List());
     }

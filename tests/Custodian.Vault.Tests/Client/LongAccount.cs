@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using Custodian.Protocol;
-using Custodian.Vault.Protocol;
 using Custodian.Vault.Protocol.Wire;
 using Google.Protobuf;
 

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
 using Custodian.Client.Testing;
 
 namespace Custodian.Vault.Tests.Client;

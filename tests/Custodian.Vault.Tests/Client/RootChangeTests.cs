@@ -1,5 +1,4 @@
 using Custodian.Client.Testing.Vault;
-using Custodian.Vault.Protocol;
 using Custodian.Vault.Protocol.Wire;
 
 namespace Custodian.Vault.Tests.Client;
@@ -7,23 +6,17 @@ namespace Custodian.Vault.Tests.Client;
 /// <summary>
 /// While the root secret is being changed, the custodians may keep the former or the new one. Both must open the account.
 /// </summary>
-public sealed class RootChangeTests : IAsyncLifetime
+public sealed class RootChangeTests : VaultUserTests
 {
     private static readonly byte[] Former = People.RootOf("anna");
     private static readonly byte[] New = People.RootOf("new root");
     private static readonly byte[] Third = People.RootOf("third root");
 
-    private People _people = null!;
-    private VaultClient _anna = null!;
-
-    public async Task InitializeAsync()
+    public override async Task InitializeAsync()
     {
-        _people = await People.StartAsync();
-        _anna = await _people.DeviceOf("anna");
+        await base.InitializeAsync();
         await People.PutAsync(_anna, "Passport", "P123");
     }
-
-    public async Task DisposeAsync() => await _people.DisposeAsync();
 
     [Fact]
     public async Task ChangeRoot_AgainWithAnotherSecret_IsRefusedAndBothStillOpen()
@@ -78,7 +71,9 @@ public sealed class RootChangeTests : IAsyncLifetime
     {
         await _anna.ChangeRootAsync(New);
         await AssertFailure(VaultFailure.WrongRoot, () => _anna.SettleRootAsync(Third));
-        Assert.True((await _people.DeviceOf("anna", root: Former)).IsRootChanging);
+        VaultClient former = await _people.DeviceOf("anna", root: Former);
+        Assert.True(former.IsRootChanging);
+        await AssertFailure(VaultFailure.RootIsChanging, () => former.RemoveAsync(former.List()[0].Id));
     }
 
     /// <summary>The custodians did not store the new secret, so the recovery returns the former one.</summary>

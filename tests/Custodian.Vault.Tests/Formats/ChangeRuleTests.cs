@@ -1,5 +1,4 @@
 using Custodian.Client.Testing.Vault;
-using Custodian.Vault.Protocol;
 
 namespace Custodian.Vault.Tests.Formats;
 

@@ -1,5 +1,3 @@
-using Custodian.Vault.Protocol;
-
 namespace Custodian.Vault.Tests.Formats;
 
 public sealed class ContentTests

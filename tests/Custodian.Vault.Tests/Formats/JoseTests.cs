@@ -1,6 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
-using Custodian.Vault.Protocol;
 using Jose;
 using Jws = Custodian.Vault.Protocol.Jws;
 

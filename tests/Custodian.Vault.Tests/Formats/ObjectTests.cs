@@ -1,7 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
-using Custodian.Vault.Protocol;
-
 namespace Custodian.Vault.Tests.Formats;
 
 /// <summary>Every object can be written and read back, but only with the right keys.</summary>

@@ -1,5 +1,3 @@
-using Custodian.Vault.Protocol;
-
 namespace Custodian.Vault.Tests.Formats;
 
 /// <summary>An account with its keys, for tests of the formats.</summary>

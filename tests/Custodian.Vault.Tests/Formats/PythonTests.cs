@@ -1,8 +1,5 @@
-using System.Diagnostics;
-using System.Text;
 using System.Text.Json;
 using Custodian.Client.Testing.Vault;
-using Custodian.Vault.Protocol;
 
 namespace Custodian.Vault.Tests.Formats;
 
@@ -15,12 +12,13 @@ public sealed class PythonTests : IDisposable
     private readonly string _file = Path.GetTempFileName();
 
     [PythonFact]
-    public void Vectors_OfOurs_AreReadByPython() => Run("read", Repository.PathOf("tests/Custodian.Vault.Tests/vectors/vault.json"));
+    public void Vectors_OfOurs_AreReadByPython() =>
+        PythonScript.Run("check_vault.py", "read", Repository.PathOf("tests/Custodian.Vault.Tests/vectors/vault.json"));
 
     [PythonFact]
     public async Task Objects_OfPython_AreReadByOurs()
     {
-        Run("write", _file);
+        PythonScript.Run("check_vault.py", "write", _file);
         using var vectors = JsonDocument.Parse(await File.ReadAllBytesAsync(_file));
         var written = new WrittenObjects(vectors.RootElement);
         using Keyring keyring = written.OpenKeyring();
@@ -54,21 +52,6 @@ public sealed class PythonTests : IDisposable
 
     public void Dispose() => File.Delete(_file);
 
-    private static void Run(string command, string file)
-    {
-        using Process python = Process.Start(
-            new ProcessStartInfo(PythonFactAttribute.Python, [Repository.PathOf("tests/python/check_vault.py"), command, file])
-            {
-                RedirectStandardOutput = true,
-                RedirectStandardError = true,
-            }
-        )!;
-        Task<string> errors = python.StandardError.ReadToEndAsync();
-        string output = python.StandardOutput.ReadToEnd();
-        python.WaitForExit();
-        Assert.True(python.ExitCode == 0, output + errors.Result);
-    }
-
     /// <summary>The objects in a file of the vectors' form.</summary>
     private sealed class WrittenObjects(JsonElement root)
     {
@@ -101,14 +84,4 @@ public sealed class PythonTests : IDisposable
 
         internal string Text(params string[] path) => path.Aggregate(root, (element, name) => element.GetProperty(name)).GetString()!;
     }
-}
-
-/// <summary>A test that needs Debian's Python with its cryptography; skipped, with that reason, where it is not installed.</summary>
-internal sealed class PythonFactAttribute : FactAttribute
-{
-    /// <summary>Debian's interpreter: another on the PATH does not see Debian's packages.</summary>
-    internal const string Python = "/usr/bin/python3";
-
-    public PythonFactAttribute() =>
-        Skip = File.Exists(Python) && Directory.Exists("/usr/lib/python3/dist-packages/cryptography") ? null : "needs python3-cryptography";
 }

@@ -1,6 +1,4 @@
-using System.Text;
 using System.Text.Json;
-using Custodian.Vault.Protocol;
 
 namespace Custodian.Vault.Tests.Formats;
 

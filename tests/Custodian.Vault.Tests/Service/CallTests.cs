@@ -1,30 +1,18 @@
-using System.Security.Cryptography;
-using System.Text;
-using Custodian.Vault.Protocol;
 using Custodian.Vault.Protocol.Wire;
-using Custodian.Vault.Tests.Formats;
 using Stub = Custodian.Vault.Protocol.Wire.Vault.VaultClient;
 
 namespace Custodian.Vault.Tests.Service;
 
 /// <summary>The vault's calls over TLS, as devices make them.</summary>
-public sealed class CallTests : IAsyncLifetime, IDisposable
+public sealed class CallTests : ServedVaultTests
 {
-    private readonly VaultFolder _folder = new();
-    private ServedVault _vault = null!;
-    private Device _anna = null!;
     private Device _bank = null!;
 
-    public async Task InitializeAsync()
+    public override async Task InitializeAsync()
     {
-        _vault = await ServedVault.StartAsync(_folder);
-        _anna = await new Device(_vault.ClientFor("anna"), new Person("anna")).BeginAsync();
-        _bank = await new Device(_vault.ClientFor("bank"), new Person("bank")).BeginAsync();
+        await base.InitializeAsync();
+        _bank = await BeginAsync("bank");
     }
-
-    public async Task DisposeAsync() => await _vault.DisposeAsync();
-
-    public void Dispose() => _folder.Dispose();
 
     [Fact]
     public async Task Attribute_PutAndShared_IsReadByItsReaderUntilWithdrawn()
@@ -72,6 +60,18 @@ public sealed class CallTests : IAsyncLifetime, IDisposable
         Assert.Equal([2ul, 2ul], counters);
         Assert.Equal(2ul, (await _anna.SendAsync(signed)).Counter);
         Assert.Equal(2ul, (await _anna.OpenAsync())[0].State.Counter);
+    }
+
+    /// <summary>An added trigger could undo a withdrawal in the vault's own transaction.</summary>
+    [Fact]
+    public async Task Change_TablesWereAlteredWhileServing_IsRefusedUntilTheyAreAsBefore()
+    {
+        _folder.Edit("CREATE INDEX added ON accounts (counter)");
+        Assert.Equal("STORAGE_UNAVAILABLE", await Device.RefusalOf(() => _anna.ApplyAsync(_anna.Next())));
+        Assert.Contains("are not those that this program makes", Assert.Single(_vault.TakeErrors()), StringComparison.Ordinal);
+
+        _folder.Edit("DROP INDEX added");
+        await _anna.ApplyAsync(_anna.Next());
     }
 
     [Fact]
@@ -128,12 +128,12 @@ public sealed class CallTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Read_ByOthersOrAtOtherTimes_IsRefused()
     {
-        Device eve = await new Device(_vault.ClientFor("eve"), new Person("eve")).BeginAsync();
+        Device eve = await BeginAsync("eve");
         DateTimeOffset now = TimeProvider.System.GetUtcNow();
         Stored passport = await _anna.PutAsync(Encoding.UTF8.GetBytes("passport"));
         Stored other = await _anna.PutAsync(Encoding.UTF8.GetBytes("another"));
         ObjectHash grant = await _anna.GrantAsync(_bank.Person, passport);
-        ObjectHash later = await _anna.GrantAsync(_bank.Person, passport, from: now.AddHours(1));
+        ObjectHash later = await _anna.GrantAsync(_bank.Person, passport, from: now.AddDays(2));
         ObjectHash over = await _anna.GrantAsync(_bank.Person, passport, from: now.AddHours(-2), time: TimeSpan.FromHours(1));
 
         Assert.Equal("NOT_GRANTED", await RefusalOf(eve, passport, eve.SignRead(grant, 1)));
@@ -146,10 +146,10 @@ public sealed class CallTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task Read_OfAGrantByAClockTenMinutesAhead_IsAllowed()
+    public async Task Read_OfAGrantByAClockTwelveHoursAhead_IsAllowed()
     {
         Stored passport = await _anna.PutAsync(Encoding.UTF8.GetBytes("passport"));
-        ObjectHash grant = await _anna.GrantAsync(_bank.Person, passport, from: TimeProvider.System.GetUtcNow().AddMinutes(10));
+        ObjectHash grant = await _anna.GrantAsync(_bank.Person, passport, from: TimeProvider.System.GetUtcNow().AddHours(12));
         Assert.Equal(passport.Ciphertext, (await _bank.ReadAsync(passport.Attribute, signed: _bank.SignRead(grant, 1))).Content);
     }
 
@@ -234,16 +234,7 @@ public sealed class CallTests : IAsyncLifetime, IDisposable
         Assert.Equal("RECORD_NOT_FOUND", await Device.RefusalOf(async () => await _anna.Client.GetKeysAsync(request)));
     }
 
-    private async Task<AskResponse> AskAsync(Stub asker, string ask) =>
-        await asker.AskAsync(
-            new AskRequest
-            {
-                VaultId = Person.Vault.Value,
-                Iss = _anna.Person.Account.Issuer,
-                Sub = "anna",
-                Ask = ask,
-            }
-        );
+    private Task<AskResponse> AskAsync(Stub asker, string ask) => Device.AskAsync(asker, _anna.Person, ask);
 
     private async Task<List<ReceivedAsk>> AsksAsync() =>
         [.. (await _anna.OpenAsync()).Where(part => part.Ask is not null).Select(part => part.Ask)];

@@ -1,13 +1,10 @@
-using System.Security.Cryptography;
-using System.Text;
+using System.Net;
+using System.Net.Sockets;
 using System.Text.Json;
 using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Storage.Sqlite;
-using Custodian.Vault.Protocol;
+using Custodian.Storage;
 using Custodian.Vault.Service.Server;
-using Custodian.Vault.Tests.Formats;
 using Custodian.Witnessing;
-using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Custodian.Vault.Tests.Service;
@@ -31,8 +28,13 @@ public sealed class CommandTests : IDisposable
             Stored removed = await anna.PutAsync(Encoding.UTF8.GetBytes("removed"));
             Assert.Equal(0, await _folder.RunAsync("backup", "--to", backup));
             await anna.ApplyAsync(anna.Next() with { Remove = [new(removed.Attribute, 1)] });
+            await File.WriteAllTextAsync(
+                Path.Combine(backup, "uploads", new string('a', 32)),
+                "a removed content that a killed backup had begun to copy"
+            );
             Assert.Equal(0, await _folder.RunAsync("backup", "--to", backup));
             Assert.Single(Directory.GetFiles(Path.Combine(backup, "content")));
+            Assert.Empty(Directory.GetFiles(Path.Combine(backup, "uploads")));
             before = (await HistoryTests.WaitForAsync(anna, entries: 4)).Checkpoint.Split('\n')[0];
         }
 
@@ -66,7 +68,7 @@ public sealed class CommandTests : IDisposable
 
         Directory.Delete(_folder.Data, recursive: true);
         Directory.Delete(Path.Combine(backup, "content"), recursive: true);
-        Assert.Equal(1, await _folder.RunAsync("restore", "--from", backup));
+        Assert.Equal(5, await _folder.RunAsync("restore", "--from", backup));
 
         Assert.True(File.Exists(Path.Combine(_folder.Data, "log.key")));
         Assert.False(File.Exists(Path.Combine(_folder.Data, "vault.db")));
@@ -101,10 +103,10 @@ public sealed class CommandTests : IDisposable
             passport = await anna.PutAsync(Encoding.UTF8.GetBytes("passport"));
         }
 
-        Edit(edit);
+        _folder.Edit(edit);
         Assert.Equal(5, await _folder.RunAsync("verify"));
         Assert.Equal(0, await _folder.RunAsync("backup", "--to", backup));
-        Array.ForEach(Directory.GetFiles(_folder.Data, "vault.db*"), File.Delete);
+        _folder.DeleteDatabase();
         Assert.Equal(5, await _folder.RunAsync("restore", "--from", backup));
         Assert.False(File.Exists(Path.Combine(_folder.Data, "vault.db")));
         Assert.Equal(0, await _folder.RunAsync("restore", "--from", backup, "--with-findings"));
@@ -114,21 +116,25 @@ public sealed class CommandTests : IDisposable
             await using ServedVault vault = await ServedVault.StartAsync(_folder);
             var anna = new Device(vault.ClientFor("anna"), person);
             Assert.Equal(passport.Ciphertext, (await anna.ReadAsync(passport.Attribute)).Content);
-            await Eventually.HoldsAsync(() => vault.Services.GetRequiredService<CheckpointLoop>().Newest is not null);
             Assert.NotEmpty((await HistoryTests.WaitForAsync(anna, entries: 1)).Checkpoint);
         }
     }
 
-    /// <summary>The lost page has the entry that began the log's epoch, so it is also read when a new one begins.</summary>
-    [Fact]
-    public async Task Restore_OwnNewestDataWithALostPageOfTheLog_ServesEverybody()
+    /// <summary>
+    /// The first page has the entry that began the log's epoch, so it is also read when a new one begins. The last page has Anna's entries.
+    /// </summary>
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(-1)]
+    public async Task Restore_OwnNewestDataWithALostPageOfTheLog_ServesEverybody(int leaf)
     {
         string database = Path.Combine(_folder.Data, "vault.db");
         string backup = _folder.At("damaged");
         var person = new Person("anna");
         Stored passport;
         Assert.Equal(0, await _folder.RunAsync("init"));
-        Edit(
+        _folder.Edit(
             "WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 200) INSERT INTO log SELECT i + 1, 9, entry FROM n, log"
         );
         await using (ServedVault vault = await ServedVault.StartAsync(_folder))
@@ -136,21 +142,45 @@ public sealed class CommandTests : IDisposable
             passport = await (await new Device(vault.ClientFor("anna"), person).BeginAsync()).PutAsync(Encoding.UTF8.GetBytes("passport"));
         }
 
-        LostPage.Clear(database, "log", leaf: 0);
+        LostPage.Clear(database, "log", leaf);
         string[] verify = ["verify", "--config", _folder.At("vault.json")];
         Expect.Says("the log cannot be read", Expect.ExitCode(5, await ChildProcess.RunAsync(VaultProcess.Program, verify)));
         Assert.Equal(0, await _folder.RunAsync("backup", "--to", backup));
-        Array.ForEach(Directory.GetFiles(_folder.Data, "vault.db*"), File.Delete);
+        _folder.DeleteDatabase();
         string[] restore = ["restore", "--config", _folder.At("vault.json"), "--from", backup];
         Expect.Says("the log cannot be read", Expect.ExitCode(5, await ChildProcess.RunAsync(VaultProcess.Program, restore)));
         Assert.False(File.Exists(database));
-        ProcessOutcome restored = await ChildProcess.RunAsync(VaultProcess.Program, [.. restore, "--with-findings"]);
-        Expect.Says("the log stays damaged", Expect.Success(restored));
+        Assert.Equal("", Expect.Success(await ChildProcess.RunAsync(VaultProcess.Program, [.. restore, "--with-findings"])).Error);
 
         await using ServedVault served = await ServedVault.StartAsync(_folder);
         var anna = new Device(served.ClientFor("anna"), person);
         Assert.Equal(passport.Ciphertext, (await anna.ReadAsync(passport.Attribute)).Content);
         await new Device(served.ClientFor("bank"), new Person("bank")).BeginAsync();
+    }
+
+    /// <summary>The log cannot go on if more entries are missing than any real log has. The accounts do not need it.</summary>
+    [Fact]
+    public async Task Restore_FarTooManyEntriesMissing_SaysThatTheLogStaysDamagedAndServesWithoutSigningIt()
+    {
+        string backup = _folder.At("damaged");
+        var person = new Person("anna");
+        Stored passport;
+        await using (ServedVault vault = await ServedVault.StartAsync(_folder))
+        {
+            passport = await (await new Device(vault.ClientFor("anna"), person).BeginAsync()).PutAsync(Encoding.UTF8.GetBytes("passport"));
+        }
+
+        _folder.Edit("UPDATE log SET id = (id - 1) * 60000000 WHERE id > 1");
+        Assert.Equal(0, await _folder.RunAsync("backup", "--to", backup));
+        _folder.DeleteDatabase();
+        string[] restore = ["restore", "--config", _folder.At("vault.json"), "--from", backup, "--with-findings"];
+        Expect.Says("the log stays damaged", Expect.Success(await ChildProcess.RunAsync(VaultProcess.Program, restore)));
+
+        await using ServedVault served = await ServedVault.StartAsync(_folder);
+        var anna = new Device(served.ClientFor("anna"), person);
+        Assert.Equal(passport.Ciphertext, (await anna.ReadAsync(passport.Attribute)).Content);
+        await Assert.ThrowsAsync<StorageException>(() => served.Services.GetRequiredService<OwnLog>().GrowAsync(CancellationToken.None));
+        Assert.Null(served.Services.GetRequiredService<CheckpointLoop>().Newest);
     }
 
     [Fact]
@@ -171,11 +201,7 @@ public sealed class CommandTests : IDisposable
             await bank.ReadAsync(passport.Attribute, signed: bank.SignRead(grant, 1));
         }
 
-        foreach (string file in Directory.GetFiles(_folder.Data, "vault.db*"))
-        {
-            File.Delete(file);
-        }
-
+        _folder.DeleteDatabase();
         string leftLog = Path.Combine(_folder.Data, "vault.db-wal");
         await File.WriteAllTextAsync(leftLog, "of the lost database");
         Assert.Equal(1, await _folder.RunAsync("restore", "--from", backup));
@@ -230,6 +256,21 @@ public sealed class CommandTests : IDisposable
         Expect.Success(await vault.StopAsync());
     }
 
+    /// <summary>A script that waits for the file would go on while this process still starts.</summary>
+    [Fact]
+    public async Task Serve_ReadyFileLeftByACrash_IsDeletedBeforeItListens()
+    {
+        Assert.Equal(0, await _folder.RunAsync("init"));
+        string ready = _folder.At("ready");
+        await File.WriteAllTextAsync(ready, "the address of the last process");
+        using var taken = new TcpListener(IPAddress.Loopback, 0);
+        taken.Start();
+
+        Assert.Equal(1, await _folder.RunAsync("serve", "--ready-file", ready, "--override", $"listen={taken.LocalEndpoint}"));
+
+        Assert.False(File.Exists(ready));
+    }
+
     [Fact]
     public async Task Settings_Wrong_AreAllNamed()
     {
@@ -281,12 +322,5 @@ public sealed class CommandTests : IDisposable
         Assert.All(parts, part => Assert.True(part.Value, doctor.All));
         Assert.Equal(isFast, report.GetProperty("can_serve").GetBoolean());
         Expect.ExitCode(isFast ? 0 : 5, doctor);
-    }
-
-    private void Edit(string sql)
-    {
-        using var connection = new SqliteConnection($"Data Source={Path.Combine(_folder.Data, "vault.db")};Pooling=False");
-        connection.Open();
-        connection.Run(sql);
     }
 }

@@ -1,9 +1,8 @@
 using System.Globalization;
-using System.Security.Cryptography;
 using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Vault.Protocol;
-using Custodian.Vault.Tests.Formats;
+using Custodian.Vault.Service.Server;
 using Grpc.Core;
+using Microsoft.Extensions.DependencyInjection;
 using Xunit.Abstractions;
 
 namespace Custodian.Vault.Tests.Service;
@@ -89,6 +88,29 @@ public sealed class CrashTests(ITestOutputHelper output) : IDisposable
         Assert.Equal(0, await _folder.RunAsync("verify"));
         Assert.Single(Directory.GetFiles(Path.Combine(_folder.Data, "content")));
         Assert.Empty(Directory.GetFiles(Path.Combine(_folder.Data, "uploads")));
+    }
+
+    /// <summary>
+    /// Somebody put an older database in place by mistake. The contents that it lacks must stay until the newer one is put back.
+    /// </summary>
+    [StraceTheory]
+    [InlineData("utimensat")]
+    [InlineData("rename")]
+    public async Task Kill_WhileAFileWithoutARowIsSetAside_LeavesTheFile(string call)
+    {
+        Assert.Equal(0, await _folder.RunAsync("init"));
+        string file = Path.Combine(_folder.Data, "content", "newer");
+        await File.WriteAllTextAsync(file, "content");
+        File.SetLastWriteTimeUtc(file, TimeProvider.System.GetUtcNow().UtcDateTime.AddDays(-60));
+        string[] kill = ["-f", "-e", $"trace={call}", "-e", $"inject={call}:signal=KILL", "-o", "/dev/null"];
+        string[] serve = [VaultProcess.Program, "serve", "--config", _folder.At("vault.json")];
+        ProcessOutcome killed = await ChildProcess.RunAsync("/usr/bin/strace", [.. kill, .. serve]);
+        Assert.NotEqual(0, killed.ExitCode);
+
+        await using ServedVault vault = await ServedVault.StartAsync(_folder);
+        await vault.Services.GetRequiredService<Housekeeping>().TidyAsync();
+
+        Assert.Single(Directory.GetFiles(_folder.Data, "newer", SearchOption.AllDirectories));
     }
 
     public void Dispose() => _folder.Dispose();

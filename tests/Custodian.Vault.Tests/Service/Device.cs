@@ -1,7 +1,4 @@
-using System.Security.Cryptography;
-using Custodian.Vault.Protocol;
 using Custodian.Vault.Protocol.Wire;
-using Custodian.Vault.Tests.Formats;
 using Google.Protobuf;
 using Grpc.Core;
 using Stub = Custodian.Vault.Protocol.Wire.Vault.VaultClient;
@@ -158,6 +155,20 @@ internal sealed class Device(Stub client, Person person)
         string consent = ""
     )
     {
+        (GrantItem item, string[] objects) = DraftGrant(reader, stored, from, time, consent);
+        await ApplyAsync(Next() with { Grant = [item] }, objects);
+        return item.Grant;
+    }
+
+    /// <summary>The item of a Change that grants a version to a reader, and its objects.</summary>
+    internal (GrantItem Item, string[] Objects) DraftGrant(
+        Person reader,
+        Stored stored,
+        DateTimeOffset? from = null,
+        TimeSpan? time = null,
+        string consent = ""
+    )
+    {
         long begin = (from ?? TimeProvider.System.GetUtcNow().AddMinutes(-1)).ToUnixTimeMilliseconds();
         Grant grant = person.GrantTo(reader, stored.Manifest, stored.Signed, Person.Hash("consent")) with
         {
@@ -167,8 +178,25 @@ internal sealed class Device(Stub client, Person person)
         string signed = grant.Sign(person.Signing);
         string[] others = [$"key for {reader.Account.Subject} {grant.Id}", $"consent {grant.Id}{consent}", $"own consent {grant.Id}"];
         var item = new GrantItem(ObjectHash.Of(signed), ObjectHash.Of(others[0]), ObjectHash.Of(others[1]), ObjectHash.Of(others[2]));
-        await ApplyAsync(Next() with { Grant = [item] }, [signed, .. others]);
-        return item.Grant;
+        return (item, [signed, .. others]);
+    }
+
+    /// <summary>Grants a version to several readers. The same consent of 1.5 MB stands for both consents of each.</summary>
+    internal Task GrantWithOneConsentAsync(Stored stored, int readers)
+    {
+        string consent = new('x', 1_500_000);
+        (GrantItem Item, string[] Objects)[] drafts =
+        [
+            .. Enumerable.Range(0, readers).Select(i => DraftGrant(new Person($"reader {i}"), stored)),
+        ];
+        IEnumerable<GrantItem> grants = drafts.Select(draft =>
+            draft.Item with
+            {
+                Consent = ObjectHash.Of(consent),
+                OwnConsent = ObjectHash.Of(consent),
+            }
+        );
+        return ApplyAsync(Next() with { Grant = [.. grants] }, [consent, .. drafts.SelectMany(draft => draft.Objects[..2])]);
     }
 
     /// <summary>Ends a grant.</summary>
@@ -211,6 +239,18 @@ internal sealed class Device(Stub client, Person person)
         List<ReadResponse> parts = await call.ResponseStream.ReadAllAsync().ToListAsync();
         return (parts[0].Start, [.. parts.Skip(1).SelectMany(part => part.Data.ToByteArray())]);
     }
+
+    /// <summary>Asks the owner of an account for something.</summary>
+    internal static async Task<AskResponse> AskAsync(Stub asker, Person owner, string ask) =>
+        await asker.AskAsync(
+            new AskRequest
+            {
+                VaultId = Vault,
+                Iss = owner.Account.Issuer,
+                Sub = owner.Account.Subject,
+                Ask = ask,
+            }
+        );
 
     internal async Task<List<OpenResponse>> OpenAsync(long since = 0)
     {

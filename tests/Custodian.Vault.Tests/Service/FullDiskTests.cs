@@ -1,8 +1,4 @@
-using System.Security.Cryptography;
-using System.Text;
 using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Vault.Protocol;
-using Custodian.Vault.Tests.Formats;
 
 namespace Custodian.Vault.Tests.Service;
 
@@ -49,7 +45,7 @@ public sealed class FullDiskTests
     }
 
     [Fact]
-    public async Task Share_IntoTheReserve_IsRefused_AndWithdrawingIsNot()
+    public async Task ShareAndAsk_IntoTheReserve_AreRefused_AndWithdrawingIsNot()
     {
         using var folder = new VaultFolder();
         var anna = new Person("anna");
@@ -66,7 +62,8 @@ public sealed class FullDiskTests
         await using ServedVault full = await ServedVault.StartAsync(folder, clock: null, ReserveAll);
         device = new Device(full.ClientFor("anna"), anna) { Counter = device.Counter, Last = device.Last };
         Assert.Equal("STORAGE_UNAVAILABLE", await Device.RefusalOf(() => device.GrantAsync(new Person("landlord"), passport)));
+        Assert.Equal("STORAGE_UNAVAILABLE", await Device.RefusalOf(() => Device.AskAsync(full.ClientFor("bank"), anna, "ask")));
         await device.WithdrawAsync(grant);
-        Assert.Contains("quota:reserve_mib", Assert.Single(full.TakeErrors()), StringComparison.Ordinal);
+        Assert.Equal(2, full.TakeErrors().Count(line => line.Contains("quota:reserve_mib", StringComparison.Ordinal)));
     }
 }

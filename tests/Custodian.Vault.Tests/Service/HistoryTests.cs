@@ -1,10 +1,7 @@
-using System.Text;
-using Custodian.Protocol;
+using Custodian.Hosting.Health;
 using Custodian.Protocol.Log;
-using Custodian.Vault.Protocol;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Service.Store;
-using Custodian.Vault.Tests.Formats;
 using Grpc.Core;
 
 namespace Custodian.Vault.Tests.Service;
@@ -72,7 +69,41 @@ public sealed class HistoryTests
         Task<long> CountAsync() => vault.Runtime.Store.ReadNewestEntryAsync(CancellationToken.None);
     }
 
-    /// <summary>The history once a checkpoint covers that many entries of the account, which takes a second.</summary>
+    /// <summary>Without a log that the owner can check, the vault refuses reads by others. Owners still read their own data.</summary>
+    [Fact]
+    public async Task Read_LogCannotBeSigned_IsRefusedToOthersAlone()
+    {
+        using var folder = new VaultFolder();
+        (Person owner, Person reader) = (new Person("anna"), new Person("bank"));
+        Device anna;
+        Stored passport;
+        ObjectHash grant;
+        await using (ServedVault vault = await ServedVault.StartAsync(folder))
+        {
+            anna = await new Device(vault.ClientFor("anna"), owner).BeginAsync();
+            await new Device(vault.ClientFor("bank"), reader).BeginAsync();
+            passport = await anna.PutAsync(Encoding.UTF8.GetBytes("passport"));
+            grant = await anna.GrantAsync(reader, passport);
+        }
+
+        folder.Edit("UPDATE log SET entry = zeroblob(9) WHERE id = 1");
+        await using ServedVault again = await ServedVault.StartAsync(folder);
+        await Eventually.HoldsAsync(() => again.Runtime.Readiness.Current.Faults.ContainsKey(ReadinessPart.Log));
+
+        var bank = new Device(again.ClientFor("bank"), reader);
+        Assert.Equal(
+            "STORAGE_UNAVAILABLE",
+            await Device.RefusalOf(() => bank.ReadAsync(passport.Attribute, signed: bank.SignRead(grant, 1)))
+        );
+        anna = new Device(again.ClientFor("anna"), owner) { Counter = anna.Counter, Last = anna.Last };
+        Assert.Equal(passport.Ciphertext, (await anna.ReadAsync(passport.Attribute)).Content);
+        await anna.PutAsync(Encoding.UTF8.GetBytes("a second passport"));
+
+        // The vault may have found the damage before the test could read its log.
+        again.TakeErrors();
+    }
+
+    /// <summary>The history once a checkpoint covers that many entries of the account. Fails after a minute.</summary>
     internal static async Task<HistoryResponse> WaitForAsync(Device device, int entries)
     {
         using var patience = new CancellationTokenSource(Patience.Limit);

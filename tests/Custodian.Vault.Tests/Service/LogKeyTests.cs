@@ -1,20 +1,18 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
-using Custodian.Protocol;
 using Custodian.Vault.Service.Log;
-using Custodian.Vault.Tests.Formats;
 using Microsoft.Win32.SafeHandles;
 
 namespace Custodian.Vault.Tests.Service;
 
 public sealed class LogKeyTests : IDisposable
 {
-    /// <summary>Where the file has text of the private number: behind the first line, and 36 bytes of other fields in base64.</summary>
+    /// <summary>The place of the private number in the file: after the first line, and after 36 bytes of other fields in base64.</summary>
     private const int FirstSecret = 28 + 48;
 
     private readonly string _folder = Directory.CreateTempSubdirectory("custodian-log-key-").FullName;
 
-    /// <summary>Nobody can zero a string.</summary>
+    /// <summary>A string cannot be zeroed, so the file's text must never be one.</summary>
     [Fact]
     public void Load_OfANewKey_LeavesNoTextOfTheFileInMemory()
     {

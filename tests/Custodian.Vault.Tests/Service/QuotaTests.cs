@@ -1,36 +1,19 @@
-using System.Security.Cryptography;
 using Custodian.Storage.Sqlite;
-using Custodian.Vault.Protocol;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Service.Calls;
 using Custodian.Vault.Service.Rules;
 using Custodian.Vault.Service.Store;
-using Custodian.Vault.Tests.Formats;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Vault.Tests.Service;
 
 /// <summary>No account can fill the vault, or flood another account with data.</summary>
-public sealed class QuotaTests : IAsyncLifetime, IDisposable
+public sealed class QuotaTests() : ServedVaultTests("quota:account_mib=20")
 {
-    private readonly VaultFolder _folder = new();
-    private ServedVault _vault = null!;
-    private Device _anna = null!;
-
-    public async Task InitializeAsync()
-    {
-        _vault = await ServedVault.StartAsync(_folder, clock: null, "quota:account_mib=20");
-        _anna = await new Device(_vault.ClientFor("anna"), new Person("anna")).BeginAsync();
-    }
-
-    public async Task DisposeAsync() => await _vault.DisposeAsync();
-
-    public void Dispose() => _folder.Dispose();
-
     [Fact]
     public async Task Grants_ToOneReader_AreBounded()
     {
-        Device bank = await new Device(_vault.ClientFor("bank"), new Person("bank")).BeginAsync();
+        Device bank = await BeginAsync("bank");
         Stored passport = await _anna.PutAsync(RandomNumberGenerator.GetBytes(100));
         string consent = new('x', 1_500_000);
         for (long bytes = consent.Length; bytes < Quotas.ReaderBytes; bytes += consent.Length)
@@ -45,13 +28,13 @@ public sealed class QuotaTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Put_AgainWithLargerObjects_CountsForTheQuota()
     {
-        byte[] content = RandomNumberGenerator.GetBytes((20 << 20) - 30_000);
+        byte[] content = RandomNumberGenerator.GetBytes((20 << 20) - 5000);
         await _anna.UploadAsync(content);
         (_, PutItem item, string[] objects) = _anna.Draft(content, AttributeId.Draw());
         await _anna.ApplyAsync(_anna.Next() with { Put = [item] }, objects);
 
-        Assert.Equal("QUOTA_EXCEEDED", await WrapAnewAsync(60_000));
-        Assert.Equal("INVALID_REQUEST", await WrapAnewAsync(70_000));
+        Assert.Equal("QUOTA_EXCEEDED", await WrapAnewAsync(4096));
+        Assert.Equal("INVALID_REQUEST", await WrapAnewAsync(4097));
 
         Task<string> WrapAnewAsync(int length)
         {
@@ -63,7 +46,7 @@ public sealed class QuotaTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Put_WithNewKeys_CanWrapKeysAnewAndEnlargeNothingElse()
     {
-        byte[] content = RandomNumberGenerator.GetBytes((20 << 20) - 30_000);
+        byte[] content = RandomNumberGenerator.GetBytes((20 << 20) - 5000);
         Stored passport = await _anna.PutAsync(content);
         string card = new('x', 60_000);
         string manifest = (passport.Manifest with { Card = ObjectHash.Of(card) }).Sign(_anna.Person.Signing);
@@ -74,10 +57,19 @@ public sealed class QuotaTests : IAsyncLifetime, IDisposable
 
         Task PutAnewAsync((ObjectHash Manifest, ObjectHash Card) named, params string[] objects)
         {
-            string key = new('k', 60_000);
+            string key = new('k', 4096);
             var item = new PutItem(passport.Attribute, 1, named.Manifest, named.Card, ObjectHash.Of(key), passport.Manifest.Content);
             return _anna.ApplyAsync(_anna.Next() with { Keys = ObjectHash.Of(keys), Put = [item] }, [keys, key, .. objects]);
         }
+    }
+
+    /// <summary>The vault would write them to the disk before it could compare them with the quota.</summary>
+    [Fact]
+    public async Task Objects_ThatManyItemsShare_CountForEachOfThem()
+    {
+        Stored passport = await _anna.PutAsync(RandomNumberGenerator.GetBytes(100));
+        Assert.Equal("QUOTA_EXCEEDED", await Device.RefusalOf(() => _anna.GrantWithOneConsentAsync(passport, readers: 8)));
+        Assert.Equal("INVALID_REQUEST", await Device.RefusalOf(() => _anna.GrantWithOneConsentAsync(passport, readers: 9)));
     }
 
     [Fact]

@@ -1,36 +1,27 @@
-using System.Text;
-using Custodian.Vault.Protocol;
+using Custodian.Hosting;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Service.Rules;
+using Custodian.Vault.Service.Server;
 using Custodian.Vault.Service.Store;
-using Custodian.Vault.Tests.Formats;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Custodian.Vault.Tests.Service;
 
 /// <summary>
 /// An owner who lost the root secret begins a new account. If the owner finds the secret again, it brings everything back.
 /// </summary>
-public sealed class ResetTests : IAsyncLifetime, IDisposable
+public sealed class ResetTests : ServedVaultTests
 {
-    private readonly VaultFolder _folder = new();
-    private readonly ShiftedClock _clock = new();
-    private ServedVault _vault = null!;
-    private Device _anna = null!;
     private Device _anew = null!;
     private Stored _passport = null!;
 
-    public async Task InitializeAsync()
+    public override async Task InitializeAsync()
     {
-        _vault = await ServedVault.StartAsync(_folder, _clock);
-        _anna = await new Device(_vault.ClientFor("anna"), new Person("anna")).BeginAsync();
+        await base.InitializeAsync();
         _passport = await _anna.PutAsync(Encoding.UTF8.GetBytes("passport"));
-        _anew = new Device(_vault.ClientFor("anna"), new Person("anna")) { Counter = _anna.Counter, Last = _anna.Last };
+        _anew = WithOtherKeys();
         await _anew.Client.ResetAsync(new ResetRequest { VaultId = Person.Vault.Value });
     }
-
-    public async Task DisposeAsync() => await _vault.DisposeAsync();
-
-    public void Dispose() => _folder.Dispose();
 
     [Fact]
     public async Task NewKeys_CountAfterThirtyDays_AndTheCounterGoesOn()
@@ -54,6 +45,38 @@ public sealed class ResetTests : IAsyncLifetime, IDisposable
         await _anna.ApplyAsync(_anna.Next());
         Assert.Equal(_passport.Ciphertext, (await _anna.ReadAsync(_passport.Attribute)).Content);
         Assert.Equal("CHANGED", await Device.RefusalOf(_anew.BeginAsync));
+    }
+
+    [Fact]
+    public async Task SetAside_ForMoreThanAYear_IsDeleted()
+    {
+        Housekeeping housekeeping = _vault.Services.GetRequiredService<Housekeeping>();
+        _clock.Advance(AccountHead.ResetTime + AccountHead.AsideTime - TimeSpan.FromDays(1));
+        await housekeeping.TidyAsync();
+        Assert.Single(Directory.GetFiles(Path.Combine(_folder.Data, "content")));
+        _clock.Advance(TimeSpan.FromDays(2));
+        await housekeeping.TidyAsync();
+        Assert.Empty(Directory.GetFiles(Path.Combine(_folder.Data, "content")));
+    }
+
+    [Fact]
+    public async Task SetAside_ForAYearByAWrongDate_CanStillComeBack()
+    {
+        string aside = Path.Combine(_folder.Data, "aside", "file");
+        await File.WriteAllTextAsync(aside, "of a newer database");
+        Housekeeping housekeeping = _vault.Services.GetRequiredService<Housekeeping>();
+        _clock.Advance(TimeSpan.FromDays(7));
+        await housekeeping.TidyAsync();
+
+        _clock.DateAhead = AccountHead.ResetTime + AccountHead.AsideTime + TimeSpan.FromDays(1);
+        await housekeeping.TidyAsync();
+        _clock.Advance(TimeSpan.FromDays(2));
+        await housekeeping.TidyAsync();
+
+        _clock.DateAhead = TimeSpan.Zero;
+        await _anna.ApplyAsync(_anna.Next());
+        Assert.Equal(_passport.Ciphertext, (await _anna.ReadAsync(_passport.Attribute)).Content);
+        Assert.True(File.Exists(aside));
     }
 
     [Fact]
@@ -85,7 +108,7 @@ public sealed class ResetTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task NewAccount_TouchesNothingOfTheOldOne()
     {
-        Device bank = await new Device(_vault.ClientFor("bank"), new Person("bank")).BeginAsync();
+        Device bank = await BeginAsync("bank");
         ObjectHash grant = await _anna.GrantAsync(bank.Person, _passport, time: TimeSpan.FromDays(300));
         (_anew.Counter, _anew.Last) = (_anna.Counter, _anna.Last);
         await _anew.Client.ResetAsync(new ResetRequest { VaultId = Person.Vault.Value });

@@ -1,10 +1,8 @@
 using System.Net;
-using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 using Custodian.Core.Log;
 using Custodian.Hosting;
-using Custodian.Protocol;
 using Custodian.Protocol.Log;
 using Custodian.Witnessing;
 using Microsoft.AspNetCore.Builder;

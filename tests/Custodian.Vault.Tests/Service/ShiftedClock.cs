@@ -8,7 +8,10 @@ internal sealed class ShiftedClock : TimeProvider
 {
     private TimeSpan _ahead;
 
-    public override DateTimeOffset GetUtcNow() => System.GetUtcNow() + _ahead;
+    /// <summary>How far the date alone is ahead. A machine's date can be changed; its other times do not follow.</summary>
+    internal TimeSpan DateAhead { get; set; }
+
+    public override DateTimeOffset GetUtcNow() => System.GetUtcNow() + _ahead + DateAhead;
 
     public override long GetTimestamp() => System.GetTimestamp() + (long)(_ahead.TotalSeconds * TimestampFrequency);
 

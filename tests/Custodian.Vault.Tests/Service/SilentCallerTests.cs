@@ -1,38 +1,30 @@
-using System.Security.Cryptography;
-using System.Text;
 using Custodian.Hosting;
 using Custodian.Hosting.Calls;
-using Custodian.Vault.Protocol;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Service.Calls;
-using Custodian.Vault.Service.Rules;
 using Custodian.Vault.Service.Store;
-using Custodian.Vault.Tests.Formats;
 using Google.Protobuf;
 using Grpc.Core;
 using Grpc.Net.Client;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace Custodian.Vault.Tests.Service;
 
 /// <summary>Calls that begin and send nothing more keep nobody from storing something or from ending a grant.</summary>
-public sealed class SilentCallerTests : IAsyncLifetime, IDisposable
+public sealed class SilentCallerTests() : ServedVaultTests("limits:account_calls=112", "limits:call_wait_s=120")
 {
-    private readonly VaultFolder _folder = new();
-    private readonly TestClock _clock = new();
+    private readonly TestClock _stillClock = new();
     private string _login = "";
-    private ServedVault _vault = null!;
-    private Device _anna = null!;
 
-    public async Task InitializeAsync()
+    /// <summary>No silent call ends because time has passed.</summary>
+    private protected override TimeProvider VaultClock => _stillClock;
+
+    public override async Task InitializeAsync()
     {
-        _vault = await ServedVault.StartAsync(_folder, _clock);
+        await base.InitializeAsync();
         _login = LoginOf("phone");
-        _anna = await new Device(_vault.ClientWith(_login), new Person("anna")).BeginAsync();
+        _anna = new Device(_vault.ClientWith(_login), _anna.Person) { Counter = _anna.Counter, Last = _anna.Last };
     }
-
-    public async Task DisposeAsync() => await _vault.DisposeAsync();
-
-    public void Dispose() => _folder.Dispose();
 
     [Theory]
     [InlineData(true)]
@@ -96,6 +88,66 @@ public sealed class SilentCallerTests : IAsyncLifetime, IDisposable
         await _anna.ApplyAsync(_anna.Next());
     }
 
+    /// <summary>A thief with a login of Anna's makes Changes up. The vault checks each of them.</summary>
+    [Fact]
+    public async Task Change_WhileForgedOnesHoldAllPlaces_IsApplied()
+    {
+        await WhileReadsLastAsync(async end =>
+        {
+            var thief = new Device(_vault.ClientWith(LoginOf("thief")), new Person("anna")) { Counter = _anna.Counter, Last = _anna.Last };
+            List<Task> forged =
+            [
+                .. Enumerable.Range(0, 5).Select(_ => thief.SendAsync(thief.Next().Sign(thief.Person.Signing), thief.Keyring)),
+            ];
+            await WaitForEndsAsync(forged, ended: 1);
+            Task change = _anna.ApplyAsync(_anna.Next());
+            await Task.WhenAny([change, .. forged]);
+            end();
+            await change;
+        });
+    }
+
+    /// <summary>Uploads wait for the same readers as the owner's Opens and Changes, so their number must be limited there, too.</summary>
+    [Fact]
+    public async Task Upload_ThatLostItsPlace_WaitsForNoReaderAnyLonger() =>
+        await WhileReadsLastAsync(async _ => await BeginUploadsAsync(LoginOf("thief"), count: 40, ended: 24).WaitAsync(Patience.Limit));
+
+    /// <summary>A thief with a login of Anna's reads a scan again and again, and takes in only the beginning.</summary>
+    [Fact]
+    public async Task OpenAndRead_WhileUnreadContentsWait_AreAnswered()
+    {
+        Stored scan = await _anna.PutAsync(RandomNumberGenerator.GetBytes(1 << 20));
+        var request = new ReadRequest
+        {
+            VaultId = Person.Vault.Value,
+            Attribute = ByteString.CopyFrom(scan.Attribute.ToArray()),
+            Version = 1,
+        };
+
+        // A connection carries at most 100 calls.
+        string login = LoginOf("thief");
+        Protocol.Wire.Vault.VaultClient[] thieves = [_vault.ClientWith(login), _vault.ClientWith(login)];
+        AsyncServerStreamingCall<ReadResponse>[] unread = [.. Enumerable.Range(0, 120).Select(i => thieves[i % 2].Read(request))];
+        bool[] begun = await Task.WhenAll(unread.Select(BeginsAsync));
+        Assert.Contains(false, begun);
+
+        Assert.NotEmpty(await _anna.OpenAsync());
+        Assert.Equal(scan.Ciphertext, (await _anna.ReadAsync(scan.Attribute)).Content);
+        Array.ForEach(unread, call => call.Dispose());
+
+        static async Task<bool> BeginsAsync(AsyncServerStreamingCall<ReadResponse> call)
+        {
+            try
+            {
+                return await call.ResponseStream.MoveNext(CancellationToken.None);
+            }
+            catch (RpcException refused) when (refused.Status.Detail.StartsWith("OVERLOADED", StringComparison.Ordinal))
+            {
+                return false;
+            }
+        }
+    }
+
     /// <summary>A thief with a login of Anna's asks for long answers, and takes only the first message of each.</summary>
     [Fact]
     public async Task Open_WhileUnreadAnswersHoldAllPlaces_IsAnswered()
@@ -135,7 +187,7 @@ public sealed class SilentCallerTests : IAsyncLifetime, IDisposable
         slow.Add(_vault.ClientWith(LoginOf("slow phone 3")).Open(new OpenRequest { VaultId = Person.Vault.Value }));
         Assert.True(await slow[3].ResponseStream.MoveNext(CancellationToken.None));
         Assert.Equal("OVERLOADED", await Device.RefusalOf(() => _anna.OpenAsync()));
-        _clock.Advance(OpenFlow.Patience);
+        _stillClock.Advance(WatchedAnswer<OpenResponse>.Patience);
         Assert.NotEmpty(await _anna.OpenAsync());
         slow.ForEach(call => call.Dispose());
     }
@@ -167,25 +219,13 @@ public sealed class SilentCallerTests : IAsyncLifetime, IDisposable
         Task<bool> ReadAsync(string subject) =>
             reads.ReadAsync(new Caller("issuer", subject), _ => true, CancellationToken.None).WaitAsync(Patience.Limit);
 
-        // The reads block their threads, so each gets its own.
         IEnumerable<Task> Hold(string subject) =>
-            Enumerable
-                .Range(0, 7)
-                .Select(_ =>
-                    Task.Factory.StartNew(
-                            () => reads.ReadAsync(new Caller("issuer", subject), _ => Block(), CancellationToken.None),
-                            CancellationToken.None,
-                            TaskCreationOptions.LongRunning,
-                            TaskScheduler.Default
-                        )
-                        .Unwrap()
-                );
+            Enumerable.Range(0, 7).Select(_ => HoldAsync(reads, new Caller("issuer", subject), Block));
 
-        bool Block()
+        void Block()
         {
             Interlocked.Increment(ref running);
             end.Wait();
-            return true;
         }
     }
 
@@ -222,6 +262,53 @@ public sealed class SilentCallerTests : IAsyncLifetime, IDisposable
     /// <summary>An access token of Anna's.</summary>
     private string LoginOf(string device) =>
         _folder.Issuer.TokenFor(Person.Vault.Value, "anna", claims => (claims["scope"], claims["jti"]) = ("vault", device));
+
+    /// <summary>Does something while two long reads use all of Anna's readers.</summary>
+    /// <param name="work">Gets what ends these reads. They also end after it.</param>
+    private async Task WhileReadsLastAsync(Func<Action, Task> work)
+    {
+        LongReads reads = _vault.Services.GetRequiredService<LongReads>();
+        var anna = new Caller(_anna.Person.Account.Issuer, "anna");
+        using var end = new ManualResetEventSlim();
+        int running = 0;
+        Task[] held = [.. Enumerable.Range(0, 2).Select(_ => HoldAsync(reads, anna, Block))];
+        try
+        {
+            await Eventually.HoldsAsync(() => Volatile.Read(ref running) == 2);
+            await work(end.Set);
+        }
+        finally
+        {
+            end.Set();
+            await Task.WhenAll(held);
+        }
+
+        void Block()
+        {
+            Interlocked.Increment(ref running);
+            end.Wait();
+        }
+    }
+
+    /// <summary>Makes a long read. It blocks its thread, so it gets its own.</summary>
+    private static async Task HoldAsync(LongReads reads, Caller caller, Action block) =>
+        await Task
+            .Factory.StartNew(
+                () =>
+                    reads.ReadAsync(
+                        caller,
+                        _ =>
+                        {
+                            block();
+                            return true;
+                        },
+                        CancellationToken.None
+                    ),
+                CancellationToken.None,
+                TaskCreationOptions.LongRunning,
+                TaskScheduler.Default
+            )
+            .Unwrap();
 
     /// <summary>Begins uploads and sends nothing more. Waits until some have lost their places.</summary>
     private async Task BeginUploadsAsync(string token, int count, int ended)

@@ -1,36 +1,24 @@
-using System.Security.Cryptography;
-using System.Text;
-using Custodian.Vault.Protocol;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Service.Rules;
 using Custodian.Vault.Service.Store;
-using Custodian.Vault.Tests.Formats;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Vault.Tests.Service;
 
 /// <summary>Somebody has an access token of Anna's, and none of her keys.</summary>
-public sealed class ThiefTests : IAsyncLifetime, IDisposable
+public sealed class ThiefTests : ServedVaultTests
 {
-    private readonly VaultFolder _folder = new();
-    private ServedVault _vault = null!;
-    private Device _anna = null!;
     private Device _thief = null!;
     private Stored _passport = null!;
 
-    public async Task InitializeAsync()
+    public override async Task InitializeAsync()
     {
-        _vault = await ServedVault.StartAsync(_folder);
-        _anna = await new Device(_vault.ClientFor("anna"), new Person("anna")).BeginAsync();
+        await base.InitializeAsync();
         _passport = await _anna.PutAsync(Encoding.UTF8.GetBytes("passport"));
 
         // The same token, other keys.
-        _thief = new Device(_vault.ClientFor("anna"), new Person("anna")) { Counter = _anna.Counter, Last = _anna.Last };
+        _thief = WithOtherKeys();
     }
-
-    public async Task DisposeAsync() => await _vault.DisposeAsync();
-
-    public void Dispose() => _folder.Dispose();
 
     [Fact]
     public async Task EveryChangingCall_ChangesNothingOfTheAccount()
@@ -59,7 +47,7 @@ public sealed class ThiefTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task Change_ThatDoesNotFollowTheLast_IsChangedWhoeverSignedIt() =>
+    public async Task Change_ThatDoesNotFollowTheLast_IsRefusedBeforeItsSignatureIsChecked() =>
         Assert.Equal("CHANGED", await Device.RefusalOf(() => _thief.ApplyAsync(_thief.Next() with { Counter = _thief.Counter + 2 })));
 
     [Fact]
@@ -134,7 +122,10 @@ public sealed class ThiefTests : IAsyncLifetime, IDisposable
 
         Task<string> GrantAsync(ObjectHash[] named)
         {
-            IEnumerable<GrantItem> grants = named.Select(consent => new GrantItem(consent, consent, consent, consent));
+            ObjectHash missing = Person.Hash("not sent");
+            IEnumerable<GrantItem> grants = named.Select(
+                (consent, i) => new GrantItem(Person.Hash($"grant {i}"), missing, consent, missing)
+            );
             return Device.RefusalOf(() => _thief.ApplyAsync(_thief.Next() with { Grant = [.. grants] }));
         }
     }

@@ -1,29 +1,13 @@
-using System.Security.Cryptography;
-using System.Text;
 using Custodian.Storage.Sqlite;
 using Custodian.Vault.Protocol.Wire;
-using Custodian.Vault.Tests.Formats;
 using Grpc.Core;
 
 namespace Custodian.Vault.Tests.Service;
 
 /// <summary>Uploads that break off, lie or are too large.</summary>
-public sealed class UploadTests : IAsyncLifetime, IDisposable
+public sealed class UploadTests() : ServedVaultTests("quota:version_mib=4", "quota:account_mib=6", "quota:attributes=2")
 {
-    private readonly VaultFolder _folder = new();
     private readonly byte[] _content = RandomNumberGenerator.GetBytes(2_000_000);
-    private ServedVault _vault = null!;
-    private Device _anna = null!;
-
-    public async Task InitializeAsync()
-    {
-        _vault = await ServedVault.StartAsync(_folder, clock: null, "quota:version_mib=4", "quota:account_mib=6", "quota:attributes=2");
-        _anna = await new Device(_vault.ClientFor("anna"), new Person("anna")).BeginAsync();
-    }
-
-    public async Task DisposeAsync() => await _vault.DisposeAsync();
-
-    public void Dispose() => _folder.Dispose();
 
     [Fact]
     public async Task Upload_BrokenOff_GoesOnWhereItEnded()
@@ -120,7 +104,7 @@ public sealed class UploadTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task Uploads_ThatMakeRoom_LeaveTheDisk()
+    public async Task Uploads_DisplacedByNewerOnes_LeaveTheDisk()
     {
         for (int i = 0; i < 5; i++)
         {
@@ -132,7 +116,7 @@ public sealed class UploadTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task Upload_FilesOfOthersCannotBeDeleted_IsTaken()
+    public async Task Upload_AnOlderFileCannotBeDeleted_IsTaken()
     {
         await _anna.UploadAsync(RandomNumberGenerator.GetBytes(2 << 20));
         string first = Assert.Single(Directory.GetFiles(Path.Combine(_folder.Data, "content")));
@@ -146,7 +130,7 @@ public sealed class UploadTests : IAsyncLifetime, IDisposable
 
     /// <summary>A Change can delete the row just before the vault notes that a call writes to the upload.</summary>
     [Fact]
-    public async Task Upload_ThatLostItsRowMeanwhile_IsChangedAndBeginsAnew()
+    public async Task Upload_ThatLostItsRowMeanwhile_IsRefusedAndBeginsAnew()
     {
         using (AsyncClientStreamingCall<UploadRequest, UploadResponse> call = _anna.Client.Upload())
         {

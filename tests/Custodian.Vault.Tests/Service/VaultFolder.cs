@@ -3,9 +3,10 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Hosting.Settings;
+using Custodian.Storage.Sqlite;
 using Custodian.Vault.Service.Commands;
 using Custodian.Vault.Service.Server;
-using Custodian.Vault.Tests.Formats;
+using Microsoft.Data.Sqlite;
 
 namespace Custodian.Vault.Tests.Service;
 
@@ -48,10 +49,21 @@ internal sealed class VaultFolder : IDisposable
     internal async Task<int> RunAsync(string command, params string[] further) =>
         await VaultCommand.RunAsync([command, "--config", At("vault.json"), .. further]);
 
+    /// <summary>Deletes the database. The vault must not be serving.</summary>
+    internal void DeleteDatabase() => Array.ForEach(Directory.GetFiles(Data, "vault.db*"), File.Delete);
+
+    /// <summary>Edits the database, also while the vault serves.</summary>
+    internal void Edit(string sql)
+    {
+        using var connection = new SqliteConnection($"Data Source={System.IO.Path.Combine(Data, "vault.db")};Pooling=False");
+        connection.Open();
+        connection.Run(sql);
+    }
+
     /// <summary>Deletes the database, and restores a backup. The vault must not be serving.</summary>
     internal async Task RestoreAsync(string backup)
     {
-        Array.ForEach(Directory.GetFiles(Data, "vault.db*"), File.Delete);
+        DeleteDatabase();
         Assert.Equal(0, await RunAsync("restore", "--from", backup));
     }
 

@@ -1,10 +1,6 @@
-using System.Text;
 using Custodian.Hosting.Health;
 using Custodian.Storage;
-using Custodian.Vault.Protocol;
-using Custodian.Vault.Tests.Formats;
 using Custodian.Witnessing;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Vault.Tests.Service;
 
@@ -25,7 +21,7 @@ public sealed class WitnessedVaultTests : IDisposable
         Assert.Equal("STORAGE_UNAVAILABLE", await Device.RefusalOf(anna.BeginAsync));
         Assert.Equal("STORAGE_UNAVAILABLE", await Device.RefusalOf(() => anna.ReadAsync(AttributeId.Draw())));
         await anna.OpenAsync();
-        Assert.Contains("node-1.example", vault.Runtime.Readiness.Current.Faults[ReadinessPart.Peers], StringComparison.Ordinal);
+        Assert.Contains("node-1.example", vault.Runtime.Readiness.Current.Faults[ReadinessPart.Log], StringComparison.Ordinal);
 
         witness.Script = _ => null;
         await Eventually.HoldsAsync(() => vault.Runtime.Readiness.Current.IsReady);
@@ -71,7 +67,7 @@ public sealed class WitnessedVaultTests : IDisposable
             Assert.Equal(0, await _folder.RunAsync("backup", "--to", backup));
         }
 
-        Array.ForEach(Directory.GetFiles(_folder.Data, "vault.db*"), File.Delete);
+        _folder.DeleteDatabase();
         File.Copy(Path.Combine(backup, "vault.db"), Path.Combine(_folder.Data, "vault.db"));
 
         await using ServedVault again = await ServedVault.StartAsync(_folder);
@@ -96,13 +92,7 @@ public sealed class WitnessedVaultTests : IDisposable
             await BeginAsync(vault);
         }
 
-        using (var connection = new SqliteConnection($"Data Source={Path.Combine(_folder.Data, "vault.db")};Pooling=False"))
-        {
-            connection.Open();
-            using SqliteCommand older = connection.CreateCommand();
-            older.CommandText = "DROP TABLE restoration; DROP TABLE safe_checkpoint; PRAGMA user_version = 1";
-            older.ExecuteNonQuery();
-        }
+        _folder.Edit("DROP TABLE removed_accounts; DROP TABLE restoration; DROP TABLE safe_checkpoint; PRAGMA user_version = 1");
 
         Assert.Equal(0, await _folder.RunAsync("verify"));
         Assert.Equal(1, await _folder.RunAsync("status"));

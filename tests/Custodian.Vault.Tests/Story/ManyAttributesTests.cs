@@ -1,7 +1,5 @@
 using System.Diagnostics;
-using System.Security.Cryptography;
 using Custodian.Vault.Accounts;
-using Custodian.Vault.Protocol;
 using Custodian.Vault.Tests.Client;
 using Custodian.Vault.Tests.Service;
 using Xunit.Abstractions;

@@ -1,8 +1,6 @@
-using System.Security.Cryptography;
 using System.Text.Json;
 using Custodian.Client.Testing;
 using Custodian.Client.Tests.Cli;
-using Custodian.Vault.Protocol;
 
 namespace Custodian.Vault.Tests.Story;
 

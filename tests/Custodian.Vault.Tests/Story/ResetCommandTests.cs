@@ -56,9 +56,36 @@ public sealed class ResetCommandTests : IAsyncLifetime, IDisposable
         Assert.Equal((8, "vault_replaced"), (status, failure.GetProperty("error").GetString()));
         Assert.Contains("undo-reset", failure.GetProperty("hint").GetString(), StringComparison.Ordinal);
 
-        await _anna.DoAsync("undo-reset");
+        // Without a terminal, the command cannot ask whether the other vault may be set aside.
+        Assert.Equal(2, (await _anna.SayAsync(["undo-reset"])).Status);
+        Assert.Equal(0, (await thief.SayAsync(["list"])).Status);
+        await _anna.DoAsync("undo-reset", "--yes");
         Assert.Equal("P123\n", (await _anna.SayAsync(["get", "Passport"])).Output);
         Assert.NotEqual(0, (await thief.SayAsync(["list"])).Status);
+    }
+
+    /// <summary>
+    /// The thief had Ben's login before he used the vault, and gets it again later. The vault takes the vault that was there first for the
+    /// owner's. Once Ben has changed his password, the thief cannot cancel another reset.
+    /// </summary>
+    [Fact]
+    public async Task UndoReset_AfterAThiefsVaultThatWasThereFirstCameBack_BringsTheOwnersBackAfterAnotherReset()
+    {
+        using var thief = new CustodyWithVault(_vault.OptionsFor("ben", _clock), "thief");
+        using var ben = new CustodyWithVault(_vault.OptionsFor("ben", _clock), "ben");
+        Assert.Equal(0, (await thief.SayAsync(["put", "-", "--name", "Rubbish"], "rubbish")).Status);
+        Assert.Contains("custody vault reset", (await ben.SayAsync(["list"])).Messages, StringComparison.Ordinal);
+        await ben.DoAsync("reset", "--yes");
+        _clock.Advance(TimeSpan.FromDays(31));
+        Assert.Equal(0, (await ben.SayAsync(["put", "-", "--name", "Passport"], "P456")).Status);
+
+        await thief.DoAsync("undo-reset", "--yes");
+        Assert.Contains("custody vault reset", (await ben.SayAsync(["list"])).Messages, StringComparison.Ordinal);
+        await ben.DoAsync("reset", "--yes");
+        _clock.Advance(TimeSpan.FromDays(31));
+        await ben.DoAsync("undo-reset", "--yes");
+
+        Assert.Equal("P456\n", (await ben.SayAsync(["get", "Passport"])).Output);
     }
 
     /// <summary>
@@ -72,14 +99,14 @@ public sealed class ResetCommandTests : IAsyncLifetime, IDisposable
         _clock.Advance(TimeSpan.FromDays(31));
         Assert.Equal(0, (await thief.SayAsync(["put", "-", "--name", "Rubbish"], "rubbish")).Status);
         Assert.Equal(0, await _folder.RunAsync("backup", "--to", _folder.At("backup")));
-        await _anna.DoAsync("undo-reset");
+        await _anna.DoAsync("undo-reset", "--yes");
         await _vault.DisposeAsync();
         await _folder.RestoreAsync(_folder.At("backup"));
         _vault = await ServedVault.StartAsync(_folder, _clock);
         _anna.Locate(_vault.Address);
-        Assert.Contains("do not trust", (await _anna.SayAsync(["undo-reset"])).Messages, StringComparison.Ordinal);
+        Assert.Contains("do not trust", (await _anna.SayAsync(["undo-reset", "--yes"])).Messages, StringComparison.Ordinal);
 
-        await _anna.DoAsync("undo-reset", "--restored");
+        await _anna.DoAsync("undo-reset", "--restored", "--yes");
 
         Assert.Equal("P123\n", (await _anna.SayAsync(["get", "Passport"])).Output);
     }

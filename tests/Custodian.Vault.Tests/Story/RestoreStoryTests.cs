@@ -36,6 +36,40 @@ public sealed class RestoreStoryTests : IDisposable
         await AssertOnlyTheAddressEndedAsync(vault);
     }
 
+    /// <summary>The user may still have the originals, and can store them again if they hear what is missing.</summary>
+    [Fact]
+    public async Task Open_AfterARestore_SaysWhatIsLost()
+    {
+        await RestoreAsync(
+            afterBackup: async (vault, laptop) =>
+            {
+                using VaultClient shop = await VaultClient.OpenAsync(People.RootOf("shop"), OptionsFor(vault, "shop", store: null, false));
+                await laptop.AddContactAsync("The shop", shop.Invitation);
+                await People.PutAsync(laptop, "Will", "everything to Ben");
+            }
+        );
+        await using ServedVault vault = await ServedVault.StartAsync(_folder);
+
+        using VaultClient laptop = await OpenAsync(vault, "anna", _laptop, isRestored: true);
+
+        Assert.Equal("Will", Assert.Single(laptop.Lost!.Items).Card.Name);
+        Assert.Equal("The shop", Assert.Single(laptop.Lost.Contacts).Name);
+    }
+
+    [Fact]
+    public async Task Open_AfterARestore_SaysThatTheNextChangeLetsOthersRead()
+    {
+        await RestoreAsync();
+        await using ServedVault vault = await ServedVault.StartAsync(_folder);
+
+        using VaultClient phone = await OpenAsync(vault, "anna", _phone, isRestored: true);
+        Assert.Null(phone.Lost);
+        Assert.True(phone.IsPaused);
+        await People.PutAsync(phone, "Will", "everything to Ben");
+
+        Assert.False(phone.IsPaused);
+    }
+
     /// <summary>The Change that ends a reset also lets others read again.</summary>
     [Theory]
     [InlineData(true)]
@@ -80,7 +114,7 @@ public sealed class RestoreStoryTests : IDisposable
     /// Anna shares a passport and an address with the bank. After the backup, the laptop withdraws the address. Then the backup is
     /// restored.
     /// </summary>
-    private async Task RestoreAsync(Func<VaultClient, Task>? beforeBackup = null)
+    private async Task RestoreAsync(Func<VaultClient, Task>? beforeBackup = null, Func<ServedVault, VaultClient, Task>? afterBackup = null)
     {
         await using (ServedVault vault = await ServedVault.StartAsync(_folder))
         {
@@ -96,6 +130,7 @@ public sealed class RestoreStoryTests : IDisposable
             await (beforeBackup?.Invoke(laptop) ?? Task.CompletedTask);
             Assert.Equal(0, await _folder.RunAsync("backup", "--to", _folder.At("backup")));
             await laptop.WithdrawAsync(ended.Id);
+            await (afterBackup?.Invoke(vault, laptop) ?? Task.CompletedTask);
         }
 
         await _folder.RestoreAsync(_folder.At("backup"));

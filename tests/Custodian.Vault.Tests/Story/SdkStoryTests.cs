@@ -1,5 +1,4 @@
 using Custodian.Vault.Accounts;
-using Custodian.Vault.Protocol;
 using Custodian.Vault.Tests.Client;
 using Custodian.Vault.Tests.Service;
 
@@ -26,21 +25,26 @@ public sealed class SdkStoryTests : IAsyncLifetime, IDisposable
         await anna.RefreshAsync();
         VaultAsk ask = Assert.Single(await anna.AsksAsync());
         VaultShare share = await anna.ShareAsync(passport.Id, ask.From, ask.Consent, People.Tomorrow);
-        Assert.Equal(asReader, share.Reader);
+        Assert.Equal((asReader, "The bank", People.Words), (share.Reader, share.Reader.Name, share.Consent));
 
         await bank.RefreshAsync();
         SharedItem shared = Assert.Single(await bank.SharedWithMeAsync());
+        Assert.Equal(("Anna", People.Words), (shared.Owner.Name, shared.Consent));
         using var read = new MemoryStream();
-        await bank.GetSharedAsync(shared, read);
+        Assert.Equal("Passport", (await bank.GetSharedAsync(shared, read)).Name);
         Assert.Equal(scan, read.ToArray());
         await anna.WithdrawAsync(share.Id);
         VaultException ended = await Assert.ThrowsAsync<VaultException>(() => bank.GetSharedAsync(shared, Stream.Null));
         Assert.Equal(VaultFailure.GrantEnded, ended.Failure);
+        await bank.RefreshAsync();
+        Assert.True(Assert.Single(await bank.SharedWithMeAsync()).IsWithdrawn);
+        Assert.NotNull(Assert.Single(anna.Shares).Withdrawn);
 
         // The history ends at the log's newest checkpoint.
         await _vault.WaitForCheckpointAsync();
         VaultHistory history = await anna.HistoryAsync();
         Assert.Equal([VaultEvent.Withdrawn, VaultEvent.Read, VaultEvent.Granted], history.Events.Select(entry => entry.Event).Take(3));
+        Assert.Equal("The bank", history.Events[1].Other?.Name);
     }
 
     [Fact]
@@ -59,6 +63,9 @@ public sealed class SdkStoryTests : IAsyncLifetime, IDisposable
         await anna.RefreshAsync();
         Assert.Equal(["Address", "Diary", "Passport"], anna.List().Select(item => item.Card.Name));
         await anna.RemoveAsync(passport.Id);
+        await anna.DeleteAccountAsync();
+        VaultItem anew = await People.PutAsync(anna, "Passport", "P456");
+        Assert.Equal("P456", await People.ReadAsync(await DeviceOf("anna", root), anew));
         await anna.DeleteAccountAsync();
         Assert.Empty((await DeviceOf("anna", People.RootOf("another"))).List());
     }

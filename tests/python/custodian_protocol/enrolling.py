@@ -2,13 +2,12 @@
 
 import secrets
 import time
-from dataclasses import dataclass, field
 from typing import Dict, List, Optional, Tuple
 
 from . import envelope, header, shamir, stretching
 from .choosing import Shown, View, held_records, next_generation, order_to_try, quorum_for_retiring
 from .encoding import sha256, u8
-from .failures import CustodyError, RecordExists
+from .failures import CustodyError
 from .keys import RecordKeys, SigningKey, signed_message
 from .messages import (ACTIVE, PENDING, SUPERSEDED, ActivateRequest, DeleteRequest, DepositRequest, FormerOwner,
                        KdfParameters, Participant, PrepareRequest, RecordHeader, RetireRequest, SecretPayload)
@@ -19,39 +18,25 @@ from .rpc import Faulty, Refusal
 MOST_FORMER_OWNERS = 8
 
 
-@dataclass
-class Enrolled:
-    """A record that all the asked nodes have stored, and the nodes that took each of the further steps."""
-
-    record_id: bytes
-    generation: int
-    owner: SigningKey
-    activated: List[str]
-    retired: List[str] = field(default_factory=list)
-    deleted: List[str] = field(default_factory=list)
-    failed: Dict[str, Exception] = field(default_factory=dict)
-
-
 class Enrolment:
     """One enrolment from Describe to Retire. `replacing` is a recovered record with its owner keys."""
 
-    def __init__(self, client, replacing, allow_missing: bool, max_attempts: int):
+    def __init__(self, client, replacing):
         self.client, self.replacing = client, replacing
-        self.allow_missing, self.max_attempts = allow_missing, max_attempts
         self.account, self.record_id = client.account, secrets.token_bytes(16)
         self.nodes: List[str] = client.custodians.participants
         self.threshold: int = client.custodians.threshold
         self.view: View = View()
         self.failed: Dict[str, Exception] = {}
 
-    def run(self, secret: str, key: bytes, content_type: str, label: str) -> Enrolled:
-        """Each step leaves the account recoverable: the former record until Activate, the new one after it."""
+    def run(self, secret: str, key: bytes) -> Dict[str, Exception]:
+        """Returns the failures by node. Each step leaves the former record usable until Activate, and then the new one."""
         if not key:
             raise CustodyError("there is no key to enrol: it is empty")
         self.view = self.client.describe()
         self._refuse_if_not_ours()
         generation = next_generation(self.view, self.threshold)
-        payload = self._payload(key, content_type, label)
+        payload = self._payload(key)
         envelope.seal(bytes(32), self.account, self.record_id, generation, payload)
         kdf = KdfParameters(salt=secrets.token_bytes(stretching.SALT_LENGTH), memory_kib=stretching.MEMORY_KIB,
                             iterations=stretching.ITERATIONS, parallelism=stretching.PARALLELISM)
@@ -69,7 +54,7 @@ class Enrolment:
             return
         owned = self.replacing.owners() if self.replacing else {}
         if not any(h.header.record_id in owned for h in established):
-            raise RecordExists("the account has a record already: replacing it needs its owner key")
+            raise CustodyError("the account has a record already: replacing it needs its owner key")
 
     def _usable(self) -> List[str]:
         self.failed.update({n: e for n, e in self.view.failed.items() if n in self.nodes})
@@ -81,9 +66,8 @@ class Enrolment:
         return results
 
     def _require(self, done: dict, step: str, stored: List[str]) -> None:
-        """If too few nodes took the step, deletes the new record and ends the enrolment."""
-        wanted = min(self.threshold + 1, len(self.nodes)) if self.allow_missing else len(self.nodes)
-        if len(done) < wanted:
+        """If a node did not take the step, deletes the new record and ends the enrolment."""
+        if len(done) < len(self.nodes):
             self.client.each(stored, self._delete_pending)
             raise CustodyError(f"{len(done)} of {len(self.nodes)} nodes {step} the record; nothing has changed",
                                self.failed)
@@ -97,13 +81,13 @@ class Enrolment:
         except NotOnCurve as error:
             raise Faulty(f"its evaluation is refused: {error}") from error
 
-    def _payload(self, key: bytes, content_type: str, label: str) -> bytes:
+    def _payload(self, key: bytes) -> bytes:
         former = self.replacing.owners() if self.replacing else {}
         shown = {s.record_id for statuses in self.view.shown.values() for s in statuses if s.header}
         everywhere = len(self.view.shown) == len(self.client.custodians.nodes)
         kept = [FormerOwner(record_id=record, owner_private_key=owner.private_bytes)
                 for record, owner in former.items() if record in shown or not everywhere]
-        return SecretPayload(secret=key, content_type=content_type, label=label,
+        return SecretPayload(secret=key, content_type="application/octet-stream",
                              former_owners=kept[:MOST_FORMER_OWNERS]).encode()
 
     def _build(self, generation: int, kdf: KdfParameters, payload: bytes) -> None:
@@ -113,26 +97,24 @@ class Enrolment:
         indexes = {node: index for index, node in enumerate(self.nodes, start=1)}
         shares = shamir.split(recovery_key, self.threshold, indexes.values())
         self.shares = {node: shares[index] for node, index in indexes.items()}
-        self.generation = generation
         self.header = RecordHeader(
             version=1, set_id=self.client.custodians.set_id, account_id=self.account, record_id=self.record_id,
             generation=generation, created_unix_ms=time.time_ns() // 1_000_000, threshold=self.threshold,
             participants=[Participant(node_id=node, index=index) for node, index in indexes.items()], kdf=kdf,
             commitment=self.keys.commitment, owner_public_key=self.keys.owner.public_bytes,
-            max_attempts=self.max_attempts, envelope_digest=sha256(self.envelope),
+            max_attempts=10, envelope_digest=sha256(self.envelope),
             confirm_public_key=self.keys.confirm.public_bytes).encode()
         header.parse(self.header)
         self.header_hash = sha256(self.header)
 
-    def _store_and_activate(self, prepared: dict) -> Enrolled:
+    def _store_and_activate(self, prepared: dict) -> Dict[str, Exception]:
         stored = self._each(prepared, lambda node: self._deposit(node, *prepared[node]))
         self._require(stored, "stored", stored=list(prepared))
         activated = self._each(stored, self._activate)
-        result = Enrolled(self.record_id, self.generation, self.keys.owner, list(activated), failed=self.failed)
         if len(activated) >= quorum_for_retiring(len(self.nodes), self.threshold):
-            result.retired = list(self._each(self._superseded(activated), self._retire_superseded))
-            result.deleted = list(self._each(self._left_behind(stored), self._delete_former))
-        return result
+            self._each(self._superseded(activated), self._retire_superseded)
+            self._each(self._left_behind(stored), self._delete_former)
+        return self.failed
 
     def _sign(self, key: SigningKey, purpose: str, node: str, body: bytes, record_id: Optional[bytes] = None) -> bytes:
         return key.sign(signed_message(purpose, node, self.account, record_id or self.record_id, body))

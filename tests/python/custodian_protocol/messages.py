@@ -3,7 +3,6 @@
 from .protobuf import Message, declare
 
 PENDING, ACTIVE, SUPERSEDED, DESTROYED = 1, 2, 3, 4
-STATE_NAMES = {1: "PENDING", 2: "ACTIVE", 3: "SUPERSEDED", 4: "DESTROYED"}
 
 Participant = declare("Participant", "string node_id = 1; uint32 index = 2;")
 KdfParameters = declare(

@@ -5,14 +5,14 @@ import itertools
 import secrets
 import threading
 from concurrent.futures import Future, ThreadPoolExecutor, as_completed
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from typing import Dict, List, Optional
 
 from . import envelope, shamir
 from .choosing import Held, View, held_records, order_to_try, quorum_for_retiring
 from .encoding import sha256, u64
 from .enrolling import retire_all
-from .failures import Locked, NoRecord, TooFewNodes, WrongSecret
+from .failures import CustodyError
 from .keys import RecordKeys, SigningKey, signed_message, verify
 from .messages import ACTIVE, REFRESH_FIELDS, SUPERSEDED, ConfirmRequest, EvaluateRequest, EvaluateResponse, \
     SecretPayload
@@ -23,18 +23,8 @@ from .stretching import normalise, stretch
 
 
 @dataclass
-class Aftermath:
-    """The results of the steps after the key was recovered: see Recovered.aftermath."""
-
-    confirmed: List[str] = field(default_factory=list)
-    retired: List[str] = field(default_factory=list)
-    failed: Dict[str, Exception] = field(default_factory=dict)
-    foreign_attempts: Dict[str, int] = field(default_factory=dict)
-
-
-@dataclass
 class Recovered:
-    """A recovered record. `aftermath` is a future for the late answers, the Confirms and the Retires."""
+    """A recovered record. `aftermath` is a future for the nodes' failures, after late answers, Confirms and Retires."""
 
     held: Held
     keys: RecordKeys
@@ -59,7 +49,7 @@ class Answer:
 
 
 def recover(client, secret: str) -> Recovered:
-    """Tries the chosen record, then every other that enough nodes hold; raises one of failures.py."""
+    """Tries the chosen record, then every other that enough nodes hold; raises CustodyError."""
     normalise(secret)
     view = client.describe()
     order = order_to_try(held_records(view))
@@ -78,16 +68,17 @@ def recover(client, secret: str) -> Recovered:
 def _nothing_held(client, view: View) -> Exception:
     without = [node for node, shown in view.shown.items() if not any(s.header for s in shown)]
     if len(without) > len(client.custodians.nodes) - client.custodians.min_threshold:
-        return NoRecord("there is no record of this account", view.failed)
-    return TooFewNodes("too few nodes show one record of this account", view.failed)
+        return CustodyError("there is no record of this account", view.failed)
+    return CustodyError("too few nodes show one record of this account", view.failed)
 
 
 def _failure(tried: List["Attempt"]) -> Exception:
     first = tried[0]
     if not any(attempt.has_quorum for attempt in tried):
-        return TooFewNodes(f"{len(first.good)} good answers, and {first.threshold} are needed", first.failed)
+        return CustodyError(f"{len(first.good)} good answers, and {first.threshold} are needed", first.failed)
     certain = all(len(attempt.good) >= 2 * attempt.threshold - 1 for attempt in tried)
-    return WrongSecret(first.attempts_left(), certain, first.failed)
+    doubt = "" if certain else ", or a node is faulty"
+    return CustodyError(f"the secret is wrong{doubt}; {first.attempts_left()} attempts left", first.failed)
 
 
 class Attempt:
@@ -117,14 +108,14 @@ class Attempt:
         return sum(wait == 0 for wait in self._waits()) >= self.threshold
 
     def require_free(self) -> None:
-        """Raises Locked, with the time after which t participants would take an attempt."""
+        """Raises CustodyError with the time after which t participants would take an attempt."""
         if self.is_free:
             return
         waits = self._waits()
         if len(waits) < self.threshold:
-            raise Locked("the attempts at the record are used up", -1)
+            raise CustodyError("the attempts at the record are used up")
         wait = waits[self.threshold - 1]
-        raise Locked(f"the next attempt is possible in {wait} ms", wait)
+        raise CustodyError(f"the next attempt is possible in {wait} ms")
 
     def run(self, secret: str) -> Optional[Recovered]:
         """Asks every participant at once. Returns the record as soon as t answers combine, else None."""
@@ -177,8 +168,6 @@ class Attempt:
             self.failed[node] = error
             return None
         self.charged[node] = answer
-        made = self.client.own_attempts
-        made[self.header.record_id, node] = made.get((self.header.record_id, node), 0) + 1
         if answer.fault:
             self.failed[node] = answer.fault
             return None
@@ -234,9 +223,9 @@ class Settlement:
 
     def __init__(self, attempt: Attempt, keys: RecordKeys):
         self.attempt, self.keys, self.client = attempt, keys, attempt.client
-        self.result = Aftermath()
+        self.failed: Dict[str, Exception] = {}
 
-    def run(self, calls: dict, arriving) -> Aftermath:
+    def run(self, calls: dict, arriving) -> Dict[str, Exception]:
         attempt, confirms = self.attempt, {}
         with ThreadPoolExecutor(len(attempt.indexes)) as pool:
             for node in list(attempt.charged):
@@ -248,22 +237,15 @@ class Settlement:
         states = self._collect(confirms)
         self._name_faulty()
         self._retire([node for node, state in states.items() if state == ACTIVE])
-        self.result.failed = {**attempt.failed, **self.result.failed}
-        return self.result
+        return {**attempt.failed, **self.failed}
 
     def _confirm(self, answer: Answer) -> int:
-        attempt, header, node = self.attempt, self.attempt.header, answer.node
-        own = self.client.own_attempts.get((header.record_id, node), 0)
-        foreign = header.max_attempts - answer.response.attempts_remaining - own
-        if foreign > 0:
-            self.result.foreign_attempts[node] = foreign
+        header, node = self.attempt.header, answer.node
         body = answer.attempt_id + u64(answer.response.sequence)
         message = signed_message("confirm", node, self.client.account, header.record_id, body)
-        response = self.client.call(node, "Confirm", ConfirmRequest(
+        return self.client.call(node, "Confirm", ConfirmRequest(
             record_id=header.record_id, attempt_id=answer.attempt_id, sequence=answer.response.sequence,
-            signature=self.keys.confirm.sign(message)))
-        self.client.own_attempts.pop((header.record_id, node), None)
-        return response.state
+            signature=self.keys.confirm.sign(message))).state
 
     def _collect(self, confirms: Dict[str, Future]) -> Dict[str, int]:
         states = {}
@@ -271,15 +253,14 @@ class Settlement:
             try:
                 states[node] = future.result()
             except (Refusal, Faulty, OSError) as error:
-                self.result.failed[node] = error
-        self.result.confirmed = list(states)
+                self.failed[node] = error
         return states
 
     def _name_faulty(self) -> None:
         for node, answer in self.attempt.good.items():
             expected = shamir.interpolate(self.attempt.polynomial, self.attempt.indexes[node])
             if not hmac.compare_digest(answer.share, expected):
-                self.result.failed[node] = Faulty("its share is not on the polynomial")
+                self.failed[node] = Faulty("its share is not on the polynomial")
 
     def _retire(self, active: List[str]) -> None:
         header, view = self.attempt.header, self.attempt.view
@@ -287,7 +268,6 @@ class Settlement:
             return
         others = {node: [s for s in view.in_state(node, ACTIVE, SUPERSEDED) if s.record_id != header.record_id]
                   for node in active}
-        done, failed = self.client.each([node for node in active if others[node]],
-                                        lambda node: retire_all(self.client, node, others[node], self.keys.owner))
-        self.result.retired = list(done)
-        self.result.failed.update(failed)
+        _, failed = self.client.each([node for node in active if others[node]],
+                                     lambda node: retire_all(self.client, node, others[node], self.keys.owner))
+        self.failed.update(failed)

@@ -1,18 +1,12 @@
 """Calls to nodes over gRPC with raw bytes, and refusals decoded: sections 12 and 13."""
 
-import base64
-import hashlib
 import itertools
 import random
-import socket
-import ssl
 import time
-from typing import Callable, Optional
+from typing import Optional
 from urllib.parse import urlsplit
 
 import grpc
-from cryptography import x509
-from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
 from .messages import RESPONSES, ErrorInfo, RequestInfo, RetryInfo, Status
 from .protobuf import Malformed, Message
@@ -72,12 +66,10 @@ def unary(channel: grpc.Channel, method: str, request: bytes, token: Optional[st
         raise Refusal(error) from None
 
 
-def open_channel(address: str, root_certificates: Optional[bytes], server_name: Optional[str] = None) -> grpc.Channel:
+def open_channel(address: str, roots: bytes) -> grpc.Channel:
     """A TLS channel to "https://host:port"."""
     options = [("grpc.enable_http_proxy", 0), ("grpc.initial_reconnect_backoff_ms", 200)]
-    if server_name:
-        options.append(("grpc.ssl_target_name_override", server_name))
-    credentials = grpc.ssl_channel_credentials(root_certificates=root_certificates)
+    credentials = grpc.ssl_channel_credentials(root_certificates=roots)
     return grpc.secure_channel(target(address), credentials, options=options)
 
 
@@ -89,38 +81,18 @@ def target(address: str) -> str:
     return parts.netloc
 
 
-def pinned_certificate(address: str, pins, timeout_s: float) -> bytes:
-    """The certificate of a node whose public key's SHA-256 is among the pins (base64), as PEM.
-
-    It then serves as the only root of the channel, so that the channel trusts this key alone.
-    """
-    parts = urlsplit(address)
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
-    with socket.create_connection((parts.hostname, parts.port), timeout_s) as plain:
-        with context.wrap_socket(plain, server_hostname=parts.hostname) as connection:
-            der = connection.getpeercert(binary_form=True)
-    public_key = x509.load_der_x509_certificate(der).public_key()
-    spki = public_key.public_bytes(Encoding.DER, PublicFormat.SubjectPublicKeyInfo)
-    if hashlib.sha256(spki).digest() not in [base64.b64decode(pin) for pin in pins]:
-        raise Faulty("the node's certificate has a key that the set does not pin")
-    return ssl.DER_cert_to_PEM_cert(der).encode()
-
-
 class Connection:
     """Calls one node. Sends a token with each call, and the same bytes again after a lost reply."""
 
-    def __init__(self, channel: Callable[[], grpc.Channel], token: Callable[[], str], timeout_s: float):
-        self._open, self._token, self._timeout_s = channel, token, timeout_s
-        self._channel: Optional[grpc.Channel] = None
+    def __init__(self, address: str, roots: bytes, token: str, timeout_s: float):
+        self._channel, self._token, self._timeout_s = open_channel(address, roots), token, timeout_s
 
     def call(self, method: str, request: Message):
         """Returns the parsed response. Resends a call that timed out (section 14). Raises Refusal, Faulty or OSError."""
-        self._channel = self._channel or self._open()
         data = request.encode()
         for resend in itertools.count():
             try:
-                answer = unary(self._channel, method, data, self._token(), self._timeout_s)
+                answer = unary(self._channel, method, data, self._token, self._timeout_s)
                 return RESPONSES[method].decode(answer)
             except Malformed as error:
                 raise Faulty(f"its {method} response does not parse: {error}") from error
@@ -130,8 +102,7 @@ class Connection:
                 time.sleep(_wait_s(refusal, resend))
 
     def close(self) -> None:
-        if self._channel:
-            self._channel.close()
+        self._channel.close()
 
 
 def _wait_s(refusal: Refusal, resend: int) -> float:

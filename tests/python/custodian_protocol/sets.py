@@ -3,10 +3,9 @@
 import json
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Dict, List, Optional
+from typing import Dict, List
 
 from .encoding import is_name
-from .rpc import target
 
 
 class SetRejected(ValueError):
@@ -19,11 +18,7 @@ class SetNode:
 
     node_id: str
     address: str
-    region: str
-    operator: str
     retired: bool
-    spki_sha256: List[str]
-    root_certificates: Optional[bytes]
 
 
 @dataclass(frozen=True)
@@ -41,12 +36,11 @@ class CustodianSet:
         return [node.node_id for node in self.nodes.values() if not node.retired]
 
 
-def load_set(path: Path, ca_file: Optional[Path]) -> CustodianSet:
-    """Reads a set file; `ca_file` serves for every node without a `ca_file` or pins of its own."""
+def load_set(path: Path) -> CustodianSet:
+    """Reads a set file."""
     try:
         fields = json.loads(path.read_text("utf-8"))
-        shared = ca_file.read_bytes() if ca_file else None
-        nodes = [_node(entry, path.parent, shared) for entry in fields["nodes"]]
+        nodes = [SetNode(entry["node_id"], entry["address"], bool(entry.get("retired"))) for entry in fields["nodes"]]
         loaded = CustodianSet(fields["set_id"], fields["threshold"],
                               fields.get("min_threshold", fields["threshold"]),
                               {node.node_id: node for node in nodes})
@@ -56,14 +50,6 @@ def load_set(path: Path, ca_file: Optional[Path]) -> CustodianSet:
         raise SetRejected(f"the set file has a missing or misplaced field: {error}") from error
     _check(loaded, len(nodes))
     return loaded
-
-
-def _node(entry: dict, folder: Path, shared: Optional[bytes]) -> SetNode:
-    pins, own = entry.get("spki_sha256") or [], entry.get("ca_file")
-    roots = (folder / own).read_bytes() if own else (None if pins else shared)
-    target(entry["address"])
-    return SetNode(entry["node_id"], entry["address"], entry["region"], entry["operator"],
-                   bool(entry.get("retired")), pins, roots)
 
 
 def _check(loaded: CustodianSet, entries: int) -> None:

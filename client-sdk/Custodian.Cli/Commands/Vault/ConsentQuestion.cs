@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.Secrets;
 
 namespace Custodian.Cli.Commands.Vault;
@@ -30,7 +28,7 @@ internal static class ConsentQuestion
         string answer = await terminal.AskAsync($"{Wording.Printable(proposal.Text)}\ntype \"{Word}\" to agree: ", cancellation);
         if (answer != Word)
         {
-            throw NotAgreed("nothing is shared");
+            throw NotAgreed("nothing is shared", $"to agree, run the same command again, and type {Word}");
         }
     }
 
@@ -38,12 +36,14 @@ internal static class ConsentQuestion
     {
         if (!string.Equals(proposal.Code, code.Trim(), StringComparison.OrdinalIgnoreCase))
         {
-            throw NotAgreed("nothing is shared: the code is that of another consent");
+            throw NotAgreed(
+                "nothing is shared: the code is that of another consent",
+                "run the command again without --agree to read the consent"
+            );
         }
     }
 
-    private static CommandFailedException NotAgreed(string message) =>
-        new(ExitCode.Failed, "not_confirmed", message, "run the command again without --agree to read the consent");
+    private static CommandFailedException NotAgreed(string message, string hint) => new(ExitCode.Failed, "not_confirmed", message, hint);
 
     private static CommandFailedException NeedsCode(Reporter reporter, Proposal proposal)
     {

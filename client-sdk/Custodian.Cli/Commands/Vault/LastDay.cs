@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.Globalization;
 
 namespace Custodian.Cli.Commands.Vault;
@@ -15,16 +14,10 @@ internal static class LastDay
         {
             Description = $"{description}, such as 2027-01-31, or 30d for 30 days from now",
             HelpName = "DAY",
-            CustomParser = result =>
-            {
-                DateTimeOffset? end = Parse(result.Tokens[0].Value, environment.Time);
-                if (end is null)
-                {
-                    result.AddError($"{name} must be a day to come, such as 2027-01-31 or 30d");
-                }
-
-                return end;
-            },
+            CustomParser = OptionRules.Parser(
+                text => Parse(text, environment.Time),
+                $"{name} must be a day to come, such as 2027-01-31 or 30d"
+            ),
         };
 
     /// <summary>The first moment after the day; null if the text is none, or the day is over.</summary>

@@ -1,7 +1,5 @@
 using System.Globalization;
 using System.Security.Cryptography;
-using System.Text;
-using Custodian.Cli.Reporting;
 using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Vault;
@@ -10,12 +8,12 @@ namespace Custodian.Cli.Commands.Vault;
 /// One item that the user is about to share with a contact, and the terms. Nothing is shared before the user has read and confirmed it.
 /// </summary>
 /// <param name="Item">The item that the contact will be able to read.</param>
-/// <param name="Reader">The contact.</param>
 /// <param name="End">The time from which the contact can no longer read it.</param>
 /// <param name="Terms">Purpose, who is responsible, and the contact's own words, if they asked.</param>
 internal sealed record Proposal(VaultItem Item, VaultContact Reader, DateTimeOffset End, VaultConsent Terms)
 {
-    private const int CodeLength = 8;
+    /// <summary>128 bits. A contact chooses words in the text, and could give two texts the same short code.</summary>
+    private const int CodeLength = 32;
 
     /// <summary>The consent in full, as the user reads it and both sides keep it.</summary>
     internal string Text

@@ -1,7 +1,3 @@
-using System.Text;
-using Custodian.Cli.Reporting;
-using Custodian.Protocol;
-
 namespace Custodian.Cli.Commands.Vault;
 
 /// <summary>A content that is shown as text. Anything else needs a file.</summary>

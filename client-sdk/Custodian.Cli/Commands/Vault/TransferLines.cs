@@ -1,4 +1,3 @@
-using Custodian.Cli.Reporting;
 using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Vault;
@@ -14,7 +13,6 @@ internal sealed class TransferLines(Reporter reporter) : IProgress<VaultProgress
     /// <summary>Whether all is encrypted, so that an upload that broke off can go on.</summary>
     internal bool IsUploading => _stage == VaultStage.Uploading;
 
-    /// <inheritdoc/>
     public void Report(VaultProgress value)
     {
         if (_stage != value.Stage)

@@ -1,13 +1,9 @@
-using System.CommandLine;
 using System.Security.Cryptography;
-using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.Secrets;
 using Custodian.Cli.State;
 using Custodian.Cli.Tokens;
-using Custodian.Client;
-using Custodian.Protocol;
 using Custodian.Vault;
+using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.Commands.Vault;
 
@@ -22,6 +18,9 @@ internal sealed class VaultAccess
 
     /// <summary>The option that names the root secret's file.</summary>
     internal const string RootName = "--root";
+
+    /// <summary>The option for the time after a restore.</summary>
+    internal const string RestoredName = "--restored";
 
     private const int LeastRootLength = 32;
 
@@ -38,7 +37,7 @@ internal sealed class VaultAccess
         Description = "if the custodians are asked: read your secret from standard input, one line",
     };
 
-    private readonly Option<bool> _restored = new("--restored")
+    private readonly Option<bool> _restored = new(RestoredName)
     {
         Description =
             "believe what the vault shows now, after its operator restored a backup, or after you deleted your vault on another device",
@@ -89,15 +88,41 @@ internal sealed class VaultAccess
     )
     {
         VaultOptions options = Options(parsed, environment, tokens);
-        return WithRootAsync(parsed, environment, reporter, (root, _) => VaultClient.OpenAsync(root, options, cancellation), cancellation);
+        return WithRootAsync(
+            parsed,
+            environment,
+            reporter,
+            async (root, _) =>
+            {
+                VaultClient client;
+                using (reporter.Wait("the vault"))
+                {
+                    client = await VaultClient.OpenAsync(root, options, cancellation);
+                }
+
+                WarnOfOtherLogin(environment, reporter, client, root, options.Vault);
+                return client;
+            },
+            cancellation
+        );
+    }
+
+    /// <summary>Each login has a vault of its own. A browser may have logged the person in as another user than before.</summary>
+    private static void WarnOfOtherLogin(CommandEnvironment environment, Reporter reporter, VaultClient client, byte[] root, VaultId vault)
+    {
+        if (client.List().Count == 0 && KnownVaults.HasSeveralLogins(StateFolder.Of(environment), root, vault))
+        {
+            reporter.Warn(
+                "this vault is empty, but with another login this device has opened another one",
+                "if things are missing, log in with custody login as the user that you were before"
+            );
+        }
     }
 
     /// <summary>Gets the root secret, opens the account with it, and zeroes it.</summary>
-    /// <param name="parsed">The command line.</param>
     /// <param name="environment">Input, output and clock.</param>
     /// <param name="reporter">How the command speaks.</param>
     /// <param name="open">Opens the account. Gets the secret, and whether the custodians have just returned it.</param>
-    /// <param name="cancellation">Cancels.</param>
     /// <exception cref="CommandFailedException">Nothing says where the vault is, or the root secret cannot be had.</exception>
     internal async Task<VaultClient> WithRootAsync(
         ParseResult parsed,
@@ -121,16 +146,16 @@ internal sealed class VaultAccess
 
     /// <summary>The tokens of the vault: from where the command line says, or from the login of this device.</summary>
     /// <exception cref="CommandFailedException">Nobody is logged in.</exception>
-    internal TokenSource Tokens(ParseResult parsed, CommandEnvironment environment)
+    internal TokenSource Tokens(ParseResult parsed, CommandEnvironment environment, Reporter reporter)
     {
         VaultPlace place = Vault(parsed, environment).Place;
-        if (_custodians.FindTokens(parsed, environment) is { } given)
+        if (_custodians.FindTokens(parsed, environment, reporter) is { } given)
         {
             return given;
         }
 
         CustodianLogin? login = SavedSetup.Required(environment, parsed.CommandResult.Command).Current.Parse().Login;
-        return SavedLogin.Find(environment, login?.With(NodeId.Parse(place.Id.Value), place.Login));
+        return SavedLogin.Find(environment, login?.With(NodeId.Parse(place.Id.Value), place.Login), reporter);
     }
 
     /// <summary>The vault of the command. Its file is read once: it may be a pipe.</summary>
@@ -157,7 +182,8 @@ internal sealed class VaultAccess
     internal VaultOptions Options(ParseResult parsed, CommandEnvironment environment, TokenSource tokens)
     {
         VaultPlace place = Vault(parsed, environment).Place;
-        AccountVaultStore? store = Store(place, environment);
+        string subjectClaim = place.SubjectClaim ?? SavedSetup.Find(environment)?.Current.Parse().Login?.SubjectClaim ?? "sub";
+        AccountVaultStore? store = Store(place, subjectClaim, environment);
         VaultOptions options = new()
         {
             Vault = place.Id,
@@ -165,6 +191,7 @@ internal sealed class VaultAccess
             Pins = place.Pins,
             Authorities = place.Authorities,
             Audience = place.Login.Audience,
+            SubjectClaim = subjectClaim,
             Token = async cancellation =>
             {
                 string token = await TokenAsync(tokens, NodeId.Parse(place.Id.Value), cancellation);
@@ -186,18 +213,19 @@ internal sealed class VaultAccess
         {
             return await tokens.GetAsync(vault, cancellation);
         }
-        catch (IOException missing)
+        catch (Exception missing) when (missing is IOException or LoginException { IsEnded: true })
         {
             throw new CommandFailedException(
                 ExitCode.TokenRefused,
                 "token_refused",
                 $"there is no access token for the vault {vault}: {Wording.Of(missing)}",
-                "log in again with custody login, or get a new token file for the vault"
+                "log in again with custody login, or get a new token file for the vault; if custody login warns of the vault, tell the makers of the "
+                    + "app"
             );
         }
     }
 
-    private static AccountVaultStore? Store(VaultPlace place, CommandEnvironment environment)
+    private static AccountVaultStore? Store(VaultPlace place, string subjectClaim, CommandEnvironment environment)
     {
         if (StateFolder.Of(environment) is not { } folder)
         {
@@ -206,7 +234,7 @@ internal sealed class VaultAccess
 
         string path = folder[$"vaults/{place.Id}"];
         PrivateFolder.Create(Path.GetDirectoryName(path)!);
-        return new AccountVaultStore(path);
+        return new AccountVaultStore(path, subjectClaim);
     }
 
     /// <summary>Reads a root secret into a pinned array, which the caller zeroes.</summary>
@@ -232,20 +260,26 @@ internal sealed class VaultAccess
         CancellationToken cancellation
     )
     {
-        await using ClientInput input = _custodians.Read(parsed, environment, isLoginNeeded: false, reporter);
-        using CustodianClient first = new(input.Set, input.NewOptions(environment, reporter));
-        int? number = _custodians.StartedOver(parsed) ?? input.State?.StartedOver;
-        using CustodianClient? restart = number > 0 ? first.ForRestart(number.Value) : null;
-        CommandState? state = restart is null ? input.State : input.State?.ForRestart(number!.Value, restart.Custodians.Id);
+        await using ClientInput input = await _custodians.ReadAsync(parsed, environment, isLoginNeeded: false, reporter, cancellation);
+        SavedVault.RefuseCustodian(input.Set, input.Login, Vault(parsed, environment).Place);
+        using ChosenKey key = new(input, input.NewOptions(environment, reporter), environment, _custodians.StartedOver(parsed));
         SecretInput secrets = new(environment, parsed.GetValue(_secretStdin));
+        await using StepLines progress = new(reporter, environment.Time, input.Set.Nodes);
         try
         {
-            using RecoverySession session = await (restart ?? first).PrepareRecoveryAsync(new StepLines(reporter), cancellation);
-            RecoverCommand.RefuseLocked(session, environment.Time, state);
+            using RecoverySession session = await key.Client.PrepareRecoveryAsync(progress, cancellation);
+            RecoverCommand.RefuseLocked(session, environment.Time, key.State);
+            progress.Pause();
             using SecretText secret = await secrets.AskAsync("secret of your key", cancellation);
             using RecoverResult recovered = await session.RecoverAsync(secret.Span, cancellation);
-            _ = await SettlementWait.AwaitAndWarnAsync(reporter, recovered, environment, cancellation);
-            RecoveryReport.WarnOfOtherRecords(reporter, recovered.IsOlderRecord, recovered.HasUnreadableRecord, recovered.NewerRecordError);
+            _ = await SettlementWait.AwaitAndWarnAsync(reporter, progress, recovered, environment, cancellation);
+            RecoveryReport.WarnOfOtherRecords(
+                reporter,
+                recovered.IsOlderRecord,
+                recovered.HasNewerKey,
+                recovered.HasUnreadableRecord,
+                recovered.NewerRecordError
+            );
             RecoveryReport.WarnOfFormerRecord(reporter, recovered.HasFormerRecord);
             if (!recovered.OtherKeys.IsEmpty)
             {
@@ -253,22 +287,17 @@ internal sealed class VaultAccess
                 throw SeveralKeys.Refusal(1 + recovered.OtherKeys.Length, recovered.Nodes);
             }
 
+            if (recovered.HasNewerKey)
+            {
+                throw SeveralKeys.NewerRefusalOfVault(recovered.Nodes);
+            }
+
             cancellation.ThrowIfCancellationRequested();
             return recovered.PrivateKey.WithBytes(Copy);
         }
-        catch (Exception error) when (error is WrongSecretException || StartedOver.MayExplain(error))
+        catch (Exception error) when (StartedOver.MayExplain(error))
         {
-            CommandFailedException failure = error is WrongSecretException wrong
-                ? AttemptFailures.OfWrongSecret(
-                    wrong,
-                    secrets.Remarks,
-                    environment.Time.GetUtcNow(),
-                    state?.HasOwnerKeyOf(wrong.Attempts) == true
-                )
-                : Failures.Of(error);
-            throw restart is null
-                ? await StartedOver.ExplainAsync(failure, first, $"vault {parsed.CommandResult.Command.Name}", environment, cancellation)
-                : StartedOver.ExplainRemembered(failure);
+            throw await key.ExplainAsync(error, secrets, cancellation);
         }
     }
 

@@ -1,6 +1,3 @@
-using System.CommandLine;
-using System.Text.Json.Nodes;
-using Custodian.Cli.Reporting;
 using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Vault;

@@ -1,5 +1,3 @@
-using System.CommandLine;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.Tokens;
 using Custodian.Vault;
 
@@ -21,10 +19,21 @@ internal static class VaultBody
         access.AddTo(command);
         CommandBody.Attach(command, environment, async (parsed, reporter, cancellation) =>
         {
-            await using TokenSource tokens = access.Tokens(parsed, environment);
+            await using TokenSource tokens = access.Tokens(parsed, environment, reporter);
             using VaultClient client = await access.OpenAsync(parsed, environment, reporter, tokens, cancellation);
             WarnOfReset(reporter, client);
-            await work(new VaultCall(parsed, environment, reporter, client), cancellation);
+            RestoredVault.WarnOfLoss(reporter, client);
+            if (client.StoreError is { } full)
+            {
+                reporter.Warn(
+                    $"this device cannot save what it knows of your vault: {Wording.OfFile(full)}",
+                    "your vault itself is in order; make room on the disk"
+                );
+            }
+
+            var call = new VaultCall(parsed, environment, reporter, client);
+            await RestoredVault.AskBeforeChangeAsync(call, cancellation);
+            await work(call, cancellation);
         });
     }
 

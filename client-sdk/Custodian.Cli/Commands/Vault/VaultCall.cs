@@ -1,13 +1,8 @@
-using System.CommandLine;
-using System.Text;
-using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
 using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Vault;
 
 /// <summary>The parts that every command of a vault uses.</summary>
-/// <param name="Parsed">The command line.</param>
 /// <param name="Environment">Input, output and clock.</param>
 /// <param name="Reporter">How the command speaks.</param>
 /// <param name="Client">The user's account at the vault.</param>
@@ -23,28 +18,31 @@ internal sealed record VaultCall(ParseResult Parsed, CommandEnvironment Environm
             ? found[0]
             : throw Unclear(
                 found.Length == 0 ? $"there is nothing called {name} in your vault" : $"{found.Length} things are called {name}",
-                found.Length == 0
-                    ? "custody vault list shows what is there"
-                    : $"use the id: {string.Join(", ", found.Select(item => item.Id))}"
+                found.Length == 0 ? "custody vault list shows what is there" : $"use the id: {string.Join(", ", found.Select(Describe))}"
             );
     }
 
+    private static string Describe(VaultItem item) => $"{item.Id} ({VaultWording.Size(item.Size)}, {Wording.Time(item.Changed)})";
+
     /// <summary>The contact that a person means.</summary>
+    /// <param name="name">The name, in any letter case, or the name of their login.</param>
     /// <exception cref="CommandFailedException">There is none, or there are several.</exception>
     internal VaultContact FindContact(string name)
     {
         VaultContact[] found = [.. Client.Contacts.Where(contact => IsName(contact.Name, name))];
-        return found.Length == 1
-            ? found[0]
+        VaultContact[] logins = [.. Client.Contacts.Where(contact => contact.Subject == name)];
+        return found.Length == 1 ? found[0]
+            : logins.Length == 1 ? logins[0]
             : throw Unclear(
                 found.Length == 0 ? $"{name} is none of your contacts" : $"{found.Length} contacts are called {name}",
-                "custody vault contact lists them, and custody vault contact add NAME INVITATION adds one"
+                found.Length == 0
+                    ? "custody vault contact lists them, and custody vault contact add NAME INVITATION adds one"
+                    : $"use the name of their login: {string.Join(", ", found.Select(contact => Wording.Line(contact.Subject)))}"
             );
     }
 
     /// <summary>Claims the place of a result. A file that the command reads is refused, also with <c>--force</c>.</summary>
     /// <param name="use">The option that names it.</param>
-    /// <param name="path">The file.</param>
     /// <param name="overwrite">Whether a file of that name may be replaced.</param>
     /// <param name="forEverybody">Whether other users may read it.</param>
     /// <exception cref="CommandFailedException">It cannot be written.</exception>

@@ -1,8 +1,4 @@
-using System.CommandLine;
 using System.Security.Cryptography;
-using System.Text.Json.Nodes;
-using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.State;
 
 namespace Custodian.Cli.Commands.Vault;
@@ -30,13 +26,7 @@ internal static class VaultChangeRootCommand
         Option<bool> finish = new("--finish") { Description = "the custodians have given the new key back: forget the former one" };
         Option<bool> stolen = new("--stolen") { Description = "with --finish: replace every key, and end all permissions" };
         DocumentedCommand command = new("change-root", "have another private key open your vault", Details) { key, finish, stolen };
-        command.Validators.Add(result =>
-        {
-            if (result.GetValue(stolen) && !result.GetValue(finish))
-            {
-                result.AddError("--stolen goes with --finish");
-            }
-        });
+        command.RefuseIf(result => result.GetValue(stolen) && !result.GetValue(finish), "--stolen goes with --finish");
         VaultBody.Attach(command, environment, async (call, cancellation) =>
         {
             string path = call.Parsed.GetRequiredValue(key);
@@ -63,7 +53,9 @@ internal static class VaultChangeRootCommand
         if (Saved(call) is { } saved)
         {
             // If this fails, the same command can be run again.
-            (saved with { NewRootPath = Path.GetFullPath(path) }).Write(StateFolder.Required(call.Environment));
+            (saved with { NewRootPath = Path.GetFullPath(path), FormerRootPath = saved.RootPath }).Write(
+                StateFolder.Required(call.Environment)
+            );
         }
 
         call.Reporter.Result(
@@ -74,8 +66,8 @@ internal static class VaultChangeRootCommand
 
     private static async Task FinishAsync(VaultCall call, byte[] recovered, string path, bool isStolen, CancellationToken cancellation)
     {
-        RefuseOwnFile(call, path);
         bool isFormer = await call.Client.IsFormerRootAsync(recovered, cancellation);
+        RefuseOwnFile(call, path, isFormer);
         if (isFormer && isStolen)
         {
             throw new CommandFailedException(
@@ -94,6 +86,11 @@ internal static class VaultChangeRootCommand
             await call.Client.ReplaceKeysAsync(cancellation);
         }
 
+        if (Saved(call) is { NewRootPath: not null } saved)
+        {
+            Save(call, path, saved with { NewRootPath = null, FormerRootPath = null });
+        }
+
         call.Reporter.Result(
             new JsonObject { ["finished"] = true, ["taken_back"] = isFormer },
             (
@@ -109,17 +106,20 @@ internal static class VaultChangeRootCommand
         call.Parsed.GetResult(VaultAccess.VaultName) is null ? SavedVault.Find(call.Environment) : null;
 
     /// <summary>
-    /// Refuses the file that the person made. Only one that came back shows that the custodians keep the new key: without it, the vault
-    /// could be lost with this device.
+    /// Refuses the files that this device had before: the new key and the former one. Only a file that came back shows which key the
+    /// custodians keep. With the other one, the vault could be lost with this device.
     /// </summary>
-    private static void RefuseOwnFile(VaultCall call, string path)
+    private static void RefuseOwnFile(VaultCall call, string path, bool isFormer)
     {
-        bool isOwn = Saved(call)?.NewRootPath is { } made && FileIdentity.Of(made) is { } file && file == FileIdentity.Of(path);
+        // A recovery may have written the new key over the former one's file.
+        string? own = isFormer ? Saved(call)?.FormerRootPath : Saved(call)?.NewRootPath;
+        bool isOwn = own is not null && FileIdentity.Of(own) is { } file && file == FileIdentity.Of(path);
         if (isOwn && SavedSetup.Find(call.Environment) is not null)
         {
             throw CommandFailedException.Usage(
-                $"{path} is the file that you made, not the one that your custodians gave back",
-                "run custody recover recovered.pem, and name that file; if you keep the key without custodians, name another copy of it"
+                $"{path} was on this device before, so it does not show what your custodians keep",
+                "run custody recover with the name of a new file, and name that file here; if you keep the key without custodians, name another "
+                    + "copy of it"
             );
         }
     }
@@ -130,16 +130,28 @@ internal static class VaultChangeRootCommand
         if (call.Parsed.GetResult(VaultAccess.RootName) is null && Saved(call) is { RootPath: not null } saved)
         {
             string full = Path.GetFullPath(path);
-            try
+            if (Save(call, path, saved with { RootPath = full }))
             {
-                (saved with { RootPath = full }).Write(StateFolder.Required(call.Environment));
                 call.Reporter.Step($"this device opens your vault with {full} from now on: leave the file there");
             }
-            catch (CommandFailedException failure)
-            {
-                // After a theft, the change must not wait for this.
-                call.Reporter.Warn($"this device still names your former key: {failure.Message}", $"add --root {full} to each command");
-            }
+        }
+    }
+
+    /// <summary>Returns false if it fails. After a theft, the change must not wait for this.</summary>
+    private static bool Save(VaultCall call, string path, SavedVault vault)
+    {
+        try
+        {
+            vault.Write(StateFolder.Required(call.Environment));
+            return true;
+        }
+        catch (CommandFailedException failure)
+        {
+            call.Reporter.Warn(
+                $"this device still names your former key: {failure.Message}",
+                $"add --root {Path.GetFullPath(path)} to each command"
+            );
+            return false;
         }
     }
 }

@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace Custodian.Cli.Commands.Vault;
 
 /// <summary><c>custody vault</c>: personal data that only its owner can read, and lets others read one by one.</summary>

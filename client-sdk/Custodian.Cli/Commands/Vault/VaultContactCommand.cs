@@ -1,8 +1,3 @@
-using System.CommandLine;
-using System.Text;
-using System.Text.Json.Nodes;
-using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.State;
 using Custodian.Vault;
 
@@ -72,15 +67,19 @@ internal static class VaultContactCommand
         DocumentedCommand command = new("add", "add a contact, or take their new invitation", AddDetails) { name, invitation };
         VaultBody.Attach(command, environment, async (call, cancellation) =>
         {
-            string text = await ReadAsync(environment, call.Parsed.GetRequiredValue(invitation), cancellation);
+            string text = await ReadAsync(environment, call.Reporter, call.Parsed.GetRequiredValue(invitation), cancellation);
+            string given = VaultCall.Plain(call.Parsed.GetRequiredValue(name));
             try
             {
-                VaultContact contact = await call.Client.AddContactAsync(
-                    VaultCall.Plain(call.Parsed.GetRequiredValue(name)),
-                    text,
-                    cancellation
-                );
+                VaultContact contact = await call.Client.AddContactAsync(given, text, cancellation);
                 call.Reporter.Result(VaultReport.ToJson(contact), $"{Wording.Line(contact.Name)} is one of your contacts now\n");
+                if (call.Client.Contacts.Count(known => VaultCall.IsName(known.Name, given)) > 1)
+                {
+                    call.Reporter.Warn(
+                        $"another contact of yours is called {Wording.Line(given)}, too",
+                        "run the same command again with another name, and the same invitation"
+                    );
+                }
             }
             catch (FormatException)
             {
@@ -109,7 +108,12 @@ internal static class VaultContactCommand
         return command;
     }
 
-    private static async Task<string> ReadAsync(CommandEnvironment environment, string source, CancellationToken cancellation)
+    private static async Task<string> ReadAsync(
+        CommandEnvironment environment,
+        Reporter reporter,
+        string source,
+        CancellationToken cancellation
+    )
     {
         if (File.Exists(source))
         {
@@ -117,6 +121,8 @@ internal static class VaultContactCommand
         }
 
         bool isDomain = source.Contains('.', StringComparison.Ordinal) && Uri.CheckHostName(source) == UriHostNameType.Dns;
-        return isDomain ? await new SetSource(environment).ReadTextAsync(new Uri($"https://{source}/{WellKnown}"), cancellation) : source;
+        return isDomain
+            ? await new SetSource(environment, reporter).ReadTextAsync(new Uri($"https://{source}/{WellKnown}"), cancellation)
+            : source;
     }
 }

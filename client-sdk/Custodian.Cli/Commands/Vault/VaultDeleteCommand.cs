@@ -1,5 +1,3 @@
-using System.CommandLine;
-using System.Text.Json.Nodes;
 using Custodian.Cli.Secrets;
 
 namespace Custodian.Cli.Commands.Vault;

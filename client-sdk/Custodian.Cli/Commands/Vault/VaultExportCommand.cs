@@ -1,7 +1,4 @@
-using System.CommandLine;
-using System.Text.Json.Nodes;
-using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
+using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Vault;
 
@@ -9,7 +6,8 @@ namespace Custodian.Cli.Commands.Vault;
 internal static class VaultExportCommand
 {
     private const string Details = """
-        Writes everything that is in your vault, your consents and your history. Anybody who gets the folder can read it, without this program.
+        Writes everything that is in your vault, your consents, those that you got from others, and your history. If something cannot be read,
+        it writes the rest, and then says what is missing. Anybody who gets the folder can read it, without this program.
         """;
 
     internal static Command Build(CommandEnvironment environment)
@@ -25,7 +23,23 @@ internal static class VaultExportCommand
             }
 
             PrivateFolder.Create(path);
-            await call.Client.ExportAsync(path, new TransferLines(call.Reporter), cancellation);
+            try
+            {
+                await call.Client.ExportAsync(path, new TransferLines(call.Reporter), cancellation);
+            }
+            catch (VaultException missing) when (missing.IsPartial)
+            {
+                CommandFailedException failure = Failures.Of(missing);
+                string next = $"the rest is in {path}, which is not encrypted; for what is missing, ask the makers of the app";
+                throw new CommandFailedException(failure.ExitCode, "incomplete", failure.Message, next);
+            }
+            catch (VaultException stopped)
+            {
+                CommandFailedException failure = Failures.Of(stopped);
+                string next = $"delete {path}, which is not encrypted, and run the same command again";
+                throw new CommandFailedException(failure.ExitCode, failure.Code, $"the export is unfinished: {failure.Message}", next);
+            }
+
             call.Reporter.Result(
                 new JsonObject { ["folder"] = path },
                 $"everything is in {path}; it is not encrypted, so keep it where only you can read it\n"

@@ -1,7 +1,4 @@
-using System.CommandLine;
-using System.Text.Json.Nodes;
-using Custodian.Cli.Files;
-using Custodian.Cli.Reporting;
+using System.Globalization;
 using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Vault;
@@ -17,7 +14,15 @@ internal static class VaultGetCommand
     internal static Command Build(CommandEnvironment environment)
     {
         Argument<string?> name = BareFile.Argument<string?>("NAME", "what you stored, by its name", ArgumentArity.ZeroOrOne);
-        Option<uint?> version = new("--version") { Description = "an older version of what you stored, such as 1", HelpName = "N" };
+        Option<uint?> version = new("--version")
+        {
+            Description = "an older version of what you stored, such as 1",
+            HelpName = "N",
+            CustomParser = OptionRules.Parser<uint>(
+                text => uint.TryParse(text, CultureInfo.InvariantCulture, out uint number) ? number : null,
+                "--version must be a whole number, such as 1"
+            ),
+        };
         Option<string> from = new("--from") { Description = "read what this contact shares with you", HelpName = "CONTACT" };
         Option<string> grant = new("--grant") { Description = "which of the things that the contact shares", HelpName = "ID" };
         Option<string> output = new("--out") { Description = "where it is written, mode 0600; - for standard output", HelpName = "FILE" };
@@ -31,29 +36,27 @@ internal static class VaultGetCommand
             output,
             force,
         };
-        command.Validators.Add(result =>
-        {
-            if (result.GetValue(name) is null == result.GetValue(from) is null)
-            {
-                result.AddError("say what: custody vault get NAME, or custody vault get --from CONTACT");
-            }
-
-            if (result.GetValue(version) is not null && result.GetValue(name) is null)
-            {
-                result.AddError("--version is for what you stored; a contact shares one version");
-            }
-
-            if (result.GetValue(output) == KeyOutput.StandardOutput && OutputOptions.IsJson(result))
-            {
-                result.AddError("--json and --out - both want standard output");
-            }
-        });
+        command.RefuseIf(
+            result => result.GetValue(name) is null == result.GetValue(from) is null,
+            "say what: custody vault get NAME, or custody vault get --from CONTACT"
+        );
+        command.RefuseIf(
+            result => result.GetValue(version) is not null && result.GetValue(name) is null,
+            "--version is for what you stored; a contact shares one version"
+        );
+        command.RefuseIf(
+            result => result.GetValue(output) == KeyOutput.StandardOutput && OutputOptions.IsJson(result),
+            "--json and --out - both want standard output"
+        );
         VaultBody.Attach(command, environment, async (call, cancellation) =>
         {
-            Reading read = call.Parsed.GetValue(name) is { } wanted
-                ? Own(call, call.Find(wanted), call.Parsed.GetValue(version))
-                : Shared(call, await FindSharedAsync(call, call.Parsed.GetRequiredValue(from), call.Parsed.GetValue(grant), cancellation));
-            await WriteAsync(call, read, call.Parsed.GetValue(output), call.Parsed.GetValue(force), cancellation);
+            SharedItem? shared = call.Parsed.GetValue(from) is { } contact
+                ? await FindSharedAsync(call, contact, call.Parsed.GetValue(grant), cancellation)
+                : null;
+            Reading read = shared is null
+                ? Own(call, call.Find(call.Parsed.GetRequiredValue(name)!), call.Parsed.GetValue(version))
+                : Shared(call, shared);
+            await WriteAsync(call, read, shared, call.Parsed.GetValue(output), call.Parsed.GetValue(force), cancellation);
         });
         return command;
     }
@@ -104,13 +107,20 @@ internal static class VaultGetCommand
             );
     }
 
-    private static async Task WriteAsync(VaultCall call, Reading read, string? path, bool overwrite, CancellationToken cancellation)
+    private static async Task WriteAsync(
+        VaultCall call,
+        Reading read,
+        SharedItem? shared,
+        string? path,
+        bool overwrite,
+        CancellationToken cancellation
+    )
     {
         bool isShown = path is null && (call.Reporter.Json || !call.Environment.IsOutputRedirected);
         if (isShown)
         {
             (string text, VaultCard shown) = await ShownText.ReadAsync(destination => read(destination, cancellation));
-            JsonObject members = VaultReport.ToJson(shown);
+            JsonObject members = Describe(shown, shared);
             members["text"] = text;
             call.Reporter.Result(members, text + "\n");
             return;
@@ -129,8 +139,21 @@ internal static class VaultGetCommand
             call.Reporter.Warn(unsynced);
         }
 
-        JsonObject written = VaultReport.ToJson(card);
+        JsonObject written = Describe(card, shared);
         written["out"] = file.FullPath;
         call.Reporter.Result(written, $"{Wording.Line(card.Name)} is in {path}\n");
+    }
+
+    /// <summary>A reader keeps the proof of the consent together with the data.</summary>
+    private static JsonObject Describe(VaultCard card, SharedItem? shared)
+    {
+        JsonObject members = VaultReport.ToJson(card);
+        if (shared is not null)
+        {
+            members["signed_grant"] = shared.SignedGrant;
+            members["signed_consent"] = shared.SignedConsent;
+        }
+
+        return members;
     }
 }

@@ -1,6 +1,3 @@
-using System.CommandLine;
-using System.Text.Json.Nodes;
-using Custodian.Cli.Reporting;
 using Custodian.Vault;
 using Custodian.Vault.Protocol;
 
@@ -10,9 +7,8 @@ namespace Custodian.Cli.Commands.Vault;
 internal static class VaultHistoryCommand
 {
     private const string Details = """
-        From the vault's log, which notes each reading before it sends anything. The command checks that no event is missing between two
-        others. With --keys, it also checks the vault's signature. Only that shows whether the newest events are there. The makers of the
-        app have the file for --keys.
+        From the vault's log, which notes each reading before it sends anything. With --keys, the command checks the vault's signature. Only
+        that shows whether events are missing. The makers of the app have the file for --keys.
         """;
 
     internal static Command Build(CommandEnvironment environment)
@@ -25,7 +21,7 @@ internal static class VaultHistoryCommand
             if (!history.IsSigned)
             {
                 call.Reporter.Warn(
-                    "the newest events may be missing: the vault's signature was not checked",
+                    "events may be missing: the vault's signature was not checked",
                     "add --keys FILE with the keys of this vault's log; the makers of the app have that file"
                 );
             }

@@ -1,5 +1,3 @@
-using System.CommandLine;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.Secrets;
 using Custodian.Vault;
 
@@ -21,18 +19,14 @@ internal static class VaultPutCommand
         Option<string> name = new("--name") { Description = "your name for it; by default the file's name", HelpName = "NAME" };
         Option<string> type = new("--type") { Description = "its media type, if the file's name does not tell", HelpName = "TYPE" };
         DocumentedCommand command = new("put", "store a document or a piece of data", Details) { file, name, type };
-        command.Validators.Add(result =>
-        {
-            if (result.GetValue(file) == StandardInput && result.GetValue(name) is null)
-            {
-                result.AddError("standard input has no name: add --name NAME");
-            }
-
-            if (result.GetValue(file) == StandardInput && result.GetValue<bool>(VaultAccess.SecretStdinName))
-            {
-                result.AddError($"standard input cannot hold both the data and the secret: leave {VaultAccess.SecretStdinName} out");
-            }
-        });
+        command.RefuseIf(
+            result => result.GetValue(file) == StandardInput && result.GetValue(name) is null,
+            "standard input has no name: add --name NAME"
+        );
+        command.RefuseIf(
+            result => result.GetValue(file) == StandardInput && result.GetValue<bool>(VaultAccess.SecretStdinName),
+            $"standard input cannot hold both the data and the secret: leave {VaultAccess.SecretStdinName} out"
+        );
         VaultBody.Attach(command, environment, async (call, cancellation) =>
         {
             string path = call.Parsed.GetRequiredValue(file);
@@ -50,8 +44,10 @@ internal static class VaultPutCommand
         return command;
     }
 
+    /// <summary>The thing of this name, which gets a new version; null if there is none.</summary>
+    /// <exception cref="CommandFailedException">There are several.</exception>
     private static VaultItem? Former(VaultCall call, VaultCard card) =>
-        call.Client.List().FirstOrDefault(item => VaultCall.IsName(item.Card.Name, card.Name));
+        call.Client.List().Any(item => VaultCall.IsName(item.Card.Name, card.Name)) ? call.Find(card.Name) : null;
 
     /// <summary>Two different files may have one name. As a version of the other, the first would be hard to find.</summary>
     private static async Task RequireNewVersionAsync(VaultCall call, string name, CancellationToken cancellation)
@@ -107,11 +103,11 @@ internal static class VaultPutCommand
             ? call.Client.PutVersionAsync(former.Id, data, card, progress, cancellation)
             : call.Client.PutAsync(data, card, progress, cancellation);
 
-    private static FileStream Open(string path)
+    private static SettledFile Open(string path)
     {
         try
         {
-            return new FileStream(path, new FileStreamOptions { Options = FileOptions.Asynchronous | FileOptions.SequentialScan });
+            return new SettledFile(path);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
         {

@@ -1,5 +1,3 @@
-using System.CommandLine;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.Secrets;
 using Custodian.Vault;
 

@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-using Custodian.Cli.Reporting;
 using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Vault;
@@ -68,6 +66,8 @@ internal static class VaultReport
             ["until"] = Wording.Iso(item.Until),
             ["withdrawn"] = item.IsWithdrawn,
             ["consent"] = ToJson(item.Consent),
+            ["signed_grant"] = item.SignedGrant,
+            ["signed_consent"] = item.SignedConsent,
         };
 
     internal static JsonArray List<T>(IEnumerable<T> items, Func<T, JsonObject> toJson) => new([.. items.Select(toJson)]);

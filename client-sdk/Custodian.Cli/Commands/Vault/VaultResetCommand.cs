@@ -1,6 +1,3 @@
-using System.CommandLine;
-using System.Text.Json.Nodes;
-using Custodian.Cli.Reporting;
 using Custodian.Cli.Secrets;
 using Custodian.Cli.Tokens;
 using Custodian.Vault;
@@ -15,6 +12,10 @@ internal static class VaultResetCommand
         days the vault sets it aside, and you can begin a new one with another key. If you find the key within a year, everything comes back.
 
         Any change from a device that still has the key cancels this.
+
+        If no key of yours opens the vault, or you never made one, somebody with your login may have put theirs there. Change the password of
+        your login, log out everywhere, and run custody login and this command. After 30 days, custody vault undo-reset brings your own vault
+        back with everything in it. If you never had one, begin it then.
         """;
 
     internal static Command Build(CommandEnvironment environment)
@@ -30,7 +31,7 @@ internal static class VaultResetCommand
                 await TypedWord.RequireAsync(environment, "in 30 days, this sets your whole vault aside", "reset", cancellation);
             }
 
-            await using TokenSource tokens = access.Tokens(parsed, environment);
+            await using TokenSource tokens = access.Tokens(parsed, environment, reporter);
             DateTimeOffset time = await VaultClient.ResetAsync(access.Options(parsed, environment, tokens), cancellation);
             reporter.Result(
                 new JsonObject { ["reset"] = Wording.Iso(time) },

@@ -1,7 +1,4 @@
-using System.CommandLine;
 using System.Security.Cryptography;
-using System.Text.Json.Nodes;
-using Custodian.Cli.Files;
 using Custodian.Cli.State;
 
 namespace Custodian.Cli.Commands.Vault;
@@ -41,6 +38,13 @@ internal static class VaultSetupCommand
                 },
                 $"this device uses the vault {place.Id} now\n"
             );
+            if (vault.RootPath is { } kept)
+            {
+                reporter.Step(
+                    $"your custodians must keep exactly the key in {kept}, or your vault ends with this device; custody check warns if they do not"
+                );
+            }
+
             reporter.Step("next: custody vault put FILE stores something in it; log in again with custody login if you did before");
             return Task.CompletedTask;
         });

@@ -1,6 +1,3 @@
-using System.CommandLine;
-using System.Globalization;
-using Custodian.Cli.Reporting;
 using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Vault;
@@ -25,16 +22,7 @@ internal static class VaultShareCommand
         {
             Description = "answer this ask, in place of --with and --for",
             HelpName = "N",
-            CustomParser = result =>
-            {
-                if (int.TryParse(result.Tokens[0].Value, NumberStyles.None, CultureInfo.InvariantCulture, out int number) && number > 0)
-                {
-                    return number;
-                }
-
-                result.AddError("--ask must be a number that custody vault asks shows");
-                return null;
-            },
+            CustomParser = OptionRules.Number(1, int.MaxValue, "--ask must be a number that custody vault asks shows"),
         };
         Option<DateTimeOffset?> until = LastDay.Option("--until", "the last day on which they may read it", environment);
         until.Required = true;
@@ -44,14 +32,10 @@ internal static class VaultShareCommand
             HelpName = "CODE",
         };
         DocumentedCommand command = new("share", "let a contact read one thing", Details) { name, with, purpose, ask, until, agree };
-        command.Validators.Add(result =>
-        {
-            bool isAnswer = result.GetResult(ask) is not null;
-            if ((result.GetValue(with) is null) != isAnswer || (result.GetValue(purpose) is null) != isAnswer)
-            {
-                result.AddError("say who may read it and what for with --with and --for, or answer an ask with --ask");
-            }
-        });
+        command.RefuseIf(
+            result => new[] { with, purpose }.Any(option => result.GetValue(option) is null == result.GetResult(ask) is null),
+            "say who may read it and what for with --with and --for, or answer an ask with --ask"
+        );
         VaultBody.Attach(command, environment, async (call, cancellation) =>
         {
             VaultItem item = call.Find(call.Parsed.GetRequiredValue(name));
@@ -61,17 +45,33 @@ internal static class VaultShareCommand
                 : Own(call.FindContact(call.Parsed.GetRequiredValue(with)), call.Parsed.GetRequiredValue(purpose));
             var proposal = new Proposal(item, reader, call.Parsed.GetValue(until)!.Value, terms);
             await ConsentQuestion.AskAsync(call, proposal, call.Parsed.GetValue(agree), cancellation);
-            VaultShare share = await (
-                asked is null
-                    ? call.Client.ShareAsync(item.Id, reader, proposal.Consent, proposal.End, cancellation)
-                    : call.Client.AnswerAsync(asked, item.Id, proposal.Consent, proposal.End, cancellation)
-            );
+            VaultShare share = await ShareAsync(call, proposal, asked, cancellation);
             call.Reporter.Result(
                 VaultReport.ToJson(share, item.Card.Name),
                 $"{Wording.Line(reader.Name)} can read {item.Card.Name} until {VaultWording.LastDay(proposal.End)}\n"
             );
         });
         return command;
+    }
+
+    private static async Task<VaultShare> ShareAsync(VaultCall call, Proposal proposal, VaultAsk? asked, CancellationToken cancellation)
+    {
+        try
+        {
+            return await (
+                asked is null
+                    ? call.Client.ShareAsync(proposal.Item.Id, proposal.Reader, proposal.Consent, proposal.End, cancellation)
+                    : call.Client.AnswerAsync(asked, proposal.Item.Id, proposal.Consent, proposal.End, cancellation)
+            );
+        }
+        catch (Exception lost) when (lost is OperationCanceledException or VaultException { MayHaveChanged: true })
+        {
+            CommandFailedException failure = Failures.Of(lost);
+            string next =
+                $"{Wording.Line(proposal.Reader.Name)} may be able to read it all the same: custody vault list shows it, and custody vault "
+                + "withdraw ends it";
+            throw new CommandFailedException(failure.ExitCode, failure.Code, failure.Message, next);
+        }
     }
 
     private static (VaultContact Reader, VaultConsent Terms) Own(VaultContact reader, string purpose) =>

@@ -1,6 +1,4 @@
-using System.CommandLine;
-using System.Text.Json.Nodes;
-using Custodian.Cli.Reporting;
+using Custodian.Cli.Secrets;
 using Custodian.Cli.Tokens;
 using Custodian.Vault;
 
@@ -12,7 +10,7 @@ internal static class VaultUndoResetCommand
     private const string Details = """
         Whoever has your login can have your vault reset, but cannot read or delete anything in it. This ends the reset, and everything is
         there again. It works for a year after the reset, also if another vault has taken the place of yours. That other one is set aside
-        then: if it is yours too, first save what is in it with custody vault export.
+        then: if it is yours too, first save what is in it with custody vault export, on the device that uses it.
 
         Afterwards change the password of your login, and log out everywhere.
         """;
@@ -23,20 +21,31 @@ internal static class VaultUndoResetCommand
         {
             Description = "the private key of --root has just come back from your custodians; needed only if you were changing it",
         };
-        DocumentedCommand command = new("undo-reset", "get your vault back after somebody had it reset", Details) { recovered };
+        Option<bool> yes = new("--yes") { Description = "do not ask, also if another vault is in use now" };
+        DocumentedCommand command = new("undo-reset", "get your vault back after somebody had it reset", Details) { recovered, yes };
         VaultAccess access = new();
         access.AddTo(command);
         CommandBody.Attach(command, environment, async (parsed, reporter, cancellation) =>
         {
-            await using TokenSource tokens = access.Tokens(parsed, environment);
+            await using TokenSource tokens = access.Tokens(parsed, environment, reporter);
             VaultOptions options = access.Options(parsed, environment, tokens);
             using VaultClient client = await access.WithRootAsync(
                 parsed,
                 environment,
                 reporter,
-                (root, isRecovered) => VaultClient.UndoResetAsync(root, options, isRecovered || parsed.GetValue(recovered), cancellation),
+                async (root, isRecovered) =>
+                {
+                    if (!parsed.GetValue(yes) && await VaultClient.IsReplacedAsync(root, options, cancellation))
+                    {
+                        const string What = "this sets aside the vault that is in use now: no device can use it any more";
+                        await TypedWord.RequireAsync(environment, What, "undo", cancellation);
+                    }
+
+                    return await VaultClient.UndoResetAsync(root, options, isRecovered || parsed.GetValue(recovered), cancellation);
+                },
                 cancellation
             );
+            RestoredVault.WarnOfLoss(reporter, client);
             int count = client.List().Count;
             reporter.Result(
                 new JsonObject { ["items"] = count },

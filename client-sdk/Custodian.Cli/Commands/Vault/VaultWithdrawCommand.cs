@@ -1,6 +1,3 @@
-using System.CommandLine;
-using System.Text.Json.Nodes;
-using Custodian.Cli.Reporting;
 using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Vault;
@@ -38,10 +35,8 @@ internal static class VaultWithdrawCommand
     /// <summary>The grants to end. They are all of one contact.</summary>
     private static VaultShare[] FindShares(VaultCall call, VaultItem item, string? reader)
     {
-        VaultShare[] shares =
-        [
-            .. Open(call).Where(s => s.Attribute == item.Id && (reader is null || VaultCall.IsName(s.Reader.Name, reader))),
-        ];
+        // If this device's clock is ahead, a contact whose permission has just ended here may still read for some hours.
+        VaultShare[] shares = Find(Open(call)) is { Length: > 0 } found ? found : Find(Open(call, since: TimeSpan.FromDays(1)));
         string[] readers = [.. shares.Select(share => share.Reader.Name).Distinct()];
         return readers.Length switch
         {
@@ -57,9 +52,16 @@ internal static class VaultWithdrawCommand
                 $"add --from with one of: {string.Join(", ", readers)}"
             ),
         };
+
+        VaultShare[] Find(IEnumerable<VaultShare> open) =>
+            [.. open.Where(s => s.Attribute == item.Id && (reader is null || VaultCall.IsName(s.Reader.Name, reader)))];
     }
 
     /// <summary>The user's grants that are in force.</summary>
-    internal static IEnumerable<VaultShare> Open(VaultCall call) =>
-        call.Client.Shares.Where(share => share.Withdrawn is null && share.Until > call.Environment.Time.GetUtcNow());
+    /// <param name="call">The vault.</param>
+    /// <param name="since">
+    /// Grants that ended within this time count, too.
+    /// </param>
+    internal static IEnumerable<VaultShare> Open(VaultCall call, TimeSpan since = default) =>
+        call.Client.Shares.Where(share => share.Withdrawn is null && share.Until > call.Environment.Time.GetUtcNow() - since);
 }

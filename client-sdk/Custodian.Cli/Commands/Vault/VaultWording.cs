@@ -1,5 +1,4 @@
 using System.Globalization;
-using Custodian.Cli.Reporting;
 
 namespace Custodian.Cli.Commands.Vault;
 

@@ -1,8 +1,6 @@
 using Custodian.Core;
 using Custodian.Core.Rules;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
-using Google.Protobuf;
 
 namespace Custodian.Node.Calls.Requests;
 
@@ -17,56 +15,43 @@ internal static class DepositParser
     /// <summary>In bytes. Sealed keys of a node have a few hundred.</summary>
     internal const int MaxSealedKeySize = 1024;
 
-    internal static Parsed<SealedDeposit> Parse(DepositRequest wire, FieldReader fields)
+    /// <param name="wire">A request whose set_id is valid.</param>
+    /// <param name="account">The caller's account in that set.</param>
+    internal static SealedDeposit Parse(DepositRequest wire, AccountId account, NodeId node)
     {
-        fields.Set(wire.SetId);
-        ReadOnlyMemory<byte> sealedKey = fields.Between("sealed_key", wire.SealedKey, 1, MaxSealedKeySize);
-        Header? header = ReadHeader(wire.Header, fields);
-        ReadOnlyMemory<byte> share = fields.Exactly("masked_share", wire.MaskedShare, Limits.ShareSize);
-        ReadOnlyMemory<byte> envelope = fields.Between("envelope", wire.Envelope, Limits.MinEnvelopeSize, Limits.MaxEnvelopeSize);
-        ReadOnlyMemory<byte> signature = fields.Exactly("deposit_signature", wire.DepositSignature, OwnerSignature.Size);
-        Replacement? replacement = ReadReplacement(wire, fields);
-        RecordId? replacesPending = fields.OptionalRecord("replaces_pending", wire.ReplacesPending);
-        return fields.Finish(() =>
-            new SealedDeposit(
-                new Deposit
-                {
-                    Header = header!,
-                    MaskedShare = share,
-                    Envelope = envelope,
-                    DepositSignature = signature,
-                    Replacement = replacement,
-                    ReplacesPending = replacesPending,
-                },
-                sealedKey
-            )
-        );
+        ReadOnlyMemory<byte> sealedKey = Field.Between("sealed_key", wire.SealedKey, 1, MaxSealedKeySize);
+        var deposit = new Deposit
+        {
+            Header = ReadHeader(wire, account, node),
+            MaskedShare = Field.Exactly("masked_share", wire.MaskedShare, Limits.ShareSize),
+            Envelope = Field.Between("envelope", wire.Envelope, Limits.MinEnvelopeSize, Limits.MaxEnvelopeSize),
+            DepositSignature = Field.Exactly("deposit_signature", wire.DepositSignature, OwnerSignature.Size),
+            Replacement = ReadReplacement(wire),
+            ReplacesPending = Field.OptionalRecord("replaces_pending", wire.ReplacesPending),
+        };
+        return new SealedDeposit(deposit, sealedKey);
     }
 
-    private static Header? ReadHeader(ByteString bytes, FieldReader fields)
+    private static Header ReadHeader(DepositRequest wire, AccountId account, NodeId node)
     {
-        if (!Header.TryParse(bytes.Span, out Header? header, out FieldFault? fault))
+        if (!Header.TryParse(wire.Header.Span, out Header? header, out FieldFault? fault))
         {
-            fields.Refuse(fault.Field, fault.Expected);
-            return null;
+            throw RefusedException.Invalid(fault.Field, fault.Expected);
         }
 
-        if (header.CheckFor(fields.SetId, fields.Account, record: null, fields.Node) is { } foreign)
-        {
-            fields.Refuse(foreign.Field, foreign.Expected);
-        }
-
-        return header;
+        return header.CheckFor(SetId.Parse(wire.SetId), account, record: null, node) is { } foreign
+            ? throw RefusedException.Invalid(foreign.Field, foreign.Expected)
+            : header;
     }
 
-    private static Replacement? ReadReplacement(DepositRequest wire, FieldReader fields)
+    private static Replacement? ReadReplacement(DepositRequest wire)
     {
         if (wire.ReplaceSignature.IsEmpty && wire.ReplacesRecordId.IsEmpty)
         {
             return null;
         }
 
-        ReadOnlyMemory<byte> signature = fields.Exactly("replace_signature", wire.ReplaceSignature, OwnerSignature.Size);
-        return new Replacement(fields.Record("replaces_record_id", wire.ReplacesRecordId), signature);
+        ReadOnlyMemory<byte> signature = Field.Exactly("replace_signature", wire.ReplaceSignature, OwnerSignature.Size);
+        return new Replacement(Field.Record("replaces_record_id", wire.ReplacesRecordId), signature);
     }
 }

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using Custodian.Core.Rules;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
 using Google.Protobuf;
 
@@ -12,91 +11,49 @@ internal sealed record PrepareCall(RecordId Record, ReadOnlyMemory<byte> Point);
 /// <summary>A parsed Evaluate: the call for the rule, and the blinded point for the HSM, 65 bytes.</summary>
 internal sealed record PointedEvaluate(EvaluateCall Call, ReadOnlyMemory<byte> Point);
 
-/// <summary>A parsed Describe. Its only field is the set.</summary>
-internal sealed record DescribeCall;
-
-/// <summary>A History, parsed: the page to read.</summary>
-/// <param name="Before">Index + 1 of the oldest entry that the client has; 0 for the newest page.</param>
-internal sealed record HistoryCall(long Before);
-
 /// <summary>
-/// Parses the messages of protocol.md section 12. The first invalid field makes the request INVALID_REQUEST (section 13). Unknown fields
-/// are ignored, as usual in proto3.
+/// Parses the messages of protocol.md section 12, except their set_id. Throws <see cref="RefusedException"/> at the first invalid field.
+/// Unknown fields are ignored, as usual in proto3.
 /// </summary>
 internal static class RequestParser
 {
-    internal static Parsed<PrepareCall> Prepare(PrepareRequest wire, FieldReader fields)
+    internal static PrepareCall Prepare(PrepareRequest wire) =>
+        new(Field.Record("record_id", wire.RecordId), Field.Point("blinded", wire.Blinded));
+
+    internal static PointedEvaluate Evaluate(EvaluateRequest wire)
     {
-        fields.Set(wire.SetId);
-        RecordId record = fields.Record("record_id", wire.RecordId);
-        ReadOnlyMemory<byte> point = fields.Point("blinded", wire.Blinded);
-        return fields.Finish(() => new PrepareCall(record, point));
+        RecordId record = Field.Record("record_id", wire.RecordId);
+        AttemptId attempt = Field.Attempt(wire.AttemptId);
+        ReadOnlyMemory<byte> point = Field.Point("blinded", wire.Blinded);
+        return new PointedEvaluate(new EvaluateCall(record, attempt, SHA256.HashData(wire.Blinded.Span)), point);
     }
 
-    internal static Parsed<PointedEvaluate> Evaluate(EvaluateRequest wire, FieldReader fields)
+    internal static SignedCall Activate(ActivateRequest wire) => Signed(wire.RecordId, wire.Signature);
+
+    internal static ConfirmCall Confirm(ConfirmRequest wire)
     {
-        fields.Set(wire.SetId);
-        RecordId record = fields.Record("record_id", wire.RecordId);
-        AttemptId attempt = fields.Attempt(wire.AttemptId);
-        ReadOnlyMemory<byte> point = fields.Point("blinded", wire.Blinded);
-        return fields.Finish(() => new PointedEvaluate(new EvaluateCall(record, attempt, SHA256.HashData(wire.Blinded.Span)), point));
+        RecordId record = Field.Record("record_id", wire.RecordId);
+        AttemptId attempt = Field.Attempt(wire.AttemptId);
+        ReadOnlyMemory<byte> signature = Field.Exactly("signature", wire.Signature, OwnerSignature.Size);
+        return wire.Sequence > 0
+            ? new ConfirmCall(record, attempt, wire.Sequence, signature)
+            : throw RefusedException.Invalid("sequence", "at least 1");
     }
 
-    internal static Parsed<SignedCall> Activate(ActivateRequest wire, FieldReader fields) =>
-        Signed(wire.SetId, wire.RecordId, wire.Signature, fields);
+    internal static SignedCall Retire(RetireRequest wire) => Signed(wire.RecordId, wire.Signature);
 
-    internal static Parsed<ConfirmCall> Confirm(ConfirmRequest wire, FieldReader fields)
+    internal static DeleteCall Delete(DeleteRequest wire)
     {
-        fields.Set(wire.SetId);
-        RecordId record = fields.Record("record_id", wire.RecordId);
-        AttemptId attempt = fields.Attempt(wire.AttemptId);
-        ReadOnlyMemory<byte> signature = fields.Exactly("signature", wire.Signature, OwnerSignature.Size);
-        if (wire.Sequence == 0)
-        {
-            fields.Refuse("sequence", "at least 1");
-        }
-
-        return fields.Finish(() => new ConfirmCall(record, attempt, wire.Sequence, signature));
+        SignedCall call = Signed(wire.RecordId, wire.Signature);
+        return wire.State is RecordState.Pending or RecordState.Active or RecordState.Superseded
+            ? new DeleteCall(call.Record, wire.State, call.Signature)
+            : throw RefusedException.Invalid("state", "PENDING, ACTIVE or SUPERSEDED");
     }
 
-    internal static Parsed<SignedCall> Retire(RetireRequest wire, FieldReader fields) =>
-        Signed(wire.SetId, wire.RecordId, wire.Signature, fields);
+    /// <summary>Index + 1 of the oldest entry that the client has; 0 for the newest page.</summary>
+    internal static long History(HistoryRequest wire) =>
+        wire.Before <= long.MaxValue ? (long)wire.Before : throw RefusedException.Invalid("before", "an index of the log, plus 1");
 
-    internal static Parsed<DeleteCall> Delete(DeleteRequest wire, FieldReader fields)
-    {
-        fields.Set(wire.SetId);
-        RecordId record = fields.Record("record_id", wire.RecordId);
-        ReadOnlyMemory<byte> signature = fields.Exactly("signature", wire.Signature, OwnerSignature.Size);
-        if (wire.State is not (RecordState.Pending or RecordState.Active or RecordState.Superseded))
-        {
-            fields.Refuse("state", "PENDING, ACTIVE or SUPERSEDED");
-        }
-
-        return fields.Finish(() => new DeleteCall(record, wire.State, signature));
-    }
-
-    internal static Parsed<HistoryCall> History(HistoryRequest wire, FieldReader fields)
-    {
-        fields.Set(wire.SetId);
-        if (wire.Before > long.MaxValue)
-        {
-            fields.Refuse("before", "an index of the log, plus 1");
-        }
-
-        return fields.Finish(() => new HistoryCall((long)wire.Before));
-    }
-
-    internal static Parsed<DescribeCall> Describe(DescribeRequest wire, FieldReader fields)
-    {
-        fields.Set(wire.SetId);
-        return fields.Finish(() => new DescribeCall());
-    }
-
-    private static Parsed<SignedCall> Signed(string set, ByteString id, ByteString signed, FieldReader fields)
-    {
-        fields.Set(set);
-        RecordId record = fields.Record("record_id", id);
-        ReadOnlyMemory<byte> signature = fields.Exactly("signature", signed, OwnerSignature.Size);
-        return fields.Finish(() => new SignedCall(record, signature));
-    }
+    private static SignedCall Signed(ByteString record, ByteString signature) =>
+        new(Field.Record("record_id", record), Field.Exactly("signature", signature, OwnerSignature.Size));
 }

@@ -1,13 +1,9 @@
-using Custodian.Pkcs11.Isolation.Frames;
-
 namespace Custodian.Pkcs11.Isolation.Host;
 
 /// <summary>
 /// Serves the pipes in the HSM's process. It opens the HSM as the first request says, runs all further requests at once, and answers each
 /// when it is done. It ends when its input ends.
 /// </summary>
-/// <param name="input">The requests.</param>
-/// <param name="output">Receives the answers.</param>
 /// <param name="complaints">Receives the reason if it ends early, in words for an operator.</param>
 internal sealed class HostLoop(Stream input, Stream output, TextWriter complaints)
 {
@@ -53,7 +49,7 @@ internal sealed class HostLoop(Stream input, Stream output, TextWriter complaint
         {
             return NotOpened;
         }
-        answers.Send(OpeningFrames.Ready(new HostReady(hsm.Token, hsm.Keys)));
+        answers.Send(OpenRequest.Id, OpenRequest.Answer(new HostReady(hsm.Token, hsm.Keys)));
         try
         {
             while (frames.TryRead(out var request))
@@ -70,7 +66,7 @@ internal sealed class HostLoop(Stream input, Stream output, TextWriter complaint
 
     private Pkcs11Hsm? Open(Frame first)
     {
-        var options = OpeningFrames.ReadOpen(first.Payload);
+        var options = OpenRequest.Read(first.Payload);
         using (options.Pin)
         {
             try
@@ -79,7 +75,7 @@ internal sealed class HostLoop(Stream input, Stream output, TextWriter complaint
             }
             catch (Exception e)
             {
-                answers.Send(AnswerFrames.Failed(OpeningFrames.Id, HostWork.OfHsm(e)));
+                answers.Send(OpenRequest.Id, FailureFrame.Of(HostWork.OfHsm(e)));
                 return null;
             }
         }
@@ -87,15 +83,15 @@ internal sealed class HostLoop(Stream input, Stream output, TextWriter complaint
 
     private void Begin(Pkcs11Hsm hsm, Frame request)
     {
-        var payload = FrameBuffer.CopyOf(request.Payload);
+        var own = FrameBuffer.CopyOf(request);
         try
         {
             // The node has admitted it already. Here it waits only for a session.
-            hsm.Post(new HostWork(request.Id, HostOperation.Parse(request.Kind, request.Id, payload.Memory), payload, answers));
+            hsm.Post(new HostWork(request.Id, HostWork.Parse(request.Kind, own.Payload), own, answers));
         }
         catch (MalformedFrameException)
         {
-            payload.Dispose();
+            own.Dispose();
             throw;
         }
     }

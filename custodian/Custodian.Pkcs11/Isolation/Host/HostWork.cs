@@ -1,16 +1,35 @@
-using Custodian.Pkcs11.Isolation.Frames;
-using Custodian.Pkcs11.Sessions;
+using Custodian.Pkcs11.Operations;
 
 namespace Custodian.Pkcs11.Isolation.Host;
 
 /// <summary>A request that a session runs and answers.</summary>
-/// <param name="id">The request's id.</param>
-/// <param name="operation">The operation.</param>
-/// <param name="payload">The arguments. They are disposed after their use.</param>
-/// <param name="answers">Receives the answer.</param>
-internal sealed class HostWork(ulong id, HsmOperation<FrameBuffer> operation, FrameBuffer payload, FrameOutput answers) : IHsmWork
+/// <param name="request">The arguments. They are disposed after their use.</param>
+internal sealed class HostWork(ulong id, Func<SessionLease, FrameBuffer> answer, FrameBuffer request, FrameOutput answers) : IHsmWork
 {
-    public void Execute(SessionLease lease) => answers.Send(Run(lease));
+    public void Execute(SessionLease lease) => answers.Send(id, Run(lease));
+
+    /// <summary>Reads a request for an operation. The payload must not change until the operation has run.</summary>
+    /// <returns>Runs the operation, and writes the answer.</returns>
+    /// <exception cref="MalformedFrameException">It is no request for an operation.</exception>
+    public static Func<SessionLease, FrameBuffer> Parse(FrameKind kind, ReadOnlyMemory<byte> payload)
+    {
+        var fields = new FrameReader(payload);
+        Func<SessionLease, FrameBuffer> answer = kind switch
+        {
+            FrameKind.Prepare => PrepareOperation.Read(ref fields).Answer,
+            FrameKind.Adopt => AdoptOperation.Read(ref fields).Answer,
+            FrameKind.Evaluate => EvaluateOperation.Read(ref fields).Answer,
+            FrameKind.Seal => SealOperation.Read(ref fields).Answer,
+            FrameKind.Unseal => OpenOperation.Read(ref fields).Answer,
+            FrameKind.Sign => SignOperation.Read(ref fields).Answer,
+            FrameKind.Probe => new ProbeOperation().Answer,
+            FrameKind.Reseal => ResealOperation.Read(ref fields).Answer,
+            FrameKind.Keys => RefreshOperation.Read(ref fields).Answer,
+            _ => throw new MalformedFrameException($"A frame of kind {kind} where a request was due."),
+        };
+        fields.End();
+        return answer;
+    }
 
     /// <summary>
     /// Any other exception is a fault of this program. Only its type is sent, because its text might hold a secret.
@@ -21,15 +40,15 @@ internal sealed class HostWork(ulong id, HsmOperation<FrameBuffer> operation, Fr
 
     private FrameBuffer Run(SessionLease lease)
     {
-        using (payload)
+        using (request)
         {
             try
             {
-                return operation(lease);
+                return answer(lease);
             }
             catch (Exception e)
             {
-                return AnswerFrames.Failed(id, OfHsm(e));
+                return FailureFrame.Of(OfHsm(e));
             }
         }
     }

@@ -4,7 +4,7 @@ namespace Custodian.Pkcs11.Isolation.Host;
 /// The process that holds the PKCS#11 module for a node, so that the node survives a crash of native code. An <see cref="IsolatedHsm"/>
 /// starts it, and uses its standard input and output. It ends when its input ends.
 /// </summary>
-public static class HsmHost
+internal static class HsmHost
 {
     /// <summary>The command of <c>custodian</c> that starts this process.</summary>
     public const string Command = "hsm-host";

@@ -5,7 +5,6 @@ namespace Custodian.Pkcs11.Isolation.Supervision;
 /// <summary>The unanswered calls of one process, by id. Thread-safe.</summary>
 /// <param name="sessions">How many calls the process works on at once. These are always the oldest, because it takes them in their
 /// order.</param>
-/// <param name="time">The clock.</param>
 internal sealed class CallTable(int sessions, TimeProvider time)
 {
     private readonly Lock gate = new();
@@ -79,7 +78,6 @@ internal sealed class CallTable(int sessions, TimeProvider time)
     }
 
     /// <summary>Closes the table, and fails all remaining calls.</summary>
-    /// <returns>Their number.</returns>
     public int Abandon(Func<HsmException> reason)
     {
         PendingCall[] left;

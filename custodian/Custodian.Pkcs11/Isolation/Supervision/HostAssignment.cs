@@ -1,11 +1,8 @@
-using Custodian.Pkcs11.Keys;
-
 namespace Custodian.Pkcs11.Isolation.Supervision;
 
 /// <summary>The token, the PIN and the settings that every process of one HSM gets.</summary>
 /// <param name="Hsm">The token. Its own PIN may be zeroed by now.</param>
 /// <param name="Pin">A PIN that is kept for later starts.</param>
-/// <param name="Isolation">The settings for the process.</param>
 internal sealed record HostAssignment(Pkcs11HsmOptions Hsm, HsmPin Pin, IsolationOptions Isolation)
 {
     private volatile IReadOnlyList<TokenKey>? authorised = Hsm.Authorised;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Custodian.Pkcs11.Isolation.Frames;
+using Custodian.Pkcs11.Operations;
 
 namespace Custodian.Pkcs11.Isolation.Supervision;
 
@@ -86,34 +86,30 @@ internal sealed class HostChild
         }
     }
 
-    /// <summary>Sends a request. Returns false if the process takes no more. Then the frame still belongs to the caller.</summary>
-    public bool TrySend(FrameBuffer request, PendingCall call, bool usesKey = false)
+    /// <summary>Sends a request, and gives its answer. Returns null if the process takes no more.</summary>
+    public Task<T>? TrySendAsync<T>(Request<T> request)
     {
+        var frame = request.ToFrame();
+        var call = new PendingCall<T>(request);
         if (!calls.TryAdd(call, out var id))
         {
-            return false;
+            frame.Dispose();
+            return null;
         }
-        request.Number(id);
-        requests.Send(request);
-        if (usesKey && Interlocked.Increment(ref keysUsed) == options.RecycleAfter)
+        requests.Send(id, frame);
+        if (request.UsesKey && Interlocked.Increment(ref keysUsed) == options.RecycleAfter)
         {
             recycleDue.TrySetResult(RecycleCause.Count);
         }
-        return true;
+        return call.Task;
     }
 
     /// <summary>Has the process look for its keys again, and sends it the authorised keys.</summary>
     /// <exception cref="HsmException">The process refused.</exception>
     public async Task<KeyInventory> RefreshAsync(IReadOnlyList<TokenKey>? authorised)
     {
-        var call = new PendingCall<KeyInventory>(AnswerFrames.ReadKeys);
-        var request = RequestFrames.Keys(authorised);
-        if (!TrySend(request, call))
-        {
-            request.Dispose();
-            throw Failure("The HSM's process is gone before it served.");
-        }
-        var found = await call.Task.ConfigureAwait(false);
+        var refreshed = TrySendAsync(new RefreshOperation(authorised)) ?? throw Failure("The HSM's process is gone before it served.");
+        var found = await refreshed.ConfigureAwait(false);
         Authorised = authorised;
         return found;
     }
@@ -138,21 +134,16 @@ internal sealed class HostChild
 
     private async Task<HostReady> OpenAsync(CancellationToken stop)
     {
-        var opening = new PendingCall<HostReady>(OpeningFrames.ReadReady);
-        var frame = OpeningFrames.Open(assignment.Hsm, Authorised, assignment.Pin);
-        if (!TrySend(frame, opening))
-        {
-            frame.Dispose();
-            opening.Fail(Failure("The HSM's process is gone: it ended as soon as it had started."));
-        }
+        var opening = TrySendAsync(new OpenRequest(assignment.Hsm, Authorised, assignment.Pin))
+            ?? throw Failure("The HSM's process is gone: it ended as soon as it had started.");
         try
         {
-            return await opening.Task.WaitAsync(options.StartDeadline, time, stop).ConfigureAwait(false);
+            return await opening.WaitAsync(options.StartDeadline, time, stop).ConfigureAwait(false);
         }
         catch (TimeoutException)
         {
             var limit = options.StartDeadline.TotalSeconds.ToString("0.#", CultureInfo.InvariantCulture);
-            throw Failure($"The HSM's process was not ready within {limit} s.");
+            throw Failure($"The HSM's process was not ready within {limit} s; if the HSM is only slow, raise hsm:deadline_ms.");
         }
     }
 
@@ -223,8 +214,7 @@ internal sealed class HostChild
                 call.Complete(fields);
                 break;
             case FrameKind.Failed:
-                var failure = AnswerFrames.ReadFailed(ref fields);
-                fields.End();
+                var failure = FailureFrame.Read(fields);
                 // After a refused PIN each call fails with it. Observers write it down once.
                 var isNews = failure.IsOfUnexplainedLogin || (failure.IsOfRefusedPin && assignment.RefusedPin is null);
                 if (failure.IsOfRefusedPin)
@@ -257,16 +247,13 @@ internal sealed class HostChild
 
     private async Task SendCanaryAsync(HsmException suspicion)
     {
-        var canary = new PendingCall<bool>(AnswerFrames.ReadNothing);
-        var frame = RequestFrames.Probe();
-        if (!TrySend(frame, canary))
+        if (TrySendAsync(new ProbeOperation()) is not { } canary)
         {
-            frame.Dispose();
             return;
         }
         try
         {
-            await canary.Task.ConfigureAwait(false);
+            await canary.ConfigureAwait(false);
             if (suspicion.IsOfUnexplainedLogin)
             {
                 // This process had lost its login, so it has logged in again. Otherwise a session from before proves nothing of the PIN.

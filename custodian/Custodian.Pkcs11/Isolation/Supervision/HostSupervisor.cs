@@ -1,5 +1,4 @@
-using Custodian.Pkcs11.Isolation.Frames;
-using Custodian.Pkcs11.Keys;
+using Custodian.Pkcs11.Operations;
 
 namespace Custodian.Pkcs11.Isolation.Supervision;
 
@@ -40,7 +39,6 @@ internal sealed class HostSupervisor : IAsyncDisposable
 
     /// <summary>Starts the first process.</summary>
     /// <param name="assignment">The token, the PIN and the settings for the processes. This object disposes the PIN.</param>
-    /// <param name="cancellation">Ends the start.</param>
     /// <exception cref="HsmException">It does not become ready.</exception>
     public static async Task<HostSupervisor> StartAsync(HostAssignment assignment, CancellationToken cancellation)
     {
@@ -67,23 +65,22 @@ internal sealed class HostSupervisor : IAsyncDisposable
     /// <summary>Keeps the keys that the process reported.</summary>
     public void Saw(KeyInventory now) => keys = now;
 
-    /// <summary>Sends a request to the process that serves.</summary>
+    /// <summary>Sends a request to the process that serves, and gives its answer.</summary>
     /// <exception cref="HsmException">No process is ready. Nothing was sent.</exception>
-    public void Send(FrameBuffer request, PendingCall call, bool usesKey)
+    public Task<T> SendAsync<T>(Request<T> request)
     {
         // A process that is being replaced takes no more calls, but its successor serves already.
         for (var child = current; child is not null; child = current)
         {
-            if (child.TrySend(request, call, usesKey))
+            if (child.TrySendAsync(request) is { } answer)
             {
-                return;
+                return answer;
             }
             if (ReferenceEquals(child, current))
             {
                 break;
             }
         }
-        request.Dispose();
         throw Unavailable();
     }
 

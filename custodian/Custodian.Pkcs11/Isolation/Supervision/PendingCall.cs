@@ -1,10 +1,6 @@
-using Custodian.Pkcs11.Isolation.Frames;
+using Custodian.Pkcs11.Operations;
 
 namespace Custodian.Pkcs11.Isolation.Supervision;
-
-/// <summary>Reads the content of an answer.</summary>
-/// <exception cref="MalformedFrameException">The answer has another content.</exception>
-internal delegate T AnswerDecoder<out T>(ref FrameReader answer);
 
 /// <summary>A request that has no answer yet.</summary>
 internal abstract class PendingCall
@@ -21,7 +17,7 @@ internal abstract class PendingCall
 }
 
 /// <summary>A request whose caller waits for a value.</summary>
-internal sealed class PendingCall<T>(AnswerDecoder<T> decode) : PendingCall
+internal sealed class PendingCall<T>(Request<T> request) : PendingCall
 {
     private readonly TaskCompletionSource<T> answered = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -29,7 +25,7 @@ internal sealed class PendingCall<T>(AnswerDecoder<T> decode) : PendingCall
 
     public override void Complete(FrameReader answer)
     {
-        var value = decode(ref answer);
+        var value = request.ReadAnswer(ref answer);
         answer.End();
         answered.TrySetResult(value);
     }

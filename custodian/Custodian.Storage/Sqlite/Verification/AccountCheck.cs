@@ -1,8 +1,4 @@
-using Custodian.Core;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Storage.Sqlite.Verification;
 

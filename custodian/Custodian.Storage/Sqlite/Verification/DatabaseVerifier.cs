@@ -1,5 +1,3 @@
-using Microsoft.Data.Sqlite;
-
 namespace Custodian.Storage.Sqlite.Verification;
 
 /// <summary>
@@ -19,13 +17,18 @@ internal sealed class DatabaseVerifier(SqliteStoreOptions options, NodeSecrets s
         using SqliteConnection connection = Open();
         Guarded("file", () => new FileCheck(connection, _report).Run(progress));
         TreeCheck? tree = null;
-        Guarded("audit", () => tree = new TreeCheck(connection, secrets, _report));
+        Guarded("audit", () => tree = ReadTree(connection));
         var log = new LogCheck(connection, secrets, tree, _report);
         Guarded("audit", () => log.Run(progress, cancellationToken));
         Guarded("account", () => new AccountCheck(connection, secrets, log.AccountKeys, _report).Run(progress, cancellationToken));
         Guarded("slot", () => new StrayCheck(connection, _report).Run());
         return _report;
     }
+
+    private TreeCheck ReadTree(SqliteConnection connection) =>
+        new(LogTables.ReadBlocks(connection, secrets), LogTables.ReadCheckpoint(connection), (where, what) =>
+            _report.Add(new Finding("audit", null, where, what, FindingAdvice.Audit))
+        );
 
     private SqliteConnection Open()
     {
@@ -74,8 +77,6 @@ internal sealed class DatabaseVerifier(SqliteStoreOptions options, NodeSecrets s
 }
 
 /// <summary>Reports the progress every two seconds.</summary>
-/// <param name="say">Takes a line.</param>
-/// <param name="time">The clock.</param>
 internal sealed class VerificationProgress(Action<string> say, TimeProvider time)
 {
     private static readonly TimeSpan Pace = TimeSpan.FromSeconds(2);

@@ -1,5 +1,3 @@
-using Microsoft.Data.Sqlite;
-
 namespace Custodian.Storage.Sqlite.Verification;
 
 /// <summary>Checks that the tables are those of the schema, and runs SQLite's own check of the file.</summary>
@@ -23,12 +21,10 @@ internal sealed class FileCheck(SqliteConnection connection, VerificationReport 
         }
 
         progress.Report("SQLite checks its own structures");
-        connection.ForEach("PRAGMA integrity_check(100)", found =>
-        {
-            if (found.Text(0) is var line && line != "ok")
-            {
-                report.Add(new Finding("file", null, null, line.ReplaceLineEndings(" "), FindingAdvice.File));
-            }
-        });
+        StructureCheck.Run(
+            connection,
+            damaged => report.Add(new Finding("file", null, null, damaged, FindingAdvice.File)),
+            unused => report.Add(new Finding("file", null, null, unused, FindingAdvice.Unused))
+        );
     }
 }

@@ -1,5 +1,3 @@
-using Custodian.Pkcs11;
-
 namespace Custodian.Storage.Sqlite.Verification;
 
 /// <summary>Something that others than the node changed.</summary>
@@ -8,7 +6,6 @@ namespace Custodian.Storage.Sqlite.Verification;
 /// <param name="Account">The first eight bytes of the account row's name, in hexadecimal. Null if it does not concern a single
 /// account.</param>
 /// <param name="Record">The record_id in hexadecimal, or the key of another row. Null if it does not concern a single row.</param>
-/// <param name="What">The fault.</param>
 /// <param name="Next">The advice for the operator.</param>
 internal sealed record Finding(string Part, string? Account, string? Record, string What, string Next)
 {
@@ -16,16 +13,18 @@ internal sealed record Finding(string Part, string? Account, string? Record, str
     /// Whether all records could still be counted, because no record depends on the changed data and nothing was left unchecked.
     /// </summary>
     internal bool AreCountsReliable =>
-        (Part, Next) is ("slot" or "body", FindingAdvice.Stray) or ("audit", FindingAdvice.Audit) or ("key", FindingAdvice.Key);
+        Next == FindingAdvice.Unused
+        || (Part, Next) is ("slot" or "body", FindingAdvice.Stray) or ("audit", FindingAdvice.Audit) or ("key", FindingAdvice.Key);
 }
 
 /// <summary>The result of a verification.</summary>
 internal sealed class VerificationReport
 {
-    /// <summary>Further findings are only counted.</summary>
+    /// <summary>Further findings of the same part are only counted. So a damaged log hides no damaged account.</summary>
     internal const int MostListed = 1000;
 
     private readonly List<Finding> _findings = [];
+    private readonly Dictionary<string, int> _listed = [];
 
     internal long Accounts { get; set; }
 
@@ -55,7 +54,6 @@ internal sealed class VerificationReport
     internal bool IsLogSound { get; private set; } = true;
 
     /// <summary>Whether the counts show everything that is under this key in spite of the findings.</summary>
-    /// <param name="label">The key's label.</param>
     internal bool AreCountsReliableFor(string label) =>
         FindingCount == Findings.Count && Findings.All(f => f.AreCountsReliable && f.Record != label);
 
@@ -63,7 +61,7 @@ internal sealed class VerificationReport
     {
         FindingCount++;
         IsLogSound &= finding.Part != "audit";
-        if (_findings.Count < MostListed)
+        if ((_listed[finding.Part] = _listed.GetValueOrDefault(finding.Part) + 1) <= MostListed)
         {
             _findings.Add(finding);
         }
@@ -92,6 +90,10 @@ internal static class FindingAdvice
 
     internal const string File =
         "the file is damaged: stop the node, check the disk, and restore the newest backup that verifies with 'custodian restore'";
+
+    internal const string Unused =
+        "this harms nothing if there are no other findings in the file; such pages stay if a damaged log is mended while the disk is nearly "
+        + "full";
 
     internal const string Schema =
         "somebody changed the tables, so the node does not serve; find out who did it, and restore the newest backup that verifies";

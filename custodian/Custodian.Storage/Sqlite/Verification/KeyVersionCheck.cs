@@ -1,6 +1,4 @@
 using System.Globalization;
-using Custodian.Pkcs11;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Storage.Sqlite.Verification;
 
@@ -11,10 +9,8 @@ namespace Custodian.Storage.Sqlite.Verification;
 internal static class KeyVersionCheck
 {
     /// <summary>Runs the check. Keys may be rotated or retired meanwhile.</summary>
-    /// <param name="options">The database.</param>
     /// <param name="secrets">The secrets of the database's node. The caller disposes them.</param>
     /// <param name="readToken">Reads the token's keys.</param>
-    /// <param name="report">Takes the findings.</param>
     /// <exception cref="HsmException">The token cannot be read.</exception>
     internal static async Task RunAsync(
         SqliteStoreOptions options,

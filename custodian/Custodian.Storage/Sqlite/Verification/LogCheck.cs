@@ -1,6 +1,4 @@
 using System.Globalization;
-using Custodian.Protocol.Log;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Storage.Sqlite.Verification;
 

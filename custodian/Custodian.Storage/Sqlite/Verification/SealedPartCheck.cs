@@ -1,7 +1,4 @@
 using System.Security.Cryptography;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Storage.Sqlite.Verification;
 

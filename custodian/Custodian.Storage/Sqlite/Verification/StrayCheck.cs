@@ -1,5 +1,3 @@
-using Microsoft.Data.Sqlite;
-
 namespace Custodian.Storage.Sqlite.Verification;
 
 /// <summary>Finds rows that belong to nothing, and free slots that are not empty.</summary>

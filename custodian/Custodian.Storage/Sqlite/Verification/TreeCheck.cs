@@ -1,26 +1,26 @@
 using System.Globalization;
 using System.Text;
-using Custodian.Protocol.Log;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Storage.Sqlite.Verification;
 
-/// <summary>Compares what the database keeps of the audit log's tree with the entries themselves.</summary>
+/// <summary>Compares what a database keeps of its log's tree with the entries themselves.</summary>
 internal sealed class TreeCheck
 {
     private readonly TreeHashes _hashes = new();
-    private readonly List<byte[]> _blocks;
+    private readonly IReadOnlyList<byte[]> _blocks;
     private readonly Checkpoint? _checkpoint;
-    private readonly VerificationReport _report;
+    private readonly Action<string, string> _found;
     private bool _isWhole = true;
 
-    /// <summary>Reads what is kept, before the entries: those that it covers are there by then.</summary>
-    internal TreeCheck(SqliteConnection connection, NodeSecrets secrets, VerificationReport report)
+    /// <summary>Blocks and checkpoint must be read before the entries. Then the entries that they cover are there.</summary>
+    /// <param name="blocks">The kept hashes of the log's blocks.</param>
+    /// <param name="kept">The newest signed checkpoint; null if there is none.</param>
+    /// <param name="found">Gets each finding: where it is, and what is wrong.</param>
+    internal TreeCheck(IReadOnlyList<byte[]> blocks, string? kept, Action<string, string> found)
     {
-        _report = report;
-        _blocks = LogTables.ReadBlocks(connection, secrets);
+        (_blocks, _found) = (blocks, found);
         _checkpoint =
-            LogTables.ReadCheckpoint(connection) is { } note
+            kept is { } note
             && SignedNote.TryParse(Encoding.UTF8.GetBytes(note), out SignedNote? signed)
             && Checkpoint.TryParse(signed.Text, out Checkpoint? checkpoint)
                 ? checkpoint
@@ -44,7 +44,7 @@ internal sealed class TreeCheck
             && !_blocks[(int)block].AsSpan().SequenceEqual(_hashes.Block(block))
         )
         {
-            Add(
+            _found(
                 $"entries {_hashes.Size - TreeHashes.BlockSize + 1} to {_hashes.Size}",
                 "they are not the entries that the tree was made from"
             );
@@ -52,7 +52,7 @@ internal sealed class TreeCheck
 
         if (_hashes.Size == _checkpoint?.Size && !_checkpoint.Root.Span.SequenceEqual(_hashes.Root()))
         {
-            Add("log_checkpoint", "the entries are not those that the node signed in its newest checkpoint");
+            _found("log_checkpoint", "the entries are not those that the server signed in its newest checkpoint");
         }
     }
 
@@ -62,12 +62,10 @@ internal sealed class TreeCheck
         long known = Math.Max(_checkpoint?.Size ?? 0, (long)_blocks.Count * TreeHashes.BlockSize);
         if (_hashes.Size < known)
         {
-            Add(
+            _found(
                 string.Create(CultureInfo.InvariantCulture, $"entry {_hashes.Size + 1}"),
                 $"the log had {known} entries, and has a gap or its end here"
             );
         }
     }
-
-    private void Add(string where, string what) => _report.Add(new Finding("audit", null, where, what, FindingAdvice.Audit));
 }

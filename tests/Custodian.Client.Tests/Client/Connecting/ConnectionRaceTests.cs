@@ -9,76 +9,64 @@ public sealed class ConnectionRaceTests
     private static readonly TimeSpan HeadStart = TimeSpan.FromMilliseconds(250);
 
     private readonly TestClock _clock = new();
+    private readonly Way _first = new();
+    private readonly Way _second = new();
+    private readonly Task<Stream> _race;
+
+    public ConnectionRaceTests() => _race = RunAsync(CancellationToken.None, _first, _second);
 
     [Fact]
     public async Task Run_FirstConnectsInItsHeadStart_NoOtherIsTried()
     {
-        Way first = new();
-        Way second = new();
-        Task<Stream> race = RunAsync(first, second);
         _clock.Advance(HeadStart - TimeSpan.FromTicks(1));
 
-        Stream connection = first.Connect();
+        Stream connection = _first.Connect();
 
-        Assert.Same(connection, await race);
-        Assert.False(second.Begun.IsCompleted);
+        Assert.Same(connection, await _race);
+        Assert.False(_second.Begun.IsCompleted);
     }
 
     [Fact]
     public async Task Run_FirstIsSilent_SecondBeginsAfterTheHeadStartAndWins()
     {
-        Way first = new();
-        Way second = new();
-        Task<Stream> race = RunAsync(first, second);
-
         _clock.Advance(HeadStart);
-        await second.Begun;
-        Stream connection = second.Connect();
+        await _second.Begun;
+        Stream connection = _second.Connect();
 
-        Assert.Same(connection, await race);
-        Assert.True(first.Cancellation.IsCancellationRequested);
+        Assert.Same(connection, await _race);
+        Assert.True(_first.Cancellation.IsCancellationRequested);
     }
 
     [Fact]
     public async Task Run_FirstConnectsWhileTheSecondTries_IsUsed()
     {
-        Way first = new();
-        Way second = new();
-        Task<Stream> race = RunAsync(first, second);
         _clock.Advance(HeadStart);
-        await second.Begun;
+        await _second.Begun;
 
-        Stream connection = first.Connect();
+        Stream connection = _first.Connect();
 
-        Assert.Same(connection, await race);
-        Assert.True(second.Cancellation.IsCancellationRequested);
+        Assert.Same(connection, await _race);
+        Assert.True(_second.Cancellation.IsCancellationRequested);
     }
 
     [Fact]
     public async Task Run_FirstFails_SecondBeginsAtOnce()
     {
-        Way first = new();
-        Way second = new();
-        Task<Stream> race = RunAsync(first, second);
+        _first.Fail(new SocketException((int)SocketError.HostUnreachable));
+        await _second.Begun;
 
-        first.Fail(new SocketException((int)SocketError.HostUnreachable));
-        await second.Begun;
-
-        Assert.Same(second.Connect(), await race);
+        Assert.Same(_second.Connect(), await _race);
     }
 
     [Fact]
     public async Task Run_LoserConnectsAllTheSame_ItsConnectionIsClosed()
     {
-        Way first = new();
-        Way second = new();
-        Task<Stream> race = RunAsync(first, second);
         _clock.Advance(HeadStart);
-        await second.Begun;
-        second.Connect();
-        await race;
+        await _second.Begun;
+        _second.Connect();
+        await _race;
 
-        Stream late = first.Connect();
+        Stream late = _first.Connect();
 
         Assert.False(late.CanRead);
     }
@@ -86,29 +74,21 @@ public sealed class ConnectionRaceTests
     [Fact]
     public async Task Run_AllFail_ThrowsTheRefusalBeforeALaterSilence()
     {
-        Way first = new();
-        Way second = new();
-        Task<Stream> race = RunAsync(first, second);
+        _first.Fail(new UntrustedNodeException("its certificate is not for this name"));
+        await _second.Begun;
+        _second.Fail(new SocketException((int)SocketError.ConnectionRefused));
 
-        first.Fail(new UntrustedNodeException("its certificate is not for this name"));
-        await second.Begun;
-        second.Fail(new SocketException((int)SocketError.ConnectionRefused));
-
-        await Assert.ThrowsAsync<UntrustedNodeException>(() => race);
+        await Assert.ThrowsAsync<UntrustedNodeException>(() => _race);
     }
 
     [Fact]
     public async Task Run_OneFailsAndTheOtherDoesNotExist_ThrowsTheFailure()
     {
-        Way first = new();
-        Way second = new();
-        Task<Stream> race = RunAsync(first, second);
+        _first.Fail(new SocketException((int)SocketError.ConnectionRefused));
+        await _second.Begun;
+        _second.DoesNotExist();
 
-        first.Fail(new SocketException((int)SocketError.ConnectionRefused));
-        await second.Begun;
-        second.DoesNotExist();
-
-        await Assert.ThrowsAsync<SocketException>(() => race);
+        await Assert.ThrowsAsync<SocketException>(() => _race);
     }
 
     [Fact]
@@ -123,8 +103,6 @@ public sealed class ConnectionRaceTests
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => race);
         Assert.True(first.Cancellation.IsCancellationRequested);
     }
-
-    private Task<Stream> RunAsync(params Way[] ways) => RunAsync(CancellationToken.None, ways);
 
     private Task<Stream> RunAsync(CancellationToken cancellation, params Way[] ways) =>
         ConnectionRace.RunAsync(ways.Select(way => new ConnectionRace.Attempt(way.TryAsync)), HeadStart, _clock, cancellation);

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
 using Custodian.Client.Transport;
-using Custodian.Protocol;
 using Custodian.Protocol.Wire;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -137,12 +136,8 @@ public sealed class ProxyTests : IAsyncLifetime
     }
 
     private CustodianNode Node(string host) =>
-        new()
+        SampleSet.NodeAt(new Uri($"https://{host}:{_node.Address.Port}")) with
         {
-            Id = _node.Id,
-            Region = "r",
-            Operator = "o",
-            Address = new Uri($"https://{host}:{_node.Address.Port}"),
             Pins = [TestCertificate.Pin(_node.Certificate)],
         };
 }

@@ -1,18 +1,13 @@
-using Custodian.Protocol;
-
 namespace Custodian.Client.Tests;
 
 /// <summary>A device that dies during a change of the secret from "old" to "new". Finds the secrets that work afterwards.</summary>
 internal static class DyingDevice
 {
-    /// <summary>The key that is enrolled.</summary>
-    internal static byte[] Key { get; } = RepeatableBytes.Of("private key", 64);
-
     /// <summary>The new key for a change of the key.</summary>
-    internal static byte[] NewerKey { get; } = RepeatableBytes.Of("newer private key", 64);
+    internal static byte[] NewerKey { get; } = Draws.Bytes("newer private key", 64);
 
     /// <summary>The call of a step takes effect at this many nodes, the first ones. No later call takes effect.</summary>
-    private static void DieAt(this ScriptedSet set, string step, int calls)
+    internal static void DieAt(this ScriptedSet set, string step, int calls)
     {
         foreach ((int number, ScriptedNode node) in set.Nodes.Index())
         {
@@ -23,14 +18,6 @@ internal static class DyingDevice
                 isDead |= method == step;
                 return arrives ? Task.CompletedTask : throw RefusedCall.Because(RefusalReason.StorageUnavailable);
             };
-        }
-    }
-
-    internal static void Heal(this ScriptedSet set)
-    {
-        foreach (ScriptedNode node in set.Nodes)
-        {
-            node.Script.Before = (_, _) => Task.CompletedTask;
         }
     }
 
@@ -67,13 +54,24 @@ internal static class DyingDevice
         Func<CustodianClient, Task<EnrollResult>> change
     ) => await StartingPoint.ReachAsync(set, $"die after {calls} of {step}: {name}", async own =>
         {
-            (await own.EnrolAsync(Key, secret)).Dispose();
+            (await own.EnrolAsync(ScriptedSet.Key, secret)).Dispose();
             own.DieAt(step, calls);
             await own.ChangeOnADyingDeviceAsync(change);
             return [];
         });
 
-    private static async Task ChangeOnADyingDeviceAsync(this ScriptedSet set, Func<CustodianClient, Task<EnrollResult>> change)
+    /// <summary>
+    /// Starts a set of nodes on which the device died in a change of the key. See <see cref="EnrolAndDieInAKeyChangeAsync"/>.
+    /// </summary>
+    internal static async Task<ScriptedSet> CutOffAKeyChangeAsync(string step, int calls, byte[]? key = null, string newSecret = "secret")
+    {
+        ScriptedSet set = await ScriptedSet.StartAsync();
+        set.ExpectedWarnings.Add("Attempts at record");
+        await set.EnrolAndDieInAKeyChangeAsync(step, calls, key, newSecret);
+        return set;
+    }
+
+    internal static async Task ChangeOnADyingDeviceAsync(this ScriptedSet set, Func<CustodianClient, Task<EnrollResult>> change)
     {
         try
         {
@@ -88,14 +86,11 @@ internal static class DyingDevice
     internal static async Task<List<string>> WorkingSecretsAsync(this ScriptedSet set, params string[] secrets)
     {
         List<string> working = [];
-        CustodianClient client = set.NewClient();
         foreach (string secret in secrets)
         {
             try
             {
-                using RecoverResult recovered = await client.RecoverAsync(secret);
-                await recovered.Settlement;
-                Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
+                await set.AssertRecoversAsync(secret);
                 working.Add(secret);
             }
             catch (WrongSecretException)

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Custodian.Protocol;
 
 namespace Custodian.Client.Tests;
 
@@ -13,6 +12,9 @@ internal sealed class ScriptedSet : IAsyncDisposable
     private ScriptedSet(int threshold) => Threshold = threshold;
 
     internal static SetId Id { get; } = SetId.Parse("test-set");
+
+    /// <summary>The private key that most tests enrol.</summary>
+    internal static byte[] Key { get; } = Draws.Bytes("private key", 64);
 
     internal int Threshold { get; }
 
@@ -33,6 +35,14 @@ internal sealed class ScriptedSet : IAsyncDisposable
     {
         ScriptedSet set = new(threshold);
         set._nodes = [.. await Task.WhenAll(Enumerable.Range(1, nodes).Select(i => ScriptedNode.StartAsync($"node-{i}", Id)))];
+        return set;
+    }
+
+    /// <summary>A set that keeps the <see cref="Key"/> under this secret.</summary>
+    internal static async Task<ScriptedSet> EnrolledAsync(string secret = "secret", int nodes = 5, int threshold = 3)
+    {
+        ScriptedSet set = await StartAsync(nodes, threshold);
+        (await set.EnrolAsync(Key, secret)).Dispose();
         return set;
     }
 
@@ -81,6 +91,32 @@ internal sealed class ScriptedSet : IAsyncDisposable
                 enrolled.OwnerKey.CopyTo(ownerKey);
                 return ownerKey;
             }));
+
+    /// <summary>The secret recovers the <see cref="Key"/>, by default on a new device. Waits for the settlement.</summary>
+    internal async Task AssertRecoversAsync(string secret, CustodianClient? device = null)
+    {
+        using RecoverResult recovered = await (device ?? NewClient()).RecoverAsync(secret);
+        await recovered.Settlement;
+        Assert.True(recovered.PrivateKey.FixedTimeEquals(Key));
+    }
+
+    /// <summary>Makes all nodes refuse calls of these methods.</summary>
+    internal void Refuse(Exception refusal, params string[] methods)
+    {
+        foreach (ScriptedNode node in Nodes)
+        {
+            node.Script.Refuse(refusal, methods);
+        }
+    }
+
+    /// <summary>Makes all nodes answer again.</summary>
+    internal void Heal()
+    {
+        foreach (ScriptedNode node in Nodes)
+        {
+            node.Script.Before = (_, _) => Task.CompletedTask;
+        }
+    }
 
     /// <summary>The user's records at a node.</summary>
     internal AccountAtNode At(int node) => Nodes[node].Rules.Account(Account);

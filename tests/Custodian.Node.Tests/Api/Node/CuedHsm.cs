@@ -1,5 +1,3 @@
-using Custodian.Pkcs11;
-
 namespace Custodian.Node.Tests.Api.Node;
 
 /// <summary>The real HSM. Tests can make it fail, hang or be full, as an HSM behind a network may be.</summary>

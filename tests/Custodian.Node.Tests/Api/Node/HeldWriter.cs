@@ -1,7 +1,4 @@
-using Custodian.Core;
 using Custodian.Node.Tests.Storage;
-using Custodian.Protocol.Wire;
-using Custodian.Storage.Sqlite;
 
 namespace Custodian.Node.Tests.Api.Node;
 

@@ -1,11 +1,11 @@
 using Custodian.Hosting;
-using Custodian.Node.Tests.Records;
-using Custodian.Protocol;
 using Microsoft.AspNetCore.Http;
 
 namespace Custodian.Node.Tests.Api.Node;
 
-/// <summary>Accepts any bearer token and uses it as the subject's name. Other tests check the rules for tokens.</summary>
+/// <summary>
+/// Accepts any bearer token and uses its first word as the subject's name. Other tests check the rules for tokens.
+/// </summary>
 internal sealed class TestAccess : IAccessCheck
 {
     internal const string WithoutScope = "without-scope";
@@ -28,9 +28,12 @@ internal sealed class TestAccess : IAccessCheck
             Bearer + WithoutScope => new(null, new Refusal(RefusalReason.ScopeMissing)),
             Bearer + Expired => new(null, new Refusal(RefusalReason.TokenRejected, new FieldFault("exp", "in the future"))),
             _ when header.StartsWith(Bearer, StringComparison.Ordinal) => new(
-                new Caller(ClientRecord.Issuer, header[Bearer.Length..]),
+                new Caller(ClientRecord.Issuer, header[Bearer.Length..].Split(' ')[0]),
                 null
-            ),
+            )
+            {
+                Login = SHA256.HashData(Encoding.UTF8.GetBytes(header)),
+            },
             _ => new(null, new Refusal(RefusalReason.TokenRejected)),
         };
         return ValueTask.FromResult(decision);

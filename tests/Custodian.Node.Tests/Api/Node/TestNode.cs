@@ -2,20 +2,12 @@ using System.Collections.Frozen;
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Authentication;
-using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Custodian.Core;
 using Custodian.Hosting;
 using Custodian.Hosting.Health;
 using Custodian.Hosting.Limits;
 using Custodian.Node.Calls;
-using Custodian.Node.Tests.Records;
 using Custodian.Node.Witnessing;
-using Custodian.Pkcs11;
-using Custodian.Pkcs11.Tests.SoftHsm;
-using Custodian.Protocol;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
 using Custodian.Witnessing;
 using Grpc.AspNetCore.Server;
 using Grpc.Net.Client;
@@ -83,6 +75,13 @@ public sealed class TestNode : IAsyncLifetime, IDisposable
 
     /// <summary>Creates a user whose account no other test uses.</summary>
     internal TestUser NewUser() => new(this, Channel, RandomNumberGenerator.GetHexString(12, lowercase: true));
+
+    /// <summary>Creates a user and enrols them.</summary>
+    internal async Task<(TestUser User, ClientRecord Record)> EnrolAsync()
+    {
+        TestUser user = NewUser();
+        return (user, await user.EnrolAsync());
+    }
 
     public async Task InitializeAsync()
     {

@@ -1,12 +1,4 @@
-using System.Security.Cryptography;
-using Custodian.Core;
-using Custodian.Node.Tests.Records;
 using Custodian.Node.Tests.Storage;
-using Custodian.Pkcs11;
-using Custodian.Protocol;
-using Custodian.Protocol.Log;
-using Custodian.Protocol.Wire;
-using Custodian.Storage;
 using Google.Protobuf;
 using Grpc.Core;
 using Grpc.Net.Client;
@@ -31,6 +23,9 @@ internal sealed class TestUser(TestNode node, GrpcChannel channel, string subjec
     internal Custody.CustodyClient Node { get; } = new(channel);
 
     internal Metadata Token => new() { { "authorization", $"Bearer {subject}" } };
+
+    /// <summary>Another access token of the same user.</summary>
+    internal Metadata TokenOf(string device) => new() { { "authorization", $"Bearer {subject} {device}" } };
 
     internal ClientRecord NewRecord(ulong generation = 1, int maxAttempts = 5) =>
         new(generation, maxAttempts: maxAttempts, account: Account);
@@ -123,10 +118,34 @@ internal sealed record Refused(StatusCode Status, string Reason, string Text, Er
 {
     internal string? Field => Info.Metadata.GetValueOrDefault("field");
 
+    /// <summary>Whether protocol.md section 13 lists this reason with this status, and a healthy node gives it.</summary>
+    internal bool IsOfAHealthyNode =>
+        Refusals.TryParse(Reason, out RefusalReason reason) && reason <= RefusalReason.Overloaded && reason.StatusCode() == (int)Status;
+
     /// <summary>Awaits a call that must be refused, and returns the refusal.</summary>
     internal static async Task<Refused> ByAsync<T>(AsyncUnaryCall<T> call)
     {
-        RpcException refusal = await Assert.ThrowsAsync<RpcException>(async () => await call);
+        Refused? refused = await IfAsync(call);
+        Assert.True(refused is not null, "the call was answered");
+        return refused;
+    }
+
+    /// <summary>Awaits a call. Returns null if it is answered.</summary>
+    internal static async Task<Refused?> IfAsync<T>(AsyncUnaryCall<T> call)
+    {
+        try
+        {
+            await call;
+            return null;
+        }
+        catch (RpcException refusal)
+        {
+            return Of(refusal);
+        }
+    }
+
+    private static Refused Of(RpcException refusal)
+    {
         byte[]? details = refusal.Trailers.GetValueBytes("grpc-status-details-bin");
         Assert.True(details is not null, $"no details: {refusal.Status}");
         RpcStatus status = RpcStatus.Parser.ParseFrom(details);

@@ -1,0 +1,83 @@
+using System.Buffers;
+using System.Text.Unicode;
+
+namespace Custodian.Cli.Files;
+
+/// <summary>
+/// Tells texts that people write, such as a README, from private keys in a form that <c>custody</c> does not know. It is only good enough
+/// for a warning.
+/// </summary>
+internal static class PlainText
+{
+    /// <summary>Hardly any word is so long, and 16 random characters nearly always have a digit among them.</summary>
+    private const int LongRun = 16;
+
+    /// <summary>Not even a compound name is so long.</summary>
+    private const int LongestName = 32;
+
+    private static readonly SearchValues<byte> s_blanks = SearchValues.Create(" \t\r\n\f"u8);
+    private static readonly SearchValues<byte> s_digits = SearchValues.Create("0123456789"u8);
+    private static readonly SearchValues<byte> s_lettersAndDigits = SearchValues.Create(
+        "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"u8
+    );
+
+    /// <summary>Whether a file of no known format is a text without anything that looks random, and no recovery phrase.</summary>
+    internal static bool IsIn(ReadOnlySpan<byte> content)
+    {
+        ReadOnlySpan<byte> text = content.Trim(" \t\r\n\f"u8);
+        bool isOneLongWord = text.Length >= LongRun && !text.ContainsAny(s_blanks);
+        return IsText(text) && !isOneLongWord && !HasRandomRun(text) && !IsPhrase(text);
+    }
+
+    private static bool IsText(ReadOnlySpan<byte> text)
+    {
+        foreach (byte b in text)
+        {
+            if (b == 0x7F || (b < 0x20 && !s_blanks.Contains(b)))
+            {
+                return false;
+            }
+        }
+
+        return Utf8.IsValid(text);
+    }
+
+    /// <summary>Whether there is a key in base64, hexadecimal digits or the like.</summary>
+    private static bool HasRandomRun(ReadOnlySpan<byte> text)
+    {
+        while (text.IndexOfAny(s_lettersAndDigits) is >= 0 and var start)
+        {
+            text = text[start..];
+            int end = text.IndexOfAnyExcept(s_lettersAndDigits);
+            ReadOnlySpan<byte> run = end < 0 ? text : text[..end];
+            if (run.Length >= LongestName || (run.Length >= LongRun && run.ContainsAny(s_digits)))
+            {
+                return true;
+            }
+
+            text = text[run.Length..];
+        }
+
+        return false;
+    }
+
+    /// <summary>Wallets write a key as 12 to 33 words in small letters. People number them.</summary>
+    private static bool IsPhrase(ReadOnlySpan<byte> text)
+    {
+        int words = 0;
+        foreach (Range range in text.SplitAny(s_blanks))
+        {
+            ReadOnlySpan<byte> word = text[range].TrimStart("0123456789.):"u8);
+            words += word.IsEmpty ? 0 : 1;
+            foreach (byte b in word)
+            {
+                if (b is not ((>= (byte)'a' and <= (byte)'z') or >= 0x80))
+                {
+                    return false;
+                }
+            }
+        }
+
+        return words is >= 12 and <= 33;
+    }
+}

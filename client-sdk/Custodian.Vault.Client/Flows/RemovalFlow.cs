@@ -1,0 +1,44 @@
+namespace Custodian.Vault.Flows;
+
+/// <summary>
+/// Deletes attributes, or the whole account. Deletes nothing if another device has stored a version that the user did not know of when they
+/// decided.
+/// </summary>
+internal sealed class RemovalFlow(VaultSession session)
+{
+    /// <summary>Deletes all versions of an attribute, and ends their grants.</summary>
+    internal Task RemoveAsync(AttributeId id, CancellationToken cancellation) =>
+        ChangeAsync(
+            item => item.Attribute == id,
+            (draft, items) =>
+            {
+                session.State.Find(id, session.State.NewestVersion(id));
+                Array.ForEach(items, item => draft.Remove(item.Attribute, item.Version));
+            },
+            cancellation
+        );
+
+    internal Task DeleteAccountAsync(CancellationToken cancellation) =>
+        ChangeAsync(_ => true, (draft, _) => draft.DeleteAccount = true, cancellation);
+
+    private Task ChangeAsync(Func<PutItem, bool> isMeant, Action<ChangeDraft, PutItem[]> change, CancellationToken cancellation)
+    {
+        HashSet<ObjectHash> known = [.. Meant().Select(item => item.Content)];
+        return session.ChangeAsync(
+            draft =>
+            {
+                PutItem[] items = [.. Meant()];
+                if (items.FirstOrDefault(item => !known.Contains(item.Content)) is { } unknown)
+                {
+                    string name = session.State.Find(unknown.Attribute, unknown.Version).Card.Name;
+                    throw new VaultException(VaultFailure.Outdated, $"nothing was deleted: another device has just stored {name}");
+                }
+
+                change(draft, items);
+            },
+            cancellation
+        );
+
+        IEnumerable<PutItem> Meant() => session.State.Index.Versions.Values.Where(isMeant);
+    }
+}

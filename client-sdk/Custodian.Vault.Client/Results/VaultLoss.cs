@@ -1,0 +1,52 @@
+using System.Collections.Immutable;
+
+namespace Custodian.Vault;
+
+/// <summary>
+/// The parts of an account that the device knew and the vault has lost. Perhaps its operator restored an older backup, or another device of
+/// the user deleted the account.
+/// </summary>
+/// <param name="Items">The versions that are missing, in the order of their names. Store them again from the originals.</param>
+/// <param name="Contacts">The contacts that are missing. Add them again with their invitations.</param>
+public sealed record VaultLoss(IReadOnlyList<VaultItem> Items, IReadOnlyList<LostContact> Contacts)
+{
+    /// <summary>Compares two states of an account; null if the second one has everything.</summary>
+    internal static VaultLoss? Find(DeviceState before, DeviceState now, byte[] key)
+    {
+        HashSet<ObjectHash> contents = [.. now.Index.Versions.Values.Select(item => item.Content)];
+        VaultItem[] items =
+        [
+            .. before
+                .Index.Versions.Values.Where(item => !contents.Contains(item.Content))
+                .Select(item => before.Find(item.Attribute, item.Version))
+                .OrderBy(item => item.Card.Name, StringComparer.CurrentCulture)
+                .ThenBy(item => item.Version),
+        ];
+        HashSet<VaultAccount> known = [.. ContactsOf(now, key).Select(contact => contact.Account)];
+        LostContact[] contacts =
+        [
+            .. ContactsOf(before, key)
+                .Where(contact => !known.Contains(contact.Account))
+                .Select(contact => new LostContact(contact.Name, new Invitation(contact.Account, contact.Signing).ToString())),
+        ];
+        return items.Length + contacts.Length == 0 ? null : new VaultLoss(items, contacts);
+    }
+
+    private static ImmutableArray<Contact> ContactsOf(DeviceState state, byte[] key)
+    {
+        if (state.Keyring.Length == 0)
+        {
+            return [];
+        }
+
+        using var keyring = Keyring.Open(state.Keyring, key);
+        return keyring.Contacts;
+    }
+}
+
+/// <summary>A contact whom the vault has lost.</summary>
+/// <param name="Name">The user's name for them.</param>
+/// <param name="Invitation">
+/// The invitation that the user accepted last. <see cref="VaultClient.AddContactAsync"/> takes it.
+/// </param>
+public sealed record LostContact(string Name, string Invitation);

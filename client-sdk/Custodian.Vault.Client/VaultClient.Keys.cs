@@ -1,0 +1,68 @@
+namespace Custodian.Vault;
+
+// The root secret, and the keys of the account.
+public sealed partial class VaultClient
+{
+    /// <summary>
+    /// Whether the account opens with two root secrets, because <see cref="ChangeRootAsync"/> was called and <see cref="SettleRootAsync"/>
+    /// was not.
+    /// </summary>
+    public bool IsRootChanging => _session.State.IsRootChanging;
+
+    /// <summary>
+    /// Whether a root secret opens the account, as far as this device knows. Does not ask the vault. Ask this before the custodians get
+    /// another private key: if the new one does not open the account, first call <see cref="ChangeRootAsync"/> with it. Otherwise the vault
+    /// is lost with the last device that has the former one.
+    /// </summary>
+    /// <param name="root">The secret.</param>
+    /// <param name="vault">The vault's name.</param>
+    /// <param name="store">See <see cref="VaultOptions.Store"/>. If it is empty, no secret opens the account.</param>
+    public static bool IsKnownRoot(ReadOnlySpan<byte> root, VaultId vault, IVaultStore store)
+    {
+        ArgumentNullException.ThrowIfNull(store);
+        return root.Length >= Keyring.MinRootSize && DeviceState.IsUnder(store.Load(), root, vault);
+    }
+
+    /// <summary>
+    /// Begins to change the root secret: from now on both secrets open the account. Then keep the new one with the custodians, recover it
+    /// once, and call <see cref="SettleRootAsync"/>. Until then, other clients can only read. If the call was interrupted, repeat it with
+    /// the same secret. The client refuses a third secret until the change is settled, because the custodians may keep either of the two.
+    /// </summary>
+    /// <param name="root">The new root secret: at least 32 random bytes.</param>
+    /// <param name="cancellation">Cancels.</param>
+    public Task ChangeRootAsync(ReadOnlyMemory<byte> root, CancellationToken cancellation = default) =>
+        RootChange.BeginAsync(_session, root, cancellation);
+
+    /// <summary>
+    /// Whether a root secret is the former one, while <see cref="IsRootChanging"/>. After a theft, do not settle on it: the thief may have
+    /// it.
+    /// </summary>
+    /// <param name="root">The secret that a recovery returned.</param>
+    /// <param name="cancellation">Cancels.</param>
+    public Task<bool> IsFormerRootAsync(ReadOnlyMemory<byte> root, CancellationToken cancellation = default) =>
+        FormerRoot.IsAsync(_session, _options.Vault, root, cancellation);
+
+    /// <summary>
+    /// Ends the change of the root secret: from now on only the secret that the custodians keep opens the account. If that is still the
+    /// former one, the change is undone.
+    /// </summary>
+    /// <param name="recovered">
+    /// The secret that a recovery returned after the change. If it does not open the account, nothing changes.
+    /// </param>
+    /// <param name="cancellation">Cancels.</param>
+    public Task SettleRootAsync(ReadOnlyMemory<byte> recovered, CancellationToken cancellation = default) =>
+        RootChange.SettleAsync(_session, recovered, cancellation);
+
+    /// <summary>
+    /// Replaces every key of the account, and ends all grants. If a device was stolen, call this after <see cref="ChangeRootAsync"/> and
+    /// <see cref="SettleRootAsync"/>. Contacts then need a new <see cref="Invitation"/>. This cannot take back anything that the thief has
+    /// already read.
+    /// </summary>
+    public Task ReplaceKeysAsync(CancellationToken cancellation = default) => _keys.ReplaceAllAsync(_options.ReadingKeyBits, cancellation);
+
+    /// <summary>Makes a new key with which others encrypt for the user.</summary>
+    /// <param name="bits">The length of an RSA key, 2048 to 4096; 0 for a key on P-256.</param>
+    /// <param name="cancellation">Cancels.</param>
+    public Task ChangeReadingKeyAsync(int bits, CancellationToken cancellation = default) =>
+        _keys.ChangeReadingKeyAsync(bits, cancellation);
+}

@@ -1,0 +1,133 @@
+using Custodian.Vault.Flows;
+
+namespace Custodian.Vault;
+
+// What the user shares with others, and others with the user.
+public sealed partial class VaultClient
+{
+    /// <summary>
+    /// A link with which other people add the user as a contact. Give it to them yourself, as a QR code or in a message that does not go
+    /// through the vault. A business can publish <see cref="InvitationJson"/> instead.
+    /// </summary>
+    public string Invitation => OwnInvitation.ToString();
+
+    /// <summary>The same for a business, as the file <c>https://DOMAIN/.well-known/custodian-contact.json</c> of its own site.</summary>
+    public string InvitationJson => System.Text.Encoding.UTF8.GetString(OwnInvitation.ToJson());
+
+    /// <summary>The people and businesses that the user knows.</summary>
+    public IReadOnlyList<VaultContact> Contacts
+    {
+        get
+        {
+            using Keyring keyring = _session.OpenKeyring();
+            return [.. keyring.Contacts.Select(ContactFlow.Describe)];
+        }
+    }
+
+    /// <summary>Everything that the user has shared, in force or not, newest first.</summary>
+    public IReadOnlyList<VaultShare> Shares => _sharing.List();
+
+    private Invitation OwnInvitation
+    {
+        get
+        {
+            using Keyring keyring = _session.OpenKeyring();
+            return new Invitation(_session.Account, keyring.Signing.Public.Thumbprint);
+        }
+    }
+
+    /// <summary>Adds a contact, or accepts a new invitation of a contact.</summary>
+    /// <param name="name">The user's name for them.</param>
+    /// <param name="invitation">Their link, or the text of their <c>custodian-contact.json</c>. It must not come from the vault.</param>
+    /// <param name="cancellation">Cancels.</param>
+    /// <exception cref="FormatException">The text is no invitation.</exception>
+    public Task<VaultContact> AddContactAsync(string name, string invitation, CancellationToken cancellation = default)
+    {
+        ArgumentException.ThrowIfNullOrWhiteSpace(name);
+        ArgumentNullException.ThrowIfNull(invitation);
+        Invitation read = invitation.TrimStart().StartsWith('{')
+            ? Protocol.Invitation.ReadJson(System.Text.Encoding.UTF8.GetBytes(invitation))
+            : Protocol.Invitation.Parse(invitation);
+        return _contacts.AddAsync(name, read, cancellation);
+    }
+
+    /// <summary>
+    /// Removes a contact, and ends what they may read. The user no longer sees what they share and ask. An account has room for about 3,000
+    /// contacts.
+    /// </summary>
+    /// <param name="contact">The contact.</param>
+    /// <param name="cancellation">Cancels.</param>
+    public Task RemoveContactAsync(VaultContact contact, CancellationToken cancellation = default)
+    {
+        ArgumentNullException.ThrowIfNull(contact);
+        return _contacts.RemoveAsync(contact, cancellation);
+    }
+
+    /// <summary>Lets a contact read the newest version of an attribute.</summary>
+    /// <param name="id">The attribute.</param>
+    /// <param name="reader">The contact.</param>
+    /// <param name="consent">The words that the user agreed to.</param>
+    /// <param name="until">The end of the grant. The contact keeps any copy that was read before.</param>
+    /// <param name="cancellation">Cancels.</param>
+    public Task<VaultShare> ShareAsync(
+        AttributeId id,
+        VaultContact reader,
+        VaultConsent consent,
+        DateTimeOffset until,
+        CancellationToken cancellation = default
+    ) => _sharing.ShareAsync(_session.State.Find(id, _session.State.NewestVersion(id)), reader, consent, until, cancellation);
+
+    /// <summary>
+    /// Answers an ask: lets the contact read the newest version of an attribute. This device remembers that it has answered.
+    /// </summary>
+    /// <param name="ask">The ask.</param>
+    /// <param name="id">The attribute.</param>
+    /// <param name="consent">The words that the user agreed to.</param>
+    /// <param name="until">The end of the grant. The contact keeps any copy that was read before.</param>
+    /// <param name="cancellation">Cancels.</param>
+    public async Task<VaultShare> AnswerAsync(
+        VaultAsk ask,
+        AttributeId id,
+        VaultConsent consent,
+        DateTimeOffset until,
+        CancellationToken cancellation = default
+    )
+    {
+        ArgumentNullException.ThrowIfNull(ask);
+        VaultShare share = await ShareAsync(id, ask.From, consent, until, cancellation).ConfigureAwait(false);
+        await _session.RememberAnswerAsync(ask.Hash, cancellation).ConfigureAwait(false);
+        return share;
+    }
+
+    /// <summary>Ends a grant. The contact keeps any copy that was read before.</summary>
+    public Task WithdrawAsync(GrantId grant, CancellationToken cancellation = default) => _sharing.WithdrawAsync(grant, cancellation);
+
+    /// <summary>
+    /// The attributes that contacts share with the user, as of the last <see cref="RefreshAsync"/>. Reads a long list in parts.
+    /// </summary>
+    public Task<IReadOnlyList<SharedItem>> SharedWithMeAsync(CancellationToken cancellation = default) => _reading.ListAsync(cancellation);
+
+    /// <summary>Reads an attribute that a contact shares. The vault logs this, and the contact sees it in their history.</summary>
+    /// <param name="item">The grant.</param>
+    /// <param name="destination">Gets the content, once all of it has arrived and was checked.</param>
+    /// <param name="progress">Gets the progress.</param>
+    /// <param name="cancellation">Cancels.</param>
+    /// <returns>The owner's description of the content.</returns>
+    public Task<VaultCard> GetSharedAsync(
+        SharedItem item,
+        Stream destination,
+        IProgress<VaultProgress>? progress = null,
+        CancellationToken cancellation = default
+    ) => _reading.GetAsync(item, destination, progress, cancellation);
+
+    /// <summary>Asks a contact for an attribute, and proposes the words of the consent.</summary>
+    /// <param name="owner">The contact.</param>
+    /// <param name="kind">The kind of attribute that the user wants, such as "passport".</param>
+    /// <param name="consent">The words.</param>
+    /// <param name="cancellation">Cancels.</param>
+    public Task AskAsync(VaultContact owner, string kind, VaultConsent consent, CancellationToken cancellation = default) =>
+        _reading.AskAsync(owner, kind, consent, cancellation);
+
+    /// <summary>The asks that contacts sent to the user, as of the last <see cref="RefreshAsync"/>.</summary>
+    public Task<IReadOnlyList<VaultAsk>> AsksAsync(CancellationToken cancellation = default) => Task.Run(_reading.ListAsks, cancellation);
+}

@@ -1,0 +1,24 @@
+namespace Custodian.Pkcs11.Operations;
+
+internal sealed class SignOperation(ReadOnlyMemory<byte> message, uint version) : HsmOperation<HsmSignature>
+{
+    public override FrameBuffer ToFrame() => new FrameBuffer(FrameKind.Sign).Bytes(message.Span).U32(version);
+
+    public static SignOperation Read(ref FrameReader fields) => new(fields.Bytes(), fields.U32());
+
+    public override HsmSignature Run(SessionLease lease) =>
+        lease.Run(
+            (session, keys) =>
+            {
+                var signature = new byte[OperationRules.SignatureLength];
+                var audit = version == 0 ? keys.New.Audit : keys.AuditOf(version);
+                session.SignDigest(audit.Handle, SHA256.HashData(message.Span), signature);
+                return new HsmSignature(audit.Name.Version, signature);
+            }
+        );
+
+    public override FrameBuffer WriteAnswer(FrameBuffer frame, HsmSignature answer) => frame.U32(answer.KeyVersion).Bytes(answer.Value);
+
+    public override HsmSignature ReadAnswer(ref FrameReader answer) =>
+        new(answer.U32(), answer.Bytes(OperationRules.SignatureLength).ToArray());
+}

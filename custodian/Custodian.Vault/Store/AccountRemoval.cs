@@ -1,0 +1,138 @@
+namespace Custodian.Vault.Service.Store;
+
+/// <summary>
+/// Deletes what deleted accounts had. An account can have gigabytes in the database, so each step deletes a little in a transaction of its
+/// own, and other calls write in between. After a crash between two steps, <c>removed_accounts</c> still lists the account, and the next
+/// start goes on. The account's files are listed for <see cref="FileRemoval"/>. Thread-safe.
+/// </summary>
+internal sealed class AccountRemoval(VaultStore store)
+{
+    /// <summary>A step ends with the row that makes it longer than this, in bytes.</summary>
+    private const long StepBytes = 1 << 20;
+
+    /// <summary>A row and its entries in indexes change at least one page of the database.</summary>
+    private const long RowBytes = 4096;
+
+    private const string Row = "(SELECT row FROM accounts WHERE id = ?1)";
+
+    /// <summary>The tables, and how to find an account's rows in them: key, length, and file if there is one.</summary>
+    private static readonly (string Table, string Rows)[] Parts =
+    [
+        ("uploads", $"SELECT id, 0, file FROM uploads WHERE row = {Row}"),
+        ("asks", $"SELECT id, length(ask), '' FROM asks WHERE owner = {Row}"),
+        ("versions", "SELECT id, bytes - size, file FROM versions WHERE account = ?1 ORDER BY counter"),
+        ("grants", "SELECT id, bytes, '' FROM grants WHERE account = ?1 ORDER BY counter"),
+        ("keyrings", "SELECT id, length(keyring), '' FROM keyrings WHERE account = ?1 ORDER BY counter"),
+        ("changes", "SELECT id, bytes, '' FROM changes WHERE account = ?1 ORDER BY counter"),
+    ];
+
+    /// <summary>Finishes the removal of all listed accounts. If one fails, the others go on.</summary>
+    /// <exception cref="StorageException">The last failure.</exception>
+    internal async Task RunAsync(CancellationToken stop)
+    {
+        StorageException? failed = null;
+        foreach (long account in await store.ReadAsync(ReadListed, stop))
+        {
+            try
+            {
+                await RunAsync(account, stop);
+            }
+            catch (StorageException failure)
+            {
+                failed = failure;
+            }
+        }
+
+        if (failed is not null)
+        {
+            throw failed;
+        }
+    }
+
+    /// <summary>
+    /// Finishes the removal of one account; does nothing if it is not listed. A new account may begin under the same row only after that.
+    /// </summary>
+    internal async Task RunAsync(byte[] row, CancellationToken stop)
+    {
+        const string Find = "SELECT id FROM accounts JOIN removed_accounts USING (id) WHERE row = ?1";
+        foreach (long account in await store.ReadAsync(c => c.ReadAll(Find, found => found.Number(0), row), stop))
+        {
+            await RunAsync(account, stop);
+        }
+    }
+
+    /// <summary>
+    /// The same, for a call that does not need it. If the database fails, the next hourly run goes on, and no new account begins until then.
+    /// </summary>
+    internal async Task TryRunAsync(byte[] row, CancellationToken stop)
+    {
+        try
+        {
+            await RunAsync(row, stop);
+        }
+        catch (StorageException)
+        {
+            // The account is deleted for everybody already.
+        }
+    }
+
+    /// <summary>Whether a deleted account still has rows.</summary>
+    internal static bool IsGoingOn(SqliteConnection connection, long account) =>
+        connection.Finds("SELECT 1 FROM removed_accounts WHERE id = ?1", account);
+
+    private static List<long> ReadListed(SqliteConnection connection) =>
+        connection.ReadAll("SELECT id FROM removed_accounts", found => found.Number(0));
+
+    private async Task RunAsync(long account, CancellationToken stop)
+    {
+        while (await store.WriteAsync(connection => DeleteSome(connection, account), stop)) { }
+    }
+
+    /// <summary>One step. Returns false if it was the last one.</summary>
+    private static bool DeleteSome(SqliteConnection connection, long account)
+    {
+        // Somebody else may have finished it. Then the person may have begun anew under the same key.
+        if (!IsGoingOn(connection, account))
+        {
+            return false;
+        }
+
+        if (!Parts.Any(part => DeleteSome(connection, part.Table, part.Rows, account)))
+        {
+            connection.Run("DELETE FROM removed_accounts WHERE id = ?1", account);
+            return false;
+        }
+
+        return true;
+    }
+
+    /// <summary>Deletes the next rows of one table. Returns false if there are none.</summary>
+    private static bool DeleteSome(SqliteConnection connection, string table, string rows, long account)
+    {
+        List<(long Id, string File)> next = ReadSome(connection, rows, account);
+        using var delete = new Statement(connection, $"DELETE FROM {table} WHERE id = ?1");
+        foreach ((long id, string file) in next)
+        {
+            delete.Run(id);
+            if (file.Length > 0)
+            {
+                UploadTable.Remove(connection, file);
+            }
+        }
+
+        return next.Count > 0;
+    }
+
+    private static List<(long Id, string File)> ReadSome(SqliteConnection connection, string rows, long account)
+    {
+        List<(long Id, string File)> next = [];
+        using var find = new Statement(connection, rows);
+        using Statement.Rows found = find.Query(account);
+        for (long bytes = 0; bytes < StepBytes && found.Read(); bytes += RowBytes + found.Number(1))
+        {
+            next.Add((found.Number(0), found.Text(2)));
+        }
+
+        return next;
+    }
+}

@@ -1,0 +1,10 @@
+namespace Custodian.Protocol.Tests;
+
+/// <summary>
+/// The Python implementation was written from docs/protocol.md alone. It gives the values of the vectors, so the page is complete.
+/// </summary>
+public sealed class PythonTests
+{
+    [PythonFact]
+    public void Vectors_ByPython_AreTheSame() => PythonScript.Run("check_vectors.py");
+}

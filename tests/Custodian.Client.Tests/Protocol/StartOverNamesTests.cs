@@ -1,0 +1,37 @@
+namespace Custodian.Protocol.Tests;
+
+/// <summary>Tests the names under which users start over (protocol.md section 3).</summary>
+public sealed class StartOverNamesTests
+{
+    private static readonly SetId[] Served = [SetId.Parse("acme"), SetId.Parse("birch.prod")];
+
+    [Theory]
+    [InlineData("acme", true)]
+    [InlineData("acme.again-1", true)]
+    [InlineData("birch.prod.again-9", true)]
+    [InlineData("acme.again-0", false)]
+    [InlineData("acme.again-10", false)]
+    [InlineData("acme.again-1.again-1", false)]
+    [InlineData("acme-again-1", false)]
+    [InlineData("cedar.again-1", false)]
+    [InlineData("again-1", false)]
+    public void IsServedWith_ConfiguredSets_TakesTheirStartOversAndNoMore(string name, bool served) =>
+        Assert.Equal(served, SetId.Parse(name).IsServedWith(Served));
+
+    [Fact]
+    public void StartOver_OfASet_IsReadBack()
+    {
+        SetId? startOver = Served[0].StartOver(3);
+
+        Assert.Equal("acme.again-3", startOver?.Value);
+        Assert.Equal(Served[0], startOver?.StartOverOf);
+        Assert.Null(startOver!.Value.StartOver(1));
+    }
+
+    [Fact]
+    public void StartOver_OfALongName_IsThereUpTo55Characters()
+    {
+        Assert.NotNull(SetId.Parse(new string('a', 55)).StartOver(9));
+        Assert.Null(SetId.Parse(new string('a', 56)).StartOver(1));
+    }
+}

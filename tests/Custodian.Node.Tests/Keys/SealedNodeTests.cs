@@ -1,0 +1,23 @@
+namespace Custodian.Node.Tests.Keys;
+
+/// <summary>Tests with a node's keys and database, without a server. A warning that a test does not take fails it.</summary>
+public abstract class SealedNodeTests : IAsyncLifetime
+{
+    private protected SealedNode _node = null!;
+
+    public async Task InitializeAsync() => _node = await SealedNode.OpenAsync();
+
+    public async Task DisposeAsync()
+    {
+        string[] warnings = [.. _node.Log.TakeWarnings()];
+        await _node.DisposeAsync();
+        Assert.Empty(warnings);
+    }
+
+    /// <summary>Takes another node. A process can open only one SoftHSM token at a time.</summary>
+    private protected async Task OpenAnewAsync(EvaluationMode mode)
+    {
+        await _node.DisposeAsync();
+        _node = await SealedNode.OpenAsync(mode);
+    }
+}

@@ -1,0 +1,103 @@
+using Custodian.EndToEnd.Tests.Harness;
+
+namespace Custodian.Vault.Tests.Service;
+
+/// <summary>An operator runs <c>custodian-vault backup</c> each night.</summary>
+public sealed class BackupTests : IDisposable
+{
+    private readonly VaultFolder _folder = new();
+
+    private string Backup => _folder.At("backup");
+
+    public void Dispose() => _folder.Dispose();
+
+    /// <summary>The data folder itself, and the last backup of a vault that was made anew.</summary>
+    [Fact]
+    public async Task Backup_IntoAFolderWithAnotherDatabase_IsRefusedAndReplacesNothing()
+    {
+        string backup = _folder.At("backup");
+        await using (ServedVault vault = await ServedVault.StartAsync(_folder))
+        {
+            Device anna = await new Device(vault.ClientFor("anna"), new Person("anna")).BeginAsync();
+            await anna.PutAsync(Encoding.UTF8.GetBytes("passport"));
+            Assert.Equal(0, await _folder.RunAsync("backup", "--to", backup));
+            Assert.Equal(1, await _folder.RunAsync("backup", "--to", _folder.Data));
+            await anna.PutAsync(Encoding.UTF8.GetBytes("another"));
+        }
+
+        await using (ServedVault vault = await ServedVault.StartAsync(_folder))
+        {
+            Assert.Equal(4, (await new Device(vault.ClientFor("anna"), new Person("anna")).OpenAsync()).Count);
+        }
+
+        Directory.Delete(_folder.Data, recursive: true);
+        Assert.Equal(0, await _folder.RunAsync("init"));
+        Assert.Equal(1, await _folder.RunAsync("backup", "--to", backup));
+        Assert.Equal(0, await _folder.RunAsync("verify", "--folder", backup));
+        Assert.Single(Directory.GetFiles(Path.Combine(backup, "content")));
+    }
+
+    /// <summary>Somebody can mistype the folder, and other programs have folders of this name, too.</summary>
+    [Fact]
+    public async Task Backup_IntoAFolderOfOtherFiles_LeavesThem()
+    {
+        Assert.Equal(0, await _folder.RunAsync("init"));
+        string page = _folder.At("content/page.md");
+        Directory.CreateDirectory(_folder.At("content"));
+        await File.WriteAllTextAsync(page, "a page");
+        Assert.Equal(0, await _folder.RunAsync("backup", "--to", _folder.Path));
+        Assert.True(File.Exists(page));
+    }
+
+    /// <summary>One content that the disk lost must not keep all other data out of the backups.</summary>
+    [Fact]
+    public async Task Backup_ContentIsMissing_HasEverythingElseAndNamesIt()
+    {
+        var person = new Person("anna");
+        Stored kept;
+        await using (ServedVault vault = await ServedVault.StartAsync(_folder))
+        {
+            Device anna = await new Device(vault.ClientFor("anna"), person).BeginAsync();
+            await anna.PutAsync(Encoding.UTF8.GetBytes("lost"));
+            string lost = Directory.GetFiles(Path.Combine(_folder.Data, "content")).Single();
+            File.Delete(lost);
+            kept = await anna.PutAsync(Encoding.UTF8.GetBytes("kept"));
+
+            string[] backup = ["backup", "--config", _folder.At("vault.json"), "--to", Backup];
+            Expect.Says(Path.GetFileName(lost), Expect.ExitCode(5, await ChildProcess.RunAsync(VaultProcess.Program, backup)));
+        }
+
+        Directory.Delete(_folder.Data, recursive: true);
+        Assert.Equal(5, await _folder.RunAsync("restore", "--from", Backup));
+        Assert.False(File.Exists(Path.Combine(_folder.Data, "vault.db")));
+        Assert.Equal(0, await _folder.RunAsync("restore", "--from", Backup, "--with-findings"));
+        await using (ServedVault vault = await ServedVault.StartAsync(_folder))
+        {
+            Assert.Equal(kept.Ciphertext, (await new Device(vault.ClientFor("anna"), person).ReadAsync(kept.Attribute)).Content);
+        }
+    }
+
+    /// <summary>Somebody has put the machine back to last week. The backup of last night is then the only copy of the newest changes.</summary>
+    [Fact]
+    public async Task Backup_VaultIsOlderThanItsBackup_KeepsTheBackup()
+    {
+        string snapshot = _folder.At("snapshot.db");
+        await using (ServedVault vault = await ServedVault.StartAsync(_folder))
+        {
+            Device anna = await new Device(vault.ClientFor("anna"), new Person("anna")).BeginAsync();
+            Assert.Equal(0, await _folder.RunAsync("backup", "--to", Backup));
+            _folder.Edit($"VACUUM INTO '{snapshot}'");
+            await anna.PutAsync(Encoding.UTF8.GetBytes("passport"));
+            Assert.Equal(0, await _folder.RunAsync("backup", "--to", Backup));
+        }
+
+        byte[] newest = await File.ReadAllBytesAsync(Path.Combine(Backup, "vault.db"));
+        _folder.DeleteDatabase();
+        File.Copy(snapshot, Path.Combine(_folder.Data, "vault.db"));
+        Assert.Equal(1, await _folder.RunAsync("backup", "--to", Backup));
+
+        Assert.Equal(newest, await File.ReadAllBytesAsync(Path.Combine(Backup, "vault.db")));
+        Assert.Single(Directory.GetFiles(Path.Combine(Backup, "content")));
+        Assert.Equal(0, await _folder.RunAsync("backup", "--to", _folder.At("another")));
+    }
+}
