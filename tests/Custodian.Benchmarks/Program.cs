@@ -1,7 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Custodian.Benchmarks;
-using Custodian.EndToEnd.Tests.Harness;
 
 // tests/bench.sh runs this program. It prints the comparisons as a Markdown table and writes them as JSON. If a compared program is
 // missing, its row says that it was skipped.
