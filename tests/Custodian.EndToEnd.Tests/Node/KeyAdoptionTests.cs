@@ -185,8 +185,7 @@ public sealed class KeyAdoptionTests
 
     private static void Execute(NodeProcess node, string sql)
     {
-        using var connection = new SqliteConnection($"Data Source={node.DatabaseFile};Pooling=False");
-        connection.Open();
+        using SqliteConnection connection = Database.Open(node.DatabaseFile);
         using SqliteCommand command = connection.CreateCommand();
         command.CommandText = sql;
         Assert.Equal(1, command.ExecuteNonQuery());

@@ -55,10 +55,12 @@ internal sealed class VaultFolder : IDisposable
     /// <summary>Edits the database, also while the vault serves.</summary>
     internal void Edit(string sql)
     {
-        using var connection = new SqliteConnection($"Data Source={System.IO.Path.Combine(Data, "vault.db")};Pooling=False");
-        connection.Open();
+        using SqliteConnection connection = OpenDatabase();
         connection.Run(sql);
     }
+
+    /// <summary>Opens the database from outside. The connection waits patiently for the vault's locks.</summary>
+    internal SqliteConnection OpenDatabase() => Database.Open(System.IO.Path.Combine(Data, "vault.db"));
 
     /// <summary>Deletes the database, and restores a backup. The vault must not be serving.</summary>
     internal async Task RestoreAsync(string backup)

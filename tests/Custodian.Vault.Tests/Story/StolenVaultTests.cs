@@ -57,8 +57,7 @@ public sealed partial class StolenVaultTests : IDisposable
     /// <summary>Every value of every table.</summary>
     private List<byte[]> ReadDatabase()
     {
-        using var connection = new SqliteConnection($"Data Source={Path.Combine(_folder.Data, "vault.db")};Pooling=False");
-        connection.Open();
+        using SqliteConnection connection = _folder.OpenDatabase();
         List<(string Table, string Column)> columns = connection.ReadAll(
             "SELECT t.name, c.name FROM sqlite_master AS t JOIN pragma_table_info(t.name) AS c WHERE t.type = 'table'",
             found => (found.Text(0), found.Text(1))
