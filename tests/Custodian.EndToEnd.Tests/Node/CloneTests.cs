@@ -114,6 +114,7 @@ public sealed class CloneTests
 
     /// <summary>The peers hold a checkpoint that only the lost key has signed, so the new one cannot recognise it.</summary>
     [Fact]
+    [Trait("Effort", "Long")]
     public async Task Hsm_LostWithoutACloneAndPeersWitnessTheLog_AnswersEvaluateAfterOneStartWithTheOverride()
     {
         await using Realm realm = await Realm.CreateAsync(3);

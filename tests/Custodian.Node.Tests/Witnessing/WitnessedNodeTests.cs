@@ -66,6 +66,18 @@ public sealed class WitnessedNodeTests : IDisposable
         Assert.Contains(_log.Node.Value, limited.Node.Readiness.Current.Faults[ReadinessPart.Log], StringComparison.Ordinal);
     }
 
+    /// <summary>An operator starts a node this way once, if no peer can vouch for its log.</summary>
+    [Fact]
+    public async Task Start_PeerDoesNotAnswerAndNoAnswersAreNeeded_AnswersEvaluate()
+    {
+        await using Limited limited = await Limited.StartAsync(new TestNode { Witnesses = Of(answers: 0) });
+        (TestUser user, ClientRecord record) = await limited.Node.EnrolAsync();
+
+        EvaluateResponse answer = await user.EvaluateAsync(record, AttemptId.Draw());
+
+        Assert.Equal(record.MaskedShare, answer.MaskedShare.ToByteArray());
+    }
+
     [Fact]
     public async Task Start_AuditKeyDoesNotSign_BlamesTheLogAndNotThePeer()
     {
