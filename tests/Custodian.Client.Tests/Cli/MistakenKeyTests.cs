@@ -18,6 +18,10 @@ public sealed class MistakenKeyTests
     [InlineData(Certificate, Public)]
     [InlineData("\uFEFF\n-----BEGIN PUBLIC KEY-----\nMFkw\n-----END PUBLIC KEY-----\n", Public)]
     [InlineData("ssh-ed25519 AAAAC3NzaC1lZDI1NTE5 anna", Public)]
+    [InlineData("ecdsa-sha2-nistp256 AAAAE2VjZHNhLXNoYTItbmlzdHAyNTY anna", Public)]
+    [InlineData("---- BEGIN SSH2 PUBLIC KEY ----\nAAAA\n", Public)]
+    [InlineData("-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nAAAA\n", Public)]
+    [InlineData("-----BEGIN OPENSSH PRIVATE KEY-----\nAAAA\n", null)]
     public void Find_FileForAVault_RefusesNoMoreThanEarlierVersions(string text, string? mistake) =>
         Assert.Equal(mistake, MistakenKey.Find(Encoding.UTF8.GetBytes(text)));
 

@@ -11,6 +11,23 @@ public sealed class IntegrityTests(IntegrityTests.Edited edited) : IClassFixture
 {
     private NodeProcess Node => edited.Realm.Nodes[0];
 
+    [Theory]
+    [InlineData("UPDATE records SET charges = x'' WHERE account = $id")]
+    [InlineData("DELETE FROM bodies WHERE id IN (SELECT id FROM records WHERE account = $id); DELETE FROM records WHERE account = $id")]
+    [InlineData("DELETE FROM accounts WHERE id = $id")]
+    [Trait("Effort", "Long")]
+    public async Task Evaluate_OneAccountEdited_IsRefusedAndVerifyNamesIt(string edit)
+    {
+        using Enrolled victim = await EnrolAsync();
+        using Enrolled bystander = await EnrolAsync();
+        await victim.Record.EvaluateAsync(victim.Record.NewAttempt());
+        Edit(edit.Replace("$id", victim.RowId, StringComparison.Ordinal));
+
+        await AssertRefusedAsync(victim);
+        await AssertServedAsync(bystander);
+        await AssertFoundAsync(victim);
+    }
+
     [Fact]
     public async Task Evaluate_SealedPartsOfTwoAccountsExchanged_BothAreRefused()
     {
@@ -45,6 +62,19 @@ public sealed class IntegrityTests(IntegrityTests.Edited edited) : IClassFixture
         Assert.DoesNotContain(victim.RowPrefix, (await StatusAsync())["tampered"]!["accounts"]!.AsArray().Select(a => (string?)a));
         ProcessOutcome audit = Expect.Success(await Node.RunAsync(["audit", .. named]));
         Expect.Says("DestroyedByOperator", audit);
+    }
+
+    [Fact]
+    public async Task Show_AccountThatIsNotThere_MakesNoRowAndNoEntry()
+    {
+        object before = Ask("SELECT (SELECT count(*) FROM accounts) + (SELECT count(*) FROM audit)");
+
+        Expect.ExitCode(
+            3,
+            await Node.RunAsync("account", "show", "--set", edited.Realm.SetId, "--issuer", edited.Realm.Issuer.Name, "--subject", "nobody")
+        );
+
+        Assert.Equal(before, Ask("SELECT (SELECT count(*) FROM accounts) + (SELECT count(*) FROM audit)"));
     }
 
     /// <summary>Checks that calls for this account are refused, and that the log has each refusal.</summary>

@@ -40,6 +40,29 @@ public sealed class IsolationTests
         await load.AssertChargedAsAnsweredAsync();
     }
 
+    [Fact]
+    [Trait("Effort", "Long")]
+    public async Task Evaluate_HostStopped_IsRefusedAtTheDeadlineAndRefunded()
+    {
+        await using Realm realm = await StartAsync(ShortDeadline);
+        NodeProcess node = realm.Nodes[0];
+        await using EvaluateLoad load = await EvaluateLoad.StartAsync(realm, Callers);
+
+        for (int stop = 0; stop < Effort.Times(1, 2); stop++)
+        {
+            await load.AnsweredAsync(20);
+            HsmHostProcess host = await HsmHostProcess.OfAsync(node);
+            host.Stop();
+            await host.GoneAsync();
+        }
+
+        await load.AnsweredAsync(20);
+        await load.EndAsync();
+
+        Assert.NotEqual(0, load.Refused);
+        Assert.True(await load.AssertChargedAsAnsweredAsync() >= Callers);
+    }
+
     /// <summary>
     /// Only one call into the module hangs, while a stopped process hangs completely. Other calls are served until the deadline.
     /// </summary>
@@ -68,6 +91,30 @@ public sealed class IsolationTests
             Assert.NotEqual(0, load.Refused);
             Assert.NotEqual(0, await load.AssertChargedAsAnsweredAsync());
         }
+    }
+
+    [Fact]
+    [Trait("Effort", "Long")]
+    public async Task Evaluate_HostsRecycledUnderLoad_RefusesNothing()
+    {
+        await using Realm realm = await Realm.StartAsync(1, settings: ["hsm:recycle_after=40"]);
+        NodeProcess node = realm.Nodes[0];
+        await using EvaluateLoad load = await EvaluateLoad.StartAsync(realm, Callers);
+
+        // A successor needs time to start on a busy machine. So the load goes on until enough processes were replaced.
+        int recycled = 0;
+        int wanted = Effort.Times(2, 10);
+        for (int answered = 0; answered < 250 || (recycled < wanted && answered < 50_000); answered += 50)
+        {
+            await load.AnsweredAsync(50);
+            recycled = node.Logs.Split("as planned").Length - 1;
+        }
+
+        await load.EndAsync();
+
+        Assert.Equal(0, load.Refused);
+        Assert.True(recycled >= wanted, $"it was recycled {recycled} times");
+        await load.AssertChargedAsAnsweredAsync();
     }
 
     [Fact]

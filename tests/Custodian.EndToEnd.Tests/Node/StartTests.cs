@@ -1,3 +1,5 @@
+using Microsoft.Data.Sqlite;
+
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>Tests the errors that keep a node from starting, and their messages.</summary>
@@ -42,6 +44,40 @@ public sealed class StartTests(SingleNode one)
         Expect.Says("PIN", outcome);
         Expect.Says("tried once", outcome);
         Assert.DoesNotContain("00000000", outcome.Error + outcome.Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Serve_PinThatOthersMayRead_IsRefusedWithTheCommandThatMendsIt()
+    {
+        string pin = Path.Combine(one.Node.Folder, "open-pin");
+        File.Copy(Path.Combine(one.Node.Folder, "pin"), pin);
+        File.SetUnixFileMode(pin, UnixFileMode.UserRead | UnixFileMode.OtherRead);
+
+        ProcessOutcome outcome = await RunAsync("serve", await one.Node.CopyDataAsync(c => c["hsm"]!["pin_file"] = pin));
+
+        Expect.ExitCode(1, outcome);
+        Expect.Says($"chmod 600 {pin}", outcome);
+    }
+
+    [Fact]
+    public async Task Serve_DatabaseOfANewerSchema_IsRefusedAndUntouched()
+    {
+        string data = await BackUpIntoAsync("newer");
+        string database = Path.Combine(data, "custodian.db");
+        await using (SqliteConnection connection = Database.Open(database))
+        {
+            await using SqliteCommand command = connection.CreateCommand();
+            command.CommandText = "PRAGMA user_version = 9999";
+            await command.ExecuteNonQueryAsync();
+        }
+
+        byte[] before = await File.ReadAllBytesAsync(database);
+
+        ProcessOutcome outcome = await RunAsync("serve", ChangedConfiguration(c => c["data"] = data));
+
+        Expect.ExitCode(1, outcome);
+        Expect.Says("run the newer program", outcome);
+        Assert.Equal(before, await File.ReadAllBytesAsync(database));
     }
 
     /// <summary>With another claim, each user would get a new account, and the node would not find the old records.</summary>

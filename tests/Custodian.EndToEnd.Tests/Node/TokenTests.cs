@@ -15,8 +15,17 @@ public sealed class TokenTests(SingleNode one)
         ["none"] = _ => null,
         ["empty"] = _ => "",
         ["garbage"] = _ => "not.a.token",
+        ["expired"] = s => Changed(s, c => Times(c, -4000, -1000)),
+        ["of a life above an hour"] = s => Changed(s, c => Times(c, -10, 3591)),
+        ["issued in the future"] = s => Changed(s, c => Times(c, 1200, 1800)),
+        ["without exp"] = s => Changed(s, c => c.Remove("exp")),
         ["without iat"] = s => Changed(s, c => c.Remove("iat")),
+        ["without sub"] = s => Changed(s, c => c.Remove("sub")),
+        ["with an empty sub"] = s => Changed(s, c => c["sub"] = ""),
+        ["not valid yet"] = s => Changed(s, c => c["nbf"] = (long)c["iat"]! + 600),
         ["for another node"] = s => Changed(s, c => c["aud"] = "node-9.eu-west"),
+        ["for two nodes"] = s => Changed(s, c => c["aud"] = new[] { s.Node.NodeId, "node-9.eu-west" }),
+        ["for nobody"] = s => Changed(s, c => c.Remove("aud")),
         ["by an unknown issuer"] = s => Changed(s, c => c["iss"] = "https://elsewhere.example"),
         ["unsigned"] = s => Unsigned(s),
         ["HS256"] = s => Hmac(s),
@@ -24,11 +33,13 @@ public sealed class TokenTests(SingleNode one)
         ["of altered claims"] = s => Altered(s),
         ["with a crit that nobody understands"] = s => Signed(s, """{"alg":"ES256","kid":"test","crit":["exp"]}""", GoodClaims(s)),
         ["with an empty crit"] = s => Signed(s, """{"alg":"ES256","kid":"test","crit":[]}""", GoodClaims(s)),
+        ["with a number as sub"] = s => Changed(s, c => c["sub"] = 12345),
+        ["with a list as sub"] = s => Changed(s, c => c["sub"] = new[] { Subject }),
+        ["with a number as iss"] = s => Changed(s, c => c["iss"] = 12345),
         ["with a list as scope"] = s => Changed(s, c => c["scope"] = new[] { "custody" }),
         ["with sub twice"] = s => Signed(s, Header, GoodClaims(s).Replace("{", """{"sub":"somebody-else",""", StringComparison.Ordinal)),
         ["with sub twice, once escaped"] = s =>
             Signed(s, Header, GoodClaims(s).Replace("{", """{"\u0073ub":"somebody-else",""", StringComparison.Ordinal)),
-        ["with a number as sub"] = s => Changed(s, c => c["sub"] = 7),
         ["with aud twice"] = s => Signed(s, Header, GoodClaims(s).Replace("{", """{"aud":"node-9.eu-west",""", StringComparison.Ordinal)),
         ["with alg twice"] = s => Signed(s, """{"alg":"none","alg":"ES256","typ":"JWT","kid":"test"}""", GoodClaims(s)),
         ["of five parts"] = s => Changed(s, _ => { }) + ".e30.e30",
@@ -47,6 +58,42 @@ public sealed class TokenTests(SingleNode one)
         );
 
         Assert.Equal((StatusCode.Unauthenticated, "TOKEN_REJECTED"), (refusal.Status, refusal.Reason));
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("openid")]
+    [InlineData("custody-admin")]
+    public async Task Call_WithoutTheScope_IsRefusedAsScopeMissing(string? scope)
+    {
+        using RawCaller caller = one.CallerWith(() => Changed(one, c => c["scope"] = scope));
+
+        WireRefusal refusal = await WireRefusal.OfAsync(
+            caller.Client.DescribeAsync(new DescribeRequest { SetId = one.Realm.SetId }, caller.Headers)
+        );
+
+        Assert.Equal((StatusCode.PermissionDenied, "SCOPE_MISSING"), (refusal.Status, refusal.Reason));
+    }
+
+    /// <summary>The node explains the fault only if the issuer has signed the token.</summary>
+    [Theory]
+    [InlineData("expired", "exp")]
+    [InlineData("of a life above an hour", "exp")]
+    [InlineData("for another node", "aud")]
+    [InlineData("for two nodes", "aud")]
+    [InlineData("signed by another key", null)]
+    [InlineData("of altered claims", null)]
+    [InlineData("by an unknown issuer", null)]
+    [InlineData("unsigned", null)]
+    public async Task Call_WithBadToken_NamesTheClaimOnlyIfTheTokenIsSigned(string kind, string? claim)
+    {
+        using RawCaller caller = one.CallerWith(() => Bad[kind](one));
+
+        WireRefusal refusal = await WireRefusal.OfAsync(
+            caller.Client.DescribeAsync(new DescribeRequest { SetId = one.Realm.SetId }, caller.Headers)
+        );
+
+        Assert.Equal(claim, refusal.Field);
     }
 
     [Fact]
@@ -94,6 +141,12 @@ public sealed class TokenTests(SingleNode one)
 
     private static string Changed(SingleNode one, Action<Dictionary<string, object?>> change) =>
         one.Realm.Issuer.TokenFor(one.Node.NodeId, Subject, change);
+
+    private static void Times(Dictionary<string, object?> claims, long issuedIn, long expiresIn)
+    {
+        long now = TimeProvider.System.GetUtcNow().ToUnixTimeSeconds();
+        (claims["iat"], claims["exp"]) = (now + issuedIn, now + expiresIn);
+    }
 
     private static string GoodClaims(SingleNode one) => Encoding.UTF8.GetString(Base64Url.DecodeFromChars(Claims(one)));
 

@@ -222,6 +222,21 @@ public sealed class TokenAccessTests : IDisposable
         Assert.Equal((null, "the setting 'issuers' does not name its issuer"), (refusal?.Fault, refusal?.Note));
     }
 
+    [Theory]
+    [InlineData(29, null)]
+    [InlineData(30, "exp")]
+    public async Task Check_TokenFirstSeenAfterItsEnd_IsTakenOnlyWithinTheLeeway(int secondsLate, string? claim)
+    {
+        using var provider = new LoopbackProvider { Keys = TestKeys.Jwks("a") };
+        await using ServiceProvider services = Services($"issuers:0:issuer={provider.Address}", "issuers:0:jwks_file=");
+        string token = TokenOf(provider.Address);
+        _clock.Advance(TimeSpan.FromMinutes(50) + TimeSpan.FromSeconds(secondsLate));
+
+        AccessDecision decision = await CheckAsync(services, token);
+
+        Assert.Equal((claim is null, claim), (decision.Caller is not null, decision.Refusal?.Fault?.Field));
+    }
+
     [Fact]
     public async Task Check_RememberedTokenExpires_IsRejectedAndSaysSo()
     {
