@@ -1,4 +1,5 @@
-# Alerts of nodes and vaults for Prometheus. The scrape job must be named custodian. Each alert's runbook is a section of docs/operating.md.
+# Alerts of nodes and vaults for Prometheus. The scrape job must be named custodian.
+# Each alert's runbook is a section of docs/operators/runbook.md.
 groups:
   - name: custodian
     rules:
@@ -8,7 +9,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.instance }} does not answer Prometheus"
-          runbook: docs/operating.md#not-ready
+          runbook: docs/operators/runbook.md#not-ready
 
       - alert: CustodianMissing
         expr: absent(up{job="custodian"})
@@ -16,7 +17,7 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "Prometheus finds no node"
-          runbook: docs/operating.md#not-ready
+          runbook: docs/operators/runbook.md#not-ready
 
       - alert: CustodianNotReady
         expr: custodian_ready == 0
@@ -24,21 +25,21 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.instance }} is not ready"
-          runbook: docs/operating.md#not-ready
+          runbook: docs/operators/runbook.md#not-ready
 
       - alert: CustodianHsmRestarts
         expr: sum without (cause) (increase(custodian_hsm_failures_total[1h])) > 2.5
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.instance }} lost its HSM process three times within an hour"
-          runbook: docs/operating.md#hsm-restarts
+          runbook: docs/operators/runbook.md#hsm-restarts
 
       - alert: CustodianPinRefused
         expr: custodian_hsm_pin_refused == 1
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.instance }} does not work, because its HSM refused the PIN"
-          runbook: docs/operating.md#pin-refused
+          runbook: docs/operators/runbook.md#pin-refused
 
       - alert: CustodianDiskSpace
         # A vault refuses uploads below its setting quota:reserve_mib, by default 1.07e9 bytes.
@@ -47,21 +48,21 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "the disk of {{ $labels.instance }} is almost full, or will be within a day"
-          runbook: docs/operating.md#disk-space
+          runbook: docs/operators/runbook.md#disk-space
 
       - alert: CustodianCommitFailed
         expr: increase(custodian_store_commit_failures_total[1h]) > 0
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.instance }} ended because a commit failed"
-          runbook: docs/operating.md#failed-commits
+          runbook: docs/operators/runbook.md#failed-commits
 
       - alert: CustodianRowsTampered
         expr: increase(custodian_store_tampered_total[1h]) > 0
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.instance }} refuses an account because a row of it was changed"
-          runbook: docs/operating.md#tampered-rows
+          runbook: docs/operators/runbook.md#tampered-rows
 
       - alert: CustodianLogNotWitnessed
         expr: custodian_log_unconfirmed_seconds > 5 * 60
@@ -70,21 +71,21 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "most peers of {{ $labels.instance }} have not confirmed its audit log for {{ $value | humanizeDuration }}"
-          runbook: docs/operating.md#log-not-witnessed
+          runbook: docs/operators/runbook.md#log-not-witnessed
 
       - alert: CustodianLogForked
         expr: increase(custodian_log_forks_total[1h]) > 0
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.instance }} found that another node signed two different audit logs"
-          runbook: docs/operating.md#log-forked
+          runbook: docs/operators/runbook.md#log-forked
 
       - alert: CustodianCertificateEnds
         expr: custodian_certificate_left_days < 14
         labels: { severity: ticket }
         annotations:
           summary: "the TLS certificate of {{ $labels.instance }} ends in {{ $value | humanize }} days"
-          runbook: docs/operating.md#certificate
+          runbook: docs/operators/runbook.md#certificate
 
       - alert: CustodianCertificateRefused
         expr: custodian_certificate_refused == 1
@@ -92,14 +93,14 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.instance }} does not take up its renewed TLS certificate"
-          runbook: docs/operating.md#certificate-refused
+          runbook: docs/operators/runbook.md#certificate-refused
 
       - alert: CustodianIssuerKeysStale
         expr: custodian_issuer_age_seconds > 20 * 60
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.issuer }} has given {{ $labels.instance }} no keys for {{ $value | humanizeDuration }}"
-          runbook: docs/operating.md#issuer-keys
+          runbook: docs/operators/runbook.md#issuer-keys
 
       - alert: CustodianIssuerWithoutKeys
         expr: custodian_issuer_keys == 0
@@ -107,11 +108,11 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.instance }} rejects all tokens of {{ $labels.issuer }}, because it has no keys for them"
-          runbook: docs/operating.md#issuer-keys
+          runbook: docs/operators/runbook.md#issuer-keys
 
       - alert: CustodianBackupOld
         expr: custodian_backup_age_seconds > 2 * 24 * 3600
         labels: { severity: ticket }
         annotations:
           summary: "the last backup of {{ $labels.instance }} is {{ $value | humanizeDuration }} old"
-          runbook: docs/operating.md#old-backup
+          runbook: docs/operators/runbook.md#old-backup

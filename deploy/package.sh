@@ -51,6 +51,9 @@ put_named() {
   [ "$name" = custodian ] || sed -i "s/custodian/$name/g; s/lose their keys/lose their data/" "$package/$2"
 }
 docs="$package/usr/share/doc/$name"
+# The pages keep their folders, because they link to one another, and messages and alerts name them.
+(cd "$root" && find docs threat-model.md -name '*.md' -exec install -D -m 0644 {} "$docs/{}" \;)
+install -m 0644 -t "$docs" "$root/deploy/alerts.yml"
 if [ "$name" = custodian ]; then
   publish custodian/Custodian.Node
   put 0755 custodian usr/bin/custodian
@@ -58,7 +61,6 @@ if [ "$name" = custodian ]; then
   # The version of the C library that the native program needs.
   libc=$(objdump -T "$package/usr/bin/custody" | grep -o 'GLIBC_2[0-9.]*' | sort -V | tail -n 1)
   put 0644 custodian.service usr/lib/systemd/system/custodian.service
-  install -D -m 0644 -t "$docs" "$root"/docs/{operating,hsm,recovering}.md "$root/deploy/alerts.yml"
   install -D -m 0644 -t "$docs/examples" "$parts/node.json"
   install -D -m 0644 -t "$docs/examples/hsm" "$parts"/hsm/*.conf
   suggests="softhsm2, certbot, prometheus"
@@ -72,7 +74,6 @@ else
   libc=GLIBC_2.31
   put 0755 vault/custodian-vault usr/bin/custodian-vault
   put 0644 vault/custodian-vault.service usr/lib/systemd/system/custodian-vault.service
-  install -D -m 0644 -t "$docs" "$root"/docs/{vault-operating,operating}.md "$root/deploy/alerts.yml"
   install -D -m 0644 -t "$docs/examples" "$parts/vault/vault.json"
   suggests="certbot, prometheus"
   description="vault for data that only its owners can read

@@ -15,12 +15,12 @@ tests:
         alertname: CustodianDown
         exp_alerts:
           - exp_labels: { severity: page, job: custodian, instance: b }
-            exp_annotations: { summary: b does not answer Prometheus, runbook: docs/operating.md#not-ready }
+            exp_annotations: { summary: b does not answer Prometheus, runbook: docs/operators/runbook.md#not-ready }
       - eval_time: 5m
         alertname: CustodianNotReady
         exp_alerts:
           - exp_labels: { severity: page, instance: b }
-            exp_annotations: { summary: b is not ready, runbook: docs/operating.md#not-ready }
+            exp_annotations: { summary: b is not ready, runbook: docs/operators/runbook.md#not-ready }
 
   - name: a single node that service discovery no longer lists, because its pod is gone
     interval: 1m
@@ -32,7 +32,7 @@ tests:
         alertname: CustodianMissing
         exp_alerts:
           - exp_labels: { severity: page, job: custodian }
-            exp_annotations: { summary: Prometheus finds no node, runbook: docs/operating.md#not-ready }
+            exp_annotations: { summary: Prometheus finds no node, runbook: docs/operators/runbook.md#not-ready }
 
   - name: an HSM process that fails once, and one that fails again and again
     interval: 1m
@@ -48,12 +48,12 @@ tests:
         alertname: CustodianHsmRestarts
         exp_alerts:
           - exp_labels: { severity: ticket, instance: b }
-            exp_annotations: { summary: b lost its HSM process three times within an hour, runbook: docs/operating.md#hsm-restarts }
+            exp_annotations: { summary: b lost its HSM process three times within an hour, runbook: docs/operators/runbook.md#hsm-restarts }
       - eval_time: 45m
         alertname: CustodianPinRefused
         exp_alerts:
           - exp_labels: { severity: page, instance: b }
-            exp_annotations: { summary: "b does not work, because its HSM refused the PIN", runbook: docs/operating.md#pin-refused }
+            exp_annotations: { summary: "b does not work, because its HSM refused the PIN", runbook: docs/operators/runbook.md#pin-refused }
 
   - name: disks with little room, and with less every hour
     interval: 5m
@@ -68,11 +68,17 @@ tests:
         alertname: CustodianDiskSpace
         exp_alerts:
           - exp_labels: { severity: page, instance: b }
-            exp_annotations: { summary: "the disk of b is almost full, or will be within a day", runbook: docs/operating.md#disk-space }
+            exp_annotations:
+              summary: "the disk of b is almost full, or will be within a day"
+              runbook: docs/operators/runbook.md#disk-space
           - exp_labels: { severity: page, instance: c }
-            exp_annotations: { summary: "the disk of c is almost full, or will be within a day", runbook: docs/operating.md#disk-space }
+            exp_annotations:
+              summary: "the disk of c is almost full, or will be within a day"
+              runbook: docs/operators/runbook.md#disk-space
           - exp_labels: { severity: page, instance: v }
-            exp_annotations: { summary: "the disk of v is almost full, or will be within a day", runbook: docs/operating.md#disk-space }
+            exp_annotations:
+              summary: "the disk of v is almost full, or will be within a day"
+              runbook: docs/operators/runbook.md#disk-space
 
   - name: a node that a failed commit ended is missing until its supervisor has started it again
     interval: 1m
@@ -86,14 +92,14 @@ tests:
         alertname: CustodianCommitFailed
         exp_alerts:
           - exp_labels: { severity: page, instance: b }
-            exp_annotations: { summary: b ended because a commit failed, runbook: docs/operating.md#failed-commits }
+            exp_annotations: { summary: b ended because a commit failed, runbook: docs/operators/runbook.md#failed-commits }
       - eval_time: 15m
         alertname: CustodianRowsTampered
         exp_alerts:
           - exp_labels: { severity: page, instance: b }
             exp_annotations:
               summary: b refuses an account because a row of it was changed
-              runbook: docs/operating.md#tampered-rows
+              runbook: docs/operators/runbook.md#tampered-rows
 
   - name: a certificate, an issuer's keys and a backup that nobody renews
     interval: 1m
@@ -119,38 +125,40 @@ tests:
           - exp_labels: { severity: ticket, instance: b }
             exp_annotations:
               summary: most peers of b have not confirmed its audit log for 8m 0s
-              runbook: docs/operating.md#log-not-witnessed
+              runbook: docs/operators/runbook.md#log-not-witnessed
       - eval_time: 8m
         alertname: CustodianLogForked
         exp_alerts:
           - exp_labels: { severity: page, instance: b }
             exp_annotations:
               summary: b found that another node signed two different audit logs
-              runbook: docs/operating.md#log-forked
+              runbook: docs/operators/runbook.md#log-forked
       - eval_time: 8m
         alertname: CustodianCertificateEnds
         exp_alerts:
           - exp_labels: { severity: ticket, instance: b }
-            exp_annotations: { summary: the TLS certificate of b ends in 13 days, runbook: docs/operating.md#certificate }
+            exp_annotations: { summary: the TLS certificate of b ends in 13 days, runbook: docs/operators/runbook.md#certificate }
       - eval_time: 8m
         alertname: CustodianCertificateRefused
         exp_alerts:
           - exp_labels: { severity: ticket, instance: b }
             exp_annotations:
               summary: b does not take up its renewed TLS certificate
-              runbook: docs/operating.md#certificate-refused
+              runbook: docs/operators/runbook.md#certificate-refused
       - eval_time: 8m
         alertname: CustodianIssuerKeysStale
         exp_alerts:
           - exp_labels: { severity: page, instance: b, issuer: i }
-            exp_annotations: { summary: i has given b no keys for 30m 0s, runbook: docs/operating.md#issuer-keys }
+            exp_annotations: { summary: i has given b no keys for 30m 0s, runbook: docs/operators/runbook.md#issuer-keys }
       - eval_time: 8m
         alertname: CustodianIssuerWithoutKeys
         exp_alerts:
           - exp_labels: { severity: page, instance: b, issuer: i }
-            exp_annotations: { summary: "b rejects all tokens of i, because it has no keys for them", runbook: docs/operating.md#issuer-keys }
+            exp_annotations:
+              summary: "b rejects all tokens of i, because it has no keys for them"
+              runbook: docs/operators/runbook.md#issuer-keys
       - eval_time: 8m
         alertname: CustodianBackupOld
         exp_alerts:
           - exp_labels: { severity: ticket, instance: b }
-            exp_annotations: { summary: the last backup of b is 3d 0h 0m 0s old, runbook: docs/operating.md#old-backup }
+            exp_annotations: { summary: the last backup of b is 3d 0h 0m 0s old, runbook: docs/operators/runbook.md#old-backup }

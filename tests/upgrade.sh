@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Tests the steps of "Upgrade and rollback" in docs/operating.md. Three nodes of the first release keep a user's key. The script upgrades
-# them to this source one at a time, and rolls one of them back with the backup from before the upgrade. Takes five minutes. If you name two
-# folders with the built programs custodian and custody of the first release, it does not build them.
+# Tests the steps of docs/operators/upgrading.md. Three nodes of the first release keep a user's key. The script upgrades them to this
+# source one at a time, and rolls one of them back with the backup from before the upgrade. Takes five minutes. If you name two folders with
+# the built programs custodian and custody of the first release, it does not build them.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(dirname "$here")

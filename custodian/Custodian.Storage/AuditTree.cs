@@ -1,8 +1,8 @@
 namespace Custodian.Storage;
 
 /// <summary>
-/// The hash tree over a server's audit log (docs/audit.md). It contains only entries that it has read from the store after their commit.
-/// Thread-safe; one caller at a time grows it.
+/// The hash tree over a server's audit log (docs/spec/audit-log.md). It contains only entries that it has read from the store after their
+/// commit. Thread-safe; one caller at a time grows it.
 /// </summary>
 internal sealed class AuditTree
 {

@@ -2,7 +2,7 @@ namespace Custodian.Storage;
 
 /// <summary>
 /// The part of a store that every server needs: for its start and stop, for its signed log, and to follow what witnesses say of that log
-/// (docs/audit.md). Both a node's and a vault's store have it.
+/// (docs/spec/audit-log.md). Both a node's and a vault's store have it.
 /// </summary>
 internal interface IWitnessedStore : ITreeStore
 {

@@ -3,7 +3,7 @@ using Custodian.Protocol;
 
 namespace Custodian.Witnessing;
 
-/// <summary>A page of an account's own entries of the log (docs/audit.md).</summary>
+/// <summary>A page of an account's own entries of the log (docs/spec/audit-log.md).</summary>
 /// <param name="Log">The signed log that has them.</param>
 /// <param name="Entries">The entries with their keys, the newest first.</param>
 /// <param name="Proof">Proves that the log has the newest of them. Empty if there is none.</param>

@@ -40,7 +40,7 @@ internal sealed record WitnessReport(bool IsWitnessed, long? Entries, DateTimeOf
     internal string Text =>
         (Entries, IsWitnessed) switch
         {
-            (null, _) => "not yet, or no witnesses are set up; see docs/audit.md, Witnesses",
+            (null, _) => "not yet, or no witnesses are set up; see docs/operators/audit-log.md#witnesses",
             (_, true) => $"{Entries} entries by {string.Join(", ", By)} at {Restoration.FormatTime(At!.Value.ToUnixTimeMilliseconds())}",
             _ => $"not witnessed since {Restoration.FormatTime(At!.Value.ToUnixTimeMilliseconds())}",
         };

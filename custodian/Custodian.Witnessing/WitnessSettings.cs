@@ -11,8 +11,8 @@ namespace Custodian.Witnessing;
 internal sealed record PublicWitness(Uri Url, NoteKey Key);
 
 /// <summary>
-/// The nodes that witness this server's log (docs/audit.md). A node also witnesses their logs, and the logs of the servers that its
-/// settings list.
+/// The nodes that witness this server's log (docs/operators/audit-log.md). A node also witnesses their logs, and the logs of the servers
+/// that its settings list.
 /// </summary>
 internal sealed record WitnessSettings
 {

@@ -24,7 +24,7 @@ const custody = {
   response_types: ['code'],
 };
 
-// docs/identity-providers.md shows the lines between these marks.
+// docs/operators/identity-providers.md shows the lines between these marks.
 // page: begin
 const NODES = 'https://custody.acme.example/';
 

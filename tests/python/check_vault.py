@@ -3,7 +3,7 @@
 
 Usage: check_vault.py read [VECTORS.json]    checks every object; prints a line for each mismatch, and exits 1 on any
        check_vault.py write VECTORS.json     writes new objects under new keys, in the same form
-docs/vault.md describes the file.
+docs/spec/vault.md describes the file.
 """
 
 import json

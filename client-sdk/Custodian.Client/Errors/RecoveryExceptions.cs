@@ -135,7 +135,7 @@ public sealed class RecordNotFoundException : CustodyException
 
     /// <summary>
     /// Nodes that still hold a record, too few to recover it. An interrupted deletion has left it. Until the owner key or these operators
-    /// delete it, they take no other record of the account (docs/protocol.md, "After a crash").
+    /// delete it, they take no other record of the account (docs/spec/protocol.md, "After a crash").
     /// </summary>
     public ImmutableArray<NodeId> Remains { get; }
 }

@@ -4,8 +4,8 @@ using Custodian.Protocol.Log;
 namespace Custodian.Client.History;
 
 /// <summary>
-/// The signatures of nodes under one another's logs (docs/audit.md). A node that shows a user another log than the other nodes, or an older
-/// one, has no such signatures for it. Pure.
+/// The signatures of nodes under one another's logs (docs/spec/audit-log.md). A node that shows a user another log than the other nodes, or
+/// an older one, has no such signatures for it. Pure.
 /// </summary>
 /// <param name="keys">The keys of all nodes.</param>
 /// <param name="custodians">How many nodes witness one another: those of the set that are not retired.</param>

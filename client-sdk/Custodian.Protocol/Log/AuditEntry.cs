@@ -12,7 +12,7 @@ internal sealed record AuditLinks(
     ReadOnlyMemory<byte> PreviousLeaf
 );
 
-/// <summary>One entry of a node's audit log. docs/audit.md has its bytes.</summary>
+/// <summary>One entry of a node's audit log. docs/spec/audit-log.md has its bytes.</summary>
 /// <param name="Node">The node that wrote it.</param>
 /// <param name="Ms">The time, in Unix milliseconds of the node's clock.</param>
 /// <param name="Event">The event.</param>

@@ -2,7 +2,7 @@ using Custodian.Protocol.Log;
 
 namespace Custodian.Vault.Protocol;
 
-/// <summary>One entry of a vault's log: version 3 of the entries in docs/audit.md.</summary>
+/// <summary>One entry of a vault's log: version 3 of the entries in docs/spec/audit-log.md.</summary>
 /// <param name="Vault">The vault that wrote it.</param>
 /// <param name="Ms">The time of the event, in Unix ms of the vault's clock.</param>
 /// <param name="Event">The kind of the event.</param>

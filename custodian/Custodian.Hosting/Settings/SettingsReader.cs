@@ -144,8 +144,7 @@ internal sealed class SettingsReader(IConfiguration configuration, string folder
         Required(setting, shouldBe).Length > 0 ? OptionalFile(setting) ?? "" : "";
 
     /// <summary>Reports every setting that has a value and that no call above asked for.</summary>
-    /// <param name="page">The page of the docs that lists all settings.</param>
-    internal void RefuseUnknown(string page = "docs/operating.md")
+    internal void RefuseUnknown()
     {
         foreach ((string key, string? value) in configuration.AsEnumerable())
         {
@@ -154,7 +153,7 @@ internal sealed class SettingsReader(IConfiguration configuration, string folder
                 Mistake(
                     key,
                     $"is not a setting, in the file, as --override or as the variable {ConfigurationLoader.VariableOf(key)}; "
-                        + $"{page} lists all settings"
+                        + "docs/operators/settings.md lists all settings"
                 );
             }
         }

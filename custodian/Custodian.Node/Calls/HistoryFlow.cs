@@ -7,7 +7,9 @@ using Google.Protobuf;
 
 namespace Custodian.Node.Calls;
 
-/// <summary>History (docs/audit.md): a user's own entries of the audit log, with the proof that they are in it. Changes nothing.</summary>
+/// <summary>
+/// History (docs/spec/audit-log.md): a user's own entries of the audit log, with the proof that they are in it. Changes nothing.
+/// </summary>
 internal sealed class HistoryFlow(NodeProfile profile, IHsm hsm, HsmQueue queue, INodeStore store, WitnessedLog witnessed)
 {
     private const int MostStatements = 10_000;

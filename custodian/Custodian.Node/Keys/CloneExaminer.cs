@@ -7,7 +7,7 @@ internal static class CloneExaminer
 {
     private const string Lost = "this token cannot take the place of that one: if that one is lost, so are the node's records";
 
-    /// <summary>No data is under an audit key. Some HSMs do not clone it; see docs/hsm.md.</summary>
+    /// <summary>No data is under an audit key. Some HSMs do not clone it; see docs/operators/hsm.md.</summary>
     private const string NewAuditKey =
         "all records open with this token; before a node serves with it, run 'custodian keys rotate --purpose audit' there, and send the "
         + "other nodes the new key";

@@ -6,7 +6,8 @@ using Google.Protobuf;
 namespace Custodian.Vault.Service.Calls;
 
 /// <summary>
-/// Handles History (docs/audit.md): returns the caller's own log entries, with a proof that the log contains them. Changes nothing.
+/// Handles History (docs/spec/audit-log.md): returns the caller's own log entries, with a proof that the log contains them. Changes
+/// nothing.
 /// </summary>
 internal sealed class HistoryFlow(VaultProfile profile, VaultStore store, WitnessedLog witnessed, LogKey key)
 {

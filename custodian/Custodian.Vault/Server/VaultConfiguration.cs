@@ -81,7 +81,7 @@ internal sealed record VaultConfiguration
             Witnesses = WitnessSettings.Read(settings, witness: null, vault.Value),
             DatabaseQueue = settings.Number("database:queue", 1024, 1, 1_000_000),
         };
-        settings.RefuseUnknown("docs/vault-operating.md");
+        settings.RefuseUnknown();
         return settings.Mistakes.Count == 0 ? configuration : null;
     }
 

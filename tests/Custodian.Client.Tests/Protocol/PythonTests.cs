@@ -1,7 +1,7 @@
 namespace Custodian.Protocol.Tests;
 
 /// <summary>
-/// The Python implementation was written from docs/protocol.md alone. It gives the values of the vectors, so the page is complete.
+/// The Python implementation was written from docs/spec/protocol.md alone. It gives the values of the vectors, so the page is complete.
 /// </summary>
 public sealed class PythonTests
 {

@@ -10,8 +10,11 @@ public sealed partial class PagesTests
     [
         Repository.PathOf("README.md"),
         Repository.PathOf("threat-model.md"),
-        .. Directory.GetFiles(Repository.PathOf("docs"), "*.md"),
+        .. Directory.GetFiles(Repository.PathOf("docs"), "*.md", SearchOption.AllDirectories),
     ];
+
+    private static readonly string[] s_sourceKinds = [".cs", ".proto", ".py", ".mjs", ".sh", ".yml", ".yaml"];
+    private static readonly string[] s_builtFolders = ["bin", "obj", "node_modules"];
 
     [Fact]
     public void Links_OfEveryPage_LeadToAFileAndItsHeading()
@@ -24,6 +27,24 @@ public sealed partial class PagesTests
         Assert.NotEmpty(links);
         Assert.Empty(
             links.Where(l => !Leads(l.Page, l.Link.Groups[1].Value, l.Link.Groups[2].Value)).Select(l => $"{l.Page}: {l.Link.Value}")
+        );
+    }
+
+    [Fact]
+    public void Pages_ThatMessagesCommentsAndAlertsName_AreThereWithTheirHeadings()
+    {
+        (string File, Match Name)[] names =
+        [
+            .. new[] { "client-sdk", "custodian", "deploy", "tests" }
+                .SelectMany(folder => Sources(Repository.PathOf(folder)))
+                .SelectMany(file => PageName().Matches(File.ReadAllText(file)).Select(name => (file, name))),
+        ];
+
+        Assert.NotEmpty(names);
+        Assert.Empty(
+            names
+                .Where(n => !Leads(Repository.PathOf("README.md"), n.Name.Groups[1].Value, n.Name.Groups[2].Value))
+                .Select(n => $"{n.File}: {n.Name.Value}")
         );
     }
 
@@ -58,7 +79,7 @@ public sealed partial class PagesTests
     [Fact]
     public void SetFile_OfTheOperatorsPage_IsAUsableSetAndHasEveryFieldDescribed()
     {
-        string page = Repository.Read("docs/operating.md").Split("\n## The set file\n")[1].Split("\n## ")[0];
+        string page = Repository.Read("docs/operators/sets.md").Split("\n## The set file\n")[1].Split("\n## ")[0];
         Assert.Equal(3, CustodianSet.Parse(page.Split("```json")[1].Split("```")[0]).Nodes.Length);
         using var schema = JsonDocument.Parse(CustodianSet.Schema);
         JsonElement set = schema.RootElement;
@@ -70,6 +91,12 @@ public sealed partial class PagesTests
     }
 
     private static string Architecture() => Repository.Read("docs/architecture.md");
+
+    private static IEnumerable<string> Sources(string folder) =>
+        Directory
+            .EnumerateFiles(folder)
+            .Where(file => s_sourceKinds.Contains(Path.GetExtension(file)))
+            .Concat(Directory.EnumerateDirectories(folder).Where(d => !s_builtFolders.Contains(Path.GetFileName(d))).SelectMany(Sources));
 
     private static bool Leads(string page, string path, string heading)
     {
@@ -84,6 +111,9 @@ public sealed partial class PagesTests
 
     [GeneratedRegex(@"\]\((?!https?:)([^)#\s\[]*)(?:#([\w-]+))?\)")]
     private static partial Regex Link();
+
+    [GeneratedRegex(@"(?<![\w/.-])(docs/[\w/-]+\.md)(?:#([\w-]+))?")]
+    private static partial Regex PageName();
 
     [GeneratedRegex(@"[^\w\- ]")]
     private static partial Regex NotInAnchors();

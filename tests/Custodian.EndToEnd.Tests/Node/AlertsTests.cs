@@ -19,7 +19,7 @@ public sealed partial class AlertsTests
         string[] runbooks = [.. Runbook().Matches(alerts).Select(m => m.Groups[1].Value)];
         string[] sections =
         [
-            .. File.ReadLines(Path.Combine(Programs.Root, "docs/operating.md"))
+            .. File.ReadLines(Path.Combine(Programs.Root, "docs/operators/runbook.md"))
                 .Where(line => line.StartsWith("### ", StringComparison.Ordinal))
                 .Select(line => line[4..].ToLowerInvariant().Replace(' ', '-')),
         ];
@@ -38,6 +38,6 @@ public sealed partial class AlertsTests
     [GeneratedRegex(@"^ +- alert:", RegexOptions.Multiline)]
     private static partial Regex Alert();
 
-    [GeneratedRegex(@"runbook: docs/operating\.md#(\S+)")]
+    [GeneratedRegex(@"runbook: docs/operators/runbook\.md#(\S+)")]
     private static partial Regex Runbook();
 }

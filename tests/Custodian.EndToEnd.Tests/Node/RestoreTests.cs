@@ -82,7 +82,7 @@ public sealed class RestoreTests
         Assert.Equal("RECORD_DESTROYED", (await WireRefusal.OfAsync(leaves.Record.EvaluateAsync(leaves.Record.NewAttempt()))).Reason);
     }
 
-    /// <summary>The steps of docs/operating.md, "Damaged audit log".</summary>
+    /// <summary>The steps of docs/operators/backup.md#damaged-audit-log.</summary>
     [Fact]
     [Trait("Effort", "Long")]
     public async Task Restore_OwnNewestDataWithADamagedLog_ServesAndIsWitnessedAgain()

@@ -3,7 +3,7 @@ using Custodian.Node.Server;
 
 namespace Custodian.Node.Tests.Host;
 
-/// <summary>Operators must be able to copy every example of docs/identity-providers.md into a node's configuration.</summary>
+/// <summary>Operators must be able to copy every example of docs/operators/identity-providers.md into a node's configuration.</summary>
 public sealed class IssuerExamplesTests
 {
     [Fact]
@@ -12,7 +12,7 @@ public sealed class IssuerExamplesTests
         JsonNode[] examples =
         [
             .. Repository
-                .Read("docs/identity-providers.md")
+                .Read("docs/operators/identity-providers.md")
                 .Split("```json\n")[1..]
                 .Select(part => JsonNode.Parse(part.Split("```")[0])!)
                 .Where(example => example["issuers"] is not null),

@@ -4,8 +4,8 @@ using Custodian.Client.Testing.Vault;
 namespace Custodian.Vault.Tests.Formats;
 
 /// <summary>
-/// The Python implementation was written from docs/vault.md alone. Each implementation reads the other's objects. This shows that the page
-/// is complete, and that both follow it.
+/// The Python implementation was written from docs/spec/vault.md alone. Each implementation reads the other's objects. This shows that the
+/// page is complete, and that both follow it.
 /// </summary>
 public sealed class PythonTests : IDisposable
 {

@@ -74,7 +74,7 @@ public sealed class CommandTests : IDisposable
         Assert.False(File.Exists(Path.Combine(_folder.Data, "vault.db")));
     }
 
-    /// <summary>The steps of docs/vault-operating.md, "Damaged log".</summary>
+    /// <summary>The steps of docs/operators/backup.md#damaged-audit-log.</summary>
     [Theory]
     [InlineData("UPDATE log SET entry = zeroblob(9) WHERE id = 2")]
     [InlineData("DELETE FROM log WHERE id = 2")]

@@ -6,7 +6,7 @@ using Grpc.Core;
 
 namespace Custodian.Vault.Tests.Service;
 
-/// <summary>The log that anybody can check (docs/audit.md).</summary>
+/// <summary>The log that anybody can check (docs/spec/audit-log.md).</summary>
 public sealed class HistoryTests
 {
     [Fact]

@@ -1,4 +1,4 @@
-"""The objects of a vault in Python, written from docs/vault.md alone.
+"""The objects of a vault in Python, written from docs/spec/vault.md alone.
 
 An independent implementation: it shows that the page is enough to read and write these objects.
 It is not a product, because Python cannot erase a key.
