@@ -111,8 +111,11 @@ public sealed class RecoverySession : IDisposable
     /// The nodes that lack a record, once every node has answered or failed. <see cref="RecoverResult.MissingAt"/> leaves out nodes that
     /// answered after the key was there.
     /// </summary>
-    internal async Task<ImmutableArray<NodeId>> FindLackingAsync(RecoverResult recovered, CancellationToken cancellation)
+    /// <param name="recovered">The result of this session. It may be disposed already.</param>
+    /// <param name="cancellation">Cancels.</param>
+    public async Task<ImmutableArray<NodeId>> FindLackingAsync(RecoverResult recovered, CancellationToken cancellation = default)
     {
+        ArgumentNullException.ThrowIfNull(recovered);
         await _query.CompleteAsync(cancellation).ConfigureAwait(false);
         return _query.View().Lacking(_operation.Set, recovered.Header);
     }

@@ -55,6 +55,13 @@ public sealed record VaultOptions
     public bool DiscardStore { get; init; }
 
     /// <summary>
+    /// Whether <see cref="VaultClient.OpenAsync"/> makes the account if the vault has none. If false, it fails with
+    /// <see cref="VaultFailure.NotFound"/> then, and changes nothing. Use that to check a root secret before a new account depends on it.
+    /// Default true.
+    /// </summary>
+    public bool CreateAccount { get; init; } = true;
+
+    /// <summary>
     /// A folder for ciphertexts whose upload has not ended, one for each account. With it, <see cref="VaultClient.ResumeAsync"/> continues
     /// an upload after the app was closed. Default null: such an upload must begin again.
     /// </summary>

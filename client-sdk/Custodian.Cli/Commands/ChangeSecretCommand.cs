@@ -1,5 +1,4 @@
 using Custodian.Cli.Secrets;
-using Custodian.Cli.State;
 
 namespace Custodian.Cli.Commands;
 
@@ -20,7 +19,8 @@ internal static class ChangeSecretCommand
 
         With another private key, your custodians destroy the one that they kept. With the old secret, this command first writes that one
         beside the new key's file, such as new.pem.2. With --forgotten or --owner-key it cannot: without the old secret, nobody can read
-        it. If you have a vault, begin with custody vault change-root: otherwise the vault does not open with the new key.
+        it. So custody refuses a file that it knows to be another key then, unless you add --replace-key. If you have a vault, begin with
+        custody vault change-root: otherwise the vault does not open with the new key.
 
         An interrupted change can leave several keys under the old secret. Then name one of them with --key. The others are removed.
 
@@ -44,14 +44,17 @@ internal static class ChangeSecretCommand
         Option<string> newOwnerKey = new("--new-owner-key") { Description = "write the new owner key there, mode 0600", HelpName = "FILE" };
         Option<bool> force = new("--force") { Description = "replace the --new-owner-key file if it is there" };
         Option<bool> forgotten = StoredOwnerKey.NewOption();
-        Option<bool> withoutVault = FormerKey.NewWithoutVaultOption();
+        Option<bool> replaceKey = new(BlindChange.ReplaceKeyName)
+        {
+            Description = "with --forgotten or --owner-key: --key names another key, and your custodians shall destroy the present one",
+        };
         DocumentedCommand command = new("change-secret", "give the key a new secret", Details)
         {
             forgotten,
             ownerKey,
             newOwnerKey,
             force,
-            withoutVault,
+            replaceKey,
         };
         key.AddTo(command);
         command.Check(result =>
@@ -67,60 +70,30 @@ internal static class ChangeSecretCommand
             call.RequireDistinctFiles([newOwnerKey], ownerKey, key.File);
             using PrivateFile? newOwner = call.ClaimForOwnerKey(newOwnerKey, call.Parsed.GetValue(force));
             await call.RequireLoginAsync(cancellation);
-            (SecretBytes? found, string? mark) = call.Parsed.GetValue(forgotten)
-                ? await StoredOwnerKey.FindAsync(call, cancellation)
-                : (call.Parsed.GetValue(ownerKey) is { } path ? OwnerKeyFile.Read(path) : null, (string?)null);
-            using SecretBytes? owner = found;
-            using SecretBytes? newKey = key.IsGiven(call.Parsed.CommandResult) ? key.ReadKey(call) : null;
-            bool needsVault = !call.Parsed.GetValue(withoutVault);
-            if (owner is not null && needsVault)
-            {
-                FormerKey.RequireVaults(call, newKey!, former: null);
-            }
-
-            if (call.Parsed.GetValue(forgotten))
-            {
-                bool isAnother = mark is not null && mark != KeyMark.Of(owner!, newKey!);
-                await RequireWordAsync(call, key.NameOf(call.Parsed), isAnother, cancellation);
-            }
-
-            using EnrollResult changed = owner is null
-                ? await ChangeWithSecretAsync(call, key, newKey, needsVault, cancellation)
-                : await ReplaceAsync(call, key, owner, newKey!, cancellation);
+            BlindChange blind = new(call, key, call.Parsed.GetValue(replaceKey));
+            using EnrollResult changed =
+                call.Parsed.GetValue(forgotten) ? await blind.WithStoredOwnerKeyAsync(cancellation)
+                : call.Parsed.GetValue(ownerKey) is { } path ? await blind.WithOwnerKeyFileAsync(path, cancellation)
+                : await ChangeWithSecretAsync(call, key, cancellation);
             if (call.Parsed.GetResult(ownerKey) is not null)
             {
                 key.WarnOfLostText(call);
             }
 
-            call.Report(changed, NewRecordCause.Change, newOwner, keptFile: newKey is null ? null : key.NameOf(call.Parsed));
+            call.Report(
+                changed,
+                NewRecordCause.Change,
+                newOwner,
+                keptFile: key.IsGiven(call.Parsed.CommandResult) ? key.NameOf(call.Parsed) : null
+            );
         });
         return command;
     }
 
-    /// <param name="file">The file that the custodians will keep.</param>
-    /// <param name="isAnother">Whether this device knows that they keep another key now.</param>
-    private static Task RequireWordAsync(ClientCall call, string file, bool isAnother, CancellationToken cancellation) =>
-        TypedWord.RequireAsync(
-            call.CommandEnvironment,
-            $"""
-            {(isAnother ? $"{file} is not the file that your custodians have: they will destroy that one, and keep {file}"
-                : $"your custodians will keep {file}, in place of the key that they have")}
-            you choose a new secret for it; afterwards the old one opens nothing
-            """,
-            isAnother ? "replace" : "forgotten",
-            "run it in a terminal",
-            cancellation
-        );
-
     /// <summary>Recovers with the old secret, and puts the same key or another one under the new secret.</summary>
-    private static async Task<EnrollResult> ChangeWithSecretAsync(
-        ClientCall call,
-        KeyOptions options,
-        SecretBytes? newKey,
-        bool needsVault,
-        CancellationToken cancellation
-    )
+    private static async Task<EnrollResult> ChangeWithSecretAsync(ClientCall call, KeyOptions options, CancellationToken cancellation)
     {
+        using SecretBytes? newKey = options.IsGiven(call.Parsed.CommandResult) ? options.ReadKey(call) : null;
         (SecretText old, SecretText next) = await call.Secrets.AskOldAndNewAsync(
             "old secret",
             "new secret",
@@ -134,11 +107,11 @@ internal static class ChangeSecretCommand
             string advice = old.FixedTimeEquals(next) ? ForeignAttempts.Advice : ForeignAttempts.AdviceBeforeNewSecret;
             await SettlementWait.AwaitAllAndWarnAsync(call, recovered, advice, cancellation);
             SeveralKeys.Refuse(recovered, newKey);
-            string[] former = newKey is null ? [] : KeepFormer(call, options, recovered, newKey, needsVault);
+            string[] former = newKey is null ? [] : KeepFormer(call, options, recovered, newKey);
             bool isChanged = false;
             try
             {
-                EnrollResult changed = await (newKey ?? recovered.PrivateKey).WithBytes(bytes =>
+                EnrollResult changed = await call.ReplaceAsync(newKey ?? recovered.PrivateKey, bytes =>
                     call.Client.ReplaceAsync(
                         recovered,
                         bytes,
@@ -149,7 +122,6 @@ internal static class ChangeSecretCommand
                     )
                 );
                 isChanged = true;
-                call.State?.KeepMark(changed.Record.Id, changed.OwnerKey, newKey ?? recovered.PrivateKey);
                 return changed;
             }
             catch (EnrollmentRefusedException refused)
@@ -164,34 +136,20 @@ internal static class ChangeSecretCommand
     }
 
     /// <summary>Makes sure that nothing is lost with the keys that the custodians are about to destroy.</summary>
-    /// <returns>The files with these keys. None with <c>--set</c>: scripts get no file that they did not name.</returns>
-    private static string[] KeepFormer(ClientCall call, KeyOptions options, RecoverResult recovered, SecretBytes next, bool needsVault)
+    /// <returns>The files with these keys. See <see cref="ClientCall.KeepsCopies"/>.</returns>
+    private static string[] KeepFormer(ClientCall call, KeyOptions options, RecoverResult recovered, SecretBytes next)
     {
         SecretBytes[] former =
         [
             .. recovered.OtherKeys.Select(other => other.PrivateKey).Prepend(recovered.PrivateKey).Where(key => !key.FixedTimeEquals(next)),
         ];
-        if (needsVault)
+        if (former.Length == 0)
         {
-            FormerKey.RequireVaults(call, next, former);
+            return [];
         }
 
-        return call.State is null ? [] : FormerKey.Write(call, options.PathBeside(call.Parsed), former);
-    }
-
-    private static async Task<EnrollResult> ReplaceAsync(
-        ClientCall call,
-        KeyOptions options,
-        SecretBytes ownerKey,
-        SecretBytes key,
-        CancellationToken cancellation
-    )
-    {
-        using SecretText secret = await call.Secrets.AskNewAsync("new secret", options.AllowsWeakSecret(call.Parsed), cancellation);
-        EnrollResult changed = await key.WithBytes(bytes =>
-            call.Client.ReplaceAsync(ownerKey, bytes, secret.Span, options.Beside(call.Parsed), call.Progress, cancellation)
-        );
-        call.State?.KeepMark(changed.Record.Id, changed.OwnerKey, key);
-        return changed;
+        options.RequirePrivate(call, next);
+        options.Vaults.BeforeChange(call, next, former);
+        return call.KeepsCopies ? FormerKey.Write(call, options.PathBeside(call.Parsed), former) : [];
     }
 }

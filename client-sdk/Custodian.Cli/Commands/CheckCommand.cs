@@ -7,7 +7,8 @@ internal static class CheckCommand
 {
     private const string Details = """
         Tests your secret as custody recover does, but writes no key. The right secret gives all attempts back. A wrong one costs an
-        attempt. If a change of the secret was interrupted, this command finishes it, as soon as all custodians answer.
+        attempt. If a change of the secret was interrupted, this command finishes it, as soon as all custodians answer. If you have
+        a vault, it also compares the vault's root with the key that your custodians keep.
         """;
 
     internal static Command Build(CommandEnvironment environment)
@@ -22,8 +23,18 @@ internal static class CheckCommand
         DateTimeOffset begun = call.CommandEnvironment.Time.GetUtcNow();
         await call.RequireLoginAsync(cancellation);
         using SecretText secret = await call.Secrets.AskAsync("secret", cancellation);
-        CheckResult check = await call.Client.CheckAsync(secret.Span, call.Progress, cancellation);
-        ForeignAttempts.Warn(call.Reporter, check.ForeignAttempts, check.Record.Threshold);
+        using RecoverySession session = await call.Client.PrepareRecoveryAsync(call.Progress, cancellation);
+        using RecoverResult recovered = await session.RecoverAsync(secret.Span, cancellation);
+        secret.Dispose();
+        call.Note(recovered);
+        recovered.Dispose();
+        await SettlementWait.AwaitAllAndWarnAsync(call, recovered, ForeignAttempts.Advice, cancellation);
+        Report(call, recovered, await recovered.Settlement, await session.FindLackingAsync(recovered, cancellation));
+        await HistoryNews.TellAsync(call, begun, cancellation);
+    }
+
+    private static void Report(ClientCall call, RecoverResult check, SettlementReport settlement, ImmutableArray<NodeId> missing)
+    {
         RecoveryReport.WarnOfOtherRecords(
             call.Reporter,
             check.IsOlderRecord,
@@ -36,16 +47,11 @@ internal static class CheckCommand
         {
             call.Reporter.Warn(SeveralKeys.Cause(1 + check.OtherKeys.Length), SeveralKeys.Writing);
         }
-        else
-        {
-            FormerKey.WarnOfVaultFile(call, check.PrivateKeySha256.Span);
-        }
 
-        RecoveryReport.Settled(call.Reporter, check.Settlement, check.Record.Threshold);
-        RecoveryReport.WarnOfMissing(call.Reporter, call.Set, check.MissingAt, check.IsOlderRecord, check.Settlement.IsHeld);
-        JsonObject members = RecoveryReport.ToJson(check.Record, check.ForeignAttempts, check.IsOlderRecord, check.Settlement);
-        members["missing_at"] = RecordReport.Names(check.MissingAt);
+        RecoveryReport.Settled(call.Reporter, settlement, check.Record.Threshold);
+        RecoveryReport.WarnOfMissing(call.Reporter, call.Set, missing, check.IsOlderRecord, settlement.IsHeld);
+        JsonObject members = RecoveryReport.ToJson(check.Record, settlement.ForeignAttempts, check.IsOlderRecord, settlement);
+        members["missing_at"] = RecordReport.Names(missing);
         call.Reporter.Result(members, $"the secret is right; {Wording.Count(check.Record.MaxAttempts, "attempt")} left\n");
-        await HistoryNews.TellAsync(call, begun, cancellation);
     }
 }

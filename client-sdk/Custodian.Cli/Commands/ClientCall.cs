@@ -36,6 +36,42 @@ internal sealed class ClientCall
     /// <summary>Says each step of the operation.</summary>
     internal required StepLines Progress { get; init; }
 
+    /// <summary>The person or the script that runs the command.</summary>
+    internal Caller Caller => new(Parsed, CommandEnvironment, Reporter);
+
+    /// <summary>How the roots of this device's vaults stand to the person's key. With <c>--set</c>, nothing is known.</summary>
+    internal RootWatch Roots => State?.Roots(CommandEnvironment) ?? new RootWatch(CommandEnvironment, account: null);
+
+    /// <summary>Whether a key that would be lost is copied beside its file. Under a script with <c>--set</c>, such copies would pile up.</summary>
+    internal bool KeepsCopies => State is not null || !Caller.IsScript;
+
+    /// <summary>Makes a record in the place of the present one, and has this device remember which key it holds.</summary>
+    /// <param name="replace">Makes the record.</param>
+    internal async Task<EnrollResult> ReplaceAsync(SecretBytes key, SecretBytesReading.Reading<Task<EnrollResult>> replace)
+    {
+        State?.Keeper.NextKey = key;
+        EnrollResult made = await key.WithBytes(replace);
+        if (State?.IsKeyInUse == true)
+        {
+            Roots.NoteKey(made.Record.Id, key);
+            WarnOfVaults(made.Record.Id);
+        }
+
+        return made;
+    }
+
+    /// <summary>Has this device remember which key the custodians gave back, and warns of vaults that it does not open.</summary>
+    internal void Note(RecoverResult recovered)
+    {
+        State?.Note(CommandEnvironment, recovered.Record.Id, recovered.PrivateKey);
+        WarnOfVaults(recovered.Record.Id);
+    }
+
+    /// <summary>Warns of vaults that the key in this record does not open, or may not. Returns whether the person must act.</summary>
+    internal bool WarnOfVaults(RecordId record) =>
+        State is { IsKeyInUse: true, Account: not null }
+        && RootReport.Warn(Reporter, KnownVault.All(CommandEnvironment), Roots.Ties, record.ToString());
+
     /// <summary>Ends the command if the login has ended, before a person types a secret in vain.</summary>
     /// <exception cref="LoginException">It has ended.</exception>
     internal Task RequireLoginAsync(CancellationToken cancellation) =>

@@ -29,7 +29,7 @@ internal static class ClientCommand
     )
     {
         ClientOptions options = new();
-        Option<bool> secretStdin = new("--secret-stdin")
+        Option<bool> secretStdin = new(Caller.SecretStdinName)
         {
             Description = "read the secret from standard input, one line, instead of asking for it",
         };

@@ -47,6 +47,9 @@ internal sealed class ClientOptions
     /// <summary>The number of <c>--started-over</c>: 0 for the first key, null without the option.</summary>
     internal int? StartedOver(ParseResult parsed) => parsed.GetValue(_startedOver);
 
+    /// <summary>Whether the command line names a set.</summary>
+    internal bool NamesSet(ParseResult parsed) => parsed.GetValue(_set) is not null;
+
     /// <param name="isFirst">Whether it enrols a key, and so finds its place by itself.</param>
     internal void AddTo(Command command, bool isFirst)
     {

@@ -1,5 +1,4 @@
 using Custodian.Cli.Secrets;
-using Custodian.Cli.State;
 
 namespace Custodian.Cli.Commands;
 
@@ -10,6 +9,8 @@ internal static class DeleteCommand
         Removes the key from every custodian. Nobody can get it back from them afterwards, you included: make sure that you have it elsewhere.
         Needs the secret. If it is forgotten, --forgotten works on the device where you ran custody enroll after custody setup; elsewhere,
         give the owner key, the file that --owner-key of custody enroll wrote.
+
+        If this key opens your vault, the vault is lost with the last file that has the key. So custody refuses then, without --without-vault.
         """;
 
     private static readonly InterruptionHint Interrupted = new(
@@ -27,6 +28,8 @@ internal static class DeleteCommand
         };
         Option<bool> forgotten = StoredOwnerKey.NewOption();
         DocumentedCommand command = new("delete", "remove the key from the custodians, for good", Details) { yes, forgotten, ownerKey };
+        VaultGuard vaults = new();
+        vaults.AddTo(command);
         command.Check(result =>
         {
             StoredOwnerKey.RefuseBeside(result, forgotten, ownerKey);
@@ -37,14 +40,16 @@ internal static class DeleteCommand
             using SecretBytes? stored = call.Parsed.GetValue(forgotten)
                 ? (await StoredOwnerKey.FindAsync(call, cancellation)).OwnerKey
                 : null;
-            if (!call.Parsed.GetValue(yes))
+            List<string> doubts = vaults.BeforeDeletion(call);
+            if (call.Parsed.GetValue(yes))
+            {
+                doubts.ForEach(doubt => call.Reporter.Warn(doubt));
+            }
+            else
             {
                 string what =
                     $"this removes your key from all {Wording.Count(call.Set.Nodes.Length, "custodian")} of {call.Set.Id}, for good";
-                string vault = KnownVaults.FindAny(StateFolder.Of(call.CommandEnvironment)) is { } known
-                    ? $"\nif this key opens your vault {known}, first make sure that you have it in a file: else the vault is lost"
-                    : "";
-                await TypedWord.RequireAsync(call.CommandEnvironment, what + vault, "delete", cancellation);
+                await TypedWord.RequireAsync(call.CommandEnvironment, string.Join('\n', [what, .. doubts]), "delete", cancellation);
             }
 
             DeleteResult deleted =

@@ -48,8 +48,7 @@ internal static class EnrollCommand
                 call.RequireDistinctFiles([ownerKey], key.File);
                 using PrivateFile? ownerKeyFile = call.ClaimForOwnerKey(ownerKey, overwrite: false);
                 EnrollOptions how = key.Beside(call.Parsed) with { ReplacePending = call.Parsed.GetValue(replacePending) };
-                using EnrollResult enrolled = await EnrolAsync(call, call.Client, key, how, cancellation);
-                call.State?.KeepStartedOver(call.Reporter, null);
+                using EnrollResult enrolled = await EnrolAsync(call, call.Client, startedOver: null, key, how, cancellation);
                 call.Report(enrolled, NewRecordCause.Enrolment, ownerKeyFile);
                 await OfferFilesAsync(call, enrolled, cancellation);
             },
@@ -65,17 +64,19 @@ internal static class EnrollCommand
             HelpName = "FILE",
         };
 
-    /// <summary>Reads the key, asks for a secret, and enrols.</summary>
+    /// <summary>Reads the key, asks for a secret, and enrols. From then on, the commands on this device mean this key.</summary>
+    /// <param name="startedOver">Which time the person starts over; null for the first key.</param>
     internal static async Task<EnrollResult> EnrolAsync(
         ClientCall call,
         CustodianClient client,
+        int? startedOver,
         KeyOptions options,
         EnrollOptions how,
         CancellationToken cancellation
     )
     {
         using SecretBytes key = options.ReadKey(call);
-        FormerKey.WarnOfVault(call, key);
+        options.Vaults.BeforeEnrolment(call, key);
         await call.RequireLoginAsync(cancellation);
         if (IsPersonThere(call))
         {
@@ -88,8 +89,10 @@ internal static class EnrollCommand
         }
 
         using SecretText secret = await call.Secrets.AskNewAsync("new secret", options.AllowsWeakSecret(call.Parsed), cancellation);
+        call.State?.Keeper.NextKey = key;
         EnrollResult enrolled = await key.WithBytes(bytes => client.EnrollAsync(bytes, secret.Span, how, call.Progress, cancellation));
-        call.State?.KeepMark(enrolled.Record.Id, enrolled.OwnerKey, key);
+        call.State?.KeepStartedOver(call.Reporter, startedOver);
+        call.Roots.NoteKey(enrolled.Record.Id, key);
         return enrolled;
     }
 

@@ -49,6 +49,9 @@ internal sealed class KeyOptions
         _maxAttempts.CustomParser = OptionRules.Number(1, 100, "--max-attempts must be 1 to 100");
     }
 
+    /// <summary>Refuses a key that would cut a vault off.</summary>
+    internal VaultGuard Vaults { get; } = new();
+
     internal void AddTo(Command command)
     {
         command.Add(_key);
@@ -57,6 +60,7 @@ internal sealed class KeyOptions
         command.Add(_allowMissing);
         command.Add(_allowWeakSecret);
         command.Add(_allowPublicKey);
+        Vaults.AddTo(command);
         if (_isFirst)
         {
             BareFile.AddTo(command, _key, "the private key; the same as --key");
@@ -129,16 +133,15 @@ internal sealed class KeyOptions
 
     /// <summary>Reads the key, for the caller to dispose.</summary>
     /// <exception cref="CommandFailedException">
-    /// It cannot be read, or is empty, too large, an owner key or a public key, or standard input is taken by the secret.
+    /// It cannot be read, or is empty, too large or no private key, or standard input is taken by the secret.
     /// </exception>
     internal SecretBytes ReadKey(ClientCall call)
     {
         string name = call.Parsed.GetRequiredValue(_key);
-        bool allowPublic = call.Parsed.GetValue(_allowPublicKey);
         (SecretBytes key, KeyKind kind) =
             name == StandardInput
-                ? SecretFile.Read("the key on standard input", InputFor(call), content => Copy(name, content, allowPublic))
-                : SecretFile.Read(name, content => Copy(name, content, allowPublic));
+                ? SecretFile.Read("the key on standard input", InputFor(call), content => Copy(call, name, content))
+                : SecretFile.Read(name, content => Copy(call, name, content));
         if (key.Length is > 0 and <= Limits.MaxPayloadSize)
         {
             Warn(call, kind, key);
@@ -190,16 +193,45 @@ internal sealed class KeyOptions
         }
     }
 
-    /// <summary>Copies the key. Refuses a file that people mix up with their private key: it would be kept in its place.</summary>
-    private static (SecretBytes Key, KeyKind Kind) Copy(string name, ReadOnlySpan<byte> content, bool allowPublic)
+    /// <summary>Refuses a file that is no private key, for scripts too. Call it when it is certain that the file would destroy a key.</summary>
+    /// <exception cref="CommandFailedException">It is such a file.</exception>
+    internal void RequirePrivate(ClientCall call, SecretBytes key)
+    {
+        string name = call.Parsed.GetRequiredValue(_key);
+        if (FindMistake(call, name, key.WithBytes(content => KeyFile.Recognise(name, content))) is var (message, hint))
+        {
+            throw CommandFailedException.Usage(message, $"nothing was changed; {hint}");
+        }
+    }
+
+    /// <summary>
+    /// Copies the key. Refuses a file that people mix up with their private key: it would be kept in its place. A script is refused only
+    /// what every released version refuses.
+    /// </summary>
+    private (SecretBytes Key, KeyKind Kind) Copy(ClientCall call, string name, ReadOnlySpan<byte> content)
     {
         KeyKind kind = KeyFile.Recognise(name, content);
-        return MistakenKey.Name(kind) is not { } mistake || (kind == KeyKind.Public && allowPublic)
-            ? (new SecretBytes(content), kind)
-            : throw CommandFailedException.Usage(
+        if (FindMistake(call, name, kind) is var (message, hint))
+        {
+            if (!call.Caller.IsScript || MistakenKey.Find(content) is not null)
+            {
+                throw CommandFailedException.Usage(message, $"nothing was changed; {hint}");
+            }
+
+            call.Reporter.Warn(message, hint);
+        }
+
+        return (new SecretBytes(content), kind);
+    }
+
+    private (string Message, string Hint)? FindMistake(ClientCall call, string name, KeyKind kind)
+    {
+        bool mayBeMeant = kind != KeyKind.OwnerKey;
+        return MistakenKey.Name(kind) is not { } mistake || (mayBeMeant && call.Parsed.GetValue(_allowPublicKey))
+            ? null
+            : (
                 $"{name} holds {mistake}, which is not the private key to be kept",
-                $"nothing was changed; name the private key{PrivateKeyBeside(name)}"
-                    + (kind == KeyKind.Public ? ". If you mean this file, add --allow-public-key" : "")
+                $"name the private key{PrivateKeyBeside(name)}{(mayBeMeant ? ". If you mean this file, add --allow-public-key" : "")}"
             );
     }
 

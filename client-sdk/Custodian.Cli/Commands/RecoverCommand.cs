@@ -22,7 +22,7 @@ internal static class RecoverCommand
         };
         Option<bool> force = new("--force")
         {
-            Description = "replace a file that is there; without --set, another key in it gets a name such as private.pem.2",
+            Description = "replace a file that is there; another key in it gets a name such as private.pem.2, unless a script names --set",
         };
         Option<string> ownerKey = new("--owner-key")
         {
@@ -76,7 +76,7 @@ internal static class RecoverCommand
         // After the owner key, which may replace a file that has one of these keys.
         JsonArray others = OtherKeys.Write(call, output.Path, recovered);
         call.State?.Keep(call.Reporter, recovered);
-        FormerKey.WarnOfVault(call, recovered.PrivateKey);
+        call.Note(recovered);
 
         // Nodes that do not answer may keep this process for seconds more, and a core image of it would hold the key.
         recovered.Dispose();
@@ -98,8 +98,7 @@ internal static class RecoverCommand
     {
         try
         {
-            // Scripts with --set get no file that they did not name: private keys would pile up there.
-            string? former = call.State is null ? null : output.NameForFormer(recovered.PrivateKey);
+            string? former = call.KeepsCopies ? output.NameForFormer(recovered.PrivateKey) : null;
             call.Reporter.WarnIfUnsynced(output.Write(recovered.PrivateKey, former));
             if (former is not null)
             {

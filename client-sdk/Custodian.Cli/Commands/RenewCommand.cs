@@ -65,8 +65,8 @@ internal static class RenewCommand
             );
         }
 
-        EnrollResult renewed = await call.Client.RenewAsync(recovered, secret.Span, call.Progress, cancellation);
-        call.State?.KeepMark(renewed.Record.Id, renewed.OwnerKey, recovered.PrivateKey);
-        return renewed;
+        return await call.ReplaceAsync(recovered.PrivateKey, _ =>
+            call.Client.RenewAsync(recovered, secret.Span, call.Progress, cancellation)
+        );
     }
 }

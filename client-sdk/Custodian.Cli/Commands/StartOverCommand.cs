@@ -39,8 +39,14 @@ internal static class StartOverCommand
                 using PrivateFile? ownerKeyFile = call.ClaimForOwnerKey(ownerKey, overwrite: false);
                 int number = await FindPlaceAsync(call, cancellation);
                 using CustodianClient client = call.Client.ForRestart(number);
-                using EnrollResult enrolled = await EnrollCommand.EnrolAsync(call, client, key, key.Beside(call.Parsed), cancellation);
-                call.State?.KeepStartedOver(call.Reporter, number);
+                using EnrollResult enrolled = await EnrollCommand.EnrolAsync(
+                    call,
+                    client,
+                    number,
+                    key,
+                    key.Beside(call.Parsed),
+                    cancellation
+                );
                 call.Report(enrolled, NewRecordCause.Enrolment, ownerKeyFile, number);
                 await EnrollCommand.OfferFilesAsync(call, enrolled, cancellation);
             },

@@ -1,3 +1,5 @@
+using Custodian.Cli.State;
+
 namespace Custodian.Cli.Commands;
 
 /// <summary><c>custody status</c>.</summary>
@@ -7,8 +9,9 @@ internal static class StatusCommand
         Asks every custodian what it holds for you. Needs no secret, and costs no attempt. A key that is enrolled but locked is no failure
         here: the exit status is 0.
 
-        With --check, the exit status is 10 if you should do something: attempts came from another device, a custodian lacks your key, or so
-        few custodians can be reached that not one more may fail. Let your system run this every day: custody status --check --quiet
+        With --check, the exit status is 10 if you should do something: attempts came from another device, a custodian lacks your key, so
+        few custodians can be reached that not one more may fail, or the key once opened your vault and may no longer do so. Let your system
+        run this every day: custody status --check --quiet
         """;
 
     internal static Command Build(CommandEnvironment environment)
@@ -32,15 +35,16 @@ internal static class StatusCommand
         ForeignAttempts.Warn(call.Reporter, account.ForeignAttempts, account.Record!.Threshold);
         AccountReport.WarnOfMissing(call.Reporter, account.MissingAt, call.Set.Participants.Length);
         bool areFew = AccountReport.WarnIfFew(call.Reporter, account);
-        if (isCheck && (areFew || account.ForeignAttempts.Count > 0 || !account.MissingAt.IsEmpty))
+        bool isVaultAtRisk = call.WarnOfVaults(account.Record.Id);
+        if (isCheck && (areFew || isVaultAtRisk || account.ForeignAttempts.Count > 0 || !account.MissingAt.IsEmpty))
         {
             call.Reporter.ExitStatus = ExitCode.NeedsYou;
         }
 
-        call.Reporter.Result(
-            AccountReport.ToJson(account, call.Set),
-            AccountReport.Text(account, call.Set, call.CommandEnvironment.Time.GetUtcNow())
-        );
+        JsonObject members = AccountReport.ToJson(account, call.Set);
+        IEnumerable<KnownVault> vaults = call.State?.IsKeyInUse == true ? KnownVault.All(call.CommandEnvironment) : [];
+        members["vault_roots"] = RootReport.ToJson(vaults, call.Roots.Ties, account.Record.Id.ToString());
+        call.Reporter.Result(members, AccountReport.Text(account, call.Set, call.CommandEnvironment.Time.GetUtcNow()));
         await HistoryNews.TellAsync(call, begun: null, cancellation);
     }
 }

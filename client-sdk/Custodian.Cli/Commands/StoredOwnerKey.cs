@@ -34,13 +34,10 @@ internal static class StoredOwnerKey
         }
     }
 
-    /// <summary>
-    /// Finds the owner key of what the custodians hold now, for the caller to dispose, and the <see cref="KeyMark"/> of the private key. An
-    /// earlier version kept no mark.
-    /// </summary>
+    /// <summary>Finds the record that the custodians hold now, and its owner key, for the caller to dispose.</summary>
     /// <exception cref="CommandFailedException">Nobody can be asked, or the key is not on this device.</exception>
     /// <exception cref="CustodyException">The custodians do not say what they hold, or hold nothing.</exception>
-    internal static async Task<(SecretBytes OwnerKey, string? Mark)> FindAsync(ClientCall call, CancellationToken cancellation)
+    internal static async Task<(SecretBytes OwnerKey, RecordId Record)> FindAsync(ClientCall call, CancellationToken cancellation)
     {
         if (call.Secrets.IsStandardInput || !call.Reporter.IsForPerson)
         {
@@ -54,7 +51,6 @@ internal static class StoredOwnerKey
             );
         AccountDescription held = await call.Client.DescribeAsync(call.Progress, cancellation);
         RecordSummary present = held.Record ?? throw held.Absence!;
-        string? mark = SavedAccount.Mark(state.Folder, present.Id);
-        return (SavedAccount.OwnerKey(state.Folder, present.Id) ?? throw Failures.NoOwnerKeyHere(), mark);
+        return (SavedAccount.OwnerKey(state.Folder, present.Id) ?? throw Failures.NoOwnerKeyHere(), present.Id);
     }
 }

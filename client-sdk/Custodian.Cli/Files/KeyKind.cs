@@ -23,4 +23,7 @@ internal enum KeyKind
 
     /// <summary>An owner key of <c>custody</c>.</summary>
     OwnerKey,
+
+    /// <summary>A public file of this product, such as the file that names a vault.</summary>
+    OwnFile,
 }

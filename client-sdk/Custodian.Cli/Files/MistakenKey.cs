@@ -11,12 +11,13 @@ internal static class MistakenKey
         {
             KeyKind.OwnerKey => "an owner key",
             KeyKind.Public => "a public key or a certificate",
+            KeyKind.OwnFile => "public settings or an invitation",
             _ => null,
         };
 
     /// <summary>
-    /// The same for a file that shall open a vault. A vault opens with the file that it began with and no other, so this must refuse nothing
-    /// that an earlier version took: it knows only PEM and SSH texts, by their first line.
+    /// The same for the files that every released version refuses: it knows only PEM and SSH texts, by their first line. Any other file may
+    /// be the root of a vault, or the input of a script.
     /// </summary>
     internal static string? Find(ReadOnlySpan<byte> content)
     {

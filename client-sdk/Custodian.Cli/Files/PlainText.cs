@@ -4,8 +4,8 @@ using System.Text.Unicode;
 namespace Custodian.Cli.Files;
 
 /// <summary>
-/// Tells texts that people write, such as a README, from private keys in a form that <c>custody</c> does not know. It is only good enough
-/// for a warning.
+/// Tells texts that people write, such as a README, from private keys in a form that <c>custody</c> does not know. It knows nothing of how
+/// a text was made, so it can be wrong both ways.
 /// </summary>
 internal static class PlainText
 {
@@ -29,7 +29,12 @@ internal static class PlainText
         return IsText(text) && !isOneLongWord && !HasRandomRun(text) && !IsPhrase(text);
     }
 
-    private static bool IsText(ReadOnlySpan<byte> text)
+    /// <summary>Whether it is words with blanks between them, and nothing that looks random. A recovery phrase is such words, too.</summary>
+    internal static bool AreWords(ReadOnlySpan<byte> content) =>
+        IsText(content) && content.Trim(" \t\r\n\f"u8).ContainsAny(s_blanks) && !HasRandomRun(content);
+
+    /// <summary>Whether it is UTF-8 without control characters.</summary>
+    internal static bool IsText(ReadOnlySpan<byte> text)
     {
         foreach (byte b in text)
         {

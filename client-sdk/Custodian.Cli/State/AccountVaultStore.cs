@@ -20,15 +20,14 @@ internal sealed class AccountVaultStore(string path, string claim) : IVaultStore
 
     private FileVaultStore File => _file ?? throw new InvalidOperationException("there was no access token yet");
 
-    /// <summary>The files of all accounts that were not deleted.</summary>
-    internal static IEnumerable<(VaultId Vault, IVaultStore Store)> All(StateFolder folder) =>
+    /// <summary>The files of all accounts. That of a deleted account is empty.</summary>
+    internal static IEnumerable<(VaultId Vault, IVaultStore Store, bool IsDeleted)> All(StateFolder folder) =>
         Directory.Exists(folder["vaults"])
             ? from file in Directory.EnumerateFiles(folder["vaults"], "*", new EnumerationOptions { IgnoreInaccessible = true })
-            where new FileInfo(file).Length > 0
             let name = Path.GetFileName(file)
             where name.Length > AccountLength + 1 && name[^(AccountLength + 1)] == '.'
-            where VaultId.TryParse(name[..^(AccountLength + 1)], out _)
-            select (VaultId.Parse(name[..^(AccountLength + 1)]), (IVaultStore)new FileVaultStore(file))
+            where name[^AccountLength..].All(char.IsAsciiHexDigitLower) && VaultId.TryParse(name[..^(AccountLength + 1)], out _)
+            select (VaultId.Parse(name[..^(AccountLength + 1)]), (IVaultStore)new FileVaultStore(file), new FileInfo(file).Length == 0)
             : [];
 
     /// <summary>Uses the file of the account that a token names, and returns the token.</summary>

@@ -20,9 +20,11 @@ internal sealed record CommandState(StateFolder Folder, OpenIdUser? User, bool I
     /// <summary>Which time the user started over, as far as this device knows; null for the first key.</summary>
     internal int? StartedOver => AccountIn(_firstSet)?.StartedOver;
 
+    /// <summary>Whether the command is about the key that commands mean without <c>--started-over</c>.</summary>
+    internal bool IsKeyInUse => StartOver == StartedOver;
+
     /// <summary>The options with which another command on this device means the same key, each after a blank.</summary>
-    internal string Options =>
-        (StartOver == StartedOver ? "" : $" --started-over {StartOver ?? 0}") + (IsLoggedIn ? "" : " --tokens PATTERN");
+    internal string Options => (IsKeyInUse ? "" : $" --started-over {StartOver ?? 0}") + (IsLoggedIn ? "" : " --tokens PATTERN");
 
     /// <summary>Whether this device can set a new secret without the old one.</summary>
     /// <param name="attempts">The records that the custodians hold. The first is the one in use, and its owner key is needed.</param>
@@ -48,18 +50,22 @@ internal sealed record CommandState(StateFolder Folder, OpenIdUser? User, bool I
         }
     }
 
-    /// <summary>Remembers which private key a record holds, for <c>--forgotten</c>. Without it, that option only asks less.</summary>
-    internal void KeepMark(RecordId record, SecretBytes ownerKey, SecretBytes privateKey)
+    /// <summary>Remembers which key a record holds. If it is the key in use, compares it with the roots of this device's vaults.</summary>
+    internal void Note(CommandEnvironment environment, RecordId record, SecretBytes key)
     {
-        try
+        if (Account is { } account)
         {
-            SavedAccount.KeepMark(Folder, record, KeyMark.Of(ownerKey, privateKey));
+            new KeptKey(Folder, record).Keep(account, key);
         }
-        catch (Exception error) when (error is CommandFailedException or IOException or UnauthorizedAccessException)
+
+        if (IsKeyInUse)
         {
-            // The custodians have the key already, and that matters more.
+            Roots(environment).NoteKey(record, key);
         }
     }
+
+    /// <summary>How the roots of this device's vaults stand to the key in use.</summary>
+    internal RootWatch Roots(CommandEnvironment environment) => new(environment, AccountIn(_firstSet));
 
     /// <summary>After a deletion: removes the owner keys, and no other command means the deleted key any more.</summary>
     internal void Forget(Reporter reporter)
@@ -83,7 +89,6 @@ internal sealed record CommandState(StateFolder Folder, OpenIdUser? User, bool I
         try
         {
             Account?.KeepOwnerKey(recovered.Record.Id, recovered.OwnerKey);
-            KeepMark(recovered.Record.Id, recovered.OwnerKey, recovered.PrivateKey);
         }
         catch (CommandFailedException failure)
         {

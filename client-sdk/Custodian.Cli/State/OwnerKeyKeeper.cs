@@ -8,6 +8,9 @@ internal sealed class OwnerKeyKeeper(StateFolder folder, Reporter reporter)
 {
     private AccountId? _account;
 
+    /// <summary>The key that the next record will hold. Its mark is kept with the owner key, so that a crash leaves both.</summary>
+    internal SecretBytes? NextKey { private get; set; }
+
     /// <summary>Whether the last one was kept.</summary>
     internal bool IsKept => _account is not null;
 
@@ -16,8 +19,13 @@ internal sealed class OwnerKeyKeeper(StateFolder folder, Reporter reporter)
     {
         try
         {
-            new SavedAccount(folder, made.Account).KeepOwnerKey(made.Record, made.Key);
+            SavedAccount account = new(folder, made.Account);
+            account.KeepOwnerKey(made.Record, made.Key);
             _account = made.Account;
+            if (NextKey is { } key)
+            {
+                new KeptKey(folder, made.Record).Keep(account, key);
+            }
         }
         catch (CommandFailedException failure)
         {

@@ -1,17 +1,16 @@
 using System.Globalization;
+using System.Text.Json;
 
 namespace Custodian.Cli.State;
 
 /// <summary>
-/// The files of <c>custody</c> for one account at one set: the owner keys of its records, and the user's note on how to log in without
-/// this device.
+/// The files of <c>custody</c> for one account at one set: the owner keys of its records, the marks of their keys, and the user's note on
+/// how to log in without this device.
 /// </summary>
 internal sealed class SavedAccount(StateFolder folder, AccountId account)
 {
     /// <summary>The end of the name of every file with an owner key.</summary>
     internal const string KeySuffix = ".owner-key";
-
-    private const string MarkSuffix = ".key-mark";
 
     private string Name => $"accounts/{account}";
 
@@ -20,6 +19,8 @@ internal sealed class SavedAccount(StateFolder folder, AccountId account)
     private string LogsName => $"{Name}/history-shown.json";
 
     private string StartedOverName => $"{Name}/started-over.txt";
+
+    private string TiesName => $"{Name}/vault-roots.json";
 
     private string WayName => $"{Name}/login-without-this-device.txt";
 
@@ -55,8 +56,24 @@ internal sealed class SavedAccount(StateFolder folder, AccountId account)
     /// <summary>The number of the key that commands mean, if the user started over; null for the first key.</summary>
     internal int? StartedOver => int.TryParse(folder.Text(StartedOverName), CultureInfo.InvariantCulture, out int number) ? number : null;
 
+    /// <summary>How the roots of vaults stand to the user's key; null if that was never found out, or if the file is damaged.</summary>
+    internal RootTies? RootTies
+    {
+        get
+        {
+            try
+            {
+                return folder.Text(TiesName) is { } json ? JsonSerializer.Deserialize(json, StateForm.Default.RootTies) : null;
+            }
+            catch (Exception error) when (error is IOException or UnauthorizedAccessException or JsonException)
+            {
+                return null;
+            }
+        }
+    }
+
     /// <summary>Whether there is any owner key.</summary>
-    internal bool HasOwnerKey => OwnerKeyFiles().Length > 0;
+    internal bool HasOwnerKey => Files(KeySuffix).Length > 0;
 
     /// <summary>Keeps the way to log in.</summary>
     /// <exception cref="CommandFailedException">It cannot be written.</exception>
@@ -90,50 +107,48 @@ internal sealed class SavedAccount(StateFolder folder, AccountId account)
         _ = OwnerKeyFile.Write(file, ownerKey);
     }
 
+    /// <summary>Keeps the mark of the key that a record holds.</summary>
+    /// <exception cref="CommandFailedException">It cannot be written.</exception>
+    internal void KeepMark(RecordId record, KeyMark mark) =>
+        folder.Write($"{Name}/{record}{KeptKey.MarkSuffix}", Encoding.ASCII.GetBytes(mark.ToText()));
+
+    /// <summary>Keeps how the roots of vaults stand to the user's key, unless the file says so already.</summary>
+    /// <exception cref="CommandFailedException">It cannot be written.</exception>
+    internal void KeepRootTies(RootTies ties)
+    {
+        if (!ties.IsSameAs(RootTies ?? RootTies.None))
+        {
+            folder.Write(TiesName, JsonSerializer.SerializeToUtf8Bytes(ties, StateForm.Default.RootTies));
+        }
+    }
+
     /// <summary>Whether the owner key of a record is here.</summary>
-    internal static bool HasOwnerKeyOf(StateFolder folder, RecordId record) => FindOwnerKey(folder, record) is not null;
+    internal static bool HasOwnerKeyOf(StateFolder folder, RecordId record) => Find(folder, $"{record}{KeySuffix}") is not null;
 
     /// <summary>The owner key of a record, for the caller to dispose; null if it is not here.</summary>
     /// <exception cref="CommandFailedException">The file is damaged.</exception>
     internal static SecretBytes? OwnerKey(StateFolder folder, RecordId record) =>
-        FindOwnerKey(folder, record) is { } path ? OwnerKeyFile.Read(path) : null;
+        Find(folder, $"{record}{KeySuffix}") is { } path ? OwnerKeyFile.Read(path) : null;
 
-    /// <summary>Keeps the mark of the private key that a record holds, if its owner key is here.</summary>
-    /// <exception cref="CommandFailedException">It cannot be written.</exception>
-    internal static void KeepMark(StateFolder folder, RecordId record, string mark)
-    {
-        if (FindOwnerKey(folder, record) is { } path)
-        {
-            using PrivateFile file = PrivateFile.Claim(MarkBeside(path), overwrite: true);
-            _ = file.Commit(Encoding.ASCII.GetBytes(mark));
-        }
-    }
-
-    /// <summary>The mark of the private key that a record holds; null if an earlier version kept the owner key, without a mark.</summary>
-    internal static string? Mark(StateFolder folder, RecordId record) =>
-        FindOwnerKey(folder, record) is { } path && MarkBeside(path) is var mark && File.Exists(mark) ? File.ReadAllText(mark) : null;
-
-    private static string MarkBeside(string ownerKeyPath) => Path.ChangeExtension(ownerKeyPath, MarkSuffix);
-
-    /// <summary>Looks in all accounts: the tokens may not say whose the record is.</summary>
-    private static string? FindOwnerKey(StateFolder folder, RecordId record)
+    /// <summary>The path of a record's file; null if there is none. Looks in all accounts: the tokens may not say whose the record is.</summary>
+    internal static string? Find(StateFolder folder, string name)
     {
         string accounts = folder["accounts"];
-        return Directory.Exists(accounts)
-            ? Directory.EnumerateFiles(accounts, $"{record}{KeySuffix}", SearchOption.AllDirectories).FirstOrDefault()
-            : null;
+        return Directory.Exists(accounts) ? Directory.EnumerateFiles(accounts, name, SearchOption.AllDirectories).FirstOrDefault() : null;
     }
 
-    /// <summary>Removes the owner keys of records that are gone.</summary>
+    /// <summary>Removes the owner keys and marks of records that are gone.</summary>
     /// <param name="present">The record that is left; null if none is.</param>
     internal void RemoveOwnerKeysBut(RecordId? present)
     {
-        foreach (string file in OwnerKeyFiles().Where(file => Path.GetFileName(file) != $"{present}{KeySuffix}"))
+        foreach (string file in Files(KeptKey.MarkSuffix).Concat(Files(KeySuffix)))
         {
             try
             {
-                File.Delete(MarkBeside(file));
-                File.Delete(file);
+                if (Path.GetFileNameWithoutExtension(file) != present?.ToString())
+                {
+                    File.Delete(file);
+                }
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)
             {
@@ -142,5 +157,5 @@ internal sealed class SavedAccount(StateFolder folder, AccountId account)
         }
     }
 
-    private string[] OwnerKeyFiles() => Directory.Exists(folder[Name]) ? Directory.GetFiles(folder[Name], $"*{KeySuffix}") : [];
+    private string[] Files(string suffix) => Directory.Exists(folder[Name]) ? Directory.GetFiles(folder[Name], $"*{suffix}") : [];
 }

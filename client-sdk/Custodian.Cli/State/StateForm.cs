@@ -16,4 +16,5 @@ namespace Custodian.Cli.State;
 [JsonSerializable(typeof(KeptLogin))]
 [JsonSerializable(typeof(OpenIdUser))]
 [JsonSerializable(typeof(SavedVault))]
+[JsonSerializable(typeof(RootTies))]
 internal sealed partial class StateForm : JsonSerializerContext;

@@ -69,13 +69,17 @@ internal static class Opening
     private static async Task OpenAsync(VaultSession session, CancellationToken cancellation)
     {
         await session.SynchroniseAsync(cancellation).ConfigureAwait(false);
-        if (session.State.Keyring.Length == 0)
+        if (session.State.Keyring.Length > 0)
+        {
+            await EndBroughtBackAsync(session, cancellation).ConfigureAwait(false);
+        }
+        else if (session.Options.CreateAccount)
         {
             await session.ChangeAsync(_ => { }, cancellation).ConfigureAwait(false);
         }
         else
         {
-            await EndBroughtBackAsync(session, cancellation).ConfigureAwait(false);
+            throw NoAccount();
         }
     }
 
@@ -86,6 +90,8 @@ internal static class Opening
     /// </summary>
     private static Task EndBroughtBackAsync(VaultSession session, CancellationToken cancellation) =>
         session.State.IsRootChanging || !session.State.BroughtBack.Any() ? Task.CompletedTask : session.ChangeAsync(_ => { }, cancellation);
+
+    private static VaultException NoAccount() => new(VaultFailure.NotFound, "the vault has no account that this root secret opens");
 
     private static async Task UndoResetAsync(
         VaultSession session,
@@ -108,7 +114,7 @@ internal static class Opening
 
         if (session.State.Keyring.Length == 0)
         {
-            throw new VaultException(VaultFailure.NotFound, "the vault has no account that this root secret opens");
+            throw NoAccount();
         }
 
         if (session.Received.State.ResetMs == 0)

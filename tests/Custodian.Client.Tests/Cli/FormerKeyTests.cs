@@ -3,7 +3,7 @@ namespace Custodian.Client.Tests.Cli;
 /// <summary>Commands that replace a private key: in a file, or at the custodians of a person who may have a vault.</summary>
 public sealed class FormerKeyTests : IAsyncLifetime
 {
-    private const string Key = "the private key, of 32 bytes or more\n";
+    private const string Key = "ThePrivateKeyOf32BytesOrMore0123456789\n";
 
     /// <summary>The longest name that a file can have, so that none with a number can be beside it. Root, too, cannot write one.</summary>
     private static readonly string s_longestName = new('n', 255);

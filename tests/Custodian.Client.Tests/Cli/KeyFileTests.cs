@@ -84,19 +84,47 @@ public sealed class KeyFileTests
     public void Recognise_BareText_GoesByItsName(string path, string kind) =>
         Assert.Equal(Enum.Parse<KeyKind>(kind), KeyFile.Recognise(path, File.ReadAllBytes(Path.Combine(Folder, "Unknown", "wireguard"))));
 
+    /// <summary>Released versions took these files, so a script is only warned.</summary>
     [Theory]
-    [InlineData("openssl-ec-text")]
+    [InlineData("age")]
     [InlineData("gnupg")]
-    public async Task Enroll_PublicKeyFile_IsRefusedUnlessItIsMeant(string sample)
+    public async Task Enroll_PublicKeyFile_StopsAPersonAndWarnsAScript(string sample)
+    {
+        await using DeviceWithVault device = await DeviceWithVault.StartAsync();
+        string file = Path.Combine(Folder, "Public", sample);
+
+        var person = await device.PersonAsync(["enroll", file]);
+        var script = await device.ScriptAsync("secret\n", "enroll", file);
+        var meant = await device.ScriptAsync("secret\n", "start-over", file, "--allow-public-key");
+
+        Assert.Equal((ExitCode.Usage, ExitCode.Done, ExitCode.Done), (person.Status, script.Status, meant.Status));
+        Assert.All([person, script], ran => Assert.Contains($"{sample} holds a public key", ran.Messages, StringComparison.Ordinal));
+        Assert.DoesNotContain("holds a public key", meant.Messages, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Enroll_PublicKeyInPem_IsRefusedInScriptsUnlessItIsMeant()
     {
         await using CustodyAtNodes custody = await CustodyAtNodes.StartAsync();
-        string file = Path.Combine(Folder, "Public", sample);
+        string file = Path.Combine(Folder, "Public", "openssl-ec-text");
 
         var refused = await custody.RunAsync("secret\n", "enroll", "--key", file);
         var meant = await custody.RunAsync("secret\n", "enroll", "--key", file, "--allow-public-key");
 
         Assert.Equal((ExitCode.Usage, ExitCode.Done), (refused.Status, meant.Status));
-        Assert.Contains($"{sample} holds a public key", refused.Result.GetProperty("message").GetString(), StringComparison.Ordinal);
+        Assert.Contains("holds a public key", refused.Result.GetProperty("message").GetString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task ChangeSecret_PublicKeyFileWouldDestroyAKey_StopsAScriptToo()
+    {
+        await using DeviceWithVault device = await DeviceWithVault.StartAsync();
+        await device.DoAsync("secret\n", "enroll", device.Key("private"));
+
+        var refused = await device.ScriptAsync("secret\nanother\n", "change-secret", "--key", Path.Combine(Folder, "Public", "gnupg"));
+
+        Assert.Equal(ExitCode.Usage, refused.Status);
+        await device.DoAsync("secret\n", "check");
     }
 
     [Theory]

@@ -138,38 +138,6 @@ public sealed class SavedOwnerKeysTests : IAsyncLifetime, IDisposable
         Assert.StartsWith($"your custodians now keep {key} under the new secret: ", output, StringComparison.Ordinal);
     }
 
-    /// <summary>Nobody can read the former key any more, so no copy of it is made.</summary>
-    [Theory]
-    [InlineData(false, "replace")]
-    [InlineData(true, "forgotten")]
-    public async Task Forgotten_AnotherKey_NeedsAnotherWordUnlessAnEarlierVersionKeptTheOwnerKey(bool isEarlier, string word)
-    {
-        await DoneAsync("secret\n", "enroll", _custody.Folder["key.pem"]);
-        Array.ForEach(isEarlier ? Marks() : [], File.Delete);
-
-        var (status, _, messages) = await ForgetAsync(_home, _custody.Folder.Write("other.pem", "another key\n"), word);
-
-        Assert.True(status == ExitCode.Done, messages);
-    }
-
-    [Fact]
-    public async Task Mark_AfterEachCommandThatMakesARecord_IsBesideTheOnlyOwnerKey()
-    {
-        string[][] commands =
-        [
-            ["enroll", _custody.Folder["key.pem"]],
-            ["renew"],
-            ["change-secret"],
-            ["recover", _home.Folder["back.pem"]],
-        ];
-        foreach (string[] command in commands)
-        {
-            await DoneAsync(command[0] == "change-secret" ? "secret\nsecret\n" : "secret\n", command);
-
-            Assert.Equal(Path.ChangeExtension(Assert.Single(OwnerKeys()), ".key-mark"), Assert.Single(Marks()));
-        }
-    }
-
     /// <summary>No word is asked for in vain.</summary>
     [Theory]
     [InlineData("", "the key is empty")]
@@ -260,8 +228,6 @@ public sealed class SavedOwnerKeysTests : IAsyncLifetime, IDisposable
 
     private string[] OwnerKeys() => Directory.GetFiles(Accounts, "*.owner-key", SearchOption.AllDirectories);
 
-    private string[] Marks() => Directory.GetFiles(Accounts, "*.key-mark", SearchOption.AllDirectories);
-
     private async Task<string> DoneAsync(string input, params string[] arguments)
     {
         var (status, _, messages) = await RunAsync(input, [.. arguments, "--secret-stdin"]);
@@ -276,18 +242,14 @@ public sealed class SavedOwnerKeysTests : IAsyncLifetime, IDisposable
     }
 
     /// <summary>A person sets a new secret without the old one.</summary>
-    private async Task<(int Status, string Output, string Messages)> ForgetAsync(
-        CustodyAtHome device,
-        string key,
-        string word = "forgotten"
-    )
+    private async Task<(int Status, string Output, string Messages)> ForgetAsync(CustodyAtHome device, string key)
     {
         using PseudoTerminal terminal = new();
         var changing = RunAsync(device, "", ["change-secret", "--forgotten", "--key", key], terminal.Path);
-        foreach (string question in (string[])[$"type \"{word}\" to go on: ", "new secret: ", "once more: "])
+        foreach (string question in (string[])["type \"forgotten\" to go on: ", "new secret: ", "once more: "])
         {
             await terminal.SeeAsync(question);
-            terminal.Type(question.StartsWith("type", StringComparison.Ordinal) ? $"{word}\n" : "four words make sense\n");
+            terminal.Type(question.StartsWith("type", StringComparison.Ordinal) ? "forgotten\n" : "four words make sense\n");
         }
 
         return await changing;

@@ -16,8 +16,8 @@ public sealed partial class StolenDeviceTests : IAsyncLifetime, IDisposable
         using CustodyWithVault place = new(_vault.OptionsFor("anna"), "anna");
         string vault = _home.Folder.Write("vault.json", await File.ReadAllTextAsync(place.Folder["vault.json"]));
         string set = _custodians.Folder["set.json"];
-        string stolen = _home.Folder.Write("private.pem", "the key on the stolen device, of 32 bytes or more\n");
-        _home.Folder.Write("new.pem", "the new key, which the thief has never seen\n");
+        string stolen = _home.Folder.Write("private.pem", SampleKey.Of("stolen"));
+        _home.Folder.Write("new.pem", SampleKey.Of("new"));
         await DoAsync("", "setup", set, "--fingerprint", CustodianSet.Fingerprint(CustodianSet.Load(set), null));
         await DoAsync("the old secret\n", "enroll", stolen);
         await DoAsync("", "vault", "setup", vault, "--root", stolen);
@@ -65,19 +65,20 @@ public sealed partial class StolenDeviceTests : IAsyncLifetime, IDisposable
         Assert.Equal("1990-04-17\n", await DoAsync("", "vault", "get", "Date of birth"));
     }
 
-    /// <summary>A file that was here before, the new key or the former one, does not show what the custodians keep.</summary>
+    /// <summary>The custodians never got the new key, whichever file has it.</summary>
     [Theory]
     [InlineData("new.pem")]
-    [InlineData("private.pem")]
-    public async Task Finish_WithAFileOfThisDevice_IsRefusedUntilTheCustodiansGaveItBack(string own)
+    [InlineData("copy.pem")]
+    public async Task Finish_WithTheNewKey_IsRefusedUntilTheCustodiansKeepIt(string file)
     {
         string[] lines = PrintedLines();
         await TypeAsync(lines[0]);
+        File.Copy(_home.Folder["new.pem"], _home.Folder["copy.pem"]);
 
-        var refused = await RunAsync("", ["vault", "change-root", "--finish", _home.Folder[own]]);
+        var refused = await RunAsync("", ["vault", "change-root", "--finish", _home.Folder[file]]);
 
-        Assert.Equal(ExitCode.Usage, refused.Status);
-        Assert.Contains("run custody recover", refused.Messages, StringComparison.Ordinal);
+        Assert.Equal(ExitCode.Conflict, refused.Status);
+        Assert.Contains("your custodians do not keep the key", refused.Messages, StringComparison.Ordinal);
         await DoAsync("", "vault", "list", "--root", _home.Folder["private.pem"]);
         foreach (string line in lines[1..])
         {
@@ -94,7 +95,7 @@ public sealed partial class StolenDeviceTests : IAsyncLifetime, IDisposable
             await TypeAsync(line);
         }
 
-        string next = _home.Folder.Write("newest.pem", "another new key, which nobody else has seen\n");
+        string next = _home.Folder.Write("newest.pem", SampleKey.Of("newest"));
         await DoAsync("", "vault", "change-root", next);
         await DoAsync("the new secret\nthe newest secret\n", "change-secret", "--key", next);
         await DoAsync("the newest secret\n", "recover", _home.Folder["recovered.pem"], "--force");
@@ -143,7 +144,7 @@ public sealed partial class StolenDeviceTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Check_CustodiansKeepAnotherKeyThanTheVaults_Warns()
     {
-        const string warning = "does not open with the key that your custodians keep";
+        const string warning = "no longer opens your vault";
         var before = await RunAsync("the old secret\n", ["check"]);
         await DoAsync("the old secret\nthe new secret\n", "change-secret", "--key", _home.Folder["new.pem"], "--without-vault");
 
@@ -153,11 +154,11 @@ public sealed partial class StolenDeviceTests : IAsyncLifetime, IDisposable
         Assert.Contains(warning, after.Messages, StringComparison.Ordinal);
     }
 
-    /// <summary>The check concerns the key of that set, and the secret was right.</summary>
+    /// <summary>With a set, the check concerns the key of that set. The secret was right in both cases.</summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Check_WithASetOrWithoutTheVaultsKey_SaysNothingOfTheVault(bool isWithSet)
+    public async Task Check_WithASetOrAnUnreadableRoot_WarnsOfTheVaultOnlyWithoutTheSet(bool isWithSet)
     {
         await DoAsync("the old secret\nthe new secret\n", "change-secret", "--key", _home.Folder["new.pem"], "--without-vault");
         using FileStream? locked = isWithSet ? null : new(_home.Folder["private.pem"], FileMode.Open, FileAccess.ReadWrite, FileShare.None);
@@ -168,7 +169,7 @@ public sealed partial class StolenDeviceTests : IAsyncLifetime, IDisposable
         );
 
         Assert.Equal(ExitCode.Done, check.Status);
-        Assert.DoesNotContain("your vault", check.Messages, StringComparison.Ordinal);
+        Assert.Equal(!isWithSet, check.Messages.Contains("your vault", StringComparison.Ordinal));
     }
 
     /// <summary>This device does not know of the change yet, so it warns. Its advice must end the warning.</summary>
@@ -198,14 +199,14 @@ public sealed partial class StolenDeviceTests : IAsyncLifetime, IDisposable
         var check = await RunAsync("the new secret\n", ["check"]);
 
         Assert.Contains(
-            "if you changed the vault's key on another device, run custody vault setup FILE --root KEY",
+            "if you changed the vault's root on another device, run custody vault setup FILE --root KEY",
             warned.Messages,
             StringComparison.Ordinal
         );
         Assert.DoesNotContain("your vault", after.Messages + check.Messages, StringComparison.Ordinal);
     }
 
-    /// <summary>With the owner key, nobody knows which key the custodians keep.</summary>
+    /// <summary>With the owner key, only the mark tells which key the custodians keep.</summary>
     [Fact]
     public async Task ChangeSecret_WithTheOwnerKey_TakesTheVaultsKeyAndElseIsRefused()
     {
@@ -240,7 +241,7 @@ public sealed partial class StolenDeviceTests : IAsyncLifetime, IDisposable
         Assert.Equal("1990-04-17\n", await DoAsync("", "vault", "get", "Date of birth"));
 
         var recovered = await RunAsync("the new secret\n", ["recover", _home.Folder["recovered.pem"]]);
-        Assert.Contains("does not open with the key that your custodians keep", recovered.Messages, StringComparison.Ordinal);
+        Assert.Contains("the key that your custodians keep does not open your vault", recovered.Messages, StringComparison.Ordinal);
     }
 
     private static string[] PrintedLines()

@@ -56,12 +56,23 @@ public sealed class ResetCommandTests : IAsyncLifetime, IDisposable
         Assert.Equal((8, "vault_replaced"), (status, failure.GetProperty("error").GetString()));
         Assert.Contains("undo-reset", failure.GetProperty("hint").GetString(), StringComparison.Ordinal);
 
-        // Without a terminal, the command cannot ask whether the other vault may be set aside.
-        Assert.Equal(2, (await _anna.SayAsync(["undo-reset"])).Status);
-        Assert.Equal(0, (await thief.SayAsync(["list"])).Status);
-        await _anna.DoAsync("undo-reset", "--yes");
+        // A script cannot be asked whether the other vault may be set aside, so it is told.
+        JsonElement undone = await _anna.DoAsync("undo-reset");
+        Assert.Contains("sets aside the vault that is in use", undone.GetProperty("warnings")[0].GetString(), StringComparison.Ordinal);
         Assert.Equal("P123\n", (await _anna.SayAsync(["get", "Passport"])).Output);
         Assert.NotEqual(0, (await thief.SayAsync(["list"])).Status);
+    }
+
+    /// <summary>Once the vault is set aside, any unknown root begins a new one.</summary>
+    [Fact]
+    public async Task Get_SetAsideAndAnEditorAddedALineEndToTheRoot_BeginsNoOtherVault()
+    {
+        await _anna.DoAsync("reset", "--yes");
+        _clock.Advance(TimeSpan.FromDays(31));
+        await File.AppendAllTextAsync(_anna.Folder["root.key"], "\r\n");
+
+        Assert.Equal("P123\n", (await _anna.SayAsync(["get", "Passport"])).Output);
+        Assert.Equal(1, (await _anna.DoAsync("undo-reset")).GetProperty("items").GetInt32());
     }
 
     /// <summary>

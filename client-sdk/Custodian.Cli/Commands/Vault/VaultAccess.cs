@@ -1,9 +1,6 @@
-using System.Security.Cryptography;
-using Custodian.Cli.Secrets;
 using Custodian.Cli.State;
 using Custodian.Cli.Tokens;
 using Custodian.Vault;
-using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.Commands.Vault;
 
@@ -11,7 +8,7 @@ namespace Custodian.Cli.Commands.Vault;
 internal sealed class VaultAccess
 {
     /// <summary>The option that takes standard input.</summary>
-    internal const string SecretStdinName = "--secret-stdin";
+    internal const string SecretStdinName = Caller.SecretStdinName;
 
     /// <summary>The option that names the vault's file.</summary>
     internal const string VaultName = "--vault";
@@ -21,8 +18,6 @@ internal sealed class VaultAccess
 
     /// <summary>The option for the time after a restore.</summary>
     internal const string RestoredName = "--restored";
-
-    private const int LeastRootLength = 32;
 
     private readonly Option<string> _vault = new(VaultName)
     {
@@ -79,7 +74,7 @@ internal sealed class VaultAccess
     /// <summary>Opens the account.</summary>
     /// <exception cref="CommandFailedException">Nothing says where the vault is, or the root secret cannot be had.</exception>
     /// <exception cref="VaultException">The vault does not open.</exception>
-    internal Task<VaultClient> OpenAsync(
+    internal async Task<VaultClient> OpenAsync(
         ParseResult parsed,
         CommandEnvironment environment,
         Reporter reporter,
@@ -88,61 +83,26 @@ internal sealed class VaultAccess
     )
     {
         VaultOptions options = Options(parsed, environment, tokens);
-        return WithRootAsync(
-            parsed,
-            environment,
-            reporter,
-            async (root, _) =>
-            {
-                VaultClient client;
-                using (reporter.Wait("the vault"))
-                {
-                    client = await VaultClient.OpenAsync(root, options, cancellation);
-                }
-
-                WarnOfOtherLogin(environment, reporter, client, root, options.Vault);
-                return client;
-            },
-            cancellation
-        );
+        using VaultRoot root = await RootAsync(parsed, environment, reporter, cancellation);
+        VaultOpening opening = new(new Caller(parsed, environment, reporter), environment, reporter, options, root);
+        return await opening.OpenOrBeginAsync(cancellation);
     }
 
-    /// <summary>Each login has a vault of its own. A browser may have logged the person in as another user than before.</summary>
-    private static void WarnOfOtherLogin(CommandEnvironment environment, Reporter reporter, VaultClient client, byte[] root, VaultId vault)
-    {
-        if (client.List().Count == 0 && KnownVaults.HasSeveralLogins(StateFolder.Of(environment), root, vault))
-        {
-            reporter.Warn(
-                "this vault is empty, but with another login this device has opened another one",
-                "if things are missing, log in with custody login as the user that you were before"
-            );
-        }
-    }
-
-    /// <summary>Gets the root secret, opens the account with it, and zeroes it.</summary>
-    /// <param name="environment">Input, output and clock.</param>
-    /// <param name="reporter">How the command speaks.</param>
-    /// <param name="open">Opens the account. Gets the secret, and whether the custodians have just returned it.</param>
-    /// <exception cref="CommandFailedException">Nothing says where the vault is, or the root secret cannot be had.</exception>
-    internal async Task<VaultClient> WithRootAsync(
+    /// <summary>The root, from its file or from the custodians, for the caller to dispose.</summary>
+    /// <exception cref="CommandFailedException">Nothing says where the vault is, or the root cannot be had.</exception>
+    internal async Task<VaultRoot> RootAsync(
         ParseResult parsed,
         CommandEnvironment environment,
         Reporter reporter,
-        Func<byte[], bool, Task<VaultClient>> open,
         CancellationToken cancellation
-    )
-    {
-        string? path = parsed.GetValue(_root) ?? Vault(parsed, environment).RootPath;
-        byte[] root = path is null ? await RecoverRootAsync(parsed, environment, reporter, cancellation) : ReadRoot(path);
-        try
-        {
-            return await open(root, path is null);
-        }
-        finally
-        {
-            CryptographicOperations.ZeroMemory(root);
-        }
-    }
+    ) =>
+        (parsed.GetValue(_root) ?? Vault(parsed, environment).RootPath) is { } path
+            ? VaultRoot.Read(path)
+            : await Custody(parsed, environment, reporter).RecoverAsync(cancellation);
+
+    /// <summary>The custodians that the command line or <c>custody setup</c> names.</summary>
+    internal RootCustody Custody(ParseResult parsed, CommandEnvironment environment, Reporter reporter) =>
+        new(_custodians, parsed, environment, reporter, Vault(parsed, environment).Place);
 
     /// <summary>The tokens of the vault: from where the command line says, or from the login of this device.</summary>
     /// <exception cref="CommandFailedException">Nobody is logged in.</exception>
@@ -159,7 +119,7 @@ internal sealed class VaultAccess
     }
 
     /// <summary>The vault of the command. Its file is read once: it may be a pipe.</summary>
-    private SavedVault Vault(ParseResult parsed, CommandEnvironment environment)
+    internal SavedVault Vault(ParseResult parsed, CommandEnvironment environment)
     {
         if (_read is null)
         {
@@ -235,76 +195,5 @@ internal sealed class VaultAccess
         string path = folder[$"vaults/{place.Id}"];
         PrivateFolder.Create(Path.GetDirectoryName(path)!);
         return new AccountVaultStore(path, subjectClaim);
-    }
-
-    /// <summary>Reads a root secret into a pinned array, which the caller zeroes.</summary>
-    /// <exception cref="CommandFailedException">It cannot be read, or is none.</exception>
-    internal static byte[] ReadRoot(string path) => SecretFile.Read(path, content =>
-        {
-            string? mistake =
-                MistakenKey.Find(content) is { } other ? $"holds {other}"
-                : content.Length < LeastRootLength ? "is too short"
-                : null;
-            return mistake is null
-                ? Copy(content)
-                : throw CommandFailedException.Usage(
-                    $"{path} cannot open a vault: it {mistake}",
-                    "name the private key that you gave to custody enroll, or got from custody recover"
-                );
-        });
-
-    private async Task<byte[]> RecoverRootAsync(
-        ParseResult parsed,
-        CommandEnvironment environment,
-        Reporter reporter,
-        CancellationToken cancellation
-    )
-    {
-        await using ClientInput input = await _custodians.ReadAsync(parsed, environment, isLoginNeeded: false, reporter, cancellation);
-        SavedVault.RefuseCustodian(input.Set, input.Login, Vault(parsed, environment).Place);
-        using ChosenKey key = new(input, input.NewOptions(environment, reporter), environment, _custodians.StartedOver(parsed));
-        SecretInput secrets = new(environment, parsed.GetValue(_secretStdin));
-        await using StepLines progress = new(reporter, environment.Time, input.Set.Nodes);
-        try
-        {
-            using RecoverySession session = await key.Client.PrepareRecoveryAsync(progress, cancellation);
-            RecoverCommand.RefuseLocked(session, environment.Time, key.State);
-            progress.Pause();
-            using SecretText secret = await secrets.AskAsync("secret of your key", cancellation);
-            using RecoverResult recovered = await session.RecoverAsync(secret.Span, cancellation);
-            _ = await SettlementWait.AwaitAndWarnAsync(reporter, progress, recovered, environment, cancellation);
-            RecoveryReport.WarnOfOtherRecords(
-                reporter,
-                recovered.IsOlderRecord,
-                recovered.HasNewerKey,
-                recovered.HasUnreadableRecord,
-                recovered.NewerRecordError
-            );
-            RecoveryReport.WarnOfFormerRecord(reporter, recovered.HasFormerRecord);
-            if (!recovered.OtherKeys.IsEmpty)
-            {
-                // Only the person knows which of them opens the vault. A new vault could be made under the wrong one.
-                throw SeveralKeys.Refusal(1 + recovered.OtherKeys.Length, recovered.Nodes);
-            }
-
-            if (recovered.HasNewerKey)
-            {
-                throw SeveralKeys.NewerRefusalOfVault(recovered.Nodes);
-            }
-
-            cancellation.ThrowIfCancellationRequested();
-            return recovered.PrivateKey.WithBytes(Copy);
-        }
-        catch (Exception error) when (StartedOver.MayExplain(error))
-        {
-            throw await key.ExplainAsync(error, secrets, cancellation);
-        }
-    }
-
-    private static byte[] Copy(ReadOnlySpan<byte> secret)
-    {
-        byte[] copy = GC.AllocateArray<byte>(secret.Length, pinned: true);
-        secret.CopyTo(copy);
-        return copy;
     }
 }

@@ -1,5 +1,5 @@
-using System.Security.Cryptography;
 using Custodian.Cli.State;
+using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.Commands.Vault;
 
@@ -13,6 +13,8 @@ internal static class VaultChangeRootCommand
           custody recover recovered.pem                      check that they give it back
           custody vault change-root --finish recovered.pem   only the key that came back opens the vault
 
+        The last step is refused while your custodians keep another key. If you keep the root yourself, add --own-root to it.
+
         After a theft, add --stolen to the last step. It also replaces every key in the vault, and ends all permissions. Your contacts need your new
         invitation then.
         """;
@@ -25,37 +27,38 @@ internal static class VaultChangeRootCommand
         );
         Option<bool> finish = new("--finish") { Description = "the custodians have given the new key back: forget the former one" };
         Option<bool> stolen = new("--stolen") { Description = "with --finish: replace every key, and end all permissions" };
-        DocumentedCommand command = new("change-root", "have another private key open your vault", Details) { key, finish, stolen };
-        command.RefuseIf(result => result.GetValue(stolen) && !result.GetValue(finish), "--stolen goes with --finish");
-        VaultBody.Attach(command, environment, async (call, cancellation) =>
+        Option<bool> ownRoot = NewRoot.OwnRootOption();
+        DocumentedCommand command = new("change-root", "have another private key open your vault", Details)
         {
-            string path = call.Parsed.GetRequiredValue(key);
-            byte[] root = VaultAccess.ReadRoot(path);
-            try
-            {
-                await (
-                    call.Parsed.GetValue(finish)
-                        ? FinishAsync(call, root, path, call.Parsed.GetValue(stolen), cancellation)
-                        : BeginAsync(call, root, path, cancellation)
-                );
-            }
-            finally
-            {
-                CryptographicOperations.ZeroMemory(root);
-            }
+            key,
+            finish,
+            stolen,
+            ownRoot,
+        };
+        command.RefuseIf(result => result.GetValue(stolen) && !result.GetValue(finish), "--stolen goes with --finish");
+        command.RefuseIf(result => result.GetValue(ownRoot) && !result.GetValue(finish), "--own-root goes with --finish");
+        VaultAccess access = new();
+        VaultBody.Attach(command, environment, access, async (call, cancellation) =>
+        {
+            using var root = VaultRoot.Read(call.Parsed.GetRequiredValue(key));
+            await (
+                call.Parsed.GetValue(finish)
+                    ? FinishAsync(call, access, root, call.Parsed.GetValue(stolen), call.Parsed.GetValue(ownRoot), cancellation)
+                    : BeginAsync(call, root, cancellation)
+            );
         });
         return command;
     }
 
-    private static async Task BeginAsync(VaultCall call, byte[] root, string path, CancellationToken cancellation)
+    private static async Task BeginAsync(VaultCall call, VaultRoot root, CancellationToken cancellation)
     {
-        await call.Client.ChangeRootAsync(root, cancellation);
+        string path = root.Name;
+        NewRoot.RequireSecret(new Caller(call.Parsed, call.Environment, call.Reporter), path, root.Bytes);
+        await call.Client.ChangeRootAsync(root.Bytes, cancellation);
         if (Saved(call) is { } saved)
         {
             // If this fails, the same command can be run again.
-            (saved with { NewRootPath = Path.GetFullPath(path), FormerRootPath = saved.RootPath }).Write(
-                StateFolder.Required(call.Environment)
-            );
+            (saved with { NewRootPath = Path.GetFullPath(path) }).Write(StateFolder.Required(call.Environment));
         }
 
         call.Reporter.Result(
@@ -64,33 +67,64 @@ internal static class VaultChangeRootCommand
         );
     }
 
-    private static async Task FinishAsync(VaultCall call, byte[] recovered, string path, bool isStolen, CancellationToken cancellation)
+    private static async Task FinishAsync(
+        VaultCall call,
+        VaultAccess access,
+        VaultRoot root,
+        bool isStolen,
+        bool isOwn,
+        CancellationToken cancellation
+    )
     {
-        bool isFormer = await call.Client.IsFormerRootAsync(recovered, cancellation);
-        RefuseOwnFile(call, path, isFormer);
+        bool isFormer = await call.Client.IsFormerRootAsync(root.Bytes, cancellation);
         if (isFormer && isStolen)
         {
-            throw new CommandFailedException(
-                ExitCode.Conflict,
-                "former_key",
-                $"{path} is the key from before the theft, which the thief may have; nothing was changed",
-                "your custodians still keep it: run custody change-secret --key with the new key's file, and custody recover again"
-            );
+            throw StolenKey(root.Name);
+        }
+
+        bool isKept = !isOwn && await access.Custody(call.Parsed, call.Environment, call.Reporter).RequireKeptAsync(root, cancellation);
+        if (!isOwn && !isKept)
+        {
+            RefuseOwnFile(call, root.Name);
         }
 
         // The file opens the vault already. If one of the next steps fails, the same command goes on with it.
-        KeepPlace(call, path);
-        await call.Client.SettleRootAsync(recovered, cancellation);
+        KeepPlace(call, root.Name);
+        await call.Client.SettleRootAsync(root.Bytes, cancellation);
+        Remember(call, access.Vault(call.Parsed, call.Environment).Place.Id, root, isOwn, isKept);
         if (isStolen)
         {
             await call.Client.ReplaceKeysAsync(cancellation);
         }
 
-        if (Saved(call) is { NewRootPath: not null } saved)
+        ReportFinished(call, isFormer, isStolen);
+    }
+
+    private static CommandFailedException StolenKey(string path) =>
+        new(
+            ExitCode.Conflict,
+            "former_key",
+            $"{path} is the key from before the theft, which the thief may have; nothing was changed",
+            "your custodians still keep it: run custody change-secret --key with the new key's file, and custody recover again"
+        );
+
+    /// <summary>Remembers who keeps the root from now on.</summary>
+    private static void Remember(VaultCall call, VaultId vault, VaultRoot root, bool isOwn, bool isKept)
+    {
+        var watch = RootWatch.OfLastUser(call.Environment);
+        if (isOwn)
         {
-            Save(call, path, saved with { NewRootPath = null, FormerRootPath = null });
+            watch.Forget(vault);
         }
 
+        watch.NoteRoot(vault, root.Bytes, isOnlyOne: KnownVault.Find(call.Environment, vault)?.Stores.Length == 1);
+        if (Saved(call) is { } saved)
+        {
+            Save(call, root.Name, saved with { NewRootPath = null, IsOwnRoot = isOwn || (saved.IsOwnRoot && !isKept) });
+        }
+    }
+
+    private static void ReportFinished(VaultCall call, bool isFormer, bool isStolen) =>
         call.Reporter.Result(
             new JsonObject { ["finished"] = true, ["taken_back"] = isFormer },
             (
@@ -99,27 +133,20 @@ internal static class VaultChangeRootCommand
                     : "only this private key opens your vault now\n"
             ) + (isStolen ? "all permissions are ended; custody vault contact shows your new invitation for your contacts\n" : "")
         );
-    }
 
     /// <summary>The vault that this device has saved; null if the command names another one.</summary>
     private static SavedVault? Saved(VaultCall call) =>
         call.Parsed.GetResult(VaultAccess.VaultName) is null ? SavedVault.Find(call.Environment) : null;
 
-    /// <summary>
-    /// Refuses the files that this device had before: the new key and the former one. Only a file that came back shows which key the
-    /// custodians keep. With the other one, the vault could be lost with this device.
-    /// </summary>
-    private static void RefuseOwnFile(VaultCall call, string path, bool isFormer)
+    /// <summary>If nothing shows which key the custodians keep, at least the file that the person made is no proof.</summary>
+    private static void RefuseOwnFile(VaultCall call, string path)
     {
-        // A recovery may have written the new key over the former one's file.
-        string? own = isFormer ? Saved(call)?.FormerRootPath : Saved(call)?.NewRootPath;
-        bool isOwn = own is not null && FileIdentity.Of(own) is { } file && file == FileIdentity.Of(path);
+        bool isOwn = Saved(call)?.NewRootPath is { } made && FileIdentity.Of(made) is { } file && file == FileIdentity.Of(path);
         if (isOwn && SavedSetup.Find(call.Environment) is not null)
         {
             throw CommandFailedException.Usage(
-                $"{path} was on this device before, so it does not show what your custodians keep",
-                "run custody recover with the name of a new file, and name that file here; if you keep the key without custodians, name another "
-                    + "copy of it"
+                $"{path} is the file that you made, not the one that your custodians gave back",
+                "run custody recover recovered.pem, and name that file; if you keep the root yourself, add --own-root"
             );
         }
     }

@@ -1,6 +1,8 @@
 using Custodian.Cli.Secrets;
+using Custodian.Cli.State;
 using Custodian.Cli.Tokens;
 using Custodian.Vault;
+using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.Commands.Vault;
 
@@ -26,6 +28,7 @@ internal static class VaultResetCommand
         access.AddTo(command);
         CommandBody.Attach(command, environment, async (parsed, reporter, cancellation) =>
         {
+            WarnIfKept(environment, reporter, access.Vault(parsed, environment).Place.Id);
             if (!parsed.GetValue(yes))
             {
                 await TypedWord.RequireAsync(environment, "in 30 days, this sets your whole vault aside", "reset", cancellation);
@@ -39,5 +42,17 @@ internal static class VaultResetCommand
             );
         });
         return command;
+    }
+
+    /// <summary>It is no refusal: the secret may be forgotten, or the vault in use may be a thief's.</summary>
+    private static void WarnIfKept(CommandEnvironment environment, Reporter reporter, VaultId vault)
+    {
+        if (RootWatch.OfLastUser(environment).Ties.Of(vault)?.State == RootState.Kept)
+        {
+            reporter.Warn(
+                "as far as this device knows, your custodians keep the key that opens this vault",
+                "if you only lost the key's file, you need no reset: custody recover FILE brings it back"
+            );
+        }
     }
 }

@@ -1,5 +1,5 @@
-using System.Security.Cryptography;
 using Custodian.Cli.State;
+using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.Commands.Vault;
 
@@ -10,44 +10,78 @@ internal static class VaultSetupCommand
         Run it once on each device. The vault's file comes with the app. The private key that your custodians keep for you opens the vault too:
         name its file with --root, and leave it where it is. Without --root, the other commands get the key from your custodians, and ask for
         your secret each time.
+
+        If your custodians keep another key than the root, they cannot give your vault back. So custody refuses another file, unless you add
+        --own-root. It also refuses a file that is public, or that holds words which somebody could guess.
         """;
 
     internal static Command Build(CommandEnvironment environment)
     {
         Argument<string> file = BareFile.Argument<string>("FILE", "the vault's file");
         Option<string> root = VaultAccess.RootOption("the private key that your custodians keep for you");
-        DocumentedCommand command = new("setup", "tell this device where your vault is", Details) { file, root };
+        Option<bool> ownRoot = NewRoot.OwnRootOption();
+        DocumentedCommand command = new("setup", "tell this device where your vault is", Details) { file, root, ownRoot };
+        command.RefuseIf(result => result.GetValue(ownRoot) && result.GetResult(root) is null, "--own-root goes with --root");
         CommandBody.Attach(command, environment, (parsed, reporter, _) =>
         {
             string? rootPath = parsed.GetValue(root);
-            if (rootPath is not null)
-            {
-                CryptographicOperations.ZeroMemory(VaultAccess.ReadRoot(rootPath));
-            }
-
-            SavedVault vault = SavedVault.Load(parsed.GetRequiredValue(file), rootPath);
-            VaultPlace place = vault.Place;
-            SavedVault.RefuseCustodian(environment, place);
-            vault.Write(StateFolder.Required(environment));
-            reporter.Result(
-                new JsonObject
-                {
-                    ["vault_id"] = place.Id.Value,
-                    ["address"] = place.Address.ToString(),
-                    ["root"] = vault.RootPath,
-                },
-                $"this device uses the vault {place.Id} now\n"
-            );
-            if (vault.RootPath is { } kept)
-            {
-                reporter.Step(
-                    $"your custodians must keep exactly the key in {kept}, or your vault ends with this device; custody check warns if they do not"
-                );
-            }
-
-            reporter.Step("next: custody vault put FILE stores something in it; log in again with custody login if you did before");
+            using VaultRoot? given = rootPath is null ? null : VaultRoot.Read(rootPath);
+            SavedVault vault = SavedVault.Load(parsed.GetRequiredValue(file), rootPath) with { IsOwnRoot = parsed.GetValue(ownRoot) };
+            SavedVault.RefuseCustodian(environment, vault.Place);
+            Keep(new Caller(parsed, environment, reporter), environment, reporter, vault, given);
+            Report(reporter, vault);
             return Task.CompletedTask;
         });
         return command;
+    }
+
+    /// <summary>Does not ask the vault. If it has no account yet, the first command that opens it checks the root again.</summary>
+    private static void Keep(Caller caller, CommandEnvironment environment, Reporter reporter, SavedVault vault, VaultRoot? root)
+    {
+        VaultId id = vault.Place.Id;
+        var watch = RootWatch.OfLastUser(environment);
+        KnownVault? opened = KnownVault.Find(environment, id) is { Stores.IsEmpty: false } known ? known : null;
+        if (root is not null && !vault.IsOwnRoot && opened?.OpensWith(root.Bytes) != true)
+        {
+            NewRoot.RequireSecret(caller, root.Name, root.Bytes);
+            NewRoot.RequireKept(caller, root.Name, root.Bytes, watch.LastKey);
+        }
+
+        vault.Write(StateFolder.Required(environment));
+        if (opened is null || vault.IsOwnRoot)
+        {
+            watch.Forget(id);
+        }
+
+        if (root is null || vault.IsOwnRoot)
+        {
+            return;
+        }
+
+        if (opened is null)
+        {
+            watch.NoteRoot(id, root.Bytes, isOnlyOne: true);
+        }
+
+        if (watch.LastKey?.Is(root.Bytes) is null)
+        {
+            reporter.Step($"this device cannot tell yet whether your custodians keep exactly the key in {root.Name}: run custody check");
+        }
+    }
+
+    private static void Report(Reporter reporter, SavedVault vault)
+    {
+        VaultPlace place = vault.Place;
+        reporter.Result(
+            new JsonObject
+            {
+                ["vault_id"] = place.Id.Value,
+                ["address"] = place.Address.ToString(),
+                ["root"] = vault.RootPath,
+                ["own_root"] = vault.IsOwnRoot,
+            },
+            $"this device uses the vault {place.Id} now\n"
+        );
+        reporter.Step("next: custody vault put FILE stores something in it; log in again with custody login if you did before");
     }
 }

@@ -22,29 +22,35 @@ internal static class VaultUndoResetCommand
             Description = "the private key of --root has just come back from your custodians; needed only if you were changing it",
         };
         Option<bool> yes = new("--yes") { Description = "do not ask, also if another vault is in use now" };
-        DocumentedCommand command = new("undo-reset", "get your vault back after somebody had it reset", Details) { recovered, yes };
+        Option<bool> ownRoot = NewRoot.OwnRootOption();
+        DocumentedCommand command = new("undo-reset", "get your vault back after somebody had it reset", Details)
+        {
+            recovered,
+            ownRoot,
+            yes,
+        };
         VaultAccess access = new();
         access.AddTo(command);
         CommandBody.Attach(command, environment, async (parsed, reporter, cancellation) =>
         {
             await using TokenSource tokens = access.Tokens(parsed, environment, reporter);
             VaultOptions options = access.Options(parsed, environment, tokens);
-            using VaultClient client = await access.WithRootAsync(
-                parsed,
-                environment,
-                reporter,
-                async (root, isRecovered) =>
-                {
-                    if (!parsed.GetValue(yes) && await VaultClient.IsReplacedAsync(root, options, cancellation))
-                    {
-                        const string What = "this sets aside the vault that is in use now: no device can use it any more";
-                        await TypedWord.RequireAsync(environment, What, "undo", cancellation);
-                    }
+            Caller caller = new(parsed, environment, reporter);
+            using VaultRoot root = await access.RootAsync(parsed, environment, reporter, cancellation);
+            if (parsed.GetValue(recovered) && !parsed.GetValue(ownRoot))
+            {
+                await access.Custody(parsed, environment, reporter).RequireKeptAsync(root, cancellation);
+            }
 
-                    return await VaultClient.UndoResetAsync(root, options, isRecovered || parsed.GetValue(recovered), cancellation);
-                },
-                cancellation
-            );
+            using VaultClient client = await new VaultOpening(caller, environment, reporter, options, root).OpenAsync(async spelling =>
+            {
+                if (!parsed.GetValue(yes) && await VaultClient.IsReplacedAsync(spelling, options, cancellation))
+                {
+                    await AskAsync(caller, environment, reporter, cancellation);
+                }
+
+                return await VaultClient.UndoResetAsync(spelling, options, root.IsRecovered || parsed.GetValue(recovered), cancellation);
+            });
             RestoredVault.WarnOfLoss(reporter, client);
             int count = client.List().Count;
             reporter.Result(
@@ -54,5 +60,18 @@ internal static class VaultUndoResetCommand
             reporter.Step("next: change the password of your login, and log out everywhere");
         });
         return command;
+    }
+
+    /// <summary>The other vault is only set aside, so a script is not stopped.</summary>
+    private static async Task AskAsync(Caller caller, CommandEnvironment environment, Reporter reporter, CancellationToken cancellation)
+    {
+        const string What = "this sets aside the vault that is in use now: no device can use it any more";
+        if (caller.IsScript)
+        {
+            reporter.Warn(What, "add --yes to confirm it");
+            return;
+        }
+
+        await TypedWord.RequireAsync(environment, What, "undo", cancellation);
     }
 }

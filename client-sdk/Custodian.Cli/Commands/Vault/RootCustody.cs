@@ -1,0 +1,165 @@
+using Custodian.Cli.Secrets;
+using Custodian.Cli.State;
+
+namespace Custodian.Cli.Commands.Vault;
+
+/// <summary>The custodians, as the commands of a vault need them: they give the root back, and say whether they keep it.</summary>
+internal sealed class RootCustody(
+    ClientOptions custodians,
+    ParseResult parsed,
+    CommandEnvironment environment,
+    Reporter reporter,
+    VaultPlace place
+)
+{
+    private readonly Caller _caller = new(parsed, environment, reporter);
+
+    private bool IsSetUp => custodians.NamesSet(parsed) || SavedSetup.Find(environment) is not null;
+
+    /// <summary>Asks for the secret, and gets the key back.</summary>
+    /// <exception cref="CommandFailedException">It cannot be had, or there are several.</exception>
+    internal async Task<VaultRoot> RecoverAsync(CancellationToken cancellation)
+    {
+        await using ClientInput input = await ReadAsync(cancellation);
+        using ChosenKey key = Choose(input);
+        SecretInput secrets = new(environment, parsed.GetValue<bool>(Caller.SecretStdinName));
+        await using StepLines progress = new(reporter, environment.Time, input.Set.Nodes);
+        try
+        {
+            using RecoverySession session = await key.Client.PrepareRecoveryAsync(progress, cancellation);
+            RecoverCommand.RefuseLocked(session, environment.Time, key.State);
+            progress.Pause();
+            using SecretText secret = await secrets.AskAsync("secret of your key", cancellation);
+            using RecoverResult recovered = await session.RecoverAsync(secret.Span, cancellation);
+            _ = await SettlementWait.AwaitAndWarnAsync(reporter, progress, recovered, environment, cancellation);
+            RequireOneKey(recovered);
+            cancellation.ThrowIfCancellationRequested();
+            key.State?.Note(environment, recovered.Record.Id, recovered.PrivateKey);
+            return VaultRoot.Recovered(recovered.PrivateKey);
+        }
+        catch (Exception error) when (StartedOver.MayExplain(error))
+        {
+            throw await key.ExplainAsync(error, secrets, cancellation);
+        }
+    }
+
+    /// <summary>Call it before every other root of the vault is dropped.</summary>
+    /// <returns>Whether the custodians are known to keep this root.</returns>
+    /// <exception cref="CommandFailedException">They keep another key.</exception>
+    internal async Task<bool> RequireKeptAsync(VaultRoot root, CancellationToken cancellation)
+    {
+        const string Own = "if you keep this root yourself, add --own-root";
+        bool? isKept = root.IsRecovered ? true : await KeepsAsync(root, cancellation);
+        if (isKept == false)
+        {
+            bool wasKept = RootWatch.OfLastUser(environment).Ties.Of(place.Id)?.State == RootState.Kept;
+            _caller.Object(
+                "root_not_kept",
+                $"your custodians do not keep the key in {root.Name}: a vault under it alone may be lost with this device",
+                $"run custody change-secret --key {root.Name} first; to take the change back, name the file that custody recover writes; {Own}",
+                stopsScripts: wasKept
+            );
+        }
+        else if (isKept is null)
+        {
+            reporter.Warn(
+                $"this device cannot check whether your custodians keep the key in {root.Name}",
+                $"make sure with custody recover that they do, while you still have the file; {Own}"
+            );
+        }
+
+        return isKept == true;
+    }
+
+    /// <summary>Null if that cannot be found out. A person is asked for the secret if nothing else tells.</summary>
+    private async Task<bool?> KeepsAsync(VaultRoot root, CancellationToken cancellation)
+    {
+        if (!IsSetUp)
+        {
+            return null;
+        }
+
+        bool? isKept = await DescribeAsync(cancellation) switch
+        {
+            { Absence: RecordNotFoundException } => false,
+            { Record: { } record } account when IsFinal(account, record) && StateFolder.Of(environment) is { } folder => new KeptKey(
+                folder,
+                record.Id
+            ).Opens(root.Bytes),
+
+            // Nobody answers. The last key that this device saw may be outdated, so it counts only against the root.
+            null or { Record: null } when _caller.IsScript && RootWatch.OfLastUser(environment).LastKey?.Opens(root.Bytes) == false =>
+                false,
+            _ => null,
+        };
+        if (isKept is not null || _caller.IsScript)
+        {
+            return isKept;
+        }
+
+        using VaultRoot recovered = await RecoverAsync(cancellation);
+        return recovered.StandsFor(root);
+    }
+
+    /// <summary>Whether a record is in effect, and no newer one can still take its place.</summary>
+    private static bool IsFinal(AccountDescription account, RecordSummary record) =>
+        account.AtNodes.Values.Count(records => records.Any(at => at.Record.Id == record.Id && at.State == RecordState.Active))
+            >= record.Threshold
+        && account.OtherRecords.All(other => other.Generation < record.Generation);
+
+    /// <summary>Null if the custodians cannot be asked: a script may have a token for the vault alone.</summary>
+    private async Task<AccountDescription?> DescribeAsync(CancellationToken cancellation)
+    {
+        try
+        {
+            await using ClientInput input = await ReadAsync(cancellation);
+            using ChosenKey key = Choose(input);
+            await using StepLines progress = new(reporter, environment.Time, input.Set.Nodes);
+            return await key.Client.DescribeAsync(progress, cancellation);
+        }
+        catch (Exception error) when (error is CustodyException or LoginException or CommandFailedException)
+        {
+            return null;
+        }
+    }
+
+    private void RequireOneKey(RecoverResult recovered)
+    {
+        RecoveryReport.WarnOfOtherRecords(
+            reporter,
+            recovered.IsOlderRecord,
+            recovered.HasNewerKey,
+            recovered.HasUnreadableRecord,
+            recovered.NewerRecordError
+        );
+        RecoveryReport.WarnOfFormerRecord(reporter, recovered.HasFormerRecord);
+        if (!recovered.OtherKeys.IsEmpty)
+        {
+            // Only the person knows which of them opens the vault. A new vault could be made under the wrong one.
+            throw SeveralKeys.Refusal(1 + recovered.OtherKeys.Length, recovered.Nodes);
+        }
+
+        if (recovered.HasNewerKey)
+        {
+            throw SeveralKeys.NewerRefusalOfVault(recovered.Nodes);
+        }
+    }
+
+    private async Task<ClientInput> ReadAsync(CancellationToken cancellation)
+    {
+        ClientInput input = await custodians.ReadAsync(parsed, environment, isLoginNeeded: false, reporter, cancellation);
+        try
+        {
+            SavedVault.RefuseCustodian(input.Set, input.Login, place);
+            return input;
+        }
+        catch (CommandFailedException)
+        {
+            await input.DisposeAsync();
+            throw;
+        }
+    }
+
+    private ChosenKey Choose(ClientInput input) =>
+        new(input, input.NewOptions(environment, reporter), environment, custodians.StartedOver(parsed));
+}

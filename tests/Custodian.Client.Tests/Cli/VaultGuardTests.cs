@@ -1,0 +1,204 @@
+namespace Custodian.Client.Tests.Cli;
+
+/// <summary>The key that the custodians keep and the root of the vault never part in silence.</summary>
+public sealed class VaultGuardTests : DeviceWithVaultTests
+{
+    private const string Kept = "\"test-vault\":\"kept\"";
+
+    [Fact]
+    public async Task StatusCheck_CustodiansGotAnotherKey_ExitsWithTenUntilTheVaultFollows()
+    {
+        await Device.BeginVaultAsync();
+        string other = Device.Key("other");
+        AssertSays(ExitCode.Done, Kept, await StatusAsync());
+
+        await Device.DoAsync("secret\nsecret\n", "change-secret", "--key", other, "--without-vault");
+
+        AssertSays(ExitCode.NeedsYou, "no longer opens your vault", await StatusAsync());
+        AssertSays(ExitCode.Done, "no longer opens your vault", await Device.ScriptAsync("", "vault", "list"));
+        await Device.DoAsync("", "vault", "change-root", other);
+        await Device.DoAsync("", "vault", "change-root", "--finish", other);
+        AssertSays(ExitCode.Done, Kept, await StatusAsync());
+    }
+
+    /// <summary>Without the secret, nobody can tell a new secret from a new key.</summary>
+    [Theory]
+    [InlineData("private", ExitCode.Done)]
+    [InlineData("other", ExitCode.NeedsYou)]
+    public async Task StatusCheck_ChangeOnAnotherDevice_ExitsWithTenUntilACheckHasTold(string key, int afterCheck)
+    {
+        await Device.BeginVaultAsync();
+        await using DeviceWithVault tablet = await Device.AnotherAsync();
+        await tablet.DoAsync("secret\nanother\n", "change-secret", "--key", tablet.Key(key));
+
+        AssertSays(ExitCode.NeedsYou, "run custody check", await StatusAsync());
+        await Device.DoAsync("another\n", "check");
+        Assert.Equal(afterCheck, (await StatusAsync()).Status);
+    }
+
+    [Fact]
+    public async Task StatusCheck_StateOfAnEarlierVersion_SaysThatItCannotTellUntilACheck()
+    {
+        await Device.BeginVaultAsync();
+        Device.ForgetMarks();
+
+        await Device.DoAsync("", "vault", "list");
+        AssertSays(ExitCode.Done, "cannot tell whether", await StatusAsync());
+        await Device.DoAsync("secret\n", "check");
+        AssertSays(ExitCode.Done, Kept, await StatusAsync());
+    }
+
+    [Fact]
+    public async Task OwnRoot_AfterTheKeysParted_EndsAllWarningsAndRefusals()
+    {
+        string root = await Device.BeginVaultAsync();
+        await Device.DoAsync("secret\nsecret\n", "change-secret", "--key", Device.Key("other"), "--without-vault");
+
+        await Device.DoAsync("", "vault", "setup", Device.VaultFile, "--root", root, "--own-root");
+
+        AssertSays(ExitCode.Done, "\"test-vault\":\"own\"", await StatusAsync());
+        string said =
+            await Device.DoAsync("", "vault", "list")
+            + await Device.DoAsync("secret\nsecret\n", "change-secret", "--key", Device.Key("third"))
+            + await Device.DoAsync("secret\n", "delete", "--yes");
+        Assert.DoesNotContain("your vault", said, StringComparison.Ordinal);
+    }
+
+    /// <summary>The vault may be there, although this device has never opened it.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task ChangeSecret_VaultIsOnlySetUpHere_RefusesAnotherKey(bool hasRootFile)
+    {
+        string key = Device.Key("private");
+        await Device.DoAsync("secret\n", "enroll", key);
+        await Device.DoAsync("", ["vault", "setup", Device.VaultFile, .. hasRootFile ? ["--root", key] : Array.Empty<string>()]);
+
+        var refused = await Device.ScriptAsync("secret\nanother\n", "change-secret", "--key", Device.Key("other"));
+
+        AssertSays(ExitCode.Conflict, "custody vault change-root", refused);
+        await Device.DoAsync("secret\nanother\n", "change-secret", "--key", key);
+    }
+
+    /// <summary>A business may have a root of its own, and change only the secret of another key.</summary>
+    [Fact]
+    public async Task ChangeSecret_OwnerKeyAndStateOfAnEarlierVersion_StopsAPersonAndWarnsAScript()
+    {
+        await Device.BeginVaultAsync();
+        await Device.DoAsync("secret\n", "recover", Device.Folder["back.pem"], "--owner-key", Device.Folder["owner"]);
+        Device.ForgetMarks();
+        string[] change = ["change-secret", "--owner-key", Device.Folder["owner"], "--key", Device.Key("other")];
+
+        AssertSays(ExitCode.Conflict, "does not open with the new key", await Device.PersonAsync(change));
+        AssertSays(ExitCode.Done, "does not open with the new key", await Device.ScriptAsync("another\n", change));
+    }
+
+    [Fact]
+    public async Task Delete_KeyOpensTheVault_NeedsWithoutVault()
+    {
+        await Device.BeginVaultAsync();
+
+        AssertSays(ExitCode.Conflict, "opens your vault test-vault", await Device.ScriptAsync("secret\n", "delete", "--yes"));
+        await Device.DoAsync("secret\n", "delete", "--yes", "--without-vault");
+    }
+
+    [Fact]
+    public async Task Delete_StateOfAnEarlierVersion_WarnsAndGoesOn()
+    {
+        await Device.BeginVaultAsync();
+        Device.ForgetMarks();
+
+        AssertSays(ExitCode.Done, "if this key opens your vault", await Device.ScriptAsync("secret\n", "delete", "--yes"));
+    }
+
+    [Fact]
+    public async Task Delete_VaultIsDeletedOrAnotherCopyOpensIt_GoesOn()
+    {
+        string key = await Device.BeginVaultAsync();
+        await Device.DoAsync("another\n", "start-over", key);
+
+        await Device.DoAsync("secret\n", "delete", "--yes", "--started-over", "0");
+        Assert.Equal(ExitCode.Conflict, (await Device.ScriptAsync("another\n", "delete", "--yes")).Status);
+        await Device.DoAsync("", "vault", "delete", "--yes");
+        await Device.DoAsync("another\n", "delete", "--yes");
+    }
+
+    [Theory]
+    [InlineData("enroll")]
+    [InlineData("start-over")]
+    public async Task Enrolment_OfAKeyThatDoesNotOpenTheVault_StopsAPersonAndWarnsAScript(string command)
+    {
+        await Device.BeginVaultAsync();
+        if (command == "enroll")
+        {
+            await Device.DoAsync("secret\n", "delete", "--yes", "--without-vault");
+        }
+
+        string[] enrol = [command, Device.Key("other")];
+
+        AssertSays(ExitCode.Conflict, "does not open with this key", await Device.PersonAsync(enrol));
+        AssertSays(ExitCode.Done, "does not open with this key", await Device.ScriptAsync("another\n", enrol));
+        Assert.Equal(ExitCode.NeedsYou, (await StatusAsync()).Status);
+    }
+
+    /// <summary>This device's mark is of a record that is gone, so it must not let the former root be the only one again.</summary>
+    [Fact]
+    public async Task Finish_AnotherDeviceGaveTheCustodiansTheNewKey_AsksAPersonForTheSecret()
+    {
+        string former = await Device.BeginVaultAsync();
+        await Device.DoAsync("", "vault", "change-root", Device.Key("new"));
+        await using DeviceWithVault tablet = await Device.AnotherAsync();
+        await tablet.DoAsync("secret\nanother\n", "change-secret", "--key", tablet.Key("new"));
+
+        var refused = await Device.PersonAsync(["vault", "change-root", "--finish", former], ("secret of your key: ", "another"));
+
+        AssertSays(ExitCode.Conflict, "do not keep the key", refused);
+        await Device.DoAsync("", "vault", "change-root", "--finish", Device.Key("new"));
+    }
+
+    [Fact]
+    public async Task Finish_ScriptWithStateOfAnEarlierVersion_DoesAsThatVersionAndWarns()
+    {
+        await Device.BeginVaultAsync();
+        string next = Device.Key("new");
+        await Device.DoAsync("", "vault", "change-root", next);
+        Device.ForgetMarks();
+        string[] finish = ["vault", "change-root", "--finish"];
+
+        AssertSays(ExitCode.Usage, "the file that you made", await Device.ScriptAsync("", [.. finish, next]));
+        string copy = Device.Folder.Write("copy.pem", SampleKey.Of("new"));
+        AssertSays(ExitCode.Done, "cannot check whether", await Device.ScriptAsync("", [.. finish, copy]));
+    }
+
+    [Fact]
+    public async Task Finish_OwnRoot_DropsTheCustodiansKeyAndLeavesNoAlarm()
+    {
+        await Device.BeginVaultAsync();
+        await Device.DoAsync("", "vault", "change-root", Device.Key("own"));
+
+        await Device.DoAsync("", "vault", "change-root", "--finish", Device.Key("own"), "--own-root");
+
+        AssertSays(ExitCode.Done, "\"test-vault\":\"own\"", await StatusAsync());
+    }
+
+    /// <summary>That command, too, drops every other root.</summary>
+    [Fact]
+    public async Task UndoReset_RecoveredKeyIsNotTheCustodians_IsRefused()
+    {
+        await Device.BeginVaultAsync();
+        await Device.DoAsync("", "vault", "change-root", Device.Key("new"));
+        await Device.DoAsync("", "vault", "reset", "--yes");
+
+        var refused = await Device.ScriptAsync("", "vault", "undo-reset", "--recovered", "--root", Device.Key("new"));
+
+        AssertSays(ExitCode.Conflict, "do not keep the key", refused);
+    }
+
+    [Fact]
+    public async Task Reset_CustodiansKeepTheRoot_SaysThatARecoveryIsEnough()
+    {
+        await Device.BeginVaultAsync();
+
+        AssertSays(ExitCode.Done, "you need no reset", await Device.ScriptAsync("", "vault", "reset", "--yes"));
+    }
+}
