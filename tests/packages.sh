@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Packs the SDK, installs it into an empty folder as an app's developer would, and runs the README's examples there.
+# Packs the SDK, installs it into an empty folder as an app's developer would, and runs the manual's whole programs there.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(dirname "$here")
@@ -19,8 +19,8 @@ quiet() {
   "$@" >"$folder/log" 2>&1 || { tail -n 30 "$folder/log"; echo "failed: $*"; exit 1; }
 }
 
-# Prints the README's C# example of this number.
-example() { awk -v wanted="$1" '/^```$/ { on = 0 } on; /^```csharp$/ { on = ++count == wanted }' "$root/client-sdk/README.md"; }
+# Prints a code block of a page: block PAGE LANGUAGE NUMBER
+block() { awk -v fence='```'"$2" -v wanted="$3" '/^```$/ { on = 0 } on; $0 == fence { on = ++count == wanted }' "$root/$1"; }
 
 quiet dotnet pack "$root/client-sdk/packages.slnf" -c Release -o "$folder/feed" -p:PackageVersion="$version"
 
@@ -40,8 +40,9 @@ cat >app.csproj <<'XML'
 </Project>
 XML
 quiet dotnet add package Custodian.Client --version "$version" --no-restore
+quiet dotnet add package Custodian.Vault.Client --version "$version" --no-restore
 quiet dotnet add package Custodian.Client.Testing --version "$version" --no-restore
-example 1 >Program.cs
+block client-sdk/README.md csharp 1 >Program.cs
 cat >App.cs <<CS
 using Custodian.Client;
 using Custodian.Protocol;
@@ -50,12 +51,19 @@ internal static class App
 {
     internal static async Task RunAsync(Func<NodeId, CancellationToken, ValueTask<string>> GetTokenAsync)
     {
-$(example 2)
+$(block client-sdk/README.md csharp 2)
     }
 }
 CS
 quiet dotnet run
 grep -qx "the key came back" "$folder/log" || { cat "$folder/log"; exit 1; }
+
+# Each of these pages begins with a whole program, and shows what it prints.
+for page in docs/apps/custody.md docs/apps/vault.md; do
+  block "$page" csharp 1 >Program.cs
+  quiet dotnet run --no-restore
+  block "$page" text 1 | diff - "$folder/log" || { echo "failed: the program of $page prints something else"; exit 1; }
+done
 
 quiet dotnet tool install Custodian.Cli --version "$version" --tool-path "$folder/tools"
 quiet "$folder/tools/custody" --help

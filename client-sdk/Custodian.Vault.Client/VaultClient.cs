@@ -20,7 +20,10 @@ namespace Custodian.Vault;
 /// </remarks>
 /// <example>
 /// <code>
-/// using VaultClient vault = await VaultClient.OpenAsync(recovered.PrivateKey, options);
+/// byte[] root = new byte[recovered.PrivateKey.Length];
+/// recovered.PrivateKey.CopyTo(root);
+/// using VaultClient vault = await VaultClient.OpenAsync(root, options);
+/// CryptographicOperations.ZeroMemory(root);
 /// VaultItem passport = await vault.PutAsync(file, new VaultCard("Passport", "image/jpeg"));
 /// VaultContact bank = await vault.AddContactAsync("My bank", invitation);
 /// await vault.ShareAsync(passport.Id, bank, consent, until);

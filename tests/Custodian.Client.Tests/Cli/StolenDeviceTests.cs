@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace Custodian.Client.Tests.Cli;
 
-/// <summary>Runs the commands that docs/vault-command.md tells people to type after a theft, line by line.</summary>
+/// <summary>Runs the commands that docs/people/recovering.md tells people to type after a theft, line by line.</summary>
 public sealed partial class StolenDeviceTests : IAsyncLifetime, IDisposable
 {
     private readonly CustodyAtHome _home = new();
@@ -246,8 +246,8 @@ public sealed partial class StolenDeviceTests : IAsyncLifetime, IDisposable
 
     private static string[] PrintedLines()
     {
-        string page = Repository.Read("docs/vault-command.md");
-        string section = page[page.IndexOf("## When a device is stolen", StringComparison.Ordinal)..];
+        string page = Repository.Read("docs/people/recovering.md");
+        string section = page[page.IndexOf("## A device was stolen", StringComparison.Ordinal)..];
         string[] lines = [.. Line().Matches(section).Select(line => line.Groups["command"].Value).Take(4)];
         Assert.Equal(
             ["vault change-root", "change-secret --key", "recover recovered.pem", "vault change-root"],

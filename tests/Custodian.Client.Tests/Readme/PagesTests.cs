@@ -10,6 +10,7 @@ public sealed partial class PagesTests
     [
         Repository.PathOf("README.md"),
         Repository.PathOf("threat-model.md"),
+        Repository.PathOf("client-sdk/README.md"),
         .. Directory.GetFiles(Repository.PathOf("docs"), "*.md", SearchOption.AllDirectories),
     ];
 
@@ -49,26 +50,67 @@ public sealed partial class PagesTests
     }
 
     [Fact]
-    public void Paths_OfTheArchitecturePage_AreThere()
+    public void Readme_LinksToEveryPage()
     {
-        string[] paths = [.. RepositoryPath().Matches(Architecture()).Select(m => m.Groups[1].Value)];
+        string readme = Repository.Read("README.md");
+
+        Assert.All(Directory.GetFiles(Repository.PathOf("docs"), "*.md", SearchOption.AllDirectories), page =>
+            Assert.Contains($"]({Relative(page)})", readme, StringComparison.Ordinal)
+        );
+    }
+
+    [Theory]
+    [InlineData("docs/architecture.md")]
+    [InlineData("docs/tests.md")]
+    [InlineData("client-sdk/README.md")]
+    public void Paths_OfAPage_AreThere(string page)
+    {
+        string[] paths = [.. RepositoryPath().Matches(Repository.Read(page)).Select(m => m.Groups[1].Value)];
 
         Assert.NotEmpty(paths);
         Assert.All(paths, path => Assert.True(Path.Exists(Repository.PathOf(path)), path));
     }
 
     [Fact]
-    public void Types_InStepsAndTablesOfTheArchitecturePage_HaveFilesOfTheirNames()
+    public void Folders_OfTheArchitecturePage_AreThoseOfTheProduct()
+    {
+        string tree = Repository.Read("docs/architecture.md").Split("\n## The folders\n")[1].Split("```text\n")[1].Split("\n```")[0];
+        List<string> path = [];
+        List<string> listed = [];
+        foreach (string line in tree.Split('\n'))
+        {
+            int depth = (line.Length - line.TrimStart().Length) / 2;
+            path = [.. path.Take(depth), line.TrimStart().Split('/')[0]];
+            listed.Add(string.Join('/', path));
+        }
+
+        string[] withCode =
+        [
+            .. new[] { "client-sdk", "custodian" }
+                .SelectMany(folder => Sources(Repository.PathOf(folder)))
+                .Where(file => Path.GetExtension(file) == ".cs")
+                .Select(file => Relative(Path.GetDirectoryName(file)!))
+                .Distinct(),
+        ];
+
+        Assert.All(listed, folder => Assert.True(Directory.Exists(Repository.PathOf(folder)), $"{folder} is gone"));
+        Assert.All(withCode, folder => Assert.True(listed.Contains(folder), $"{folder} needs a line in docs/architecture.md"));
+    }
+
+    [Theory]
+    [InlineData("docs/architecture.md", "client-sdk", "custodian")]
+    [InlineData("docs/tests.md", "tests")]
+    public void Types_InStepsAndTablesOfAPage_HaveFilesOfTheirNames(string page, params string[] folders)
     {
         HashSet<string> files =
         [
-            .. new[] { "client-sdk", "custodian" }
+            .. folders
                 .SelectMany(folder => Directory.EnumerateFiles(Repository.PathOf(folder), "*.cs", SearchOption.AllDirectories))
                 .Select(file => Path.GetFileNameWithoutExtension(file)),
         ];
         string[] types =
         [
-            .. StepOrRow().Matches(Architecture()).SelectMany(line => TypeName().Matches(line.Value)).Select(m => m.Groups[1].Value),
+            .. StepOrRow().Matches(Repository.Read(page)).SelectMany(line => TypeName().Matches(line.Value)).Select(m => m.Groups[1].Value),
         ];
 
         Assert.NotEmpty(types);
@@ -90,7 +132,14 @@ public sealed partial class PagesTests
         );
     }
 
-    private static string Architecture() => Repository.Read("docs/architecture.md");
+    [Fact]
+    public void ExitCodes_OfTheScriptsPage_AreThoseOfTheHelp() =>
+        Assert.Equal(
+            NumberedLine().Matches(Custodian.Cli.Reporting.ExitCode.Help).Select(m => m.Groups[1].Value),
+            NumberedLine().Matches(Repository.Read("docs/people/scripts.md")).Select(m => m.Groups[1].Value)
+        );
+
+    private static string Relative(string path) => Path.GetRelativePath(Repository.PathOf(""), path).Replace('\\', '/');
 
     private static IEnumerable<string> Sources(string folder) =>
         Directory
@@ -118,11 +167,14 @@ public sealed partial class PagesTests
     [GeneratedRegex(@"[^\w\- ]")]
     private static partial Regex NotInAnchors();
 
-    [GeneratedRegex(@"`((?:client-sdk|custodian|tests|docs|deploy)/[^`]*)`")]
+    [GeneratedRegex(@"`((?:client-sdk|custodian|tests|docs|deploy)/[^` ]*)[^`]*`")]
     private static partial Regex RepositoryPath();
 
     [GeneratedRegex(@"^(?:\d+\.|\|) .*$", RegexOptions.Multiline)]
     private static partial Regex StepOrRow();
+
+    [GeneratedRegex(@"^[| ] *(\d+) ", RegexOptions.Multiline)]
+    private static partial Regex NumberedLine();
 
     /// <summary>A type name, with or without its folder or a member.</summary>
     [GeneratedRegex(@"`(?:\w+/)?(?!Custodian\.)([A-Z]\w+)(?:\.\w+)?`")]

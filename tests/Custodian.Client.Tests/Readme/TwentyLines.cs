@@ -1,11 +1,11 @@
 namespace Custodian.Client.Tests.Readme;
 
-/// <summary>The example from the README is compiled here. <see cref="ReadmeTests"/> compare the two.</summary>
+/// <summary>The example with real nodes in docs/apps/custody.md is compiled here. <see cref="ReadmeTests"/> compare the two.</summary>
 internal static class TwentyLines
 {
     internal static async Task RunAsync(ITokens tokens, byte[] privateKey, IScreen screen, CancellationToken cancellation)
     {
-        // readme: begin
+        // page: begin
         CustodianSet custodians = CustodianSet.Load("custodians.json");
         CustodianClientOptions options = new() { Token = (node, ct) => tokens.ForAsync(node, ct) };
         await using CustodianClient client = new(custodians, options);
@@ -28,7 +28,7 @@ internal static class TwentyLines
             screen.Say($"wrong, {wrong.AttemptsLeft} attempts left");
         }
 
-        // readme: end
+        // page: end
     }
 
     internal interface ITokens

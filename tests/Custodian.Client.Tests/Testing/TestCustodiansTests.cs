@@ -4,8 +4,8 @@ using Custodian.Client.Tests.Readme;
 namespace Custodian.Client.Tests.Testing;
 
 /// <summary>
-/// Tests the package Custodian.Client.Testing as an app's developer uses it, with public members only. The section "Test your app" of
-/// docs/sdk.md shows the code that runs here. A comment names the row of its table.
+/// Tests the package Custodian.Client.Testing as an app's developer uses it, with public members only. The page
+/// docs/apps/testing.md shows the code that runs here. A comment names the row of its table.
 /// </summary>
 public sealed partial class TestCustodiansTests
 {
@@ -18,7 +18,7 @@ public sealed partial class TestCustodiansTests
     {
         byte[] key = s_key;
 
-        // sdk.md: begin
+        // page: begin
         await using TestCustodians custodians = await TestCustodians.StartAsync(nodes: 5, threshold: 3);
         await using CustodianClient client = custodians.NewClient("user-1");
 
@@ -26,21 +26,21 @@ public sealed partial class TestCustodiansTests
         await custodians.Nodes[0].StopAsync();
         using RecoverResult recovered = await client.RecoverAsync("four words make sense");
 
-        // sdk.md: end
+        // page: end
         Assert.True(recovered.PrivateKey.FixedTimeEquals(key));
     }
 
     [Fact]
     public void TestYourApp_OnThePage_ShowsWhatRunsHere()
     {
-        string section = Repository.Read("docs/sdk.md").Split("\n## Test your app\n")[1].Split("\n## ")[0];
+        string section = Repository.Read("docs/apps/testing.md").Split("\n## Nodes\n")[1].Split("\n## ")[0];
         string source = Repository.Read(ThisFile);
         string[][] rows =
         [
             .. section.Split('\n').Where(l => l.StartsWith("| ", StringComparison.Ordinal)).Skip(1).Select(l => l.Split(" | ")),
         ];
 
-        Assert.Contains($"```csharp\n{Excerpt.Of(ThisFile, "sdk.md")}\n```", section, StringComparison.Ordinal);
+        Assert.Contains($"```csharp\n{Excerpt.Of(ThisFile, "page")}\n```", section, StringComparison.Ordinal);
         Assert.True(rows.Length >= 7, $"only {rows.Length} rows");
         Assert.All(rows, row =>
         {

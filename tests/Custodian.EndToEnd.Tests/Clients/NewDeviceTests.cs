@@ -5,7 +5,7 @@ using Custodian.EndToEnd.Tests.Node;
 namespace Custodian.EndToEnd.Tests.Clients;
 
 /// <summary>
-/// A person at a terminal, with five real nodes and a real login server. The person types only the commands that docs/recovering.md shows.
+/// A person at a terminal, with five real nodes and a real login server. The person types only the commands that docs/people shows.
 /// </summary>
 [Collection(LoginServer.Collection)]
 public sealed class NewDeviceTests(LoginServer server) : IAsyncLifetime
@@ -15,7 +15,9 @@ public sealed class NewDeviceTests(LoginServer server) : IAsyncLifetime
 
     private const string AddressOnThePage = "https://acme.example/custodians.json";
 
-    private static readonly string Page = File.ReadAllText(Path.Combine(Programs.Root, "docs/recovering.md"));
+    private static readonly string Pages = string.Concat(
+        Directory.GetFiles(Path.Combine(Programs.Root, "docs/people")).Select(File.ReadAllText)
+    );
 
     private Realm _realm = null!;
 
@@ -201,7 +203,7 @@ public sealed class NewDeviceTests(LoginServer server) : IAsyncLifetime
     /// <summary>A command of the page, with the address that the custodians have here.</summary>
     private string AsShown(string command)
     {
-        Assert.Contains($"\n{command}", Page, StringComparison.Ordinal);
+        Assert.Contains($"\n{command}", Pages, StringComparison.Ordinal);
         return command.Replace(AddressOnThePage, _realm.SetFile, StringComparison.Ordinal);
     }
 

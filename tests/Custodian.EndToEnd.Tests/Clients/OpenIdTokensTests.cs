@@ -127,7 +127,7 @@ public sealed class OpenIdTokensTests : IDisposable
             .Split("// page: begin\n")[1]
             .Split("        // page: end")[0]
             .Replace("        ", "", StringComparison.Ordinal);
-        string page = await File.ReadAllTextAsync(Path.Combine(Programs.Root, "docs/sdk.md"));
+        string page = await File.ReadAllTextAsync(Path.Combine(Programs.Root, "docs/apps/tokens.md"));
         Assert.Contains($"```csharp\n{shown}```", page, StringComparison.Ordinal);
     }
 
