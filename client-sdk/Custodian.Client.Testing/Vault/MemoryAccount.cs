@@ -28,6 +28,9 @@ internal sealed class MemoryAccount(VaultAccount account, IReadOnlyDictionary<Ob
     /// <summary>When the account will be set aside, in Unix ms; 0 if nobody asked for it.</summary>
     internal long ResetMs { get; set; }
 
+    /// <summary>The newest list of confirmed contacts; null if no Change brought one.</summary>
+    internal string? Confirmations { get; set; }
+
     public long Counter => Index.Counter;
 
     public ObjectHash? LastChange => Index.LastChange;
@@ -58,7 +61,7 @@ internal sealed class MemoryAccount(VaultAccount account, IReadOnlyDictionary<Ob
         if (accepted.Change.DeleteAccount)
         {
             _changes.Clear();
-            (Keys, SignedKeys) = (null, null);
+            (Keys, SignedKeys, Confirmations) = (null, null, null);
         }
         else
         {

@@ -29,10 +29,17 @@ internal sealed class MemoryVault(VaultId id, TimeProvider time)
     internal IEnumerable<OpenResponse> Open(VaultAccount caller, long since)
     {
         MemoryAccount account = Account(caller);
-        yield return new OpenResponse { State = account.Describe() };
+        var first = new OpenResponse { State = account.Describe() };
+        first.State.TimeMs = time.GetUtcNow().ToUnixTimeMilliseconds();
+        yield return first;
         foreach (AppliedChange change in account.ChangesSince(since))
         {
             yield return new OpenResponse { Change = change };
+        }
+
+        if (account.Confirmations is { } confirmations)
+        {
+            yield return new OpenResponse { Confirmations = confirmations };
         }
 
         foreach (SharedGrant shared in _grants.Values.Where(shared => shared.Grant.Reader == caller))
@@ -68,6 +75,11 @@ internal sealed class MemoryVault(VaultId id, TimeProvider time)
         if (!account.TryApply(request.Change, [.. request.Objects.Select(item => item.ToStringUtf8()), .. uploaded]))
         {
             throw RefusedCall.Because(RefusalReason.Changed);
+        }
+
+        if (request.Confirmations.Length > 0)
+        {
+            account.Confirmations = request.Confirmations;
         }
 
         Note(account, VaultChange.ReadUnverified(request.Change), hash);

@@ -76,7 +76,7 @@ internal sealed class ChangeFlow(
 
         // Usually there is nothing to do. After a crash or on a full disk, a deletion may have left something.
         await accounts.TryRunAsync(row, end);
-        BroughtObjects brought = await GatherAsync(wire.Objects, claimed, row, end);
+        BroughtObjects brought = await GatherAsync(wire, claimed, row, end);
         if (await AcceptAsync(caller, wire.Change, claimed, account, brought, end) is { } ready)
         {
             keepPlace();
@@ -184,10 +184,10 @@ internal sealed class ChangeFlow(
     }
 
     /// <summary>Gathers the Change's objects: those in the request, and those that did not fit into it and were uploaded before.</summary>
-    private async Task<BroughtObjects> GatherAsync(IEnumerable<ByteString> sent, VaultChange claimed, byte[] row, CancellationToken waiting)
+    private async Task<BroughtObjects> GatherAsync(ChangeRequest wire, VaultChange claimed, byte[] row, CancellationToken waiting)
     {
         Dictionary<ObjectHash, byte[]> objects = [];
-        foreach (ByteString bytes in sent)
+        foreach (ByteString bytes in wire.Objects)
         {
             objects[ObjectHash.Of(bytes.Span)] = bytes.ToByteArray();
         }
@@ -210,7 +210,7 @@ internal sealed class ChangeFlow(
             }
         }
 
-        var brought = new BroughtObjects(objects, uploads);
+        var brought = new BroughtObjects(objects, uploads) { Confirmations = Encoding.UTF8.GetBytes(wire.Confirmations) };
         brought.CheckSizes(claimed, MaxRequestBytes + MaxUploadedBytes);
         return brought;
     }

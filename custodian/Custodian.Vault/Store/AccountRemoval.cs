@@ -22,6 +22,7 @@ internal sealed class AccountRemoval(VaultStore store)
         ("asks", $"SELECT id, length(ask), '' FROM asks WHERE owner = {Row}"),
         ("versions", "SELECT id, bytes - size, file FROM versions WHERE account = ?1 ORDER BY counter"),
         ("grants", "SELECT id, bytes, '' FROM grants WHERE account = ?1 ORDER BY counter"),
+        ("confirmations", "SELECT id, length(list), '' FROM confirmations WHERE id = ?1"),
         ("keyrings", "SELECT id, length(keyring), '' FROM keyrings WHERE account = ?1 ORDER BY counter"),
         ("changes", "SELECT id, bytes, '' FROM changes WHERE account = ?1 ORDER BY counter"),
     ];

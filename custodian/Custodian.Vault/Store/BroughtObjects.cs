@@ -17,6 +17,9 @@ internal sealed record BroughtObjects(IReadOnlyDictionary<ObjectHash, byte[]> By
     /// </summary>
     private const int MaxFreeBytes = 4096;
 
+    /// <summary>The owner's new list of confirmed contacts; empty if the stored one stays. The Change does not name it.</summary>
+    internal byte[] Confirmations { get; init; } = [];
+
     /// <summary>
     /// Bounds each object by its kind, and all of them together. An account has one keyring, but many cards. The vault stores an object for
     /// each item that names it, so it counts as often.
@@ -28,6 +31,11 @@ internal sealed record BroughtObjects(IReadOnlyDictionary<ObjectHash, byte[]> By
         if (change.NamedObjects.Sum(hash => Find(hash)?.LongLength ?? 0) > most)
         {
             throw RefusedException.Invalid("objects", $"at most {most} bytes, counted for each item that names them");
+        }
+
+        if (Confirmations.Length > ConfirmationTable.MaxBytes)
+        {
+            throw RefusedException.Invalid("confirmations", $"at most {ConfirmationTable.MaxBytes} bytes");
         }
 
         HashSet<ObjectHash?> large = [change.Keyring, change.FormerKeyring, change.Keys];

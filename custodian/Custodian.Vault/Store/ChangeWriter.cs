@@ -132,6 +132,11 @@ internal sealed class ChangeWriter(SqliteConnection connection, VaultStore store
             ? ready.Brought.Resolve(hash, KeyringTable.Newest(connection, head.Id, isFormer: true))
             : null;
         KeyringTable.Write(connection, head.Id, change.Counter, keyring, former, change.ForgetKeyrings);
+        if (ready.Brought.Confirmations is { Length: > 0 } confirmations)
+        {
+            ConfirmationTable.Write(connection, head.Id, confirmations);
+            Written += confirmations.Length;
+        }
     }
 
     private void WriteItems(AccountHead head, ReadyChange ready)

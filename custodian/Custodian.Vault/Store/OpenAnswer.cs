@@ -6,7 +6,7 @@ namespace Custodian.Vault.Service.Store;
 
 /// <summary>
 /// Writes the answer to an Open. All parts show the same moment: the account's state, the Changes since a counter with their objects, older
-/// accounts, the newest grants, and questions.
+/// accounts, confirmations, the newest grants, and questions.
 /// </summary>
 /// <param name="connection">A reader's, in a transaction.</param>
 internal sealed class OpenAnswer(SqliteConnection connection, AccountHead head, Action<OpenResponse> send)
@@ -23,7 +23,9 @@ internal sealed class OpenAnswer(SqliteConnection connection, AccountHead head, 
     /// <param name="since">The counter of the last Change that the device knows.</param>
     internal void Write(long since, long nowMs)
     {
-        send(new OpenResponse { State = State() });
+        Protocol.Wire.AccountState state = State();
+        state.TimeMs = nowMs;
+        send(new OpenResponse { State = state });
         using (var objects = new ChangeObjects(connection))
         {
             connection.ForEach(
@@ -37,6 +39,11 @@ internal sealed class OpenAnswer(SqliteConnection connection, AccountHead head, 
         foreach (AccountHead older in AccountTable.ReadOlder(connection, head, nowMs))
         {
             send(new OpenResponse { Older = Describe(older) });
+        }
+
+        if (ConfirmationTable.Find(connection, head.Holder) is { } confirmations)
+        {
+            send(new OpenResponse { Confirmations = confirmations });
         }
 
         WriteGrants(after: 0);

@@ -167,5 +167,14 @@ internal static class VaultSchema
             ) STRICT;
             """
         ),
+        new(
+            4,
+            """
+            CREATE TABLE confirmations (
+              id INTEGER PRIMARY KEY REFERENCES accounts (id),
+              list BLOB NOT NULL
+            ) STRICT;
+            """
+        ),
     ];
 }

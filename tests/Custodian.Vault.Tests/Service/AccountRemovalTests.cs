@@ -123,7 +123,7 @@ public sealed class AccountRemovalTests : ServedVaultTests
     {
         Stored passport = await _anna.PutAsync(Encoding.UTF8.GetBytes("passport"));
         await _vault.DisposeAsync();
-        _folder.Edit("DROP TABLE removed_accounts; PRAGMA user_version = 2");
+        _folder.Edit("DROP TABLE confirmations; DROP TABLE removed_accounts; PRAGMA user_version = 2");
 
         _vault = await ServedVault.StartAsync(_folder, _clock);
         var anna = new Device(_vault.ClientFor("anna"), _anna.Person) { Counter = _anna.Counter, Last = _anna.Last };
