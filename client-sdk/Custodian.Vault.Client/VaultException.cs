@@ -62,7 +62,7 @@ public sealed class VaultException : Exception
     private const int MostNames = 20;
 
     internal VaultException(VaultFailure failure, string message, Exception? cause = null)
-        : base(message, cause) => Failure = failure;
+        : base(ForeignText.Line(message), cause) => Failure = failure;
 
     /// <summary>The kind of failure.</summary>
     public VaultFailure Failure { get; }

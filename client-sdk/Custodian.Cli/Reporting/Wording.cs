@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.Reporting;
 
@@ -41,14 +42,15 @@ internal static class Wording
     /// </summary>
     internal static string Printable(string text) =>
         string.Concat(
-            text.Replace("\r\n", "\n", StringComparison.Ordinal).Select(c => IsDeceptive(c) && c is not ('\n' or '\t') ? '\uFFFD' : c)
+            text.Replace("\r\n", "\n", StringComparison.Ordinal)
+                .Select(c => ForeignText.IsDeceptive(c) && c is not ('\n' or '\t') ? ForeignText.Replacement : c)
         );
 
     /// <summary>
     /// A name or purpose that somebody else wrote, on one line: it can neither begin a line of its own nor turn the direction of the
     /// others.
     /// </summary>
-    internal static string Line(string text) => string.Concat(text.Trim().Select(c => IsDeceptive(c) ? '\uFFFD' : c));
+    internal static string Line(string text) => ForeignText.Line(text);
 
     /// <summary>A number of things: <c>1 attempt</c>, <c>2 attempts</c>.</summary>
     internal static string Count(long number, string thing) =>
@@ -93,9 +95,6 @@ internal static class Wording
 
     /// <summary>Whether a person's answer means yes: <c>y</c> or <c>yes</c>, in any letter case.</summary>
     internal static bool IsYes(string answer) => answer.ToUpperInvariant() is "Y" or "YES";
-
-    private static bool IsDeceptive(char c) =>
-        char.IsControl(c) || c is '\u2028' or '\u2029' or (>= '\u202A' and <= '\u202E') or (>= '\u2066' and <= '\u2069');
 
     private static string Plural(long number, string unit) => number == 1 ? unit : unit + "s";
 

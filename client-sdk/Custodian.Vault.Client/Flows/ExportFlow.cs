@@ -117,7 +117,8 @@ internal sealed class ExportFlow(VaultSession session, StoringFlow storing, Shar
     private static string NameOf(string name, string? extension)
     {
         string end = extension is { Length: <= LongestExtension } ? extension : "";
-        string safe = string.Concat((name + end).Select(c => char.IsControl(c) || NotInNames.Contains(c) ? '_' : c)).Trim(' ', '.');
+        string safe = string.Concat((name + end).Select(c => ForeignText.IsDeceptive(c) || NotInNames.Contains(c) ? '_' : c))
+            .Trim(' ', '.');
         return safe.Length <= LongestName ? safe : safe[^LongestName..];
     }
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using static Custodian.Vault.Protocol.ForeignText;
 
 namespace Custodian.Vault.Flows;
 
@@ -7,23 +8,23 @@ internal static class ExportText
 {
     /// <summary>Everything about the contents that their files do not say, as JSON.</summary>
     internal static string List(IEnumerable<VaultItem> items, Func<VaultItem, string> fileOf) =>
-        System.Text.Encoding.UTF8.GetString(JsonText.Write(json => json.WriteList("items", items, item =>
-                {
-                    json.WriteString("path", fileOf(item));
-                    json.WriteString("name", item.Card.Name);
-                    json.WriteString("type", item.Card.Type);
-                    json.WriteOptional("file", item.Card.File);
-                    json.WriteString("id", item.Id.ToString());
-                    json.WriteNumber("version", item.Version);
-                    json.WriteNumber("size", item.Size);
-                    json.WriteString("changed", item.Changed.UtcDateTime);
-                })));
+        InJson(System.Text.Encoding.UTF8.GetString(JsonText.Write(json => json.WriteList("items", items, item =>
+                    {
+                        json.WriteString("path", fileOf(item));
+                        json.WriteString("name", item.Card.Name);
+                        json.WriteString("type", item.Card.Type);
+                        json.WriteOptional("file", item.Card.File);
+                        json.WriteString("id", item.Id.ToString());
+                        json.WriteNumber("version", item.Version);
+                        json.WriteNumber("size", item.Size);
+                        json.WriteString("changed", item.Changed.UtcDateTime);
+                    }))));
 
     /// <summary>A grant that the user gave.</summary>
     internal static string Of(VaultShare share, DeviceState state) =>
         $"""
-            Shared: {state.Cards.GetValueOrDefault((share.Attribute, share.Version))?.Name ?? "deleted"}, version {share.Version}
-            With: {share.Reader.Name} ({share.Reader.Subject} at {share.Reader.Issuer})
+            Shared: {Line(state.Cards.GetValueOrDefault((share.Attribute, share.Version))?.Name ?? "deleted")}, version {share.Version}
+            With: {Of(share.Reader)}
             From: {Time(share.From)}
             Until: {Time(share.Until)}
             Withdrawn: {(share.Withdrawn is { } time ? Time(time) : "no")}
@@ -33,7 +34,7 @@ internal static class ExportText
     /// <summary>A grant that the user got.</summary>
     internal static string Of(SharedItem item) =>
         $"""
-            Shared by: {item.Owner.Name} ({item.Owner.Subject} at {item.Owner.Issuer})
+            Shared by: {Of(item.Owner)}
             From: {Time(item.From)}
             Until: {Time(item.Until)}
             Withdrawn: {(item.IsWithdrawn ? "yes" : "no")}
@@ -41,25 +42,31 @@ internal static class ExportText
             """;
 
     internal static string Of(VaultHistoryEvent entry) =>
-        $"{Time(entry.Time)}  {entry.Event}  {entry.Attribute}  {entry.Other?.Name}".TrimEnd() + "\n";
+        Line($"{Time(entry.Time)}  {entry.Event}  {entry.Attribute}  {entry.Other?.Name}") + "\n";
+
+    private static string Of(VaultContact contact) => $"{Line(contact.Name)} ({Line(contact.Subject)} at {Line(contact.Issuer)})";
 
     private static string Of(VaultConsent consent, string signedConsent, string signedGrant) =>
         $"""
-            Purpose: {consent.Purpose}
-            Responsible: {consent.Controller}
+            Purpose: {Line(consent.Purpose)}
+            Responsible: {Line(consent.Controller)}
             Kept until: {(consent.KeptUntil is { } kept ? Time(kept) : "not said")}
-            Kept in: {consent.Place ?? "not said"}
-            To withdraw: {consent.Withdraw}
+            Kept in: {Line(consent.Place ?? "not said")}
+            To withdraw: {Line(consent.Withdraw)}
 
-            {consent.Text}
-
+            {Quote(consent.Text)}
             Signed grant:
             {signedGrant}
 
-            The consent, whose SHA-256 is in the grant:
-            {signedConsent}
+            {Proof(signedConsent)}
 
             """;
+
+    /// <summary>The grant's hash covers each byte of the consent, so no character of it may be replaced.</summary>
+    private static string Proof(string json) =>
+        json.Any(IsDeceptive)
+            ? $"The consent, whose SHA-256 is in the grant, in base64:\n{Convert.ToBase64String(System.Text.Encoding.UTF8.GetBytes(json))}"
+            : $"The consent, whose SHA-256 is in the grant:\n{json}";
 
     private static string Time(DateTimeOffset time) => time.ToString("yyyy-MM-dd HH:mm:ss 'UTC'", CultureInfo.InvariantCulture);
 }
