@@ -55,8 +55,8 @@ public sealed partial class VaultClient
 
     /// <summary>
     /// Replaces every key of the account, and ends all grants. If a device was stolen, call this after <see cref="ChangeRootAsync"/> and
-    /// <see cref="SettleRootAsync"/>. Contacts then need a new <see cref="Invitation"/>. This cannot take back anything that the thief has
-    /// already read.
+    /// <see cref="SettleRootAsync"/>. Contacts then need a new <see cref="Invitation"/>, and all of them are
+    /// <see cref="UnconfirmedContacts"/>. This cannot take back anything that the thief has already read.
     /// </summary>
     public Task ReplaceKeysAsync(CancellationToken cancellation = default) => _keys.ReplaceAllAsync(_options.ReadingKeyBits, cancellation);
 

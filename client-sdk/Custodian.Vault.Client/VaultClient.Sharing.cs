@@ -24,6 +24,27 @@ public sealed partial class VaultClient
         }
     }
 
+    /// <summary>
+    /// The contacts that the user has not confirmed since <see cref="ReplaceKeysAsync"/>. A thief may have added or changed them, so
+    /// nothing can be shared with them, and their asks and grants may be the thief's. To confirm one, get the invitation from the contact
+    /// again, and call <see cref="AddContactAsync"/>.
+    /// </summary>
+    public IReadOnlyList<VaultContact> UnconfirmedContacts
+    {
+        get
+        {
+            using Keyring keyring = _session.OpenKeyring();
+            return [.. Confirmations.FindUnconfirmed(keyring, _session.State.Confirmations).Select(ContactFlow.Describe)];
+        }
+    }
+
+    /// <summary>
+    /// The time by the vault's clock, by which grants end. Compare <see cref="VaultShare.Until"/> with this, and count a grant's end from
+    /// it: the device's clock may be wrong. It is the device's time if both agree within five minutes, or if the vault does not tell its
+    /// own. The client also writes this time into everything that it signs.
+    /// </summary>
+    public DateTimeOffset Now => Moment.Of(_session.NowMs);
+
     /// <summary>Everything that the user has shared, in force or not, newest first.</summary>
     public IReadOnlyList<VaultShare> Shares => _sharing.List();
 
@@ -36,19 +57,40 @@ public sealed partial class VaultClient
         }
     }
 
-    /// <summary>Adds a contact, or accepts a new invitation of a contact.</summary>
-    /// <param name="name">The user's name for them.</param>
-    /// <param name="invitation">Their link, or the text of their <c>custodian-contact.json</c>. It must not come from the vault.</param>
+    /// <summary>Adds a contact, or accepts a new invitation of a contact. Either confirms the contact.</summary>
+    /// <param name="name">The user's name for them. It replaces the name of a known contact, and may be that of another one.</param>
+    /// <param name="invitation">
+    /// The text of their <c>custodian-contact.json</c>, or a message of theirs with their link in it, also broken into lines or quoted. It
+    /// must not come from the vault, nor be a web page on which others can write.
+    /// </param>
     /// <param name="cancellation">Cancels.</param>
-    /// <exception cref="FormatException">The text is no invitation.</exception>
+    /// <exception cref="FormatException">The text has no invitation, a damaged one, or several.</exception>
     public Task<VaultContact> AddContactAsync(string name, string invitation, CancellationToken cancellation = default)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(name);
         ArgumentNullException.ThrowIfNull(invitation);
-        Invitation read = invitation.TrimStart().StartsWith('{')
-            ? Protocol.Invitation.ReadJson(System.Text.Encoding.UTF8.GetBytes(invitation))
-            : Protocol.Invitation.Parse(invitation);
-        return _contacts.AddAsync(name, read, cancellation);
+        return _contacts.AddAsync(name, InvitationText.Find(invitation, _session.Account), cancellation);
+    }
+
+    /// <summary>Gives a contact another name. Only the user sees it.</summary>
+    /// <param name="contact">The contact.</param>
+    /// <param name="name">The new name.</param>
+    /// <param name="cancellation">Cancels.</param>
+    public Task<VaultContact> RenameContactAsync(VaultContact contact, string name, CancellationToken cancellation = default)
+    {
+        ArgumentNullException.ThrowIfNull(contact);
+        ArgumentException.ThrowIfNullOrWhiteSpace(name);
+        return _contacts.RenameAsync(contact, name, cancellation);
+    }
+
+    /// <summary>
+    /// Whether a contact has shown, by a recent ask or grant, that they have the user's present <see cref="Invitation"/>. Without it, they
+    /// see nothing that the user shares or asks. False means that nobody but the contact knows: remind the user to send it.
+    /// </summary>
+    public bool IsKnownTo(VaultContact contact)
+    {
+        ArgumentNullException.ThrowIfNull(contact);
+        return _reading.IsKnownTo(contact);
     }
 
     /// <summary>
@@ -128,6 +170,6 @@ public sealed partial class VaultClient
     public Task AskAsync(VaultContact owner, string kind, VaultConsent consent, CancellationToken cancellation = default) =>
         _reading.AskAsync(owner, kind, consent, cancellation);
 
-    /// <summary>The asks that contacts sent to the user, as of the last <see cref="RefreshAsync"/>.</summary>
+    /// <summary>The asks that contacts sent to the user, in the order of their arrival, as of the last <see cref="RefreshAsync"/>.</summary>
     public Task<IReadOnlyList<VaultAsk>> AsksAsync(CancellationToken cancellation = default) => Task.Run(_reading.ListAsks, cancellation);
 }

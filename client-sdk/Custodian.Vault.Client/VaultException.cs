@@ -54,6 +54,12 @@ public enum VaultFailure
     /// state, and ask again.
     /// </summary>
     Outdated,
+
+    /// <summary>
+    /// The account's keys were replaced, and the user has not confirmed this contact since. See
+    /// <see cref="VaultClient.UnconfirmedContacts"/>.
+    /// </summary>
+    Unconfirmed,
 }
 
 /// <summary>An operation of a <see cref="VaultClient"/> did not succeed.</summary>

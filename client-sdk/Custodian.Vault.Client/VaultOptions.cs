@@ -62,6 +62,12 @@ public sealed record VaultOptions
     public bool CreateAccount { get; init; } = true;
 
     /// <summary>
+    /// Whether the user can share with <see cref="VaultClient.UnconfirmedContacts"/>. Set it only if the app replaces keys although nothing
+    /// was stolen, or checks contacts in another way. Default false.
+    /// </summary>
+    public bool AllowUnconfirmedContacts { get; init; }
+
+    /// <summary>
     /// A folder for ciphertexts whose upload has not ended, one for each account. With it, <see cref="VaultClient.ResumeAsync"/> continues
     /// an upload after the app was closed. Default null: such an upload must begin again.
     /// </summary>
@@ -87,7 +93,7 @@ public sealed record VaultOptions
     /// <summary>The wait before the first resend. It doubles each time, and varies at random. Default 200 ms.</summary>
     public TimeSpan RetryDelay { get; init; } = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>The clock and the timers. Default the system's.</summary>
+    /// <summary>The device's clock and the timers. Default the system's. See also <see cref="VaultClient.Now"/>.</summary>
     public TimeProvider TimeProvider { get; init; } = TimeProvider.System;
 
     /// <summary>Describes the vault as a node, because it uses the same transport as custodian nodes.</summary>

@@ -3,7 +3,11 @@ namespace Custodian.Vault.Accounts;
 /// <summary>A Change that is ready to be sent.</summary>
 /// <param name="Jws">The Change.</param>
 /// <param name="Objects">The objects that it names, except contents.</param>
-internal sealed record SignedChange(string Jws, IReadOnlyList<string> Objects);
+internal sealed record SignedChange(string Jws, IReadOnlyList<string> Objects)
+{
+    /// <summary>The new list of confirmed contacts, which the Change does not name; empty if the stored one stays.</summary>
+    internal string Confirmations { get; init; } = "";
+}
 
 /// <summary>
 /// The next Change of an account. If another device was faster, a new draft begins from the newest state, so the other device's change is
@@ -19,6 +23,7 @@ internal sealed class ChangeDraft : IDisposable
     private readonly List<(GrantItem Item, Grant Grant)> _grants = [];
     private readonly List<WithdrawItem> _withdraw = [];
     private AccountKeys? _newKeys;
+    private string _confirmations = "";
 
     private ChangeDraft(DeviceState state, Keyring present, VaultAccount account, long nowMs)
     {
@@ -31,6 +36,9 @@ internal sealed class ChangeDraft : IDisposable
 
     /// <summary>The keyring after the Change. Counter and state are set when it is signed.</summary>
     internal Keyring Keyring { get; set; }
+
+    /// <summary>The contacts that were not confirmed before the Change.</summary>
+    internal IReadOnlyList<Contact> Unconfirmed => Confirmations.FindUnconfirmed(_present, _state.Confirmations);
 
     internal bool ForgetKeyrings { get; set; }
 
@@ -104,6 +112,17 @@ internal sealed class ChangeDraft : IDisposable
     internal void Withdraw(ObjectHash grant) =>
         _withdraw.Add(new WithdrawItem(grant, Add(new Withdrawal(Account.Vault, grant, NowMs).Sign(_present.Signing))));
 
+    /// <summary>Adds a contact, or replaces the one of the same account. The other contacts stay confirmed or unconfirmed.</summary>
+    internal void Keep(Contact contact, bool isConfirmed)
+    {
+        Contact[] others = [.. Keyring.Contacts.Where(known => known.Account != contact.Account)];
+        Keyring = Keyring with { Contacts = [.. others, contact] };
+        if (isConfirmed && Confirmations.AreNeeded(Keyring))
+        {
+            _confirmations = Confirmations.Seal([.. others.Except(Unconfirmed), contact], Keyring);
+        }
+    }
+
     /// <summary>Publishes the keys of <see cref="Keyring"/>. Others encrypt for the newest reading key.</summary>
     internal void PublishKeys(long counter) =>
         _newKeys = new AccountKeys(Account, counter, Keyring.Signing.Public, [Keyring.Reading[0].Public]);
@@ -145,7 +164,7 @@ internal sealed class ChangeDraft : IDisposable
             FormerSigning = Keyring.Signing == _present.Signing ? null : _present.Signing.Public,
         };
         change = change with { Keyring = Add(Seal(next, key)), FormerKeyring = formerKey is null ? null : Add(Seal(next, formerKey)) };
-        return new SignedChange(change.Sign(_present.Signing), _objects);
+        return new SignedChange(change.Sign(_present.Signing), _objects) { Confirmations = _confirmations };
     }
 
     /// <summary>

@@ -46,6 +46,9 @@ internal sealed record DeviceState
     /// </summary>
     internal ImmutableHashSet<ObjectHash> Ended { get; init; } = [];
 
+    /// <summary>The encrypted list of <see cref="Protocol.Confirmations"/>; empty if there is none.</summary>
+    internal string Confirmations { get; init; } = "";
+
     /// <summary>The grants that a backup brought back. The next Change ends them again.</summary>
     internal IEnumerable<ObjectHash> BroughtBack => Ended.Where(Index.Grants.ContainsKey);
 
@@ -56,6 +59,7 @@ internal sealed record DeviceState
         new()
         {
             Answered = Answered,
+            Confirmations = Confirmations,
             Ended = Ended.Union(Given.Where(given => given.Value.Withdrawn is not null).Select(given => given.Key)),
         };
 
@@ -100,6 +104,7 @@ internal sealed record DeviceState
                 json.WriteList("given", Given.Values, given => WriteGiven(json, given));
                 json.WriteList("answered", Answered, ask => json.WriteHash("ask", ask));
                 json.WriteList("ended", Ended, grant => json.WriteHash("grant", grant));
+                json.WriteOptional("confirmations", Confirmations.Length == 0 ? null : Confirmations);
             }),
             key
         );
@@ -156,6 +161,7 @@ internal sealed record DeviceState
             Given = given.ToImmutableDictionary(g => g.Item.Grant),
             Answered = [.. fields.OptionalList("answered", Most, ask => ask.Hash("ask"))],
             Ended = [.. fields.OptionalList("ended", Most, grant => grant.Hash("grant"))],
+            Confirmations = fields.OptionalText("confirmations", MaxObjectSize) ?? "",
         };
     }
 

@@ -25,6 +25,9 @@ internal sealed class OpenAnswer
     /// <summary>Accounts of the same user that a reset has set aside, and that another one replaced.</summary>
     internal List<OlderAccount> Older { get; } = [];
 
+    /// <summary>The encrypted list of confirmed contacts; empty if the vault sent none.</summary>
+    internal string Confirmations { get; private set; } = "";
+
     /// <summary>The account as the vault describes it.</summary>
     internal Protocol.Wire.AccountState State { get; private set; } = new();
 
@@ -47,6 +50,9 @@ internal sealed class OpenAnswer
                 break;
             case OpenResponse.PartOneofCase.Older:
                 Older.Add(message.Older);
+                break;
+            case OpenResponse.PartOneofCase.Confirmations:
+                Confirmations = message.Confirmations;
                 break;
         }
     }

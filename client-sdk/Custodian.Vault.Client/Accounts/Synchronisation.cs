@@ -34,7 +34,8 @@ internal static class Synchronisation
             }
 
             RequireEnd(index, answer.State);
-            return changes.Length == 0 ? known : Read(known with { Index = index }, answer, changes, key);
+            DeviceState state = changes.Length == 0 ? known : Read(known with { Index = index }, answer, changes, key);
+            return TakeConfirmations(state, answer.Confirmations, key);
         }
         catch (VaultFormatException wrong)
         {
@@ -75,6 +76,18 @@ internal static class Synchronisation
             Cards = ReadCards(state, answer, keyring.Own),
             Given = ReadGiven(state, answer, changes),
         };
+    }
+
+    /// <summary>If the vault's list of confirmed contacts is missing or does not count, the device keeps the one that it has.</summary>
+    private static DeviceState TakeConfirmations(DeviceState state, string sent, byte[] key)
+    {
+        if (sent.Length == 0 || sent == state.Confirmations || state.Keyring.Length == 0)
+        {
+            return state;
+        }
+
+        using var keyring = Keyring.Open(state.Keyring, key);
+        return Confirmations.Count(sent, keyring) ? state with { Confirmations = sent } : state;
     }
 
     /// <summary>The keyring that this root secret opens: the present one, or its copy under the former root.</summary>

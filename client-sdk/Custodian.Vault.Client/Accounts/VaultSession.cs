@@ -51,7 +51,8 @@ internal sealed class VaultSession : IDisposable
     /// <summary>See <see cref="VaultClient.StoreError"/>.</summary>
     internal Exception? StoreError { get; private set; }
 
-    internal long NowMs => Options.TimeProvider.GetUtcNow().ToUnixTimeMilliseconds();
+    /// <summary>The vault's time in Unix ms.</summary>
+    internal long NowMs => Calls.Clock.NowMs;
 
     /// <summary>The keyring; the caller disposes it.</summary>
     internal Keyring OpenKeyring() => Open(_opened);
@@ -175,6 +176,12 @@ internal sealed class VaultSession : IDisposable
                 {
                     State = new DeviceState();
                     Store("");
+                }
+                else if (change.Confirmations.Length > 0 && Received.Confirmations.Length == 0)
+                {
+                    // An early vault does not keep the list. Then only this device knows it.
+                    State = State with { Confirmations = change.Confirmations };
+                    Save();
                 }
 
                 return;

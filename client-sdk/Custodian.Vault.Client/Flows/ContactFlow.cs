@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Custodian.Vault.Flows;
 
 /// <summary>
@@ -7,7 +5,7 @@ namespace Custodian.Vault.Flows;
 /// </summary>
 internal sealed class ContactFlow(VaultSession session)
 {
-    /// <summary>Adds a contact, or replaces the one of the same account after a new invitation.</summary>
+    /// <summary>Adds a contact, or replaces the one of the same account after a new invitation. Either confirms them.</summary>
     internal async Task<VaultContact> AddAsync(string name, Invitation invitation, CancellationToken cancellation)
     {
         if (invitation.Account.Vault != session.Account.Vault)
@@ -21,16 +19,36 @@ internal sealed class ContactFlow(VaultSession session)
             .ChangeAsync(
                 async draft =>
                 {
-                    ImmutableArray<Contact> others = [.. draft.Keyring.Contacts.Where(known => known.Account != contact.Account)];
-                    Contact? known = draft.Keyring.Contacts.FirstOrDefault(known => known.Account == contact.Account);
-                    Contact invited = (known ?? contact).Invite(name, invitation.Signing);
+                    Contact known = draft.Keyring.Contacts.FirstOrDefault(known => known.Account == contact.Account) ?? contact;
+
+                    // A thief may have raised the counter, so that the contact's true keys look outdated.
+                    Contact trusted = draft.Unconfirmed.Contains(known) ? known with { Counter = 0 } : known;
+                    Contact invited = trusted.Invite(name, invitation.Signing);
                     AccountKeys keys = await KeysAsync(invited, cancellation).ConfigureAwait(false);
-                    draft.Keyring = draft.Keyring with { Contacts = [.. others, invited.Saw(keys)] };
+                    draft.Keep(invited.Saw(keys), isConfirmed: true);
                 },
                 cancellation
             )
             .ConfigureAwait(false);
         return Describe(contact);
+    }
+
+    /// <summary>Gives a contact another name. That does not confirm them.</summary>
+    internal async Task<VaultContact> RenameAsync(VaultContact contact, string name, CancellationToken cancellation)
+    {
+        await session
+            .ChangeAsync(
+                draft =>
+                {
+                    Contact known = Find(draft.Keyring, contact);
+                    Contact renamed = known with { Name = name };
+                    Input.Check(renamed);
+                    draft.Keep(renamed, isConfirmed: !draft.Unconfirmed.Contains(known));
+                },
+                cancellation
+            )
+            .ConfigureAwait(false);
+        return contact with { Name = name };
     }
 
     /// <summary>Removes a contact, and ends what they may read.</summary>

@@ -100,6 +100,19 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
         return [.. session.Received.Asks.Select(received => Describe(received, keyring)).OfType<VaultAsk>()];
     }
 
+    /// <summary>
+    /// Whether a contact has sent an ask or a grant for the user's newest reading key. Their device takes that key only after it has
+    /// checked it against the user's present invitation.
+    /// </summary>
+    internal bool IsKnownTo(VaultContact contact)
+    {
+        using Keyring keyring = session.OpenKeyring();
+        Keyring narrowed = keyring with { Reading = [keyring.Reading[0]], Contacts = [ContactFlow.Find(keyring, contact)] };
+        OpenAnswer received = session.Received;
+        return received.Grants.Any(grant => Describe(grant, narrowed) is not null)
+            || received.Asks.Any(ask => Describe(ask, narrowed) is not null);
+    }
+
     private static Opened Open(ReadStart start, Grant grant, ObjectHash hash, Keyring keyring)
     {
         try

@@ -34,8 +34,7 @@ internal sealed class SharingFlow(VaultSession session, ContactFlow contacts, St
             .ChangeAsync(
                 draft =>
                 {
-                    // Another device may have removed the contact while the user read the consent.
-                    ContactFlow.Find(draft.Keyring, reader);
+                    RequireReader(draft, reader, keys);
                     draft.Give(grant, key, keys.Reading[0], consent);
                     ContactFlow.Remember(draft, keys);
                 },
@@ -69,6 +68,27 @@ internal sealed class SharingFlow(VaultSession session, ContactFlow contacts, St
                 },
                 cancellation
             );
+    }
+
+    /// <summary>
+    /// Checks the reader against the newest state. While the user read the consent, another device may have removed the contact, taken a
+    /// new invitation of theirs, or replaced the account's keys.
+    /// </summary>
+    private void RequireReader(ChangeDraft draft, VaultContact reader, AccountKeys keys)
+    {
+        Contact contact = ContactFlow.Find(draft.Keyring, reader);
+        if (contact.Signing != keys.Signing.Thumbprint)
+        {
+            throw new VaultException(VaultFailure.Outdated, $"nothing is shared: another device has just taken new keys of {contact.Name}");
+        }
+
+        if (!session.Options.AllowUnconfirmedContacts && draft.Unconfirmed.Contains(contact))
+        {
+            throw new VaultException(
+                VaultFailure.Unconfirmed,
+                $"nothing is shared: {contact.Name} is not confirmed since your keys were replaced; add their invitation again"
+            );
+        }
     }
 
     private static VaultShare Describe(GivenGrant given, Keyring keyring)

@@ -22,17 +22,19 @@ public sealed record VaultLoss(IReadOnlyList<VaultItem> Items, IReadOnlyList<Los
                 .OrderBy(item => item.Card.Name, StringComparer.CurrentCulture)
                 .ThenBy(item => item.Version),
         ];
-        HashSet<VaultAccount> known = [.. ContactsOf(now, key).Select(contact => contact.Account)];
+        HashSet<VaultAccount> known = [.. ContactsOf(now, key, keyring => keyring.Contacts).Select(contact => contact.Account)];
+
+        // An unconfirmed contact is left out: to add the invitation that a thief may have left would confirm it.
         LostContact[] contacts =
         [
-            .. ContactsOf(before, key)
+            .. ContactsOf(before, key, keyring => keyring.Contacts.Except(Confirmations.FindUnconfirmed(keyring, before.Confirmations)))
                 .Where(contact => !known.Contains(contact.Account))
                 .Select(contact => new LostContact(contact.Name, new Invitation(contact.Account, contact.Signing).ToString())),
         ];
         return items.Length + contacts.Length == 0 ? null : new VaultLoss(items, contacts);
     }
 
-    private static ImmutableArray<Contact> ContactsOf(DeviceState state, byte[] key)
+    private static ImmutableArray<Contact> ContactsOf(DeviceState state, byte[] key, Func<Keyring, IEnumerable<Contact>> choose)
     {
         if (state.Keyring.Length == 0)
         {
@@ -40,7 +42,7 @@ public sealed record VaultLoss(IReadOnlyList<VaultItem> Items, IReadOnlyList<Los
         }
 
         using var keyring = Keyring.Open(state.Keyring, key);
-        return keyring.Contacts;
+        return [.. choose(keyring)];
     }
 }
 

@@ -13,7 +13,7 @@ public sealed record VaultCard(string Name, string Type = "application/octet-str
 /// The description of the content. If the card cannot be read, its name is empty, but the content can still be read and removed.
 /// </param>
 /// <param name="Size">The content's length in bytes; 0 if the card cannot be read.</param>
-/// <param name="Changed">The time when the version was stored, by the device's clock.</param>
+/// <param name="Changed">The time when the version was stored, by <see cref="VaultClient.Now"/>.</param>
 public sealed record VaultItem(AttributeId Id, uint Version, VaultCard Card, long Size, DateTimeOffset Changed);
 
 /// <summary>Another person or business that the owner knows, from an invitation.</summary>

@@ -12,6 +12,9 @@ internal sealed class VaultCalls(VaultOptions options) : IDisposable
     private readonly VaultConnection _connection = new(options);
     private readonly string _vault = options.Vault.Value;
 
+    /// <summary>The vault's time, as of the last Open.</summary>
+    internal VaultClock Clock { get; } = new(options.TimeProvider);
+
     internal ValueTask<VaultAccount> AccountAsync(CancellationToken cancellation) => _connection.Tokens.AccountAsync(cancellation);
 
     /// <summary>Reads the newest changes of the account.</summary>
@@ -35,6 +38,7 @@ internal sealed class VaultCalls(VaultOptions options) : IDisposable
                 while (await open.ResponseStream.MoveNext(call.Guard.Token).ConfigureAwait(false))
                 {
                     call.Guard.Moved();
+                    Clock.Set(open.ResponseStream.Current.State?.TimeMs ?? 0);
                     answer.Add(open.ResponseStream.Current);
                 }
 
@@ -46,8 +50,13 @@ internal sealed class VaultCalls(VaultOptions options) : IDisposable
     /// <summary>Sends a Change. Sending the same one twice does no harm.</summary>
     internal async Task ChangeAsync(SignedChange change, CancellationToken cancellation)
     {
-        var request = new ChangeRequest { VaultId = _vault, Change = change.Jws };
-        long size = change.Jws.Length;
+        var request = new ChangeRequest
+        {
+            VaultId = _vault,
+            Change = change.Jws,
+            Confirmations = change.Confirmations,
+        };
+        long size = change.Jws.Length + change.Confirmations.Length;
         foreach (string item in change.Objects)
         {
             size += item.Length;

@@ -41,8 +41,10 @@ internal sealed record Keyring(
     /// <summary>The shortest root secret, in bytes. The secret must be random: somebody could guess a passphrase offline.</summary>
     internal const int MinRootSize = 32;
 
+    /// <summary>The most contacts that the format allows. Fewer fit into <see cref="MaxSize"/>.</summary>
+    internal const int MaxContacts = 10_000;
+
     private const string Type = "vault-keyring+jwe";
-    private const int MaxContacts = 10_000;
 
     /// <summary>Derives the key of the keyring from the root secret.</summary>
     /// <returns>A pinned array, which the caller zeroes.</returns>

@@ -123,7 +123,9 @@ public sealed class ContactTests : VaultUserTests
     [InlineData("all keys")]
     public async Task Device_AfterAnotherOneReplacedTheKeys_GoesOn(string what)
     {
-        await (await _people.DeviceOf("anna")).ReplaceKeysAsync();
+        VaultClient other = await _people.DeviceOf("anna");
+        await other.ReplaceKeysAsync();
+        await other.AddContactAsync(_asReader.Name, _bank.Invitation);
         Task work = what switch
         {
             "get" => _anna.GetAsync(_passport.Id, Stream.Null),

@@ -129,6 +129,7 @@ public sealed class VaultClientTests : VaultUserTests
         Assert.NotEqual(invitation, _anna.Invitation);
         Assert.NotNull(Assert.Single(_anna.Shares).Withdrawn);
         Assert.Equal("P123", await People.ReadAsync(await _people.DeviceOf("anna"), passport));
+        await _anna.AddContactAsync(asReader.Name, bank.Invitation);
         await _anna.ShareAsync(passport.Id, asReader, People.Words, People.Tomorrow);
         await bank.AddContactAsync("Anna", _anna.Invitation);
         Assert.Single(await bank.SharedWithMeAsync(), item => !item.IsWithdrawn);
