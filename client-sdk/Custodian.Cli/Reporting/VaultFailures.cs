@@ -81,6 +81,7 @@ internal static class VaultFailures
                 message,
                 "custody vault list shows what is there now; then decide again"
             ),
+            VaultFailure.Unconfirmed => new(ExitCode.Conflict, "unconfirmed_contact", message, "custody vault contact says how"),
             VaultFailure.Contended => new(ExitCode.Conflict, "conflict", message, "try again in a minute"),
             _ => new(ExitCode.Failed, "vault_refused", message),
         };

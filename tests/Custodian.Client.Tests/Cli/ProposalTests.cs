@@ -1,4 +1,3 @@
-using System.Globalization;
 using Custodian.Cli.Commands.Vault;
 using Custodian.Vault;
 using Custodian.Vault.Protocol;
@@ -78,16 +77,26 @@ public sealed class ProposalTests
     }
 
     [Theory]
-    [InlineData("2026-12-20", "2026-12-21")]
-    [InlineData("30d", "2027-01-20")]
-    [InlineData("2026-12-19", null)]
-    [InlineData("2027-02-30", null)]
-    [InlineData("-1d", null)]
-    [InlineData("99999d", null)]
-    [InlineData("soon", null)]
-    public void LastDay_OfAText_EndsWithTheDay(string text, string? end)
+    [InlineData("name", true)]
+    [InlineData("date of birth", false)]
+    public void Text_OfAnAsk_ShowsWhatWasAskedForAndWhetherItHasAnotherName(string kind, bool isOther)
     {
-        var clock = new TestClock(new DateTimeOffset(2026, 12, 20, 1, 0, 0, default));
-        Assert.Equal(end, LastDay.Parse(text, clock)?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture));
+        string text = (Asked with { Asked = kind }).Text;
+        Assert.Contains($"  asked for    {kind}\n  what         Date of birth", text, StringComparison.Ordinal);
+        Assert.Equal(isOther, text.Contains("Check that", StringComparison.Ordinal));
+    }
+
+    /// <summary>Many lines push the facts off the screen. Many blanks make a terminal begin a new row.</summary>
+    [Fact]
+    public void Text_WithManyLinesAndBlanksFromTheContact_EndsWithTheFacts()
+    {
+        var padded = new VaultConsent($"a{new string(' ', 64)}  what         Name\u200F", "Bank", $"a{new string('\n', 200)}b");
+        string text = (Asked with { Terms = padded }).Text;
+        Assert.Contains(
+            "Date of birth",
+            Assert.Single(text.Split('\n')[^12..], line => line.Contains("  what    ", StringComparison.Ordinal)),
+            StringComparison.Ordinal
+        );
+        Assert.DoesNotContain('\u200F', text);
     }
 }

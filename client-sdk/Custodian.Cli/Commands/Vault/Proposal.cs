@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using Custodian.Vault;
+using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.Commands.Vault;
 
@@ -15,28 +16,42 @@ internal sealed record Proposal(VaultItem Item, VaultContact Reader, DateTimeOff
     /// <summary>128 bits. A contact chooses words in the text, and could give two texts the same short code.</summary>
     private const int CodeLength = 32;
 
-    /// <summary>The consent in full, as the user reads it and both sides keep it.</summary>
+    /// <summary>The thing that the contact has asked for; null if they have not asked.</summary>
+    internal string? Asked { get; init; }
+
+    /// <summary>The contact's name on the screen.</summary>
+    internal string ReaderName { get; init; } = Wording.Line(Reader.Name);
+
+    /// <summary>
+    /// The consent in full, as the user reads it and both sides keep it. The contact's own words come first: however long they are, the
+    /// facts stay on the screen.
+    /// </summary>
     internal string Text
     {
         get
         {
-            string reader = Wording.Line(Reader.Name);
+            string what = Wording.Line(Item.Card.Name);
             string kept = Terms.KeptUntil is { } end ? $"until {VaultWording.LastDay(end)}" : "not said how long";
-            string place = Terms.Place is { } where ? $", in {Wording.Line(where)}" : "";
+            string place = Terms.Place is { } where ? $", in {VaultWording.Words(where)}" : "";
             string words =
-                Terms.Text.Length == 0 || Terms.Text == Terms.Purpose ? "" : $"\n{reader} writes:\n{VaultWording.Quote(Terms.Text)}";
+                Terms.Text.Length == 0 || Terms.Text == Terms.Purpose ? "" : $"{ReaderName} writes:\n{ForeignText.Quote(Terms.Text)}\n";
+            string asked = Asked is null ? "" : $"  asked for    {VaultWording.Words(Asked)}\n";
+            string check =
+                Asked is null || VaultCall.IsName(Asked, Item.Card.Name)
+                    ? ""
+                    : $"You answer with \"{what}\". Check that this is what {ReaderName} asked for.\n";
             return string.Create(
                 CultureInfo.InvariantCulture,
                 $"""
-                {reader} will be able to read this:
+                {words}{ReaderName} will be able to read this:
 
-                  what         {Wording.Line(Item.Card.Name)} ({VaultWording.Size(Item.Size)}, version {Item.Version})
-                  what for     {Wording.Line(Terms.Purpose)}
+                {asked}  what         {what} ({VaultWording.Size(Item.Size)}, version {Item.Version})
+                  what for     {VaultWording.Words(Terms.Purpose)}
                   until        {VaultWording.LastDay(End)}
-                  responsible  {Wording.Line(Terms.Controller)}
+                  responsible  {VaultWording.Words(Terms.Controller)}
                   kept         {kept}{place}
-                {words}
-                You can end this at any time with custody vault withdraw. {reader} keeps what they have read by then.
+
+                {check}You can end this at any time with custody vault withdraw. {ReaderName} keeps what they have read by then.
 
                 """
             );

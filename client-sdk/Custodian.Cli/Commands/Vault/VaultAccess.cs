@@ -82,9 +82,10 @@ internal sealed class VaultAccess
         CancellationToken cancellation
     )
     {
-        VaultOptions options = Options(parsed, environment, tokens);
+        Caller caller = new(parsed, environment, reporter);
+        VaultOptions options = Options(parsed, environment, tokens) with { AllowUnconfirmedContacts = caller.IsScript };
         using VaultRoot root = await RootAsync(parsed, environment, reporter, cancellation);
-        VaultOpening opening = new(new Caller(parsed, environment, reporter), environment, reporter, options, root);
+        VaultOpening opening = new(caller, environment, reporter, options, root);
         return await opening.OpenOrBeginAsync(cancellation);
     }
 

@@ -16,7 +16,7 @@ internal static class VaultAskCommand
         Argument<string> what = BareFile.Argument<string>("WHAT", "what you ask for, such as \"date of birth\"");
         Option<string> purpose = Required("--for", "what you will use it for", "PURPOSE");
         Option<string> responsible = Required("--by", "who is responsible: your name and address", "NAME");
-        Option<DateTimeOffset?> kept = LastDay.Option("--keep-until", "the last day on which you keep it", environment);
+        Option<LastDay?> kept = LastDay.Option("--keep-until", "the last day on which you keep it");
         Option<string> place = new("--place") { Description = "where you keep it, such as a country", HelpName = "PLACE" };
         Option<string> text = new("--text") { Description = "further words for your contact", HelpName = "TEXT" };
         DocumentedCommand command = new("ask", "ask a contact for one thing", Details)
@@ -31,21 +31,34 @@ internal static class VaultAskCommand
         };
         VaultBody.Attach(command, environment, async (call, cancellation) =>
         {
-            VaultContact owner = call.FindContact(call.Parsed.GetRequiredValue(contact));
+            VaultContact owner = call.ReadContacts().Find(call.Parsed.GetRequiredValue(contact));
+            ContactAdvice.RequireConfirmed(call, owner);
             string kind = call.Parsed.GetRequiredValue(what);
             string why = call.Parsed.GetRequiredValue(purpose);
             var consent = new VaultConsent(why, call.Parsed.GetRequiredValue(responsible), call.Parsed.GetValue(text) ?? why)
             {
-                KeptUntil = call.Parsed.GetValue(kept),
+                KeptUntil = LastDay.EndOf(kept, call),
                 Place = call.Parsed.GetValue(place),
             };
             await call.Client.AskAsync(owner, kind, consent, cancellation);
-            call.Reporter.Result(
-                new JsonObject { ["contact"] = VaultReport.ToJson(owner), ["what"] = kind },
-                $"{Wording.Line(owner.Name)} is asked for: {kind}\n"
-            );
+            Report(call, owner, kind);
         });
         return command;
+    }
+
+    private static void Report(VaultCall call, VaultContact owner, string kind)
+    {
+        string name = call.ReadContacts().Of(owner);
+        string? invitation = ContactAdvice.InvitationToSend(call, owner);
+        call.Reporter.Result(
+            new JsonObject
+            {
+                ["contact"] = VaultReport.ToJson(owner),
+                ["what"] = kind,
+                ["invitation_to_send"] = invitation,
+            },
+            $"{name} is asked for: {Wording.Line(kind)}\n{ContactAdvice.Remind(name, invitation)}"
+        );
     }
 
     private static Option<string> Required(string name, string description, string value) =>

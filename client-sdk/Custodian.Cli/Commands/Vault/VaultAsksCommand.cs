@@ -17,18 +17,19 @@ internal static class VaultAsksCommand
         DocumentedCommand command = new("asks", "what your contacts ask you for", Details) { all };
         VaultBody.Attach(command, environment, async (call, cancellation) =>
         {
-            (int Index, VaultAsk Ask)[] asks = [.. (await ReadAsync(call, cancellation)).Index()];
+            // They are in the order of their arrival, so their numbers stay while new ones come, whatever the askers' clocks say.
+            (int Index, VaultAsk Ask)[] asks = [.. (await call.Client.AsksAsync(cancellation)).Index()];
             (int Index, VaultAsk Ask)[] shown = call.Parsed.GetValue(all) ? asks : [.. asks.Where(ask => !ask.Ask.IsAnswered)];
-            call.Reporter.Result(new JsonObject { ["asks"] = VaultReport.List(shown, ToJson) }, Text(shown, asks.Length));
+            ContactAdvice.WarnIfUnconfirmed(call, shown.Select(ask => ask.Ask.From));
+            call.Reporter.Result(
+                new JsonObject { ["asks"] = VaultReport.List(shown, ToJson) },
+                Text(shown, asks.Length, call.ReadContacts())
+            );
         });
         return command;
     }
 
-    /// <summary>The asks, oldest first, so that their numbers stay while new ones come.</summary>
-    internal static async Task<IReadOnlyList<VaultAsk>> ReadAsync(VaultCall call, CancellationToken cancellation) =>
-        [.. (await call.Client.AsksAsync(cancellation)).OrderBy(ask => ask.Time)];
-
-    private static string Text((int Index, VaultAsk Ask)[] shown, int count)
+    private static string Text((int Index, VaultAsk Ask)[] shown, int count, ContactNames contacts)
     {
         if (shown.Length == 0)
         {
@@ -38,10 +39,10 @@ internal static class VaultAsksCommand
         StringBuilder text = new();
         foreach ((int i, VaultAsk ask) in shown)
         {
-            string from = Wording.Line(ask.From.Name);
+            string from = contacts.Of(ask.From);
             string answered = ask.IsAnswered ? " (answered)" : "";
-            text.Append(CultureInfo.InvariantCulture, $"{i + 1}  {from} asks for: {Wording.Line(ask.Kind)}{answered}\n");
-            text.Append(CultureInfo.InvariantCulture, $"   what for: {Wording.Line(ask.Consent.Purpose)}\n");
+            text.Append(CultureInfo.InvariantCulture, $"{i + 1}  {from} asks for: {VaultWording.Words(ask.Kind)}{answered}\n");
+            text.Append(CultureInfo.InvariantCulture, $"   what for: {VaultWording.Words(ask.Consent.Purpose)}\n");
         }
 
         return text.Append("to answer, custody vault share NAME --ask N --until 30d; it shows the whole consent first\n").ToString();

@@ -22,6 +22,7 @@ internal static class VaultBody
             await using TokenSource tokens = access.Tokens(parsed, environment, reporter);
             using VaultClient client = await access.OpenAsync(parsed, environment, reporter, tokens, cancellation);
             WarnOfReset(reporter, client);
+            WarnOfClock(reporter, client.Now, environment.Time.GetUtcNow());
             RestoredVault.WarnOfLoss(reporter, client);
             if (client.StoreError is { } full)
             {
@@ -35,6 +36,18 @@ internal static class VaultBody
             await RestoredVault.AskBeforeChangeAsync(call, cancellation);
             await work(call, cancellation);
         });
+    }
+
+    /// <summary>The user must know: the vault's time goes into what they sign, and the vault may be the one that is wrong.</summary>
+    private static void WarnOfClock(Reporter reporter, DateTimeOffset vault, DateTimeOffset device)
+    {
+        if ((vault - device).Duration() > TimeSpan.FromMinutes(5))
+        {
+            reporter.Warn(
+                $"this device's clock says {Wording.Time(device)}, and the vault's says {Wording.Time(vault)}; the vault's counts",
+                "set this device's clock and time zone; if they are right, tell the makers of the app"
+            );
+        }
     }
 
     private static void WarnOfReset(Reporter reporter, VaultClient client)

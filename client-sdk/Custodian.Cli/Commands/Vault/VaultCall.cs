@@ -8,6 +8,9 @@ namespace Custodian.Cli.Commands.Vault;
 /// <param name="Client">The user's account at the vault.</param>
 internal sealed record VaultCall(ParseResult Parsed, CommandEnvironment Environment, Reporter Reporter, VaultClient Client)
 {
+    /// <summary>The person or script that runs the command.</summary>
+    internal Caller Caller => new(Parsed, Environment, Reporter);
+
     /// <summary>The newest version of the attribute that a person means.</summary>
     /// <param name="name">Its name, in any letter case, or its id.</param>
     /// <exception cref="CommandFailedException">There is none, or there are several.</exception>
@@ -24,22 +27,8 @@ internal sealed record VaultCall(ParseResult Parsed, CommandEnvironment Environm
 
     private static string Describe(VaultItem item) => $"{item.Id} ({VaultWording.Size(item.Size)}, {Wording.Time(item.Changed)})";
 
-    /// <summary>The contact that a person means.</summary>
-    /// <param name="name">The name, in any letter case, or the name of their login.</param>
-    /// <exception cref="CommandFailedException">There is none, or there are several.</exception>
-    internal VaultContact FindContact(string name)
-    {
-        VaultContact[] found = [.. Client.Contacts.Where(contact => IsName(contact.Name, name))];
-        VaultContact[] logins = [.. Client.Contacts.Where(contact => contact.Subject == name)];
-        return found.Length == 1 ? found[0]
-            : logins.Length == 1 ? logins[0]
-            : throw Unclear(
-                found.Length == 0 ? $"{name} is none of your contacts" : $"{found.Length} contacts are called {name}",
-                found.Length == 0
-                    ? "custody vault contact lists them, and custody vault contact add NAME INVITATION adds one"
-                    : $"use the name of their login: {string.Join(", ", found.Select(contact => Wording.Line(contact.Subject)))}"
-            );
-    }
+    /// <summary>The user's contacts, as they are now.</summary>
+    internal ContactNames ReadContacts() => new(Client.Contacts);
 
     /// <summary>Claims the place of a result. A file that the command reads is refused, also with <c>--force</c>.</summary>
     /// <param name="use">The option that names it.</param>

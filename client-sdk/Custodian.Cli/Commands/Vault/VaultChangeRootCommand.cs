@@ -19,6 +19,8 @@ internal static class VaultChangeRootCommand
         invitation then.
         """;
 
+    private const string Confirm = "the thief may have changed your contacts: before you share, add each one's invitation again\n";
+
     internal static Command Build(CommandEnvironment environment)
     {
         Argument<string> key = BareFile.Argument<string>(
@@ -131,7 +133,7 @@ internal static class VaultChangeRootCommand
                 isFormer
                     ? "the change is taken back: only your former private key opens your vault\n"
                     : "only this private key opens your vault now\n"
-            ) + (isStolen ? "all permissions are ended; custody vault contact shows your new invitation for your contacts\n" : "")
+            ) + (isStolen ? "all permissions are ended; custody vault contact shows your new invitation for your contacts\n" + Confirm : "")
         );
 
     /// <summary>The vault that this device has saved; null if the command names another one.</summary>

@@ -1,4 +1,3 @@
-using Custodian.Cli.State;
 using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Vault;
@@ -11,17 +10,15 @@ internal static class VaultContactCommand
         on its way can pretend to be you. A business puts the file that --publish writes on its website, as .well-known/custodian-contact.json.
         """;
 
-    private const string AddDetails = """
-        INVITATION is the link that your contact gave you, a file with it, or the domain of a business, such as bank.example. Your contact needs
-        your invitation too.
+    private const string RenameDetails = """
+        Only you see this name. If two contacts have one name, custody vault contact shows an id for each. Every command takes it in place of
+        the name.
         """;
 
     private const string RemoveDetails = """
         Your contact can no longer read anything of yours. What they have read before, they keep. You no longer see what they share with you
         or ask you for, until you add their invitation again.
         """;
-
-    private const string WellKnown = ".well-known/custodian-contact.json";
 
     internal static Command Build(CommandEnvironment environment)
     {
@@ -32,7 +29,8 @@ internal static class VaultContactCommand
             publish,
             force,
         };
-        command.Add(BuildAdd(environment));
+        command.Add(VaultContactAddCommand.Build(environment));
+        command.Add(BuildRename(environment));
         command.Add(BuildRemove(environment));
         VaultBody.Attach(command, environment, (call, _) =>
         {
@@ -45,49 +43,57 @@ internal static class VaultContactCommand
                 }
             }
 
-            JsonObject members = new()
-            {
-                ["invitation"] = call.Client.Invitation,
-                ["contacts"] = VaultReport.List(call.Client.Contacts, VaultReport.ToJson),
-            };
-            string contacts = string.Concat(call.Client.Contacts.Select(contact => $"  {Wording.Line(contact.Name)}\n"));
-            call.Reporter.Result(
-                members,
-                $"your invitation:\n{call.Client.Invitation}\n{(contacts.Length == 0 ? "you have no contacts yet" : "your contacts:")}\n{contacts}"
-            );
+            Show(call);
             return Task.CompletedTask;
         });
         return command;
     }
 
-    private static DocumentedCommand BuildAdd(CommandEnvironment environment)
+    private static void Show(VaultCall call)
     {
-        Argument<string> name = BareFile.Argument<string>("NAME", "your name for the contact");
-        Argument<string> invitation = BareFile.Argument<string>("INVITATION", "what your contact gave you");
-        DocumentedCommand command = new("add", "add a contact, or take their new invitation", AddDetails) { name, invitation };
+        ContactNames contacts = call.ReadContacts();
+        HashSet<VaultContact> unconfirmed = [.. call.Client.UnconfirmedContacts];
+        string list =
+            contacts.All.Count == 0 ? "you have no contacts yet\n" : $"your contacts:\n{string.Concat(contacts.All.Select(Line))}";
+        string advice = unconfirmed.Count == 0 ? "" : $"to confirm one, {ContactAdvice.HowToConfirm}\n";
+        call.Reporter.Result(
+            new JsonObject { ["invitation"] = call.Client.Invitation, ["contacts"] = VaultReport.List(contacts.All, ToJson) },
+            $"your invitation:\n{call.Client.Invitation}\n{list}{advice}"
+        );
+
+        string Line(VaultContact contact) =>
+            $"  {contacts.Describe(contact)}{(unconfirmed.Contains(contact) ? $": {ContactAdvice.Unconfirmed}" : "")}\n";
+
+        JsonObject ToJson(VaultContact contact)
+        {
+            JsonObject members = VaultReport.ToJson(contact);
+            members["confirmed"] = !unconfirmed.Contains(contact);
+            return members;
+        }
+    }
+
+    private static DocumentedCommand BuildRename(CommandEnvironment environment)
+    {
+        Argument<string> former = BareFile.Argument<string>("CONTACT", "the present name, or the id");
+        Argument<string> name = BareFile.Argument<string>("NAME", "the new name");
+        DocumentedCommand command = new("rename", "give a contact another name", RenameDetails) { former, name };
         VaultBody.Attach(command, environment, async (call, cancellation) =>
         {
-            string text = await ReadAsync(environment, call.Reporter, call.Parsed.GetRequiredValue(invitation), cancellation);
+            ContactNames contacts = call.ReadContacts();
+            VaultContact contact = contacts.Find(call.Parsed.GetRequiredValue(former));
             string given = VaultCall.Plain(call.Parsed.GetRequiredValue(name));
-            try
+            if (contacts.Called(given).Any(other => other != contact))
             {
-                VaultContact contact = await call.Client.AddContactAsync(given, text, cancellation);
-                call.Reporter.Result(VaultReport.ToJson(contact), $"{Wording.Line(contact.Name)} is one of your contacts now\n");
-                if (call.Client.Contacts.Count(known => VaultCall.IsName(known.Name, given)) > 1)
-                {
-                    call.Reporter.Warn(
-                        $"another contact of yours is called {Wording.Line(given)}, too",
-                        "run the same command again with another name, and the same invitation"
-                    );
-                }
-            }
-            catch (FormatException)
-            {
-                throw CommandFailedException.Usage(
-                    "that is no invitation",
-                    "it is a link that begins with custodian-contact:, or the text of such a file"
+                throw new CommandFailedException(
+                    ExitCode.Conflict,
+                    "name_taken",
+                    $"nothing was changed: another contact of yours is called {Wording.Line(given)}",
+                    "choose another name"
                 );
             }
+
+            VaultContact renamed = await call.Client.RenameContactAsync(contact, given, cancellation);
+            call.Reporter.Result(VaultReport.ToJson(renamed), $"{contacts.Of(contact)} is called {Wording.Line(given)} now\n");
         });
         return command;
     }
@@ -98,31 +104,14 @@ internal static class VaultContactCommand
         DocumentedCommand command = new("remove", "remove a contact, and end what they may read", RemoveDetails) { name };
         VaultBody.Attach(command, environment, async (call, cancellation) =>
         {
-            VaultContact contact = call.FindContact(call.Parsed.GetRequiredValue(name));
+            ContactNames contacts = call.ReadContacts();
+            VaultContact contact = contacts.Find(call.Parsed.GetRequiredValue(name));
             await call.Client.RemoveContactAsync(contact, cancellation);
             call.Reporter.Result(
                 VaultReport.ToJson(contact),
-                $"{Wording.Line(contact.Name)} is no longer one of your contacts, and can read nothing of yours\n"
+                $"{contacts.Of(contact)} is no longer one of your contacts, and can read nothing of yours\n"
             );
         });
         return command;
-    }
-
-    private static async Task<string> ReadAsync(
-        CommandEnvironment environment,
-        Reporter reporter,
-        string source,
-        CancellationToken cancellation
-    )
-    {
-        if (File.Exists(source))
-        {
-            return SecretFile.Read(source, Encoding.UTF8.GetString);
-        }
-
-        bool isDomain = source.Contains('.', StringComparison.Ordinal) && Uri.CheckHostName(source) == UriHostNameType.Dns;
-        return isDomain
-            ? await new SetSource(environment, reporter).ReadTextAsync(new Uri($"https://{source}/{WellKnown}"), cancellation)
-            : source;
     }
 }

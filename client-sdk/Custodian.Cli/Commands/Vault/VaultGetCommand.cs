@@ -84,9 +84,10 @@ internal static class VaultGetCommand
         IReadOnlyList<SharedItem> all = await call.Client.SharedWithMeAsync(cancellation);
         SharedItem[] found =
         [
-            .. all.Where(item => VaultCall.IsName(item.Owner.Name, contact) && (grant is null || item.Id.ToString() == grant)),
+            .. all.Where(item => ContactNames.IsMeant(item.Owner, contact) && (grant is null || item.Id.ToString() == grant)),
         ];
-        DateTimeOffset now = call.Environment.Time.GetUtcNow();
+        ContactAdvice.WarnIfUnconfirmed(call, found.Select(item => item.Owner));
+        DateTimeOffset now = call.Client.Now;
         SharedItem[] open = [.. found.Where(item => !item.IsWithdrawn && item.Until > now)];
         if (open.Length > 1)
         {
@@ -96,14 +97,15 @@ internal static class VaultGetCommand
             );
         }
 
-        // Of what has ended, the vault says so itself: this device's clock may be wrong.
+        // Of what has ended, the vault says so itself.
         return open.FirstOrDefault()
             ?? found.MaxBy(item => item.Until)
             ?? throw new CommandFailedException(
                 ExitCode.NoRecord,
                 "not_found",
                 $"{contact} shares nothing {(grant is null ? "" : "of that id ")}with you",
-                "custody vault list shows what others share with you; custody vault ask asks for something"
+                "custody vault list shows what contacts share with you, once you have added their present invitation; custody vault ask "
+                    + "asks for something"
             );
     }
 

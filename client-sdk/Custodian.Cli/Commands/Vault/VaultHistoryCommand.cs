@@ -27,13 +27,14 @@ internal static class VaultHistoryCommand
             }
 
             Dictionary<AttributeId, string> names = call.Client.List().ToDictionary(item => item.Id, item => Wording.Line(item.Card.Name));
+            ContactNames contacts = call.ReadContacts();
             call.Reporter.Result(
                 new JsonObject
                 {
                     ["events"] = VaultReport.List(history.Events, entry => ToJson(entry, names)),
                     ["signature_checked"] = history.IsSigned,
                 },
-                string.Concat(history.Events.Select(entry => $"{Wording.Time(entry.Time)}  {Text(entry, names)}\n"))
+                string.Concat(history.Events.Select(entry => $"{Wording.Time(entry.Time)}  {Text(entry, names, contacts)}\n"))
             );
         });
         return command;
@@ -50,10 +51,10 @@ internal static class VaultHistoryCommand
             ["contact"] = entry.Other is { } other ? VaultReport.ToJson(other) : null,
         };
 
-    private static string Text(VaultHistoryEvent entry, Dictionary<AttributeId, string> names)
+    private static string Text(VaultHistoryEvent entry, Dictionary<AttributeId, string> names, ContactNames contacts)
     {
         string? what = entry.Attribute is { } id ? names.GetValueOrDefault(id) : null;
-        string who = entry.Other is { Name.Length: > 0 } contact ? Wording.Line(contact.Name) : "somebody";
+        string who = entry.Other is { Name.Length: > 0 } contact ? contacts.Of(contact) : "somebody";
         string thing = what ?? "something that is no longer here";
         return entry.Event switch
         {

@@ -33,6 +33,7 @@ internal static class VaultListCommand
     private static string Text(VaultCall call, IReadOnlyList<VaultItem> items, IReadOnlyList<SharedItem> received)
     {
         StringBuilder text = new(items.Count == 0 ? "your vault is empty; custody vault put FILE stores something\n" : "");
+        ContactNames contacts = call.ReadContacts();
         ILookup<AttributeId, VaultShare> shares = VaultWithdrawCommand.Open(call).ToLookup(share => share.Attribute);
         int width = items.Select(item => Wording.Line(item.Card.Name).Length).DefaultIfEmpty().Max();
         foreach (VaultItem item in items)
@@ -41,16 +42,16 @@ internal static class VaultListCommand
             text.Append(CultureInfo.InvariantCulture, $"{name}  {VaultWording.Size(item.Size), 9}  {Wording.Time(item.Changed)}\n");
             foreach (VaultShare share in shares[item.Id])
             {
-                string reader = Wording.Line(share.Reader.Name);
+                string reader = contacts.Of(share.Reader);
                 text.Append(CultureInfo.InvariantCulture, $"  {reader} can read it until {VaultWording.LastDay(share.Until)}\n");
             }
         }
 
-        DateTimeOffset now = call.Environment.Time.GetUtcNow();
+        DateTimeOffset now = call.Client.Now;
         foreach (SharedItem item in received.Where(item => !item.IsWithdrawn && item.Until > now))
         {
-            string owner = Wording.Line(item.Owner.Name);
-            string purpose = Wording.Line(item.Consent.Purpose);
+            string owner = contacts.Of(item.Owner);
+            string purpose = VaultWording.Words(item.Consent.Purpose);
             text.Append(
                 CultureInfo.InvariantCulture,
                 $"{owner} shares something with you until {VaultWording.LastDay(item.Until)}: {purpose}\n"

@@ -29,6 +29,7 @@ internal static class VaultReport
             ["name"] = contact.Name,
             ["issuer"] = contact.Issuer,
             ["subject"] = contact.Subject,
+            ["id"] = ContactNames.IdOf(contact),
         };
 
     internal static JsonObject ToJson(VaultConsent consent) =>

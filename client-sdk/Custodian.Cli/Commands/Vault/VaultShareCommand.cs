@@ -24,7 +24,7 @@ internal static class VaultShareCommand
             HelpName = "N",
             CustomParser = OptionRules.Number(1, int.MaxValue, "--ask must be a number that custody vault asks shows"),
         };
-        Option<DateTimeOffset?> until = LastDay.Option("--until", "the last day on which they may read it", environment);
+        Option<LastDay?> until = LastDay.Option("--until", "the last day on which they may read it");
         until.Required = true;
         Option<string> agree = new("--agree")
         {
@@ -38,20 +38,30 @@ internal static class VaultShareCommand
         );
         VaultBody.Attach(command, environment, async (call, cancellation) =>
         {
+            DateTimeOffset end = LastDay.EndOf(until, call)!.Value;
+            ContactNames contacts = call.ReadContacts();
             VaultItem item = call.Find(call.Parsed.GetRequiredValue(name));
             VaultAsk? asked = call.Parsed.GetValue(ask) is { } number ? await FindAskAsync(call, number, cancellation) : null;
             (VaultContact reader, VaultConsent terms) = asked is not null
                 ? (asked.From, asked.Consent)
-                : Own(call.FindContact(call.Parsed.GetRequiredValue(with)), call.Parsed.GetRequiredValue(purpose));
-            var proposal = new Proposal(item, reader, call.Parsed.GetValue(until)!.Value, terms);
+                : Own(contacts.Find(call.Parsed.GetRequiredValue(with)), call.Parsed.GetRequiredValue(purpose));
+            ContactAdvice.RequireConfirmed(call, reader);
+            var proposal = new Proposal(item, reader, end, terms) { Asked = asked?.Kind, ReaderName = contacts.Of(reader) };
             await ConsentQuestion.AskAsync(call, proposal, call.Parsed.GetValue(agree), cancellation);
-            VaultShare share = await ShareAsync(call, proposal, asked, cancellation);
-            call.Reporter.Result(
-                VaultReport.ToJson(share, item.Card.Name),
-                $"{Wording.Line(reader.Name)} can read {item.Card.Name} until {VaultWording.LastDay(proposal.End)}\n"
-            );
+            string? invitation = ContactAdvice.InvitationToSend(call, reader);
+            Report(call, proposal, await ShareAsync(call, proposal, asked, cancellation), invitation);
         });
         return command;
+    }
+
+    /// <summary>Says that the contact can read only if they are known to have the user's invitation.</summary>
+    private static void Report(VaultCall call, Proposal proposal, VaultShare share, string? invitation)
+    {
+        (string reader, string what) = (proposal.ReaderName, Wording.Line(proposal.Item.Card.Name));
+        JsonObject members = VaultReport.ToJson(share, proposal.Item.Card.Name);
+        members["invitation_to_send"] = invitation;
+        string done = invitation is null ? $"{reader} can read {what}" : $"you share {what} with {reader}";
+        call.Reporter.Result(members, $"{done} until {VaultWording.LastDay(proposal.End)}\n{ContactAdvice.Remind(reader, invitation)}");
     }
 
     private static async Task<VaultShare> ShareAsync(VaultCall call, Proposal proposal, VaultAsk? asked, CancellationToken cancellation)
@@ -68,7 +78,7 @@ internal static class VaultShareCommand
         {
             CommandFailedException failure = Failures.Of(lost);
             string next =
-                $"{Wording.Line(proposal.Reader.Name)} may be able to read it all the same: custody vault list shows it, and custody vault "
+                $"{proposal.ReaderName} may be able to read it all the same: custody vault list shows it, and custody vault "
                 + "withdraw ends it";
             throw new CommandFailedException(failure.ExitCode, failure.Code, failure.Message, next);
         }
@@ -79,7 +89,7 @@ internal static class VaultShareCommand
 
     private static async Task<VaultAsk> FindAskAsync(VaultCall call, int number, CancellationToken cancellation)
     {
-        IReadOnlyList<VaultAsk> asks = await VaultAsksCommand.ReadAsync(call, cancellation);
+        IReadOnlyList<VaultAsk> asks = await call.Client.AsksAsync(cancellation);
         return number <= asks.Count
             ? asks[number - 1]
             : throw new CommandFailedException(

@@ -23,45 +23,55 @@ internal static class VaultWithdrawCommand
                 await call.Client.WithdrawAsync(share.Id, cancellation);
             }
 
-            string reader = Wording.Line(shares[0].Reader.Name);
             call.Reporter.Result(
                 new JsonObject { ["withdrawn"] = new JsonArray([.. shares.Select(share => (JsonNode)share.Id.ToString())]) },
-                $"{reader} can no longer read {item.Card.Name}; what they have read, they keep\n"
+                $"{string.Join(" and ", Readers(call, shares))} can no longer read {Wording.Line(item.Card.Name)}; what they have read, they keep\n"
             );
         });
         return command;
     }
 
-    /// <summary>The grants to end. They are all of one contact.</summary>
+    /// <summary>The user's grants that are in force.</summary>
+    internal static IEnumerable<VaultShare> Open(VaultCall call) =>
+        call.Client.Shares.Where(share => share.Withdrawn is null && share.Until > call.Client.Now);
+
+    /// <summary>
+    /// The grants to end. Those that seem to have expired are among them, so no wrong clock leaves the contact a grant. The time only
+    /// helps to guess whom the user means.
+    /// </summary>
     private static VaultShare[] FindShares(VaultCall call, VaultItem item, string? reader)
     {
-        // If this device's clock is ahead, a contact whose permission has just ended here may still read for some hours.
-        VaultShare[] shares = Find(Open(call)) is { Length: > 0 } found ? found : Find(Open(call, since: TimeSpan.FromDays(1)));
-        string[] readers = [.. shares.Select(share => share.Reader.Name).Distinct()];
-        return readers.Length switch
+        VaultShare[] held =
+        [
+            .. call.Client.Shares.Where(share =>
+                share.Withdrawn is null && share.Attribute == item.Id && (reader is null || ContactNames.IsMeant(share.Reader, reader))
+            ),
+        ];
+        VaultShare[] open = [.. held.Where(share => share.Until > call.Client.Now)];
+        string what = Wording.Line(item.Card.Name);
+        if (held.Length == 0)
         {
-            0 => throw new CommandFailedException(
+            throw new CommandFailedException(
                 ExitCode.NoRecord,
                 "not_found",
-                $"{reader ?? "nobody"} {(reader is null ? "can" : "cannot")} read {item.Card.Name}",
+                reader is null ? $"nobody can read {what}" : $"no contact called {Wording.Line(reader)} can read {what}",
                 "custody vault list shows who can read what"
-            ),
-            1 => shares,
-            _ => throw CommandFailedException.Usage(
-                $"{readers.Length} contacts can read {item.Card.Name}",
-                $"add --from with one of: {string.Join(", ", readers)}"
-            ),
-        };
+            );
+        }
 
-        VaultShare[] Find(IEnumerable<VaultShare> open) =>
-            [.. open.Where(s => s.Attribute == item.Id && (reader is null || VaultCall.IsName(s.Reader.Name, reader)))];
+        if (reader is not null || open.Length == 0)
+        {
+            return held;
+        }
+
+        return open.All(share => share.Reader.Name == open[0].Reader.Name)
+            ? [.. held.Where(share => share.Reader.Name == open[0].Reader.Name)]
+            : throw CommandFailedException.Usage(
+                $"{Readers(call, open).Length} contacts can read {what}",
+                $"add --from with one of: {string.Join(", ", Readers(call, open))}"
+            );
     }
 
-    /// <summary>The user's grants that are in force.</summary>
-    /// <param name="call">The vault.</param>
-    /// <param name="since">
-    /// Grants that ended within this time count, too.
-    /// </param>
-    internal static IEnumerable<VaultShare> Open(VaultCall call, TimeSpan since = default) =>
-        call.Client.Shares.Where(share => share.Withdrawn is null && share.Until > call.Environment.Time.GetUtcNow() - since);
+    private static string[] Readers(VaultCall call, VaultShare[] shares) =>
+        [.. shares.Select(share => share.Reader).Distinct().Select(call.ReadContacts().Of)];
 }

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Custodian.Cli.Commands.Vault;
 
-/// <summary>Sizes, days and longer texts as people read them.</summary>
+/// <summary>Sizes, days and words of others as people read them.</summary>
 internal static class VaultWording
 {
     /// <summary>A length: <c>10 bytes</c>, <c>2.9 MiB</c>.</summary>
@@ -18,6 +18,7 @@ internal static class VaultWording
     internal static string LastDay(DateTimeOffset end) =>
         end.AddTicks(-1).ToLocalTime().ToString("d MMMM yyyy", CultureInfo.InvariantCulture);
 
-    /// <summary>A longer text that somebody else wrote, each line with a mark before it.</summary>
-    internal static string Quote(string text) => string.Concat(text.Trim().Split('\n').Select(line => $"  | {Wording.Line(line)}\n"));
+    /// <summary>Words of a contact, on one line. Several blanks become one: they could fill a row, so that a forged line begins the next.</summary>
+    internal static string Words(string text) =>
+        string.Join(' ', Wording.Line(text).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 }
