@@ -46,6 +46,7 @@ class Reader:
                 ("grant", "grant", self.owner), ("withdrawal", "withdraw", self.owner), ("read", "read", self.reader),
                 ("change", "change", self.owner)):
             self.check_signed(name, f"vault-{kind}+jws", account["signing"])
+        self.check_rsa()
         self.check_keyring()
         self.check_attribute()
         self.check_content()
@@ -60,6 +61,16 @@ class Reader:
         self.report.equal(name, jose.verify(kind, vector["jws"], key), json.loads(vector["payload"]))
         self.report.raises(f"{name} by another key", Rejected, jose.verify, kind, vector["jws"], jwk.new_point())
         self.report.raises(f"{name} as another object", Rejected, jose.verify, "vault-x+jws", vector["jws"], key)
+
+    def check_rsa(self) -> None:
+        key = self.reader["reading"]
+        self.report.equal("RSA key without leading zeros", key, jwk.of_rsa(jwk.open_private(key).private_numbers()))
+        self.report.equal("RSA key at full length", key, jwk.padded(key))
+        for vector in self.vectors["short_rsa"]:
+            self.report.equal("padded RSA key", jwk.padded(vector["minimal"]), vector["padded"])
+            for form in ("minimal", "padded"):
+                opened = jose.open_for("vault-key+jwe", vector["jwe"], [vector[form]])
+                self.report.equal(f"{form} RSA key", json.loads(opened), {"dek": self.vectors["dek"]})
 
     def check_keyring(self) -> None:
         key = objects.keyring_key(unb64(self.vectors["root"]), self.vault)
@@ -140,7 +151,7 @@ class Writer:
         self.owner = self.new_account("anna", jwk.new_point())
         self.reader = self.new_account("bank", jwk.new_rsa(2048))
         self.vectors = {"vault": self.vault, "root": b64(self.root), "own": b64(self.own), "dek": b64(self.dek),
-                        "owner": self.owner, "reader": self.reader, "attribute": self.attribute}
+                        "owner": self.owner, "reader": self.reader, "attribute": self.attribute, "short_rsa": []}
 
     @staticmethod
     def new_account(name: str, reading: dict) -> dict:

@@ -3,9 +3,6 @@ namespace Custodian.Vault.Protocol;
 /// <summary>A private key as JWK. Pinned, and zeroed on dispose. Its text is never copied into a string.</summary>
 internal sealed class PrivateJwk : IDisposable
 {
-    // One prime, exponent or coefficient of an RSA key of 4096 bits.
-    private const int MaxPrimeSize = PublicJwk.MaxRsaBits / 16;
-
     private readonly byte[] _json;
 
     private PrivateJwk(PublicJwk publicKey, byte[] json) => (Public, _json) = (publicKey, json);
@@ -38,37 +35,26 @@ internal sealed class PrivateJwk : IDisposable
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(bits, PublicJwk.MinRsaBits);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(bits, PublicJwk.MaxRsaBits);
-        using var key = RSA.Create(bits);
-        RSAParameters secret = key.ExportParameters(includePrivateParameters: true);
-        var publicKey = PublicJwk.Of(key);
-        try
+        return GenerateRsa(() => RSA.Create(bits));
+    }
+
+    /// <summary>Draws RSA keys until one can be read everywhere: see <see cref="RsaNumbers"/>.</summary>
+    internal static PrivateJwk GenerateRsa(Func<RSA> draw)
+    {
+        while (true)
         {
-            return new PrivateJwk(
-                publicKey,
-                JsonText.Write(json =>
-                {
-                    publicKey.Write(json);
-                    json.WriteSecret("d", secret.D);
-                    json.WriteSecret("p", secret.P);
-                    json.WriteSecret("q", secret.Q);
-                    json.WriteSecret("dp", secret.DP);
-                    json.WriteSecret("dq", secret.DQ);
-                    json.WriteSecret("qi", secret.InverseQ);
-                })
-            );
-        }
-        finally
-        {
-            Zero(secret);
-            FreedMemory.Wipe();
+            using RSA key = draw();
+            if (OfFullLength(key) is { } made)
+            {
+                return made;
+            }
         }
     }
 
     internal static PrivateJwk Read(JsonFields fields)
     {
         var publicKey = PublicJwk.Read(fields);
-        RSAParameters parameters = ReadSecrets(fields, publicKey.IsRsa);
-        Zero(parameters);
+        RsaNumbers.Zero(ReadSecrets(fields, publicKey));
         return new PrivateJwk(publicKey, fields.RawText());
     }
 
@@ -101,6 +87,31 @@ internal sealed class PrivateJwk : IDisposable
             })
         );
 
+    /// <returns>Null if a number of the key is short.</returns>
+    private static PrivateJwk? OfFullLength(RSA key)
+    {
+        RSAParameters secrets = key.ExportParameters(includePrivateParameters: true);
+        try
+        {
+            var publicKey = PublicJwk.Of(key);
+            return RsaNumbers.HaveFullLength(secrets)
+                ? new PrivateJwk(
+                    publicKey,
+                    JsonText.Write(json =>
+                    {
+                        publicKey.Write(json);
+                        RsaNumbers.Write(json, secrets);
+                    })
+                )
+                : null;
+        }
+        finally
+        {
+            RsaNumbers.Zero(secrets);
+            FreedMemory.Wipe();
+        }
+    }
+
     private static ECDiffieHellman ImportAgreement(byte[] scalar) =>
         ECDiffieHellman.Create(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, D = scalar });
 
@@ -113,7 +124,7 @@ internal sealed class PrivateJwk : IDisposable
         }
         finally
         {
-            Zero(secrets);
+            RsaNumbers.Zero(secrets);
             FreedMemory.Wipe();
         }
     }
@@ -127,7 +138,7 @@ internal sealed class PrivateJwk : IDisposable
         }
         finally
         {
-            Zero(secrets);
+            RsaNumbers.Zero(secrets);
             FreedMemory.Wipe();
         }
     }
@@ -135,27 +146,11 @@ internal sealed class PrivateJwk : IDisposable
     private RSAParameters ReadOwnSecrets() => JsonFields.Read(_json, "key", fields =>
         {
             PublicJwk.Read(fields);
-            return ReadSecrets(fields, Public.IsRsa);
+            return ReadSecrets(fields, Public);
         });
 
-    private static RSAParameters ReadSecrets(JsonFields fields, bool isRsa) =>
-        isRsa
-            ? new RSAParameters
-            {
-                D = fields.Secret("d", 2 * MaxPrimeSize / 2, 2 * MaxPrimeSize),
-                P = fields.Secret("p", MaxPrimeSize / 2, MaxPrimeSize),
-                Q = fields.Secret("q", MaxPrimeSize / 2, MaxPrimeSize),
-                DP = fields.Secret("dp", MaxPrimeSize / 2, MaxPrimeSize),
-                DQ = fields.Secret("dq", MaxPrimeSize / 2, MaxPrimeSize),
-                InverseQ = fields.Secret("qi", MaxPrimeSize / 2, MaxPrimeSize),
-            }
+    private static RSAParameters ReadSecrets(JsonFields fields, PublicJwk publicKey) =>
+        publicKey.IsRsa
+            ? RsaNumbers.Read(fields, publicKey.ModulusSize)
             : new RSAParameters { D = fields.Secret("d", P256.WordSize, P256.WordSize) };
-
-    private static void Zero(RSAParameters secrets)
-    {
-        foreach (byte[]? part in (byte[]?[])[secrets.D, secrets.P, secrets.Q, secrets.DP, secrets.DQ, secrets.InverseQ])
-        {
-            CryptographicOperations.ZeroMemory(part);
-        }
-    }
 }

@@ -33,6 +33,9 @@ internal sealed class PublicJwk
 
     internal bool IsRsa { get; }
 
+    /// <summary>The length of an RSA key's modulus, in bytes.</summary>
+    internal int ModulusSize => _value.Length;
+
     /// <summary>RFC 7638 with SHA-256.</summary>
     internal ObjectHash Thumbprint { get; }
 

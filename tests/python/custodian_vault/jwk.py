@@ -23,13 +23,26 @@ def new_point() -> dict:
             "d": _number(numbers.private_value, 32)}
 
 
-def new_rsa(bits: int) -> dict:
-    """A private RSA key."""
-    numbers = rsa.generate_private_key(EXPONENT, bits).private_numbers()
-    half = bits // 16
+def of_rsa(numbers: rsa.RSAPrivateNumbers) -> dict:
+    """A private RSA key whose numbers have no leading zeros."""
     return {"e": _number(EXPONENT), "kty": "RSA", "n": _number(numbers.public_numbers.n),
-            "d": _number(numbers.d, 2 * half), "p": _number(numbers.p, half), "q": _number(numbers.q, half),
-            "dp": _number(numbers.dmp1, half), "dq": _number(numbers.dmq1, half), "qi": _number(numbers.iqmp, half)}
+            "d": _number(numbers.d), "p": _number(numbers.p), "q": _number(numbers.q),
+            "dp": _number(numbers.dmp1), "dq": _number(numbers.dmq1), "qi": _number(numbers.iqmp)}
+
+
+def padded(jwk: dict) -> dict:
+    """The same private RSA key with each number at its full length."""
+    size = len(unb64(jwk["n"]))
+    halves = {name: _number(_integer(jwk, name), (size + 1) // 2) for name in ("p", "q", "dp", "dq", "qi")}
+    return {**jwk, "d": _number(_integer(jwk, "d"), size), **halves}
+
+
+def new_rsa(bits: int) -> dict:
+    """A private RSA key that is the same with and without padding."""
+    while True:
+        key = of_rsa(rsa.generate_private_key(EXPONENT, bits).private_numbers())
+        if key == padded(key):
+            return key
 
 
 def public(jwk: dict) -> dict:
