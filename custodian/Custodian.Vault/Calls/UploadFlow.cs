@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Custodian.Vault.Protocol.Wire;
 
 namespace Custodian.Vault.Service.Calls;
@@ -121,7 +120,7 @@ internal sealed partial class UploadFlow(
     private List<StoredUpload> FindSurplus(SqliteConnection connection, byte[] row, ObjectHash hash)
     {
         StoredUpload? begun = UploadTable.Find(connection, row, hash);
-        List<StoredUpload> others = [.. UploadTable.Read(connection, row).Where(upload => upload.Id != begun?.Id)];
+        List<StoredUpload> others = [.. UploadTable.Read(connection, row).Where(upload => upload.File != begun?.File)];
         long counted = others.Sum(Counted) + LeastCounted;
         List<StoredUpload> surplus = [];
         foreach (StoredUpload upload in others.OrderBy(upload => upload.IsWhole).Where(upload => !active.Contains(upload.File)))
@@ -174,7 +173,7 @@ internal sealed partial class UploadFlow(
         // After a crash between the renaming and the update of the row, the content is complete already.
         if (!store.Contents.IsContent(upload.File))
         {
-            await using FileStream file = store.Contents.OpenUpload(upload.File);
+            await using var file = new ArrivingContent(store.Contents.OpenUpload(upload.File));
             long received = await AppendAsync(request, file, upload, hash, offset, end);
             if (received < upload.Size)
             {
@@ -183,10 +182,10 @@ internal sealed partial class UploadFlow(
         }
 
         store.Contents.Keep(upload.File);
-        if (!await store.WriteAsync(connection => UploadTable.Complete(connection, upload.Id), CancellationToken.None))
+        if (!await store.WriteAsync(connection => UploadTable.Complete(connection, upload), CancellationToken.None))
         {
-            // A Change or a newer upload deleted this one before it could be protected as an active one. The next call begins it anew.
-            store.Contents.Delete(upload.File);
+            // Before this call had its turn, the upload was deleted, or another call finished it and a Change used it.
+            removal.Start();
             throw new RefusedException(RefusalReason.Changed);
         }
 
@@ -197,7 +196,7 @@ internal sealed partial class UploadFlow(
     /// <returns>How many bytes the file has now.</returns>
     private async Task<long> AppendAsync(
         RequestStream<UploadPart> request,
-        FileStream file,
+        ArrivingContent file,
         StoredUpload upload,
         ObjectHash hash,
         long offset,
@@ -205,46 +204,21 @@ internal sealed partial class UploadFlow(
     )
     {
         bool goesOn = file.Length == offset;
-        if (!goesOn && file.Length < upload.Size)
-        {
-            return file.Length;
-        }
-
-        using var digest = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        await HashAsync(file, digest, end);
         while (goesOn && await request.ReadAsync(end) is { } part)
         {
-            ReadOnlyMemory<byte> data = part.Data;
-            if (part.Start is not null || file.Position + data.Length > upload.Size)
+            if (part.Start is not null || file.Length + part.Data.Length > upload.Size)
             {
                 throw RefusedException.Invalid("data", "in each message after the first, and no longer in total than start.size");
             }
 
             // Others upload at the same time, so there may be less free space than at the beginning.
-            RequireRoom(data.Length);
-            Task written = file.WriteAsync(data, CancellationToken.None).AsTask();
-            digest.AppendData(data.Span);
-            await written;
+            RequireRoom(part.Data.Length);
+            await file.AppendAsync(part.Data);
         }
 
-        if (file.Position == upload.Size && !hash.ToArray().AsSpan().SequenceEqual(digest.GetHashAndReset()))
-        {
-            // After a power failure, a file can have its full length and still lack the data at its end.
-            file.SetLength(0);
-            throw RefusedException.Invalid("data", "bytes with the hash start.sha256; the upload begins again");
-        }
-
-        return file.Position;
-    }
-
-    /// <summary>Hashes the bytes that arrived before this call.</summary>
-    private static async Task HashAsync(FileStream file, IncrementalHash digest, CancellationToken end)
-    {
-        byte[] buffer = new byte[LeastCounted];
-        for (int read; (read = await file.ReadAsync(buffer, end)) > 0; )
-        {
-            digest.AppendData(buffer, 0, read);
-        }
+        return file.Length < upload.Size || await file.CheckAsync(hash, end)
+            ? file.Length
+            : throw RefusedException.Invalid("data", "bytes with the hash start.sha256; the upload begins again");
     }
 
     [LoggerMessage(

@@ -208,7 +208,7 @@ internal sealed class ChangeWriter(SqliteConnection connection, VaultStore store
         }
 
         _adds = true;
-        UploadTable.Delete(connection, upload.Id);
+        UploadTable.Delete(connection, upload);
         var row = new StoredVersion(
             Id: 0,
             upload.Size,

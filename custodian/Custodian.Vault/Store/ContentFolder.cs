@@ -88,7 +88,7 @@ internal sealed class ContentFolder(string data)
 
     internal bool IsContent(string file) => File.Exists(PathOf(file));
 
-    /// <summary>Deletes a file, wherever it is.</summary>
+    /// <summary>Deletes a file, wherever it is. Only for <see cref="FileRemoval"/>: the database decides which files may go.</summary>
     internal void Delete(string file)
     {
         File.Delete(Path.Combine(Uploads, file));

@@ -1,16 +1,15 @@
 namespace Custodian.Vault.Service.Store;
 
 /// <summary>An upload that no Change has named yet.</summary>
-/// <param name="Id">The key of its row.</param>
 /// <param name="Size">Its whole length in bytes.</param>
-/// <param name="File">The name of its file.</param>
+/// <param name="File">The name of its file. It also identifies the upload: SQLite gives the key of a deleted row to the next one.</param>
 /// <param name="IsWhole">Whether all bytes have arrived and have the right hash.</param>
-internal sealed record StoredUpload(long Id, long Size, string File, bool IsWhole);
+internal sealed record StoredUpload(long Size, string File, bool IsWhole);
 
 /// <summary>The rows of uploads, and the list of files to delete.</summary>
 internal static class UploadTable
 {
-    private const string Columns = "id, size, file, is_whole";
+    private const string Columns = "size, file, is_whole";
 
     internal static StoredUpload? Find(SqliteConnection connection, byte[] row, ObjectHash hash) =>
         connection.ReadFirst($"SELECT {Columns} FROM uploads WHERE row = ?1 AND hash = ?2", ReadOne, row, hash.ToArray());
@@ -19,7 +18,7 @@ internal static class UploadTable
     internal static StoredUpload Insert(SqliteConnection connection, byte[] row, ObjectHash hash, long size, long nowMs)
     {
         string file = ContentFolder.DrawName();
-        long id = connection.Write(
+        connection.Write(
             "INSERT INTO uploads (row, hash, size, file, started_ms, is_whole) VALUES (?1, ?2, ?3, ?4, ?5, 0)",
             row,
             hash.ToArray(),
@@ -27,22 +26,33 @@ internal static class UploadTable
             file,
             nowMs
         );
-        return new StoredUpload(id, size, file, IsWhole: false);
+        return new StoredUpload(size, file, IsWhole: false);
     }
 
-    /// <summary>Marks an upload as whole. False if the upload was deleted meanwhile.</summary>
-    internal static bool Complete(SqliteConnection connection, long id) =>
-        connection.Finds("UPDATE uploads SET is_whole = 1 WHERE id = ?1 RETURNING id", id);
+    /// <summary>Marks an upload as whole. If its row is gone, lists its file for removal, unless a version has the file by now.</summary>
+    /// <returns>False if the row is gone.</returns>
+    internal static bool Complete(SqliteConnection connection, StoredUpload upload)
+    {
+        bool isThere = connection.Finds("UPDATE uploads SET is_whole = 1 WHERE file = ?1 RETURNING id", upload.File);
+        if (!IsNamed(connection, upload.File))
+        {
+            Remove(connection, upload.File);
+        }
+
+        return isThere;
+    }
 
     /// <summary>Deletes the row of an upload. Its file stays.</summary>
-    internal static void Delete(SqliteConnection connection, long id) => connection.Run("DELETE FROM uploads WHERE id = ?1", id);
+    /// <returns>False if the row was gone.</returns>
+    internal static bool Delete(SqliteConnection connection, StoredUpload upload) =>
+        connection.Finds("DELETE FROM uploads WHERE file = ?1 RETURNING id", upload.File);
 
     /// <summary>
     /// Deletes the row of an upload, and lists its file for removal. Does nothing if the row is gone: a version may have the file by now.
     /// </summary>
     internal static void Forget(SqliteConnection connection, StoredUpload upload)
     {
-        if (connection.Finds("DELETE FROM uploads WHERE file = ?1 RETURNING id", upload.File))
+        if (Delete(connection, upload))
         {
             Remove(connection, upload.File);
         }
@@ -70,5 +80,5 @@ internal static class UploadTable
     internal static void Remove(SqliteConnection connection, string file) =>
         connection.Run("INSERT OR IGNORE INTO removals (file) VALUES (?1)", file);
 
-    private static StoredUpload ReadOne(Statement.Rows found) => new(found.Number(0), found.Number(1), found.Text(2), found.Number(3) != 0);
+    private static StoredUpload ReadOne(Statement.Rows found) => new(found.Number(0), found.Text(1), found.Number(2) != 0);
 }
