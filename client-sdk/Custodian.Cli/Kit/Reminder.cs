@@ -31,6 +31,7 @@ internal static class Reminder
             "BEGIN:VEVENT",
             $"UID:custody-check@{set}",
             string.Create(CultureInfo.InvariantCulture, $"DTSTAMP:{now.UtcDateTime:yyyyMMdd'T'HHmmss'Z'}"),
+            string.Create(CultureInfo.InvariantCulture, $"SEQUENCE:{Revision(now)}"),
             string.Create(CultureInfo.InvariantCulture, $"DTSTART;VALUE=DATE:{first:yyyyMMdd}"),
             string.Create(CultureInfo.InvariantCulture, $"RRULE:FREQ=MONTHLY;INTERVAL={Months}"),
             "TRANSP:TRANSPARENT",
@@ -46,6 +47,12 @@ internal static class Reminder
         ];
         return string.Concat(lines.Select(Folded));
     }
+
+    /// <summary>
+    /// A calendar replaces an event only by a higher revision (section 3.8.7.4). The minutes since 1970 grow without any stored state, also
+    /// from one device to the next, and fit into the format's 31 bits.
+    /// </summary>
+    private static long Revision(DateTimeOffset now) => now.ToUnixTimeSeconds() / 60;
 
     /// <summary>A line with its end. A long one goes on in the next line, after a blank.</summary>
     private static string Folded(string line)

@@ -10,7 +10,7 @@ namespace Custodian.Hosting.Limits;
 /// The header of the PROXY protocol, versions 1 and 2. A load balancer sends it first on a connection, to tell the client's address.
 /// </summary>
 /// <param name="Length">The header's length in bytes.</param>
-/// <param name="Client">The client; null if the balancer connects for itself, as for a health check.</param>
+/// <param name="Client">The client; null if the balancer connects for itself, as for a health check, or names no TCP client.</param>
 /// <remarks>See https://www.haproxy.org/download/3.2/doc/proxy-protocol.txt, sections 2.1 and 2.2.</remarks>
 internal sealed record ProxyHeader(int Length, IPEndPoint? Client)
 {
@@ -112,12 +112,11 @@ internal sealed record ProxyHeader(int Length, IPEndPoint? Client)
     private static IPEndPoint? ReadClient(byte protocol, ReadOnlySpan<byte> addresses) =>
         protocol switch
         {
-            0x00 => null,
+            // UDP and Unix sockets count as an unknown protocol (section 2.2).
+            0x00 or 0x12 or 0x22 or 0x31 or 0x32 => null,
             0x11 => ReadClient(addresses, size: 4),
             0x21 => ReadClient(addresses, size: 16),
-            _ => throw new ProxyHeaderException(
-                $"the address family and protocol of the PROXY header are 0x{protocol:x2}, not those of TCP"
-            ),
+            _ => throw new ProxyHeaderException($"the address family and protocol of the PROXY header are 0x{protocol:x2}"),
         };
 
     /// <summary>Source address, destination address, source port, destination port.</summary>

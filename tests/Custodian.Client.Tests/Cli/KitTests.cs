@@ -217,6 +217,21 @@ public sealed class KitTests : IDisposable
         Assert.Contains(unfolded, line => line.StartsWith($"DESCRIPTION:Run \"{command}\" on the device", StringComparison.Ordinal));
     }
 
+    /// <summary>Otherwise a calendar keeps the dates of the former file.</summary>
+    [Fact]
+    public void Calendar_WrittenAgainLater_HasAHigherSequence()
+    {
+        var first = new DateTimeOffset(2099, 12, 31, 23, 59, 0, TimeSpan.Zero);
+
+        Assert.True(SequenceAt(first) < SequenceAt(first.AddMinutes(1).ToOffset(TimeSpan.FromHours(-8))));
+
+        static int SequenceAt(DateTimeOffset now)
+        {
+            string[] lines = Reminder.Calendar(SetId.Parse("acme"), hasLogin: true, now).Split("\r\n");
+            return int.Parse(lines.Single(line => line.StartsWith("SEQUENCE:", StringComparison.Ordinal))[9..], CultureInfo.InvariantCulture);
+        }
+    }
+
     private string Pin() => Convert.ToBase64String(_pins.Bytes(32));
 
     /// <summary>A kit whose content needs several codes.</summary>

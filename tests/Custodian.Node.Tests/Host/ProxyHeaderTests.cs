@@ -31,6 +31,14 @@ public sealed class ProxyHeaderTests
     public void Read_Version2_GivesTheClient(string bytes, string? client) => AssertRead(Hex(bytes), client);
 
     [Theory]
+    [InlineData(0x12, 12)]
+    [InlineData(0x22, 36)]
+    [InlineData(0x31, 216)]
+    [InlineData(0x32, 216)]
+    public void Read_Version2OfUdpOrAUnixSocket_SkipsTheAddresses(byte protocol, byte length) =>
+        AssertRead([.. Hex(Begin + "21"), protocol, 0, length, .. new byte[length]], client: null);
+
+    [Theory]
     [InlineData("PROXY TCP4 192.0.2.256 192.0.2.9 56324 443\r\n", "source address")]
     [InlineData("PROXY TCP4 3221225985 192.0.2.9 56324 443\r\n", "source address")]
     [InlineData("PROXY TCP4 2001:db8::1 192.0.2.9 56324 443\r\n", "source address")]
@@ -46,7 +54,8 @@ public sealed class ProxyHeaderTests
     [Theory]
     [InlineData(Begin + "11 11 000C C0000201 C0000209 DC04 01BB", "version and command")]
     [InlineData(Begin + "22 11 000C C0000201 C0000209 DC04 01BB", "version and command")]
-    [InlineData(Begin + "21 12 000C C0000201 C0000209 DC04 01BB", "address family and protocol")]
+    [InlineData(Begin + "21 13 000C C0000201 C0000209 DC04 01BB", "address family and protocol")]
+    [InlineData(Begin + "21 41 000C C0000201 C0000209 DC04 01BB", "address family and protocol")]
     [InlineData(Begin + "21 11 000B C0000201 C0000209 DC04 01", "cut off")]
     [InlineData(Begin + "21 21 000C C0000201 C0000209 DC04 01BB", "cut off")]
     [InlineData(Begin + "21 11 FFFF", "too long")]
