@@ -14,9 +14,13 @@ internal sealed class Cosignatures(int majority, TimeProvider time)
     /// </summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
+    /// <summary>The server shows a safe checkpoint in place of the newest one if it is at most this much older.</summary>
+    private static readonly TimeSpan MostBehind = TimeSpan.FromSeconds(10);
+
     private readonly Lock _lock = new();
     private readonly long _start = time.GetTimestamp();
     private readonly Dictionary<string, long> _confirmed = [];
+    private readonly Dictionary<string, SignedNote> _public = [];
     private ImmutableSortedDictionary<string, NoteSignature> _lines = ImmutableSortedDictionary<string, NoteSignature>.Empty;
     private SignedTree? _target;
     private SignedTree? _safe;
@@ -62,6 +66,27 @@ internal sealed class Cosignatures(int majority, TimeProvider time)
         }
     }
 
+    /// <summary>
+    /// The newest safe checkpoint if it is recent enough, else the newest signed one. A safe checkpoint of a database that was there before
+    /// does not count. Without peers, no older one counts: a public witness cosigns the next one only after its interval.
+    /// </summary>
+    internal SignedTree Best(SignedTree newest) =>
+        Safe is { } safe
+        && safe.Tree == newest.Tree
+        && safe.Checkpoint.Origin == newest.Checkpoint.Origin
+        && (majority > 0 ? time.GetElapsedTime(safe.SignedAt, newest.SignedAt) <= MostBehind : safe.Checkpoint.Text == newest.Checkpoint.Text)
+            ? safe
+            : newest;
+
+    /// <summary>The newest checkpoint that the public witness of this name cosigned, with its line; null if there is none.</summary>
+    internal SignedNote? OfPublic(string witness)
+    {
+        lock (_lock)
+        {
+            return _public.GetValueOrDefault(witness);
+        }
+    }
+
     /// <summary>The checkpoint to ask for now.</summary>
     /// <param name="newest">The newest that the server has signed; null if there is none.</param>
     internal SignedTree? Choose(SignedTree? newest)
@@ -98,6 +123,10 @@ internal sealed class Cosignatures(int majority, TimeProvider time)
             if (isPeer)
             {
                 _confirmed[line.Name] = time.GetTimestamp();
+            }
+            else
+            {
+                _public[line.Name] = signed.Note with { Signatures = [.. signed.Note.Signatures, line] };
             }
 
             if (!ReferenceEquals(signed, _target))

@@ -9,12 +9,16 @@ namespace Custodian.Witnessing;
 /// <param name="Name">Its name for the log.</param>
 /// <param name="Peer">The peer; null for a public witness.</param>
 /// <param name="Keys">Returns the keys with which it may cosign now.</param>
-internal sealed record AskedWitness(string Name, NodeId? Peer, WitnessClient Client, Func<IEnumerable<NoteKey>> Keys);
+internal sealed record AskedWitness(string Name, NodeId? Peer, WitnessClient Client, Func<IEnumerable<NoteKey>> Keys)
+{
+    /// <summary>The shortest pause between two turns; see <see cref="WitnessPace"/>. Default none.</summary>
+    internal TimeSpan Interval { get; init; }
+}
 
 /// <summary>
 /// Asks one witness to cosign this server's log: each new checkpoint, and every 3 s the newest one again if the log does not grow. So the
 /// server notices within seconds if somebody puts an older database in place. Until the check at the start has passed, the loop only asks a
-/// peer for the newest checkpoint that the peer holds.
+/// peer for the newest checkpoint that the peer holds. A public witness is asked less often: see <see cref="WitnessPace"/>.
 /// </summary>
 internal sealed class WitnessLoop(
     AskedWitness witness,
@@ -37,6 +41,8 @@ internal sealed class WitnessLoop(
     /// <summary>How often the server asks a peer whether it knows a new key.</summary>
     private static readonly TimeSpan KeyInterval = TimeSpan.FromSeconds(10);
 
+    private readonly WitnessPace _pace = new(witness.Interval, time);
+
     /// <summary>The log that the witness holds, and its size. The next proof starts from there.</summary>
     private (string Origin, long Size) _held = ("", 0);
     private (string Text, long At)? _cosigned;
@@ -55,7 +61,7 @@ internal sealed class WitnessLoop(
         {
             try
             {
-                if (log.Standing.IsChecked && !log.MayBeOffered)
+                if (!_pace.IsDue || (log.Standing.IsChecked && !log.MayBeOffered))
                 {
                     continue;
                 }
@@ -94,6 +100,7 @@ internal sealed class WitnessLoop(
             return null;
         }
 
+        _pace.NoteAsked();
         string? problem = await OfferAsync(target, stop);
 
         // If the witness holds another state than expected, the first request has found out which. The second one sends the proof from
@@ -192,6 +199,7 @@ internal sealed class WitnessLoop(
 
         _held = (target.Checkpoint.Origin, target.Checkpoint.Size);
         _cosigned = (target.Checkpoint.Text, time.GetTimestamp());
+        _pace.NoteCosigned();
         cosignatures.Add(target, line, witness.Peer is not null);
         return null;
     }

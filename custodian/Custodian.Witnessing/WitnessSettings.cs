@@ -22,6 +22,7 @@ internal sealed record WitnessSettings
     private const string AnswersNeeded = "witness:answers";
     private const string LogsOfOthers = "witness:logs";
     private const string LogKeys = "witness:log_keys";
+    private const int UsualPublicSeconds = 60;
 
     /// <summary>No witnesses.</summary>
     internal static WitnessSettings None { get; } = new();
@@ -54,6 +55,9 @@ internal sealed record WitnessSettings
 
     /// <summary>Further witnesses. They do not count for the majority.</summary>
     internal ImmutableArray<PublicWitness> Public { get; init; } = [];
+
+    /// <summary>The pause between two checkpoints for a public witness. Default 60 s.</summary>
+    internal TimeSpan PublicInterval { get; init; } = TimeSpan.FromSeconds(UsualPublicSeconds);
 
     /// <summary>Whether anybody may read the newest checkpoint.</summary>
     internal bool IsLogPublic { get; init; }
@@ -104,6 +108,7 @@ internal sealed record WitnessSettings
             LogKeysFile = logKeys,
             Answers = answers,
             Public = [.. settings.Items("witness:public").Select(item => ReadPublic(settings, item)).OfType<PublicWitness>()],
+            PublicInterval = TimeSpan.FromSeconds(settings.Number("witness:public_interval_s", UsualPublicSeconds, 1, 86_400)),
             IsLogPublic = settings.Flag("log:public"),
         };
     }

@@ -14,9 +14,6 @@ internal sealed class WitnessedLog : IAsyncDisposable
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>The server shows a safe checkpoint in place of the newest one if it is at most this much older.</summary>
-    private static readonly TimeSpan MostBehind = TimeSpan.FromSeconds(10);
-
     /// <summary>How often the newest safe checkpoint is stored, for the command <c>status</c>.</summary>
     private static readonly TimeSpan KeepInterval = TimeSpan.FromMinutes(1);
 
@@ -49,7 +46,7 @@ internal sealed class WitnessedLog : IAsyncDisposable
         _witnesses =
         [
             .. settings.Peers.Select(peer => OfPeer(peer, keys, time)),
-            .. settings.Public.Select(w => new AskedWitness(w.Key.Name, null, WitnessClient.Of(w, time), () => [w.Key])),
+            .. settings.Public.Select(witness => OfPublic(witness, settings.PublicInterval, time)),
         ];
         _self = new SelfProof(log, signer);
         _ended = Task.WhenAll([
@@ -70,18 +67,11 @@ internal sealed class WitnessedLog : IAsyncDisposable
     /// <summary>The time since a majority of the peers last confirmed the log.</summary>
     internal TimeSpan Age => _cosignatures.Age;
 
-    /// <summary>
-    /// The newest safe checkpoint if it is recent enough, else the newest signed one. Null until there is one. A safe checkpoint of a
-    /// database that was there before does not count.
-    /// </summary>
-    internal SignedTree? Best =>
-        _checkpoints.Newest is { } newest
-        && _cosignatures.Safe is { } safe
-        && safe.Tree == newest.Tree
-        && safe.Checkpoint.Origin == newest.Checkpoint.Origin
-        && _time.GetElapsedTime(safe.SignedAt, newest.SignedAt) <= MostBehind
-            ? safe
-            : _checkpoints.Newest;
+    /// <summary>The checkpoint that users see. Null until there is one.</summary>
+    internal SignedTree? Best => _checkpoints.Newest is { } newest ? _cosignatures.Best(newest) : null;
+
+    /// <summary>The newest checkpoint that a public witness has cosigned since the start; null if there is none.</summary>
+    internal SignedNote? CosignedBy(string witness) => _cosignatures.OfPublic(witness);
 
     public async ValueTask DisposeAsync()
     {
@@ -100,6 +90,9 @@ internal sealed class WitnessedLog : IAsyncDisposable
         NodeId node = peer.Id!.Value;
         return new AskedWitness(node.Value, node, WitnessClient.Of(peer, time), () => keys.OfWitness(node));
     }
+
+    private static AskedWitness OfPublic(PublicWitness witness, TimeSpan interval, TimeProvider time) =>
+        new(witness.Key.Name, null, WitnessClient.Of(witness, time), () => [witness.Key]) { Interval = interval };
 
     /// <summary>Makes the server unready while its log takes no entries. Stores safe checkpoints for the operator.</summary>
     private async Task WatchAsync()

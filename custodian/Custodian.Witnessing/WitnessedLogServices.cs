@@ -23,15 +23,20 @@ internal static class WitnessedLogServices
         services.AddSingleton<WitnessedLog>();
     }
 
-    /// <summary>Lets anybody read the newest checkpoint, if the setting <c>log:public</c> allows it.</summary>
+    /// <summary>
+    /// Lets anybody read the newest checkpoint, if the setting <c>log:public</c> allows it. In a busy log, that one seldom has the line of a
+    /// public witness. So <c>?witness=NAME</c> gives the newest one that has it.
+    /// </summary>
     internal static void MapLog(this WebApplication app)
     {
         if (app.Services.GetRequiredService<WitnessSettings>().IsLogPublic)
         {
             WitnessedLog log = app.Services.GetRequiredService<WitnessedLog>();
             app.MapGet("/log/checkpoint", context =>
-                    (log.Best is { } best ? Results.Text(best.Note.ToString()) : Results.NotFound()).ExecuteAsync(context)
-                )
+                {
+                    SignedNote? note = context.Request.Query["witness"] is [{ } name] ? log.CosignedBy(name) : log.Best?.Note;
+                    return (note is null ? Results.NotFound() : Results.Text(note.ToString())).ExecuteAsync(context);
+                })
                 .GuardPlainCalls(app.Services);
         }
     }

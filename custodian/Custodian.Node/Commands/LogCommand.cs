@@ -1,10 +1,11 @@
 using Custodian.Node.Keys;
 using Custodian.Node.Log;
 using Custodian.Protocol.Log;
+using Custodian.Witnessing;
 
 namespace Custodian.Node.Commands;
 
-/// <summary><c>custodian log keys|checkpoint|forks</c>: what others need to check the node's audit log.</summary>
+/// <summary><c>custodian log keys|checkpoint|forks|registration</c>: what others need to check the node's audit log.</summary>
 internal static class LogCommand
 {
     private sealed record Signed(string Origin, long Size, string Note);
@@ -19,6 +20,7 @@ internal static class LogCommand
         command.Subcommands.Add(BuildKeys());
         command.Subcommands.Add(BuildCheckpoint());
         command.Subcommands.Add(BuildForks());
+        command.Subcommands.Add(BuildRegistration());
         return command;
     }
 
@@ -56,6 +58,26 @@ internal static class LogCommand
             [],
             (parsed, configuration, cancellation) => PrintForksAsync(configuration, parsed.GetValue(common.Json), cancellation)
         );
+    }
+
+    private static Command BuildRegistration()
+    {
+        var common = new CommonOptions();
+        return common.Build(
+            "registration",
+            LogRegistration.Help,
+            [],
+            (parsed, configuration, cancellation) => PrintRegistrationAsync(configuration, parsed.GetValue(common.Json), cancellation)
+        );
+    }
+
+    private static async Task<int> PrintRegistrationAsync(NodeConfiguration configuration, bool json, CancellationToken cancellation)
+    {
+        await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation);
+        var origin = new LogOrigin(configuration.NodeId, await runtime.Store.ReadEpochAsync(long.MaxValue, cancellation));
+        var registration = LogRegistration.Of(runtime.Store.LogKey, origin, configuration.Witnesses);
+        Terminal.Print(json, registration, registration.Write);
+        return ExitCode.Done;
     }
 
     private static async Task<int> PrintForksAsync(NodeConfiguration configuration, bool json, CancellationToken cancellation)

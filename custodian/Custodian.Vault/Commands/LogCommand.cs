@@ -1,33 +1,61 @@
 using System.CommandLine;
 using Custodian.Hosting.CommandLine;
+using Custodian.Protocol.Log;
 using Custodian.Vault.Service.Log;
+using Custodian.Vault.Service.Server;
+using Custodian.Witnessing;
 
 namespace Custodian.Vault.Service.Commands;
 
-/// <summary><c>custodian-vault log keys</c>: prints the keys that others need to check the vault's log, or to witness it.</summary>
+/// <summary><c>custodian-vault log keys|registration</c>: prints what others need to check the vault's log, or to witness it.</summary>
 internal static class LogCommand
 {
-    internal static Command Build()
+    internal static Command Build() =>
+        new("log", "Prints the keys that others need to check this vault's log, or to witness it.") { BuildKeys(), BuildRegistration() };
+
+    private static Command BuildKeys()
     {
         var options = new VaultOptions();
-        return new Command("log", "Prints the keys that others need to check this vault's log, or to witness it.")
-        {
-            options.Build(
-                "keys",
-                """
-                Prints the public keys that verify this vault's log. Give them to the operators of the nodes that witness it, and to auditors.
-                With --json it prints the file for the setting witness:log_keys of these nodes.
-                """,
-                [],
-                (parsed, configuration, _) =>
-                {
-                    using var key = LogKey.Load(configuration.DataFolder, configuration.VaultId);
-                    string[] keys = [.. key.Public];
-                    var byVault = new Dictionary<string, string[]> { [configuration.VaultId.Value] = keys };
-                    Terminal.Print(parsed.GetValue(options.Json), byVault, text => Array.ForEach(keys, text.WriteLine));
-                    return Task.FromResult(ExitCode.Done);
-                }
-            ),
-        };
+        return options.Build(
+            "keys",
+            """
+            Prints the public keys that verify this vault's log. Give them to the operators of the nodes that witness it, and to auditors.
+            With --json it prints the file for the setting witness:log_keys of these nodes.
+            """,
+            [],
+            (parsed, configuration, _) =>
+            {
+                using var key = LogKey.Load(configuration.DataFolder, configuration.VaultId);
+                string[] keys = [.. key.Public];
+                var byVault = new Dictionary<string, string[]> { [configuration.VaultId.Value] = keys };
+                Terminal.Print(parsed.GetValue(options.Json), byVault, text => Array.ForEach(keys, text.WriteLine));
+                return Task.FromResult(ExitCode.Done);
+            }
+        );
+    }
+
+    private static Command BuildRegistration()
+    {
+        var options = new VaultOptions();
+        return options.Build(
+            "registration",
+            LogRegistration.Help,
+            [],
+            (parsed, configuration, _) =>
+            {
+                LogRegistration registration = ReadRegistration(configuration);
+                Terminal.Print(parsed.GetValue(options.Json), registration, registration.Write);
+                return Task.FromResult(ExitCode.Done);
+            }
+        );
+    }
+
+    private static LogRegistration ReadRegistration(VaultConfiguration configuration)
+    {
+        VaultRuntime.RequireDatabase(configuration);
+        using var key = LogKey.Load(configuration.DataFolder, configuration.VaultId);
+        using SqliteConnection connection = SqliteConnections.OpenReader(VaultDatabase.Options(configuration.DataFolder));
+        var origin = new LogOrigin(key.Server, VaultLogTable.ReadEpoch(connection, long.MaxValue));
+        return LogRegistration.Of(key.Ed25519, origin, configuration.Witnesses);
     }
 }

@@ -41,9 +41,11 @@ internal sealed class LogKey : ILogSigner, IDisposable
     /// <summary>The public P-256 key, under the name of the log.</summary>
     internal NoteKey Ecdsa { get; }
 
+    /// <summary>The public key for public witnesses.</summary>
+    internal NoteKey Ed25519 => NoteKey.Create(Name, NoteKeyType.Ed25519, NoteKey.PublicKeyOf(_seed))!;
+
     /// <summary>Both public keys, in the text form that operators exchange.</summary>
-    internal IEnumerable<string> Public =>
-        new[] { Ecdsa, NoteKey.Create(Name, NoteKeyType.Ed25519, NoteKey.PublicKeyOf(_seed))! }.Select(key => key.ToString());
+    internal IEnumerable<string> Public => [Ecdsa.ToString(), Ed25519.ToString()];
 
     private string Name => LogOrigin.KeyName(Server);
 

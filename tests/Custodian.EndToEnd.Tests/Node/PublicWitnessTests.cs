@@ -27,8 +27,8 @@ public sealed partial class PublicWitnessTests : IAsyncLifetime
             async () => (await Node.RunAsync("log", "checkpoint")).ExitCode == 0,
             () => "there is no checkpoint"
         );
-        string origin = Expect.Success(await Node.RunAsync("log", "checkpoint")).Output.Split('\n')[0];
-        string logKey = Expect.Success(await Node.RunAsync("log", "keys")).Output.Split('\n')[^3];
+        JsonNode registration = JsonNode.Parse(Expect.Success(await Node.RunAsync("log", "registration", "--json")).Output)!;
+        (string origin, string logKey) = ((string)registration["origin"]!, (string)registration["vkey"]!);
         using HttpResponseMessage hidden = await WitnessedNodes.Http.GetAsync(Checkpoint);
         Assert.Equal(HttpStatusCode.NotFound, hidden.StatusCode);
         await using ChildProcess witness = ChildProcess.Start(
@@ -54,7 +54,11 @@ public sealed partial class PublicWitnessTests : IAsyncLifetime
         Node.SetEnvironment("SSL_CERT_FILE", _realm.CaFile);
         Node.Reconfigure(settings =>
         {
-            settings["witness"] = new JsonObject { ["public"] = new JsonArray(new JsonObject { ["url"] = url, ["key"] = key }) };
+            settings["witness"] = new JsonObject
+            {
+                ["public"] = new JsonArray(new JsonObject { ["url"] = url, ["key"] = key }),
+                ["public_interval_s"] = 1,
+            };
             settings["log"] = new JsonObject { ["public"] = true };
         });
         await Node.StartAsync();
@@ -68,7 +72,9 @@ public sealed partial class PublicWitnessTests : IAsyncLifetime
         await Node.StartAsync();
         await witness.Output.UntilAsync(text => ProofAfterConflict().IsMatch(text));
         await CosignedAsync(origin, logKey, key);
-        await AssertRefusesAsync(url, await WitnessedNodes.Http.GetStringAsync(Checkpoint));
+        string note = await WitnessedNodes.Http.GetStringAsync(new Uri($"{Checkpoint}?witness={key.Split('+')[0]}"));
+        Expect.Success(await ChildProcess.RunAsync(PythonFactAttribute.Python, [Script, "verify", logKey, key], input: note));
+        await AssertRefusesAsync(url, note);
     }
 
     /// <summary>Waits until anybody can read a checkpoint that log and witness have signed.</summary>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Text.Json;
 using Custodian.Node.Log;
@@ -26,6 +27,7 @@ public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
     private OwnLog _log = null!;
     private CheckpointLoop _checkpoints = null!;
     private WitnessClient _client = null!;
+    private Cosignatures _cosignatures = null!;
     private Task _loop = Task.CompletedTask;
 
     /// <summary>Returns an answer instead of the peer's own to a request of this name; null for the peer's own answer.</summary>
@@ -165,6 +167,45 @@ public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
         await UntilAsync(() => Task.FromResult(_checkpoints.Newest.Checkpoint.Size > before.Size));
     }
 
+    [Theory]
+    [InlineData(false, 60)]
+    [InlineData(true, 120)]
+    public async Task Run_PublicWitness_IsAskedOnceAMinuteAndLessOftenIfItRefuses(bool refuses, int secondPause)
+    {
+        ConcurrentQueue<DateTimeOffset> asked = [];
+        DateTimeOffset start = _clock.GetUtcNow();
+        _lie = _ =>
+        {
+            asked.Enqueue(_clock.GetUtcNow());
+            return refuses ? new HttpResponseMessage(HttpStatusCode.NotFound) : null;
+        };
+        await _node.AddAsync();
+
+        await StartAsync(isPublic: true);
+        await UntilAsync(() => Task.FromResult(asked.Count >= 3), seconds: 10);
+
+        Assert.True(asked.ElementAt(2) - start >= TimeSpan.FromSeconds(60 + secondPause));
+    }
+
+    /// <summary>A user's history ends at the checkpoint that the server shows. It must not wait for the witness's next turn.</summary>
+    [Fact]
+    public async Task Best_LogGrewSinceAPublicWitnessCosigned_IsTheNewestCheckpoint()
+    {
+        await _node.AddAsync();
+        await StartAsync(isPublic: true);
+        await UntilAsync(() => Task.FromResult(_cosignatures.Safe is not null));
+        await _stop.CancelAsync();
+        await _loop.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        SignedTree cosigned = _cosignatures.Safe!;
+
+        await _node.AddAsync();
+        await UntilAsync(() => Task.FromResult(_checkpoints.Newest!.Checkpoint.Size > cosigned.Checkpoint.Size));
+        SignedTree newest = _checkpoints.Newest! with { SignedAt = cosigned.SignedAt };
+
+        Assert.Same(newest, _cosignatures.Best(newest));
+        Assert.Equal(cosigned.Note.ToString(), _cosignatures.OfPublic(_peersStore.WitnessKey.Name)?.ToString());
+    }
+
     /// <summary>Has the node sign its log, and stops it.</summary>
     private async Task<Checkpoint> SignOneAsync()
     {
@@ -176,7 +217,8 @@ public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
         return loop.Newest!.Checkpoint;
     }
 
-    private async Task StartAsync()
+    /// <param name="isPublic">Whether the other node plays a public witness of a node without peers.</param>
+    private async Task StartAsync(bool isPublic = false)
     {
         KeyList keys = (await _node.Store.ReadKeyListAsync(CancellationToken.None))!;
         string file = _peersFolder.PathOf("log-keys.json");
@@ -193,16 +235,21 @@ public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
         var peersKeys = new PeerKeys(settings, _loggers.CreateLogger<PeerKeys>());
         _witness = new Witness(settings, peersKeys, _peersStore, _clock, _loggers.CreateLogger<Witness>());
 
-        var peers = new LogPeers(Count: 1, AnswersNeeded: 1);
+        int count = isPublic ? 0 : 1;
+        var peers = new LogPeers(count, AnswersNeeded: count);
+        _cosignatures = new Cosignatures(majority: count, _clock);
         var signer = new CheckpointSigner(_node.Store, _node.Hsm, peers, _clock);
         _log = new OwnLog(_node.Store, peers, _clock);
         _checkpoints = new CheckpointLoop(_node.Store, _log, signer, _clock, _loggers.CreateLogger<CheckpointLoop>());
         _client = new WitnessClient(new Uri("https://node-b.example/witness/"), new Line(this), Patience.Limit);
         _loop = new WitnessLoop(
-            new AskedWitness(Peer.Value, Peer, _client, () => [_peersStore.WitnessKey]),
+            new AskedWitness(Peer.Value, isPublic ? null : Peer, _client, () => [_peersStore.WitnessKey])
+            {
+                Interval = isPublic ? settings.PublicInterval : TimeSpan.Zero,
+            },
             _log,
             _checkpoints,
-            new Cosignatures(majority: 1, _clock),
+            _cosignatures,
             new SelfProof(_log, signer),
             signer,
             _clock,
@@ -210,10 +257,10 @@ public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
         ).RunAsync(_stop.Token);
     }
 
-    private Task UntilAsync(Func<Task<bool>> holds) =>
+    private Task UntilAsync(Func<Task<bool>> holds, int seconds = 1) =>
         Eventually.HoldsAsync(() =>
         {
-            _clock.Advance(TimeSpan.FromSeconds(1));
+            _clock.Advance(TimeSpan.FromSeconds(seconds));
             return holds();
         });
 

@@ -156,6 +156,7 @@ public sealed class WitnessSettingsTests : IDisposable
     )]
     [InlineData("witness:answers", "from 0 to 0", "witness:answers=1")]
     [InlineData("witness:public:0:url", "an https address", "witness:public:0:url=http://w.example", "witness:public:0:key=x")]
+    [InlineData("witness:public_interval_s", "from 1 to 86400", "witness:public_interval_s=0")]
     [InlineData("log:public", "true or false", "log:public=yes")]
     public void Load_WrongSetting_IsNamed(string setting, string problem, params string[] overrides)
     {
