@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Custodian.Hosting.Tls;
 using Custodian.Node.Keys;
 using Custodian.Witnessing;
@@ -44,13 +43,9 @@ internal static class ServeCommand
             throw new OperatorException(refusal);
         }
 
-        ImmutableArray<string> formerIssuers = await SubjectClaims.KeepAsync(runtime, cancellation);
+        await FirstSubjectClaim.RequireAsync(runtime, cancellation);
         await using WebApplication app = WebHost.Build(configuration, runtime, certificate);
-        foreach (string issuer in formerIssuers)
-        {
-            ServerLog.IssuerLeft(app.Logger, issuer, SubjectClaims.FileName);
-        }
-
+        SubjectClaims.Keep(configuration.DataFolder, configuration.Issuers, app.Logger);
         await using KeyWatch keys = KeyWatch.Start(runtime, app);
         await using HealthLoop health = HealthLoop.Start(runtime, app.Lifetime, app.Logger);
         return

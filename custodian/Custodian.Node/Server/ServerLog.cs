@@ -38,12 +38,4 @@ internal static partial class ServerLog
         "the HSM takes the PIN, but {File} cannot be deleted; delete it, or the next start may refuse the PIN"
     )]
     internal static partial void RefusedPinStays(ILogger logger, string file, Exception error);
-
-    [LoggerMessage(
-        13,
-        LogLevel.Warning,
-        "{Issuer} is no issuer of this node any more: users who enrolled with its tokens cannot recover here, also if their login only has a "
-            + "new name; if nobody enrolled with them, take it out of {File} in the data folder"
-    )]
-    internal static partial void IssuerLeft(ILogger logger, string issuer, string file);
 }

@@ -7,7 +7,7 @@ using Custodian.Witnessing;
 namespace Custodian.Vault.Service.Server;
 
 /// <summary>The resources of a serving vault: its data folder, locked against other processes, its database and the log's key.</summary>
-internal sealed class VaultRuntime : IAsyncDisposable
+internal sealed partial class VaultRuntime : IAsyncDisposable
 {
     private static readonly Meter Meter = new(VaultServices.MeterName);
 
@@ -24,7 +24,8 @@ internal sealed class VaultRuntime : IAsyncDisposable
 
     internal Readiness Readiness { get; } = new();
 
-    /// <exception cref="OperatorException">The data folder has no vault, or another one, or another process serves it.</exception>
+    /// <exception cref="OperatorException">The data folder has no vault, or another one, or another process serves it. Or an issuer's
+    /// subject claim was changed.</exception>
     /// <exception cref="Custodian.Storage.StorageException">The database cannot be opened.</exception>
     internal static async Task<VaultRuntime> OpenAsync(VaultConfiguration configuration, ILogger logger, CancellationToken cancellation)
     {
@@ -32,11 +33,12 @@ internal sealed class VaultRuntime : IAsyncDisposable
         DataLock alone = await DataLock.TryTakeAloneAsync(configuration.DataFolder, TimeSpan.Zero, cancellation)
             ?? throw new OperatorException($"another process serves or restores {configuration.DataFolder}; stop it first");
         LogKey? key = null;
+        VaultStore? store = null;
         try
         {
             key = LogKey.Load(configuration.DataFolder, configuration.VaultId);
             SqliteStoreOptions options = VaultDatabase.Options(configuration.DataFolder);
-            var store = VaultStore.Open(
+            store = VaultStore.Open(
                 options with
                 {
                     QueueLength = configuration.DatabaseQueue,
@@ -47,16 +49,17 @@ internal sealed class VaultRuntime : IAsyncDisposable
             );
             if (store.Vault != configuration.VaultId)
             {
-                await store.DisposeAsync();
                 throw new OperatorException(
                     $"{options.Path} is of vault {store.Vault}, not of {configuration.VaultId}; check vault_id and data"
                 );
             }
 
+            KeepSubjectClaims(configuration, logger);
             return new VaultRuntime(configuration, alone, store, key);
         }
         catch
         {
+            await (store?.DisposeAsync() ?? ValueTask.CompletedTask);
             key?.Dispose();
             alone.Dispose();
             throw;
@@ -92,4 +95,20 @@ internal sealed class VaultRuntime : IAsyncDisposable
         LogKey.Dispose();
         _alone.Dispose();
     }
+
+    /// <summary>A full disk must not keep the vault from starting: people can still read.</summary>
+    private static void KeepSubjectClaims(VaultConfiguration configuration, ILogger logger)
+    {
+        try
+        {
+            SubjectClaims.Keep(configuration.DataFolder, configuration.Issuers, logger);
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            LogClaimsNotKept(logger, FileFailure.Describe(failure));
+        }
+    }
+
+    [LoggerMessage(14, LogLevel.Warning, "the vault may not notice a changed subject_claim: {Why}; it tries again at its next start")]
+    private static partial void LogClaimsNotKept(ILogger logger, string why);
 }

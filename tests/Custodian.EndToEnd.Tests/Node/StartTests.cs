@@ -159,7 +159,7 @@ public sealed class StartTests(SingleNode one)
 
         await twin.StartAsync();
 
-        Assert.Contains("https://former.example is no issuer of this node any more", twin.Logs, StringComparison.Ordinal);
+        Assert.Contains("https://former.example is no issuer of this server any more", twin.Logs, StringComparison.Ordinal);
         Assert.DoesNotContain($"{one.Realm.Issuer.Name} is no issuer", twin.Logs, StringComparison.Ordinal);
     }
 

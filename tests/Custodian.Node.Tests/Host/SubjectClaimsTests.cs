@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Custodian.Hosting;
 using Custodian.Hosting.Tokens;
-using Custodian.Node.Server;
+using Custodian.Witnessing;
 
 namespace Custodian.Node.Tests.Host;
 
