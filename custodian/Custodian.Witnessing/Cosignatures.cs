@@ -74,7 +74,11 @@ internal sealed class Cosignatures(int majority, TimeProvider time)
         Safe is { } safe
         && safe.Tree == newest.Tree
         && safe.Checkpoint.Origin == newest.Checkpoint.Origin
-        && (majority > 0 ? time.GetElapsedTime(safe.SignedAt, newest.SignedAt) <= MostBehind : safe.Checkpoint.Text == newest.Checkpoint.Text)
+        && (
+            majority > 0
+                ? time.GetElapsedTime(safe.SignedAt, newest.SignedAt) <= MostBehind
+                : safe.Checkpoint.Text == newest.Checkpoint.Text
+        )
             ? safe
             : newest;
 

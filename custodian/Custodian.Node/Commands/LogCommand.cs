@@ -63,11 +63,8 @@ internal static class LogCommand
     private static Command BuildRegistration()
     {
         var common = new CommonOptions();
-        return common.Build(
-            "registration",
-            LogRegistration.Help,
-            [],
-            (parsed, configuration, cancellation) => PrintRegistrationAsync(configuration, parsed.GetValue(common.Json), cancellation)
+        return common.Build("registration", LogRegistration.Help, [], (parsed, configuration, cancellation) =>
+            PrintRegistrationAsync(configuration, parsed.GetValue(common.Json), cancellation)
         );
     }
 

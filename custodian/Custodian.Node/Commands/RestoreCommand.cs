@@ -132,7 +132,18 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
             );
         }
 
-        using FormerDatabase former = (alone is null ? null : FormerDatabase.TryHold(target)) ?? throw DatabaseInUse();
+        using FormerDatabase? former = alone is null ? null : FormerDatabase.TryHold(target);
+        if (former is null && (arguments.Accept is not null || !exists))
+        {
+            throw DatabaseInUse();
+        }
+
+        if (former is null)
+        {
+            // The operator can check the backup and get the words to accept while the node still serves.
+            Terminal.Note($"another process uses {configuration.DataFolder}; stop the node before you run this command with --accept");
+        }
+
         return await CheckAndPlaceAsync(from, former);
     }
 
@@ -148,8 +159,8 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
         );
 
     /// <summary>Checks the backup, has the operator accept what it has forgotten, and puts it in place.</summary>
-    /// <param name="former">The locked former database, or its locked place.</param>
-    private async Task<int> CheckAndPlaceAsync(string from, FormerDatabase former)
+    /// <param name="former">The locked former database, or its locked place. Null if another process uses it.</param>
+    private async Task<int> CheckAndPlaceAsync(string from, FormerDatabase? former)
     {
         using HsmPin pin = PinSource.Read(configuration.Hsm.PinFile);
         using StagedCopy staged = StagedCopy.Take(from, configuration.DatabaseFile);
@@ -159,7 +170,7 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
         );
         await CheckAsync(from, staged, hsm);
         Restored restored = await AcceptStagedAsync(staged, former, hsm);
-        restored = restored with { SetAside = staged.Place(former, TimeProvider.System) };
+        restored = restored with { SetAside = staged.Place(former!, TimeProvider.System) };
         Terminal.Print(arguments.Json, restored, text => Write(restored, text));
         return ExitCode.Done;
     }
@@ -223,12 +234,12 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
     }
 
     /// <summary>Has the operator accept what the copy has forgotten, and copies the tombstones of the former database to it.</summary>
-    private async Task<Restored> AcceptStagedAsync(StagedCopy staged, FormerDatabase former, Pkcs11Hsm hsm)
+    private async Task<Restored> AcceptStagedAsync(StagedCopy staged, FormerDatabase? former, Pkcs11Hsm hsm)
     {
         await using INodeStore store = await NodeRuntime.OpenStoreAsync(staged.Options, hsm);
         Restoration restoration = (await store.ReadRestorationAsync(cancellation))!;
         AcceptanceWords.Require(arguments.Accept, restoration);
-        ReportTombstones(await TombstoneCopier.CopyAsync(configuration, former, store, hsm, cancellation));
+        ReportTombstones(await TombstoneCopier.CopyAsync(configuration, former ?? throw DatabaseInUse(), store, hsm, cancellation));
         await store.AcceptRestorationAsync(cancellation);
         StoreStatus status = await store.ReadStatusAsync(cancellation);
         ReportKeys(await KeyStatus.ReadAsync(store, hsm, cancellation));

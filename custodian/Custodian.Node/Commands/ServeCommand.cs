@@ -1,4 +1,5 @@
 using Custodian.Hosting.Tls;
+using Custodian.Hosting.Tokens;
 using Custodian.Node.Keys;
 using Custodian.Witnessing;
 
@@ -45,7 +46,7 @@ internal static class ServeCommand
 
         await FirstSubjectClaim.RequireAsync(runtime, cancellation);
         await using WebApplication app = WebHost.Build(configuration, runtime, certificate);
-        SubjectClaims.Keep(configuration.DataFolder, configuration.Issuers, app.Logger);
+        SubjectClaims.Keep(configuration.DataFolder, configuration.Issuers, DurableFile.Replace, app.Logger);
         await using KeyWatch keys = KeyWatch.Start(runtime, app);
         await using HealthLoop health = HealthLoop.Start(runtime, app.Lifetime, app.Logger);
         return

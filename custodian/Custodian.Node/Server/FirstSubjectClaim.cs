@@ -1,4 +1,4 @@
-using Custodian.Witnessing;
+using Custodian.Hosting.Tokens;
 
 namespace Custodian.Node.Server;
 

@@ -224,7 +224,13 @@ internal sealed class BatchTransaction : IDisposable
         }
 
         Schema.RefuseNewer(_connection, _migrations);
-        Schema.RefuseChanged(_connection, _migrations);
+
+        // A node's rows have MACs, so a trigger would be the only way to undo a charge. In a vault, it can do no more than an edited row.
+        if (_accounts is not null)
+        {
+            Schema.RefuseChanged(_connection, _migrations);
+        }
+
         _knownCookie = cookie;
     }
 

@@ -37,17 +37,12 @@ internal static class LogCommand
     private static Command BuildRegistration()
     {
         var options = new VaultOptions();
-        return options.Build(
-            "registration",
-            LogRegistration.Help,
-            [],
-            (parsed, configuration, _) =>
-            {
-                LogRegistration registration = ReadRegistration(configuration);
-                Terminal.Print(parsed.GetValue(options.Json), registration, registration.Write);
-                return Task.FromResult(ExitCode.Done);
-            }
-        );
+        return options.Build("registration", LogRegistration.Help, [], (parsed, configuration, _) =>
+        {
+            LogRegistration registration = ReadRegistration(configuration);
+            Terminal.Print(parsed.GetValue(options.Json), registration, registration.Write);
+            return Task.FromResult(ExitCode.Done);
+        });
     }
 
     private static LogRegistration ReadRegistration(VaultConfiguration configuration)

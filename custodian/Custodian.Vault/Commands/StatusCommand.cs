@@ -11,9 +11,11 @@ namespace Custodian.Vault.Service.Commands;
 /// <summary><c>custodian-vault status</c>: shows how much the vault stores, and whether it works.</summary>
 internal static class StatusCommand
 {
+    /// <param name="Warning">The one of <c>Warnings</c> that is about the certificate; null if there is none. Scripts read it.</param>
     private sealed record Status(
         string VaultId,
         string Serving,
+        string? Warning,
         IReadOnlyList<string> Warnings,
         long Accounts,
         long Versions,
@@ -78,10 +80,11 @@ internal static class StatusCommand
         using var key = LogKey.Load(configuration.DataFolder, configuration.VaultId);
         using SqliteConnection connection = SqliteConnections.OpenReader(database);
         VaultIdentity identity = VaultDatabase.ReadIdentity(connection);
-        Schema.RefuseOlder(connection, VaultSchema.Migrations, "custodian-vault serve");
+        Schema.RefuseOlder(connection, VaultSchema.Migrations[..VaultSchema.WithRestoration], "custodian-vault serve");
         return new Status(
             identity.Vault.Value,
             serving.Text,
+            serving.Warning,
             warnings,
             connection.Number("SELECT count(*) FROM accounts WHERE length(keys) > 0"),
             connection.Number("SELECT count(*) FROM versions"),

@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using Custodian.Hosting.Health;
+using Custodian.Hosting.Tokens;
 using Custodian.Vault.Service.Calls;
 using Custodian.Vault.Service.Log;
 using Custodian.Witnessing;
@@ -101,7 +102,7 @@ internal sealed partial class VaultRuntime : IAsyncDisposable
     {
         try
         {
-            SubjectClaims.Keep(configuration.DataFolder, configuration.Issuers, logger);
+            SubjectClaims.Keep(configuration.DataFolder, configuration.Issuers, DurableFile.Replace, logger);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

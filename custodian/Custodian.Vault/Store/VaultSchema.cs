@@ -22,6 +22,9 @@ internal static class VaultSchema
     /// <summary>SQLite's application_id of a vault's database: "CUSV".</summary>
     internal const int ApplicationId = 0x43555356;
 
+    /// <summary>The first schema with the tables <c>restoration</c> and <c>safe_checkpoint</c>.</summary>
+    internal const int WithRestoration = 2;
+
     /// <summary>All migrations in order.</summary>
     internal static ImmutableArray<Migration> Migrations { get; } =
     [

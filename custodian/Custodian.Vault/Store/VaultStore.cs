@@ -46,7 +46,7 @@ internal sealed partial class VaultStore : IWitnessedStore, IAsyncDisposable
     /// Opens the database for the only server that serves it, and upgrades its schema. If the database is a copy, it awaits the operator's
     /// acceptance.
     /// </summary>
-    /// <exception cref="StorageException">There is no vault's database, or it has a newer schema or altered tables.</exception>
+    /// <exception cref="StorageException">There is no vault's database, or it has a newer schema.</exception>
     internal static VaultStore Open(SqliteStoreOptions options, StoreMetrics metrics, TimeProvider time, ILogger logger)
     {
         SqliteConnection? connection = null;
@@ -54,7 +54,11 @@ internal sealed partial class VaultStore : IWitnessedStore, IAsyncDisposable
         {
             connection = SqliteConnections.OpenWriter(options);
             Schema.Upgrade(connection, VaultSchema.Migrations);
-            Schema.RefuseChanged(connection, VaultSchema.Migrations);
+            if (!Schema.HasExpectedTables(connection, VaultSchema.Migrations))
+            {
+                LogOtherTables(logger, options.Path);
+            }
+
             VaultIdentity identity = VaultDatabase.ReadIdentity(connection);
             VaultRestoration.BeginWithCopy(connection, identity, time.GetUtcNow().ToUnixTimeMilliseconds());
             return new VaultStore(options, identity, connection, metrics, time, logger);
@@ -191,4 +195,11 @@ internal sealed partial class VaultStore : IWitnessedStore, IAsyncDisposable
         "the database is older than it was, or another copy of this vault runs: the witnesses hold checkpoints of entries that it lacks; the vault refuses Change and Read"
     )]
     private static partial void LogBehind(ILogger logger);
+
+    [LoggerMessage(
+        4,
+        LogLevel.Warning,
+        "the tables of {Database} are not those that this program makes; unless you added a table or an index, find out who changed them"
+    )]
+    private static partial void LogOtherTables(ILogger logger, string database);
 }

@@ -228,7 +228,10 @@ public sealed class KitTests : IDisposable
         static int SequenceAt(DateTimeOffset now)
         {
             string[] lines = Reminder.Calendar(SetId.Parse("acme"), hasLogin: true, now).Split("\r\n");
-            return int.Parse(lines.Single(line => line.StartsWith("SEQUENCE:", StringComparison.Ordinal))[9..], CultureInfo.InvariantCulture);
+            return int.Parse(
+                lines.Single(line => line.StartsWith("SEQUENCE:", StringComparison.Ordinal))[9..],
+                CultureInfo.InvariantCulture
+            );
         }
     }
 

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Custodian.Hosting;
 using Custodian.Node.Tests.Storage;
 using Microsoft.Data.Sqlite;
@@ -29,9 +30,21 @@ public sealed class CommandFilesTests : IDisposable
         Assert.Equal(Schema.Migrations[^1].To, connection.Number("PRAGMA user_version"));
     }
 
-    /// <summary>Otherwise the operator would type the acceptance in vain.</summary>
     [Fact]
-    public async Task RestoreReplace_NodeServes_SaysSoBeforeItNeedsTheAcceptance()
+    public async Task LogRegistration_BeforeTheFirstStart_HasTheEd25519KeyTheOriginAndTheRequestsOfADay()
+    {
+        Assert.Equal(ExitCode.Done, (await _node.RunAsync("init")).Status);
+        string key = (await _node.RunAsync("log", "keys")).Said.Split('\n')[^3];
+
+        (int status, string said) = await _node.RunAsync("log", "registration", "--override", "witness:public_interval_s=3600");
+
+        Assert.Equal(ExitCode.Done, status);
+        Assert.Matches($"^vkey {Regex.Escape(key)}\norigin node-1/log/[0-9]+\nqpd 48\n$", said);
+    }
+
+    /// <summary>Scripts fetch the words before they stop the node. A person must not type them in vain.</summary>
+    [Fact]
+    public async Task RestoreReplace_NodeServes_ShowsTheWordsAndSaysToStopItFirst()
     {
         Assert.Equal(ExitCode.Done, (await _node.RunAsync("init")).Status);
         Assert.Equal(ExitCode.Done, (await _node.RunAsync("backup", "--to", _node["copy"])).Status);
@@ -39,9 +52,9 @@ public sealed class CommandFilesTests : IDisposable
         {
             (int status, string said) = await _node.RunAsync("restore", "--from", _node["copy"], "--replace");
 
-            Assert.Equal(ExitCode.Failed, status);
+            Assert.Equal(ExitCode.Usage, status);
             Assert.Contains("stop the node", said, StringComparison.Ordinal);
-            Assert.DoesNotContain("accept", said, StringComparison.Ordinal);
+            Assert.Contains("add --accept", said, StringComparison.Ordinal);
         }
     }
 

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Custodian.Hosting;
 using Custodian.Hosting.Tokens;
-using Custodian.Witnessing;
 
 namespace Custodian.Node.Tests.Host;
 

@@ -195,7 +195,7 @@ public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
         await StartAsync(isPublic: true);
         await UntilAsync(() => Task.FromResult(_cosignatures.Safe is not null));
         await _stop.CancelAsync();
-        await _loop.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Task.WhenAny(_loop);
         SignedTree cosigned = _cosignatures.Safe!;
 
         await _node.AddAsync();

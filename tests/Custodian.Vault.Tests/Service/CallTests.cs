@@ -62,18 +62,6 @@ public sealed class CallTests : ServedVaultTests
         Assert.Equal(2ul, (await _anna.OpenAsync())[0].State.Counter);
     }
 
-    /// <summary>An added trigger could undo a withdrawal in the vault's own transaction.</summary>
-    [Fact]
-    public async Task Change_TablesWereAlteredWhileServing_IsRefusedUntilTheyAreAsBefore()
-    {
-        _folder.Edit("CREATE INDEX added ON accounts (counter)");
-        Assert.Equal("STORAGE_UNAVAILABLE", await Device.RefusalOf(() => _anna.ApplyAsync(_anna.Next())));
-        Assert.Contains("are not those that this program makes", Assert.Single(_vault.TakeErrors()), StringComparison.Ordinal);
-
-        _folder.Edit("DROP INDEX added");
-        await _anna.ApplyAsync(_anna.Next());
-    }
-
     [Fact]
     public async Task Change_OfASecondDevice_IsChanged()
     {

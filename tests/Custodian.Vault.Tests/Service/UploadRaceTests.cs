@@ -101,8 +101,7 @@ public sealed class UploadRaceTests : ServedVaultTests
         {
             await test._folder.WaitForUploadAsync(sent);
             UploadStart? start = await test.Store.ReadAsync(
-                connection =>
-                    connection.ReadFirst("SELECT hash, size FROM uploads", found => new UploadStart
+                connection => connection.ReadFirst("SELECT hash, size FROM uploads", found => new UploadStart
                     {
                         VaultId = Person.Vault.Value,
                         Sha256 = ByteString.CopyFrom(found.Blob(0)),

@@ -1,10 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Custodian.Hosting;
-using Custodian.Hosting.Tokens;
-using Custodian.Storage.Sqlite;
 
-namespace Custodian.Witnessing;
+namespace Custodian.Hosting.Tokens;
 
 /// <summary>
 /// Remembers by which claim each issuer's tokens name their users, from the first start with that issuer on. An account's name follows from
@@ -26,10 +23,11 @@ internal static partial class SubjectClaims
     internal static string PathIn(string dataFolder) => Path.Combine(dataFolder, "subject-claims.json");
 
     /// <summary>Remembers the claims of new issuers. Warns of the issuers that the server had and has no more.</summary>
+    /// <param name="replace">Gets a path and a text, and replaces that file durably.</param>
     /// <exception cref="OperatorException">An issuer's claim is not the one that its accounts are under, or the file is
     /// damaged.</exception>
     /// <exception cref="IOException">The file cannot be read or written.</exception>
-    internal static void Keep(string dataFolder, ImmutableArray<IssuerSettings> issuers, ILogger logger)
+    internal static void Keep(string dataFolder, ImmutableArray<IssuerSettings> issuers, Action<string, string> replace, ILogger logger)
     {
         string path = PathIn(dataFolder);
         ImmutableSortedDictionary<string, string>? known = Read(path);
@@ -41,7 +39,7 @@ internal static partial class SubjectClaims
 
         if (known is null || all.Count > known.Count)
         {
-            DurableFile.Replace(path, JsonSerializer.Serialize(all, Strict));
+            replace(path, JsonSerializer.Serialize(all, Strict));
         }
     }
 

@@ -1,0 +1,109 @@
+using System.Text.Json;
+using Custodian.EndToEnd.Tests.Harness;
+using Custodian.Hosting;
+using Custodian.Hosting.Tokens;
+using Custodian.Vault.Service.Server;
+using Custodian.Witnessing;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+
+namespace Custodian.Vault.Tests.Service;
+
+/// <summary>A vault starts with a data folder that it, or an earlier version, has used before.</summary>
+public sealed class StartTests : IAsyncLifetime, IDisposable
+{
+    private const string OtherClaim = "issuers:0:subject_claim=oid";
+
+    private readonly VaultFolder _folder = new();
+
+    public async Task InitializeAsync() => Assert.Equal(0, await _folder.RunAsync("init"));
+
+    /// <summary>The first start takes any claim: earlier versions kept no file.</summary>
+    [Fact]
+    public async Task Open_SubjectClaimWasChanged_IsRefusedUntilItIsSetBack()
+    {
+        Assert.Empty(await OpenAsync(OtherClaim));
+
+        var refused = await Assert.ThrowsAsync<OperatorException>(() => OpenAsync());
+
+        Assert.Contains("set it back to 'oid'", refused.Message, StringComparison.Ordinal);
+        Assert.Empty(await OpenAsync(OtherClaim));
+    }
+
+    [Fact]
+    public async Task Open_IssuerHasANewName_WarnsOfTheFormerOne()
+    {
+        await OpenAsync();
+
+        string warning = Assert.Single(await OpenAsync("issuers:0:issuer=https://new.example"));
+
+        Assert.Contains($"{_folder.Issuer.Name} is no issuer", warning, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Open_ClaimsCannotBeWritten_WarnsAndServes()
+    {
+        Directory.CreateDirectory(SubjectClaims.PathIn(_folder.Data));
+
+        Assert.Contains("subject_claim", Assert.Single(await OpenAsync()), StringComparison.Ordinal);
+    }
+
+    /// <summary>Programs that replicate a SQLite database add tables of their own.</summary>
+    [Fact]
+    public async Task Open_SomebodyAddedATable_WarnsAndTakesChanges()
+    {
+        _folder.Edit("CREATE TABLE added (id INTEGER)");
+
+        Assert.Contains("are not those that this program makes", Assert.Single(await OpenAsync()), StringComparison.Ordinal);
+        await using ServedVault vault = await ServedVault.StartAsync(_folder);
+        await new Device(vault.ClientFor("anna"), new Person("anna")).BeginAsync();
+    }
+
+    /// <summary>The vault of the former version may still serve beside the new command.</summary>
+    [Fact]
+    public async Task Status_DatabaseOfTheFormerSchema_HasTheFieldsOfThatVersion()
+    {
+        await using ServedVault vault = await ServedVault.StartAsync(_folder);
+        _folder.Edit("PRAGMA user_version = 2");
+        string[] command = ["status", "--json", "--override", $"listen={vault.Address.Authority}", "--override", "tls:key=missing.key"];
+
+        // On a busy machine, the command may give up before the vault answers.
+        ProcessOutcome status = null!;
+        await Eventually.HoldsAsync(async () => (status = await RunAsync(command)).ExitCode != ExitCode.NotReady);
+
+        JsonElement shown = JsonDocument.Parse(Expect.Success(status).Output).RootElement;
+        Assert.Contains("TLS certificate", shown.GetProperty("warning").GetString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task LogRegistration_OfAServingVault_HasTheKeyAndTheOriginOfItsCheckpoints()
+    {
+        await using ServedVault vault = await ServedVault.StartAsync(_folder);
+        await vault.WaitForCheckpointAsync();
+        SignedTree signed = vault.Services.GetRequiredService<CheckpointLoop>().Newest!;
+
+        string printed = Expect.Success(await RunAsync("log", "registration")).Output;
+
+        Assert.Equal($"vkey {vault.Runtime.LogKey.Ed25519}\norigin {signed.Checkpoint.Origin}\nqpd 2880\n", printed);
+        Assert.True(vault.Runtime.LogKey.Ed25519.HasSigned(signed.Note));
+    }
+
+    public Task DisposeAsync() => Task.CompletedTask;
+
+    public void Dispose() => _folder.Dispose();
+
+    private Task<ProcessOutcome> RunAsync(params string[] command) =>
+        ChildProcess.RunAsync(VaultProcess.Program, [.. command, "--config", _folder.At("vault.json")]);
+
+    /// <returns>The warnings of the start.</returns>
+    private async Task<IReadOnlyList<string>> OpenAsync(params string[] settings)
+    {
+        using var log = new TestLog();
+        await using VaultRuntime runtime = await VaultRuntime.OpenAsync(
+            _folder.Load(settings),
+            log.CreateLogger("Custodian.Vault"),
+            CancellationToken.None
+        );
+        return log.TakeWarnings(LogLevel.Warning);
+    }
+}
