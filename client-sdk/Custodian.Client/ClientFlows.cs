@@ -4,6 +4,7 @@ using Custodian.Client.Enrolment;
 using Custodian.Client.History;
 using Custodian.Client.Operations;
 using Custodian.Client.Recovery;
+using Custodian.Client.Retirement;
 
 namespace Custodian.Client;
 
@@ -18,7 +19,7 @@ internal sealed class ClientFlows(ClientCore core)
     internal async Task<AccountDescription> DescribeAsync(GuardedProgress progress, CancellationToken cancellation)
     {
         Operation operation = new(core, progress);
-        return AccountReading.Describe(operation, await QueryAccountAsync(operation, cancellation).ConfigureAwait(false));
+        return Leftovers.Describe(operation, await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false));
     }
 
     internal Task<AccountHistory> ReadHistoryAsync(GuardedProgress progress, CancellationToken cancellation) =>
@@ -28,7 +29,7 @@ internal sealed class ClientFlows(ClientCore core)
     {
         using SecretBytes owned = ownerKey;
         Operation operation = new(core, progress);
-        AccountView view = await QueryAccountAsync(operation, cancellation).ConfigureAwait(false);
+        AccountView view = await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false);
         Header header = OwnedHeader(operation, view, ownerKey, RecordChoice.Shown(view.Nodes));
         using OwnerKeyRing owners = OwnerKeyRing.Of(header, ownerKey, []);
         return await new Removal(operation, view, owners).RunAsync(cancellation).ConfigureAwait(false);
@@ -44,9 +45,9 @@ internal sealed class ClientFlows(ClientCore core)
         using KeyMaterial key = material;
         using SecretBytes utf8 = secret;
         Operation operation = new(core, progress);
-        AccountView view = await QueryAccountAsync(operation, cancellation).ConfigureAwait(false);
+        AccountView view = await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false);
         using OwnerKeyRing owners = OwnerKeyRing.None();
-        EnrolmentFlow enrolment = new(operation, view, owners, opened: null);
+        EnrolmentFlow enrolment = new(operation, view, owners, opened: null, change: null);
         ThrowIfEnrolled(view, enrolment.HasEnoughNodes, key.Options);
         try
         {
@@ -54,7 +55,11 @@ internal sealed class ClientFlows(ClientCore core)
         }
         catch (EnrollmentRefusedException refused) when (refused.Nodes.Values.Any(WasOvertaken))
         {
-            ThrowIfEnrolled(await QueryAccountAsync(operation, cancellation).ConfigureAwait(false), isDisplacing: false, key.Options);
+            ThrowIfEnrolled(
+                await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false),
+                isDisplacing: false,
+                key.Options
+            );
             throw;
         }
     }
@@ -71,11 +76,11 @@ internal sealed class ClientFlows(ClientCore core)
         using KeyMaterial key = material;
         using SecretBytes utf8 = secret;
         Operation operation = new(core, progress);
-        AccountView view = await QueryAccountAsync(operation, cancellation).ConfigureAwait(false);
+        AccountView view = await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false);
         using OwnerKeyRing owners = OwnerKeyRing.Of(OwnedChoice(operation, view, ownerKey), ownerKey, []);
         if (await owners.ActivateAsync(operation, view, cancellation).ConfigureAwait(false))
         {
-            view = await QueryAccountAsync(operation, cancellation).ConfigureAwait(false);
+            view = await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false);
             _ = OwnedChoice(operation, view, ownerKey);
         }
 
@@ -87,7 +92,10 @@ internal sealed class ClientFlows(ClientCore core)
             key.Options = key.Options with { MaxAttempts = key.Options.MaxAttempts ?? core.Options.MaxAttemptsFor(present.Header) };
         }
 
-        return await new EnrolmentFlow(operation, view, owners, opened: null).RunAsync(key, utf8, cancellation).ConfigureAwait(false);
+        Situation change = new Situation(key.Goal, view, present.Header).NamingTheKey();
+        return await new EnrolmentFlow(operation, view, owners, opened: null, change)
+            .RunAsync(key, utf8, cancellation)
+            .ConfigureAwait(false);
     }
 
     /// <summary>A change that keeps key and secret, so that every node has a share again.</summary>
@@ -103,12 +111,6 @@ internal sealed class ClientFlows(ClientCore core)
         using OwnerKeyRing owners = ring;
         using KeyMaterial key = material;
         using SecretBytes given = secret;
-        ThrowIfSeveralKeys(recovered);
-        if (recovered is { IsOlderRecord: true, NewerRecordError: null })
-        {
-            throw EnrollmentRefusedException.OfOldSecret(recovered.Nodes);
-        }
-
         Operation operation = new(core, progress);
         using SecretBytes? unmarked = MarkedSecret.WithoutMark(given);
         bool isSame =
@@ -133,10 +135,10 @@ internal sealed class ClientFlows(ClientCore core)
     {
         using SecretBytes utf8 = newSecret;
         using RecoverResult recovered = await RecoverAsync(oldSecret, awaitsSettlement: true, progress, cancellation).ConfigureAwait(false);
-        ThrowIfSeveralKeys(recovered);
         KeyMaterial key = KeyMaterial.Copy(recovered.PrivateKey.Span, options.CompletedFrom(recovered.Label, recovered.ContentType));
         EnrollResult changed = await ReplaceAsync(recovered, recovered.Owners(), key, utf8, progress, cancellation).ConfigureAwait(false);
-        changed.ForeignAttempts = (await recovered.Settlement.ConfigureAwait(false)).ForeignAttempts;
+        SettlementReport settlement = await recovered.Settlement.ConfigureAwait(false);
+        changed.ForeignAttempts = ForeignCount.Sum([settlement.ForeignAttempts, changed.ForeignAttempts]);
         return changed;
     }
 
@@ -156,27 +158,27 @@ internal sealed class ClientFlows(ClientCore core)
 
         // Programs of version 1.0 may dispose the result once this method has returned.
         key.KeptIn = recovered.Find(key.Key)?.KeptIn ?? [];
+        using SecretBytes presentKey = new(recovered.PrivateKey.Span);
 
         // The settlement may put the record into effect where it was PENDING. Only then can its owner key sign for the next one.
         await recovered.Settlement.WaitAsync(cancellation).ConfigureAwait(false);
-        if ((recovered.NewerRecordError ?? recovered.OlderRecordError) is { } untried)
-        {
-            // The change would destroy that record, and with it perhaps the only copy of another key.
-            throw untried;
-        }
+        ChangeFlow change = new(new Operation(core, progress), recovered, owners, key, presentKey);
+        return await change.RunAsync(utf8, cancellation).ConfigureAwait(false);
+    }
 
+    internal async Task<RetireResult> RetireAsync(
+        SecretBytes ownerKey,
+        ImmutableArray<RecordId> records,
+        GuardedProgress progress,
+        CancellationToken cancellation
+    )
+    {
+        using SecretBytes owned = ownerKey;
         Operation operation = new(core, progress);
-        AccountView view = await QueryAccountAsync(operation, cancellation).ConfigureAwait(false);
-        ThrowIfReplacedSince(operation, recovered, view);
-        try
-        {
-            EnrolmentFlow enrolment = new(operation, view, owners, recovered.Header);
-            return await enrolment.RunAsync(key, utf8, cancellation).ConfigureAwait(false);
-        }
-        catch (EnrollmentRefusedException refused) when (recovered.IsOlderRecord && refused.Nodes.Values.Contains(EnrolmentFlow.OtherOwner))
-        {
-            throw refused.OfReplacedRecord();
-        }
+        AccountView view = await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false);
+        Situation now = new(Goal.Removal, view, OwnedHeader(operation, view, ownerKey, view.ToTry)) { GivenUp = records };
+        using SigningKey owner = SigningKey.Create(ownerKey.Span);
+        return await RetirementFlow.RunAsync(operation, now.ActiveAsShown(), owner, cancellation).ConfigureAwait(false);
     }
 
     /// <param name="utf8">The secret.</param>
@@ -208,7 +210,6 @@ internal sealed class ClientFlows(ClientCore core)
             OtherKeys = [.. recovered.OtherKeys.Select(k => k.Record)],
             IsOlderRecord = recovered.IsOlderRecord,
             HasFormerRecord = recovered.HasFormerRecord,
-            HasNewerKey = recovered.HasNewerKey,
             HasUnreadableRecord = recovered.HasUnreadableRecord,
             NewerRecordError = recovered.NewerRecordError,
             ForeignAttempts = settlement.ForeignAttempts,
@@ -217,14 +218,26 @@ internal sealed class ClientFlows(ClientCore core)
         };
     }
 
-    internal async Task<DeleteResult> DeleteAsync(SecretBytes utf8, GuardedProgress progress, CancellationToken cancellation)
+    internal async Task<DeleteResult> DeleteAsync(SecretBytes secret, GuardedProgress progress, CancellationToken cancellation)
     {
-        using RecoverResult recovered = await RecoverAsync(utf8, awaitsSettlement: true, progress, cancellation).ConfigureAwait(false);
+        using SecretBytes utf8 = secret;
+        using RecoverResult recovered = await RecoverAsync(new SecretBytes(utf8.Span), awaitsSettlement: true, progress, cancellation)
+            .ConfigureAwait(false);
         await recovered.Settlement.WaitAsync(cancellation).ConfigureAwait(false);
         using OwnerKeyRing owners = recovered.Owners();
         Operation operation = new(core, progress);
-        AccountView view = await QueryAccountAsync(operation, cancellation).ConfigureAwait(false);
-        return await new Removal(operation, view, owners).RunAsync(cancellation).ConfigureAwait(false);
+        Removal removal = new(operation, await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false), owners);
+        if (!recovered.IsOlderRecord || !removal.LeavesARecord)
+        {
+            return await removal.RunAsync(cancellation).ConfigureAwait(false);
+        }
+
+        // A former owner key cannot delete a newer record, but it can replace it. A crash in between leaves the key under this secret.
+        EnrollOptions options = new EnrollOptions { RemoveOtherRecords = true }.CompletedFrom(recovered.Label, recovered.ContentType);
+        KeyMaterial key = KeyMaterial.Copy(recovered.PrivateKey.Span, options);
+        using EnrollResult only = await ReplaceAsync(recovered, recovered.Owners(), key, utf8, progress, cancellation)
+            .ConfigureAwait(false);
+        return await DeleteOwnedAsync(only.OwnerKey, progress, cancellation).ConfigureAwait(false);
     }
 
     /// <summary>
@@ -264,58 +277,6 @@ internal sealed class ClientFlows(ClientCore core)
             .StretchAsync(operation, utf8, recovered.Header.Kdf, cancellation)
             .ConfigureAwait(false);
         return stretched.FixedTimeEquals(recovered.Stretched);
-    }
-
-    /// <summary>A change that does not name the key would destroy the others.</summary>
-    private static void ThrowIfSeveralKeys(RecoverResult recovered)
-    {
-        if (recovered.HasUnreadableRecord)
-        {
-            throw new DamagedRecordException(recovered.Nodes);
-        }
-
-        if (!recovered.OtherKeys.IsEmpty)
-        {
-            throw new SeveralKeysException(1 + recovered.OtherKeys.Length, recovered.Nodes);
-        }
-
-        if (recovered.HasNewerKey)
-        {
-            throw SeveralKeysException.OfNewerKey(recovered.Nodes);
-        }
-    }
-
-    /// <summary>A change or a deletion concerns every node, so it waits for all of them.</summary>
-    private static async Task<AccountView> QueryAccountAsync(Operation operation, CancellationToken cancellation)
-    {
-        using AccountQuery query = AccountQuery.Start(operation);
-        await query.CompleteAsync(cancellation).ConfigureAwait(false);
-        AccountView view = query.View().Judged();
-        AccountReading.ThrowIfTokensDisagree(operation, view);
-        return view;
-    }
-
-    /// <summary>
-    /// Refuses a change of a record that another device has replaced since, or is replacing: the secret was never tried at the newer
-    /// record. The nodes would take the change.
-    /// </summary>
-    private static void ThrowIfReplacedSince(Operation operation, RecoverResult recovered, AccountView view)
-    {
-        HeldRecord chosen = AccountReading.ChosenOrThrow(operation, view);
-        bool stands = recovered.IsFallback
-            ? view.Choice.All.Any(r => r.Header.IsSameAs(recovered.Header))
-            : chosen.Header.IsSameAs(recovered.Header);
-        bool isNewerUntried = view.Choice.All.Any(r =>
-            r.Header.Generation > recovered.Header.Generation
-            && view.IsCredible(r)
-            && !view.IsExhausted(r)
-            && !recovered.Tried.Any(r.Header.IsSameAs)
-            && !operation.Core.Made.ContainsKey(r.Header.RecordId)
-        );
-        if (!stands || isNewerUntried)
-        {
-            throw new OwnerKeyRejectedException(view.Outcomes);
-        }
     }
 
     /// <summary>The record to use. Throws if the owner key is that of another one.</summary>

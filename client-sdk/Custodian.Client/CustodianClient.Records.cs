@@ -45,7 +45,8 @@ public sealed partial class CustodianClient
 
     /// <summary>
     /// Replaces the user's record. Needs the owner key of the present record, and not the secret. Use it if the user forgot the secret, if
-    /// no attempt is left, for a new key, or if the nodes of the set have changed.
+    /// no attempt is left, for a new key, or if the nodes of the set have changed. It destroys every other record of the user, and cannot
+    /// check which keys they hold.
     /// </summary>
     /// <remarks>
     /// If this throws or is cancelled, nodes that could not be reached may keep the new record, and a recovery may put it into effect. So
@@ -82,10 +83,10 @@ public sealed partial class CustodianClient
 
     /// <summary>
     /// Replaces the record that was just recovered. Use it for a new key, or if the nodes of the set have changed. It also updates nodes
-    /// that missed earlier changes. Unless <see cref="RecoverResult.HasNewerKey"/> is set, it can repeat an interrupted change from the
-    /// older record. An owner key alone can do neither. If the secret opened several keys, pass the one to keep: this removes the others.
-    /// So look at <see cref="RecoverResult.OtherKeys"/> and <see cref="RecoverResult.HasNewerKey"/> before you pass <see
-    /// cref="RecoverResult.PrivateKey"/>.
+    /// that missed earlier changes, and can repeat an interrupted change from the older record. An owner key alone can do neither. If the
+    /// secret opened several keys, pass the one to keep: this removes the others. So look at <see cref="RecoverResult.OtherKeys"/> before
+    /// you pass <see cref="RecoverResult.PrivateKey"/>. A record that the secret did not open is removed only if the new secret shows that
+    /// it holds this key or the recovered one, or with <see cref="EnrollOptions.RemoveOtherRecords"/>.
     /// </summary>
     /// <inheritdoc cref="ReplaceAsync(SecretBytes, ReadOnlySpan{byte}, ReadOnlySpan{char}, EnrollOptions, IProgress{CustodyProgress},
     /// CancellationToken)" path="/remarks"/>
@@ -100,8 +101,9 @@ public sealed partial class CustodianClient
     /// <exception cref="LockedException">
     /// Another record may hold another key, and cannot be tried yet: see <see cref="RecoverResult.NewerRecordError"/>.
     /// </exception>
-    /// <exception cref="SeveralKeysException">There are several keys, and <paramref name="key"/> is none that the secret
-    /// opened.</exception>
+    /// <exception cref="SeveralKeysException">
+    /// The secret opened several keys, and <paramref name="key"/> is none of them. Or a record that it did not open may hold another key.
+    /// </exception>
     /// <exception cref="OwnerKeyRejectedException">Another device has replaced the record since.</exception>
     /// <exception cref="RecordNotFoundException">The record was deleted since.</exception>
     /// <exception cref="TooFewNodesException">Too few nodes answered to tell.</exception>
@@ -118,20 +120,16 @@ public sealed partial class CustodianClient
         ArgumentNullException.ThrowIfNull(recovered);
         ThrowIfOwnerKey(recovered.OwnerKey, key);
         RecoveredKey? chosen = recovered.Find(key);
-        if (chosen is null && !recovered.OtherKeys.IsEmpty)
+        if (chosen is null && !recovered.OtherKeys.IsEmpty && options?.RemoveOtherRecords != true)
         {
-            throw new SeveralKeysException(1 + recovered.OtherKeys.Length, recovered.Nodes);
-        }
-
-        if (chosen is null && recovered.HasNewerKey)
-        {
-            throw SeveralKeysException.OfNewerKey(recovered.Nodes);
+            throw new SeveralKeysException(1 + recovered.OtherKeys.Length, recovered.Leftovers, recovered.Nodes);
         }
 
         KeyMaterial material = KeyMaterial.Copy(
             key,
             chosen is null ? options : (options ?? new EnrollOptions()).CompletedFrom(chosen.Label, chosen.ContentType)
         );
+        material.GivenUp = recovered.Opened;
         SecretBytes utf8 = NormaliseNewOr(material, secret);
         OwnerKeyRing owners = CopyOr(recovered.Owners, material, utf8);
         return CallAsync(progress, told => _flows.ReplaceAsync(recovered, owners, material, utf8, told, cancellation));
@@ -153,8 +151,7 @@ public sealed partial class CustodianClient
     /// <see cref="EnrollmentRefusedException.IsOfReplacedRecord"/> is true, an earlier change had already replaced it.
     /// </exception>
     /// <exception cref="OwnerKeyRejectedException">Another device has replaced the record meanwhile.</exception>
-    /// <exception cref="SeveralKeysException">There are several keys: see <see cref="RecoverResult.OtherKeys"/> and <see
-    /// cref="RecoverResult.HasNewerKey"/>.</exception>
+    /// <exception cref="SeveralKeysException">Another record may hold another key: see <see cref="RecoverResult.Leftovers"/>.</exception>
     public Task<EnrollResult> ChangeSecretAsync(
         ReadOnlySpan<char> oldSecret,
         ReadOnlySpan<char> newSecret,
@@ -207,7 +204,7 @@ public sealed partial class CustodianClient
     /// <exception cref="LockedException">
     /// Another record may hold another key, and cannot be tried yet: see <see cref="RecoverResult.NewerRecordError"/>.
     /// </exception>
-    /// <exception cref="SeveralKeysException">The secret opens several keys: see <see cref="RecoverResult.OtherKeys"/>.</exception>
+    /// <exception cref="SeveralKeysException">Another record may hold another key: see <see cref="RecoverResult.Leftovers"/>.</exception>
     /// <exception cref="DamagedRecordException">
     /// The secret also opens a record that cannot be read: see <see cref="RecoverResult.HasUnreadableRecord"/>.
     /// </exception>
@@ -230,6 +227,33 @@ public sealed partial class CustodianClient
         );
         OwnerKeyRing owners = CopyOr(recovered.Owners, material, utf8);
         return CallAsync(progress, told => _flows.RenewAsync(recovered, owners, material, utf8, told, cancellation));
+    }
+
+    /// <summary>
+    /// Destroys leftover records, with any key in them. Needs no secret, makes no new record, and the owner key stays valid. Nothing is
+    /// destroyed unless enough nodes have the present record in effect: see <see cref="LeftoverRecord.CanBeRetired"/>. After a change of
+    /// the key, recover the new key once before you give up the former one.
+    /// </summary>
+    /// <param name="ownerKey">The owner key of the record that stays, 32 bytes. Copied before this returns.</param>
+    /// <param name="records">The records that the user gives up. Those that are gone already are passed over.</param>
+    /// <param name="progress">Told about each node; may be called from any thread.</param>
+    /// <param name="cancellation">Cancels; what was destroyed stays destroyed.</param>
+    /// <exception cref="OwnerKeyRejectedException">The key is not that of a record that the nodes hold.</exception>
+    /// <exception cref="RecordNotFoundException">The user has no record.</exception>
+    /// <exception cref="TooFewNodesException">Too few nodes answered to tell.</exception>
+    /// <exception cref="TokenRejectedException">Too few nodes took the tokens.</exception>
+    public Task<RetireResult> RetireAsync(
+        SecretBytes ownerKey,
+        IEnumerable<RecordId> records,
+        IProgress<CustodyProgress>? progress = null,
+        CancellationToken cancellation = default
+    )
+    {
+        ArgumentNullException.ThrowIfNull(ownerKey);
+        ArgumentNullException.ThrowIfNull(records);
+        ImmutableArray<RecordId> givenUp = [.. records];
+        SecretBytes owner = new(ownerKey.Span);
+        return CallAsync(progress, told => _flows.RetireAsync(owner, givenUp, told, cancellation));
     }
 
     /// <summary>

@@ -52,6 +52,11 @@ namespace Custodian.Client;
 /// recover with the client of the old set, enrol with that of the new one, and then delete with the old one.
 /// </para>
 /// <para>
+/// <b>Leftovers.</b> No recovery destroys a record that may hold the only copy of another key. Tell the user of <see
+/// cref="SettlementReport.Leftovers"/>: their secrets still work. <see cref="RetireAsync"/> and <see
+/// cref="EnrollOptions.RemoveOtherRecords"/> remove them.
+/// </para>
+/// <para>
 /// <b>Weak secrets.</b> Where people choose their secret, set <see cref="CustodianClientOptions.AllowWeakSecret"/> to false. After a wrong
 /// one, <see cref="SecretAdvice.AfterWrong"/> names what they may have overlooked, such as a blank at the end.
 /// </para>

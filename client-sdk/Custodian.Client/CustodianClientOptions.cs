@@ -90,6 +90,14 @@ public sealed class CustodianClientOptions
     public bool AllowPartialEnrolment { get; set; }
 
     /// <summary>
+    /// Whether a secret that has opened a record is also tried at an older one with few attempts left. That may find another key under the
+    /// same secret. But if the older record has another secret, each try uses up one of its attempts, and at last locks its key away. So
+    /// set this only when the user asks: see <see cref="LeftoverReason.FewAttempts"/>. Default false: such a record is tried only while
+    /// more than half of its attempts are left, and never with its last one.
+    /// </summary>
+    public bool TryOlderRecords { get; set; }
+
+    /// <summary>
     /// Whether a new record may have a secret that is hard to type again or easy to guess. Default true, since an app may have rules of
     /// its own. With false, <see cref="SecretAdvice.ThrowIfWeak"/> says what enrolments and changes refuse. Set it to false where people
     /// choose their secret. The secret of a record that exists is never refused for this.

@@ -1,6 +1,7 @@
 using Custodian.Client.Accounts;
 using Custodian.Client.Operations;
 using Custodian.Client.Recovery;
+using Custodian.Client.Retirement;
 
 namespace Custodian.Client;
 
@@ -18,11 +19,17 @@ public sealed class RecoverySession : IDisposable
     private bool _isTried;
     private int _isBusy;
 
-    private RecoverySession(Operation operation, AccountQuery query) =>
+    private RecoverySession(Operation operation, AccountQuery query)
+    {
         (_operation, _query, Record) = (operation, query, NextRecordOrThrow(operation, query.View()));
+        TryOlderRecords = operation.Core.Options.TryOlderRecords;
+    }
+
+    /// <summary>As <see cref="CustodianClientOptions.TryOlderRecords"/>, which is the default, for the next tries of this session.</summary>
+    public bool TryOlderRecords { get; set; }
 
     /// <summary>The account as the nodes show it. It becomes more complete as slow nodes answer.</summary>
-    public AccountDescription Account => AccountReading.Describe(_operation, _query.View());
+    public AccountDescription Account => Leftovers.Describe(_operation, _query.View());
 
     /// <summary>
     /// The record that takes the next attempt. After an interrupted change of the secret there are two, and one may be locked while the
@@ -162,7 +169,7 @@ public sealed class RecoverySession : IDisposable
     private async Task<RecoverResult> OpenOnceAsync(SecretBytes utf8, bool awaitsSettlement, CancellationToken cancellation)
     {
         _isTried = true;
-        RecoveryFlow flow = new(_operation, _query);
+        RecoveryFlow flow = new(_operation, _query, TryOlderRecords);
         ImmutableArray<OpenedRecord> opened = await flow.RunAsync(utf8, cancellation).ConfigureAwait(false);
         return opened.IsEmpty
             ? throw await ExplainAsync(flow, cancellation).ConfigureAwait(false)

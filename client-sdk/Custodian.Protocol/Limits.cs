@@ -40,7 +40,7 @@ internal static class Limits
     internal const int ShareSize = 32;
 
     /// <summary>The salt of a new record, in bytes (section 5).</summary>
-    internal const int NewSaltSize = 32;
+    internal const int NewSaltSize = 16;
 
     /// <summary>The shortest salt (section 5).</summary>
     internal const int MinSaltSize = 16;

@@ -14,6 +14,7 @@ public sealed class LayersTests
             "Transport",
             "Operations",
             "Accounts",
+            "Retirement",
             "Recovery",
             "Enrolment"
         );

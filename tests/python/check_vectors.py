@@ -52,11 +52,6 @@ def check_curve(report: Report, vectors: dict) -> None:
         report.raises(f"lift_x {invalid}", p256.NotOnCurve, p256.lift_x, bytes.fromhex(invalid))
 
 
-def check_marked_salt(report: Report, fields: dict) -> None:
-    random, record_id, owner = (bytes.fromhex(fields[name]) for name in ("random", "record_id", "replaced_owner_private_key"))
-    report.equal("marked_salt", stretching.marked_salt(random, record_id, owner), fields["salt"])
-
-
 class Case:
     """One record of the vectors. Its hex fields are converted to bytes when they are read."""
 
@@ -223,7 +218,6 @@ def main(arguments) -> int:
         return 2
     report = Report()
     check_curve(report, vectors)
-    check_marked_salt(report, vectors["marked_salt"])
     for fields in vectors["cases"]:
         Case(report, fields).check()
     print(f"{report.checks} checks over {len(vectors['cases'])} records, {report.failures} mismatches")

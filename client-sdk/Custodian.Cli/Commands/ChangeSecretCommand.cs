@@ -116,7 +116,10 @@ internal static class ChangeSecretCommand
                         recovered,
                         bytes,
                         next.Span,
-                        options.Beside(call.Parsed, recovered),
+                        options.Beside(call.Parsed, recovered) with
+                        {
+                            RemoveOtherRecords = newKey is not null,
+                        },
                         call.Progress,
                         cancellation
                     )

@@ -35,13 +35,7 @@ internal static class CheckCommand
 
     private static void Report(ClientCall call, RecoverResult check, SettlementReport settlement, ImmutableArray<NodeId> missing)
     {
-        RecoveryReport.WarnOfOtherRecords(
-            call.Reporter,
-            check.IsOlderRecord,
-            check.HasNewerKey,
-            check.HasUnreadableRecord,
-            check.NewerRecordError
-        );
+        RecoveryReport.WarnOfOtherRecords(call.Reporter, check.IsOlderRecord, check.HasUnreadableRecord, check.NewerRecordError);
         RecoveryReport.WarnOfFormerRecord(call.Reporter, check.HasFormerRecord);
         if (!check.OtherKeys.IsEmpty)
         {

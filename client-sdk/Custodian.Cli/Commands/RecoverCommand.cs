@@ -159,7 +159,6 @@ internal static class RecoverCommand
         RecoveryReport.WarnOfOtherRecords(
             call.Reporter,
             recovered.IsOlderRecord,
-            recovered.HasNewerKey,
             recovered.HasUnreadableRecord,
             recovered.NewerRecordError
         );

@@ -4,13 +4,7 @@ namespace Custodian.Cli.Reporting;
 internal static class RecoveryReport
 {
     /// <summary>Warns if the secret opened an older record: another one may be newer, or a change was interrupted.</summary>
-    internal static void WarnOfOtherRecords(
-        Reporter reporter,
-        bool isOlder,
-        bool hasNewerKey,
-        bool hasUnreadable,
-        CustodyException? newerRecordError
-    )
+    internal static void WarnOfOtherRecords(Reporter reporter, bool isOlder, bool hasUnreadable, CustodyException? newerRecordError)
     {
         if (hasUnreadable)
         {
@@ -19,13 +13,6 @@ internal static class RecoveryReport
         else if (newerRecordError is not null)
         {
             reporter.Warn(NewerRecord.Text(newerRecordError), NewerRecord.Hint);
-        }
-        else if (hasNewerKey)
-        {
-            reporter.Warn(
-                SeveralKeys.Newer,
-                "find out whether this key opens your data before you use the newer secret, which may remove it"
-            );
         }
         else if (isOlder)
         {
@@ -36,7 +23,7 @@ internal static class RecoveryReport
         }
     }
 
-    /// <summary>Warns of a former key that the next command may remove.</summary>
+    /// <summary>Warns of a former key that stays under its own secret.</summary>
     internal static void WarnOfFormerRecord(Reporter reporter, bool hasFormer)
     {
         if (hasFormer)

@@ -48,47 +48,17 @@ internal static class SeveralKeys
         {
             throw Refusal(1 + recovered.OtherKeys.Length, recovered.Nodes);
         }
-
-        if (!isOneOfThem && recovered.HasNewerKey)
-        {
-            throw NewerRefusal(recovered.Nodes, isRepeated: named is not null);
-        }
-
-        if (recovered.HasFormerRecord && !recovered.HasNewerKey)
-        {
-            throw Refusal(
-                "former_record",
-                Former,
-                "if this secret gives the key that you use, run the same command again; else run custody recover with your former secret",
-                recovered.Nodes
-            );
-        }
     }
 
     /// <summary>A change that does not name one of the keys would remove all but the newest, or all.</summary>
     internal static CommandFailedException Refusal(int count, IReadOnlyDictionary<NodeId, NodeOutcome> nodes) =>
         Refusal("several_keys", Cause(count), Writing, nodes);
 
-    /// <summary>A former secret must not remove a newer key.</summary>
-    /// <param name="isRepeated">Whether the person may be making an interrupted change again.</param>
-    internal static CommandFailedException NewerRefusal(IReadOnlyDictionary<NodeId, NodeOutcome> nodes, bool isRepeated = false) =>
-        Refusal(
-            "newer_key",
-            Newer,
-            (isRepeated ? "if a change of yours was interrupted, custody check with its new secret finishes it; else " : "")
-                + "custody recover FILE writes the key of this secret; if it opens your data, custody change-secret --key FILE keeps it and removes "
-                + "the newer version; if not, use the newer secret",
-            nodes
-        );
-
-    /// <summary>A vault must not be opened with the key of a former secret, because that may be another key.</summary>
-    internal static CommandFailedException NewerRefusalOfVault(IReadOnlyDictionary<NodeId, NodeOutcome> nodes) =>
-        Refusal(
-            "newer_key",
-            Newer,
-            "custody recover FILE writes the key of this secret; try it with --root FILE; if it does not open your vault, use the newer secret",
-            nodes
-        );
+    /// <summary>A change that names no key must not remove a record that has another secret.</summary>
+    internal static CommandFailedException LeftoverRefusal(SeveralKeysException refused) =>
+        refused.Leftovers.Any(l => l.IsNewer)
+            ? Refusal("newer_key", Newer, $"use the newer secret; or {Ending}", refused.Nodes)
+            : Refusal("former_record", Former, Ending, refused.Nodes);
 
     private static CommandFailedException Refusal(string code, string cause, string hint, IReadOnlyDictionary<NodeId, NodeOutcome> nodes) =>
         new(ExitCode.Conflict, code, $"nothing was changed: {cause}", hint) { Nodes = NodeReport.Lines(nodes) };

@@ -34,6 +34,24 @@ internal sealed class AccountQuery : IDisposable
     /// <summary>Asks every node of the set.</summary>
     internal static AccountQuery Start(Operation operation) => new(operation);
 
+    /// <summary>Asks every node of the set, and waits for all of them: see <see cref="JudgeAsync"/>.</summary>
+    internal static async Task<AccountView> AskAllAsync(Operation operation, CancellationToken cancellation)
+    {
+        using AccountQuery query = Start(operation);
+        return await query.JudgeAsync(cancellation).ConfigureAwait(false);
+    }
+
+    /// <summary>Waits for all nodes, and compares their answers. A change or a deletion concerns every node.</summary>
+    /// <exception cref="TokenRejectedException">The tokens name different users, or none does.</exception>
+    /// <exception cref="OperationCanceledException">Cancelled.</exception>
+    internal async Task<AccountView> JudgeAsync(CancellationToken cancellation)
+    {
+        await CompleteAsync(cancellation).ConfigureAwait(false);
+        AccountView view = View().Judged();
+        AccountReading.ThrowIfTokensDisagree(_operation, view);
+        return view;
+    }
+
     /// <summary>The answers so far. Reading them changes nothing.</summary>
     internal AccountView View() => AccountView.Of(_operation.Set, _views, _outcomes);
 

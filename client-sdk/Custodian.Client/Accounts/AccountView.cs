@@ -139,15 +139,6 @@ internal sealed record AccountView
     internal bool CouldBeHeld(HeldRecord record) => MayHold(record) >= record.Header.Threshold;
 
     /// <summary>
-    /// Whether a change to this record may have been reported as done: it is in effect somewhere, or may be stored at so many nodes that
-    /// its device sent the Activates.
-    /// </summary>
-    internal bool CouldBeInUse(HeldRecord record) =>
-        record.IsActiveSomewhere
-            ? CouldBeHeld(record)
-            : MayHold(record) >= Majority.ToActivate(record.Header.Participants.Length, record.Header.Threshold, allowPartial: true);
-
-    /// <summary>
     /// How many participants show the record or are silent. A node counts once, also if it shows the record and was then found faulty.
     /// </summary>
     private int MayHold(HeldRecord record) =>

@@ -17,14 +17,4 @@ internal static class Majority
     /// answers are honest.
     /// </summary>
     internal static int ToBlameTheSecret(int threshold) => (2 * threshold) - 1;
-
-    /// <summary>
-    /// How many good answers that do not fit together prove that a record has another secret, so that it may be destroyed. In a small set,
-    /// or if few nodes hold the record, the answers of all its nodes are needed. Then one false answer alone cannot have prevented a fit.
-    /// </summary>
-    /// <param name="nodes">The record's participants.</param>
-    /// <param name="threshold">The record's threshold.</param>
-    /// <param name="holding">How many participants showed the record before the try.</param>
-    internal static int ToRefute(int nodes, int threshold, int holding) =>
-        Math.Min(ToBlameTheSecret(threshold), Math.Min(nodes, Math.Max(holding, threshold + 1)));
 }

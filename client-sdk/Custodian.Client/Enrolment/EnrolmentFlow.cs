@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using Custodian.Client.Accounts;
 using Custodian.Client.Operations;
 using Custodian.Client.Recovery;
+using Custodian.Client.Retirement;
 using Custodian.Client.Transport;
 using Custodian.Protocol.Wire;
 using WireState = Custodian.Protocol.Wire.RecordState;
@@ -19,6 +20,7 @@ internal sealed class EnrolmentFlow
     private readonly AccountView _view;
     private readonly OwnerKeyRing _owners;
     private readonly Header? _opened;
+    private readonly Situation? _change;
     private readonly OutcomeTable _outcomes = new();
     private readonly ImmutableArray<NodeId> _nodes;
     private readonly CustodianClientOptions _options;
@@ -28,9 +30,10 @@ internal sealed class EnrolmentFlow
     /// <param name="view">The account as the nodes show it.</param>
     /// <param name="owners">The keys that let the new record replace others.</param>
     /// <param name="opened">The replaced record, if a secret has opened it: the new one keeps what is stricter than the options.</param>
-    internal EnrolmentFlow(Operation operation, AccountView view, OwnerKeyRing owners, Header? opened)
+    /// <param name="change">The situation in which the rule lets a change begin; null for a first enrolment.</param>
+    internal EnrolmentFlow(Operation operation, AccountView view, OwnerKeyRing owners, Header? opened, Situation? change)
     {
-        (_operation, _view, _owners, _opened) = (operation, view, owners, opened);
+        (_operation, _view, _owners, _opened, _change) = (operation, view, owners, opened, change);
         _options = operation.Core.Options;
         _deposits = new Deposits(operation, view, owners, _outcomes);
         _nodes = [.. operation.Set.Participants.Select(n => n.Id)];
@@ -49,6 +52,9 @@ internal sealed class EnrolmentFlow
 
     private int Needed => Majority.ToActivate(_nodes.Length, _operation.Set.Threshold, _options.AllowPartialEnrolment);
 
+    /// <exception cref="CustodyException"><see cref="HasEnoughNodes"/> is false.</exception>
+    internal void ThrowIfTooFewNodes() => ThrowIfTooFew(_nodes.Count(IsUsable));
+
     /// <summary>Makes and stores the record, and puts it into effect.</summary>
     /// <exception cref="CustodyException">It failed. The former record is still there.</exception>
     /// <exception cref="OperationCanceledException">Cancelled before the first Activate. The former record is still there.</exception>
@@ -59,15 +65,9 @@ internal sealed class EnrolmentFlow
         try
         {
             using NewRecord record = MakeRecord(plan, key);
-            _operation.Core.Made[plan.RecordId] = false;
 
             // Tracked: a client that is disposed in good order lets a change end that has begun to store its record.
             return await _operation.Core.Track(StoreAsync(record, prepared, cancellation)).ConfigureAwait(false);
-        }
-        catch
-        {
-            _operation.Core.Made[plan.RecordId] = true;
-            throw;
         }
         finally
         {
@@ -84,9 +84,9 @@ internal sealed class EnrolmentFlow
         ImmutableArray<NodeId> stored = [.. asked.Where(n => took.Contains(n) || active.Contains(n))];
         Header header = record.Header;
         ClientLog.Enrolled(_operation.Core.Log, header.RecordId.ToString(), header.Generation, stored.Length, active.Length);
-        ReplacedRecordCleanup cleanup = new(_operation, _view, _owners, _outcomes);
-        ImmutableArray<NodeId> left = await cleanup
-            .RunAsync(record, [.. asked.Where(n => stored.Contains(n) || _deposits.MayHold(n))], active)
+        ImmutableArray<NodeId> mayHold = [.. asked.Where(n => stored.Contains(n) || _deposits.MayHold(n))];
+        ImmutableArray<NodeId> left = await new ReplacedRecordCleanup(_operation, _view, _owners, _outcomes)
+            .RunAsync(record, _change, mayHold, active)
             .ConfigureAwait(false);
         return new EnrollResult(new SecretBytes(record.Keys.OwnerPrivateKey))
         {
@@ -98,26 +98,23 @@ internal sealed class EnrolmentFlow
         };
     }
 
-    private HeaderFields Plan(KeyMaterial key)
-    {
-        RecordId record = RecordId.Draw();
-        return new HeaderFields
+    private HeaderFields Plan(KeyMaterial key) =>
+        new()
         {
             SetId = _operation.Set.Id,
             AccountId = _operation.Account,
-            RecordId = record,
+            RecordId = RecordId.Draw(),
             Generation = _view.Generation.Next,
             Threshold = _operation.Set.Threshold,
             MaxAttempts = key.Options.MaxAttempts ?? _options.MaxAttemptsFor(_opened),
             Participants = [.. _nodes.Select((node, i) => new HeaderParticipant(node, (byte)(i + 1)))],
-            Kdf = _options.StretchingFor(_opened).WithSalt(_owners.SaltFor(record, key.KeptIn)),
+            Kdf = _options.StretchingFor(_opened).WithSalt(RandomNumberGenerator.GetBytes(Limits.NewSaltSize)),
             CreatedUnixMs = _options.TimeProvider.GetUtcNow().ToUnixTimeMilliseconds(),
         };
-    }
 
     private async Task<ImmutableArray<PreparedNode>> PrepareAsync(HeaderFields plan, SecretBytes utf8, CancellationToken cancellation)
     {
-        ThrowIfTooFew(_nodes.Count(IsUsable));
+        ThrowIfTooFewNodes();
         _ = new StageProgress(_operation.Progress, CustodyStage.Stretching);
         using SecretBytes stretched = await RecoveryFlow.StretchAsync(_operation, utf8, plan.Kdf, cancellation).ConfigureAwait(false);
         StageProgress stage = new(_operation.Progress, CustodyStage.Preparing, _nodes.Length);

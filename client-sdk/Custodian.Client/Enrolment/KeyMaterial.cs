@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Custodian.Client.Retirement;
 
 namespace Custodian.Client.Enrolment;
 
@@ -22,6 +23,12 @@ internal sealed class KeyMaterial : IDisposable
 
     /// <summary>Records that hold this key already: see <see cref="EnvelopePayload.SameKey"/>.</summary>
     internal ImmutableArray<RecordId> KeptIn { get; set; } = [];
+
+    /// <summary>Records whose keys the caller has seen, and has passed over for this one.</summary>
+    internal ImmutableArray<RecordId> GivenUp { get; set; } = [];
+
+    /// <summary>The kind of change that the options ask for.</summary>
+    internal Goal Goal => Options.KeepFormerRecord ? Goal.ChangeKeepingFormer : Goal.Change;
 
     internal ReadOnlySpan<byte> Key => _key.Span;
 
@@ -68,7 +75,7 @@ internal sealed class KeyMaterial : IDisposable
         byte[] serialised = payload.Serialize();
         if (serialised.Length > Limits.MaxPayloadSize && !KeptIn.IsEmpty)
         {
-            // Without this list the key fits. The list only saves later recoveries a try.
+            // Without this list the key fits. The list only lets a recovery finish an interrupted change of the secret.
             CryptographicOperations.ZeroMemory(serialised);
             payload.SameKey = [];
             serialised = payload.Serialize();
@@ -76,6 +83,8 @@ internal sealed class KeyMaterial : IDisposable
 
         return serialised;
     }
+
+    internal bool Is(ReadOnlySpan<byte> key) => _key.FixedTimeEquals(key);
 
     public void Dispose() => _key.Dispose();
 

@@ -70,23 +70,11 @@ internal sealed class OwnerKeyRing : IDisposable
         ];
     }
 
-    /// <summary>
-    /// The salt of a new record. It has a mark for whoever opens the replaced record, unless that one is known to hold the same key. Then a
-    /// mark of the replaced record itself is made again, for records that are older still.
-    /// </summary>
-    /// <param name="record">The new record.</param>
-    /// <param name="sameKey">Records that hold the same key.</param>
-    internal byte[] SaltFor(RecordId record, ImmutableArray<RecordId> sameKey)
-    {
-        FormerOwnerKey? reader =
-            Replaced is null ? null
-            : sameKey.Contains(Replaced.RecordId) ? _keys.Select(k => k.Key).FirstOrDefault(k => KeyChangeMark.IsIn(Replaced, k.PrivateKey))
-            : _keys[0].Key;
-        return reader is null ? KeyChangeMark.UnmarkedSalt() : KeyChangeMark.MarkedSalt(record, reader.PrivateKey);
-    }
-
     /// <summary>The key of one record, if it is known.</summary>
     internal SigningKey? Find(Header header) => _keys.FirstOrDefault(k => Owns(k.Signing, header)).Signing;
+
+    /// <summary>Whether the key of a record is known.</summary>
+    internal bool Has(Header header) => Find(header) is not null;
 
     /// <summary>
     /// Activates the replaced record at nodes where an interrupted change left it PENDING. Otherwise its owner key could not sign for the

@@ -1,8 +1,6 @@
 using Custodian.Client.Accounts;
 using Custodian.Client.Operations;
-using Custodian.Client.Transport;
-using Custodian.Protocol.Wire;
-using WireState = Custodian.Protocol.Wire.RecordState;
+using Custodian.Client.Retirement;
 
 namespace Custodian.Client.Enrolment;
 
@@ -12,6 +10,11 @@ namespace Custodian.Client.Enrolment;
 /// </summary>
 internal sealed class Removal(Operation operation, AccountView view, OwnerKeyRing owners)
 {
+    private readonly Verdict _verdict = RetirementRule.Decide(new Situation(Goal.Deletion, view, owners.Replaced!) { Owns = owners.Has });
+
+    /// <summary>Whether a real record would stay held, because the known owner keys do not reach it.</summary>
+    internal bool LeavesARecord => _verdict.Kept.Any(view.IsCredible);
+
     internal async Task<DeleteResult> RunAsync(CancellationToken cancellation)
     {
         ImmutableArray<NodeId> nodes = [.. operation.Set.Nodes.Select(n => n.Id)];
@@ -36,34 +39,13 @@ internal sealed class Removal(Operation operation, AccountView view, OwnerKeyRin
 
     private async Task<NodeOutcome> RemoveAsync(NodeView shown, CancellationToken cancellation)
     {
-        // Deletes the ACTIVE record first. One call is then enough, and after an interruption a recovery can still read the account.
-        bool isEmptied = false;
-        NodeOutcome outcome = NodeOutcome.Answered;
-        foreach (ReportedRecord record in shown.Live.OrderBy(s => s.State != WireState.Active))
-        {
-            if (isEmptied)
-            {
-                break;
-            }
-
-            NodeOutcome removed = await RemoveAsync(record, cancellation).ConfigureAwait(false);
-            isEmptied = removed.Condition == NodeCondition.Answered && record.State == WireState.Active;
-            outcome = removed.Condition == NodeCondition.Answered ? outcome : removed;
-        }
-
-        return isEmptied ? NodeOutcome.Answered : outcome;
-    }
-
-    private async Task<NodeOutcome> RemoveAsync(ReportedRecord record, CancellationToken cancellation)
-    {
-        if (owners.Find(record.Header) is not { } owner)
-        {
-            return NodeOutcome.NotAsked($"holds an enrolment of generation {record.Header.Generation} whose owner key is not known");
-        }
-
-        Reply<DeleteResponse> reply = await operation
-            .DeleteAsync(record.Node, record.Header, record.State, owner, cancellation)
+        Destruction sent = await Destruction
+            .RunAsync(operation, _verdict.At(shown.Node), call => owners.Find(call.Record)!, cancellation)
             .ConfigureAwait(false);
-        return reply.Outcome;
+        return
+            sent.Outcome.Condition == NodeCondition.Answered
+            && shown.Live.FirstOrDefault(s => !sent.Done.Any(c => c.Destroys(s))) is { } left
+            ? NodeOutcome.NotAsked($"holds an enrolment of generation {left.Header.Generation} whose owner key is not known")
+            : sent.Outcome;
     }
 }

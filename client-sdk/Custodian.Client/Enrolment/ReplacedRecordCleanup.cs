@@ -1,92 +1,72 @@
-using System.Collections.Concurrent;
 using Custodian.Client.Accounts;
 using Custodian.Client.Operations;
-using Custodian.Client.Transport;
-using Custodian.Protocol.Wire;
+using Custodian.Client.Retirement;
 using WireState = Custodian.Protocol.Wire.RecordState;
 
 namespace Custodian.Client.Enrolment;
 
 /// <summary>
-/// The last step of a change (protocol.md section 14). When enough nodes have the new record in effect, retires the replaced records there.
-/// At nodes without the new record, deletes the old ones under their own owner keys. A crash here leaves old records at some nodes; the
-/// next recovery or change removes them.
+/// The last step of a change (protocol.md section 14): sends the calls that <see cref="RetirementRule"/> names. A crash here leaves old
+/// records at some nodes. The next recovery removes those that hold the same key, and reports the others.
 /// </summary>
 internal sealed class ReplacedRecordCleanup(Operation operation, AccountView view, OwnerKeyRing owners, OutcomeTable outcomes)
 {
-    private readonly ConcurrentDictionary<NodeId, byte> _left = [];
-
     /// <summary>Removes what was replaced, and returns the nodes that may still hold some of it.</summary>
     /// <param name="record">The new record.</param>
-    /// <param name="mayHold">Where it is stored, or may be: deleting the old record there would take the new one with it.</param>
+    /// <param name="change">The situation in which the change began; null for a first enrolment, which destroys nothing.</param>
+    /// <param name="stored">Where the new record is stored, or may be.</param>
     /// <param name="active">Where it is in effect.</param>
-    internal async Task<ImmutableArray<NodeId>> RunAsync(NewRecord record, ImmutableArray<NodeId> mayHold, ImmutableArray<NodeId> active)
-    {
-        ImmutableArray<NodeId> holding = [.. operation.Set.Nodes.Select(n => n.Id).Where(MayHoldOld)];
-        if (active.Length < Majority.ToRetire(record.Header.Participants.Length, record.Header.Threshold))
-        {
-            return holding;
-        }
-
-        StageProgress stage = new(operation.Progress, CustodyStage.Retiring, holding.Length);
-        await Task.WhenAll(holding.Select(n => RemoveAsync(record, n, mayHold, active, stage))).ConfigureAwait(false);
-        return [.. _left.Keys.Order()];
-    }
-
-    private bool MayHoldOld(NodeId node) =>
-        view.At(node)?.Live.Any(s => s.State != WireState.Pending) ?? owners.Replaced?.TryGetIndex(node, out _) == true;
-
-    private async Task RemoveAsync(
+    internal async Task<ImmutableArray<NodeId>> RunAsync(
         NewRecord record,
-        NodeId node,
-        ImmutableArray<NodeId> mayHold,
-        ImmutableArray<NodeId> active,
-        StageProgress stage
+        Situation? change,
+        ImmutableArray<NodeId> stored,
+        ImmutableArray<NodeId> active
     )
     {
-        NodeOutcome outcome =
-            active.Contains(node) ? await RetireAsync(record, node).ConfigureAwait(false)
-            : mayHold.Contains(node)
-                ? NodeOutcome.NotAsked("may have stored the change, but has not put it into effect; the next recovery does that")
-            : await DeleteAsync(node).ConfigureAwait(false);
-        if (outcome.Condition != NodeCondition.Answered)
+        (int Nodes, int Threshold) size = (record.Header.Participants.Length, record.Header.Threshold);
+        ImmutableArray<NodeId> nodes = [.. operation.Set.Nodes.Select(n => n.Id).Where(n => MayHoldOld(n, []))];
+        if (active.Length < Majority.ToRetire(size.Nodes, size.Threshold))
         {
-            _left.TryAdd(node, 0);
-            outcomes.Set(node, outcome);
+            return nodes;
         }
 
-        stage.Done(node, outcome);
-    }
+        Verdict? verdict = change is null
+            ? null
+            : RetirementRule.Decide(change with { Size = size, Active = active, Stored = stored, Owns = owners.Has });
+        nodes = [.. nodes.Union(verdict?.Calls.Select(c => c.Node) ?? [])];
+        StageProgress stage = new(operation.Progress, CustodyStage.Retiring, nodes.Length);
+        bool[] isLeft = await Task.WhenAll(nodes.Select(RemoveAsync)).ConfigureAwait(false);
+        return [.. nodes.Where((_, i) => isLeft[i]).Order()];
 
-    private async Task<NodeOutcome> RetireAsync(NewRecord record, NodeId node)
-    {
-        foreach (ReportedRecord old in view.At(node)!.Live.Where(s => s.State != WireState.Pending))
+        async Task<bool> RemoveAsync(NodeId node)
         {
-            Reply<RetireResponse> reply = await operation
-                .RetireAsync(node, old.Header, record.Keys.Owner, operation.Core.Closing)
+            Destruction sent = await Destruction
+                .RunAsync(operation, verdict?.At(node) ?? [], call => Signer(record, call), operation.Core.Closing)
                 .ConfigureAwait(false);
-            if (!reply.IsAnswer)
+            bool holdsOld = MayHoldOld(node, sent.Done);
+            bool isMeant = active.Contains(node) || change?.Goal == Goal.ChangeKeepingFormer;
+            NodeOutcome outcome =
+                holdsOld && !isMeant && sent.Outcome.Condition == NodeCondition.Answered ? WhyLeft(node, stored) : sent.Outcome;
+            if (outcome.Condition != NodeCondition.Answered)
             {
-                return reply.Outcome;
+                outcomes.Set(node, outcome);
             }
-        }
 
-        return NodeOutcome.Answered;
+            stage.Done(node, outcome);
+            return holdsOld;
+        }
     }
 
-    /// <summary>Deleting the ACTIVE record takes every record of the account at the node with it.</summary>
-    private async Task<NodeOutcome> DeleteAsync(NodeId node)
-    {
-        ReportedRecord? active = view.At(node)?.InState(WireState.Active);
-        Header? header = active?.Header ?? (view.At(node) is null ? owners.Replaced : null);
-        if (header is null || owners.Find(header) is not { } owner)
-        {
-            return NodeOutcome.NotAsked("holds an earlier enrolment whose owner key is not known");
-        }
+    private SigningKey Signer(NewRecord record, DestructiveCall call) =>
+        call.DeletesAs is null ? record.Keys.Owner : owners.Find(call.Record)!;
 
-        Reply<DeleteResponse> reply = await operation
-            .DeleteAsync(node, header, WireState.Active, owner, operation.Core.Closing)
-            .ConfigureAwait(false);
-        return reply.Outcome;
-    }
+    private bool MayHoldOld(NodeId node, ImmutableArray<DestructiveCall> done) =>
+        view.At(node)?.Live.Any(s => s.State != WireState.Pending && !done.Any(c => c.Destroys(s)))
+        ?? (done.IsEmpty && owners.Replaced?.TryGetIndex(node, out _) == true);
+
+    private NodeOutcome WhyLeft(NodeId node, ImmutableArray<NodeId> stored) =>
+        stored.Contains(node)
+            ? NodeOutcome.NotAsked("may have stored the change, but has not put it into effect; the next recovery does that")
+        : view.At(node) is null ? view.Outcomes[node]
+        : NodeOutcome.NotAsked("holds an earlier enrolment whose owner key is not known");
 }

@@ -32,10 +32,6 @@ public sealed class EnrollmentRefusedException : CustodyException
 
     internal EnrollmentRefusedException OfReplacedRecord() =>
         new($"this is the old secret, and only the new one can change the record at every node: {Describe(Nodes)}", Nodes);
-
-    /// <summary>Renewing the record under the old secret would remove the new one.</summary>
-    internal static EnrollmentRefusedException OfOldSecret(IReadOnlyDictionary<NodeId, NodeOutcome> nodes) =>
-        new("this is the old secret, and a change to a new one was interrupted: use the new one", nodes);
 }
 
 /// <summary>

@@ -152,22 +152,23 @@ public sealed class DamagedRecordException : CustodyException
 }
 
 /// <summary>
-/// The secret opens several private keys, and the change would have removed all but one. Nothing was changed. Recover, choose the key to
-/// keep among <see cref="RecoverResult.PrivateKey"/> and <see cref="RecoverResult.OtherKeys"/>, and pass it to <c>ReplaceAsync</c>. A
-/// change also throws this if <see cref="RecoverResult.HasNewerKey"/> is set.
+/// The change would have removed a record that holds another key, or may hold one. Nothing was changed. Find out which key is in use: see
+/// <see cref="RecoverResult.OtherKeys"/>, or recover with the other record's secret. Then pass that key to <c>ReplaceAsync</c>, with <see
+/// cref="EnrollOptions.RemoveOtherRecords"/>.
 /// </summary>
 public sealed class SeveralKeysException : CustodyException
 {
-    internal SeveralKeysException(int count, IReadOnlyDictionary<NodeId, NodeOutcome> nodes)
-        : base($"the secret opens {count} different keys: recover them, and replace the record with the one to keep", nodes) =>
-        Count = count;
+    internal SeveralKeysException(int count, ImmutableArray<LeftoverRecord> leftovers, IReadOnlyDictionary<NodeId, NodeOutcome> nodes)
+        : base(
+            count > 1
+                ? $"the secret opens {count} different keys: recover them, and replace the record with the one to keep"
+                : "the nodes keep another record, which may hold another key: use its secret, or name the key to keep",
+            nodes
+        ) => (Count, Leftovers) = (count, leftovers);
 
-    private SeveralKeysException(IReadOnlyDictionary<NodeId, NodeOutcome> nodes)
-        : base("this is a former secret, and the change would remove what a newer secret opens, perhaps another key", nodes) => Count = 1;
-
-    /// <summary>For <see cref="RecoverResult.HasNewerKey"/>.</summary>
-    internal static SeveralKeysException OfNewerKey(IReadOnlyDictionary<NodeId, NodeOutcome> nodes) => new(nodes);
-
-    /// <summary>How many keys the secret opens; 1 if the other one has a newer secret.</summary>
+    /// <summary>How many keys the secret opens; 1 if the other record has another secret, or was not tried.</summary>
     public int Count { get; }
+
+    /// <summary>The records that are in the way, newest first.</summary>
+    public ImmutableArray<LeftoverRecord> Leftovers { get; }
 }

@@ -48,11 +48,6 @@ internal sealed class ClientCore : IAsyncDisposable, IDisposable
     internal OwnTries OwnTries { get; }
 
     /// <summary>
-    /// The records that this client made, and whether it reported their change as failed. The caller has their keys.
-    /// </summary>
-    internal ConcurrentDictionary<RecordId, bool> Made { get; } = [];
-
-    /// <summary>
     /// Ends the calls that do not end with the caller's cancellation, when the client is disposed. They then count as unanswered: see <see
     /// cref="Operation"/>.
     /// </summary>

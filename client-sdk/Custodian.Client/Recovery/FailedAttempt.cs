@@ -24,9 +24,6 @@ internal sealed record FailedAttempt
     /// <summary>Whether enough answers were good, so that the right secret would have opened the record unless a node lied.</summary>
     internal bool IsComplete => Good >= Header.Threshold;
 
-    /// <summary>Whether the record has another secret, even if some nodes lied.</summary>
-    internal bool ProvesAnotherSecret => Good >= Majority.ToRefute(Header.Participants.Length, Header.Threshold, Holders);
-
     /// <summary>Whether answers were lost that could have made the secret fit, if a node lied.</summary>
     internal bool IsInDoubt => IsComplete && Good < Math.Min(Majority.ToBlameTheSecret(Header.Threshold), Holders);
 

@@ -24,8 +24,11 @@ internal sealed class OpenedRecord : IDisposable
     internal EnvelopePayload? Payload { get; }
 
     /// <summary>Whether both hold the same private key. False if one cannot be read.</summary>
-    internal bool HasKeyOf(OpenedRecord other) =>
-        Payload is not null && other.Payload is not null && CryptographicOperations.FixedTimeEquals(Payload.Secret, other.Payload.Secret);
+    internal bool HasKeyOf(OpenedRecord other) => other.Payload is not null && HoldsKeyOf(other.Payload);
+
+    /// <summary>Whether it holds the private key of that envelope.</summary>
+    internal bool HoldsKeyOf(EnvelopePayload other) =>
+        Payload is not null && CryptographicOperations.FixedTimeEquals(Payload.Secret, other.Secret);
 
     public void Dispose() => Payload?.Dispose();
 }

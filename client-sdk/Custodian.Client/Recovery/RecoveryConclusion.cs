@@ -1,5 +1,6 @@
 using Custodian.Client.Accounts;
 using Custodian.Client.Operations;
+using Custodian.Client.Retirement;
 
 namespace Custodian.Client.Recovery;
 
@@ -40,50 +41,38 @@ internal sealed class RecoveryConclusion(Operation operation, AccountQuery query
     {
         var foreign = ForeignCount.Of(operation.Core, main.Attempt);
         var foreignAtOthers = others.Select(o => ForeignCount.Of(operation.Core, o.Attempt)).ToImmutableArray();
-        Func<AccountView, ImmutableArray<Header>> findSpared = flow.SparedBeside(main, _view);
-        ImmutableArray<Header> spared = findSpared(_view);
-        CustodyException? newerError = flow.ExplainUntried(_view, main.Header, isNewer: true);
+        Situation now = new(Goal.Recovery, _view, main.Header) { Tries = flow.Tries(main.HoldsKeyOf) };
+        ImmutableArray<LeftoverRecord> leftovers = Leftovers.Kept(now.ActiveAsShown());
 
         // The settlements dispose the attempts, so they start last.
         return new RecoverResult(main, others)
         {
             IsOlderRecord = _view.Choice.Chosen?.Header.Generation > main.Header.Generation,
-            IsFallback = _view.Choice.Chosen?.Header.IsSameAs(main.Header) != true,
-            HasFormerRecord = spared.Any(h =>
-                h.Generation < main.Header.Generation && flow.Tried.Any(h.IsSameAs) && !others.Any(o => o.Header.IsSameAs(h))
+            Leftovers = leftovers,
+            HasFormerRecord = leftovers.Any(l =>
+                l
+                    is {
+                        IsNewer: false,
+                        IsHeld: true,
+                        Reason: LeftoverReason.OtherSecret or LeftoverReason.FewAttempts or LeftoverReason.NotTried
+                    }
             ),
-            HasNewerKey = newerError is null && HasNewerKey(main, others),
             HasUnreadableRecord = others.Any(o => o.Payload is null),
-            NewerRecordError = newerError,
+            NewerRecordError = flow.ExplainUntried(_view, main.Header, isNewer: true),
             OlderRecordError = flow.ExplainUntried(_view, main.Header, isNewer: false),
             Nodes = Outcomes(main.Attempt),
             ForeignAttempts = ForeignCount.Sum([foreign, .. foreignAtOthers]),
-            Tried = flow.Tried,
+            Tries = now.Tries,
+            Held = [.. _view.ToTry.Select(r => r.Header)],
             MissingAt = _view.Lacking(operation.Set, main.Header),
             Settlement = operation.Core.Track(
                 SettleAsync(
-                    SettlementFlow.RunAsync(operation, query, main.Attempt, foreign, findSpared, isAwaited),
+                    SettlementFlow.RunAsync(operation, query, main.Attempt, foreign, now.Tries, isAwaited),
                     [.. others.Select((o, i) => SettlementFlow.GiveBackAsync(operation, query, o.Attempt, foreignAtOthers[i]))]
                 )
             ),
         };
     }
-
-    /// <summary>
-    /// Whether a newer record, which only another secret can open, says that it may hold another key. If this client reported the change to
-    /// it as failed, the app goes on with the former key, and may make the change again.
-    /// </summary>
-    private bool HasNewerKey(OpenedRecord main, ImmutableArray<OpenedRecord> others) =>
-        RecordChoice
-            .Shown(_view.Nodes)
-            .Any(r =>
-                r.Header.Generation > main.Header.Generation
-                && !others.Any(o => o.Header.IsSameAs(r.Header))
-                && _view.CouldBeInUse(r)
-                && (r.IsActiveSomewhere || !operation.Core.Made.GetValueOrDefault(r.Header.RecordId))
-                && !_view.IsExhausted(r)
-                && KeyChangeMark.IsIn(r.Header, main.Attempt.Keys!.OwnerPrivateKey)
-            );
 
     /// <summary>Gives the attempts back first: after the exception, a program may end at once.</summary>
     private async Task<DamagedRecordException> DamagedAsync(ImmutableArray<OpenedRecord> opened)

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Custodian.Client.Accounts;
 using Custodian.Client.Operations;
+using Custodian.Client.Retirement;
 using Custodian.Client.Transport;
 using Custodian.Protocol.Wire;
 using WireState = Custodian.Protocol.Wire.RecordState;
@@ -9,7 +10,7 @@ namespace Custodian.Client.Recovery;
 
 /// <summary>
 /// Follows a recovery (protocol.md section 14). Sends Confirm to every node that charged an attempt, also to faulty and late ones. This
-/// also puts a PENDING record into effect. Then sends Retire for the records that it replaced. The caller cannot cancel it, because
+/// also puts a PENDING record into effect. Then retires what <see cref="RetirementRule"/> allows. The caller cannot cancel it, because
 /// attempts that are not given back stay used up; the timeouts of the calls end it. Owns the attempt.
 /// </summary>
 internal sealed class SettlementFlow
@@ -18,13 +19,10 @@ internal sealed class SettlementFlow
     private readonly RecoveryAttempt _attempt;
     private readonly Dictionary<NodeId, int> _foreign;
     private readonly ConcurrentDictionary<NodeId, WireState> _confirmed = [];
-    private readonly ConcurrentBag<(NodeId Node, RecordId Record)> _retired = [];
-    private AccountView _view;
-    private ImmutableArray<Header> _spared = [];
     private StageProgress? _progress;
 
-    private SettlementFlow(Operation operation, AccountView view, RecoveryAttempt attempt, IReadOnlyDictionary<NodeId, int> foreign) =>
-        (_operation, _view, _attempt, _foreign) = (operation, view, attempt, new(foreign));
+    private SettlementFlow(Operation operation, RecoveryAttempt attempt, IReadOnlyDictionary<NodeId, int> foreign) =>
+        (_operation, _attempt, _foreign) = (operation, attempt, new(foreign));
 
     private Header Header => _attempt.Header;
 
@@ -35,7 +33,7 @@ internal sealed class SettlementFlow
     /// <param name="query">The nodes' accounts. Slow nodes may still answer.</param>
     /// <param name="attempt">The attempt.</param>
     /// <param name="foreign">Attempts that others made, as far as is known.</param>
-    /// <param name="findSpared">Finds the records that are not retired.</param>
+    /// <param name="tries">The tries of the recovery, at all records.</param>
     /// <param name="isAwaited">
     /// Whether the caller's call waits for it. Then it can report its steps, and waits for slow nodes to show their records, so that older
     /// ones are retired there, too.
@@ -45,11 +43,11 @@ internal sealed class SettlementFlow
         AccountQuery query,
         RecoveryAttempt attempt,
         IReadOnlyDictionary<NodeId, int> foreign,
-        Func<AccountView, ImmutableArray<Header>> findSpared,
+        ImmutableArray<RecordTry> tries,
         bool isAwaited
     )
     {
-        SettlementFlow settlement = new(operation, query.View(), attempt, foreign);
+        SettlementFlow settlement = new(operation, attempt, foreign);
         settlement._progress = isAwaited
             ? new StageProgress(operation.Progress, CustodyStage.Confirming, attempt.Header.Participants.Length)
             : null;
@@ -62,34 +60,39 @@ internal sealed class SettlementFlow
                 await query.CompleteAsync(CancellationToken.None).ConfigureAwait(false);
             }
 
-            settlement._view = query.View();
-            settlement._spared = findSpared(settlement._view);
-            await settlement.RetireAsync().ConfigureAwait(false);
+            return await settlement.RetireAsync(query.View(), tries).ConfigureAwait(false);
         });
     }
 
     /// <summary>
-    /// Gives the attempts back at a record that is not the one to use. It is not put into effect where it is PENDING, and retires nothing.
+    /// Gives the attempts back at a record that is not the one to use, and retires nothing. Where the record is PENDING, it gets a Confirm
+    /// only if <paramref name="activates"/> is set, since that puts it into effect.
     /// </summary>
     internal static Task<SettlementReport> GiveBackAsync(
         Operation operation,
         AccountQuery query,
         RecoveryAttempt attempt,
-        IReadOnlyDictionary<NodeId, int> foreign
+        IReadOnlyDictionary<NodeId, int> foreign,
+        bool activates = false
     )
     {
-        SettlementFlow settlement = new(operation, query.View(), attempt, foreign);
-        return settlement.RunAsync(() => settlement.ConfirmAllAsync(answer => settlement.ConfirmIfSettledAsync(query, answer)));
+        SettlementFlow settlement = new(operation, attempt, foreign);
+        return settlement.RunAsync(async () =>
+        {
+            await settlement
+                .ConfirmAllAsync(activates ? settlement.ConfirmAsync : answer => settlement.ConfirmIfSettledAsync(query, answer))
+                .ConfigureAwait(false);
+            return settlement.Report();
+        });
     }
 
-    private async Task<SettlementReport> RunAsync(Func<Task> steps)
+    private async Task<SettlementReport> RunAsync(Func<Task<SettlementReport>> steps)
     {
         // The caller has the key by now and goes on while this runs.
         await Task.Yield();
         using (_attempt)
         {
-            await steps().ConfigureAwait(false);
-            return Report();
+            return await steps().ConfigureAwait(false);
         }
     }
 
@@ -156,51 +159,41 @@ internal sealed class SettlementFlow
     }
 
     /// <summary>A crash before this leaves what was replaced; the next recovery or change removes it.</summary>
-    private Task RetireAsync()
+    private async Task<SettlementReport> RetireAsync(AccountView view, ImmutableArray<RecordTry> tries)
     {
-        ImmutableArray<NodeId> active = [.. _confirmed.Where(c => c.Value == WireState.Active).Select(c => c.Key)];
-        bool isEarly =
-            active.Length < Majority.ToRetire(Header.Participants.Length, Header.Threshold)
-            || Header.Participants.Any(p => MayHoldTheOldAlone(p.Node));
-        return isEarly
-            ? Task.CompletedTask
-            : Task.WhenAll(from node in active from older in Replaced(node) select RetireAsync(node, older));
+        Situation now = new(Goal.Recovery, view, Header)
+        {
+            Tries = tries,
+            Active = [.. _confirmed.Where(c => c.Value == WireState.Active).Select(c => c.Key)],
+        };
+        Verdict verdict = RetirementRule.Decide(now);
+        var retired = await Task.WhenAll(now.Active.Select(node => RetireAsync(node, verdict))).ConfigureAwait(false);
+        ImmutableArray<DestructiveCall> done = [.. retired.SelectMany(calls => calls)];
+        IEnumerable<NodeId> holdingOld =
+            from record in now.Others
+            where record.Header.Generation < Header.Generation && !verdict.Kept.Any(record.IsSameAs)
+            from report in record.Reports
+            where report.State != WireState.Pending && !done.Any(c => c.Destroys(report))
+            select report.Node;
+        return Report() with
+        {
+            Retired = [.. done.Select(c => c.Node).Distinct().Order()],
+            StillHoldingOld = [.. holdingOld.Distinct().Order()],
+            Leftovers = Leftovers.After(now, done),
+        };
     }
 
-    /// <summary>
-    /// Whether a node may have only an older record. A change that dies among its Deposits leaves such nodes. The older record then
-    /// recovers with any t nodes, and this one with fewer sets of nodes, so the older one must stay.
-    /// </summary>
-    private bool MayHoldTheOldAlone(NodeId node) =>
-        !_confirmed.ContainsKey(node)
-        && (
-            _view.At(node) is not { } shown
-            || (shown.Live.Any(s => s.State != WireState.Pending) && !shown.Live.Any(s => s.Header.IsSameAs(Header)))
-        );
-
-    /// <summary>
-    /// The records that were ACTIVE or SUPERSEDED beside this record, without the spared ones. They are SUPERSEDED now that this record is
-    /// in effect.
-    /// </summary>
-    private IEnumerable<Header> Replaced(NodeId node) =>
-        (_view.At(node)?.Live ?? [])
-            .Where(s => s.State != WireState.Pending && s.Record != Header.RecordId && !_spared.Any(s.Header.IsSameAs))
-            .Select(s => s.Header);
-
-    private bool StillHoldsOld(NodeId node) =>
-        Replaced(node).Any(h => h.Generation < Header.Generation && !_retired.Contains((node, h.RecordId)));
-
-    private async Task RetireAsync(NodeId node, Header older)
+    private async Task<ImmutableArray<DestructiveCall>> RetireAsync(NodeId node, Verdict verdict)
     {
-        Reply<RetireResponse> reply = await _operation.RetireAsync(node, older, _attempt.Keys!.Owner, Closing).ConfigureAwait(false);
-        if (reply.IsAnswer)
+        Destruction sent = await Destruction
+            .RunAsync(_operation, verdict.At(node), _ => _attempt.Keys!.Owner, Closing)
+            .ConfigureAwait(false);
+        if (sent.Outcome.Condition != NodeCondition.Answered)
         {
-            _retired.Add((node, older.RecordId));
+            _attempt.Outcomes.Set(node, sent.Outcome);
         }
-        else
-        {
-            _attempt.Outcomes.Set(node, reply.Outcome);
-        }
+
+        return sent.Done;
     }
 
     private static bool IsGone(NodeOutcome outcome) =>
@@ -216,8 +209,7 @@ internal sealed class SettlementFlow
         {
             Confirmed = [.. _confirmed.Keys.Order()],
             Faulty = [.. outcomes.Where(o => o.Value.Condition == NodeCondition.Faulty).Select(o => o.Key).Order()],
-            Retired = [.. _retired.Select(r => r.Node).Distinct().Order()],
-            StillHoldingOld = [.. _view.Nodes.Select(v => v.Node).Where(StillHoldsOld).Order()],
+            Retired = [],
             IsHeld = outcomes.Values.Count(o => !IsGone(o)) >= Header.Threshold,
             ForeignAttempts = _foreign,
             Nodes = outcomes,

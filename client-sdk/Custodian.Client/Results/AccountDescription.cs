@@ -30,6 +30,12 @@ public sealed record AccountDescription
     /// <summary>Other records that a recovery would fall back to, newest first: left by a change that was interrupted.</summary>
     public required ImmutableArray<RecordSummary> OtherRecords { get; init; }
 
+    /// <summary>
+    /// The records beside <see cref="Record"/>, newest first: <see cref="OtherRecords"/>, and those that could be held together with nodes
+    /// that did not answer. Without a secret, nothing is known of their keys.
+    /// </summary>
+    public ImmutableArray<LeftoverRecord> Leftovers { get; init; } = [];
+
     /// <summary>The records that each node shows, for the nodes that answered.</summary>
     public required IReadOnlyDictionary<NodeId, ImmutableArray<RecordAtNode>> AtNodes { get; init; }
 

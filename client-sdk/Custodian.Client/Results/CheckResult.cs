@@ -21,9 +21,6 @@ public sealed record CheckResult
     /// <summary>See <see cref="RecoverResult.HasFormerRecord"/>.</summary>
     public bool HasFormerRecord { get; init; }
 
-    /// <summary>See <see cref="RecoverResult.HasNewerKey"/>.</summary>
-    public bool HasNewerKey { get; init; }
-
     /// <summary>See <see cref="RecoverResult.HasUnreadableRecord"/>.</summary>
     public bool HasUnreadableRecord { get; init; }
 
@@ -36,6 +33,9 @@ public sealed record CheckResult
     /// <summary>See <see cref="SettlementReport.ForeignAttempts"/>.</summary>
     public required IReadOnlyDictionary<NodeId, int> ForeignAttempts { get; init; }
 
-    /// <summary>The settlement after the check. Every node that could be reached has given the attempts back.</summary>
+    /// <summary>
+    /// The settlement after the check. Every node that could be reached has given the attempts back.
+    /// Tell the user of its <see cref="SettlementReport.Leftovers"/>.
+    /// </summary>
     public required SettlementReport Settlement { get; init; }
 }

@@ -40,6 +40,21 @@ public sealed record EnrollOptions
     /// </summary>
     public bool ReplacePending { get; init; }
 
+    /// <summary>
+    /// For a change after a recovery: whether the user has named this key as the one to keep. The change then removes every other record,
+    /// and any key in it is lost: show <see cref="RecoverResult.Leftovers"/> first. Default false: <see cref="SeveralKeysException"/>, while
+    /// another record may hold another key. A change with an owner key alone always removes the other records.
+    /// </summary>
+    public bool RemoveOtherRecords { get; init; }
+
+    /// <summary>
+    /// For a change of the key: whether the replaced record stays beside the new one. Use it if the app needs the former key until it has
+    /// moved its data to the new one, as after a theft. Then call <see cref="CustodianClient.RetireAsync"/> at once: until then, the former
+    /// secret and owner key can still replace or delete the new key. If both records hold the same key, the next recovery retires the
+    /// former one. Default false.
+    /// </summary>
+    public bool KeepFormerRecord { get; init; }
+
     /// <summary>A copy that has these in the place of a label or a content type that is not set.</summary>
     internal EnrollOptions CompletedFrom(string label, string contentType) =>
         this with

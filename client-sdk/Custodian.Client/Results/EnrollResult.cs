@@ -28,13 +28,14 @@ public sealed class EnrollResult : IDisposable
 
     /// <summary>
     /// Nodes that still have the old record. Either they could not be reached, or the new record is in effect at too few nodes, so the old
-    /// one must stay. The old secret still recovers the key while threshold nodes have the old record.
+    /// one must stay, or <see cref="EnrollOptions.KeepFormerRecord"/> was set. The old secret still recovers its key while threshold nodes
+    /// have the old record.
     /// </summary>
     public required ImmutableArray<NodeId> StillHoldingOld { get; init; }
 
     /// <summary>
     /// After <c>ChangeSecretAsync</c> of <see cref="CustodianClient"/>: attempts at the replaced record that this client did not make, as
-    /// <see cref="RecoverResult.ForeignAttempts"/>. Else empty.
+    /// <see cref="RecoverResult.ForeignAttempts"/>. After any change, also those at a leftover record that the new secret opened.
     /// </summary>
     public IReadOnlyDictionary<NodeId, int> ForeignAttempts { get; internal set; } = ReadOnlyDictionary<NodeId, int>.Empty;
 

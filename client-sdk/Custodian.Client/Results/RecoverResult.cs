@@ -1,5 +1,6 @@
 using Custodian.Client.Enrolment;
 using Custodian.Client.Recovery;
+using Custodian.Client.Retirement;
 
 namespace Custodian.Client;
 
@@ -50,6 +51,12 @@ public sealed class RecoverResult : IDisposable
     /// </summary>
     public ImmutableArray<RecoveredKey> OtherKeys { get; }
 
+    /// <summary>
+    /// The other records that may hold another key, newest first. Nearly always empty. No recovery removes them, and a change is refused
+    /// until the user names the key to keep. <see cref="SettlementReport.Leftovers"/> also knows the answers of slow nodes.
+    /// </summary>
+    public ImmutableArray<LeftoverRecord> Leftovers { get; init; } = [];
+
     /// <summary>The owner key, 32 bytes: see <see cref="EnrollResult.OwnerKey"/>.</summary>
     public SecretBytes OwnerKey { get; }
 
@@ -63,8 +70,8 @@ public sealed class RecoverResult : IDisposable
     public RecordSummary Record => _key.Record;
 
     /// <summary>
-    /// Whether the secret was that of an older record: a change of the secret was interrupted, and should be made again, unless
-    /// <see cref="NewerRecordError"/> is set.
+    /// Whether the secret was that of an older record: a change of the secret was interrupted. Make it again with the same new
+    /// secret, unless <see cref="NewerRecordError"/> is set.
     /// </summary>
     public required bool IsOlderRecord { get; init; }
 
@@ -77,21 +84,11 @@ public sealed class RecoverResult : IDisposable
     public required CustodyException? NewerRecordError { get; init; }
 
     /// <summary>
-    /// Whether the nodes keep an older record that has another secret, and may hold another key. Nearly always false. A change of key and
-    /// secret that was reported as failed may have taken effect all the same. If <see cref="PrivateKey"/> opens nothing, recover with the
-    /// former secret first: the next recovery or change with this one may remove that record.
+    /// Whether the nodes keep an older record that the secret did not open, and that may hold another key. Nearly always false. A change of
+    /// key and secret that was reported as failed may have taken effect all the same. If <see cref="PrivateKey"/> opens nothing, recover
+    /// with the former secret. The record is among the <see cref="Leftovers"/>.
     /// </summary>
     public bool HasFormerRecord { get; init; }
-
-    /// <summary>
-    /// Whether the nodes also keep a newer record, which has another secret and may hold a newer key. Nearly always false. A change of key
-    /// and secret was interrupted. Keep <see cref="PrivateKey"/>, and find out whether it opens the user's data. If it does, pass it to
-    /// <c>ReplaceAsync</c> with this result: that removes the newer record. If not, recover with the newer secret, which may remove this
-    /// key. Until then, <c>ChangeSecretAsync</c> and <c>RenewAsync</c> of <see cref="CustodianClient"/> throw <see
-    /// cref="SeveralKeysException"/>.
-    /// <para>Always false if version 1.0 made the newer record.</para>
-    /// </summary>
-    public bool HasNewerKey { get; init; }
 
     /// <summary>
     /// Whether the secret also opens a record that this version of the SDK cannot read. Nearly always false. A later version may have made
@@ -129,14 +126,18 @@ public sealed class RecoverResult : IDisposable
     /// <summary>The user's secret as it was stretched for the record. Tells whether another text is the same secret.</summary>
     internal SecretBytes Stretched { get; }
 
-    /// <summary>Whether the secret did not open the record that the nodes' answers point to, but another one.</summary>
-    internal bool IsFallback { get; init; }
-
-    /// <summary>As <see cref="NewerRecordError"/>, for an older record. A change would destroy it, and perhaps an older key.</summary>
+    /// <summary>As <see cref="NewerRecordError"/>, for an older record. It explains why a change is refused.</summary>
     internal CustodyException? OlderRecordError { get; init; }
 
-    /// <summary>The records at which the secret was tried, this one included.</summary>
-    internal ImmutableArray<Header> Tried { get; init; } = [];
+    /// <summary>The results of the secret at the records, this one included.</summary>
+    internal ImmutableArray<RecordTry> Tries { get; init; } = [];
+
+    /// <summary>The records that were held when the key was recovered.</summary>
+    internal ImmutableArray<Header> Held { get; init; } = [];
+
+    /// <summary>The records that the secret opened, and those that their envelopes name.</summary>
+    internal ImmutableArray<RecordId> Opened =>
+        [.. Tries.Where(t => t.Result != TryResult.NotOpened).SelectMany(t => t.Names.Add(t.Record.RecordId))];
 
     /// <summary>Zeroes the keys. The settlement goes on.</summary>
     public void Dispose()

@@ -19,6 +19,12 @@ public sealed record SettlementReport
     public ImmutableArray<NodeId> StillHoldingOld { get; init; } = [];
 
     /// <summary>
+    /// The records that stay beside the recovered one, newest first: <see cref="RecoverResult.Leftovers"/> with the answers of slow nodes,
+    /// and records of the same key that could not be retired. Tell the user of them.
+    /// </summary>
+    public ImmutableArray<LeftoverRecord> Leftovers { get; init; } = [];
+
+    /// <summary>
     /// Whether enough nodes still have the record for another recovery. False if another device deleted it meanwhile, or undid its
     /// enrolment. Then enrol the key again. If a node refuses that because it still has the record, first delete the record with
     /// <see cref="RecoverResult.OwnerKey"/>.

@@ -108,19 +108,13 @@ public sealed class InterruptedChangeCommandsTests : CustodyTests
         await Set.EnrolAndDieInAKeyChangeAsync("Retire", 0, newSecret: "new");
 
         (int refused, JsonElement change) = await RunAsync("secret\nnewest\n", "change-secret");
-        (_, JsonElement repeated) = await RunAsync("secret\nnew\n", "change-secret", "--key", Folder["key.pem"]);
         (int renewed, _) = await RunAsync("secret\n", "renew");
         (_, JsonElement check) = await RunAsync("secret\n", "check");
         var recovered = await RecoverAsync("new");
 
         Assert.Equal((ExitCode.Conflict, ExitCode.Conflict, ExitCode.Done), (refused, renewed, recovered.Status));
         Assert.Equal("newer_key", change.GetProperty("error").GetString());
-        Assert.Contains(
-            "custody check with its new secret finishes it",
-            repeated.GetProperty("hint").GetString(),
-            StringComparison.Ordinal
-        );
-        Assert.Contains("a newer version of your key", check.GetProperty("warnings").ToString(), StringComparison.Ordinal);
+        Assert.True(check.GetProperty("older_record").GetBoolean());
         Assert.Equal(DyingDevice.NewerKey, await File.ReadAllBytesAsync(Folder["back.pem"]));
     }
 

@@ -51,19 +51,16 @@ public sealed class VaultSecretTests : IAsyncLifetime, IDisposable
 
     /// <summary>A change of key and secret was cut off, and the person types the former secret out of habit.</summary>
     [Fact]
-    public async Task List_FormerSecretOfAnotherKey_IsRefusedAndSaysHowToTryItsKey()
+    public async Task List_FormerSecretOfAnotherKey_WarnsAndNamesTheNewSecret()
     {
         _custodians.Set.Subject = "another person";
         await _custodians.Set.EnrolAndDieInAKeyChangeAsync("Retire", 0, newSecret: "new secret");
-        string key = _custodians.Folder["former.pem"];
-        await File.WriteAllBytesAsync(key, ScriptedSet.Key);
 
-        var (refused, messages) = await ListAsync("secret");
-        var (opened, _) = await ListAsync("", "--root", key);
+        var (status, messages) = await ListAsync("secret");
 
-        Assert.Equal((ExitCode.Conflict, ExitCode.Done), (refused, opened));
-        Assert.Contains("this is a former secret", messages, StringComparison.Ordinal);
-        Assert.Contains("try it with --root FILE", messages, StringComparison.Ordinal);
+        Assert.Equal(ExitCode.Done, status);
+        Assert.Contains("this was the old one", messages, StringComparison.Ordinal);
+        Assert.Contains("with the new secret first", messages, StringComparison.Ordinal);
     }
 
     /// <summary>Its server could use up the person's attempts with that custodian's token.</summary>

@@ -6,6 +6,8 @@ namespace Custodian.Client.Tests;
 /// </summary>
 public sealed class FormerSecretTests
 {
+    private static readonly EnrollOptions Naming = new() { RemoveOtherRecords = true };
+
     /// <summary>
     /// The app was told that the change of key and secret failed, and goes on with the former key. Somebody who then types the new secret
     /// gets a key that opens nothing. The former secret must still give the former key.
@@ -45,12 +47,14 @@ public sealed class FormerSecretTests
 
         var refused = await Assert.ThrowsAsync<SeveralKeysException>(() => client.ChangeSecretAsync("secret", "newest"));
         await Assert.ThrowsAsync<SeveralKeysException>(() => client.RecoverAndRenewAsync("secret"));
+        await Assert.ThrowsAsync<SeveralKeysException>(() => client.ReplaceAsync(former, ScriptedSet.Key, "newest"));
         await Assert.ThrowsAsync<SeveralKeysException>(() => client.ReplaceAsync(former, Draws.Bytes("third", 64), "newest"));
-        CheckResult check = await client.CheckAsync("secret");
         using RecoverResult newer = await client.RecoverAsync("new");
 
         Assert.Equal(1, refused.Count);
-        Assert.Equal((true, true, false), (former.HasNewerKey, check.HasNewerKey, newer.HasNewerKey));
+        Assert.All([former.Leftovers, refused.Leftovers], leftovers =>
+            Assert.True(Assert.Single(leftovers) is { IsNewer: true, Reason: LeftoverReason.OtherSecret, CanBeRetired: false })
+        );
         Assert.True(newer.PrivateKey.FixedTimeEquals(DyingDevice.NewerKey));
     }
 
@@ -60,7 +64,7 @@ public sealed class FormerSecretTests
     {
         await using ScriptedSet set = await DyingDevice.CutOffAKeyChangeAsync("Activate", 3, newSecret: "new");
         set.DieAt("Retire", 0);
-        await set.ChangeOnADyingDeviceAsync(client => client.ChangeSecretAsync("new", "newer"));
+        await set.ChangeOnADyingDeviceAsync(client => client.ChangeSecretAsync("new", "newer", Naming));
         set.Heal();
 
         await Assert.ThrowsAsync<SeveralKeysException>(() => set.NewClient().ChangeSecretAsync("secret", "newest"));
@@ -94,7 +98,7 @@ public sealed class FormerSecretTests
         CustodianClient client = set.NewClient();
         using RecoverResult former = await client.RecoverAsync("secret");
 
-        using EnrollResult chosen = await client.ReplaceAsync(former, ScriptedSet.Key, "newest");
+        using EnrollResult chosen = await client.ReplaceAsync(former, ScriptedSet.Key, "newest", Naming);
 
         using RecoverResult after = await client.RecoverAsync("newest");
         Assert.True(chosen.IsComplete);
@@ -112,7 +116,6 @@ public sealed class FormerSecretTests
         using RecoverResult again = await client.RecoverAsync("secret");
         using EnrollResult changed = await client.ReplaceAsync(again, DyingDevice.NewerKey, "new");
 
-        Assert.False(again.HasNewerKey);
         Assert.True(changed.IsComplete);
     }
 
@@ -139,23 +142,49 @@ public sealed class FormerSecretTests
         set.ExpectedWarnings.Add("Attempts at record");
         await set.EnrolAndDieInAChangeAsync("Activate", 3);
 
-        var refused = await Assert.ThrowsAsync<EnrollmentRefusedException>(() => set.NewClient().RecoverAndRenewAsync("old"));
+        await Assert.ThrowsAsync<SeveralKeysException>(() => set.NewClient().RecoverAndRenewAsync("old"));
 
-        Assert.True(refused.IsOfReplacedRecord);
         Assert.Contains("new", await set.WorkingSecretsAsync("new"));
     }
 
-    /// <summary>Only the secret was to change, so nothing is lost if the old one makes the change again.</summary>
-    [Fact]
-    public async Task Change_FormerSecretOfTheSameKey_MakesTheChangeAgain()
+    /// <summary>Only the secret was to change. The new secret proves that, so the same change can be made again, and at once.</summary>
+    [Theory]
+    [InlineData("Deposit", 3)]
+    [InlineData("Retire", 0)]
+    public async Task Change_SameChangeOfTheSecretAgain_LeavesOneRecord(string step, int calls)
     {
-        await using ScriptedSet set = await DyingDevice.CutOffAKeyChangeAsync("Retire", 0, ScriptedSet.Key, "new");
+        await using ScriptedSet set = await ScriptedSet.StartAsync();
+        await set.EnrolAndDieInAChangeAsync(step, calls);
 
-        using EnrollResult changed = await set.NewClient().ChangeSecretAsync("secret", "newest");
+        using EnrollResult changed = await set.NewClient().ChangeSecretAsync("old", "new");
 
-        using RecoverResult after = await set.NewClient().RecoverAsync("newest");
         Assert.True(changed.IsComplete);
-        Assert.True(after.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
+        Assert.All(set.Nodes, (_, i) => Assert.Single(set.At(i).Records));
+        await set.AssertRecoversAsync("new");
+    }
+
+    /// <summary>The new secret opens the newer record, and finds another key there.</summary>
+    [Fact]
+    public async Task Change_ToTheSecretOfANewerKey_IsRefusedAndPutsNothingIntoEffect()
+    {
+        await using ScriptedSet set = await DyingDevice.CutOffAKeyChangeAsync("Activate", 0, newSecret: "new");
+
+        var refused = await Assert.ThrowsAsync<SeveralKeysException>(() => set.NewClient().ChangeSecretAsync("secret", "new"));
+
+        Assert.Equal(LeftoverReason.OtherKey, Assert.Single(refused.Leftovers).Reason);
+        Assert.All(set.Nodes, (_, i) => Assert.Equal(2UL, set.At(i).In(Protocol.Wire.RecordState.Pending)!.Header.Generation));
+    }
+
+    /// <summary>The former owner key cannot delete the newer record. The person wants nothing to be left.</summary>
+    [Fact]
+    public async Task Delete_WithTheFormerSecret_RemovesTheNewerRecordToo()
+    {
+        await using ScriptedSet set = await DyingDevice.CutOffAKeyChangeAsync("Retire", 0, newSecret: "new");
+
+        DeleteResult deleted = await set.NewClient().DeleteAsync("secret");
+
+        Assert.True(deleted.IsComplete);
+        Assert.All(set.Nodes, (_, i) => Assert.Empty(set.At(i).Records));
     }
 
     /// <summary>A change of key and secret fails at one node, and the others keep the new record.</summary>

@@ -63,7 +63,7 @@ public sealed class ReplaceTests
         using RecoverResult recovered = await client.RecoverAsync("old");
 
         await Assert.ThrowsAsync<OwnerKeyRejectedException>(() => client.ReplaceAsync(recovered.OwnerKey, ScriptedSet.Key, "newest"));
-        using EnrollResult replaced = await client.ReplaceAsync(recovered, ScriptedSet.Key, "newest");
+        using EnrollResult replaced = await client.ReplaceAsync(recovered, ScriptedSet.Key, "newest", new() { RemoveOtherRecords = true });
         await set.AssertRecoversAsync("newest");
 
         Assert.True(recovered.IsOlderRecord);

@@ -195,6 +195,30 @@ public sealed class SeveralKeysTests
     }
 
     /// <summary>
+    /// One node evaluates falsely at the older record, and two are down, so the recovery finds one key. They are back for the change.
+    /// </summary>
+    [Fact]
+    public async Task Change_NodesThatMissedTheRecoveryAreBack_KeepsTheOtherKey()
+    {
+        await using ScriptedSet set = await DyingDevice.CutOffAKeyChangeAsync("Retire", 0);
+        ByteString older = ByteString.CopyFrom(set.At(0).Records.MinBy(r => r.Header.Generation)!.Header.RecordId.ToArray());
+        set.ExpectedWarnings.Add("node-1 is faulty");
+        set[0].Script.Evaluate = (request, answer) => answer.Evaluated = request.RecordId == older ? request.Blinded : answer.Evaluated;
+        Array.ForEach([3, 4], i => set[i].Script.Refuse(RefusedCall.Because(RefusalReason.StorageUnavailable), "Describe", "Evaluate"));
+        using RecoverResult cut = await set.NewClient(o => o.MaxRetries = 0).RecoverAsync("secret");
+        await cut.Settlement;
+        set.Heal();
+        CustodianClient client = set.NewClient();
+
+        await Assert.ThrowsAsync<SeveralKeysException>(() => client.ReplaceAsync(cut, DyingDevice.NewerKey, "newest"));
+        await Assert.ThrowsAsync<SeveralKeysException>(() => client.RenewAsync(cut, "secret"));
+
+        Assert.Empty(cut.OtherKeys);
+        using RecoverResult again = await client.RecoverAsync("secret");
+        AssertBoth(again);
+    }
+
+    /// <summary>
     /// A change of the secret keeps the key, and its record says so. So the new secret costs no attempt at the old record.
     /// </summary>
     [Fact]

@@ -62,11 +62,11 @@ public sealed class TwoSecretsTests
             new  | old  | the secret gives               | a change after that
             open | open | both keys                      | done
             open | 30 s | the newer key                  | locked 30 s, 10 left
-            open | none | the newer key                  | done
+            open | none | the newer key                  | refused
             30 s | open | the older key, new locked 30 s | locked 30 s, 10 left
             30 s | 30 s | locked 30 s, 10 left           | -
             30 s | none | locked 30 s, 10 left           | -
-            none | open | the older key                  | done
+            none | open | the older key                  | refused
             none | 30 s | locked 30 s, 10 left           | -
             none | none | exhausted                      | -
             """;
@@ -114,6 +114,10 @@ public sealed class TwoSecretsTests
         {
             Assert.True(locked.IsOfNewerRecord);
             return Text(locked);
+        }
+        catch (SeveralKeysException)
+        {
+            return "refused";
         }
     }
 

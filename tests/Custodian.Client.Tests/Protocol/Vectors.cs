@@ -12,8 +12,6 @@ internal static class Vectors
     internal static IEnumerable<byte[]> LiftXInvalid =>
         Root.GetProperty("lift_x_invalid").EnumerateArray().Select(x => Convert.FromHexString(x.GetString()!));
 
-    internal static JsonElement MarkedSalt => Root.GetProperty("marked_salt");
-
     internal static IEnumerable<VectorCase> Cases => Root.GetProperty("cases").EnumerateArray().Select(c => new VectorCase(c));
 
     /// <summary>The names of all cases, for theories.</summary>

@@ -188,7 +188,8 @@ internal sealed partial class CrashCase : IDisposable
         await using CustodianClient device = Device();
         try
         {
-            await AgainAsync(() => device.ChangeSecretAsync(opened, Next));
+            // The old secret cannot tell which key the record of the new one holds, so the person names the key.
+            await AgainAsync(() => device.ChangeSecretAsync(opened, Next, new EnrollOptions { RemoveOtherRecords = opened == Old }));
         }
         catch (EnrollmentRefusedException refused) when (refused.IsOfReplacedRecord)
         {

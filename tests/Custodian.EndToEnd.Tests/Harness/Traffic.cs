@@ -190,7 +190,9 @@ internal sealed class Traffic
             subject.Ask(changed);
             try
             {
-                using EnrollResult enrolled = await device.ChangeSecretAsync(old.Secret, changed.Secret);
+                // A failed change may have left a record whose secret is never used again.
+                EnrollOptions naming = new() { RemoveOtherRecords = true };
+                using EnrollResult enrolled = await device.ChangeSecretAsync(old.Secret, changed.Secret, naming);
                 return (TrafficOutcome.Done, changed);
             }
             catch (WrongSecretException)

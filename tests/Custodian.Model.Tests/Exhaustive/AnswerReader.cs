@@ -25,7 +25,6 @@ internal sealed class AnswerReader(World world)
             CallKind.Evaluate => heard with { Sequence = isAnswer ? reply!.Sequence : 0 },
             CallKind.Confirm when call.Record != stage.Given => heard,
             CallKind.Activate or CallKind.Confirm => heard with { Active = isAnswer && reply!.State == RecordState.Active },
-            CallKind.Retire when stage.Step == Step.ReplacedRecordCleanup && !isAnswer => heard with { Todo = [] },
             CallKind.Delete when isAnswer && call.Believed == RecordState.Active => heard with { Todo = [] },
             _ => heard,
         };

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Custodian.Client;
 using Custodian.Client.Accounts;
 using Custodian.Client.Enrolment;
+using Custodian.Client.Retirement;
 using RecordState = Custodian.Protocol.Wire.RecordState;
 
 namespace Custodian.Model.Tests.Exhaustive;
@@ -16,22 +17,54 @@ internal sealed partial class ClientModel
         {
             case Operation.Enrol or Operation.EnrolDisplacing:
                 return IsEnrolled(stage, at) ? Fail(stage, at) : Plan(stage, at);
-            case Operation.Replace or Operation.NewKey:
+            case Operation.Replace or Operation.NewKey or Operation.NewKeyAndSecret or Operation.NewKeyBesideFormer:
                 return IsChosen(view, stage.Given!) ? BringForward(stage, at) : Fail(stage, at);
-            case Operation.Change or Operation.Choose:
-                bool isThere = stage.IsFallback ? view.Choice.All.Any(r => Of(r) == stage.Given) : IsChosen(view, stage.Given!);
-                return view.Choice.Chosen is not null && isThere ? Plan(stage, at) : Fail(stage, at);
+            case Operation.Change or Operation.Choose or Operation.Retire when !view.ToTry.Any(r => Of(r) == stage.Given):
+                return Fail(stage, at);
+            case Operation.Change:
+                return Permit(stage, at);
+            case Operation.Choose:
+                return Plan(stage, at);
+            case Operation.Retire:
+                Verdict verdict = RetirementRule.Decide(SituationOf(Goal.Removal, stage, at).NamingTheKey().ActiveAsShown());
+                return Destroy(stage with { Step = Step.Removing, GivesUpKey = !verdict.Calls.IsEmpty }, at, verdict, stage.Given);
             default:
                 bool isShown = stage.Operation == Operation.Delete || RecordChoice.Shown(view.Nodes).Any(r => Of(r) == stage.Given);
                 return isShown ? Remove(stage, at) : Fail(stage, at);
         }
     }
 
+    /// <summary>Mirrors ChangeFlow.PermitAsync. It leaves out tries of the new secret that cannot succeed: they change nothing.</summary>
+    private (Stage Stage, Memory[] At) Permit(Stage stage, Memory[] at)
+    {
+        Situation now = SituationOf(Goal.Change, stage, at);
+        Verdict verdict = RetirementRule.Decide(
+            rules.GivesUpUnopened ? now with { GivenUp = [.. now.Others.Select(Of).Except(stage.Opened).Select(r => r.Id)] } : now
+        );
+        if (!verdict.IsRefused)
+        {
+            return Plan(stage, at);
+        }
+
+        bool mayProve =
+            !stage.IsProving
+            && HasEnoughNodes(at, Owners(stage))
+            && verdict.Kept.All(r => r.CanBeTried && !now.IsKnownAs(TryResult.OtherKey, r.Header));
+        ImmutableArray<ModelRecord> order =
+        [
+            .. AttemptsOf(now.View).Intersect(verdict.Kept.Select(Of)).Where(r => r.Secret == stage.NewSecret),
+        ];
+        return mayProve ? TryNext(stage with { IsProving = true, Order = order, RecoveryAttempt = -1 }, at) : Fail(stage, at);
+    }
+
+    private bool HasEnoughNodes(Memory[] at, OwnerKeyRing owners) =>
+        at.Where((m, i) => m.View is not null && !IsLockedIn(m, i, owners)).Count() >= Needed;
+
     /// <summary>Mirrors ClientFlows.ThrowIfEnrolled and EnrolmentFlow.HasEnoughNodes.</summary>
     private bool IsEnrolled(Stage stage, Memory[] at)
     {
         using OwnerKeyRing none = OwnerKeyRing.None();
-        bool isDisplacing = at.Where((m, i) => m.View is not null && !IsLockedIn(m, i, none)).Count() >= Needed;
+        bool isDisplacing = HasEnoughNodes(at, none);
         return PendingHold.Protected(View(at), isDisplacing, givesUpPending: stage.Operation == Operation.EnrolDisplacing) is not null;
     }
 
@@ -43,6 +76,9 @@ internal sealed partial class ClientModel
             ? Plan(stage, at)
             : Round(stage with { Step = Step.BringingForward }, at, (_, i) => pending[i] ? [new Call(CallKind.Activate, stage.Given)] : []);
     }
+
+    internal static bool IsOfNewKey(Operation operation) =>
+        operation is Operation.NewKey or Operation.NewKeyAndSecret or Operation.NewKeyBesideFormer;
 
     /// <summary>Mirrors the constructor of EnrolmentFlow, Plan and the start of PrepareAsync.</summary>
     private (Stage Stage, Memory[] At) Plan(Stage stage, Memory[] at)
@@ -64,20 +100,19 @@ internal sealed partial class ClientModel
         }
 
         ImmutableArray<FormerOwnerKey> carried = owners.ToCarry(view, world.Set);
-        bool isNewKey = stage.Operation == Operation.NewKey;
         ModelRecord mine = world.Record(
             stage.Device,
             view.Generation.Next,
             [.. carried.Select(c => world.RecordOf(c.Record))],
-            secretOf: isNewKey ? stage.Given : null,
-            keyOf: isNewKey ? null : stage.Given,
-            recovered: stage.Operation is Operation.Change or Operation.Choose ? stage.Given : null
+            stage.NewSecret,
+            key: stage.Given is null || IsOfNewKey(stage.Operation) ? LetterOf(stage.Device) : stage.Given.Key,
+            recovered: stage.Operation is Operation.Change or Operation.Choose or Operation.Delete ? stage.Given : null
         );
         Memory[] planned =
         [
             .. at.Select((m, i) => m with { Last = results[i], Prepared = false, Took = false, Active = false, Sequence = 0 }),
         ];
-        Stage preparing = stage with { Step = Step.Preparing, Mine = mine };
+        Stage preparing = stage with { Step = Step.Preparing, Mine = mine, Opened = [], IsProving = false };
         return rules.IsPartial
             ? Round(preparing, planned, (m, _) => m.Last == CallResult.Answered ? [new Call(CallKind.Prepare)] : [])
             : (preparing, planned);
@@ -150,38 +185,40 @@ internal sealed partial class ClientModel
         }
 
         Stage after = stage with { Step = Step.ReplacedRecordCleanup, IsInEffect = at.Count(m => m.Active) >= Threshold };
-        if (at.Count(m => m.Active) < rules.ToRetire(Nodes, Threshold))
+        if (stage.Given is null)
         {
             return (after, at);
         }
 
-        OwnerKeyRing owners = Owners(stage);
-        return Round(after with { GivesUpKey = stage.Operation == Operation.NewKey }, at, (m, i) => m.Active
-                ? [.. Live(m, i).Where(s => s.State != RecordState.Pending).Select(s => new Call(CallKind.Retire, Of(s), stage.Mine))]
-            : m.Took || MayHaveStored(m) ? []
-            : DeleteOld(m, i, owners));
+        // The change was let begin, so every other record may go.
+        Goal goal = stage.Operation == Operation.NewKeyBesideFormer ? Goal.ChangeKeepingFormer : Goal.Change;
+        Verdict verdict = RetirementRule.Decide(SituationOf(goal, stage, at).NamingTheKey());
+        bool givesUpKey = goal == Goal.Change && IsOfNewKey(stage.Operation) && !verdict.Calls.IsEmpty;
+        return Destroy(after with { GivesUpKey = givesUpKey }, at, verdict, stage.Mine);
     }
 
-    private ImmutableArray<Call> DeleteOld(Memory m, int i, OwnerKeyRing owners)
-    {
-        Header? header = NodeAt(m, i) is { } node ? node.InState(RecordState.Active)?.Header : owners.Replaced;
-        return header is not null && owners.Find(header) is not null
-            ? [new Call(CallKind.Delete, world.RecordOf(header.RecordId), Believed: RecordState.Active)]
-            : [];
-    }
-
+    /// <summary>Mirrors ClientFlows.DeleteAsync: a former secret first replaces the newer record.</summary>
     private (Stage Stage, Memory[] At) Remove(Stage stage, Memory[] at)
     {
-        OwnerKeyRing owners = Owners(stage);
-        return Round(stage with { Step = Step.Removing, Deletes = true }, at, (m, i) =>
-            [
-                .. Live(m, i)
-                    .OrderBy(s => s.State != RecordState.Active)
-                    .Where(s => owners.Find(s.Header) is not null)
-                    .Select(s => new Call(CallKind.Delete, Of(s), Believed: s.State)),
-            ]
-        );
+        Verdict verdict = RetirementRule.Decide(SituationOf(Goal.Deletion, stage, at));
+        Stage deleting = stage with { Deletes = true, IsOlderRecord = false };
+        return !stage.IsOlderRecord || verdict.Kept.IsEmpty ? Destroy(deleting with { Step = Step.Removing }, at, verdict, active: null)
+            : View(at).ToTry.Any(r => Of(r) == stage.Given) ? Plan(deleting with { NewSecret = stage.Given!.Secret }, at)
+            : Fail(stage, at);
     }
+
+    private (Stage Stage, Memory[] At) DeleteMine(Stage stage) =>
+        (
+            stage with
+            {
+                Operation = Operation.DeleteOwned,
+                Step = Step.AccountQuery,
+                Given = stage.Mine,
+                Ring = [stage.Mine!],
+                IsInEffect = false,
+            },
+            DescribeAll()
+        );
 
     private bool IsLockedIn(Memory m, int i, OwnerKeyRing owners) =>
         NodeAt(m, i) is { } node && node.Live.Any(s => s.State != RecordState.Pending) && owners.For(node) is null;

@@ -3,6 +3,7 @@ using Custodian.Client;
 using Custodian.Client.Accounts;
 using Custodian.Client.Enrolment;
 using Custodian.Client.Operations;
+using Custodian.Client.Retirement;
 using RecordState = Custodian.Protocol.Wire.RecordState;
 
 namespace Custodian.Model.Tests.Exhaustive;
@@ -12,12 +13,13 @@ namespace Custodian.Model.Tests.Exhaustive;
 /// (the order of the rounds), RecoveryFlow and RecoveryAttempt (<see cref="Step.Evaluating"/>), SettlementFlow (<see
 /// cref="Step.Confirming"/>, <see cref="Step.RetiringAfterRecovery"/>), EnrolmentFlow with Deposits (<see cref="Step.Preparing"/> to <see
 /// cref="Step.Activating"/>), ReplacedRecordCleanup and Removal. The decisions are the client's own code: AccountView with RecordChoice,
-/// ReplacementChain and GenerationChoice under it, OwnerKeyRing, and Majority. <see cref="CallSequenceTests"/> compares the model with the
-/// real client.
+/// ReplacementChain and GenerationChoice under it, RetirementRule, OwnerKeyRing, and Majority. <see cref="CallSequenceTests"/> compares the
+/// model with the real client.
 /// </summary>
 /// <remarks>
-/// The model omits two things. It sends no Prepare if every node is needed, because a Prepare changes nothing and a failed one ends the
-/// enrolment. It has no timeouts, because a late node behaves as a lost one.
+/// The model omits three things. It sends no Prepare if every node is needed, because a Prepare changes nothing and a failed one ends the
+/// enrolment. It has no timeouts, because a late node behaves as a lost one. And no node lies: a false evaluation makes a try
+/// fail as lost answers do, and a failed try is no input to any decision.
 /// </remarks>
 internal sealed partial class ClientModel(World world, ClientRules rules)
 {
@@ -33,9 +35,13 @@ internal sealed partial class ClientModel(World world, ClientRules rules)
 
     private int Needed => rules.ToActivate(Nodes, Threshold, rules.IsPartial);
 
+    /// <summary>The name of a device's own secret, and of its own key.</summary>
+    internal static string LetterOf(string device) => $"{(char)(device[0] - 'A' + 'a')}";
+
     /// <summary>Starts an operation: asks every node for its account.</summary>
-    internal (Stage Stage, Memory[] At) Begin(string device, Operation operation, ModelRecord? given)
+    internal (Stage Stage, Memory[] At) Begin(DeviceOperation begun)
     {
+        (string device, Operation operation, ModelRecord? given) = begun;
         Step first = operation is Operation.Change or Operation.Choose or Operation.Recover or Operation.Delete
             ? Step.RecoveryQuery
             : Step.AccountQuery;
@@ -44,6 +50,7 @@ internal sealed partial class ClientModel(World world, ClientRules rules)
             Device = device,
             Operation = operation,
             Given = given,
+            NewSecret = begun.NewSecret,
             Step = first,
             Ring = given is null ? [] : [given],
         };
@@ -74,11 +81,8 @@ internal sealed partial class ClientModel(World world, ClientRules rules)
                     Order = [],
                     RecoveryAttempt = 0,
                     Opened = [],
-                    Failed = [],
-                    Refuted = [],
-                    Spared = [],
-                    IsFallback = false,
-                    IsRisky = false,
+                    IsOlderRecord = false,
+                    IsProving = false,
                 },
                 Fill(Memory.Nothing)
             )
@@ -118,7 +122,7 @@ internal sealed partial class ClientModel(World world, ClientRules rules)
         {
             Step.RecoveryQuery => TryNext(stage with { Order = AttemptsOf(View(at)), RecoveryAttempt = -1 }, at),
             Step.Evaluating => Evaluated(stage, at),
-            Step.Confirming => Confirmed(stage, at),
+            Step.Confirming => stage.IsProving ? Settled(stage) : Confirmed(stage, at),
             Step.RetiringAfterRecovery => Settled(stage),
             Step.AccountQuery => Queried(stage, at),
             Step.BringingForward => (stage with { Step = Step.SecondQuery }, DescribeAll()),
@@ -127,6 +131,7 @@ internal sealed partial class ClientModel(World world, ClientRules rules)
             Step.Depositing => Displace(stage, at),
             Step.Displacing => Deposited(stage, at),
             Step.Activating => Activated(stage, at),
+            Step.ReplacedRecordCleanup when stage.Operation == Operation.Delete => DeleteMine(stage),
             Step.ReplacedRecordCleanup or Step.Removing => (stage with { Step = Step.Succeeded }, at),
             Step.Undoing => Fail(stage, at),
             _ => throw new InvalidOperationException(),
@@ -142,7 +147,9 @@ internal sealed partial class ClientModel(World world, ClientRules rules)
 
         if (attempt == stage.Order.Length)
         {
-            return stage.Opened.IsEmpty ? Fail(stage, at) : Confirm(stage, at);
+            return stage.IsProving ? ConfirmProof(stage, at)
+                : stage.Opened.IsEmpty ? Fail(stage, at)
+                : Confirm(stage, at);
         }
 
         Call evaluate = new(CallKind.Evaluate, stage.Order[attempt], Attempt: $"{stage.Device}{stage.Order[attempt]}");
@@ -152,26 +159,13 @@ internal sealed partial class ClientModel(World world, ClientRules rules)
     private (Stage Stage, Memory[] At) Evaluated(Stage stage, Memory[] at)
     {
         ModelRecord tried = stage.Order[stage.RecoveryAttempt];
-        int good = at.Count(m => m.Sequence > 0);
-        int holding = at.Where((m, i) => Live(m, i).Any(r => Of(r) == tried)).Count();
-        bool isComplete = good >= Threshold;
-        bool isInDoubt = good < Math.Min(Majority.ToBlameTheSecret(Threshold), holding);
-        bool isOpen = isComplete && tried.Secret == stage.Given!.Secret;
+        bool isOpen =
+            at.Count(m => m.Sequence > 0) >= Threshold && tried.Secret == (stage.IsProving ? stage.NewSecret : stage.Given!.Secret);
         Memory[] heard =
         [
             .. at.Select(m => m with { Sequence = 0, Charged = isOpen && m.Sequence > 0 ? m.Charged.Add(tried) : m.Charged }),
         ];
-        return TryNext(
-            isOpen ? stage with { Opened = stage.Opened.Add(tried) }
-                : isComplete && !isInDoubt
-                    ? stage with
-                    {
-                        Failed = stage.Failed.Add(tried),
-                        Refuted = good >= Majority.ToRefute(Nodes, Threshold, holding) ? stage.Refuted.Add(tried) : stage.Refuted,
-                    }
-                : stage,
-            heard
-        );
+        return TryNext(isOpen ? stage with { Opened = stage.Opened.Add(tried) } : stage, heard);
     }
 
     /// <summary>
@@ -180,72 +174,77 @@ internal sealed partial class ClientModel(World world, ClientRules rules)
     private (Stage Stage, Memory[] At) Confirm(Stage stage, Memory[] at)
     {
         ModelRecord main = stage.Opened.MaxBy(p => p.Header.Generation)!;
-        AccountView view = View(at);
-        ImmutableArray<ModelRecord> tried = [.. stage.Opened, .. stage.Failed];
         Stage confirming = stage with
         {
-            Step = Step.Confirming,
             Given = main,
             Ring = [main, .. stage.Opened.Where(p => p != main), .. main.Carried.Except(stage.Opened)],
-            IsFallback = stage.Order[0] != main,
-            IsRisky =
-                stage.Order.Any(p => !tried.Contains(p) && !IsKnownToHoldTheSame(stage, p)) || stage.Opened.Any(p => p.Key != main.Key),
-            Spared = rules.RetiresOtherKeys
-                ? []
-                : [.. RecordChoice.Shown(view.Nodes).Where(r => Of(r) != main && !MayBeRetired(stage, view, r, main)).Select(Of)],
-            Order = [],
-            RecoveryAttempt = 0,
-            Opened = [],
-            Failed = [],
-            Refuted = [],
+            IsOlderRecord = stage.Operation == Operation.Delete && stage.Order[0].Header.Generation > main.Header.Generation,
         };
-        return Round(confirming, at, (m, i) =>
+        return Confirms(confirming, at, p => p == main);
+    }
+
+    /// <summary>Mirrors KeyProof: a record with the same key is put into effect.</summary>
+    private (Stage Stage, Memory[] At) ConfirmProof(Stage stage, Memory[] at) =>
+        at.Any(m => !m.Charged.IsEmpty) ? Confirms(stage, at, p => p.Key == stage.Given!.Key) : Fail(stage, at);
+
+    private (Stage Stage, Memory[] At) Confirms(Stage stage, Memory[] at, Func<ModelRecord, bool> activates) =>
+        Round(stage with { Step = Step.Confirming, Order = [], RecoveryAttempt = 0 }, at, (m, i) =>
             [
                 .. m
-                    .Charged.Where(p => p == main || Live(m, i).Any(s => s.State != RecordState.Pending && Of(s) == p))
+                    .Charged.Where(p => activates(p) || Live(m, i).Any(s => s.State != RecordState.Pending && Of(s) == p))
                     .Select(p => new Call(CallKind.Confirm, p, Attempt: $"{stage.Device}{p}", Sequence: World.SequenceOf(stage.Device))),
             ]
         );
-    }
 
-    /// <summary>Mirrors RecoveryFlow.MayBeRetired.</summary>
-    private bool MayBeRetired(Stage stage, AccountView view, HeldRecord record, ModelRecord main) =>
-        stage.Opened.Contains(Of(record))
-            ? Of(record).Key == main.Key
-            : IsKnownToHoldTheSame(stage, Of(record))
-                || (stage.Refuted.Contains(Of(record)) && WasInEffect(view, main))
-                || !view.CouldBeHeld(record);
-
-    private bool WasInEffect(AccountView view, ModelRecord record) =>
-        view.Nodes.Count(n => n.Live.Any(r => r.Record == record.Id && r.State == RecordState.Active)) >= rules.ToRetire(Nodes, Threshold);
-
-    /// <summary>Mirrors the method of RecoveryFlow.</summary>
+    /// <summary>Mirrors RecoveryFlow.IsWanted. The model's records always have attempts to spare.</summary>
     private static bool IsKnownToHoldTheSame(Stage stage, ModelRecord record) => stage.Opened.Any(o => o.KeptIn.Contains(record));
 
-    /// <summary>Mirrors SettlementFlow.RetireAsync: once the record is in effect, older ones are retired.</summary>
-    private (Stage Stage, Memory[] At) Confirmed(Stage stage, Memory[] at) =>
-        at.Count(m => m.Active) < rules.ToRetire(Nodes, Threshold) || at.Where((m, i) => MayHoldTheOldAlone(stage, m, i)).Any()
-            ? Settled(stage)
-            : Round(stage with { Step = Step.RetiringAfterRecovery }, at, (m, i) =>
-                !m.Active
-                    ? []
-                    :
-                    [
-                        .. Live(m, i)
-                            .Where(s => s.State != RecordState.Pending && s.Record != stage.Given!.Id && !stage.Spared.Contains(Of(s)))
-                            .Select(s => new Call(CallKind.Retire, Of(s), stage.Given)),
-                    ]
-            );
-
-    /// <summary>Mirrors the method of SettlementFlow.</summary>
-    private bool MayHoldTheOldAlone(Stage stage, Memory m, int i) =>
-        !m.Active
-        && (m.View is null || (Live(m, i).Any(s => s.State != RecordState.Pending) && !Live(m, i).Any(s => s.Record == stage.Given!.Id)));
+    /// <summary>Mirrors SettlementFlow.RetireAsync.</summary>
+    private (Stage Stage, Memory[] At) Confirmed(Stage stage, Memory[] at)
+    {
+        Situation now = SituationOf(Goal.Recovery, stage, at);
+        Verdict verdict = RetirementRule.Decide(rules.RetiresOtherKeys ? now.NamingTheKey() : now);
+        Stage retiring = stage with { Step = Step.RetiringAfterRecovery, Opened = stage.Operation == Operation.Change ? stage.Opened : [] };
+        return Destroy(retiring, at, verdict, stage.Given);
+    }
 
     private (Stage Stage, Memory[] At) Settled(Stage stage) =>
-        stage.Operation == Operation.Recover ? (stage with { Step = Step.Succeeded }, Fill(Memory.Nothing))
-        : stage is { Operation: Operation.Change, IsRisky: true } ? Fail(stage, Fill(Memory.Nothing))
-        : (stage with { Step = Step.AccountQuery, Spared = [], IsRisky = false }, DescribeAll());
+        stage.Operation == Operation.Recover
+            ? (stage with { Step = Step.Succeeded }, Fill(Memory.Nothing))
+            : (stage with { Step = Step.AccountQuery }, DescribeAll());
+
+    /// <summary>The input of the client's own rule.</summary>
+    private Situation SituationOf(Goal goal, Stage stage, Memory[] at) =>
+        new(goal, View(at), stage.Given!.Header)
+        {
+            Tries =
+            [
+                .. stage.Opened.Select(o => new RecordTry(
+                    o.Header,
+                    o.Key == stage.Given.Key ? TryResult.SameKey : TryResult.OtherKey,
+                    [.. o.KeptIn.Select(k => k.Id)]
+                )),
+            ],
+            Owns = Owners(stage).Has,
+            Size = rules.RetiresAtOnce ? (1, 1) : (Nodes, Threshold),
+            Active = NodesWhere(at, m => m.Active),
+            Stored = NodesWhere(at, m => m.Took || MayHaveStored(m)),
+        };
+
+    private ImmutableArray<NodeId> NodesWhere(Memory[] at, Func<Memory, bool> holds) =>
+        [.. world.Set.Nodes.Where((_, i) => holds(at[i])).Select(n => n.Id)];
+
+    /// <summary>Mirrors Destruction.RunAsync at every node. <paramref name="active"/> is the record whose owner signs a Retire.</summary>
+    private (Stage Stage, Memory[] At) Destroy(Stage stage, Memory[] at, Verdict verdict, ModelRecord? active) =>
+        Round(stage, at, (_, i) =>
+            [
+                .. from call in verdict.At(world.Set.Nodes[i].Id)
+                let record = world.RecordOf(call.Record.RecordId)
+                select call.DeletesAs is { } state
+                    ? new Call(CallKind.Delete, record, Believed: state)
+                    : new Call(CallKind.Retire, record, active),
+            ]
+        );
 
     private static (Stage Stage, Memory[] At) Fail(Stage stage, Memory[] at) => (stage with { Step = Step.Failed }, at);
 

@@ -7,7 +7,8 @@ namespace Custodian.Model.Tests.Exhaustive;
 /// </summary>
 internal sealed record ClientRules
 {
-    internal Func<int, int, int> ToRetire { get; init; } = Majority.ToRetire;
+    /// <summary>Whether records are destroyed as soon as one node has their successor in effect.</summary>
+    internal bool RetiresAtOnce { get; init; }
 
     internal Func<int, int, bool, int> ToActivate { get; init; } = Majority.ToActivate;
 
@@ -16,6 +17,12 @@ internal sealed record ClientRules
 
     /// <summary>Whether a recovery retires what is older, whatever key it holds.</summary>
     internal bool RetiresOtherKeys { get; init; }
+
+    /// <summary>Whether a change gives up every record that its secret did not open.</summary>
+    internal bool GivesUpUnopened { get; init; }
+
+    /// <summary>Whether all devices choose the same new secret.</summary>
+    internal bool SharesNewSecret { get; init; }
 
     /// <summary>Whether the caller allows a partial enrolment.</summary>
     internal bool IsPartial { get; init; }

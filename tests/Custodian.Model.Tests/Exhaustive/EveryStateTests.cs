@@ -106,6 +106,25 @@ public sealed class EveryStateTests(ITestOutputHelper output)
         }
     }
 
+    /// <summary>
+    /// The second device has the new secret, or the new owner key. The former key goes only with the Retires of the change itself, or when
+    /// the user asks for it.
+    /// </summary>
+    [Theory]
+    [MemberData(nameof(SizesForTwoDevices))]
+    public void ChangeOfKeyAndSecretAndOneGivenItsNewRecord_EveryFaultAtEveryStep_KeyThatNobodyGaveUpRecovers(int n, int t)
+    {
+        AssertKept(n, t, new ClientRules(), givesNew: true, Operation.NewKeyAndSecret, Operation.Recover);
+        AssertKept(n, t, new ClientRules(), givesNew: true, Operation.NewKeyBesideFormer, Operation.Recover);
+        AssertKept(n, t, new ClientRules(), givesNew: true, Operation.NewKeyBesideFormer, Operation.Retire);
+    }
+
+    /// <summary>Two devices change to the same secret, so the second one can prove that the record of the first holds its key.</summary>
+    [Theory]
+    [MemberData(nameof(SizesForTwoDevices))]
+    public void TwoChangesToOneSecret_EveryFaultAtEveryStep_OldOrNewSecretRecovers(int n, int t) =>
+        AssertKept(n, t, new ClientRules { SharesNewSecret = true }, Operation.Change, Operation.Change);
+
     [Fact]
     public void KeyChangeBesideARecovery_TwoOfThreeNodes_KeyThatNobodyGaveUpRecovers() =>
         AssertKept(3, 2, new ClientRules(), Operation.NewKey, Operation.Recover);
@@ -197,7 +216,7 @@ public sealed class EveryStateTests(ITestOutputHelper output)
         AssertCaught(
             2,
             2,
-            new ClientRules { ToRetire = (_, _) => 1 },
+            new ClientRules { RetiresAtOnce = true },
             "neither the old nor a new secret recovers",
             Operation.Replace,
             Operation.Replace
@@ -235,10 +254,10 @@ public sealed class EveryStateTests(ITestOutputHelper output)
     {
         World world = new(n, t) { KeepsAll = keepsAll };
         ClientModel client = new(world, new ClientRules());
-        (int account, ModelRecord? first) = Begin(world, new Promises(world, client), operations[0]);
+        (int[] start, ModelRecord? first) = Begin(world, new Promises(world, client), operations[0]);
         HashSet<string> instants = [];
         DeviceOperation[] deviceOperations = DeviceOperations(world, operations, first, givesNew);
-        new Explorer(world, client) { IsPlain = isPlain }.Run(account, deviceOperations, (accounts, stages) =>
+        new Explorer(world, client) { IsPlain = isPlain }.Run(start, deviceOperations, (accounts, stages) =>
         {
             instants.Add(
                 string.Join(' ', accounts.Select(world.Uncharged).Order(StringComparer.Ordinal))
@@ -279,9 +298,12 @@ public sealed class EveryStateTests(ITestOutputHelper output)
         World world = new(n, t);
         ClientModel client = new(world, rules);
         Promises promises = new(world, client) { AsksAll = rules.AsksAll };
-        (int account, ModelRecord? first) = Begin(world, promises, operations[0]);
-        DeviceOperation[] deviceOperations = DeviceOperations(world, operations, first, givesNew);
-        Exploration found = new Explorer(world, client).Run(account, deviceOperations, (accounts, stages) =>
+        (int[] start, ModelRecord? first) = Begin(world, promises, operations[0]);
+        DeviceOperation[] deviceOperations =
+        [
+            .. DeviceOperations(world, operations, first, givesNew).Select(o => rules.SharesNewSecret ? o with { NewSecret = "a" } : o),
+        ];
+        Exploration found = new Explorer(world, client).Run(start, deviceOperations, (accounts, stages) =>
             Broken(promises, accounts, stages, first, rules)
         );
         output.WriteLine(
@@ -299,7 +321,14 @@ public sealed class EveryStateTests(ITestOutputHelper output)
     private static DeviceOperation[] DeviceOperations(World world, Operation[] operations, ModelRecord? first, bool givesNew = false)
     {
         ModelRecord? made = givesNew
-            ? world.Record("A", first is null ? 1UL : 2, first is null ? [] : [first], secretOf: null, keyOf: first)
+            ? world.Record(
+                "A",
+                first is null ? 1UL : 2,
+                first is null ? [] : [first],
+                secret: "a",
+                key: first is null || ClientModel.IsOfNewKey(operations[0]) ? "a" : first.Key,
+                recovered: operations[0] == Operation.Change ? first : null
+            )
             : first;
         return
         [
@@ -328,18 +357,18 @@ public sealed class EveryStateTests(ITestOutputHelper output)
         return isSingleChange ? promises.BrokenWithNodesLost(accounts, secrets, rules.IsPartial) : null;
     }
 
-    private static (int Account, ModelRecord? First) Begin(World world, Promises promises, Operation operation)
+    internal static (int[] Accounts, ModelRecord? First) Begin(World world, Promises promises, Operation operation)
     {
         if (operation == Operation.Enrol)
         {
-            return (world.Empty, null);
+            return ([.. Enumerable.Repeat(world.Empty, world.Nodes)], null);
         }
 
         (int[] accounts, Stage stage) = promises.RunWithoutFaults(
             [.. Enumerable.Repeat(world.Empty, world.Nodes)],
             new DeviceOperation("O", Operation.Enrol)
         );
-        return (accounts[0], stage.Mine);
+        return (accounts, stage.Mine);
     }
 
     private static TheoryData<int, int> Sizes(int most)

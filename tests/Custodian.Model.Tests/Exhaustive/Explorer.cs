@@ -3,7 +3,11 @@ using System.Collections.Immutable;
 namespace Custodian.Model.Tests.Exhaustive;
 
 /// <summary>An operation that a device runs.</summary>
-internal sealed record DeviceOperation(string Device, Operation Operation, ModelRecord? Given = null);
+internal sealed record DeviceOperation(string Device, Operation Operation, ModelRecord? Given = null)
+{
+    /// <summary>The secret of a record that it makes. By default the device's own.</summary>
+    internal string NewSecret { get; init; } = Operation == Operation.NewKey ? Given!.Secret : ClientModel.LetterOf(Device);
+}
 
 /// <summary>The result of an exploration.</summary>
 /// <param name="States">The number of states that were reached.</param>
@@ -59,11 +63,11 @@ internal sealed class Explorer(World world, ClientModel client)
     internal bool IsPlain { get; init; }
 
     /// <summary>
-    /// Runs the operations from this account. <paramref name="broken"/> returns the promise that a state breaks, or null.
+    /// Runs the operations from these accounts of the nodes. <paramref name="broken"/> returns the promise that a state breaks, or null.
     /// </summary>
-    internal Exploration Run(int account, DeviceOperation[] deviceOperations, Func<int[], Stage[], string?> broken)
+    internal Exploration Run(int[] accounts, DeviceOperation[] deviceOperations, Func<int[], Stage[], string?> broken)
     {
-        Begin(account, deviceOperations);
+        Begin(accounts, deviceOperations);
         for (int i = 0; i < _states.Count; i++)
         {
             (int[] stages, int[] locals) = Unpack(_states[i].State, deviceOperations.Length);
@@ -79,15 +83,12 @@ internal sealed class Explorer(World world, ClientModel client)
         return new Exploration(_states.Count, _steps, null, _ends, _calls);
     }
 
-    private void Begin(int account, DeviceOperation[] deviceOperations)
+    private void Begin(int[] accounts, DeviceOperation[] deviceOperations)
     {
-        (Stage Stage, Memory[] At)[] begun = [.. deviceOperations.Select(e => client.Begin(e.Device, e.Operation, e.Given))];
+        (Stage Stage, Memory[] At)[] begun = [.. deviceOperations.Select(client.Begin)];
         int[] memories = [.. begun.Select(b => _memories.Number(b.At[0])), _memories.Number(Memory.Nothing)];
-        int local = Number(new Local(account, memories[0], memories[1]));
-        List<(int[] Stages, int[] Locals)> roots =
-        [
-            ([.. begun.Select(b => _stages.Number(b.Stage))], [.. Enumerable.Repeat(local, world.Nodes)]),
-        ];
+        int[] locals = [.. accounts.Select(account => Number(new Local(account, memories[0], memories[1])))];
+        List<(int[] Stages, int[] Locals)> roots = [([.. begun.Select(b => _stages.Number(b.Stage))], locals)];
         foreach (int device in Enumerable.Range(0, deviceOperations.Length))
         {
             ClientOutcome[] outcomes = ClientOutcomes(begun[device].Stage, begun[device].At);

@@ -59,10 +59,19 @@ internal enum Operation
     /// <summary>ReplaceAsync with the owner key of a record, a new private key and the same secret.</summary>
     NewKey,
 
+    /// <summary>ReplaceAsync with the owner key of a record, a new private key and a new secret.</summary>
+    NewKeyAndSecret,
+
+    /// <summary>The same with KeepFormerRecord.</summary>
+    NewKeyBesideFormer,
+
+    /// <summary>RetireAsync with the owner key of a record, for all other records.</summary>
+    Retire,
+
     /// <summary>ChangeSecretAsync with the secret of a record.</summary>
     Change,
 
-    /// <summary>ReplaceAsync after a recovery, with a key that the secret opened.</summary>
+    /// <summary>ReplaceAsync after a recovery, with RemoveOtherRecords.</summary>
     Choose,
 
     /// <summary>RecoverAsync with the secret of a record, and its settlement.</summary>
@@ -105,6 +114,9 @@ internal sealed record Stage
     /// <summary>The record whose secret or owner key was given; after a recovery the one that counts.</summary>
     internal ModelRecord? Given { get; init; }
 
+    /// <summary>The secret of the record that this operation makes.</summary>
+    internal required string NewSecret { get; init; }
+
     internal required Step Step { get; init; }
 
     /// <summary>The new record that this operation makes.</summary>
@@ -118,22 +130,14 @@ internal sealed record Stage
 
     internal int RecoveryAttempt { get; init; }
 
-    internal bool IsFallback { get; init; }
+    /// <summary>Whether the recovery opened an older record than the chosen one.</summary>
+    internal bool IsOlderRecord { get; init; }
 
-    /// <summary>The records that the secret opened.</summary>
+    /// <summary>The records that a secret opened.</summary>
     internal ImmutableArray<ModelRecord> Opened { get; init; } = [];
 
-    /// <summary>The records that the secret does not open, by enough answers.</summary>
-    internal ImmutableArray<ModelRecord> Failed { get; init; } = [];
-
-    /// <summary>Those of them that have another secret for certain, whichever nodes lie.</summary>
-    internal ImmutableArray<ModelRecord> Refuted { get; init; } = [];
-
-    /// <summary>The records that the settlement does not retire.</summary>
-    internal ImmutableArray<ModelRecord> Spared { get; init; } = [];
-
-    /// <summary>Whether a change of the secret alone would destroy what may be another key.</summary>
-    internal bool IsRisky { get; init; }
+    /// <summary>Whether a change has come to try its new secret.</summary>
+    internal bool IsProving { get; init; }
 
     /// <summary>Whether the former key was given up for a new one that is in effect.</summary>
     internal bool GivesUpKey { get; init; }
@@ -150,6 +154,6 @@ internal sealed record Stage
     internal bool IsEnded => Step is Step.Succeeded or Step.Failed;
 
     internal string Key =>
-        $"{Device} {Step} {Given} {Mine} {string.Join(',', Ring)} {string.Join(',', Order)} {RecoveryAttempt} {string.Join(',', Opened)} "
-        + $"{string.Join(',', Failed)} {string.Join(',', Refuted)} {string.Join(',', Spared)} {IsFallback} {IsRisky} {IsCrashing} {Deletes} {IsInEffect} {GivesUpKey}";
+        $"{Device} {Operation} {Step} {Given} {Mine} {string.Join(',', Ring)} {string.Join(',', Order)} {RecoveryAttempt} "
+        + $"{string.Join(',', Opened)} {IsOlderRecord} {IsProving} {IsCrashing} {Deletes} {IsInEffect} {GivesUpKey}";
 }

@@ -14,8 +14,8 @@ internal sealed class ModelRecord
     /// <param name="name">See <see cref="Name"/>.</param>
     /// <param name="generation">The generation.</param>
     /// <param name="carried">See <see cref="Carried"/>.</param>
-    /// <param name="secretOf">The record whose secret it keeps; null for a secret of its own.</param>
-    /// <param name="keyOf">The record whose private key it holds too; null for a key of its own.</param>
+    /// <param name="secret">See <see cref="Secret"/>.</param>
+    /// <param name="key">See <see cref="Key"/>.</param>
     /// <param name="recovered">The recovered record that it was made from with the same private key; null for none.</param>
     /// <param name="set">The set.</param>
     /// <param name="account">The account.</param>
@@ -23,14 +23,14 @@ internal sealed class ModelRecord
         string name,
         ulong generation,
         ImmutableArray<ModelRecord> carried,
-        ModelRecord? secretOf,
-        ModelRecord? keyOf,
+        string secret,
+        string key,
         ModelRecord? recovered,
         CustodianSet set,
         AccountId account
     )
     {
-        (Name, Carried, Secret, Key) = (name, carried, secretOf?.Secret ?? name, keyOf?.Key ?? name);
+        (Name, Carried, Secret, Key) = (name, carried, secret, key);
         KeptIn = recovered is null ? [] : [recovered, .. recovered.KeptIn];
         RecordId id = RecordId.Draw();
         _keys = RecordKeys.Derive(RandomNumberGenerator.GetBytes(RecordKeys.RecoveryKeySize), id);
@@ -56,16 +56,16 @@ internal sealed class ModelRecord
         );
     }
 
-    /// <summary>The device, the generation, and the records whose owner keys it carries. For example, B2+O1.</summary>
+    /// <summary>The device, generation, secret and key, and the records whose owner keys it carries. For example, B2bo+O1oo.</summary>
     internal string Name { get; }
 
     /// <summary>The records whose owner keys its envelope carries.</summary>
     internal ImmutableArray<ModelRecord> Carried { get; }
 
-    /// <summary>The user's secret, by the name of the first record that had it.</summary>
+    /// <summary>The user's secret, as a letter.</summary>
     internal string Secret { get; }
 
-    /// <summary>The private key, by the name of the first record that held it.</summary>
+    /// <summary>The private key, as a letter.</summary>
     internal string Key { get; }
 
     /// <summary>The older records of which its envelope says that they hold the same private key.</summary>

@@ -45,7 +45,7 @@ internal sealed class Promises(World world, ClientModel client)
         foreach (Stage stage in stages.Where(s => s is { Step: Step.Succeeded, IsInEffect: true }))
         {
             bool isReplaced = stages.Any(s => s != stage && s.Mine is { } other && recoverable.Contains(other));
-            bool isDeleted = stages.Any(s => s.Deletes && s.Given == stage.Mine);
+            bool isDeleted = stages.Any(s => s.Deletes && (s.Given == stage.Mine || s.Mine is not null));
             if (!recoverable.Contains(stage.Mine!) && !isReplaced && !isDeleted)
             {
                 return $"{stage.Device} reported its record in effect, and its secret does not recover";
@@ -84,7 +84,7 @@ internal sealed class Promises(World world, ClientModel client)
     )
     {
         int[] now = [.. accounts];
-        (Stage stage, Memory[] at) = client.Begin(deviceOperation.Device, deviceOperation.Operation, deviceOperation.Given);
+        (Stage stage, Memory[] at) = client.Begin(deviceOperation);
         while (!stage.IsEnded)
         {
             for (int i = 0; i < at.Length; i++)

@@ -68,15 +68,15 @@ internal sealed class World
         string device,
         ulong generation,
         ImmutableArray<ModelRecord> carried,
-        ModelRecord? secretOf,
-        ModelRecord? keyOf,
+        string secret,
+        string key,
         ModelRecord? recovered = null
     )
     {
-        string name = $"{device}{generation}" + string.Concat(carried.Select(c => $"+{c.Name.Split('+')[0]}"));
+        string name = $"{device}{generation}{secret}{key}" + string.Concat(carried.Select(c => $"+{c.Name.Split('+')[0]}"));
         if (!_records.TryGetValue(name, out ModelRecord? record))
         {
-            _records[name] = record = new ModelRecord(name, generation, carried, secretOf, keyOf, recovered, Set, _account);
+            _records[name] = record = new ModelRecord(name, generation, carried, secret, key, recovered, Set, _account);
             _recordsById[record.Id] = record;
         }
 

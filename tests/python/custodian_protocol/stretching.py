@@ -1,12 +1,10 @@
 """Computes S from the text that the user types: section 5."""
 
-import hashlib
-import hmac
 import unicodedata
 
 from argon2.low_level import ARGON2_VERSION, Type, hash_secret_raw
 
-MEMORY_KIB, ITERATIONS, PARALLELISM, SALT_LENGTH = 65536, 3, 4, 32
+MEMORY_KIB, ITERATIONS, PARALLELISM, SALT_LENGTH = 65536, 3, 4, 16
 
 
 class SecretRefused(ValueError):
@@ -20,11 +18,6 @@ def normalise(secret: str) -> bytes:
     if any(unicodedata.category(c) in ("Cs", "Cn") for c in secret):
         raise SecretRefused("the secret has unpaired surrogates or unassigned code points")
     return unicodedata.normalize("NFKC", secret).encode("utf-8")
-
-
-def marked_salt(random: bytes, record_id: bytes, replaced_owner: bytes) -> bytes:
-    """The salt of a record that replaces another one and may hold another private key, section 5."""
-    return random + hmac.digest(replaced_owner, b"custodian/v1 other key" + record_id + random, hashlib.sha256)[:16]
 
 
 def parameters_fault(salt: bytes, memory_kib: int, iterations: int, parallelism: int) -> str:

@@ -125,23 +125,12 @@ internal sealed class RootCustody(
 
     private void RequireOneKey(RecoverResult recovered)
     {
-        RecoveryReport.WarnOfOtherRecords(
-            reporter,
-            recovered.IsOlderRecord,
-            recovered.HasNewerKey,
-            recovered.HasUnreadableRecord,
-            recovered.NewerRecordError
-        );
+        RecoveryReport.WarnOfOtherRecords(reporter, recovered.IsOlderRecord, recovered.HasUnreadableRecord, recovered.NewerRecordError);
         RecoveryReport.WarnOfFormerRecord(reporter, recovered.HasFormerRecord);
         if (!recovered.OtherKeys.IsEmpty)
         {
             // Only the person knows which of them opens the vault. A new vault could be made under the wrong one.
             throw SeveralKeys.Refusal(1 + recovered.OtherKeys.Length, recovered.Nodes);
-        }
-
-        if (recovered.HasNewerKey)
-        {
-            throw SeveralKeys.NewerRefusalOfVault(recovered.Nodes);
         }
     }
 

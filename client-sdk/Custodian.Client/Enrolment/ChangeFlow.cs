@@ -1,0 +1,105 @@
+using Custodian.Client.Accounts;
+using Custodian.Client.Operations;
+using Custodian.Client.Recovery;
+using Custodian.Client.Retirement;
+
+namespace Custodian.Client.Enrolment;
+
+/// <summary>
+/// Replaces the record that a secret has opened (protocol.md section 14). It decides on what the nodes show now: the recovery may have
+/// missed nodes, and another device may have made a record since.
+/// </summary>
+/// <param name="operation">The calls, for one user.</param>
+/// <param name="recovered">The recovery. Its keys are not used, so the caller may dispose it meanwhile.</param>
+/// <param name="owners">The keys that let the new record replace others.</param>
+/// <param name="key">The key to store.</param>
+/// <param name="presentKey">The key that was recovered.</param>
+internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, OwnerKeyRing owners, KeyMaterial key, SecretBytes presentKey)
+{
+    /// <summary>Makes the change, or refuses it.</summary>
+    /// <param name="utf8">The new secret.</param>
+    /// <param name="cancellation">Cancels.</param>
+    internal async Task<EnrollResult> RunAsync(SecretBytes utf8, CancellationToken cancellation)
+    {
+        try
+        {
+            (Situation now, KeyProof proof) = await PermitAsync(utf8, cancellation).ConfigureAwait(false);
+            EnrollResult changed = await Enrolment(now).RunAsync(key, utf8, cancellation).ConfigureAwait(false);
+            changed.ForeignAttempts = proof.ForeignAttempts;
+            return changed;
+        }
+        catch (EnrollmentRefusedException refused) when (recovered.IsOlderRecord && refused.Nodes.Values.Contains(EnrolmentFlow.OtherOwner))
+        {
+            throw refused.OfReplacedRecord();
+        }
+    }
+
+    /// <summary>Returns a situation in which the rule lets the change begin. Throws if the new secret does not lead to one, either.</summary>
+    private async Task<(Situation Now, KeyProof Proof)> PermitAsync(SecretBytes utf8, CancellationToken cancellation)
+    {
+        using AccountQuery query = AccountQuery.Start(operation);
+        Situation now = Read(await query.JudgeAsync(cancellation).ConfigureAwait(false), recovered.Tries);
+        if (RetirementRule.Decide(now) is not { IsRefused: true } verdict)
+        {
+            return (now, KeyProof.None);
+        }
+
+        // A change that cannot succeed anyway must not use up attempts.
+        Enrolment(now).ThrowIfTooFewNodes();
+        KeyProof proof = verdict.Kept.All(r => MayBeProven(now, r))
+            ? await KeyProof.RunAsync(operation, query, verdict.Kept, utf8, IsSameKey, cancellation).ConfigureAwait(false)
+            : KeyProof.None;
+
+        // A Confirm may have put a record into effect.
+        AccountView view = proof.Tries.Any(t => t.Result == TryResult.SameKey)
+            ? await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false)
+            : now.View;
+        now = Read(view, [.. recovered.Tries, .. proof.Tries]);
+        return RetirementRule.Decide(now) is { IsRefused: true } still ? throw Explain(now, still.Kept) : (now, proof);
+    }
+
+    private EnrolmentFlow Enrolment(Situation now) => new(operation, now.View, owners, recovered.Header, now);
+
+    /// <exception cref="CustodyException">The recovered record is not held any more.</exception>
+    private Situation Read(AccountView view, ImmutableArray<RecordTry> tries)
+    {
+        _ = AccountReading.ChosenOrThrow(operation, view);
+        if (!view.ToTry.Any(r => r.Header.IsSameAs(recovered.Header)))
+        {
+            throw new OwnerKeyRejectedException(view.Outcomes);
+        }
+
+        Situation now = new(key.Goal, view, recovered.Header) { Tries = tries };
+        return now with { GivenUp = [.. now.Others.Where(r => IsGivenUp(view, r)).Select(r => r.Header.RecordId)] };
+    }
+
+    /// <summary>Nobody can give up a record that was made after the recovery.</summary>
+    private bool IsGivenUp(AccountView view, HeldRecord record) =>
+        key.Options.RemoveOtherRecords ? !HasTurnedUp(view, record) : key.GivenUp.Contains(record.Header.RecordId);
+
+    private bool HasTurnedUp(AccountView view, HeldRecord record) =>
+        record.Header.Generation > recovered.Header.Generation && view.IsCredible(record) && !recovered.Held.Any(record.Header.IsSameAs);
+
+    /// <summary>
+    /// Whether the new secret is tried at a record. Never at one that a few liars could have made up: they would learn whether a guess at
+    /// the secret was right.
+    /// </summary>
+    private bool MayBeProven(Situation now, HeldRecord record) =>
+        record.CanBeTried
+        && now.View.IsCredible(record)
+        && (RetirementRule.HasAttemptsToSpare(record) || operation.Core.Options.TryOlderRecords)
+        && !now.IsKnownAs(TryResult.OtherKey, record.Header)
+        && !now.IsKnownAs(TryResult.Unreadable, record.Header);
+
+    private bool IsSameKey(EnvelopePayload payload) => presentKey.FixedTimeEquals(payload.Secret) || key.Is(payload.Secret);
+
+    private CustodyException Explain(Situation now, ImmutableArray<HeldRecord> kept)
+    {
+        ImmutableArray<LeftoverRecord> leftovers = Leftovers.Kept(now);
+        CustodyException? untried = (leftovers.Any(l => l.IsNewer) ? recovered.NewerRecordError : null)
+            ?? (leftovers.Any(l => !l.IsNewer) ? recovered.OlderRecordError : null);
+        return leftovers.Any(l => l.Reason == LeftoverReason.Unreadable) ? new DamagedRecordException(now.View.Outcomes)
+            : kept.Any(r => HasTurnedUp(now.View, r)) ? new OwnerKeyRejectedException(now.View.Outcomes)
+            : untried ?? new SeveralKeysException(1 + recovered.OtherKeys.Length, leftovers, now.View.Outcomes);
+    }
+}

@@ -1,0 +1,61 @@
+using Custodian.Client.Accounts;
+using Custodian.Client.Operations;
+
+namespace Custodian.Client.Retirement;
+
+/// <summary>Tells the caller which records stay beside the present one, and why.</summary>
+internal static class Leftovers
+{
+    /// <summary>The account without a secret, with the records beside the chosen one.</summary>
+    internal static AccountDescription Describe(Operation operation, AccountView view) =>
+        AccountReading.Describe(operation, view) with
+        {
+            Leftovers = view.Choice.Chosen is { } chosen
+                ? After(new Situation(Goal.Recovery, view, chosen.Header).ActiveAsShown(), [])
+                : [],
+        };
+
+    /// <summary>The records that the rule keeps, newest first.</summary>
+    internal static ImmutableArray<LeftoverRecord> Kept(Situation now) => List(now, RetirementRule.Decide(now).Kept, []);
+
+    /// <summary>The records that could still be held after these calls, newest first.</summary>
+    internal static ImmutableArray<LeftoverRecord> After(Situation now, ImmutableArray<DestructiveCall> done) =>
+        List(now, now.Others.Where(r => Outlives(now, r, done)), done);
+
+    private static ImmutableArray<LeftoverRecord> List(Situation now, IEnumerable<HeldRecord> records, ImmutableArray<DestructiveCall> done)
+    {
+        ImmutableArray<DestructiveCall> removal = RetirementRule.Decide(now.NamingTheKey() with { Goal = Goal.Removal }).Calls;
+        return
+        [
+            .. from record in records
+            let nodes = RetirementRule.Remaining(record, done)
+            orderby record.Header.Generation descending
+            select new LeftoverRecord
+            {
+                Record = RecordSummary.Of(record.Header),
+                Reason = Reason(now, record),
+                IsNewer = record.Header.Generation > now.Present.Generation,
+                IsHeld = nodes.Length >= record.Header.Threshold,
+                CanBeRetired = !Outlives(now, record, removal),
+                Nodes = nodes,
+            },
+        ];
+    }
+
+    private static bool Outlives(Situation now, HeldRecord record, ImmutableArray<DestructiveCall> calls) =>
+        now.View.CouldBeHeld(record with { Reports = [.. record.Reports.Where(s => !calls.Any(c => c.Destroys(s)))] });
+
+    private static LeftoverReason Reason(Situation now, HeldRecord record) =>
+        now.IsKnownAs(TryResult.SameKey, record.Header) ? LeftoverReason.SameKey
+        : now.IsKnownAs(TryResult.OtherKey, record.Header) ? LeftoverReason.OtherKey
+        : now.IsKnownAs(TryResult.Unreadable, record.Header) ? LeftoverReason.Unreadable
+        : now.IsKnownAs(TryResult.NotOpened, record.Header) ? LeftoverReason.OtherSecret
+        : WasSpared(now, record) ? LeftoverReason.FewAttempts
+        : LeftoverReason.NotTried;
+
+    private static bool WasSpared(Situation now, HeldRecord record) =>
+        !now.Tries.IsEmpty
+        && record.Header.Generation < now.Present.Generation
+        && record.AttemptsLeft > 0
+        && !RetirementRule.HasAttemptsToSpare(record);
+}

@@ -1,0 +1,99 @@
+using Custodian.Client.Accounts;
+using WireState = Custodian.Protocol.Wire.RecordState;
+
+namespace Custodian.Client.Retirement;
+
+/// <summary>
+/// When a client may destroy a record (protocol.md section 14). Pure. Every Retire comes from here, and so does every Delete, except the
+/// one with which a failed enrolment takes its own record back. A lost key is worse than an old secret that lives on: in doubt, a record
+/// stays.
+/// </summary>
+internal static class RetirementRule
+{
+    /// <summary>Decides. A change asks twice: before its first Deposit whether it may begin, and after its Activates what to send.</summary>
+    internal static Verdict Decide(Situation now)
+    {
+        if (now.Goal == Goal.Deletion)
+        {
+            ImmutableArray<DestructiveCall> deletes = [.. now.View.Nodes.SelectMany(node => Deletes(now, node))];
+            return new Verdict([.. now.Others.Where(r => Remaining(r, deletes).Length >= r.Header.Threshold)], false, deletes);
+        }
+
+        ImmutableArray<HeldRecord> kept = [.. now.Others.Where(r => MayHoldAnOnlyCopy(now, r))];
+        bool isRefused = now.Goal is Goal.Change or Goal.ChangeKeepingFormer && !kept.IsEmpty;
+        bool isEarly = now.Active.Length < Majority.ToRetire(now.Size.Nodes, now.Size.Threshold);
+        return new Verdict(kept, isRefused, isRefused || isEarly ? [] : [.. Calls(now, kept)]);
+    }
+
+    /// <summary>
+    /// Whether a secret may be tried at a record although the client has a key already. If the record has another secret, each such try
+    /// uses up an attempt for good. So it needs more than half of the attempts left, and never takes the last one.
+    /// </summary>
+    internal static bool HasAttemptsToSpare(HeldRecord record) => record.AttemptsLeft > Math.Max(1, record.Header.MaxAttempts / 2);
+
+    /// <summary>The nodes that show a record, and still have it after these calls.</summary>
+    internal static ImmutableArray<NodeId> Remaining(HeldRecord record, ImmutableArray<DestructiveCall> calls) =>
+        [.. record.Reports.Where(s => !calls.Any(c => c.Destroys(s))).Select(s => s.Node)];
+
+    private static bool MayHoldAnOnlyCopy(Situation now, HeldRecord record) =>
+        now.View.CouldBeHeld(record) && !now.IsKnownAs(TryResult.SameKey, record.Header) && !now.GivenUp.Contains(record.Header.RecordId);
+
+    private static IEnumerable<DestructiveCall> Calls(Situation now, ImmutableArray<HeldRecord> kept) =>
+        now.Goal switch
+        {
+            Goal.Recovery when now.Present.Participants.Any(p => MayLackPresentRecord(now, p.Node)) => [],
+            Goal.Recovery => Retires(now, h => h.RecordId != now.Present.RecordId && !kept.Any(r => Needs(now, r, h))),
+            Goal.Removal => Retires(now, h => h.RecordId != now.Present.RecordId && now.GivenUp.Contains(h.RecordId)),
+            _ => Retires(now, h => !IsFormerToKeep(now, h)).Concat(LeftOut(now).SelectMany(node => DeletesOfChange(now, node))),
+        };
+
+    /// <summary>
+    /// Whether a record must stay for the sake of a kept one: it is that one, or newer. Its signature may be the only link between the two
+    /// ends of a chain of changes. Without it, clients would choose the kept record, and use up its attempts with the present secret.
+    /// </summary>
+    private static bool Needs(Situation now, HeldRecord kept, Header record) =>
+        kept.Header.IsSameAs(record) || (now.View.IsCredible(kept) && kept.Header.Generation < record.Generation);
+
+    /// <summary>
+    /// Whether a node may have only an older record. A change that dies among its Deposits leaves such nodes. The older record then
+    /// recovers with any t nodes, and the present one does not.
+    /// </summary>
+    private static bool MayLackPresentRecord(Situation now, NodeId node) =>
+        !now.Active.Contains(node)
+        && (
+            now.View.At(node) is not { } shown
+            || (shown.Live.Any(s => s.State != WireState.Pending) && !shown.Live.Any(s => s.Header.IsSameAs(now.Present)))
+        );
+
+    /// <summary>Records that were ACTIVE or SUPERSEDED are SUPERSEDED now, where the record that stays is ACTIVE.</summary>
+    private static IEnumerable<DestructiveCall> Retires(Situation now, Func<Header, bool> goes) =>
+        from node in now.View.Nodes
+        where now.Active.Contains(node.Node)
+        from report in node.Live
+        where report.State != WireState.Pending && goes(report.Header)
+        select new DestructiveCall(node.Node, report.Header);
+
+    /// <summary>The nodes that cannot have the new record. Anywhere else, a Delete of the ACTIVE record could take it along.</summary>
+    private static IEnumerable<NodeId> LeftOut(Situation now) => now.View.Outcomes.Keys.Except(now.Active).Except(now.Stored).Order();
+
+    private static bool IsFormerToKeep(Situation now, Header record) =>
+        now.Goal == Goal.ChangeKeepingFormer && record.RecordId == now.Present.RecordId;
+
+    private static IEnumerable<DestructiveCall> DeletesOfChange(Situation now, NodeId node) =>
+        now.View.At(node) is not { } shown ? BlindDelete(now, node).Where(call => !IsFormerToKeep(now, call.Record))
+        : shown.Live.Any(s => IsFormerToKeep(now, s.Header)) ? []
+        : Deletes(now, shown);
+
+    /// <summary>The ACTIVE record comes first: one call is then enough.</summary>
+    private static IEnumerable<DestructiveCall> Deletes(Situation now, NodeView node) =>
+        from report in node.Live
+        where now.Owns(report.Header)
+        orderby report.State != WireState.Active
+        select new DestructiveCall(report.Node, report.Header, report.State);
+
+    /// <summary>For a node that did not show its records. Not if the silent nodes are enough to hold a record that nobody has seen.</summary>
+    private static IEnumerable<DestructiveCall> BlindDelete(Situation now, NodeId node) =>
+        now.Present.TryGetIndex(node, out _) && now.View.Outcomes.Keys.Count(now.View.IsSilent) < now.View.MinThreshold
+            ? [new DestructiveCall(node, now.Present, WireState.Active)]
+            : [];
+}

@@ -1,0 +1,27 @@
+using Custodian.Client.Accounts;
+using WireState = Custodian.Protocol.Wire.RecordState;
+
+namespace Custodian.Client.Retirement;
+
+/// <summary>The decision of <see cref="RetirementRule"/>.</summary>
+/// <param name="Kept">
+/// The records that could be held and may have the only copy of a key. After a deletion: those that stay held, for lack of an owner key.
+/// </param>
+/// <param name="IsRefused">Whether a change must not begin, because it would destroy these.</param>
+/// <param name="Calls">The calls to send, for each node in this order.</param>
+internal sealed record Verdict(ImmutableArray<HeldRecord> Kept, bool IsRefused, ImmutableArray<DestructiveCall> Calls)
+{
+    internal ImmutableArray<DestructiveCall> At(NodeId node) => [.. Calls.Where(c => c.Node == node)];
+}
+
+/// <summary>A Retire or a Delete.</summary>
+/// <param name="Node">The node.</param>
+/// <param name="Record">The record to destroy.</param>
+/// <param name="DeletesAs">The state that a Delete names; null for a Retire.</param>
+internal sealed record DestructiveCall(NodeId Node, Header Record, WireState? DeletesAs = null)
+{
+    /// <summary>Deleting the ACTIVE record destroys every record of the account at the node.</summary>
+    internal bool EmptiesNode => DeletesAs == WireState.Active;
+
+    internal bool Destroys(ReportedRecord report) => report.Node == Node && (EmptiesNode || report.Header.IsSameAs(Record));
+}
