@@ -16,6 +16,7 @@ internal readonly partial record struct FileIdentity(ulong Device, ulong Number,
     private const uint TypeAndNumber = 0x101;
     private const ushort TypeMask = 0xF000;
     private const ushort RegularFile = 0x8000;
+    private const ushort Folder = 0x4000;
 
     /// <summary>
     /// The identity of the file at a path. Null if there cannot be one: a terminal, a pipe, a folder, or a path that leads nowhere.
@@ -36,6 +37,12 @@ internal readonly partial record struct FileIdentity(ulong Device, ulong Number,
             return null;
         }
     }
+
+    /// <summary>Whether a path leads to a pipe, a socket or a device, also through links.</summary>
+    internal static bool IsPipeOrDevice(string path) =>
+        OperatingSystem.IsWindows()
+            ? Path.GetFullPath(path).StartsWith(@"\\.\", StringComparison.Ordinal)
+            : Status(path) is { } status && (status.Mode & TypeMask) is not (RegularFile or Folder);
 
     private static FileIdentity? OfNew(string path) =>
         Status(Path.GetDirectoryName(path) ?? path) is { } folder

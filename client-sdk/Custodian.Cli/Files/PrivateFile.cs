@@ -13,6 +13,7 @@ namespace Custodian.Cli.Files;
 /// </remarks>
 internal sealed class PrivateFile : IDisposable
 {
+    private const int LongestStem = 128;
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
     /// <summary>The mode that the user's umask gives, as for files of other programs.</summary>
@@ -47,13 +48,13 @@ internal sealed class PrivateFile : IDisposable
     /// <param name="path">The file to be.</param>
     /// <param name="overwrite">Whether a file of that name may be replaced.</param>
     /// <param name="forEverybody">Whether it has no secret, and other users may read it.</param>
-    /// <exception cref="CommandFailedException">The file exists and may not be replaced, or the folder cannot be written.</exception>
+    /// <exception cref="CommandFailedException">Something is there that may not be replaced, or the folder cannot be written.</exception>
     internal static PrivateFile Claim(string path, bool overwrite, bool forEverybody = false)
     {
         try
         {
             string full = Path.GetFullPath(path);
-            RefuseOccupied(full, overwrite);
+            OutputPlace.Require(full, overwrite);
             return new PrivateFile(full, overwrite, forEverybody ? Everybody : OwnerOnly);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException or NotSupportedException)
@@ -89,12 +90,13 @@ internal sealed class PrivateFile : IDisposable
     /// <summary>Waits until the content is on the disk, and gives the file its name. Once only.</summary>
     /// <param name="former">A new name for the file that is replaced, which must exist; null if that file may be lost.</param>
     /// <returns>
-    /// Null if all went well. Otherwise the reason why the folder could not be synced: the file is there, but a power cut now may remove
-    /// it.
+    /// Null if all went well. Otherwise a warning: the file has replaced a link, or its folder could not be synced. Then the file is there,
+    /// but a power cut now may remove it.
     /// </returns>
     /// <exception cref="CommandFailedException">The disk is full, or a file of that name has come up meanwhile.</exception>
     internal string? Finish(string? former = null)
     {
+        string? link;
         try
         {
             using (_content)
@@ -102,6 +104,7 @@ internal sealed class PrivateFile : IDisposable
                 _content.Flush(flushToDisk: true);
             }
 
+            link = OutputPlace.WarningOfLink(_path);
             if (former is not null)
             {
                 KeepFormer(former);
@@ -115,7 +118,7 @@ internal sealed class PrivateFile : IDisposable
             throw Unwritable(_path, error);
         }
 
-        return SyncFolder();
+        return SyncFolder() ?? link;
     }
 
     /// <summary>Gives the place up, unless the file was committed.</summary>
@@ -150,7 +153,13 @@ internal sealed class PrivateFile : IDisposable
         }
     }
 
-    private static string TemporaryOf(string path) => Path.Combine(FolderOf(path), $".{Path.GetFileName(path)}{Suffix}");
+    /// <summary>A name near the system's limit has no room for the suffix. Its hash stands for it.</summary>
+    private static string TemporaryOf(string path)
+    {
+        byte[] name = Encoding.UTF8.GetBytes(Path.GetFileName(path));
+        string stem = name.Length <= LongestStem ? Path.GetFileName(path) : Convert.ToHexStringLower(SHA256.HashData(name));
+        return Path.Combine(FolderOf(path), $".{stem}{Suffix}");
+    }
 
     private static string FolderOf(string path) => Path.GetDirectoryName(path) ?? path;
 
@@ -170,25 +179,6 @@ internal sealed class PrivateFile : IDisposable
         return new FileStream(path, options);
     }
 
-    // A dangling symbolic link counts as a file: what it points to may be a place that the person does not mean.
-    private static void RefuseOccupied(string path, bool overwrite)
-    {
-        if (Directory.Exists(path))
-        {
-            throw new CommandFailedException(ExitCode.Output, "output", $"{path} is a folder", "name a file in it");
-        }
-
-        if (!overwrite && new FileInfo(path) is var file && (file.Exists || file.LinkTarget is not null))
-        {
-            throw new CommandFailedException(
-                ExitCode.Output,
-                "output",
-                $"{path} exists already",
-                "name another file, or add --force to replace it"
-            );
-        }
-    }
-
     private static void RefuseClaimed(string path, string temporary)
     {
         if (File.Exists(temporary))
@@ -202,7 +192,8 @@ internal sealed class PrivateFile : IDisposable
         }
     }
 
-    private static CommandFailedException Unwritable(string path, Exception error) =>
+    /// <summary>Explains why a result cannot be written.</summary>
+    internal static CommandFailedException Unwritable(string path, Exception error) =>
         new(
             ExitCode.Output,
             "output",
