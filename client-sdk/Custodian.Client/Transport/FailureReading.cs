@@ -68,9 +68,9 @@ internal static class FailureReading
             RpcException rpc when ReadRefusal(rpc) is { } refusal => NodeOutcome.Refused(refusal),
             RpcException rpc when IsConnectionFailure(rpc) || rpc.StatusCode == StatusCode.Unavailable => new NodeOutcome(
                 NodeCondition.Unreachable,
-                $"not reached: {Innermost(rpc)}"
+                $"not reached: {Intermediary.Explain(rpc) ?? Innermost(rpc)}"
             ),
-            RpcException rpc => NodeOutcome.Faulty($"it answered with status {rpc.StatusCode} and no reason"),
+            RpcException rpc => NodeOutcome.Faulty(Intermediary.Explain(rpc) ?? $"it answered with status {rpc.StatusCode} and no reason"),
             _ => NodeOutcome.Faulty(failure.GetType().Name),
         };
 
@@ -172,6 +172,7 @@ internal static class FailureReading
 
             // Failures inside a handshake have a cause of their own.
             AuthenticationException => "what answers there does not speak TLS; check address and port",
+            _ when Find<AuthenticationException>(failure) is not null => Intermediary.FailedHandshake(cause.Message),
             _ => cause.Message,
         };
     }

@@ -59,9 +59,14 @@ internal sealed class NodeDialer(CustodianNode node, DeviceNetwork network, Time
             await encrypted.AuthenticateAsClientAsync(Tls(), cancellation).ConfigureAwait(false);
 
             // The suites are not limited in the handshake, since Windows leaves no choice to a program. Nothing was sent yet.
-            return TlsRules.Suites.Contains(encrypted.NegotiatedCipherSuite)
+            if (!TlsRules.Suites.Contains(encrypted.NegotiatedCipherSuite))
+            {
+                throw new UntrustedNodeException($"its encryption is too weak ({encrypted.NegotiatedCipherSuite})");
+            }
+
+            return encrypted.NegotiatedApplicationProtocol == SslApplicationProtocol.Http2
                 ? encrypted
-                : throw new UntrustedNodeException($"its encryption is too weak ({encrypted.NegotiatedCipherSuite})");
+                : throw new IOException(Intermediary.NoHttp2);
         }
         catch
         {
