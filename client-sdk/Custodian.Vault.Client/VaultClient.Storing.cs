@@ -5,14 +5,24 @@ namespace Custodian.Vault;
 // What the user keeps in the vault.
 public sealed partial class VaultClient
 {
+    /// <summary>The room that the account has. Null if the vault is too old to tell it. Does not ask the vault.</summary>
+    public VaultQuota? Quota => Room.Of(_session);
+
     /// <summary>The newest version of each attribute, in the order of their names. Does not ask the vault.</summary>
     public IReadOnlyList<VaultItem> List() => [.. _session.State.List()];
+
+    /// <summary>The versions that have a newer one. They count for the quota. Does not ask the vault.</summary>
+    public IReadOnlyList<VaultItem> ListOldVersions() => [.. _session.State.ListOld()];
 
     /// <summary>Stores a new attribute.</summary>
     /// <param name="data">The content, read to its end.</param>
     /// <param name="card">The description of the content.</param>
     /// <param name="progress">Gets the progress.</param>
     /// <param name="cancellation">Cancels.</param>
+    /// <exception cref="VaultException">
+    /// With <see cref="VaultFailure.TooLarge"/>, it does not fit. If the stream knows its length, nothing was read or encrypted.
+    /// </exception>
+    /// <exception cref="TemporaryFileException">The device has no room for the ciphertext.</exception>
     public Task<VaultItem> PutAsync(
         Stream data,
         VaultCard card,
@@ -38,30 +48,47 @@ public sealed partial class VaultClient
         return _storing.PutAsync(id, data, card, progress, cancellation);
     }
 
-    /// <summary>Finishes the uploads that earlier runs of the app began. Needs <see cref="VaultOptions.UploadFolder"/>.</summary>
+    /// <summary>
+    /// The uploads that broke off, the oldest first. Leaves out those that are being sent now. Needs
+    /// <see cref="VaultOptions.UploadFolder"/>. Does not ask the vault.
+    /// </summary>
+    public IReadOnlyList<WaitingUpload> ListWaitingUploads() => _resuming.List();
+
+    /// <summary>
+    /// Finishes the uploads that broke off. Needs <see cref="VaultOptions.UploadFolder"/>. Those that are
+    /// <see cref="WaitingUpload.IsOutdated"/> stay on the device until the user decides: see <see cref="ListWaitingUploads"/>.
+    /// </summary>
     /// <param name="progress">Gets the progress.</param>
     /// <param name="cancellation">Cancels.</param>
     /// <returns>The items that were stored.</returns>
     /// <exception cref="VaultException">
-    /// Some were not stored, and the message names them. With <see cref="VaultFailure.TooLarge"/>, the vault has no room. With
-    /// <see cref="VaultFailure.Outdated"/>, the account has a newer version, or the user removed the attribute. The others are stored all
-    /// the same.
+    /// Some were not stored, and the message names them. With <see cref="VaultFailure.TooLarge"/>, the vault has no room. The others are
+    /// stored all the same.
     /// </exception>
-    public Task<IReadOnlyList<VaultItem>> ResumeAsync(
+    public async Task<IReadOnlyList<VaultItem>> ResumeAsync(
         IProgress<VaultProgress>? progress = null,
         CancellationToken cancellation = default
-    ) => _resuming.ResumeAsync(OutdatedUploads.Keep, progress, cancellation);
+    ) => await ResumeUploadsAsync(ListWaitingUploads().Where(upload => !upload.IsOutdated), progress, cancellation).ConfigureAwait(false);
 
-    /// <summary>The same, after the user has decided about outdated uploads.</summary>
-    /// <param name="outdated">What happens to them.</param>
+    /// <summary>Finishes the uploads that the user chose. Each becomes the newest version of its attribute, also an outdated one.</summary>
+    /// <param name="uploads">From <see cref="ListWaitingUploads"/>. One that has become outdated since then stays on the device.</param>
     /// <param name="progress">Gets the progress.</param>
     /// <param name="cancellation">Cancels.</param>
-    /// <returns>The items that were stored.</returns>
-    public Task<IReadOnlyList<VaultItem>> ResumeAllAsync(
-        OutdatedUploads outdated,
+    /// <returns>The items that were stored. Includes uploads that had reached the vault when the app ended, unknown to the user.</returns>
+    /// <exception cref="VaultException">As for <see cref="ResumeAsync"/>.</exception>
+    public Task<IReadOnlyList<VaultItem>> ResumeUploadsAsync(
+        IEnumerable<WaitingUpload> uploads,
         IProgress<VaultProgress>? progress = null,
         CancellationToken cancellation = default
-    ) => _resuming.ResumeAsync(outdated, progress, cancellation);
+    ) => _resuming.ResumeAsync(uploads, progress, cancellation);
+
+    /// <summary>Deletes a waiting upload from the device, for good. The vault deletes its part within a day.</summary>
+    /// <returns>False if it no longer waits, or is being sent now.</returns>
+    public bool DropUpload(WaitingUpload upload)
+    {
+        ArgumentNullException.ThrowIfNull(upload);
+        return _resuming.Drop(upload);
+    }
 
     /// <summary>Reads the newest version of an attribute.</summary>
     /// <param name="id">The attribute.</param>
@@ -69,6 +96,7 @@ public sealed partial class VaultClient
     /// <param name="progress">Gets the progress.</param>
     /// <param name="cancellation">Cancels.</param>
     /// <returns>The version that was read.</returns>
+    /// <exception cref="TemporaryFileException">The device has no room for the ciphertext.</exception>
     public Task<VaultItem> GetAsync(
         AttributeId id,
         Stream destination,
@@ -102,8 +130,16 @@ public sealed partial class VaultClient
     /// </exception>
     public Task RemoveAsync(AttributeId id, CancellationToken cancellation = default) => _removal.RemoveAsync(id, cancellation);
 
+    /// <summary>Deletes old versions of an attribute, and ends their grants. The other versions keep their numbers.</summary>
+    /// <param name="id">The attribute.</param>
+    /// <param name="versions">The versions, from <see cref="ListOldVersions"/>.</param>
+    /// <param name="cancellation">Cancels.</param>
+    /// <exception cref="ArgumentException">One of them is the newest. Only <see cref="RemoveAsync"/> deletes that.</exception>
+    public Task RemoveOldVersionsAsync(AttributeId id, IEnumerable<uint> versions, CancellationToken cancellation = default) =>
+        _removal.RemoveOldAsync(id, versions, cancellation);
+
     /// <summary>Writes contents, consents and history into a folder that anybody can read without this program.</summary>
-    /// <param name="folder">A new or empty folder. Its files are not encrypted.</param>
+    /// <param name="folder">A new or empty folder. Its files are not encrypted. Each is written whole or not at all.</param>
     /// <param name="progress">Gets the progress of each content.</param>
     /// <param name="cancellation">Cancels.</param>
     /// <exception cref="IOException">A file cannot be written, or exists already.</exception>

@@ -107,7 +107,8 @@ public sealed partial class VaultClient : IDisposable
     /// <exception cref="VaultException">
     /// With <see cref="VaultFailure.Outdated"/>, another device has stored something that this one did not know of. Nothing was deleted.
     /// </exception>
-    public Task DeleteAccountAsync(CancellationToken cancellation = default) => _removal.DeleteAccountAsync(cancellation);
+    public Task DeleteAccountAsync(CancellationToken cancellation = default) =>
+        _resuming.DropAllAfterAsync(() => _removal.DeleteAccountAsync(cancellation));
 
     /// <summary>
     /// For a user who lost the root secret: asks the vault to set the account aside, so that a new one can begin. Until then any change

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Custodian.Client;
 using Custodian.Client.Transport;
 
@@ -73,6 +74,9 @@ public sealed class VaultException : Exception
     /// <summary>The kind of failure.</summary>
     public VaultFailure Failure { get; }
 
+    /// <summary>The cause of the failure, if the user can do something about it.</summary>
+    public VaultCause Cause { get; private init; }
+
     /// <summary>Whether the same call may succeed soon, although nobody changes anything.</summary>
     public bool IsTransient => Failure is VaultFailure.Unavailable or VaultFailure.Contended;
 
@@ -92,13 +96,36 @@ public sealed class VaultException : Exception
     internal RefusalReason? Reason { get; private init; }
 
     /// <summary>Explains why a call failed.</summary>
-    internal static VaultException Of(Exception failure)
+    /// <param name="failure">How the call ended.</param>
+    /// <param name="expired">When the token expired, if that is over by the device's clock.</param>
+    internal static VaultException Of(Exception failure, DateTimeOffset? expired = null)
     {
         NodeOutcome outcome = FailureReading.Outcome(failure);
-        bool isTooLarge = outcome.Refusal?.Reason == RefusalReason.TooLarge;
-        string message = isTooLarge ? "this is larger than the vault allows" : $"the vault failed: {outcome.Explanation}";
-        return new VaultException(MeaningOf(outcome), message, failure) { Reason = outcome.Refusal?.Reason };
+        VaultCause cause = CauseOf(outcome);
+        string message = cause switch
+        {
+            VaultCause.ContentTooLarge => "this is larger than the vault allows",
+            VaultCause.AccountFull => "your vault is full, or has as many things or permissions as it allows",
+            VaultCause.TokenRejected when expired is { } time => string.Create(
+                CultureInfo.InvariantCulture,
+                $"the vault rejected your access token: it expired on {time.UtcDateTime:yyyy-MM-dd HH:mm} UTC"
+            ),
+            VaultCause.TokenRejected => $"the vault rejected your access token ({outcome.Refusal})",
+            VaultCause.ServerUntrusted => $"the server at the vault's address is {outcome.Explanation}",
+            _ => $"the vault failed: {outcome.Explanation}",
+        };
+        return new VaultException(MeaningOf(outcome), message, failure) { Reason = outcome.Refusal?.Reason, Cause = cause };
     }
+
+    /// <summary>The account has no room.</summary>
+    internal static VaultException Full(string message) => new(VaultFailure.TooLarge, message) { Cause = VaultCause.AccountFull };
+
+    /// <summary>A content is over the limit for one version.</summary>
+    internal static VaultException TooLarge(string message) => new(VaultFailure.TooLarge, message) { Cause = VaultCause.ContentTooLarge };
+
+    /// <summary>The app's token cannot be sent.</summary>
+    internal static VaultException NoToken(string why) =>
+        new(VaultFailure.Refused, $"the access token that the app gave was not sent: {why}") { Cause = VaultCause.TokenRejected };
 
     /// <summary>Explains which parts of an operation failed. The others succeeded.</summary>
     /// <param name="what">What did not happen, such as "not stored".</param>
@@ -107,7 +134,8 @@ public sealed class VaultException : Exception
     {
         string names = string.Join("; ", failures.Take(MostNames).Select(failure => $"{failure.Name} ({failure.Reason.Message})"));
         string others = failures.Count > MostNames ? $"; and {failures.Count - MostNames} more" : "";
-        return new VaultException(failures[0].Reason.Failure, $"{what}: {names}{others}", failures[0].Reason) { IsPartial = true };
+        VaultException first = failures[0].Reason;
+        return new VaultException(first.Failure, $"{what}: {names}{others}", first) { IsPartial = true, Cause = first.Cause };
     }
 
     /// <summary>Explains that nobody knows whether the vault has applied a Change.</summary>
@@ -117,6 +145,17 @@ public sealed class VaultException : Exception
     /// <summary>Explains that an object from the vault is malformed or wrong.</summary>
     internal static VaultException Of(VaultFormatException wrong) =>
         new(VaultFailure.Untrustworthy, $"the vault shows something wrong: {wrong.Message}", wrong);
+
+    private static VaultCause CauseOf(NodeOutcome outcome) =>
+        outcome.Condition == NodeCondition.Untrusted
+            ? VaultCause.ServerUntrusted
+            : outcome.Refusal?.Reason switch
+            {
+                RefusalReason.TokenRejected or RefusalReason.ScopeMissing => VaultCause.TokenRejected,
+                RefusalReason.QuotaExceeded => VaultCause.AccountFull,
+                RefusalReason.TooLarge => VaultCause.ContentTooLarge,
+                _ => VaultCause.Other,
+            };
 
     private static VaultFailure MeaningOf(NodeOutcome outcome) =>
         outcome.Condition is NodeCondition.Unreachable or NodeCondition.TimedOut

@@ -7,6 +7,10 @@ internal static class Failures
 {
     private const string NewTokens = "log in again with custody login, or name new token files with --tokens, one for each custodian";
 
+    private const string Untrusted =
+        "somebody may stand between you and a custodian, such as a company's proxy or a virus scanner that ends TLS: try another network. "
+        + "If that fails too, the set file may be old: get it again from the app";
+
     internal static CommandFailedException Of(Exception error) =>
         error switch
         {
@@ -25,6 +29,7 @@ internal static class Failures
             CustodyException custody => OfCustody(custody),
             LoginException login => OfLogin(login),
             VaultException vault => VaultFailures.Of(vault),
+            TemporaryFileException temporary => VaultFailures.Of(temporary),
             ArgumentException misuse => CommandFailedException.Usage(Wording.Of(misuse)),
             _ => new(ExitCode.Failed, "failed", Wording.Of(error)),
         };
@@ -210,6 +215,7 @@ internal static class Failures
             tokens ? NewTokens
             : refused.Nodes.Values.Any(n => n.Refusal is { Reason: RefusalReason.InvalidRequest, Field: "set_id" })
                 ? "a custodian does not serve this set yet; its operator adds the set's name to the setting 'sets'"
+            : refused.Nodes.Values.Any(n => n.Condition == NodeCondition.Untrusted) ? Untrusted
             : "try again when all custodians answer; with --allow-missing, one more than a recovery needs is enough";
         return new CommandFailedException(
             tokens ? ExitCode.TokenRefused : ExitCode.TooFewNodes,
@@ -235,8 +241,7 @@ internal static class Failures
     private static string HintFor(CustodyException error) =>
         error.Nodes.Values.Any(n => n.Condition == NodeCondition.OutdatedSet)
             ? "this device's list of custodians is older than your key's last change: run custody setup again, or get the set file again"
-        : error.Nodes.Values.Any(n => n.Condition == NodeCondition.Untrusted)
-            ? "somebody may stand between you and a custodian, or the set file is old: get it again from the app"
+        : error.Nodes.Values.Any(n => n.Condition == NodeCondition.Untrusted) ? Untrusted
         : error.IsTransient ? "check your connection, and try again in a few minutes; the key is still kept"
         : "see above what each custodian said";
 

@@ -9,7 +9,55 @@ internal static class VaultFailures
     private const string Foreign =
         "somebody with your login may have put another vault in the place of yours: custody vault reset --help says what to do then";
 
-    internal static CommandFailedException Of(VaultException error)
+    internal static CommandFailedException Of(VaultException error) => OfCause(error.Cause, Wording.Of(error)) ?? OfFailure(error);
+
+    internal static CommandFailedException Of(TemporaryFileException error)
+    {
+        bool isTemporary = error.Folder == Path.TrimEndingDirectorySeparator(Path.GetTempPath());
+        string variable = OperatingSystem.IsWindows() ? "TMP" : "TMPDIR";
+        return new CommandFailedException(
+            ExitCode.Failed,
+            "failed",
+            Wording.Of(error),
+            isTemporary
+                ? $"set {variable} to a folder that has room for the whole file, and run the same command again"
+                : "make room there for the whole file, and run the same command again"
+        );
+    }
+
+    private static CommandFailedException? OfCause(VaultCause cause, string message) =>
+        cause switch
+        {
+            VaultCause.TokenRejected => new(
+                ExitCode.TokenRefused,
+                "token_refused",
+                message,
+                "log in again with custody login, or get a new token for the vault; if that does not help, check the clock of this device"
+            ),
+            VaultCause.ServerUntrusted => new(
+                ExitCode.Failed,
+                "vault_refused",
+                message,
+                "somebody may stand between you and the vault, such as a company's proxy or a virus scanner that ends TLS: try another "
+                    + "network. If that fails too, the vault's file may be old: get it again from the app"
+            ),
+            VaultCause.AccountFull => new(
+                ExitCode.Failed,
+                "too_large",
+                message,
+                "custody vault list --versions shows what takes the room; custody vault remove NAME frees it, or with --old-versions that "
+                    + "of old versions"
+            ),
+            VaultCause.ContentTooLarge => new(
+                ExitCode.Failed,
+                "too_large",
+                message,
+                "compress the file, or split it into parts and store each; removing other things does not help"
+            ),
+            _ => null,
+        };
+
+    private static CommandFailedException OfFailure(VaultException error)
     {
         string message = Wording.Of(error);
         return error.Failure switch
@@ -72,8 +120,7 @@ internal static class VaultFailures
                 ExitCode.Failed,
                 "too_large",
                 message,
-                "if your vault is full, custody vault remove NAME makes room; if you have thousands of contacts, "
-                    + "custody vault contact remove NAME does"
+                "if you have thousands of contacts, custody vault contact remove NAME makes room"
             ),
             VaultFailure.Outdated => new(
                 ExitCode.Conflict,
@@ -83,7 +130,7 @@ internal static class VaultFailures
             ),
             VaultFailure.Unconfirmed => new(ExitCode.Conflict, "unconfirmed_contact", message, "custody vault contact says how"),
             VaultFailure.Contended => new(ExitCode.Conflict, "conflict", message, "try again in a minute"),
-            _ => new(ExitCode.Failed, "vault_refused", message),
+            _ => new(ExitCode.Failed, "vault_refused", message, "if this happens again, send this message to the makers of the app"),
         };
     }
 }

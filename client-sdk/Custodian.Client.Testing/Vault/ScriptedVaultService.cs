@@ -19,6 +19,7 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
         foreach (OpenResponse message in Answer(context, caller => script.Open(vault.Open(caller, (long)request.Since)).ToList()))
         {
             message.State?.Paused = script.IsPaused;
+            message.State?.Quota = script.Quota;
             await responseStream.WriteAsync(message);
         }
     }

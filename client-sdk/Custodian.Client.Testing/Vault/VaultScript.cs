@@ -14,6 +14,9 @@ internal sealed class VaultScript
     /// <summary>Whether each Open says that the vault was restored, and that nobody can read until the next Change.</summary>
     internal bool IsPaused { get; set; }
 
+    /// <summary>The quota that each Open tells. By default there is none, as at an early vault.</summary>
+    internal Quota? Quota { get; set; }
+
     /// <summary>Changes what a Read begins with, and its content.</summary>
     internal Func<ReadStart, byte[], byte[]> Read { get; set; } = (_, content) => content;
 

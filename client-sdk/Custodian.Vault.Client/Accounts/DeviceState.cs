@@ -70,6 +70,22 @@ internal sealed record DeviceState
             .Select(versions => Describe(versions.MaxBy(version => version.Version)))
             .OrderBy(item => item.Card.Name, StringComparer.CurrentCulture);
 
+    /// <summary>All versions of all attributes, in the order of their names, and then of their numbers.</summary>
+    internal IReadOnlyList<VaultItem> ListAll() =>
+        [
+            .. Index
+                .Versions.Keys.Select(Describe)
+                .OrderBy(item => item.Card.Name, StringComparer.CurrentCulture)
+                .ThenBy(item => item.Version),
+        ];
+
+    /// <summary>The versions that have a newer one, each attribute's from its first on.</summary>
+    internal IEnumerable<VaultItem> ListOld() =>
+        Index
+            .Versions.Keys.GroupBy(version => version.Attribute)
+            .SelectMany(versions => versions.OrderBy(version => version.Version).SkipLast(1))
+            .Select(Describe);
+
     /// <summary>The attribute's highest version; 0 if there is none.</summary>
     internal uint NewestVersion(AttributeId id) =>
         Index.Versions.Keys.Where(version => version.Attribute == id).Select(version => version.Version).DefaultIfEmpty().Max();

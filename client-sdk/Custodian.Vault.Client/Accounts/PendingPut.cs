@@ -5,7 +5,7 @@ namespace Custodian.Vault.Accounts;
 /// key that wraps the owner's other keys. So the app can continue with the same ciphertext after a restart.
 /// </summary>
 /// <param name="Attribute">The attribute.</param>
-/// <param name="Newest">The attribute's newest version when the user stored this; 0 for a new attribute, and in files of early versions.</param>
+/// <param name="Newest">The attribute's newest version when the user stored this; 0 for a new attribute, and in files of early releases.</param>
 /// <param name="Key">The version's key.</param>
 /// <param name="Card">The card's JWE.</param>
 /// <param name="Content">Hash of the ciphertext.</param>
@@ -14,11 +14,15 @@ internal sealed record PendingPut(AttributeId Attribute, uint Newest, AttributeK
     private const string Type = "vault-put+jwe";
     private const int MaxCardLength = 1 << 16;
 
-    /// <summary>The user's name for the attribute.</summary>
-    internal string Name => Protocol.Card.Decrypt(Card, Key).Name;
+    internal Card OpenCard() => Protocol.Card.Decrypt(Card, Key);
 
-    /// <summary>The time when the user stored this, in Unix ms.</summary>
-    internal long Changed => Protocol.Card.Decrypt(Card, Key).Changed;
+    /// <summary>The same content with another description. Both have one key: dispose only one of them.</summary>
+    /// <exception cref="ArgumentException">A text is empty or too long.</exception>
+    internal PendingPut With(VaultCard card)
+    {
+        Input.Check(card);
+        return this with { Card = (OpenCard() with { Name = card.Name, Type = card.Type, File = card.File }).Seal(Key) };
+    }
 
     /// <summary>
     /// Encrypts it for the device's own disk, under a key that stays when the root secret changes. A deleted account has no such key, so

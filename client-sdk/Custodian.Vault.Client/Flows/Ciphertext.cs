@@ -6,13 +6,24 @@ namespace Custodian.Vault.Flows;
 /// <summary>Ciphertexts on the device's disk, in files that disappear when they are closed.</summary>
 internal static class Ciphertext
 {
-    internal static FileStream Create() =>
-        OwnerFile.Create(
-            Path.Combine(Path.GetTempPath(), $"custodian-vault-{Path.GetRandomFileName()}"),
-            FileMode.CreateNew,
-            FileAccess.ReadWrite,
-            FileOptions.DeleteOnClose | FileOptions.Asynchronous
-        );
+    /// <exception cref="TemporaryFileException">The system's folder for temporary files cannot be used.</exception>
+    internal static FileStream Create()
+    {
+        string folder = Path.GetTempPath();
+        try
+        {
+            return OwnerFile.Create(
+                Path.Combine(folder, $"custodian-vault-{Path.GetRandomFileName()}"),
+                FileMode.CreateNew,
+                FileAccess.ReadWrite,
+                FileOptions.DeleteOnClose | FileOptions.Asynchronous
+            );
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            throw TemporaryFileException.Of(folder, error);
+        }
+    }
 
     /// <summary>Compares the hash of a stored ciphertext with the hash that the owner signed, and only then decrypts it.</summary>
     /// <exception cref="VaultException">The vault sent another content.</exception>

@@ -1,6 +1,4 @@
-using System.Buffers;
 using System.Globalization;
-using Custodian.Client.Files;
 
 namespace Custodian.Vault.Flows;
 
@@ -10,42 +8,32 @@ namespace Custodian.Vault.Flows;
 internal sealed class ExportFlow(VaultSession session, StoringFlow storing, SharingFlow sharing, ReadingFlow reading, HistoryFlow history)
 {
     private const string Attributes = "attributes";
-    private const int LongestName = 100;
-    private const int LongestExtension = 16;
+    private const string Consents = "consents";
+    private const string Received = "received";
 
-    // These are replaced on all systems, because people copy such folders from one system to another.
-    private static readonly SearchValues<char> NotInNames = SearchValues.Create("/\\:*?\"<>|");
-
+    private readonly List<(VaultItem Item, string Path)> _written = [];
     private readonly List<(string Name, VaultException Reason)> _missing = [];
 
-    /// <param name="folder">A new or empty folder. Its files are not encrypted.</param>
+    /// <param name="path">A new or empty folder. Its files are not encrypted.</param>
     /// <param name="progress">Gets the progress of each content.</param>
     /// <param name="cancellation">Cancels.</param>
     /// <exception cref="VaultException">Something is missing; the message names it.</exception>
-    internal async Task WriteAsync(string folder, IProgress<VaultProgress>? progress, CancellationToken cancellation)
+    internal async Task WriteAsync(string path, IProgress<VaultProgress>? progress, CancellationToken cancellation)
     {
-        VaultItem[] items = [.. session.State.Index.Versions.Keys.Select(key => session.State.Find(key.Attribute, key.Version))];
-        OwnerFile.MakeFolder(Path.Combine(folder, Attributes));
-        await WriteAsync(folder, "list.json", ExportText.List(items, FileOf), cancellation).ConfigureAwait(false);
-        foreach (VaultItem item in items)
+        var folder = new ExportFolder(path);
+        Array.ForEach([Attributes, Consents, Received], folder.Make);
+        foreach (VaultItem item in session.State.ListAll())
         {
-            await TryAsync(
-                    $"{item.Card.Name}, version {item.Version}",
-                    () => WriteAsync(folder, item, progress, cancellation),
-                    cancellation
-                )
-                .ConfigureAwait(false);
+            string name = string.Create(CultureInfo.InvariantCulture, $"{item.Card.Name}, version {item.Version}");
+            await TryAsync(name, () => WriteAsync(folder, item, progress, cancellation), cancellation).ConfigureAwait(false);
         }
 
-        string consents = OwnerFile.MakeFolder(Path.Combine(folder, "consents"));
-        foreach (VaultShare share in sharing.List())
-        {
-            string text = ExportText.Of(share, session.State);
-            await WriteAsync(consents, NameOf($"{share.Reader.Name} {share.Id}", ".txt"), text, cancellation).ConfigureAwait(false);
-        }
-
+        await WriteConsentsAsync(folder, cancellation).ConfigureAwait(false);
         await TryAsync("what others share with you", () => WriteReceivedAsync(folder, cancellation), cancellation).ConfigureAwait(false);
         await TryAsync("your history", () => WriteHistoryAsync(folder, cancellation), cancellation).ConfigureAwait(false);
+
+        // The list comes last, so a folder without it is an export that did not end.
+        await folder.WriteAsync(ExportList.Name, ExportList.Of(_written, _missing), cancellation).ConfigureAwait(false);
         if (_missing.Count > 0)
         {
             throw VaultException.OfSome("missing in the folder", _missing);
@@ -61,66 +49,42 @@ internal sealed class ExportFlow(VaultSession session, StoringFlow storing, Shar
         catch (VaultException failure)
         {
             _missing.Add((name, failure));
-            if (failure.IsTransient)
-            {
-                // Ends the export if the vault cannot be reached at all.
-                await session.SynchroniseAsync(cancellation).ConfigureAwait(false);
-            }
+
+            // Ends the export if nothing else can be read either: the vault cannot be reached, or the login has ended.
+            await session.SynchroniseAsync(cancellation).ConfigureAwait(false);
         }
     }
 
-    private async Task WriteAsync(string folder, VaultItem item, IProgress<VaultProgress>? progress, CancellationToken cancellation)
+    private async Task WriteAsync(ExportFolder folder, VaultItem item, IProgress<VaultProgress>? progress, CancellationToken cancellation)
     {
-        string path = Path.Combine(folder, FileOf(item));
-        try
+        string id = string.Create(CultureInfo.InvariantCulture, $"{item.Id} v{item.Version}");
+        string name = $"{Attributes}/{ExportName.Of(item.Card.Name, id, Path.GetExtension(item.Card.File))}";
+        await folder.WriteAsync(name, file => storing.GetAsync(item, file, progress, cancellation)).ConfigureAwait(false);
+        _written.Add((item, name));
+    }
+
+    private async Task WriteConsentsAsync(ExportFolder folder, CancellationToken cancellation)
+    {
+        foreach (VaultShare share in sharing.List())
         {
-            await using FileStream file = Create(path);
-            await storing.GetAsync(item, file, progress, cancellation).ConfigureAwait(false);
-        }
-        catch (VaultException)
-        {
-            File.Delete(path);
-            throw;
+            string name = $"{Consents}/{ExportName.Of(share.Reader.Name, share.Id.ToString(), ".txt")}";
+            await folder.WriteAsync(name, ExportText.Of(share, session.State), cancellation).ConfigureAwait(false);
         }
     }
 
     /// <summary>A reader's proofs. If an owner deletes their account, the vault forgets these.</summary>
-    private async Task WriteReceivedAsync(string folder, CancellationToken cancellation)
+    private async Task WriteReceivedAsync(ExportFolder folder, CancellationToken cancellation)
     {
-        string received = OwnerFile.MakeFolder(Path.Combine(folder, "received"));
         foreach (SharedItem item in await reading.ListAsync(cancellation).ConfigureAwait(false))
         {
-            await WriteAsync(received, NameOf($"{item.Owner.Name} {item.Id}", ".txt"), ExportText.Of(item), cancellation)
-                .ConfigureAwait(false);
+            string name = $"{Received}/{ExportName.Of(item.Owner.Name, item.Id.ToString(), ".txt")}";
+            await folder.WriteAsync(name, ExportText.Of(item), cancellation).ConfigureAwait(false);
         }
     }
 
-    private async Task WriteHistoryAsync(string folder, CancellationToken cancellation)
+    private async Task WriteHistoryAsync(ExportFolder folder, CancellationToken cancellation)
     {
         VaultHistory events = await history.ReadAsync(cancellation).ConfigureAwait(false);
-        await WriteAsync(folder, "history.txt", string.Concat(events.Events.Select(ExportText.Of)), cancellation).ConfigureAwait(false);
+        await folder.WriteAsync("history.txt", string.Concat(events.Events.Select(ExportText.Of)), cancellation).ConfigureAwait(false);
     }
-
-    private static async Task WriteAsync(string folder, string name, string text, CancellationToken cancellation)
-    {
-        await using FileStream file = Create(Path.Combine(folder, name));
-        await file.WriteAsync(System.Text.Encoding.UTF8.GetBytes(text), cancellation).ConfigureAwait(false);
-    }
-
-    /// <summary>The file of a version, below the folder of the export.</summary>
-    private static string FileOf(VaultItem item)
-    {
-        string name = string.Create(CultureInfo.InvariantCulture, $"{item.Card.Name} {item.Id} v{item.Version}");
-        return $"{Attributes}/{NameOf(name, Path.GetExtension(item.Card.File))}";
-    }
-
-    private static string NameOf(string name, string? extension)
-    {
-        string end = extension is { Length: <= LongestExtension } ? extension : "";
-        string safe = string.Concat((name + end).Select(c => ForeignText.IsDeceptive(c) || NotInNames.Contains(c) ? '_' : c))
-            .Trim(' ', '.');
-        return safe.Length <= LongestName ? safe : safe[^LongestName..];
-    }
-
-    private static FileStream Create(string path) => OwnerFile.Create(path, FileMode.CreateNew, FileAccess.Write);
 }

@@ -3,23 +3,9 @@ using static Custodian.Vault.Protocol.ForeignText;
 
 namespace Custodian.Vault.Flows;
 
-/// <summary>The texts of an export, for people and for other programs.</summary>
+/// <summary>The texts of an export, for people.</summary>
 internal static class ExportText
 {
-    /// <summary>Everything about the contents that their files do not say, as JSON.</summary>
-    internal static string List(IEnumerable<VaultItem> items, Func<VaultItem, string> fileOf) =>
-        InJson(System.Text.Encoding.UTF8.GetString(JsonText.Write(json => json.WriteList("items", items, item =>
-                    {
-                        json.WriteString("path", fileOf(item));
-                        json.WriteString("name", item.Card.Name);
-                        json.WriteString("type", item.Card.Type);
-                        json.WriteOptional("file", item.Card.File);
-                        json.WriteString("id", item.Id.ToString());
-                        json.WriteNumber("version", item.Version);
-                        json.WriteNumber("size", item.Size);
-                        json.WriteString("changed", item.Changed.UtcDateTime);
-                    }))));
-
     /// <summary>A grant that the user gave.</summary>
     internal static string Of(VaultShare share, DeviceState state) =>
         $"""

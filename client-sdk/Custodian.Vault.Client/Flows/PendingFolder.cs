@@ -14,15 +14,24 @@ internal sealed class PendingFolder(string? path, TimeProvider time)
     private static readonly TimeSpan Lifetime = TimeSpan.FromDays(1);
 
     /// <summary>A file for a new ciphertext, which no other process can open.</summary>
-    internal FileStream Create() =>
-        path is null
-            ? Ciphertext.Create()
-            : OwnerFile.Create(
-                Path.Combine(OwnerFile.MakeFolder(path), Path.GetRandomFileName()),
-                FileMode.CreateNew,
-                FileAccess.ReadWrite,
-                share: FileShare.None
-            );
+    /// <exception cref="TemporaryFileException">The folder cannot be used.</exception>
+    internal FileStream Create()
+    {
+        if (path is null)
+        {
+            return Ciphertext.Create();
+        }
+
+        try
+        {
+            string file = Path.Combine(OwnerFile.MakeFolder(path), Path.GetRandomFileName());
+            return OwnerFile.Create(file, FileMode.CreateNew, FileAccess.ReadWrite, share: FileShare.None);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            throw TemporaryFileException.Of(path, error);
+        }
+    }
 
     /// <summary>Stores the description of a complete ciphertext, so that the app can continue with it after a restart.</summary>
     internal void Keep(FileStream ciphertext, string description)
@@ -46,6 +55,15 @@ internal sealed class PendingFolder(string? path, TimeProvider time)
             // Windows deletes no open file.
             ciphertext.Dispose();
             File.Delete(file);
+        }
+    }
+
+    /// <summary>Deletes these ciphertexts, by their full names, unless another process uses them.</summary>
+    internal void Forget(IEnumerable<string> files)
+    {
+        foreach (FileStream ciphertext in files.Select(TryOpen).OfType<FileStream>())
+        {
+            Forget(ciphertext);
         }
     }
 
@@ -89,7 +107,7 @@ internal sealed class PendingFolder(string? path, TimeProvider time)
         {
             return OwnerFile.Create(file, FileMode.Open, FileAccess.ReadWrite, share: FileShare.None);
         }
-        catch (IOException)
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             return null;
         }

@@ -1,7 +1,7 @@
 namespace Custodian.Vault.Flows;
 
 /// <summary>
-/// Deletes attributes, or the whole account. Deletes nothing if another device has stored a version that the user did not know of when they
+/// Deletes old versions, attributes, or the whole account. Deletes nothing if another device has stored a version that the user did not know of when they
 /// decided.
 /// </summary>
 internal sealed class RemovalFlow(VaultSession session)
@@ -17,6 +17,32 @@ internal sealed class RemovalFlow(VaultSession session)
             },
             cancellation
         );
+
+    /// <summary>
+    /// Deletes old versions, and ends their grants. The newest one stays. Otherwise the next version would get its number, and consents and
+    /// the log would name two contents by one number.
+    /// </summary>
+    internal Task RemoveOldAsync(AttributeId id, IEnumerable<uint> versions, CancellationToken cancellation)
+    {
+        HashSet<uint> meant = [.. versions];
+        foreach (uint version in meant)
+        {
+            session.State.Held(id, version);
+        }
+
+        if (meant.Contains(session.State.NewestVersion(id)))
+        {
+            throw new ArgumentException("the newest version can be removed only with the whole attribute", nameof(versions));
+        }
+
+        return meant.Count == 0
+            ? Task.CompletedTask
+            : ChangeAsync(
+                item => item.Attribute == id && meant.Contains(item.Version),
+                (draft, items) => Array.ForEach(items, item => draft.Remove(item.Attribute, item.Version)),
+                cancellation
+            );
+    }
 
     internal Task DeleteAccountAsync(CancellationToken cancellation) =>
         ChangeAsync(_ => true, (draft, _) => draft.DeleteAccount = true, cancellation);

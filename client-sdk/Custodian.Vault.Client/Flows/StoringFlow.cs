@@ -21,32 +21,23 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
     )
     {
         Input.Check(card);
-        AttributeId id = attribute ?? AttributeId.Draw();
-        await using FileStream ciphertext = pending.Create();
-        PendingPut put;
-        try
+        if (data.CanSeek)
         {
-            put = await EncryptAsync(id, data, card, ciphertext, progress, cancellation).ConfigureAwait(false);
-            pending.Keep(ciphertext, put.Seal(session));
-        }
-        catch
-        {
-            pending.Forget(ciphertext);
-            throw;
+            await Room.RequireAsync(session, Math.Max(0, data.Length - data.Position), cancellation).ConfigureAwait(false);
         }
 
-        using (put)
+        await using FileStream ciphertext = pending.Create();
+        using PendingPut put = await KeepAsync(attribute ?? AttributeId.Draw(), data, card, ciphertext, progress, cancellation)
+            .ConfigureAwait(false);
+        try
         {
-            try
-            {
-                return await FinishAsync(put, ciphertext, progress, cancellation).ConfigureAwait(false);
-            }
-            catch (VaultException refused) when (refused.Failure == VaultFailure.TooLarge)
-            {
-                // The user makes room and stores it anew. From a file that stays, it would be stored a second time.
-                pending.Forget(ciphertext);
-                throw;
-            }
+            return await FinishAsync(put, ciphertext, progress, cancellation).ConfigureAwait(false);
+        }
+        catch (VaultException refused) when (refused.Failure == VaultFailure.TooLarge)
+        {
+            // The user makes room and stores it anew. From a file that stays, it would be stored a second time.
+            pending.Forget(ciphertext);
+            throw;
         }
     }
 
@@ -116,6 +107,36 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
         }
     }
 
+    /// <summary>Encrypts a content, and keeps it on the device for the upload. If that fails, nothing stays.</summary>
+    private async Task<PendingPut> KeepAsync(
+        AttributeId id,
+        Stream data,
+        VaultCard card,
+        FileStream ciphertext,
+        IProgress<VaultProgress>? progress,
+        CancellationToken cancellation
+    )
+    {
+        PendingPut? put = null;
+        try
+        {
+            put = await EncryptAsync(id, data, card, ciphertext, progress, cancellation).ConfigureAwait(false);
+            pending.Keep(ciphertext, put.Seal(session));
+            return put;
+        }
+        catch (Exception failure)
+        {
+            put?.Dispose();
+            pending.Forget(ciphertext);
+            if (TemporaryFileException.IsDiskFull(failure))
+            {
+                throw TemporaryFileException.Of(Path.GetDirectoryName(ciphertext.Name)!, failure);
+            }
+
+            throw;
+        }
+    }
+
     private async Task<PendingPut> EncryptAsync(
         AttributeId id,
         Stream data,
@@ -136,7 +157,7 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
                     session.Account.Vault,
                     id,
                     RandomNumberGenerator.GetBytes(Content.RandomSize),
-                    VaultProgress.Of(VaultStage.Encrypting, progress),
+                    Room.Watch(Room.Of(session), VaultProgress.Of(VaultStage.Encrypting, progress)),
                     cancellation
                 )
                 .ConfigureAwait(false);
@@ -158,34 +179,57 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
         CancellationToken cancellation
     )
     {
-        uint? version = FindVersion(put);
-        if (version is null)
-        {
-            await session
-                .Calls.UploadAsync(ciphertext, put.Content, VaultProgress.Of(VaultStage.Uploading, progress), cancellation)
-                .ConfigureAwait(false);
-            await session
-                .ChangeAsync(
-                    draft =>
-                    {
-                        // Another device may have stored a version in the meantime. Both versions stay. This one gets the next number, and
-                        // its manifest is signed again.
-                        version = session.State.NewestVersion(put.Attribute) + 1;
-                        draft.Put(put.Attribute, version.Value, put.Key, put.Card, put.Content);
-                    },
-                    cancellation
-                )
-                .ConfigureAwait(false);
-        }
+        uint version = FindVersion(put) ?? await SendAsync(put, ciphertext, progress, cancellation).ConfigureAwait(false);
 
         // After a crash before this line, the next start finds the version in the account, and only deletes the file.
         pending.Forget(ciphertext);
-        return session.State.Find(put.Attribute, version!.Value);
+        return session.State.Find(put.Attribute, version);
     }
 
     /// <summary>The version that has this content already; null if there is none.</summary>
     internal uint? FindVersion(PendingPut put) =>
         session.State.Index.Versions.Values.FirstOrDefault(item => (item.Attribute, item.Content) == (put.Attribute, put.Content))?.Version;
+
+    /// <returns>The number of the new version.</returns>
+    private async Task<uint> SendAsync(
+        PendingPut put,
+        FileStream ciphertext,
+        IProgress<VaultProgress>? progress,
+        CancellationToken cancellation
+    )
+    {
+        long size = put.OpenCard().Size;
+        await Room.RequireAsync(session, size, cancellation).ConfigureAwait(false);
+        await session
+            .Calls.UploadAsync(ciphertext, put.Content, VaultProgress.Of(VaultStage.Uploading, progress), cancellation)
+            .ConfigureAwait(false);
+        try
+        {
+            return await AddVersionAsync(put, cancellation).ConfigureAwait(false);
+        }
+        catch (VaultException full) when (full.Cause == VaultCause.AccountFull && Room.Of(session) is { } quota)
+        {
+            throw Room.Explain(quota, size);
+        }
+    }
+
+    private async Task<uint> AddVersionAsync(PendingPut put, CancellationToken cancellation)
+    {
+        uint version = 0;
+        await session
+            .ChangeAsync(
+                draft =>
+                {
+                    // Another device may have stored a version in the meantime. Both versions stay. This one gets the next number, and its
+                    // manifest is signed again.
+                    version = session.State.NewestVersion(put.Attribute) + 1;
+                    draft.Put(put.Attribute, version, put.Key, put.Card, put.Content);
+                },
+                cancellation
+            )
+            .ConfigureAwait(false);
+        return version;
+    }
 
     private static AttributeKey OpenKey(PutItem held, ReadStart start, byte[] own)
     {

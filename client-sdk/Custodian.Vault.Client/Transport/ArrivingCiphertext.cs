@@ -17,11 +17,20 @@ internal sealed class ArrivingCiphertext(FileStream file) : IAsyncDisposable
     }
 
     /// <summary>Keeps a part. Nothing cancels this, because file and hash must have the same bytes if the download goes on.</summary>
+    /// <exception cref="TemporaryFileException">The disk is full.</exception>
     internal async Task AppendAsync(ReadOnlyMemory<byte> part)
     {
-        Task written = file.WriteAsync(part, CancellationToken.None).AsTask();
-        _hash.AppendData(part.Span);
-        await written.ConfigureAwait(false);
+        try
+        {
+            Task written = file.WriteAsync(part, CancellationToken.None).AsTask();
+            _hash.AppendData(part.Span);
+            await written.ConfigureAwait(false);
+        }
+        catch (IOException error)
+        {
+            throw TemporaryFileException.Of(Path.GetDirectoryName(file.Name)!, error);
+        }
+
         Length += part.Length;
     }
 

@@ -10,9 +10,13 @@ internal sealed class VaultTokens(VaultOptions options)
 {
     private volatile KeptToken? _token;
     private volatile VaultAccount? _account;
+    private volatile TokenClaims? _claims;
 
     /// <summary>Whether the next call may use a token that was asked for before.</summary>
     internal bool IsKept => _token is not null;
+
+    /// <summary>When the last token expired; null if the device's clock has not reached that time. Only the vault's clock decides.</summary>
+    internal DateTimeOffset? Expired => _claims?.Expires is { } end && end <= options.TimeProvider.GetUtcNow() ? end : null;
 
     /// <summary>The account that the token names.</summary>
     internal async ValueTask<VaultAccount> AccountAsync(CancellationToken cancellation)
@@ -31,22 +35,19 @@ internal sealed class VaultTokens(VaultOptions options)
 
         string token = (await options.Token(cancellation).ConfigureAwait(false)).Trim();
         TokenClaims claims = TokenClaims.Read(token, options.SubjectClaim)
-            ?? throw NoToken($"it is no JWT with iss and {options.SubjectClaim}");
+            ?? throw VaultException.NoToken($"it is no JWT with iss and {options.SubjectClaim}");
         string audience = options.Audience ?? options.Vault.Value;
         if (claims.Audience != audience)
         {
-            throw NoToken($"its aud is not {audience} alone");
+            throw VaultException.NoToken($"its aud is not {audience} alone");
         }
 
         var account = new VaultAccount(options.Vault, claims.Issuer, claims.Subject);
-        _account = _account is null || _account == account ? account : throw NoToken("it names another user than before");
-        _token = KeptToken.Of(token, claims, options.TimeProvider);
+        _account = _account is null || _account == account ? account : throw VaultException.NoToken("it names another user than before");
+        (_claims, _token) = (claims, KeptToken.Of(token, claims, options.TimeProvider));
         return token;
     }
 
     /// <summary>Forgets the token, after the vault has rejected it.</summary>
     internal void Forget() => _token = null;
-
-    private static VaultException NoToken(string why) =>
-        new(VaultFailure.Refused, $"the access token that the app gave was not sent: {why}");
 }

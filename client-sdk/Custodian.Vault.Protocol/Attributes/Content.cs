@@ -25,6 +25,16 @@ internal static class Content
         return SegmentCipher.HeaderSize + padded + (segments * Overhead);
     }
 
+    /// <summary>The length of the longest data whose ciphertext has at most this length, in bytes; -1 if even no data is too long.</summary>
+    internal static long LargestIn(long size)
+    {
+        (long segments, long rest) = Math.DivRem(size, SegmentCipher.SegmentSize);
+        long overhead = SegmentCipher.HeaderSize + (segments * SegmentCipher.TagSize) + Math.Min(rest, SegmentCipher.TagSize);
+
+        // The padding has at least one byte.
+        return (Math.Max(0, size - overhead) / PaddedText.Block * PaddedText.Block) - 1;
+    }
+
     /// <summary>Encrypts a stream.</summary>
     /// <param name="data">Read to its end.</param>
     /// <param name="ciphertext">Gets the ciphertext.</param>

@@ -60,7 +60,7 @@ internal sealed class OpenFlow(VaultProfile profile, VaultStore store, LongReads
 
     private void Write(SqliteConnection connection, byte[] row, OpenRequest wire, Spool spool)
     {
-        var open = new OpenAnswer(connection, AccountTable.Find(connection, row), spool.Add);
+        var open = new OpenAnswer(connection, AccountTable.Find(connection, row), profile.Quotas, spool.Add);
         if (wire.GrantsAfter == 0)
         {
             open.Write((long)wire.Since, time.GetUtcNow().ToUnixTimeMilliseconds());

@@ -9,7 +9,7 @@ namespace Custodian.Vault.Service.Store;
 /// accounts, confirmations, the newest grants, and questions.
 /// </summary>
 /// <param name="connection">A reader's, in a transaction.</param>
-internal sealed class OpenAnswer(SqliteConnection connection, AccountHead head, Action<OpenResponse> send)
+internal sealed class OpenAnswer(SqliteConnection connection, AccountHead head, Quotas quotas, Action<OpenResponse> send)
 {
     /// <summary>Objects are gathered into messages of about this size.</summary>
     private const int MessageBytes = 1 << 20;
@@ -87,6 +87,12 @@ internal sealed class OpenAnswer(SqliteConnection connection, AccountHead head, 
             ResetMs = head.ResetMs,
             Grants = (ulong)GrantTable.CountFor(connection, head.Row),
             Paused = connection.Number("SELECT count(*) FROM accounts WHERE id = ?1 AND counter <= restored_counter", head.Id) > 0,
+            Quota = new Quota
+            {
+                UsedBytes = (ulong)AccountTable.BytesOf(connection, head.Holder),
+                AccountBytes = (ulong)quotas.AccountBytes,
+                VersionBytes = (ulong)quotas.VersionBytes,
+            },
         };
         state.Keyrings.Add(KeyringsOf(head).Select(keyring => ByteString.CopyFrom(ObjectHash.Of(keyring).ToArray())));
         return state;

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Custodian.Vault;
 
 namespace Custodian.Client.Tests.Cli;
 
@@ -7,34 +6,53 @@ namespace Custodian.Client.Tests.Cli;
 public sealed class VaultBrokenUploadTests : CustodyVaultTests
 {
     [Theory]
-    [InlineData("--all", 3)]
-    [InlineData("--forget", 2)]
-    public async Task Resume_OfAFileThatIsOlderThanTheVaults_AsksThePerson(string decision, int version)
+    [InlineData(false, "wrong")]
+    [InlineData(true, "1990-04-18")]
+    public async Task Resume_OfAFileThatIsOlderThanTheVaults_HoldsItBackUntilThePersonDecides(bool drops, string newest)
     {
         await PutBirthAsync();
-        await BreakAsync(app => app.PutVersionAsync(app.List()[0].Id, Wrong, app.List()[0].Card));
+        await BreakAsync("wrong");
         await PutBirthAsync("1990-04-18");
 
-        (int status, _, string messages) = await _anna.SayAsync(["resume"]);
-        Assert.Equal(8, status);
-        Assert.Contains("Date of birth", messages, StringComparison.Ordinal);
-        Assert.Contains("custody vault resume --all", messages, StringComparison.Ordinal);
+        JsonElement resumed = await _anna.DoAsync("resume");
 
-        await _anna.DoAsync("resume", decision);
-        Assert.Equal(version, (await _anna.DoAsync("list")).GetProperty("items")[0].GetProperty("version").GetInt32());
-        Assert.Empty((await _anna.DoAsync("resume")).GetProperty("items").EnumerateArray());
+        string id = Assert.Single(resumed.GetProperty("waiting").EnumerateArray()).GetProperty("upload").GetString()!;
+        Assert.Contains($"resume --drop {id}", resumed.GetProperty("warnings")[0].GetString(), StringComparison.Ordinal);
+        Assert.Equal("1990-04-18", await ReadAsync("Date of birth"));
+
+        await _anna.DoAsync(drops ? ["resume", "--drop", id] : ["resume", id]);
+
+        Assert.Equal(newest, await ReadAsync("Date of birth"));
+        Assert.Empty((await _anna.DoAsync("list")).GetProperty("waiting").EnumerateArray());
+    }
+
+    /// <summary>The second put may have broken off, too.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Resume_OfAFileThatWasStoredAgain_MakesNoSecondThingOfItsName(bool breaksAgain)
+    {
+        await BreakAsync("wrong");
+        await (breaksAgain ? BreakAsync(Birth) : PutBirthAsync());
+
+        await _anna.DoAsync("resume");
+
+        Assert.Equal(Birth, await ReadAsync("Date of birth"));
+        Assert.Equal(8, (await _anna.SayAsync(["resume", "date of birth"])).Status);
+        await _anna.DoAsync("resume", "date of birth", "--name", "First try");
+        Assert.Equal("wrong", await ReadAsync("First try"));
     }
 
     [Fact]
-    public async Task Resume_OfAFileThatWasStoredAgain_SaysThatThereAreTwo()
+    public async Task List_WithAnUploadThatBrokeOff_ShowsItUntilItIsDropped()
     {
-        await BreakAsync(app => app.PutAsync(Wrong, new VaultCard("Date of birth")));
-        await PutBirthAsync();
+        await BreakAsync(Birth);
 
-        (int status, _, string messages) = await _anna.SayAsync(["resume"]);
+        Assert.Contains("the upload of Date of birth (10 bytes", (await _anna.SayAsync(["list"])).Output, StringComparison.Ordinal);
+        await _anna.DoAsync("resume", "--drop", "Date of birth");
 
-        Assert.Equal(0, status);
-        Assert.Contains("several things called Date of birth", messages, StringComparison.Ordinal);
+        Assert.Empty(Directory.GetFiles(_anna.Folder["state/custody/vaults/test-vault.uploads"]));
+        Assert.Equal(7, (await _anna.SayAsync(["resume", "--drop", "Date of birth"])).Status);
     }
 
     /// <summary>The command must not say that nothing happened: the contact can read until the last day.</summary>
@@ -69,17 +87,14 @@ public sealed class VaultBrokenUploadTests : CustodyVaultTests
         Assert.DoesNotContain("the rest is in", messages, StringComparison.Ordinal);
     }
 
-    private static MemoryStream Wrong => new("wrong"u8.ToArray());
+    private async Task<string?> ReadAsync(string name) => (await _anna.DoAsync("get", name)).GetProperty("text").GetString();
 
-    private async Task BreakAsync(Func<VaultClient, Task> put)
+    /// <summary>The upload fails before its first byte is sent.</summary>
+    private async Task BreakAsync(string birth)
     {
-        VaultOptions options = _vault.OptionsFor("anna") with
-        {
-            UploadFolder = _anna.Folder["state/custody/vaults/test-vault.uploads"],
-            MaxRetries = 0,
-        };
-        _vault.Script.BreakUploads.Enqueue(1);
-        using VaultClient app = await VaultClient.OpenAsync(await File.ReadAllBytesAsync(_anna.Folder["root.key"]), options);
-        await Assert.ThrowsAsync<VaultException>(() => put(app));
+        _vault.Script.RefuseUploads.Enqueue(RefusalReason.InvalidRequest);
+        (int status, _, string messages) = await _anna.SayAsync(["put", "-", "--name", "Date of birth"], birth);
+        Assert.Equal(1, status);
+        Assert.Contains("custody vault resume sends the rest", messages, StringComparison.Ordinal);
     }
 }

@@ -6,7 +6,7 @@ namespace Custodian.Client.Tests.Cli;
 public sealed class VaultSameNamesTests : CustodyVaultTests
 {
     [Fact]
-    public async Task Put_SeveralThingsHaveTheName_StoresNothingAndDescribesThem()
+    public async Task Put_SeveralThingsHaveTheName_AsksAPersonForTheIdAndWarnsAScript()
     {
         using (
             VaultClient device = await VaultClient.OpenAsync(
@@ -21,11 +21,16 @@ public sealed class VaultSameNamesTests : CustodyVaultTests
             }
         }
 
-        (int status, _, string messages) = await _anna.SayAsync(["put", "-", "--name", "contract"], "a new version");
+        (int ofScript, _, string warning) = await _anna.SayAsync(["put", "-", "--name", "contract"], "a new version");
+        using PseudoTerminal terminal = new();
+        _anna.TerminalPath = terminal.Path;
+        (int ofPerson, _, string refusal) = await _anna.SayAsync(["put", "-", "--name", "contract"], "a new version");
+        string id = (await _anna.DoAsync("list")).GetProperty("items")[0].GetProperty("id").GetString()!;
+        (int byId, _, _) = await _anna.SayAsync(["put", "-", $"--name={id}"], "a new version");
 
-        Assert.NotEqual(0, status);
-        Assert.Contains("2 things are called contract", messages, StringComparison.Ordinal);
-        Assert.Contains("(3 bytes, ", messages, StringComparison.Ordinal);
-        Assert.Contains("(9 bytes, ", messages, StringComparison.Ordinal);
+        Assert.Equal((0, 8, 0), (ofScript, ofPerson, byId));
+        Assert.Contains("2 things are called contract", warning, StringComparison.Ordinal);
+        Assert.Contains(id, refusal, StringComparison.Ordinal);
+        Assert.Equal(2, (await _anna.DoAsync("list")).GetProperty("old_versions").GetArrayLength());
     }
 }

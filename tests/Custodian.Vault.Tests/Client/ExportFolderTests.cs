@@ -1,3 +1,6 @@
+using System.Text.Json;
+using Custodian.Vault.Flows;
+
 namespace Custodian.Vault.Tests.Client;
 
 /// <summary>The folder that a user takes along, perhaps because the vault closes.</summary>
@@ -19,8 +22,53 @@ public sealed class ExportFolderTests : VaultUserTests, IDisposable
 
         Assert.Contains("Film", missing.Message, StringComparison.Ordinal);
         Assert.Equal("P123", await File.ReadAllTextAsync(Assert.Single(Directory.GetFiles(Path.Combine(_folder, "attributes")))));
-        Assert.True(File.Exists(Path.Combine(_folder, "history.txt")));
+        Assert.Equal(["history.txt", "list.json"], Directory.GetFiles(_folder).Select(Path.GetFileName).Order());
+        Assert.Equal("Passport", Assert.Single(Listed("items")).GetProperty("name").GetString());
+        Assert.Equal("Film, version 1", Assert.Single(Listed("missing")).GetProperty("what").GetString());
     }
+
+    [Fact]
+    public async Task Export_CancelledInTheMiddleOfAFile_LeavesNoPartOfIt()
+    {
+        await _anna.PutAsync(new MemoryStream(new byte[1_200_000]), new VaultCard("Film"));
+        using CancellationTokenSource stop = new();
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => _anna.ExportAsync(_folder, new Stopping(stop), stop.Token));
+
+        Assert.Empty(Directory.GetFiles(_folder, "*", SearchOption.AllDirectories));
+    }
+
+    [Theory]
+    [InlineData("2026.", "住民票の写し", 14)]
+    [InlineData("Dr. Example letter", " about the results of the second examination", 3)]
+    [InlineData("Letter from the pension office", " about the years 2019 to 2024.pdf", 3)]
+    [InlineData("Family", "👨‍👩‍👧", 20)]
+    public async Task Export_OfTwoVersionsWithALongName_WritesBothUnderItsBeginning(string beginning, string rest, int times)
+    {
+        string name = beginning + string.Concat(Enumerable.Repeat(rest, times));
+        VaultItem item = await _anna.PutAsync(new MemoryStream("one"u8.ToArray()), new VaultCard(name, File: name));
+        await _anna.PutVersionAsync(item.Id, new MemoryStream("two"u8.ToArray()), item.Card);
+
+        await _anna.ExportAsync(_folder);
+
+        string[] paths = [.. Listed("items").Select(file => file.GetProperty("path").GetString()!)];
+        Assert.All(paths, path => Assert.StartsWith($"attributes/{beginning}", path, StringComparison.Ordinal));
+        Assert.Equal(["one", "two"], paths.Select(path => File.ReadAllText(Path.Combine(_folder, path))));
+    }
+
+    [Theory]
+    [InlineData("Passport", ".jpg", "Passport ID.jpg")]
+    [InlineData("CON.txt", ".txt", "_CON.txt ID.txt")]
+    [InlineData("com1 .log", null, "_com1 .log ID")]
+    [InlineData("Contract.txt", ".txt", "Contract.txt ID.txt")]
+    [InlineData("../../.ssh/config", ".a\\b", "_.._.ssh_config ID.a_b")]
+    [InlineData("-rf", null, "_-rf ID")]
+    [InlineData("a\nWithdrawn: yes\u2028\u001b[2J", ".txt", "a_Withdrawn_ yes__[2J ID.txt")]
+    [InlineData("photo\u202Egpj", ".\u202Eexe", "photo_gpj ID._exe")]
+    [InlineData("Dr. Who", ". Who", "Dr. Who ID")]
+    [InlineData("", null, "ID")]
+    public void Name_OfAnyText_IsOnePlainNameOnEverySystem(string text, string? extension, string expected) =>
+        Assert.Equal(expected, ExportName.Of(text, "ID", extension));
 
     /// <summary>If the owner deletes their account, the vault forgets the consent. Then the reader has no other proof of it.</summary>
     [Fact]
@@ -37,5 +85,20 @@ public sealed class ExportFolderTests : VaultUserTests, IDisposable
         string proof = await File.ReadAllTextAsync(Assert.Single(Directory.GetFiles(Path.Combine(_folder, "received"))));
         Assert.Contains(People.Words.Text, proof, StringComparison.Ordinal);
         Assert.Contains(Assert.Single(await bank.SharedWithMeAsync()).SignedGrant, proof, StringComparison.Ordinal);
+    }
+
+    private JsonElement.ArrayEnumerator Listed(string part) =>
+        JsonDocument.Parse(File.ReadAllText(Path.Combine(_folder, "list.json"))).RootElement.GetProperty(part).EnumerateArray();
+
+    /// <summary>Cancels when the first part of a content is written.</summary>
+    private sealed class Stopping(CancellationTokenSource stop) : IProgress<VaultProgress>
+    {
+        public void Report(VaultProgress value)
+        {
+            if (value.Stage == VaultStage.Decrypting)
+            {
+                stop.Cancel();
+            }
+        }
     }
 }

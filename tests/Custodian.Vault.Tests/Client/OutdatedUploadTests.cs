@@ -26,59 +26,79 @@ public sealed class OutdatedUploadTests : VaultUserTests, IDisposable
 
     /// <summary>In March, the app finds an upload from Monday. On Tuesday, the user stored a corrected file, or removed the thing.</summary>
     [Theory]
-    [InlineData(false, "2: corrected")]
-    [InlineData(true, "")]
-    public async Task Resume_OfAnOutdatedUpload_LeavesItToTheUser(bool isRemoved, string left)
+    [InlineData(UploadState.Superseded, "2: corrected")]
+    [InlineData(UploadState.Removed, "")]
+    public async Task Resume_OfAnOutdatedUpload_LeavesItToTheUser(UploadState state, string left)
     {
         VaultItem payslip = await BreakVersionAsync();
-        await (isRemoved ? _laptop.RemoveAsync(payslip.Id) : PutVersionAsync(payslip, "corrected"));
+        await (state == UploadState.Removed ? _laptop.RemoveAsync(payslip.Id) : PutVersionAsync(payslip, "corrected"));
 
-        VaultException outdated = await Assert.ThrowsAsync<VaultException>(() => _laptop.ResumeAsync());
+        Assert.Empty(await _laptop.ResumeAsync());
 
-        Assert.Equal(VaultFailure.Outdated, outdated.Failure);
-        Assert.Contains("Payslip", outdated.Message, StringComparison.Ordinal);
         Assert.Equal(left, await DescribeAsync());
-        Assert.NotEmpty(Directory.GetFiles(_folder));
+        WaitingUpload waiting = Assert.Single(_laptop.ListWaitingUploads());
+        Assert.Equal(("Payslip", 5L, state), (waiting.Card.Name, waiting.Size, waiting.State));
     }
 
-    [Theory]
-    [InlineData(OutdatedUploads.Store, "3: wrong")]
-    [InlineData(OutdatedUploads.Forget, "2: corrected")]
-    public async Task ResumeAll_OfAnOutdatedUpload_DoesWhatTheUserDecided(OutdatedUploads decision, string left)
+    /// <summary>The laptop has not heard of the phone's version yet, and its clock is ahead of the phone's.</summary>
+    [Fact]
+    public async Task Resume_AfterADeviceWithASlowerClockStoredAVersion_LeavesItToTheUser()
+    {
+        _clock.Advance(TimeSpan.FromDays(1));
+        VaultItem payslip = await BreakVersionAsync();
+        await _anna.RefreshAsync();
+        await _anna.PutVersionAsync(payslip.Id, new MemoryStream("corrected"u8.ToArray()), payslip.Card);
+
+        Assert.Empty(await _laptop.ResumeAsync());
+
+        Assert.Equal("2: corrected", await DescribeAsync());
+    }
+
+    [Fact]
+    public async Task ResumeUploads_OfAnOutdatedOne_MakesItTheNewestVersion()
     {
         await PutVersionAsync(await BreakVersionAsync(), "corrected");
-        await _laptop.ResumeAllAsync(decision);
-        Assert.Equal(left, await DescribeAsync());
+        await _laptop.ResumeUploadsAsync(_laptop.ListWaitingUploads());
+        Assert.Equal("3: wrong", await DescribeAsync());
         Assert.Empty(Directory.GetFiles(_folder));
     }
 
-    /// <summary>The connection was bad all day. The first upload must not make the second one look old, also not at a later start.</summary>
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Resume_OfTwoVersionsOfOneThing_StoresTheNewestLast(bool breaksAgain)
+    /// <summary>The connection was bad all day.</summary>
+    [Fact]
+    public async Task Resume_OfTwoVersionsOfOneThing_StoresTheLaterOneAndKeepsTheOtherUntilItIsDropped()
     {
-        VaultItem payslip = await BreakVersionAsync();
-        Array.ForEach(Directory.GetFiles(_folder), file => File.SetLastWriteTimeUtc(file, File.GetLastWriteTimeUtc(file).AddMinutes(-1)));
-        await BreakAsync(payslip, "corrected");
-        if (breaksAgain)
-        {
-            _people.Vault.Script.OpensLeft = 2;
-            await Assert.ThrowsAsync<VaultException>(() => _laptop.ResumeAsync());
-            _people.Vault.Script.OpensLeft = int.MaxValue;
-            Assert.Equal("2: wrong", await DescribeAsync());
-        }
+        await BreakAsync(await BreakVersionAsync(), "corrected");
 
-        await _laptop.ResumeAllAsync(OutdatedUploads.Forget);
+        await _laptop.ResumeAsync();
 
-        Assert.Equal("3: corrected", await DescribeAsync());
+        Assert.Equal("2: corrected", await DescribeAsync());
+        WaitingUpload earlier = Assert.Single(_laptop.ListWaitingUploads());
+        Assert.True(_laptop.DropUpload(earlier));
+        Assert.False(_laptop.DropUpload(earlier));
+        Assert.Empty(Directory.GetFiles(_folder));
+    }
+
+    /// <summary>Without the account's keys, nobody could see or drop it later.</summary>
+    [Fact]
+    public async Task DeleteAccount_WithAWaitingUpload_DeletesThatToo()
+    {
+        await BreakVersionAsync();
+        await _laptop.DeleteAccountAsync();
+        Assert.Empty(Directory.GetFiles(_folder));
     }
 
     /// <summary>Its file does not say which version was the newest.</summary>
-    [Fact]
-    public async Task Resume_OfAnUploadThatAnEarlyVersionBegan_StoresIt()
+    [Theory]
+    [InlineData(false, "2: wrong")]
+    [InlineData(true, "2: corrected")]
+    public async Task Resume_OfAnUploadThatAnEarlyReleaseBegan_GoesByItsTime(bool isCorrected, string left)
     {
-        await BreakVersionAsync();
+        VaultItem payslip = await BreakVersionAsync();
+        if (isCorrected)
+        {
+            await PutVersionAsync(payslip, "corrected");
+        }
+
         string file = Assert.Single(Directory.GetFiles(_folder, "*.put"));
         using (VaultSession session = await Opening.OpenAsync(People.RootOf("anna"), _options, default))
         using (PendingPut put = PendingPut.Open(await File.ReadAllTextAsync(file), session)!)
@@ -88,7 +108,7 @@ public sealed class OutdatedUploadTests : VaultUserTests, IDisposable
 
         await _laptop.ResumeAsync();
 
-        Assert.Equal("2: wrong", await DescribeAsync());
+        Assert.Equal(left, await DescribeAsync());
     }
 
     private async Task<VaultItem> BreakVersionAsync()
@@ -101,7 +121,7 @@ public sealed class OutdatedUploadTests : VaultUserTests, IDisposable
     private async Task BreakAsync(VaultItem item, string text)
     {
         _clock.Advance(TimeSpan.FromMinutes(1));
-        _people.Vault.Script.BreakUploads.Enqueue(1);
+        _people.Vault.Script.RefuseUploads.Enqueue(RefusalReason.Overloaded);
         await Assert.ThrowsAsync<VaultException>(() => PutVersionAsync(item, text));
     }
 

@@ -10,9 +10,6 @@ internal sealed class TransferLines(Reporter reporter) : IProgress<VaultProgress
     private VaultStage? _stage;
     private long _next;
 
-    /// <summary>Whether all is encrypted, so that an upload that broke off can go on.</summary>
-    internal bool IsUploading => _stage == VaultStage.Uploading;
-
     public void Report(VaultProgress value)
     {
         if (_stage != value.Stage)

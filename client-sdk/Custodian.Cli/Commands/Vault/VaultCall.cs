@@ -25,7 +25,8 @@ internal sealed record VaultCall(ParseResult Parsed, CommandEnvironment Environm
             );
     }
 
-    private static string Describe(VaultItem item) => $"{item.Id} ({VaultWording.Size(item.Size)}, {Wording.Time(item.Changed)})";
+    /// <summary>Tells a thing from others of its name.</summary>
+    internal static string Describe(VaultItem item) => $"{item.Id} ({VaultWording.Size(item.Size)}, {Wording.Time(item.Changed)})";
 
     /// <summary>The user's contacts, as they are now.</summary>
     internal ContactNames ReadContacts() => new(Client.Contacts);

@@ -29,15 +29,18 @@ internal static class VaultExportCommand
             }
             catch (VaultException missing) when (missing.IsPartial)
             {
-                CommandFailedException failure = Failures.Of(missing);
-                string next = $"the rest is in {path}, which is not encrypted; for what is missing, ask the makers of the app";
-                throw new CommandFailedException(failure.ExitCode, "incomplete", failure.Message, next);
+                throw Incomplete(missing, path);
             }
-            catch (VaultException stopped)
+            catch (Exception stopped)
+                when (stopped
+                        is VaultException
+                            or IOException
+                            or UnauthorizedAccessException
+                            or OperationCanceledException
+                            or CommandFailedException
+                )
             {
-                CommandFailedException failure = Failures.Of(stopped);
-                string next = $"delete {path}, which is not encrypted, and run the same command again";
-                throw new CommandFailedException(failure.ExitCode, failure.Code, $"the export is unfinished: {failure.Message}", next);
+                throw Unfinished(stopped, path);
             }
 
             call.Reporter.Result(
@@ -46,5 +49,32 @@ internal static class VaultExportCommand
             );
         });
         return command;
+    }
+
+    private static CommandFailedException Incomplete(VaultException missing, string path)
+    {
+        CommandFailedException failure = Failures.Of(missing);
+        string next =
+            $"the rest is in {path}, which is not encrypted; list.json there names all that is missing. Do not delete your vault, and "
+            + "send this message to the makers of the app";
+        return new CommandFailedException(failure.ExitCode, failure.Code, failure.Message, next)
+        {
+            Details = [new("folder", path), new("rest_is_written", true)],
+        };
+    }
+
+    /// <summary>The person may delete the vault after an export. So they must not take this folder for a whole one.</summary>
+    private static CommandFailedException Unfinished(Exception stopped, string path)
+    {
+        CommandFailedException failure = stopped is (IOException or UnauthorizedAccessException) and not TemporaryFileException
+            ? PrivateFile.Unwritable(path, stopped)
+            : Failures.Of(stopped);
+        string delete = $"first delete {path}, which is not encrypted";
+        return new CommandFailedException(
+            failure.ExitCode,
+            failure.Code,
+            $"the export is unfinished: {failure.Message}",
+            $"{delete}; then {failure.Hint ?? "run the same command again"}"
+        );
     }
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Vault;
@@ -14,15 +13,7 @@ internal static class VaultGetCommand
     internal static Command Build(CommandEnvironment environment)
     {
         Argument<string?> name = BareFile.Argument<string?>("NAME", "what you stored, by its name", ArgumentArity.ZeroOrOne);
-        Option<uint?> version = new("--version")
-        {
-            Description = "an older version of what you stored, such as 1",
-            HelpName = "N",
-            CustomParser = OptionRules.Parser<uint>(
-                text => uint.TryParse(text, CultureInfo.InvariantCulture, out uint number) ? number : null,
-                "--version must be a whole number, such as 1"
-            ),
-        };
+        Option<uint?> version = OldVersions.Option("an older version of what you stored, such as 1");
         Option<string> from = new("--from") { Description = "read what this contact shares with you", HelpName = "CONTACT" };
         Option<string> grant = new("--grant") { Description = "which of the things that the contact shares", HelpName = "ID" };
         Option<string> output = new("--out") { Description = "where it is written, mode 0600; - for standard output", HelpName = "FILE" };
@@ -64,17 +55,17 @@ internal static class VaultGetCommand
     /// <summary>Reads into a stream, and returns what was read.</summary>
     private delegate Task<VaultCard> Reading(Stream destination, CancellationToken cancellation);
 
-    private static Reading Own(VaultCall call, VaultItem item, uint? version) =>
-        async (destination, cancellation) =>
-            (
-                await call.Client.GetVersionAsync(
-                    item.Id,
-                    version ?? item.Version,
-                    destination,
-                    new TransferLines(call.Reporter),
-                    cancellation
-                )
-            ).Card;
+    private static Reading Own(VaultCall call, VaultItem item, uint? version)
+    {
+        uint number = version ?? item.Version;
+        if (number != item.Version && !call.Client.ListOldVersions().Any(old => (old.Id, old.Version) == (item.Id, number)))
+        {
+            throw OldVersions.NotFound(item, number);
+        }
+
+        return async (destination, cancellation) =>
+            (await call.Client.GetVersionAsync(item.Id, number, destination, new TransferLines(call.Reporter), cancellation)).Card;
+    }
 
     private static Reading Shared(VaultCall call, SharedItem item) =>
         (destination, cancellation) => call.Client.GetSharedAsync(item, destination, new TransferLines(call.Reporter), cancellation);
@@ -130,12 +121,12 @@ internal static class VaultGetCommand
 
         if (path is null or KeyOutput.StandardOutput)
         {
-            await read(call.Environment.Output, cancellation);
+            await ReadIntoAsync(read, call.Environment.Output, "standard output", cancellation);
             return;
         }
 
         using PrivateFile file = call.Claim("--out", path, overwrite);
-        VaultCard card = await read(file.Content, cancellation);
+        VaultCard card = await ReadIntoAsync(read, file.Content, file.FullPath, cancellation);
         if (file.Finish() is { } unsynced)
         {
             call.Reporter.Warn(unsynced);
@@ -144,6 +135,19 @@ internal static class VaultGetCommand
         JsonObject written = Describe(card, shared);
         written["out"] = file.FullPath;
         call.Reporter.Result(written, $"{Wording.Line(card.Name)} is in {path}\n");
+    }
+
+    /// <exception cref="CommandFailedException">The destination cannot be written.</exception>
+    private static async Task<VaultCard> ReadIntoAsync(Reading read, Stream destination, string name, CancellationToken cancellation)
+    {
+        try
+        {
+            return await read(destination, cancellation);
+        }
+        catch (IOException error) when (error is not TemporaryFileException)
+        {
+            throw PrivateFile.Unwritable(name, error);
+        }
     }
 
     /// <summary>A reader keeps the proof of the consent together with the data.</summary>

@@ -7,39 +7,59 @@ namespace Custodian.Cli.Commands.Vault;
 /// <summary><c>custody vault list</c>.</summary>
 internal static class VaultListCommand
 {
-    private const string Details = "With --json, it also shows ids, and what has ended.";
+    private const string Details =
+        "It also shows uploads that broke off. With --json, it shows ids, old versions, the quota, and what has ended.";
 
     internal static Command Build(CommandEnvironment environment)
     {
-        DocumentedCommand command = new("list", "what is in your vault, who may read it, and what others share with you", Details);
+        Option<bool> versions = new("--versions") { Description = "show old versions too, and how much room is used" };
+        DocumentedCommand command = new("list", "what is in your vault, who may read it, and what others share with you", Details)
+        {
+            versions,
+        };
         VaultBody.Attach(command, environment, async (call, cancellation) =>
         {
             IReadOnlyList<VaultItem> items = call.Client.List();
             IReadOnlyList<SharedItem> received = await call.Client.SharedWithMeAsync(cancellation);
             var names = items.ToDictionary(item => item.Id, item => item.Card.Name);
+            IReadOnlyList<VaultItem> old = call.Client.ListOldVersions();
+            Waiting[] waiting = WaitingUploads.Of(call);
+            bool showsOld = call.Parsed.GetValue(versions);
             call.Reporter.Result(
                 new JsonObject
                 {
                     ["items"] = VaultReport.List(items, VaultReport.ToJson),
                     ["shares"] = VaultReport.List(call.Client.Shares, s => VaultReport.ToJson(s, names.GetValueOrDefault(s.Attribute))),
                     ["shared_with_me"] = VaultReport.List(received, VaultReport.ToJson),
+                    ["old_versions"] = VaultReport.List(old, VaultReport.ToJson),
+                    ["waiting"] = VaultReport.List(waiting, WaitingUploads.ToJson),
+                    ["quota"] = OldVersions.ToJson(call.Client.Quota),
                 },
-                Text(call, items, received)
+                Text(call, items, showsOld ? old : [], received)
+                    + WaitingUploads.Text(waiting)
+                    + OldVersions.Summary(call.Client.Quota, old, showsOld)
             );
         });
         return command;
     }
 
-    private static string Text(VaultCall call, IReadOnlyList<VaultItem> items, IReadOnlyList<SharedItem> received)
+    private static string Text(
+        VaultCall call,
+        IReadOnlyList<VaultItem> items,
+        IReadOnlyList<VaultItem> old,
+        IReadOnlyList<SharedItem> received
+    )
     {
         StringBuilder text = new(items.Count == 0 ? "your vault is empty; custody vault put FILE stores something\n" : "");
         ContactNames contacts = call.ReadContacts();
         ILookup<AttributeId, VaultShare> shares = VaultWithdrawCommand.Open(call).ToLookup(share => share.Attribute);
+        ILookup<AttributeId, VaultItem> versions = old.ToLookup(version => version.Id);
         int width = items.Select(item => Wording.Line(item.Card.Name).Length).DefaultIfEmpty().Max();
         foreach (VaultItem item in items)
         {
             string name = Wording.Line(item.Card.Name).PadRight(width);
             text.Append(CultureInfo.InvariantCulture, $"{name}  {VaultWording.Size(item.Size), 9}  {Wording.Time(item.Changed)}\n");
+            text.Append(OldVersions.Lines(item, versions[item.Id]));
             foreach (VaultShare share in shares[item.Id])
             {
                 string reader = contacts.Of(share.Reader);

@@ -9,6 +9,7 @@ internal static class VaultPutCommand
     private const string Details = """
         Encrypts the file on this device, and stores it. With the --name of something that is there, it becomes a new version of that; without
         --name, you are asked first. The former versions stay, and contacts who may read one of them do not see the new one.
+        It refuses a file that is empty, or that changes while it is read. A script only gets a warning.
         """;
 
     private const string StandardInput = "-";
@@ -29,25 +30,41 @@ internal static class VaultPutCommand
         );
         VaultBody.Attach(command, environment, async (call, cancellation) =>
         {
+            Caller caller = new(call.Parsed, environment, call.Reporter);
             string path = call.Parsed.GetRequiredValue(file);
             bool isInput = path == StandardInput;
             string given = VaultCall.Plain(call.Parsed.GetValue(name) ?? Path.GetFileName(path));
-            string media = call.Parsed.GetValue(type) ?? (isInput ? MediaTypes.Text : MediaTypes.Of(path));
-            var card = new VaultCard(given, media, isInput ? null : Path.GetFileName(path));
-            if (call.Parsed.GetValue(name) is null && Former(call, card) is not null)
+            VaultItem? former = FindFormer(call, caller, given);
+            if (call.Parsed.GetValue(name) is null && former is not null)
             {
                 await RequireNewVersionAsync(call, given, cancellation);
             }
 
-            await RunAsync(call, card, isInput ? environment.Input : Open(path), cancellation);
+            string media = call.Parsed.GetValue(type) ?? (isInput ? MediaTypes.Text : MediaTypes.Of(path));
+            bool isId = former is { Card.Name.Length: > 0 } && former.Id.ToString() == given;
+            var card = new VaultCard(isId ? former!.Card.Name : given, media, isInput ? null : Path.GetFileName(path));
+            await using PutInput input = isInput ? PutInput.OfStandardInput(environment, caller) : PutInput.OfFile(path, caller);
+            Report(call, await StoreAsync(call, former, card, input.Content, cancellation));
         });
         return command;
     }
 
-    /// <summary>The thing of this name, which gets a new version; null if there is none.</summary>
+    /// <summary>The thing of this name or id, which gets a new version; null if there is none.</summary>
     /// <exception cref="CommandFailedException">There are several.</exception>
-    private static VaultItem? Former(VaultCall call, VaultCard card) =>
-        call.Client.List().Any(item => VaultCall.IsName(item.Card.Name, card.Name)) ? call.Find(card.Name) : null;
+    private static VaultItem? FindFormer(VaultCall call, Caller caller, string name)
+    {
+        VaultItem[] found = [.. call.Client.List().Where(item => VaultCall.IsName(item.Card.Name, name) || item.Id.ToString() == name)];
+        if (found.Length > 1)
+        {
+            caller.Object(
+                "name_unclear",
+                $"{found.Length} things are called {Wording.Line(name)}",
+                $"add --name with the id of one: {string.Join(", ", found.Select(VaultCall.Describe))}"
+            );
+        }
+
+        return found.FirstOrDefault();
+    }
 
     /// <summary>Two different files may have one name. As a version of the other, the first would be hard to find.</summary>
     private static async Task RequireNewVersionAsync(VaultCall call, string name, CancellationToken cancellation)
@@ -66,52 +83,38 @@ internal static class VaultPutCommand
         }
     }
 
-    private static async Task RunAsync(VaultCall call, VaultCard card, Stream data, CancellationToken cancellation)
+    private static async Task<VaultItem> StoreAsync(
+        VaultCall call,
+        VaultItem? former,
+        VaultCard card,
+        Stream data,
+        CancellationToken cancellation
+    )
     {
-        await using (data)
+        TransferLines progress = new(call.Reporter);
+        HashSet<string> before = [.. call.Client.ListWaitingUploads().Select(upload => upload.Id)];
+        try
         {
-            TransferLines progress = new(call.Reporter);
-            VaultItem stored;
-            try
-            {
-                stored = await StoreAsync(call, card, data, progress, cancellation);
-            }
-            catch (Exception broken)
-                when (progress.IsUploading && broken is (OperationCanceledException or VaultException { IsTransient: true }))
-            {
-                CommandFailedException failure = Failures.Of(broken);
-                const string Next = "this device keeps the encrypted file: custody vault resume sends the rest";
-                throw new CommandFailedException(failure.ExitCode, failure.Code, failure.Message, Next);
-            }
-
-            string version = stored.Version == 1 ? "" : $", version {stored.Version}";
-            call.Reporter.Result(
-                VaultReport.ToJson(stored),
-                $"{Wording.Line(card.Name)} is in your vault ({VaultWording.Size(stored.Size)}{version})\n"
+            return await (
+                former is null
+                    ? call.Client.PutAsync(data, card, progress, cancellation)
+                    : call.Client.PutVersionAsync(former.Id, data, card, progress, cancellation)
             );
+        }
+        catch (Exception broken) when (broken is OperationCanceledException or VaultException)
+        {
+            bool isKept = call.Client.ListWaitingUploads().Any(upload => !before.Contains(upload.Id));
+            throw isKept ? WaitingUploads.BrokeOff(broken) : Failures.Of(broken);
         }
     }
 
-    private static Task<VaultItem> StoreAsync(
-        VaultCall call,
-        VaultCard card,
-        Stream data,
-        TransferLines progress,
-        CancellationToken cancellation
-    ) =>
-        Former(call, card) is { } former
-            ? call.Client.PutVersionAsync(former.Id, data, card, progress, cancellation)
-            : call.Client.PutAsync(data, card, progress, cancellation);
-
-    private static SettledFile Open(string path)
+    private static void Report(VaultCall call, VaultItem stored)
     {
-        try
-        {
-            return new SettledFile(path);
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
-        {
-            throw CommandFailedException.Usage($"cannot read {path}: {Wording.OfFile(error)}");
-        }
+        WaitingUploads.WarnOf(call, stored);
+        string version = stored.Version == 1 ? "" : $", version {stored.Version}";
+        call.Reporter.Result(
+            VaultReport.ToJson(stored),
+            $"{Wording.Line(stored.Card.Name)} is in your vault ({VaultWording.Size(stored.Size)}{version})\n"
+        );
     }
 }

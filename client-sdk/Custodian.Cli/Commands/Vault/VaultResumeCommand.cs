@@ -6,68 +6,99 @@ namespace Custodian.Cli.Commands.Vault;
 internal static class VaultResumeCommand
 {
     private const string Details = """
-        If custody vault put breaks off while it uploads, this device keeps the encrypted file. This command sends the rest.
-        If the vault refuses one file, it still stores the others, and then says so.
-        It does not send a file of which your vault has a newer version by now, or which you have removed: you decide with --all or --forget.
+        If custody vault put breaks off while it uploads, this device keeps the encrypted file. custody vault list shows such uploads, and this
+        command sends the rest. If the vault refuses one file, it still stores the others, and then says so.
+        If you have stored the thing again since, or removed it, its upload is held back. Name the upload to store it all the same, or to drop it.
         """;
 
     internal static Command Build(CommandEnvironment environment)
     {
-        Option<bool> all = new("--all") { Description = "store older files too; they become the newest versions" };
-        Option<bool> forget = new("--forget") { Description = "delete older files from this device, and send the others" };
-        DocumentedCommand command = new("resume", "go on with an upload that broke off", Details) { all, forget };
-        command.RefuseIf(result => result.GetValue(all) && result.GetValue(forget), "--all and --forget exclude each other");
+        Argument<string?> upload = BareFile.Argument<string?>("UPLOAD", "only this one, by its name or id", ArgumentArity.ZeroOrOne);
+        Option<bool> drop = new("--drop") { Description = "delete the upload from this device, for good" };
+        Option<string> name = new("--name") { Description = "store the upload under this name", HelpName = "NAME" };
+        DocumentedCommand command = new("resume", "go on with an upload that broke off, or drop it", Details) { upload, drop, name };
+        command.RefuseIf(
+            result => result.GetValue(upload) is null && (result.GetValue(drop) || result.GetValue(name) is not null),
+            "say which upload; custody vault list shows them"
+        );
+        command.RefuseIf(result => result.GetValue(drop) && result.GetValue(name) is not null, "--drop and --name exclude each other");
         VaultBody.Attach(command, environment, async (call, cancellation) =>
         {
-            OutdatedUploads outdated =
-                call.Parsed.GetValue(all) ? OutdatedUploads.Store
-                : call.Parsed.GetValue(forget) ? OutdatedUploads.Forget
-                : OutdatedUploads.Keep;
-            IReadOnlyList<VaultItem> stored = await ResumeAsync(call, outdated, cancellation);
-            WarnOfSameNames(call, stored);
-            call.Reporter.Result(
-                new JsonObject { ["items"] = VaultReport.List(stored, VaultReport.ToJson) },
-                stored.Count == 0
-                    ? "there is no upload to go on with\n"
-                    : string.Concat(
-                        stored.Select(item => $"{Wording.Line(item.Card.Name)} is in your vault ({VaultWording.Size(item.Size)})\n")
-                    )
-            );
+            if (call.Parsed.GetValue(upload) is not { } named)
+            {
+                await ResumeAllAsync(call, cancellation);
+            }
+            else if (call.Parsed.GetValue(drop))
+            {
+                Drop(call, WaitingUploads.Find(call, named));
+            }
+            else
+            {
+                WaitingUpload chosen = Rename(call, WaitingUploads.Find(call, named).Upload, call.Parsed.GetValue(name));
+                await ResumeAsync(call, [chosen], cancellation);
+            }
         });
         return command;
     }
 
-    /// <summary>The person may have stored the file again after the upload broke off.</summary>
-    private static void WarnOfSameNames(VaultCall call, IReadOnlyList<VaultItem> stored)
+    private static Task ResumeAllAsync(VaultCall call, CancellationToken cancellation) =>
+        ResumeAsync(
+            call,
+            WaitingUploads.Of(call).Where(waiting => waiting.Objection is null).Select(waiting => waiting.Upload),
+            cancellation
+        );
+
+    private static async Task ResumeAsync(VaultCall call, IEnumerable<WaitingUpload> uploads, CancellationToken cancellation)
     {
-        IReadOnlyList<VaultItem> all = call.Client.List();
-        foreach (VaultItem item in stored.Where(item => all.Any(other => other.Id != item.Id && IsSameName(other, item))))
-        {
-            call.Reporter.Warn(
-                $"your vault has several things called {Wording.Line(item.Card.Name)} now",
-                $"if you had stored it again, custody vault remove {item.Id} removes the one that was just sent"
-            );
-        }
+        IReadOnlyList<VaultItem> stored = await call.Client.ResumeUploadsAsync(uploads, new TransferLines(call.Reporter), cancellation);
+        Waiting[] left = WaitingUploads.Of(call);
+        WaitingUploads.Warn(call, left);
+        call.Reporter.Result(
+            new JsonObject
+            {
+                ["items"] = VaultReport.List(stored, VaultReport.ToJson),
+                ["waiting"] = VaultReport.List(left, WaitingUploads.ToJson),
+            },
+            (stored.Count, left.Length) switch
+            {
+                (0, 0) => "there is no upload to go on with\n",
+                (0, _) => "nothing was stored\n",
+                _ => string.Concat(
+                    stored.Select(item => $"{Wording.Line(item.Card.Name)} is in your vault ({VaultWording.Size(item.Size)})\n")
+                ),
+            }
+        );
     }
 
-    private static bool IsSameName(VaultItem one, VaultItem other) => VaultCall.IsName(one.Card.Name, other.Card.Name);
-
-    private static async Task<IReadOnlyList<VaultItem>> ResumeAsync(
-        VaultCall call,
-        OutdatedUploads outdated,
-        CancellationToken cancellation
-    )
+    /// <summary>The upload is encrypted for a thing of its own. So it cannot become a version of another one that has its name.</summary>
+    /// <exception cref="CommandFailedException">Two things would have one name.</exception>
+    private static WaitingUpload Rename(VaultCall call, WaitingUpload upload, string? given)
     {
-        try
+        string name = given is null ? upload.Card.Name : VaultCall.Plain(given);
+        bool keepsName = given is null && upload.State == UploadState.NextVersion;
+        return !keepsName && call.Client.List().Any(item => item.Id != upload.Attribute && VaultCall.IsName(item.Card.Name, name))
+            ? throw new CommandFailedException(
+                ExitCode.Conflict,
+                "name_taken",
+                $"nothing was stored: {Wording.Line(name)} is in your vault already",
+                $"custody vault resume {upload.Id} --name NAME stores it under another name"
+            )
+            : upload with
+            {
+                Card = upload.Card with { Name = name },
+            };
+    }
+
+    private static void Drop(VaultCall call, Waiting waiting)
+    {
+        if (!call.Client.DropUpload(waiting.Upload))
         {
-            return await call.Client.ResumeAllAsync(outdated, new TransferLines(call.Reporter), cancellation);
+            throw WaitingUploads.NotFound(waiting.Upload.Id);
         }
-        catch (VaultException older) when (older.Failure == VaultFailure.Outdated)
-        {
-            CommandFailedException failure = Failures.Of(older);
-            const string Next =
-                "custody vault resume --all stores it as the newest version, and custody vault resume --forget deletes it from this device";
-            throw new CommandFailedException(failure.ExitCode, failure.Code, failure.Message, Next);
-        }
+
+        call.Reporter.Result(
+            new JsonObject { ["dropped"] = WaitingUploads.ToJson(waiting) },
+            $"the upload of {waiting.Text} is deleted from this device\n"
+        );
     }
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.Commands.Vault;
 
@@ -6,13 +7,7 @@ namespace Custodian.Cli.Commands.Vault;
 internal static class VaultWording
 {
     /// <summary>A length: <c>10 bytes</c>, <c>2.9 MiB</c>.</summary>
-    internal static string Size(long bytes) =>
-        bytes switch
-        {
-            < 1 << 10 => Wording.Count(bytes, "byte"),
-            < 1 << 20 => string.Create(CultureInfo.InvariantCulture, $"{bytes / 1024.0:0.#} KiB"),
-            _ => string.Create(CultureInfo.InvariantCulture, $"{bytes / 1048576.0:0.#} MiB"),
-        };
+    internal static string Size(long bytes) => ByteCount.Text(bytes);
 
     /// <summary>The last day before an end.</summary>
     internal static string LastDay(DateTimeOffset end) =>

@@ -1,0 +1,43 @@
+using System.Text;
+using Custodian.Client.Files;
+
+namespace Custodian.Vault.Flows;
+
+/// <summary>The folder of an export. A file gets its name only when it is whole and on the disk, so nobody keeps half a document.</summary>
+internal sealed class ExportFolder(string path)
+{
+    /// <summary>The file that is being written. Only a crash leaves it behind.</summary>
+    private const string Unfinished = "unfinished.part";
+
+    /// <summary>Makes a folder in it.</summary>
+    internal void Make(string folder) => OwnerFile.MakeFolder(Path.Combine(path, folder));
+
+    /// <summary>Writes a file, or nothing.</summary>
+    /// <param name="name">The file, below the folder of the export.</param>
+    /// <param name="write">Writes the content.</param>
+    /// <exception cref="IOException">The file cannot be written, or exists already.</exception>
+    internal async Task WriteAsync(string name, Func<Stream, Task> write)
+    {
+        string part = Path.Combine(path, Unfinished);
+        FileStream file = OwnerFile.Create(part, FileMode.CreateNew, FileAccess.Write);
+        try
+        {
+            await using (file)
+            {
+                await write(file).ConfigureAwait(false);
+                file.Flush(flushToDisk: true);
+            }
+
+            File.Move(part, Path.Combine(path, name));
+        }
+        catch
+        {
+            File.Delete(part);
+            throw;
+        }
+    }
+
+    /// <summary>The same, for a text.</summary>
+    internal Task WriteAsync(string name, string text, CancellationToken cancellation) =>
+        WriteAsync(name, file => file.WriteAsync(Encoding.UTF8.GetBytes(text), cancellation).AsTask());
+}
