@@ -88,7 +88,7 @@ public sealed class StartTests(SingleNode one)
 
         Expect.ExitCode(1, outcome);
         Expect.Says("issuers:0:subject_claim is 'oid'", outcome);
-        Expect.Says("no user would find their records again; set it back to 'sub'", outcome);
+        Expect.Says("no user would find their account again; set it back to 'sub'", outcome);
     }
 
     /// <summary>A database of version 1.0 does not list the issuers of its accounts. All of its accounts are named by <c>sub</c>.</summary>
