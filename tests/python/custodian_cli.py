@@ -21,6 +21,7 @@ def parser() -> argparse.ArgumentParser:
     top.add_argument("--ca", required=True, type=Path, help="PEM roots of the nodes' certificates")
     top.add_argument("--timeout", type=float, default=10.0, help="seconds for one call; default 10")
     top.add_argument("--old-secret", help="enroll: recover with this secret first, and replace the recovered record")
+    top.add_argument("--remove-others", action="store_true", help="enroll: keep this key, and remove every other record")
     top.add_argument("command", choices=["enroll", "recover"])
     top.add_argument("key", type=Path, help="the file with the key; recover writes it")
     return top
@@ -30,7 +31,7 @@ def enroll(client: CustodianClient, secret: str, options) -> None:
     """Stores the key. Every step must succeed at every node."""
     former = client.recover(options.old_secret) if options.old_secret else None
     failed = former.aftermath.result() if former else {}
-    failed.update(client.enrol(secret, options.key.read_bytes(), replacing=former))
+    failed.update(client.enrol(secret, options.key.read_bytes(), replacing=former, names_key=options.remove_others))
     if failed:
         sys.exit(f"custodian_cli: {failed}")
 
@@ -39,6 +40,8 @@ def recover(client: CustodianClient, secret: str, options) -> None:
     """Writes the key, and waits for the Confirms."""
     recovered = client.recover(secret)
     options.key.write_bytes(recovered.payload.secret)
+    for leftover in recovered.leftovers:
+        print(f"custodian_cli: generation {leftover.header.generation} stays, and may hold another key", file=sys.stderr)
     recovered.aftermath.result()
 
 

@@ -41,13 +41,17 @@ class CustodianClient:
         results, failed = self.each(self.custodians.nodes, self._describe)
         return View(results, failed)
 
-    def enrol(self, secret: str, key: bytes, replacing: Optional[Recovered] = None) -> Dict[str, Exception]:
-        """Stores a key under a secret, and returns the failures by node. `replacing` is a recovered record, or None."""
-        return Enrolment(self, replacing).run(secret, key)
+    def enrol(self, secret: str, key: bytes, replacing: Optional[Recovered] = None,
+              names_key: bool = False) -> Dict[str, Exception]:
+        """Stores a key under a secret, and returns the failures by node. `replacing` is a recovered record, or None.
 
-    def recover(self, secret: str) -> Recovered:
-        """The key, as soon as t answers combine; raises CustodyError."""
-        return recover(self, secret)
+        A change is refused while another record may hold another key. `names_key` gives up `replacing.leftovers`.
+        """
+        return Enrolment(self, replacing, names_key).run(secret, key)
+
+    def recover(self, secret: str, tries_older: bool = False) -> Recovered:
+        """The key; raises CustodyError. With `tries_older`, an older record is tried even if it has few attempts."""
+        return recover(self, secret, tries_older)
 
     def call(self, node_id: str, method: str, request: Message):
         """One call to one node, with the set_id filled in; raises Refusal, Faulty or OSError."""

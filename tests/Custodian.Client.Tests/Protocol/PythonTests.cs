@@ -7,4 +7,7 @@ public sealed class PythonTests
 {
     [PythonFact]
     public void Vectors_ByPython_AreTheSame() => PythonScript.Run("check_vectors.py");
+
+    [PythonFact]
+    public void RetirementScenarios_ByPython_AreDecidedAsPublished() => PythonScript.Run("check_retirement.py");
 }

@@ -10,6 +10,7 @@ namespace Custodian.EndToEnd.Tests.Clients;
 public sealed class PythonClientTests(FiveNodes five)
 {
     private const string Secret = "Ökonomie №4 ﬁne";
+    private const string FormerSecret = "a former secret";
 
     private Realm Realm => five.Realm;
 
@@ -40,8 +41,8 @@ public sealed class PythonClientTests(FiveNodes five)
     public async Task Recover_BySdk_GivesWhatPythonEnrolledAndPutUnderAnotherSecret()
     {
         (string subject, string key, string recovered) = (Realm.NewSubject(), Realm.NewKey(), Realm.NewFile("by-sdk"));
-        Expect.Success(await PythonAsync(subject, "a former secret", "enroll", key));
-        Expect.Success(await PythonAsync(subject, Secret, "enroll", key, "--old-secret", "a former secret"));
+        Expect.Success(await PythonAsync(subject, FormerSecret, "enroll", key));
+        Expect.Success(await PythonAsync(subject, Secret, "enroll", key, "--old-secret", FormerSecret));
 
         await using (await Realm.Nodes[2].DownAsync())
         {
@@ -49,6 +50,67 @@ public sealed class PythonClientTests(FiveNodes five)
         }
 
         Assert.Equal(await File.ReadAllBytesAsync(key), await File.ReadAllBytesAsync(recovered));
+    }
+
+    [PythonFact]
+    public async Task Recover_ByPythonBesideAFormerKey_LeavesAndReportsIt()
+    {
+        (string subject, _) = await KeepTwoKeysAsync();
+
+        ProcessOutcome recovery = await PythonAsync(subject, Secret, "recover", Realm.NewFile("by-python"));
+
+        Expect.Success(recovery);
+        Assert.Contains("generation 1 stays", recovery.All, StringComparison.Ordinal);
+        Assert.Equal([2UL, 1UL], await GenerationsAsync(subject));
+    }
+
+    [PythonFact]
+    [Trait("Effort", "Long")]
+    public async Task Change_ByPythonBesideAFormerKey_IsRefusedUntilTheKeyIsNamed()
+    {
+        (string subject, string key) = await KeepTwoKeysAsync();
+
+        ProcessOutcome refused = await PythonAsync(subject, "a third secret", "enroll", key, "--old-secret", Secret);
+        List<ulong> kept = await GenerationsAsync(subject);
+        Expect.Success(await PythonAsync(subject, "a third secret", "enroll", key, "--old-secret", Secret, "--remove-others"));
+
+        Assert.Contains("name the key to keep", refused.All, StringComparison.Ordinal);
+        Assert.Equal([2UL, 1UL], kept);
+        Assert.Equal([3UL], await GenerationsAsync(subject));
+    }
+
+    /// <summary>Both records hold the same key. Python learns that from same_key, or by trying the new secret of its change.</summary>
+    [PythonFact]
+    [Trait("Effort", "Long")]
+    public async Task RecoverAndChange_ByPythonAfterAnUnfinishedChangeOfTheSecret_LeaveOneRecord()
+    {
+        (string recovering, _) = await KeepTwoKeysAsync(areTheSame: true);
+        (string changing, string key) = await KeepTwoKeysAsync(areTheSame: true);
+
+        Expect.Success(await PythonAsync(recovering, Secret, "recover", Realm.NewFile("by-python")));
+        Expect.Success(await PythonAsync(changing, Secret, "enroll", key, "--old-secret", FormerSecret));
+
+        Assert.Equal([2UL], await GenerationsAsync(recovering));
+        Assert.Equal([3UL], await GenerationsAsync(changing));
+    }
+
+    /// <summary>Leaves a record under the former secret beside one under the present secret. Returns the file of the newer key.</summary>
+    private async Task<(string Subject, string Key)> KeepTwoKeysAsync(bool areTheSame = false)
+    {
+        (string subject, string file) = (Realm.NewSubject(), Realm.NewKey());
+        byte[] key = await File.ReadAllBytesAsync(file);
+        await using CustodianClient device = Realm.Client(subject);
+        (await device.EnrollAsync(areTheSame ? key : [.. "a former key"u8], FormerSecret)).Dispose();
+        using RecoverResult former = await device.RecoverAsync(FormerSecret);
+        (await device.ReplaceAsync(former, key, Secret, new EnrollOptions { KeepFormerRecord = true })).Dispose();
+        return (subject, file);
+    }
+
+    private async Task<List<ulong>> GenerationsAsync(string subject)
+    {
+        await using CustodianClient device = Realm.Client(subject);
+        AccountDescription account = await device.DescribeAsync();
+        return [.. account.AtNodes.Values.SelectMany(shown => shown).Select(r => r.Record.Generation).Distinct().OrderDescending()];
     }
 
     private Task<ProcessOutcome> PythonAsync(string subject, string secret, params string[] command) =>

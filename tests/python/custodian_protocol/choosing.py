@@ -41,9 +41,13 @@ class View:
     shown: Dict[str, List[Shown]] = field(default_factory=dict)
     failed: Dict[str, Exception] = field(default_factory=dict)
 
+    def live(self, node_id: str) -> List[Shown]:
+        """The node's records without its tombstones."""
+        return [s for s in self.shown.get(node_id, []) if s.header]
+
     def find(self, node_id: str, record_id: bytes) -> Optional[Shown]:
         """The live record of that id at a node."""
-        live = [s for s in self.shown.get(node_id, []) if s.header and s.record_id == record_id]
+        live = [s for s in self.live(node_id) if s.record_id == record_id]
         return live[0] if live else None
 
     def in_state(self, node_id: str, *states: int) -> List[Shown]:
@@ -54,7 +58,7 @@ class View:
 
 @dataclass
 class Held:
-    """A record that at least threshold of its own participants show."""
+    """A record, and the nodes that show it. It is held if these are at least its threshold."""
 
     header: RecordHeader
     header_hash: bytes
@@ -63,6 +67,12 @@ class Held:
     @property
     def shown_active(self) -> bool:
         return any(s.status.state == ACTIVE for s in self.shown.values())
+
+    @property
+    def attempts_left(self) -> int:
+        """The t-th highest number of attempts left that the nodes show."""
+        ordered = sorted((s.status.attempts_remaining for s in self.shown.values()), reverse=True)
+        return ordered[self.header.threshold - 1] if len(ordered) >= self.header.threshold else 0
 
     def replaces(self, older: "Held") -> bool:
         """Whether a node shows a replace_signature for this record, made with the older record's owner key."""
@@ -95,27 +105,39 @@ def _read_status(status: RecordStatus, node_id: str, custodians: CustodianSet, a
     return Shown(status, header)
 
 
-def held_records(view: View) -> List[Held]:
-    """Every record that enough of its participants show with the same header."""
+def shown_records(view: View) -> List[Held]:
+    """Every record that a node shows, held or not."""
     records: Dict[bytes, Held] = {}
     for node_id, statuses in view.shown.items():
         for shown in statuses:
             if shown.header:
                 held = records.setdefault(shown.header_hash, Held(shown.header, shown.header_hash, {}))
                 held.shown[node_id] = shown
-    return [held for held in records.values() if len(held.shown) >= held.header.threshold]
+    return list(records.values())
 
 
-def order_to_try(held: List[Held]) -> List[Held]:
-    """The record to use first, then the others, newest first; empty if none is held."""
-    newest_first = sorted(held, key=lambda h: (h.header.generation, h.shown_active), reverse=True)
-    chosen: Optional[Held] = None
-    generation = 0
-    for candidate in sorted(held, key=lambda h: (h.header.generation, not h.shown_active)):
-        newer = candidate.header.generation > generation
-        if chosen is None or (newer and candidate.replaces(chosen)):
-            chosen, generation = candidate, candidate.header.generation
-    return [chosen] + [h for h in newest_first if h is not chosen] if chosen else []
+def held_records(view: View) -> List[Held]:
+    """Every record that enough of its participants show with the same header."""
+    return [held for held in shown_records(view) if len(held.shown) >= held.header.threshold]
+
+
+def order_to_try(held: List[Held], threshold: int) -> List[Held]:
+    """The chosen record first, then the others, newest first; empty if none is held. `threshold` is the set's."""
+    credible = [h for h in held if len(h.shown) >= threshold]
+    eligible = credible if any(h.shown_active for h in credible) else held
+    for candidate in sorted(eligible, key=lambda h: (not h.shown_active, -h.header.generation, h.header_hash)):
+        if all(_follows(candidate, older, eligible) for older in _older(candidate, eligible)):
+            return [candidate] + sorted((h for h in held if h is not candidate), key=lambda h: -h.header.generation)
+    return []
+
+
+def _older(record: Held, records: List[Held]) -> List[Held]:
+    return [h for h in records if h.header.generation < record.header.generation]
+
+
+def _follows(newer: Held, older: Held, records: List[Held]) -> bool:
+    """Whether the older record's owner signed for the newer one, directly or through records in between."""
+    return any(newer.replaces(h) and (h is older or _follows(h, older, records)) for h in _older(newer, records))
 
 
 def next_generation(view: View, threshold: int) -> int:

@@ -1,28 +1,36 @@
 """Enrol, and the change to a new record: section 14."""
 
+import hmac
 import secrets
 import time
-from typing import Dict, List, Optional, Tuple
+from dataclasses import replace
+from typing import Dict, List, Optional, Sequence, Tuple
 
 from . import envelope, header, shamir, stretching
-from .choosing import Shown, View, held_records, next_generation, order_to_try, quorum_for_retiring
+from .choosing import View, held_records, next_generation, shown_records
 from .encoding import sha256, u8
 from .failures import CustodyError
 from .keys import RecordKeys, SigningKey, signed_message
 from .messages import (ACTIVE, PENDING, SUPERSEDED, ActivateRequest, DeleteRequest, DepositRequest, FormerOwner,
-                       KdfParameters, Participant, PrepareRequest, RecordHeader, RetireRequest, SecretPayload)
+                       KdfParameters, Participant, PrepareRequest, RecordHeader, SecretPayload)
 from .oprf import Blinding, oprf_input, xor
 from .p256 import NotOnCurve
-from .rpc import Faulty, Refusal
+from .recovering import Recovered, prove
+from .retiring import Call, Goal, Situation, Try, by_node, decide, send
+from .rpc import Faulty
 
-MOST_FORMER_OWNERS = 8
+MOST_FORMER_OWNERS = MOST_SAME_KEY = 8
 
 
 class Enrolment:
-    """One enrolment from Describe to Retire. `replacing` is a recovered record with its owner keys."""
+    """One enrolment from Describe to Retire. `replacing` is a recovered record with its owner keys.
 
-    def __init__(self, client, replacing):
-        self.client, self.replacing = client, replacing
+    With `names_key`, the user gives up the leftovers that the recovery has reported.
+    """
+
+    def __init__(self, client, replacing: Optional[Recovered], names_key: bool = False):
+        self.client, self.replacing, self.names_key = client, replacing, names_key
+        self.change: Optional[Situation] = None
         self.account, self.record_id = client.account, secrets.token_bytes(16)
         self.nodes: List[str] = client.custodians.participants
         self.threshold: int = client.custodians.threshold
@@ -34,7 +42,10 @@ class Enrolment:
         if not key:
             raise CustodyError("there is no key to enrol: it is empty")
         self.view = self.client.describe()
-        self._refuse_if_not_ours()
+        if self.replacing:
+            self.change = self._permit(self.replacing, secret, key)
+        elif held_records(self.view):
+            raise CustodyError("the account has a record already: replacing it needs its owner key")
         generation = next_generation(self.view, self.threshold)
         payload = self._payload(key)
         envelope.seal(bytes(32), self.account, self.record_id, generation, payload)
@@ -46,15 +57,24 @@ class Enrolment:
         self._build(generation, kdf, payload)
         return self._store_and_activate(prepared)
 
-    def _refuse_if_not_ours(self) -> None:
-        ordered = order_to_try(held_records(self.view))
-        established = [h for h in ordered
-                       if any(s.status.state in (ACTIVE, SUPERSEDED) for s in h.shown.values())]
-        if not established:
-            return
-        owned = self.replacing.owners() if self.replacing else {}
-        if not any(h.header.record_id in owned for h in established):
-            raise CustodyError("the account has a record already: replacing it needs its owner key")
+    def _permit(self, former: Recovered, secret: str, key: bytes) -> Situation:
+        """The situation in which the change may begin. It is what the nodes show now, and not what the recovery saw."""
+        now = self._situation(former, former.tries)
+        if decide(now).refused and not former.other_keys and len(self._usable()) == len(self.nodes):
+            proofs = prove(self.client, self.view, decide(now).kept, secret, [former.payload.secret, key])
+            self.view = self.client.describe()
+            now = self._situation(former, former.tries + proofs)
+        if decide(now).refused:
+            raise CustodyError("another record may hold another key: name the key to keep", self.view.failed)
+        return now
+
+    def _situation(self, former: Recovered, tries: Sequence[Try]) -> Situation:
+        if all(held.header_hash != former.held.header_hash for held in held_records(self.view)):
+            raise CustodyError("too few nodes still show the recovered record", self.view.failed)
+        given_up = [held.header.record_id for held in former.leftovers] if self.names_key else []
+        return Situation(Goal.CHANGE, self.client.custodians, self.view, former.held, tries,
+                         given_up=frozenset(given_up), owned=frozenset(former.owners()),
+                         size=(len(self.nodes), self.threshold))
 
     def _usable(self) -> List[str]:
         self.failed.update({n: e for n, e in self.view.failed.items() if n in self.nodes})
@@ -83,12 +103,18 @@ class Enrolment:
 
     def _payload(self, key: bytes) -> bytes:
         former = self.replacing.owners() if self.replacing else {}
-        shown = {s.record_id for statuses in self.view.shown.values() for s in statuses if s.header}
+        shown = {record.header.record_id for record in shown_records(self.view)}
         everywhere = len(self.view.shown) == len(self.client.custodians.nodes)
         kept = [FormerOwner(record_id=record, owner_private_key=owner.private_bytes)
                 for record, owner in former.items() if record in shown or not everywhere]
         return SecretPayload(secret=key, content_type="application/octet-stream",
-                             former_owners=kept[:MOST_FORMER_OWNERS]).encode()
+                             former_owners=kept[:MOST_FORMER_OWNERS], same_key=self._same_key(key)).encode()
+
+    def _same_key(self, key: bytes) -> List[bytes]:
+        former = self.replacing
+        if former is None or not hmac.compare_digest(former.payload.secret, key):
+            return []
+        return [former.held.header.record_id, *former.payload.same_key][:MOST_SAME_KEY]
 
     def _build(self, generation: int, kdf: KdfParameters, payload: bytes) -> None:
         recovery_key = secrets.token_bytes(32)
@@ -108,16 +134,23 @@ class Enrolment:
         self.header_hash = sha256(self.header)
 
     def _store_and_activate(self, prepared: dict) -> Dict[str, Exception]:
-        stored = self._each(prepared, lambda node: self._deposit(node, *prepared[node]))
+        def deposit(node: str) -> None:
+            self._deposit(node, *prepared[node])
+
+        # Another enrolment's PENDING record is displaced last, and only if every other node has stored this one.
+        last = [node for node in prepared if self.view.in_state(node, PENDING)]
+        stored = self._each([node for node in prepared if node not in last], deposit)
+        if len(stored) + len(last) == len(self.nodes):
+            stored.update(self._each(last, deposit))
         self._require(stored, "stored", stored=list(prepared))
         activated = self._each(stored, self._activate)
-        if len(activated) >= quorum_for_retiring(len(self.nodes), self.threshold):
-            self._each(self._superseded(activated), self._retire_superseded)
-            self._each(self._left_behind(stored), self._delete_former)
+        if self.change:
+            calls = by_node(decide(replace(self.change, active=frozenset(activated), stored=frozenset(stored))).calls)
+            self._each(calls, lambda node: send(self.client.call, self.account, calls[node], self._signer))
         return self.failed
 
-    def _sign(self, key: SigningKey, purpose: str, node: str, body: bytes, record_id: Optional[bytes] = None) -> bytes:
-        return key.sign(signed_message(purpose, node, self.account, record_id or self.record_id, body))
+    def _sign(self, key: SigningKey, purpose: str, node: str, body: bytes) -> bytes:
+        return key.sign(signed_message(purpose, node, self.account, self.record_id, body))
 
     def _deposit(self, node: str, mask: bytes, sealed_key: bytes) -> None:
         masked = xor(self.shares[node], mask)
@@ -152,32 +185,5 @@ class Enrolment:
         self.client.call(node, "Delete",
                          DeleteRequest(record_id=self.record_id, signature=signature, state=PENDING))
 
-    def _superseded(self, activated) -> List[str]:
-        return [node for node in activated if self.view.in_state(node, ACTIVE, SUPERSEDED)]
-
-    def _retire_superseded(self, node: str) -> None:
-        retire_all(self.client, node, self.view.in_state(node, ACTIVE, SUPERSEDED), self.keys.owner)
-
-    def _left_behind(self, stored) -> List[str]:
-        """Nodes that did not store the new record, but hold an old one that we can delete."""
-        return [node for node in self.view.shown
-                if node not in stored and self._owned(node, PENDING, ACTIVE, SUPERSEDED)]
-
-    def _delete_former(self, node: str) -> None:
-        for record_id, owner in self._owned(node, PENDING, SUPERSEDED) + self._owned(node, ACTIVE):
-            shown = self.view.find(node, record_id)
-            state = shown.status.state
-            signature = self._sign(owner, "delete", node, u8(state) + shown.header_hash, record_id)
-            self.client.call(node, "Delete", DeleteRequest(record_id=record_id, signature=signature, state=state))
-
-
-def retire_all(client, node: str, records: List[Shown], active_owner: SigningKey) -> None:
-    """Retires records at a node where the owner's record is ACTIVE. A record that is not SUPERSEDED stays."""
-    for shown in records:
-        message = signed_message("retire", node, client.account, shown.record_id, shown.header_hash)
-        request = RetireRequest(record_id=shown.record_id, signature=active_owner.sign(message))
-        try:
-            client.call(node, "Retire", request)
-        except Refusal as refusal:
-            if refusal.reason != "WRONG_STATE":
-                raise
+    def _signer(self, call: Call) -> SigningKey:
+        return self.keys.owner if call.deletes_as is None else self.replacing.owners()[call.record_id]

@@ -17,6 +17,7 @@ RecordHeader = declare("RecordHeader", """
 FormerOwner = declare("FormerOwner", "bytes record_id = 1; bytes owner_private_key = 2;")
 SecretPayload = declare("SecretPayload", """
     bytes secret = 1; string content_type = 2; string label = 3; repeated FormerOwner former_owners = 4;
+    repeated bytes same_key = 5;
 """, FormerOwner=FormerOwner)
 
 PrepareRequest = declare("PrepareRequest", "bytes record_id = 1; bytes blinded = 2; string set_id = 15;")
