@@ -1,4 +1,5 @@
 using System.CommandLine.Parsing;
+using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.Commands;
 
@@ -39,7 +40,10 @@ internal static class BareFile
         return argument;
     }
 
-    /// <summary>The words of an argument that look like options. A single hyphen stands for standard input or output.</summary>
+    /// <summary>
+    /// The words of an argument that look like options. A single hyphen stands for standard input or output, and the id of a thing in a
+    /// vault can begin with one.
+    /// </summary>
     internal static IEnumerable<string> OptionsIn(ArgumentResult argument) =>
-        argument.Tokens.Select(token => token.Value).Where(word => word.Length > 1 && word[0] == '-');
+        argument.Tokens.Select(token => token.Value).Where(word => word.Length > 1 && word[0] == '-' && !AttributeId.TryParse(word, out _));
 }

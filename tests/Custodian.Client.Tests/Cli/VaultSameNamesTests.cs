@@ -33,4 +33,9 @@ public sealed class VaultSameNamesTests : CustodyVaultTests
         Assert.Contains(id, refusal, StringComparison.Ordinal);
         Assert.Equal(2, (await _anna.DoAsync("list")).GetProperty("old_versions").GetArrayLength());
     }
+
+    /// <summary>Only the id tells two things of one name apart, and one id in 64 begins so.</summary>
+    [Fact]
+    public async Task Get_IdBeginsWithAHyphen_IsLookedFor() =>
+        Assert.Equal(7, (await _anna.SayAsync(["get", "-xAAAAAAAAAAAAAAAAAAAA"])).Status);
 }
