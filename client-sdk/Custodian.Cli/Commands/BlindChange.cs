@@ -17,10 +17,10 @@ internal sealed class BlindChange(ClientCall call, KeyOptions options, bool mayR
     /// <summary>For <c>--forgotten</c>.</summary>
     internal async Task<EnrollResult> WithStoredOwnerKeyAsync(CancellationToken cancellation)
     {
-        (SecretBytes found, RecordId record) = await StoredOwnerKey.FindAsync(call, cancellation);
+        (SecretBytes found, AccountDescription held) = await StoredOwnerKey.FindAsync(call, cancellation);
         using SecretBytes ownerKey = found;
         using SecretBytes key = options.ReadKey(call);
-        await RequireWordAsync(Check(key, record), cancellation);
+        await RequireWordAsync(await CheckAsync(key, held, cancellation), cancellation);
         return await ReplaceAsync(ownerKey, key, cancellation);
     }
 
@@ -29,8 +29,11 @@ internal sealed class BlindChange(ClientCall call, KeyOptions options, bool mayR
     {
         using SecretBytes ownerKey = OwnerKeyFile.Read(path);
         using SecretBytes key = options.ReadKey(call);
-        RecordSummary? present = call.State is null ? null : (await call.Client.DescribeAsync(call.Progress, cancellation)).Record;
-        if (Check(key, present?.Id) is null && !mayReplace && !call.Caller.IsScript)
+
+        // A script with --set has no marks, and is asked nothing.
+        AccountDescription? held =
+            call.State is null && call.Caller.IsScript ? null : await call.Client.DescribeAsync(call.Progress, cancellation);
+        if (await CheckAsync(key, held, cancellation) is null && !mayReplace && !call.Caller.IsScript)
         {
             call.Reporter.Warn(CannotBeChecked, "if you are not sure of the file, press Ctrl-C");
         }
@@ -41,11 +44,12 @@ internal sealed class BlindChange(ClientCall call, KeyOptions options, bool mayR
     private string CannotBeChecked =>
         $"this device cannot check whether {File} is the key that your custodians keep: if it is another one, they destroy theirs";
 
-    /// <summary>Returns whether the record holds this very key; null if this device cannot tell.</summary>
+    /// <summary>Returns whether the present record holds this very key; null if this device cannot tell.</summary>
     /// <exception cref="CommandFailedException">A key or a vault would be lost by mistake.</exception>
-    private bool? Check(SecretBytes key, RecordId? record)
+    private async Task<bool?> CheckAsync(SecretBytes key, AccountDescription? held, CancellationToken cancellation)
     {
-        bool? isSame = record is { } id ? key.WithBytes(new KeptKey(call.State!.Folder, id).Is) : null;
+        bool? isSame =
+            held?.Record is { } record && call.State is { } state ? key.WithBytes(new KeptKey(state.Folder, record.Id).Is) : null;
         if (isSame == false)
         {
             options.RequirePrivate(call, key);
@@ -61,6 +65,9 @@ internal sealed class BlindChange(ClientCall call, KeyOptions options, bool mayR
         }
 
         options.Vaults.BeforeBlindChange(call, key, isSame);
+        LeftoverRecord[] unread = LeftoverRemoval.Unread(call, held?.Leftovers ?? [], key);
+        options.Vaults.BeforeRemoval(call, key, unread);
+        await LeftoverRemoval.ConfirmAsync(call, unread, cancellation);
         return isSame;
     }
 

@@ -22,7 +22,8 @@ internal static class ChangeSecretCommand
         it. So custody refuses a file that it knows to be another key then, unless you add --replace-key. If you have a vault, begin with
         custody vault change-root: otherwise the vault does not open with the new key.
 
-        An interrupted change can leave several keys under the old secret. Then name one of them with --key. The others are removed.
+        An interrupted change can leave several versions of the key. A change is refused while one of them may hold another key. Then name
+        the key to keep with --key. All other versions are removed.
 
         Each change makes a new owner key. If custody does not keep it on this device, write it to a file with --new-owner-key.
         """;
@@ -107,7 +108,7 @@ internal static class ChangeSecretCommand
             string advice = old.FixedTimeEquals(next) ? ForeignAttempts.Advice : ForeignAttempts.AdviceBeforeNewSecret;
             await SettlementWait.AwaitAllAndWarnAsync(call, recovered, advice, cancellation);
             SeveralKeys.Refuse(recovered, newKey);
-            string[] former = newKey is null ? [] : KeepFormer(call, options, recovered, newKey);
+            string[] former = newKey is null ? [] : await KeepFormerAsync(call, options, recovered, newKey, cancellation);
             bool isChanged = false;
             try
             {
@@ -140,19 +141,27 @@ internal static class ChangeSecretCommand
 
     /// <summary>Makes sure that nothing is lost with the keys that the custodians are about to destroy.</summary>
     /// <returns>The files with these keys. See <see cref="ClientCall.KeepsCopies"/>.</returns>
-    private static string[] KeepFormer(ClientCall call, KeyOptions options, RecoverResult recovered, SecretBytes next)
+    private static async Task<string[]> KeepFormerAsync(
+        ClientCall call,
+        KeyOptions options,
+        RecoverResult recovered,
+        SecretBytes next,
+        CancellationToken cancellation
+    )
     {
         SecretBytes[] former =
         [
             .. recovered.OtherKeys.Select(other => other.PrivateKey).Prepend(recovered.PrivateKey).Where(key => !key.FixedTimeEquals(next)),
         ];
-        if (former.Length == 0)
+        LeftoverRecord[] unread = LeftoverRemoval.Unread(call, (await recovered.Settlement).Leftovers, next);
+        if (former.Length > 0)
         {
-            return [];
+            options.RequirePrivate(call, next);
         }
 
-        options.RequirePrivate(call, next);
         options.Vaults.BeforeChange(call, next, former);
+        options.Vaults.BeforeRemoval(call, next, unread);
+        await LeftoverRemoval.ConfirmAsync(call, unread, cancellation);
         return call.KeepsCopies ? FormerKey.Write(call, options.PathBeside(call.Parsed), former) : [];
     }
 }

@@ -7,8 +7,8 @@ internal static class CheckCommand
 {
     private const string Details = """
         Tests your secret as custody recover does, but writes no key. The right secret gives all attempts back. A wrong one costs an
-        attempt. If a change of the secret was interrupted, this command finishes it, as soon as all custodians answer. If you have
-        a vault, it also compares the vault's root with the key that your custodians keep.
+        attempt. If a change of the secret was interrupted, this command finishes it, as soon as all custodians answer. If the older version
+        may hold another key, it asks you first. If you have a vault, it also compares the vault's root with the key that your custodians keep.
         """;
 
     internal static Command Build(CommandEnvironment environment)
@@ -18,7 +18,8 @@ internal static class CheckCommand
         return command;
     }
 
-    private static async Task RunAsync(ClientCall call, CancellationToken cancellation)
+    /// <returns>Whether the custodians keep no other record afterwards.</returns>
+    internal static async Task<bool> RunAsync(ClientCall call, CancellationToken cancellation)
     {
         DateTimeOffset begun = call.CommandEnvironment.Time.GetUtcNow();
         await call.RequireLoginAsync(cancellation);
@@ -27,16 +28,18 @@ internal static class CheckCommand
         using RecoverResult recovered = await session.RecoverAsync(secret.Span, cancellation);
         secret.Dispose();
         call.Note(recovered);
+        using SecretBytes? ownerKey = LeftoverRemoval.OwnerKeyFor(call, recovered);
         recovered.Dispose();
         await SettlementWait.AwaitAllAndWarnAsync(call, recovered, ForeignAttempts.Advice, cancellation);
-        Report(call, recovered, await recovered.Settlement, await session.FindLackingAsync(recovered, cancellation));
+        SettlementReport settlement = await recovered.Settlement;
+        Report(call, recovered, settlement, await session.FindLackingAsync(recovered, cancellation));
         await HistoryNews.TellAsync(call, begun, cancellation);
+        return await LeftoverRemoval.OfferAsync(call, ownerKey, recovered, settlement, cancellation);
     }
 
     private static void Report(ClientCall call, RecoverResult check, SettlementReport settlement, ImmutableArray<NodeId> missing)
     {
-        RecoveryReport.WarnOfOtherRecords(call.Reporter, check.IsOlderRecord, check.HasUnreadableRecord, check.NewerRecordError);
-        RecoveryReport.WarnOfFormerRecord(call.Reporter, check.HasFormerRecord);
+        RecoveryReport.WarnOfOtherRecords(call.Reporter, check, settlement);
         if (!check.OtherKeys.IsEmpty)
         {
             call.Reporter.Warn(SeveralKeys.Cause(1 + check.OtherKeys.Length), SeveralKeys.Writing);
@@ -46,6 +49,7 @@ internal static class CheckCommand
         RecoveryReport.WarnOfMissing(call.Reporter, call.Set, missing, check.IsOlderRecord, settlement.IsHeld);
         JsonObject members = RecoveryReport.ToJson(check.Record, settlement.ForeignAttempts, check.IsOlderRecord, settlement);
         members["missing_at"] = RecordReport.Names(missing);
+        members["leftovers"] = LeftoverReport.ToJson(settlement.Leftovers);
         call.Reporter.Result(members, $"the secret is right; {Wording.Count(check.Record.MaxAttempts, "attempt")} left\n");
     }
 }

@@ -63,8 +63,11 @@ internal sealed class ClientCall
     /// <summary>Has this device remember which key the custodians gave back, and warns of vaults that it does not open.</summary>
     internal void Note(RecoverResult recovered)
     {
-        State?.Note(CommandEnvironment, recovered.Record.Id, recovered.PrivateKey);
-        WarnOfVaults(recovered.Record.Id);
+        State?.Note(CommandEnvironment, recovered);
+        if (!recovered.IsOlderRecord)
+        {
+            WarnOfVaults(recovered.Record.Id);
+        }
     }
 
     /// <summary>Warns of vaults that the key in this record does not open, or may not. Returns whether the person must act.</summary>

@@ -39,10 +39,20 @@ internal static class ClientCommand
             command.Add(secretStdin);
         }
 
+        Option<bool> tryOlder = new(LeftoverReport.TryOlderName)
+        {
+            Description = "after an interrupted change: try the secret at the older version too, even if that has few attempts left",
+        };
+        if (takesSecret && !isFirst)
+        {
+            command.Add(tryOlder);
+        }
+
         CommandBody.Attach(command, environment, async (parsed, reporter, cancellation) =>
         {
             await using ClientInput input = await options.ReadAsync(parsed, environment, interrupted is not null, reporter, cancellation);
             CustodianClientOptions clientOptions = input.NewOptions(environment, reporter);
+            clientOptions.TryOlderRecords = parsed.GetResult(tryOlder) is not null && parsed.GetValue(tryOlder);
             adjust?.Invoke(parsed, clientOptions);
             using ChosenKey key = new(input, clientOptions, environment, isFirst ? 0 : options.StartedOver(parsed));
             await using StepLines progress = new(reporter, environment.Time, input.Set.Nodes);

@@ -77,6 +77,7 @@ internal static class RecoverCommand
         JsonArray others = OtherKeys.Write(call, output.Path, recovered);
         call.State?.Keep(call.Reporter, recovered);
         call.Note(recovered);
+        using SecretBytes? ownerKey = LeftoverRemoval.OwnerKeyFor(call, recovered);
 
         // Nodes that do not answer may keep this process for seconds more, and a core image of it would hold the key.
         recovered.Dispose();
@@ -92,6 +93,7 @@ internal static class RecoverCommand
         );
         Report(call, recovered, settlement, output.Path, others, ownerKeyPath);
         await HistoryNews.TellAsync(call, begun, cancellation);
+        await LeftoverRemoval.OfferAsync(call, ownerKey, recovered, settlement, cancellation);
     }
 
     private static void WriteKey(ClientCall call, KeyOutput output, RecoverResult recovered)
@@ -156,13 +158,7 @@ internal static class RecoverCommand
     )
     {
         IReadOnlyDictionary<NodeId, int> foreign = settlement?.ForeignAttempts ?? recovered.ForeignAttempts;
-        RecoveryReport.WarnOfOtherRecords(
-            call.Reporter,
-            recovered.IsOlderRecord,
-            recovered.HasUnreadableRecord,
-            recovered.NewerRecordError
-        );
-        RecoveryReport.WarnOfFormerRecord(call.Reporter, recovered.HasFormerRecord);
+        RecoveryReport.WarnOfOtherRecords(call.Reporter, recovered, settlement);
         RecoveryReport.Settled(call.Reporter, settlement, recovered.Record.Threshold);
         RecoveryReport.WarnOfMissing(
             call.Reporter,
@@ -173,6 +169,7 @@ internal static class RecoverCommand
         );
         JsonObject members = RecoveryReport.ToJson(recovered.Record, foreign, recovered.IsOlderRecord, settlement);
         members["missing_at"] = RecordReport.Names(recovered.MissingAt);
+        members["leftovers"] = LeftoverReport.ToJson(RecoveryReport.Leftovers(recovered, settlement));
         members["out"] = path;
         members["other_keys"] = others;
         members["owner_key_file"] = ownerKeyPath;

@@ -10,8 +10,8 @@ internal static class StatusCommand
         here: the exit status is 0.
 
         With --check, the exit status is 10 if you should do something: attempts came from another device, a custodian lacks your key, so
-        few custodians can be reached that not one more may fail, or the key once opened your vault and may no longer do so. Let your system
-        run this every day: custody status --check --quiet
+        few custodians can be reached that not one more may fail, they keep another version of your key too, or the key once opened your
+        vault and may no longer do so. Let your system run this every day: custody status --check --quiet
         """;
 
     internal static Command Build(CommandEnvironment environment)
@@ -36,15 +36,31 @@ internal static class StatusCommand
         AccountReport.WarnOfMissing(call.Reporter, account.MissingAt, call.Set.Participants.Length);
         bool areFew = AccountReport.WarnIfFew(call.Reporter, account);
         bool isVaultAtRisk = call.WarnOfVaults(account.Record.Id);
-        if (isCheck && (areFew || isVaultAtRisk || account.ForeignAttempts.Count > 0 || !account.MissingAt.IsEmpty))
+        bool hasLeftover = LeftoverReport.Warn(call.Reporter, account.Leftovers);
+        Report(call, account);
+        await HistoryNews.TellAsync(call, begun: null, cancellation);
+        hasLeftover = hasLeftover && !await OfferRemovalAsync(call, account, cancellation);
+        if (isCheck && (areFew || isVaultAtRisk || hasLeftover || account.ForeignAttempts.Count > 0 || !account.MissingAt.IsEmpty))
         {
             call.Reporter.ExitStatus = ExitCode.NeedsYou;
         }
+    }
 
+    /// <summary>The person must show that they know the secret of the version that stays. Returns whether no other one is left.</summary>
+    private static async Task<bool> OfferRemovalAsync(ClientCall call, AccountDescription account, CancellationToken cancellation)
+    {
+        const string Question = "remove the older version now? you need your latest secret; type yes, or press Enter for no: ";
+        return LeftoverRemoval.Removable(call, account.Record!.Id, account.Leftovers).Length > 0
+            && Wording.IsYes(await LeftoverRemoval.AskAsync(call, Question, cancellation))
+            && await CheckCommand.RunAsync(call, cancellation);
+    }
+
+    private static void Report(ClientCall call, AccountDescription account)
+    {
         JsonObject members = AccountReport.ToJson(account, call.Set);
         IEnumerable<KnownVault> vaults = call.State?.IsKeyInUse == true ? KnownVault.All(call.CommandEnvironment) : [];
-        members["vault_roots"] = RootReport.ToJson(vaults, call.Roots.Ties, account.Record.Id.ToString());
+        members["vault_roots"] = RootReport.ToJson(vaults, call.Roots.Ties, account.Record!.Id.ToString());
+        members["leftovers"] = LeftoverReport.ToJson(account.Leftovers);
         call.Reporter.Result(members, AccountReport.Text(account, call.Set, call.CommandEnvironment.Time.GetUtcNow()));
-        await HistoryNews.TellAsync(call, begun: null, cancellation);
     }
 }

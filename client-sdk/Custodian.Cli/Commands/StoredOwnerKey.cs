@@ -34,10 +34,10 @@ internal static class StoredOwnerKey
         }
     }
 
-    /// <summary>Finds the record that the custodians hold now, and its owner key, for the caller to dispose.</summary>
+    /// <summary>Finds what the custodians hold now, and the owner key of the present record, for the caller to dispose.</summary>
     /// <exception cref="CommandFailedException">Nobody can be asked, or the key is not on this device.</exception>
     /// <exception cref="CustodyException">The custodians do not say what they hold, or hold nothing.</exception>
-    internal static async Task<(SecretBytes OwnerKey, RecordId Record)> FindAsync(ClientCall call, CancellationToken cancellation)
+    internal static async Task<(SecretBytes OwnerKey, AccountDescription Held)> FindAsync(ClientCall call, CancellationToken cancellation)
     {
         if (call.Secrets.IsStandardInput || !call.Reporter.IsForPerson)
         {
@@ -51,6 +51,6 @@ internal static class StoredOwnerKey
             );
         AccountDescription held = await call.Client.DescribeAsync(call.Progress, cancellation);
         RecordSummary present = held.Record ?? throw held.Absence!;
-        return (SavedAccount.OwnerKey(state.Folder, present.Id) ?? throw Failures.NoOwnerKeyHere(), present.Id);
+        return (SavedAccount.OwnerKey(state.Folder, present.Id) ?? throw Failures.NoOwnerKeyHere(), held);
     }
 }

@@ -47,6 +47,14 @@ internal sealed class VaultGuard
     internal void BeforeBlindChange(ClientCall call, SecretBytes next, bool? isSame) =>
         BeforeChange(call, next, vault => isSame != true && NeedsKey(call, vault) != false, isAnotherKey: isSame == false);
 
+    /// <summary>Before a change that also destroys records whose key nobody has seen. One of them may be the last with a vault's root.</summary>
+    /// <exception cref="CommandFailedException">A vault may need one of them.</exception>
+    internal void BeforeRemoval(ClientCall call, SecretBytes next, LeftoverRecord[] unread)
+    {
+        bool wasKept = call.Roots.Ties.Vaults.Values.Any(tie => tie.State != RootState.Apart);
+        BeforeChange(call, next, vault => unread.Length > 0 && !vault.HasOwnRoot, isAnotherKey: wasKept);
+    }
+
     /// <summary>Before a deletion.</summary>
     /// <returns>A line for each vault that may need the key, although this device cannot tell.</returns>
     /// <exception cref="CommandFailedException">A vault needs the key.</exception>
@@ -88,7 +96,7 @@ internal sealed class VaultGuard
             // After custody start-over, the key in use opens the vault, and the command is about another copy.
             (RootState.Kept, false) => false,
             (RootState.Kept, _) => true,
-            (not null, true) => false,
+            (RootState.Apart, true) => false,
             _ => vault.HasOwnRoot ? false : null,
         };
 

@@ -23,7 +23,7 @@ internal static class AccountReport
 
         if (interrupted is not null)
         {
-            text.AppendLine("run custody check with your latest secret; if only an older one works, run custody change-secret");
+            text.AppendLine("run custody check with your latest secret; if only an older one works, run custody recover FILE with that");
         }
 
         return text.ToString();

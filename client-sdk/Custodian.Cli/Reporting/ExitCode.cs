@@ -27,7 +27,7 @@ internal static class ExitCode
     /// <summary>The account has no record.</summary>
     internal const int NoRecord = 7;
 
-    /// <summary>The account already has a record that this call may not replace, or another device is changing it.</summary>
+    /// <summary>The account already has a record that this call may not replace, another device is changing it, or a key or a vault would be lost.</summary>
     internal const int Conflict = 8;
 
     /// <summary>
@@ -53,7 +53,7 @@ internal static class ExitCode
             5  too few custodians answered, or the vault did not; the message says why
             6  tokens were missing or rejected
             7  no key is enrolled for this account, or the vault has no such thing
-            8  conflict: a key is enrolled already, or another device is changing it now
+            8  conflict: a key is enrolled already, another device is changing it now, or a key or a vault would be lost
             9  the output file exists or cannot be written; nothing was changed, and the key is still kept. An owner key that could not be written after a success is a warning, with exit status 0
            10  custody status --check: you should do something; the warnings say what
           130  interrupted

@@ -24,7 +24,7 @@ internal static class Failures
             RecordNotFoundException none => NoRecord(none.Remains, NodeReport.Lines(none.Nodes)),
             AlreadyEnrolledException { IsPending: false } there => AlreadyEnrolled(NodeReport.Lines(there.Nodes)),
             KeyTooLargeException large => KeyTooLarge(large.Excess),
-            SeveralKeysException { Count: 1 } other => SeveralKeys.LeftoverRefusal(other),
+            SeveralKeysException { Count: 1, Leftovers.Length: > 0 } other => LeftoverReport.Refusal(other),
             SeveralKeysException several => SeveralKeys.Refusal(several.Count, several.Nodes),
             CustodyException custody => OfCustody(custody),
             LoginException login => OfLogin(login),

@@ -3,34 +3,33 @@ namespace Custodian.Cli.Reporting;
 /// <summary>Reports the findings of a recovery: other records, faulty or late nodes, and attempts from other devices.</summary>
 internal static class RecoveryReport
 {
-    /// <summary>Warns if the secret opened an older record: another one may be newer, or a change was interrupted.</summary>
-    internal static void WarnOfOtherRecords(Reporter reporter, bool isOlder, bool hasUnreadable, CustodyException? newerRecordError)
+    /// <summary>Warns of the records beside the one that the secret opened.</summary>
+    /// <param name="settlement">The result of the settlement; null if it has not come in time.</param>
+    internal static void WarnOfOtherRecords(Reporter reporter, RecoverResult recovered, SettlementReport? settlement)
     {
-        if (hasUnreadable)
+        if (recovered.HasUnreadableRecord)
         {
             reporter.Warn(SeveralKeys.Unreadable, SeveralKeys.UnreadableEnding);
         }
-        else if (newerRecordError is not null)
+        else if (recovered.NewerRecordError is { } error)
         {
-            reporter.Warn(NewerRecord.Text(newerRecordError), NewerRecord.Hint);
+            reporter.Warn(NewerRecord.Text(error), NewerRecord.Hint);
         }
-        else if (isOlder)
+        else if (recovered.IsOlderRecord)
         {
             reporter.Warn(
                 "a change of the secret was interrupted, and this was the old one",
-                "run custody change-secret again; if you changed the key as well, run custody recover with the new secret first"
+                "run custody change-secret again, with the same new secret; if you changed the key as well, run custody recover with the new "
+                    + "secret first"
             );
         }
+
+        LeftoverReport.Warn(reporter, Leftovers(recovered, settlement));
     }
 
-    /// <summary>Warns of a former key that stays under its own secret.</summary>
-    internal static void WarnOfFormerRecord(Reporter reporter, bool hasFormer)
-    {
-        if (hasFormer)
-        {
-            reporter.Warn(SeveralKeys.Former, "if this key does not open your data, run custody recover with your former secret first");
-        }
-    }
+    /// <summary>The records that stay beside the one that the secret opened.</summary>
+    internal static ImmutableArray<LeftoverRecord> Leftovers(RecoverResult recovered, SettlementReport? settlement) =>
+        settlement?.Leftovers ?? recovered.Leftovers;
 
     /// <summary>Warns of custodians that lack the key, unless something else must be done first.</summary>
     internal static void WarnOfMissing(Reporter reporter, CustodianSet set, ImmutableArray<NodeId> missing, bool isOlder, bool isHeld)

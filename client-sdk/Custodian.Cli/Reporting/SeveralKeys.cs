@@ -11,13 +11,6 @@ internal static class SeveralKeys
     /// <summary>How to get all of them.</summary>
     internal const string Writing = "custody recover FILE writes them all, and says how to keep one";
 
-    /// <summary>The former key has a secret of its own.</summary>
-    internal const string Former = "a change was interrupted: your custodians still keep your former key, too, under its former secret";
-
-    /// <summary>The newer key has a secret of its own.</summary>
-    internal const string Newer =
-        "this is a former secret: your custodians also keep a newer version of your key under a newer secret, and it may be another key";
-
     /// <summary>Another key is in a form that only a later version reads.</summary>
     internal const string Unreadable = "your secret also opens a key that this version of custody cannot read, perhaps a newer one";
 
@@ -53,12 +46,6 @@ internal static class SeveralKeys
     /// <summary>A change that does not name one of the keys would remove all but the newest, or all.</summary>
     internal static CommandFailedException Refusal(int count, IReadOnlyDictionary<NodeId, NodeOutcome> nodes) =>
         Refusal("several_keys", Cause(count), Writing, nodes);
-
-    /// <summary>A change that names no key must not remove a record that has another secret.</summary>
-    internal static CommandFailedException LeftoverRefusal(SeveralKeysException refused) =>
-        refused.Leftovers.Any(l => l.IsNewer)
-            ? Refusal("newer_key", Newer, $"use the newer secret; or {Ending}", refused.Nodes)
-            : Refusal("former_record", Former, Ending, refused.Nodes);
 
     private static CommandFailedException Refusal(string code, string cause, string hint, IReadOnlyDictionary<NodeId, NodeOutcome> nodes) =>
         new(ExitCode.Conflict, code, $"nothing was changed: {cause}", hint) { Nodes = NodeReport.Lines(nodes) };

@@ -50,15 +50,19 @@ internal sealed record CommandState(StateFolder Folder, OpenIdUser? User, bool I
         }
     }
 
-    /// <summary>Remembers which key a record holds. If it is the key in use, compares it with the roots of this device's vaults.</summary>
-    internal void Note(CommandEnvironment environment, RecordId record, SecretBytes key)
+    /// <summary>
+    /// Remembers which key a record holds. If it is the key in use, and no newer record is beside it, compares it with the roots of this
+    /// device's vaults.
+    /// </summary>
+    internal void Note(CommandEnvironment environment, RecoverResult recovered)
     {
+        (RecordId record, SecretBytes key) = (recovered.Record.Id, recovered.PrivateKey);
         if (Account is { } account)
         {
             new KeptKey(Folder, record).Keep(account, key);
         }
 
-        if (IsKeyInUse)
+        if (IsKeyInUse && !recovered.IsOlderRecord)
         {
             Roots(environment).NoteKey(record, key);
         }

@@ -95,7 +95,7 @@ public sealed class InterruptedChangeCommandsTests : CustodyTests
         const string told = "there may be another key under the same secret; it can be tried in 30 s (at ";
         Assert.Equal((ExitCode.Done, ExitCode.Done, ExitCode.Locked), (recovered.Status, checkedStatus, changedStatus));
         Assert.All([recovered.Result, check], result =>
-            Assert.StartsWith(told, Assert.Single(result.GetProperty("warnings").EnumerateArray()).GetString(), StringComparison.Ordinal)
+            Assert.StartsWith(told, result.GetProperty("warnings")[0].GetString(), StringComparison.Ordinal)
         );
         Assert.StartsWith($"nothing was changed: {told}", change.GetProperty("message").GetString(), StringComparison.Ordinal);
         Assert.Equal(30, change.GetProperty("retry_after_seconds").GetInt32());

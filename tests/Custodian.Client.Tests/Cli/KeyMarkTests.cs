@@ -79,6 +79,22 @@ public sealed class KeyMarkTests : DeviceWithVaultTests
         }
     }
 
+    /// <summary>The process may be killed at any time after the first Activate.</summary>
+    [Fact]
+    public async Task Mark_BeforeTheRecordTakesEffect_IsKeptAlready()
+    {
+        int marks = 0;
+        Device.Custodians.Set[0].Script.Before = (method, _) =>
+        {
+            marks = method == "Activate" ? Device.State("*.key-mark").Length : marks;
+            return Task.CompletedTask;
+        };
+
+        await Device.DoAsync("secret\n", "enroll", Device.Key("private"));
+
+        Assert.Equal(1, marks);
+    }
+
     /// <summary>Whoever copies the state folder could test guesses against a mark.</summary>
     [Theory]
     [InlineData("0123456789abcdef0123456789abcde")]

@@ -171,6 +171,24 @@ public sealed class VaultGuardTests : DeviceWithVaultTests
     }
 
     [Fact]
+    public async Task Finish_CustodiansDoNotAnswer_GoesByTheLastKeyThatThisDeviceSaw()
+    {
+        await Device.BeginVaultAsync();
+        await Device.DoAsync("", "vault", "change-root", Device.Key("new"));
+        Device.Custodians.Set.Refuse(RefusedCall.Because(RefusalReason.TokenRejected), "Describe");
+
+        var refused = await Device.ScriptAsync(
+            "",
+            "vault",
+            "change-root",
+            "--finish",
+            Device.Folder.Write("copy.pem", SampleKey.Of("new"))
+        );
+
+        AssertSays(ExitCode.Conflict, "do not keep the key", refused);
+    }
+
+    [Fact]
     public async Task Finish_OwnRoot_DropsTheCustodiansKeyAndLeavesNoAlarm()
     {
         await Device.BeginVaultAsync();

@@ -31,11 +31,17 @@ internal sealed class RootCustody(
             progress.Pause();
             using SecretText secret = await secrets.AskAsync("secret of your key", cancellation);
             using RecoverResult recovered = await session.RecoverAsync(secret.Span, cancellation);
-            _ = await SettlementWait.AwaitAndWarnAsync(reporter, progress, recovered, environment, cancellation);
-            RequireOneKey(recovered);
+            SettlementReport? settlement = await SettlementWait.AwaitAndWarnAsync(reporter, progress, recovered, environment, cancellation);
+            RecoveryReport.WarnOfOtherRecords(reporter, recovered, settlement);
+            if (!recovered.OtherKeys.IsEmpty)
+            {
+                // Only the person knows which of them opens the vault. A new vault could be made under the wrong one.
+                throw SeveralKeys.Refusal(1 + recovered.OtherKeys.Length, recovered.Nodes);
+            }
+
             cancellation.ThrowIfCancellationRequested();
-            key.State?.Note(environment, recovered.Record.Id, recovered.PrivateKey);
-            return VaultRoot.Recovered(recovered.PrivateKey);
+            key.State?.Note(environment, recovered);
+            return VaultRoot.Recovered(recovered);
         }
         catch (Exception error) when (StartedOver.MayExplain(error))
         {
@@ -49,14 +55,14 @@ internal sealed class RootCustody(
     internal async Task<bool> RequireKeptAsync(VaultRoot root, CancellationToken cancellation)
     {
         const string Own = "if you keep this root yourself, add --own-root";
-        bool? isKept = root.IsRecovered ? true : await KeepsAsync(root, cancellation);
+        bool? isKept = root.IsKept ? true : await KeepsAsync(root, cancellation);
         if (isKept == false)
         {
             bool wasKept = RootWatch.OfLastUser(environment).Ties.Of(place.Id)?.State == RootState.Kept;
             _caller.Object(
                 "root_not_kept",
                 $"your custodians do not keep the key in {root.Name}: a vault under it alone may be lost with this device",
-                $"run custody change-secret --key {root.Name} first; to take the change back, name the file that custody recover writes; {Own}",
+                $"run custody change-secret --key {root.Name} first, or custody check if that was interrupted; to take the change back, name the file that custody recover writes; {Own}",
                 stopsScripts: wasKept
             );
         }
@@ -82,10 +88,8 @@ internal sealed class RootCustody(
         bool? isKept = await DescribeAsync(cancellation) switch
         {
             { Absence: RecordNotFoundException } => false,
-            { Record: { } record } account when IsFinal(account, record) && StateFolder.Of(environment) is { } folder => new KeptKey(
-                folder,
-                record.Id
-            ).Opens(root.Bytes),
+            { Record: { } record } account when !IsFinal(account, record) => false,
+            { Record: { } record } when StateFolder.Of(environment) is { } folder => new KeptKey(folder, record.Id).Opens(root.Bytes),
 
             // Nobody answers. The last key that this device saw may be outdated, so it counts only against the root.
             null or { Record: null } when _caller.IsScript && RootWatch.OfLastUser(environment).LastKey?.Opens(root.Bytes) == false =>
@@ -98,7 +102,7 @@ internal sealed class RootCustody(
         }
 
         using VaultRoot recovered = await RecoverAsync(cancellation);
-        return recovered.StandsFor(root);
+        return recovered.IsKept && recovered.StandsFor(root);
     }
 
     /// <summary>Whether a record is in effect, and no newer one can still take its place.</summary>
@@ -120,17 +124,6 @@ internal sealed class RootCustody(
         catch (Exception error) when (error is CustodyException or LoginException or CommandFailedException)
         {
             return null;
-        }
-    }
-
-    private void RequireOneKey(RecoverResult recovered)
-    {
-        RecoveryReport.WarnOfOtherRecords(reporter, recovered.IsOlderRecord, recovered.HasUnreadableRecord, recovered.NewerRecordError);
-        RecoveryReport.WarnOfFormerRecord(reporter, recovered.HasFormerRecord);
-        if (!recovered.OtherKeys.IsEmpty)
-        {
-            // Only the person knows which of them opens the vault. A new vault could be made under the wrong one.
-            throw SeveralKeys.Refusal(1 + recovered.OtherKeys.Length, recovered.Nodes);
         }
     }
 

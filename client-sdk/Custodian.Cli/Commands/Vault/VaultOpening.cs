@@ -50,7 +50,15 @@ internal sealed class VaultOpening(Caller caller, CommandEnvironment environment
     private async Task<VaultClient> BeginAsync(CancellationToken cancellation)
     {
         NewRoot.RequireSecret(caller, root.Name, root.Bytes);
-        if (!root.IsRecovered && SavedVault.Find(environment)?.IsOwnRoot != true)
+        if (root is { IsRecovered: true, IsKept: false })
+        {
+            caller.Object(
+                "newer_key",
+                "this is a former secret, and your custodians may not go on keeping its key: a new vault under it may be lost",
+                "use your latest secret"
+            );
+        }
+        else if (!root.IsRecovered && SavedVault.Find(environment)?.IsOwnRoot != true)
         {
             NewRoot.RequireKept(caller, root.Name, root.Bytes, _watch.LastKey);
         }

@@ -31,6 +31,9 @@ internal sealed class VaultRoot : IDisposable
     /// <summary>Whether the custodians have just returned it.</summary>
     internal bool IsRecovered { get; }
 
+    /// <summary>Whether they have also no newer record, which might hold another key.</summary>
+    internal bool IsKept { get; private init; }
+
     /// <summary>The exact bytes.</summary>
     internal byte[] Bytes => _spellings.All[0];
 
@@ -41,8 +44,11 @@ internal sealed class VaultRoot : IDisposable
     internal static VaultRoot Read(string path) => SecretFile.Read(path, content => new VaultRoot(path, content, isRecovered: false));
 
     /// <exception cref="CommandFailedException">The key is no root.</exception>
-    internal static VaultRoot Recovered(SecretBytes key) =>
-        key.WithBytes(bytes => new VaultRoot("the key that your custodians keep", bytes, isRecovered: true));
+    internal static VaultRoot Recovered(RecoverResult recovered) =>
+        recovered.PrivateKey.WithBytes(key => new VaultRoot("the key that your custodians keep", key, isRecovered: true)
+        {
+            IsKept = !recovered.IsOlderRecord,
+        });
 
     /// <summary>Whether it opens a vault that has another one as its root.</summary>
     internal bool StandsFor(VaultRoot other) => _spellings.Contains(other.Bytes);

@@ -49,7 +49,7 @@ internal static class VaultUndoResetCommand
                     await AskAsync(caller, environment, reporter, cancellation);
                 }
 
-                return await VaultClient.UndoResetAsync(spelling, options, root.IsRecovered || parsed.GetValue(recovered), cancellation);
+                return await VaultClient.UndoResetAsync(spelling, options, root.IsKept || parsed.GetValue(recovered), cancellation);
             });
             RestoredVault.WarnOfLoss(reporter, client);
             int count = client.List().Count;
