@@ -67,13 +67,20 @@ internal sealed class ContactFlow(VaultSession session)
         );
 
     /// <summary>A contact's keys, checked.</summary>
-    /// <exception cref="VaultException">The vault shows other keys than those that the contact's invitation names.</exception>
+    /// <exception cref="VaultException">The vault has no such account, or shows other keys than the invitation names.</exception>
     internal async Task<AccountKeys> KeysAsync(Contact contact, CancellationToken cancellation)
     {
-        string keys = await session.Calls.GetKeysAsync(contact.Account, cancellation).ConfigureAwait(false);
         try
         {
-            return contact.Check(keys);
+            return contact.Check(await session.Calls.GetKeysAsync(contact.Account, cancellation).ConfigureAwait(false));
+        }
+        catch (VaultException none) when (none.Failure == VaultFailure.NotFound)
+        {
+            throw new VaultException(
+                VaultFailure.NotFound,
+                $"the vault has no account of {contact.Name}: they have deleted it, or their invitation was changed; ask them for a new one",
+                none
+            );
         }
         catch (VaultFormatException wrong)
         {

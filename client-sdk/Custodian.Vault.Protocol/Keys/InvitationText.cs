@@ -28,7 +28,7 @@ internal static partial class InvitationText
     /// <exception cref="VaultFormatException">It is no contact file.</exception>
     internal static Invitation ReadFile(string text) => Invitation.ReadJson(Encoding.UTF8.GetBytes(Bare(text)));
 
-    /// <summary>Reads a contact file, or finds the one link in a text.</summary>
+    /// <summary>Finds the one link in a text, or else the JSON of a contact file.</summary>
     /// <param name="text">The text.</param>
     /// <param name="own">The reader's account. Its link counts only if there is no other, because an answer often quotes it.</param>
     /// <exception cref="FormatException">The text has no invitation, a damaged one, or several. The message says which.</exception>
@@ -37,9 +37,10 @@ internal static partial class InvitationText
         string[] links = Scheme().Split(string.Concat(text.Where(IsDigit)))[1..];
         try
         {
-            if (Bare(text).StartsWith('{'))
+            (int first, int last) = (text.IndexOf('{', StringComparison.Ordinal), text.LastIndexOf('}'));
+            if (first >= 0 && last > first && (links.Length == 0 || Bare(text).StartsWith('{')))
             {
-                return ReadFile(text);
+                return ReadFile(text[first..(last + 1)]);
             }
         }
         catch (VaultFormatException) when (links.Length > 0)
@@ -52,7 +53,7 @@ internal static partial class InvitationText
         return (others.Length > 0 ? others : all) switch
         {
             [var one] => one,
-            [] => throw new FormatException($"it has no link that begins with {Invitation.Scheme}"),
+            [] => throw new FormatException($"it has no link that begins with {Invitation.Scheme}, and is no whole contact file"),
             var several => throw new FormatException($"it has {several.Length} different links"),
         };
     }

@@ -138,6 +138,16 @@ public sealed class ContactTests : VaultUserTests
     }
 
     [Fact]
+    public async Task AddContact_WhoHasNoAccount_SaysSo()
+    {
+        string invitation = _bank.Invitation;
+        await _bank.DeleteAccountAsync();
+        VaultException none = await Assert.ThrowsAsync<VaultException>(() => _anna.AddContactAsync("My bank", invitation));
+        Assert.Equal(VaultFailure.NotFound, none.Failure);
+        Assert.Contains("no account of My bank", none.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task RemoveContact_WhoMayReadSomething_EndsThat()
     {
         await ShareAsync();

@@ -94,7 +94,10 @@ public sealed class InvitationTextTests
         string json = Encoding.UTF8.GetString(Ben.ToJson());
         foreach (Encoding encoding in Encodings)
         {
-            foreach (string text in (string[])[Link, json, $"\r\n{json.Replace(",", ",\r\n  ", StringComparison.Ordinal)}\r\n"])
+            foreach (
+                string text in (string[])
+                    [Link, json, $"```json\n{json}\n```", $"\r\n{json.Replace(",", ",\r\n  ", StringComparison.Ordinal)}\r\n"]
+            )
             {
                 Assert.Equal(Ben, InvitationText.Find(InvitationText.Decode(encoding.GetBytes(text)), Own.Account));
                 Assert.Equal(
