@@ -32,13 +32,19 @@ internal sealed class PossibleOutcomes(World world, ClientModel client)
     }
 
     /// <summary>
-    /// A client that dies in this round may or may not have sent this call. If it has not, it sends no later call either.
+    /// A client that dies in this round may or may not have sent this call. If it has not, it sends no later call either. If the call was
+    /// lost, it may have gone on to the next one.
     /// </summary>
     private IEnumerable<(int Account, Memory Memory, string Told)> Sent(int account, Memory memory, Stage stage)
     {
         foreach ((int next, _, string told) in Done(account, memory.Todo[0], stage))
         {
             yield return (next, new Memory { Todo = memory.Todo.RemoveAt(0) }, told);
+        }
+
+        if (memory.Todo.Length > 1)
+        {
+            yield return (account, new Memory { Todo = memory.Todo.RemoveAt(0) }, $"{stage.Device}: {memory.Todo[0]} is lost");
         }
 
         yield return (account, Memory.Nothing, $"{stage.Device}: dies before {memory.Todo[0]} at {world.Name(account)}");
