@@ -104,8 +104,16 @@ trap 'exit 143' TERM
 
 output_of() { echo "$root/tests/Custodian.$1.Tests/bin/Release/net10.0"; }
 
+# Lints the Python files of this list, and checks their format. Add each new file to it.
+check_python() {
+  local files=("$here/python/check_retirement.py" "$here/python/custodian_protocol/retiring.py")
+  /usr/bin/black --quiet --check --diff --line-length 140 "${files[@]}"
+  /usr/bin/flake8 --max-line-length 140 --extend-ignore E203 "${files[@]}"
+}
+
 # Builds the solution, while the formatter checks it.
 build_everything() {
+  check_python
   (cd "$root" && dotnet tool restore && dotnet csharpier check .) >"$TMPDIR/format.log" 2>&1 &
   local formatter=$!
   quiet_build "$root/Custodian.sln"

@@ -28,8 +28,13 @@ class Scenario:
         self.fields = fields
         self.keys = {name: RecordKeys(sha256(name.encode()), record_id(name)) for name in fields["records"]}
         self.records = {name: self._record(name, record) for name, record in fields["records"].items()}
-        self.view = View({node: [self._shown(node, name, state) for name, state in states.items()]
-                          for node, states in fields["shown"].items() if states is not None})
+        self.view = View(
+            {
+                node: [self._shown(node, name, state) for name, state in states.items()]
+                for node, states in fields["shown"].items()
+                if states is not None
+            }
+        )
 
     def check(self, report: Report) -> None:
         """Compares the choice of the record and the decision with the expected ones."""
@@ -47,19 +52,27 @@ class Scenario:
         nodes = {node: SetNode(node, "", False) for node in fields["shown"]}
         size = fields.get("new_record")
         return Situation(
-            Goal(fields["goal"]), CustodianSet("scenarios", fields["threshold"], fields["min_threshold"], nodes),
-            self.view, self.records[fields["present"]],
-            tries=[Try(self.records[t["record"]].header_hash, Result(t["result"]), tuple(record_ids(t["names"])))
-                   for t in fields["tries"]],
-            given_up=record_ids(fields["given_up"]), owned=record_ids(fields["owned"]),
-            active=frozenset(fields["active"]), stored=frozenset(fields["stored"]),
-            size=(size["nodes"], size["threshold"]) if size else None)
+            Goal(fields["goal"]),
+            CustodianSet("scenarios", fields["threshold"], fields["min_threshold"], nodes),
+            self.view,
+            self.records[fields["present"]],
+            tries=[Try(self.records[t["record"]].header_hash, Result(t["result"]), tuple(record_ids(t["names"]))) for t in fields["tries"]],
+            given_up=record_ids(fields["given_up"]),
+            owned=record_ids(fields["owned"]),
+            active=frozenset(fields["active"]),
+            stored=frozenset(fields["stored"]),
+            size=(size["nodes"], size["threshold"]) if size else None,
+        )
 
     def _record(self, name: str, fields: Dict[str, Any]) -> Held:
         header = messages.RecordHeader(
-            account_id=ACCOUNT, record_id=record_id(name), generation=fields["generation"],
-            threshold=fields["threshold"], owner_public_key=self.keys[name].owner.public_bytes,
-            participants=[messages.Participant(node_id=node) for node in fields["participants"]])
+            account_id=ACCOUNT,
+            record_id=record_id(name),
+            generation=fields["generation"],
+            threshold=fields["threshold"],
+            owner_public_key=self.keys[name].owner.public_bytes,
+            participants=[messages.Participant(node_id=node) for node in fields["participants"]],
+        )
         return Held(header, sha256(header.encode()), {})
 
     def _shown(self, node: str, name: str, state: str) -> Shown:

@@ -101,12 +101,12 @@ def has_attempts_to_spare(left: int, max_attempts: int) -> bool:
 
 def is_known_as(tries: Sequence[Try], result: Result, record: Held) -> bool:
     """Whether the record opened with this result, or one that did so names it."""
-    return any(t.header_hash == record.header_hash or record.header.record_id in t.names
-               for t in tries if t.result is result)
+    return any(t.header_hash == record.header_hash or record.header.record_id in t.names for t in tries if t.result is result)
 
 
-def send(call_node: Callable[[str, str, Message], object], account: bytes, calls: Sequence[Call],
-         signer: Callable[[Call], SigningKey]) -> None:
+def send(
+    call_node: Callable[[str, str, Message], object], account: bytes, calls: Sequence[Call], signer: Callable[[Call], SigningKey]
+) -> None:
     """Makes the calls of one node in their order. Raises the first failure."""
     for call in calls:
         purpose, state = ("retire", b"") if call.deletes_as is None else ("delete", u8(call.deletes_as))
@@ -128,9 +128,11 @@ def by_node(calls: Sequence[Call]) -> Dict[str, List[Call]]:
 
 def _may_hold_an_only_copy(now: Situation, record: Held) -> bool:
     holders = [p for p in record.header.participants if p.node_id in record.shown or p.node_id not in now.view.shown]
-    return (len(holders) >= record.header.threshold
-            and not is_known_as(now.tries, Result.SAME_KEY, record)
-            and record.header.record_id not in now.given_up)
+    return (
+        len(holders) >= record.header.threshold
+        and not is_known_as(now.tries, Result.SAME_KEY, record)
+        and record.header.record_id not in now.given_up
+    )
 
 
 def _stays_held(record: Held, deletes: Sequence[Call]) -> bool:
@@ -147,16 +149,19 @@ def _calls_of_recovery(now: Situation, kept: Sequence[Held]) -> List[Call]:
         return []
     hashes = {record.header_hash for record in kept}
     credible = [record.header.generation for record in kept if len(record.shown) >= now.custodians.threshold]
-    return _retires(now, lambda s: not _is_present(now, s) and s.header_hash not in hashes
-                    and all(s.generation <= generation for generation in credible))
+    return _retires(
+        now,
+        lambda s: not _is_present(now, s) and s.header_hash not in hashes and all(s.generation <= generation for generation in credible),
+    )
 
 
 def _may_lack_present(now: Situation, node: str) -> bool:
     if node in now.active:
         return False
     live = now.view.live(node)
-    return node not in now.view.shown or (any(s.status.state != PENDING for s in live)
-                                          and all(s.header_hash != now.present.header_hash for s in live))
+    return node not in now.view.shown or (
+        any(s.status.state != PENDING for s in live) and all(s.header_hash != now.present.header_hash for s in live)
+    )
 
 
 def _calls_of_change(now: Situation) -> List[Call]:
@@ -173,8 +178,12 @@ def _calls_of_change(now: Situation) -> List[Call]:
 
 
 def _retires(now: Situation, goes: Callable[[Shown], bool]) -> List[Call]:
-    return [Call(node, s.record_id, s.header_hash) for node in sorted(now.active) for s in now.view.live(node)
-            if s.status.state != PENDING and goes(s)]
+    return [
+        Call(node, s.record_id, s.header_hash)
+        for node in sorted(now.active)
+        for s in now.view.live(node)
+        if s.status.state != PENDING and goes(s)
+    ]
 
 
 def _deletes(now: Situation, node: str) -> List[Call]:
