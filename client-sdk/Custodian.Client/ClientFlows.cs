@@ -112,7 +112,7 @@ internal sealed class ClientFlows(ClientCore core)
         using KeyMaterial key = material;
         using SecretBytes given = secret;
         Operation operation = new(core, progress);
-        using SecretBytes? unmarked = MarkedSecret.WithoutMark(given);
+        using SecretBytes? unmarked = SecretWithByteOrderMark.WithoutMark(given);
         bool isSame =
             (unmarked is not null && await HasOpenedAsync(operation, recovered, unmarked, cancellation).ConfigureAwait(false))
             || await HasOpenedAsync(operation, recovered, given, cancellation).ConfigureAwait(false);
@@ -138,7 +138,7 @@ internal sealed class ClientFlows(ClientCore core)
         KeyMaterial key = KeyMaterial.Copy(recovered.PrivateKey.Span, options.CompletedFrom(recovered.Label, recovered.ContentType));
         EnrollResult changed = await ReplaceAsync(recovered, recovered.Owners(), key, utf8, progress, cancellation).ConfigureAwait(false);
         SettlementReport settlement = await recovered.Settlement.ConfigureAwait(false);
-        changed.ForeignAttempts = ForeignCount.Sum([settlement.ForeignAttempts, changed.ForeignAttempts]);
+        changed.ForeignAttempts = ForeignAttemptCount.Sum([settlement.ForeignAttempts, changed.ForeignAttempts]);
         return changed;
     }
 

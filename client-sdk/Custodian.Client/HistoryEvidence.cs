@@ -67,7 +67,7 @@ public sealed class HistoryEvidence
         [
             .. from log in _logs
             join before in earlier._logs on (log.Node, log.Account) equals (before.Node, before.Account)
-            where !EarlierLog.IsContinued(log, before, now)
+            where !LostEventCheck.IsContinued(log, before, now)
             select log.Node,
         ];
     }
@@ -97,7 +97,7 @@ public sealed class HistoryEvidence
 
         // The keys say how many nodes there are: whoever made the evidence may have left some out.
         int witnesses = keys.Nodes.Count(node => keys.Of(node).Any(key => key.Type == NoteKeyType.Cosignature));
-        var peers = new PeersView(keys, witnesses, TimeProvider.System.GetUtcNow());
+        var peers = new PeerCosignatureCheck(keys, witnesses, TimeProvider.System.GetUtcNow());
         return Read(keys, peers, ImmutableDictionary<NodeId, NodeOutcome>.Empty, needsKeys: true);
     }
 
@@ -109,7 +109,7 @@ public sealed class HistoryEvidence
     /// <param name="isOwn">Whether this device made the attempt with this H(blinded); null if there is no device to ask.</param>
     internal AccountHistory Read(
         CustodianLogKeys keys,
-        PeersView peers,
+        PeerCosignatureCheck peers,
         ImmutableDictionary<NodeId, NodeOutcome> outcomes,
         bool needsKeys,
         Func<ReadOnlyMemory<byte>, bool>? isOwn = null

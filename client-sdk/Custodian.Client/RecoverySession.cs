@@ -128,19 +128,19 @@ public sealed class RecoverySession : IDisposable
     }
 
     /// <summary>
-    /// Tries the secret without the byte-order mark of a text editor, and then perhaps with it: see <see cref="MarkedSecret"/>. If the
-    /// attempts do not suffice for both, <see cref="ReadingChoice"/> names the only one that is tried.
+    /// Tries the secret without the byte-order mark of a text editor, and then perhaps with it: see <see cref="SecretWithByteOrderMark"/>.
+    /// If the attempts do not suffice for both, <see cref="ByteOrderMarkPolicy"/> names the only one that is tried.
     /// </summary>
     private async Task<RecoverResult> OpenReadingsAsync(SecretBytes utf8, bool awaitsSettlement, CancellationToken cancellation)
     {
         await FreshenAsync(cancellation).ConfigureAwait(false);
-        using SecretBytes? unmarked = MarkedSecret.WithoutMark(utf8);
+        using SecretBytes? unmarked = SecretWithByteOrderMark.WithoutMark(utf8);
         if (unmarked is null)
         {
             return await OpenOnceAsync(utf8, awaitsSettlement, cancellation).ConfigureAwait(false);
         }
 
-        SecretReading reading = ReadingChoice.Choose(AccountReading.Attempts(_query.View()), Record.Created);
+        SecretReading reading = ByteOrderMarkPolicy.Choose(AccountReading.Attempts(_query.View()), Record.Created);
         if (reading != SecretReading.Both)
         {
             SecretBytes only = reading == SecretReading.AsGiven ? utf8 : unmarked;
@@ -153,12 +153,12 @@ public sealed class RecoverySession : IDisposable
         }
         catch (WrongSecretException wrong)
         {
-            if (!await MarkedSecret.MayBeTriedAsync(_operation.Core.Options, wrong, cancellation).ConfigureAwait(false))
+            if (!await SecretWithByteOrderMark.MayBeTriedAsync(_operation.Core.Options, wrong, cancellation).ConfigureAwait(false))
             {
                 throw;
             }
 
-            await MarkedSecret.DelayAsync(_operation.Core.Options, wrong, cancellation).ConfigureAwait(false);
+            await SecretWithByteOrderMark.DelayAsync(_operation.Core.Options, wrong, cancellation).ConfigureAwait(false);
         }
 
         await FreshenAsync(cancellation).ConfigureAwait(false);

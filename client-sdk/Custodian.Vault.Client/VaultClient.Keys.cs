@@ -1,16 +1,16 @@
 namespace Custodian.Vault;
 
-// The root secret, and the keys of the account.
+// The root, and the keys of the account.
 public sealed partial class VaultClient
 {
     /// <summary>
-    /// Whether the account opens with two root secrets, because <see cref="ChangeRootAsync"/> was called and <see cref="SettleRootAsync"/>
+    /// Whether the account opens with two roots, because <see cref="ChangeRootAsync"/> was called and <see cref="SettleRootAsync"/>
     /// was not.
     /// </summary>
     public bool IsRootChanging => _session.State.IsRootChanging;
 
     /// <summary>
-    /// Whether a root secret opens the account, as far as this device knows. Does not ask the vault. Ask this before the custodians get
+    /// Whether a root opens the account, as far as this device knows. Does not ask the vault. Ask this before the custodians get
     /// another private key: if the new one does not open the account, first call <see cref="ChangeRootAsync"/> with it. Otherwise the vault
     /// is lost with the last device that has the former one.
     /// </summary>
@@ -24,17 +24,17 @@ public sealed partial class VaultClient
     }
 
     /// <summary>
-    /// Begins to change the root secret: from now on both secrets open the account. Then keep the new one with the custodians, recover it
+    /// Begins to change the root: from now on both roots open the account. Then keep the new one with the custodians, recover it
     /// once, and call <see cref="SettleRootAsync"/>. Until then, other clients can only read. If the call was interrupted, repeat it with
     /// the same secret. The client refuses a third secret until the change is settled, because the custodians may keep either of the two.
     /// </summary>
-    /// <param name="root">The new root secret: at least 32 random bytes.</param>
+    /// <param name="root">The new root: at least 32 random bytes.</param>
     /// <param name="cancellation">Cancels.</param>
     public Task ChangeRootAsync(ReadOnlyMemory<byte> root, CancellationToken cancellation = default) =>
         RootChange.BeginAsync(_session, root, cancellation);
 
     /// <summary>
-    /// Whether a root secret is the former one, while <see cref="IsRootChanging"/>. After a theft, do not settle on it: the thief may have
+    /// Whether a root is the former one, while <see cref="IsRootChanging"/>. After a theft, do not settle on it: the thief may have
     /// it.
     /// </summary>
     /// <param name="root">The secret that a recovery returned.</param>
@@ -43,7 +43,7 @@ public sealed partial class VaultClient
         FormerRoot.IsAsync(_session, _options.Vault, root, cancellation);
 
     /// <summary>
-    /// Ends the change of the root secret: from now on only the secret that the custodians keep opens the account. If that is still the
+    /// Ends the change of the root: from now on only the root that the custodians keep opens the account. If that is still the
     /// former one, the change is undone.
     /// </summary>
     /// <param name="recovered">

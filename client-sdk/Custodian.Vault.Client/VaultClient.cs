@@ -7,7 +7,7 @@ namespace Custodian.Vault;
 /// contact read one attribute, by a signed consent. Thread-safe. Dispose it.
 /// </summary>
 /// <remarks>
-/// <para> One secret opens the account: the root secret, at least 32 random bytes. The person keeps it with their custodians. A new device
+/// <para> One key opens the account: the root, at least 32 random bytes. The person keeps it with their custodians. A new device
 /// recovers it as <c>RecoverResult.PrivateKey</c>, and so gets the whole vault back. Never use a passphrase: with the data that the vault
 /// stores, somebody could guess it. </para>
 /// <para> The client checks everything that the vault shows. If the vault contradicts the owner's signatures, an operation ends with
@@ -81,10 +81,10 @@ public sealed partial class VaultClient : IDisposable
     public Exception? StoreError => _session.StoreError;
 
     /// <summary>Opens the account that the access token names, and makes it if the vault has none.</summary>
-    /// <param name="root">The root secret: at least 32 random bytes. The client keeps no copy of it.</param>
+    /// <param name="root">The root: at least 32 random bytes. The client keeps no copy of it.</param>
     /// <param name="options">The vault's address, and the client's settings.</param>
     /// <param name="cancellation">Cancels.</param>
-    /// <exception cref="ArgumentException">The root secret is too short, or an option is wrong.</exception>
+    /// <exception cref="ArgumentException">The root is too short, or an option is wrong.</exception>
     public static async Task<VaultClient> OpenAsync(
         ReadOnlyMemory<byte> root,
         VaultOptions options,
@@ -111,7 +111,7 @@ public sealed partial class VaultClient : IDisposable
         _resuming.DropAllAfterAsync(() => _removal.DeleteAccountAsync(cancellation));
 
     /// <summary>
-    /// For a user who lost the root secret: asks the vault to set the account aside, so that a new one can begin. Until then any change
+    /// For a user who lost the root: asks the vault to set the account aside, so that a new one can begin. Until then any change
     /// from a device that still has the secret cancels it.
     /// </summary>
     /// <param name="options">The vault's address, and the client's settings.</param>
@@ -125,10 +125,10 @@ public sealed partial class VaultClient : IDisposable
     }
 
     /// <summary>
-    /// Whether this root secret opens an account that a reset set aside, and another account is in use now. Before
+    /// Whether this root opens an account that a reset set aside, and another account is in use now. Before
     /// <see cref="UndoResetAsync"/>, ask the user then: the other account may be theirs, too, and would be set aside.
     /// </summary>
-    /// <param name="root">The root secret of the former account.</param>
+    /// <param name="root">The root of the former account.</param>
     /// <param name="options">The vault's address, and the client's settings.</param>
     /// <param name="cancellation">Cancels.</param>
     public static Task<bool> IsReplacedAsync(ReadOnlyMemory<byte> root, VaultOptions options, CancellationToken cancellation = default)
@@ -142,10 +142,10 @@ public sealed partial class VaultClient : IDisposable
     /// with <see cref="VaultFailure.Replaced"/>. This call still works then, for up to a year, and sets the other account aside.
     /// Afterwards, the user should change the password of their login.
     /// </summary>
-    /// <param name="root">The root secret of the account.</param>
+    /// <param name="root">The root of the account.</param>
     /// <param name="options">The vault's address, and the client's settings.</param>
     /// <param name="isRecovered">
-    /// Whether a recovery has just returned this root secret. Needed only if the root secret was being changed: without it, the call fails
+    /// Whether a recovery has just returned this root. Needed only if the root was being changed: without it, the call fails
     /// with <see cref="VaultFailure.RootIsChanging"/>. From then on, only this secret opens the account.
     /// </param>
     /// <param name="cancellation">Cancels.</param>

@@ -20,10 +20,10 @@ public enum VaultFailure
     /// </summary>
     Untrustworthy,
 
-    /// <summary>The root secret does not open this account.</summary>
+    /// <summary>The root does not open this account.</summary>
     WrongRoot,
 
-    /// <summary>Another device is changing the root secret. This one can read; recover the new root secret to change anything.</summary>
+    /// <summary>Another device is changing the root. This one can read; recover the new root to change anything.</summary>
     RootIsChanging,
 
     /// <summary>

@@ -56,7 +56,7 @@ public sealed record VaultOptions
 
     /// <summary>
     /// Whether <see cref="VaultClient.OpenAsync"/> makes the account if the vault has none. If false, it fails with
-    /// <see cref="VaultFailure.NotFound"/> then, and changes nothing. Use that to check a root secret before a new account depends on it.
+    /// <see cref="VaultFailure.NotFound"/> then, and changes nothing. Use that to check a root before a new account depends on it.
     /// Default true.
     /// </summary>
     public bool CreateAccount { get; init; } = true;

@@ -12,13 +12,13 @@ namespace Custodian.Witnessing;
 /// </summary>
 internal sealed class PeerKeys(WitnessSettings settings, ILogger<PeerKeys> logger)
 {
-    private readonly FileBacked<ImmutableDictionary<NodeId, ImmutableArray<NoteKey>>> _keys = Open(
+    private readonly ReloadedFromFiles<ImmutableDictionary<NodeId, ImmutableArray<NoteKey>>> _keys = Open(
         settings.KeysFile,
         settings.Peers,
         [],
         logger
     );
-    private readonly FileBacked<ImmutableDictionary<NodeId, ImmutableArray<NoteKey>>> _logKeys = Open(
+    private readonly ReloadedFromFiles<ImmutableDictionary<NodeId, ImmutableArray<NoteKey>>> _logKeys = Open(
         settings.LogKeysFile,
         [],
         settings.Logs,
@@ -76,7 +76,7 @@ internal sealed class PeerKeys(WitnessSettings settings, ILogger<PeerKeys> logge
             needed.All(type => keys.GetValueOrDefault(server, []).Any(key => key.Type == type));
     }
 
-    private static FileBacked<ImmutableDictionary<NodeId, ImmutableArray<NoteKey>>> Open(
+    private static ReloadedFromFiles<ImmutableDictionary<NodeId, ImmutableArray<NoteKey>>> Open(
         string? file,
         ImmutableArray<NodeDraft> peers,
         ImmutableArray<NodeId> logs,

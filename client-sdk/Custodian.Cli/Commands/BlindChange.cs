@@ -80,7 +80,7 @@ internal sealed class BlindChange(ClientCall call, KeyOptions options, bool mayR
             null => CannotBeChecked,
         };
         call.Progress.Pause();
-        return TypedWord.RequireAsync(
+        return TypedConfirmation.RequireAsync(
             call.CommandEnvironment,
             $"{effect}\nyou choose a new secret for it; afterwards the old one opens nothing",
             "forgotten",

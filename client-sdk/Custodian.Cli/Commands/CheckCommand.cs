@@ -33,7 +33,7 @@ internal static class CheckCommand
         await SettlementWait.AwaitAllAndWarnAsync(call, recovered, ForeignAttempts.Advice, cancellation);
         SettlementReport settlement = await recovered.Settlement;
         Report(call, recovered, settlement, await session.FindLackingAsync(recovered, cancellation));
-        await HistoryNews.TellAsync(call, begun, cancellation);
+        await RecentEventsNotice.TellAsync(call, begun, cancellation);
         return await LeftoverRemoval.OfferAsync(call, ownerKey, recovered, settlement, cancellation);
     }
 

@@ -34,7 +34,7 @@ internal sealed class ClientCall
     internal CustodianSet Set => Client.Custodians;
 
     /// <summary>Says each step of the operation.</summary>
-    internal required StepLines Progress { get; init; }
+    internal required ProgressLines Progress { get; init; }
 
     /// <summary>The person or the script that runs the command.</summary>
     internal Caller Caller => new(Parsed, CommandEnvironment, Reporter);

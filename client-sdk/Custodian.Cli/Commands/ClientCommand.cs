@@ -54,8 +54,8 @@ internal static class ClientCommand
             CustodianClientOptions clientOptions = input.NewOptions(environment, reporter);
             clientOptions.TryOlderRecords = parsed.GetResult(tryOlder) is not null && parsed.GetValue(tryOlder);
             adjust?.Invoke(parsed, clientOptions);
-            using ChosenKey key = new(input, clientOptions, environment, isFirst ? 0 : options.StartedOver(parsed));
-            await using StepLines progress = new(reporter, environment.Time, input.Set.Nodes);
+            using StartOverChoice key = new(input, clientOptions, environment, isFirst ? 0 : options.StartedOver(parsed));
+            await using ProgressLines progress = new(reporter, environment.Time, input.Set.Nodes);
             SecretInput secrets = new(environment, takesSecret && parsed.GetValue(secretStdin), reporter.IsForPerson);
             ClientCall call = new()
             {

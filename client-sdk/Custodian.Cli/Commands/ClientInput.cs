@@ -23,7 +23,7 @@ internal sealed record ClientInput(
         {
             Token = Tokens.GetAsync,
             TimeProvider = environment.Time,
-            TryByteOrderMark = new MarkQuestion(environment, reporter).AskAsync,
+            TryByteOrderMark = new ByteOrderMarkQuestion(environment, reporter).AskAsync,
         };
         Login?.ApplyTo(options);
         environment.Timeouts.ApplyTo(options);

@@ -151,7 +151,7 @@ internal sealed class ClientOptions
     /// <exception cref="CommandFailedException">They cannot come from there.</exception>
     internal TokenSource? FindTokens(ParseResult parsed, CommandEnvironment surroundings, Reporter reporter) =>
         parsed.GetValue(_tokens) is { } pattern ? new FileTokens(NodeFilePattern.Parse(pattern))
-        : parsed.GetValue(_tokensVariable) is { } variable ? MapTokens.Parse(variable, surroundings.Variable(variable))
+        : parsed.GetValue(_tokensVariable) is { } variable ? EnvironmentTokens.Parse(variable, surroundings.Variable(variable))
         : parsed.GetValue(_tokensCommand) is { } command ? new CommandTokens(command, surroundings, reporter)
         : null;
 }

@@ -31,8 +31,8 @@ internal static class CustodyCommand
         root.Add(CheckCommand.Build(environment));
         root.Add(StatusCommand.Build(environment));
         root.Add(HistoryCommand.Build(environment));
-        root.Add(KeptFileCommand.BuildKit(environment));
-        root.Add(KeptFileCommand.BuildReminder(environment));
+        root.Add(KitAndReminderCommand.BuildKit(environment));
+        root.Add(KitAndReminderCommand.BuildReminder(environment));
         root.Add(RenewCommand.Build(environment));
         root.Add(ChangeSecretCommand.Build(environment));
         root.Add(StartOverCommand.Build(environment));
@@ -100,7 +100,7 @@ internal static class CustodyCommand
         string[] unknown =
         [
             .. parsed.UnmatchedTokens,
-            .. parsed.CommandResult.Children.OfType<ArgumentResult>().SelectMany(BareFile.OptionsIn),
+            .. parsed.CommandResult.Children.OfType<ArgumentResult>().SelectMany(FileArgument.OptionsIn),
         ];
         string mistakes = Misspelling.Explain(
             parsed.Errors.Select(Text).Distinct(),

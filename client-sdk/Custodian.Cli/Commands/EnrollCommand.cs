@@ -119,7 +119,7 @@ internal static class EnrollCommand
             KeptFiles files = new(call.CommandEnvironment, call.Reporter, setup);
             try
             {
-                await new KeptFilesQuestion(call.CommandEnvironment, call.Reporter, files).AskAsync(cancellation);
+                await new KitAndReminderQuestion(call.CommandEnvironment, call.Reporter, files).AskAsync(cancellation);
             }
             catch (OperationCanceledException) { }
         }

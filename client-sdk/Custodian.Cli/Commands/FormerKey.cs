@@ -35,7 +35,7 @@ internal static class FormerKey
     {
         try
         {
-            (string file, string? unsynced) = NumberedKey.Write(path, former);
+            (string file, string? unsynced) = NumberedKeyFile.Write(path, former);
             call.Reporter.WarnIfUnsynced(unsynced);
             return file;
         }

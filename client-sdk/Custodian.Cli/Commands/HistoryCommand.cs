@@ -48,7 +48,7 @@ internal static class HistoryCommand
     private static DocumentedCommand BuildVerify(CommandEnvironment environment)
     {
         DocumentedCommand command = new("verify", "check a saved history, without any connection", VerifyDetails);
-        Argument<string> file = BareFile.Argument<string>("FILE", "the saved history");
+        Argument<string> file = FileArgument.Argument<string>("FILE", "the saved history");
         Option<string> keys = KeysOption(", from a source that both sides trust");
         keys.Required = true;
         Option<string?> issuer = new("--issuer") { Description = "whose history it should be: the 'iss' of the user's tokens" };
@@ -128,7 +128,7 @@ internal static class HistoryCommand
             HistoryReport.ToJson(history, isNewDevice),
             HistoryReport.Text(history, isNewDevice) + HistoryReport.Unsigned(history)
         );
-        HistoryNews.Remember(call, history);
+        RecentEventsNotice.Remember(call, history);
     }
 
     private static T Read<T>(string path, Func<string, T> read)

@@ -63,7 +63,7 @@ internal sealed class KeyOptions
         Vaults.AddTo(command);
         if (_isFirst)
         {
-            BareFile.AddTo(command, _key, "the private key; the same as --key");
+            FileArgument.AddTo(command, _key, "the private key; the same as --key");
         }
     }
 

@@ -84,7 +84,7 @@ internal static class LeftoverRemoval
         {
             call.Progress.Pause();
             string what = $"{Describe(unread)}this change destroys it, and keeps only the key that you named";
-            await TypedWord.RequireAsync(call.CommandEnvironment, what, Word, "run it in a terminal", cancellation);
+            await TypedConfirmation.RequireAsync(call.CommandEnvironment, what, Word, "run it in a terminal", cancellation);
             return;
         }
 

@@ -27,7 +27,12 @@ internal static class LogoutCommand
             bool isForgotten = parsed.GetValue(forget);
             if (isForgotten && !parsed.GetValue(yes) && folder.OnlyCopies() is { Length: > 0 } copies)
             {
-                await TypedWord.RequireAsync(environment, $"this also removes what only this device has: {copies}", "forget", cancellation);
+                await TypedConfirmation.RequireAsync(
+                    environment,
+                    $"this also removes what only this device has: {copies}",
+                    "forget",
+                    cancellation
+                );
             }
 
             bool isRevoked = await EndAsync(environment, folder, isForgotten, reporter, cancellation);

@@ -35,7 +35,7 @@ internal static class OtherKeys
     {
         try
         {
-            (string file, string? unsynced) = NumberedKey.Write(path, key.PrivateKey);
+            (string file, string? unsynced) = NumberedKeyFile.Write(path, key.PrivateKey);
             call.Reporter.WarnIfUnsynced(unsynced);
             return file;
         }

@@ -12,5 +12,5 @@ internal static class SetCommand
         };
 
     /// <summary>The set file that a command reads.</summary>
-    internal static Argument<string> File() => BareFile.Argument<string>("FILE", "the set file");
+    internal static Argument<string> File() => FileArgument.Argument<string>("FILE", "the set file");
 }

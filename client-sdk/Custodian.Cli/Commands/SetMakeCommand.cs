@@ -18,7 +18,7 @@ internal sealed class SetMakeCommand
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    private readonly Argument<string[]> _cards = BareFile.Argument<string[]>("CARD", "the nodes' cards", ArgumentArity.ZeroOrMore);
+    private readonly Argument<string[]> _cards = FileArgument.Argument<string[]>("CARD", "the nodes' cards", ArgumentArity.ZeroOrMore);
 
     private readonly Option<string> _out = new("--out")
     {
@@ -100,7 +100,7 @@ internal sealed class SetMakeCommand
             );
         }
 
-        JsonObject json = JoinedSet.Join(
+        JsonObject json = SetFileBuilder.Join(
             present,
             cards,
             new SetOptions
@@ -116,7 +116,7 @@ internal sealed class SetMakeCommand
         bool force = parsed.GetValue(_force);
         string text = json.ToJsonString(s_readable) + "\n";
         reporter.Step(Promise(set.Participants.Length, set.Threshold));
-        if (former is not null && JoinedSet.HasTooManyNewNodes(former, set))
+        if (former is not null && SetFileBuilder.HasTooManyNewNodes(former, set))
         {
             reporter.Warn(
                 "too many nodes are new at once: somebody with the login of a user could enrol another key at these nodes alone, and apps could "
@@ -186,7 +186,7 @@ internal sealed class SetMakeCommand
             var set = CustodianSet.ParseEmbedded(json.ToJsonString(), name =>
                 cards.FirstOrDefault(card => card.AuthoritiesFile == name)?.Authorities ?? File.ReadAllText(Path.Combine(folder, name))
             );
-            JoinedSet.RequireOneSpelling(set);
+            SetFileBuilder.RequireOneSpelling(set);
             return set;
         }
         catch (CustodianSetException wrong)

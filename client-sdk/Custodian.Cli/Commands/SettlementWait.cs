@@ -13,7 +13,7 @@ internal static class SettlementWait
     /// <returns>The report; null if it has not come in time, or the person did not want to wait.</returns>
     internal static async Task<SettlementReport?> AwaitAndWarnAsync(
         Reporter reporter,
-        StepLines progress,
+        ProgressLines progress,
         RecoverResult recovered,
         CommandEnvironment environment,
         CancellationToken cancellation
@@ -43,7 +43,7 @@ internal static class SettlementWait
     }
 
     /// <summary>The recovery has ended, so <paramref name="progress"/> hears of no more answers.</summary>
-    private static IDisposable Begin(Reporter reporter, StepLines progress)
+    private static IDisposable Begin(Reporter reporter, ProgressLines progress)
     {
         progress.Pause();
         return reporter.Wait("slow custodians");

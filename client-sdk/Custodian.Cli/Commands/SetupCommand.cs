@@ -16,7 +16,7 @@ internal static class SetupCommand
 
     internal static Command Build(CommandEnvironment environment)
     {
-        Argument<string?> source = BareFile.Argument<string?>(
+        Argument<string?> source = FileArgument.Argument<string?>(
             "ADDRESS",
             "the https address of the list of custodians, or a file from the app. The file of a recovery kit works, too",
             ArgumentArity.ZeroOrOne

@@ -38,7 +38,7 @@ internal static class StatusCommand
         bool isVaultAtRisk = call.WarnOfVaults(account.Record.Id);
         bool hasLeftover = LeftoverReport.Warn(call.Reporter, account.Leftovers);
         Report(call, account);
-        await HistoryNews.TellAsync(call, begun: null, cancellation);
+        await RecentEventsNotice.TellAsync(call, begun: null, cancellation);
         hasLeftover = hasLeftover && !await OfferRemovalAsync(call, account, cancellation);
         if (isCheck && (areFew || isVaultAtRisk || hasLeftover || account.ForeignAttempts.Count > 0 || !account.MissingAt.IsEmpty))
         {

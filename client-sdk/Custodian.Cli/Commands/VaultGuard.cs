@@ -38,8 +38,23 @@ internal sealed class VaultGuard
 
     /// <summary>Before a change that destroys these keys.</summary>
     /// <exception cref="CommandFailedException">A vault may need one of them.</exception>
-    internal void BeforeChange(ClientCall call, SecretBytes next, SecretBytes[] former) =>
+    internal void BeforeChange(ClientCall call, SecretBytes next, SecretBytes[] former)
+    {
         BeforeChange(call, next, vault => former.Any(key => vault.OpensWith(key) ?? !vault.HasOwnRoot), isAnotherKey: true);
+
+        // Until this device has opened a vault, the file that was set up is only a claim. The vault may well be under the former key.
+        foreach (
+            KnownVault vault in Vaults(call).Where(v => former.Length > 0 && v.Stores.IsEmpty && !v.HasOwnRoot && v.OpensWith(next) == true)
+        )
+        {
+            call.Caller.Object(
+                Code,
+                $"this device has never opened your vault {vault.Id}, so it may not open with the new key",
+                $"run custody vault list; if that fails, {ChangeRootFirst}",
+                stopsScripts: true
+            );
+        }
+    }
 
     /// <summary>Before a change without the old secret. Nobody can read the former key then.</summary>
     /// <param name="isSame">Whether the custodians keep this very key; null if this device cannot tell.</param>

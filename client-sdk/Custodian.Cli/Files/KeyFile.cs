@@ -37,6 +37,6 @@ internal static class KeyFile
     private static KeyKind Find(ReadOnlySpan<byte> content)
     {
         ReadOnlySpan<byte> text = (content.StartsWith(ByteOrderMark) ? content[ByteOrderMark.Length..] : content).TrimStart(" \t\r\n"u8);
-        return OwnFiles.Find(text) ?? PemKeys.Find(text) ?? LineKeys.Find(text) ?? JsonKeys.Find(text) ?? KeyKind.Unknown;
+        return OwnFiles.Find(text) ?? PemKeys.Find(text) ?? OneLineKeyFormats.Find(text) ?? JsonKeys.Find(text) ?? KeyKind.Unknown;
     }
 }

@@ -23,8 +23,8 @@ internal sealed class KeyOutput : IDisposable
     internal static KeyOutput Claim(string name, bool overwrite, CommandEnvironment environment) =>
         new(name == StandardOutput ? null : PrivateFile.Claim(name, overwrite), overwrite, environment.Output);
 
-    /// <summary>A name for the content that the key is about to replace: see <see cref="NumberedKey.ForFormer"/>.</summary>
-    internal string? NameForFormer(SecretBytes key) => _overwrite && Path is { } path ? NumberedKey.ForFormer(path, key) : null;
+    /// <summary>A name for the content that the key is about to replace: see <see cref="NumberedKeyFile.ForFormer"/>.</summary>
+    internal string? NameForFormer(SecretBytes key) => _overwrite && Path is { } path ? NumberedKeyFile.ForFormer(path, key) : null;
 
     /// <summary>Writes the key, durably when it goes to a file.</summary>
     /// <param name="former">See <see cref="PrivateFile.Finish"/>.</param>

@@ -10,7 +10,7 @@ namespace Custodian.Client.Access;
 /// </summary>
 internal sealed class AccessTokens(CustodianSet set, CustodianClientOptions options)
 {
-    private readonly ConcurrentDictionary<NodeId, KeptToken> _tokens = [];
+    private readonly ConcurrentDictionary<NodeId, CachedToken> _tokens = [];
     private readonly Lock _naming = new();
     private string? _issuer;
     private string? _subject;
@@ -26,7 +26,7 @@ internal sealed class AccessTokens(CustodianSet set, CustodianClientOptions opti
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
     internal async ValueTask<string> GetAsync(NodeId node, CancellationToken cancellation)
     {
-        if (_tokens.TryGetValue(node, out KeptToken? kept) && kept.IsFresh(options.TimeProvider))
+        if (_tokens.TryGetValue(node, out CachedToken? kept) && kept.IsFresh(options.TimeProvider))
         {
             return kept.Text;
         }
@@ -45,7 +45,7 @@ internal sealed class AccessTokens(CustodianSet set, CustodianClientOptions opti
         }
 
         Name(claims);
-        _tokens[node] = KeptToken.Of(token, claims, options.TimeProvider);
+        _tokens[node] = CachedToken.Of(token, claims, options.TimeProvider);
         return token;
     }
 

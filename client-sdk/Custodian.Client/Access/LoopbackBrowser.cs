@@ -46,10 +46,10 @@ internal sealed class LoopbackBrowser : IBrowser, IDisposable
 
     /// <summary>Begins to listen.</summary>
     /// <param name="open">Shows an address to the user.</param>
-    /// <param name="isForeign">See <see cref="LocalPeer.IsOfAnotherUser(int, int)"/>, which is the default.</param>
+    /// <param name="isForeign">See <see cref="LoopbackOwnerCheck.IsOfAnotherUser(int, int)"/>, which is the default.</param>
     internal LoopbackBrowser(Action<Uri> open, Func<int, int, bool>? isForeign = null)
     {
-        (_open, _isForeign) = (open, isForeign ?? LocalPeer.IsOfAnotherUser);
+        (_open, _isForeign) = (open, isForeign ?? LoopbackOwnerCheck.IsOfAnotherUser);
         (_listener, RedirectUri) = Listen();
     }
 

@@ -139,7 +139,7 @@ internal sealed class AccountQuery : IDisposable
         NodeOutcome? failure;
         try
         {
-            if (ViewReading.TryRead(response, node, _operation.Set, _operation.Account, out NodeView? view, out failure))
+            if (DescribeAnswerCheck.TryRead(response, node, _operation.Set, _operation.Account, out NodeView? view, out failure))
             {
                 _views[node] = view with
                 {

@@ -44,7 +44,7 @@ public sealed class WrongSecretException : CustodyException
     /// record, and the next one has to wait for 2 minutes at most.
     /// </summary>
     public bool AllowsSecondReading =>
-        !Attempts.IsEmpty && Attempts.All(a => ReadingChoice.AllowsSecond(Delay, a.AttemptsLeft, a.Record.MaxAttempts));
+        !Attempts.IsEmpty && Attempts.All(a => ByteOrderMarkPolicy.AllowsSecond(Delay, a.AttemptsLeft, a.Record.MaxAttempts));
 
     private static string Text(int attemptsLeft, TimeSpan? delay, bool isCertain, bool mayBeLocked) =>
         (

@@ -27,7 +27,7 @@ internal sealed class HistoryFlow(Operation operation)
         );
         CustodianLogKeys keys = operation.Core.Options.LogKeys ?? CustodianLogKeys.None;
         int witnesses = operation.Set.Nodes.Count(node => !node.Retired);
-        var peers = new PeersView(keys, witnesses, operation.Core.Options.TimeProvider.GetUtcNow());
+        var peers = new PeerCosignatureCheck(keys, witnesses, operation.Core.Options.TimeProvider.GetUtcNow());
         return evidence.Read(keys, peers, _outcomes.Snapshot(), needsKeys: false, operation.Core.OwnTries.Knows);
     }
 

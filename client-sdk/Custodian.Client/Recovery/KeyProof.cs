@@ -39,12 +39,12 @@ internal sealed record KeyProof(ImmutableArray<RecordTry> Tries, IReadOnlyDictio
             using (record)
             {
                 bool activates = record.Payload is not null && isSameKey(record.Payload);
-                var foreign = ForeignCount.Of(operation.Core, record.Attempt);
+                var foreign = ForeignAttemptCount.Of(operation.Core, record.Attempt);
                 settlements.Add(operation.Core.Track(SettlementFlow.GiveBackAsync(operation, query, record.Attempt, foreign, activates)));
             }
         }
 
         SettlementReport[] reports = await Task.WhenAll(settlements).WaitAsync(cancellation).ConfigureAwait(false);
-        return new KeyProof(tries, ForeignCount.Sum(reports.Select(r => r.ForeignAttempts)));
+        return new KeyProof(tries, ForeignAttemptCount.Sum(reports.Select(r => r.ForeignAttempts)));
     }
 }

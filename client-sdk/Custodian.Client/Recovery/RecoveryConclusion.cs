@@ -39,8 +39,8 @@ internal sealed class RecoveryConclusion(Operation operation, AccountQuery query
 
     private RecoverResult Result(OpenedRecord main, ImmutableArray<OpenedRecord> others, bool isAwaited)
     {
-        var foreign = ForeignCount.Of(operation.Core, main.Attempt);
-        var foreignAtOthers = others.Select(o => ForeignCount.Of(operation.Core, o.Attempt)).ToImmutableArray();
+        var foreign = ForeignAttemptCount.Of(operation.Core, main.Attempt);
+        var foreignAtOthers = others.Select(o => ForeignAttemptCount.Of(operation.Core, o.Attempt)).ToImmutableArray();
         Situation now = new(Goal.Recovery, _view, main.Header) { Tries = flow.Tries(main.HoldsKeyOf) };
         ImmutableArray<LeftoverRecord> leftovers = Leftovers.Kept(now.ActiveAsShown());
 
@@ -61,7 +61,7 @@ internal sealed class RecoveryConclusion(Operation operation, AccountQuery query
             NewerRecordError = flow.ExplainUntried(_view, main.Header, isNewer: true),
             OlderRecordError = flow.ExplainUntried(_view, main.Header, isNewer: false),
             Nodes = Outcomes(main.Attempt),
-            ForeignAttempts = ForeignCount.Sum([foreign, .. foreignAtOthers]),
+            ForeignAttempts = ForeignAttemptCount.Sum([foreign, .. foreignAtOthers]),
             Tries = now.Tries,
             Held = [.. _view.ToTry.Select(r => r.Header)],
             MissingAt = _view.Lacking(operation.Set, main.Header),
@@ -82,7 +82,7 @@ internal sealed class RecoveryConclusion(Operation operation, AccountQuery query
                 opened
                     .Select(o => o.Attempt)
                     .Select(a =>
-                        operation.Core.Track(SettlementFlow.GiveBackAsync(operation, query, a, ForeignCount.Of(operation.Core, a)))
+                        operation.Core.Track(SettlementFlow.GiveBackAsync(operation, query, a, ForeignAttemptCount.Of(operation.Core, a)))
                     )
             )
             .ConfigureAwait(false);
@@ -97,6 +97,6 @@ internal sealed class RecoveryConclusion(Operation operation, AccountQuery query
     {
         SettlementReport report = await main.ConfigureAwait(false);
         SettlementReport[] rest = await Task.WhenAll(others).ConfigureAwait(false);
-        return report with { ForeignAttempts = ForeignCount.Sum([report.ForeignAttempts, .. rest.Select(r => r.ForeignAttempts)]) };
+        return report with { ForeignAttempts = ForeignAttemptCount.Sum([report.ForeignAttempts, .. rest.Select(r => r.ForeignAttempts)]) };
     }
 }

@@ -114,7 +114,7 @@ internal sealed class SettlementFlow
         List<Task> confirms = [.. _attempt.Answers.Select(confirm)];
         await foreach (NodeAnswer answer in _attempt.LateAsync().ConfigureAwait(false))
         {
-            ForeignCount.Update(_foreign, _operation.Core, _attempt, answer.Node);
+            ForeignAttemptCount.Update(_foreign, _operation.Core, _attempt, answer.Node);
             confirms.Add(confirm(answer));
         }
 

@@ -42,7 +42,7 @@ public static class SecretAdvice
             remarks.Add($"what you gave {keys}");
         }
 
-        foreach (LikeCharacters like in LikeCharacters.All)
+        foreach (LookAlikeCharacters like in LookAlikeCharacters.All)
         {
             if (like.AreIn(text))
             {

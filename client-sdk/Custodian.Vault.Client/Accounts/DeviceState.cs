@@ -29,7 +29,7 @@ internal sealed record DeviceState
     /// <summary>The encrypted keyring, as the vault stores it.</summary>
     internal string Keyring { get; init; } = "";
 
-    /// <summary>Whether the vault has copies of the keyring under two root secrets.</summary>
+    /// <summary>Whether the vault has copies of the keyring under two roots.</summary>
     internal bool IsRootChanging { get; init; }
 
     internal ImmutableDictionary<(AttributeId Attribute, uint Version), Card> Cards { get; init; } =
@@ -126,13 +126,13 @@ internal sealed record DeviceState
         );
 
     /// <summary>
-    /// Reads the device's storage, where each line is from <see cref="Seal"/>. Null if all are of another account, another root secret or
+    /// Reads the device's storage, where each line is from <see cref="Seal"/>. Null if all are of another account, another root or
     /// another version.
     /// </summary>
     internal static DeviceState? Open(string? saved, byte[] key) =>
         saved?.Split('\n').Select(state => OpenOne(state, key)).FirstOrDefault(state => state is not null);
 
-    /// <summary>Whether this root secret opens the device's storage.</summary>
+    /// <summary>Whether this root opens the device's storage.</summary>
     internal static bool IsUnder(string? saved, ReadOnlySpan<byte> root, VaultId vault)
     {
         byte[] key = Protocol.Keyring.DeriveKey(root, vault);

@@ -1,10 +1,10 @@
 namespace Custodian.Vault.Accounts;
 
-/// <summary>Tells the former root secret from the new one while both open the account.</summary>
+/// <summary>Tells the former root from the new one while both open the account.</summary>
 internal static class FormerRoot
 {
     /// <summary>
-    /// Whether a root secret is the one that is being replaced. False if the root is not being changed. Reads the whole account, so that
+    /// Whether a root is the one that is being replaced. False if the root is not being changed. Reads the whole account, so that
     /// the vault cannot lie about it.
     /// </summary>
     /// <exception cref="VaultException">The secret does not open the account.</exception>

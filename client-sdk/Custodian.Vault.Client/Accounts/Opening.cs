@@ -1,6 +1,6 @@
 namespace Custodian.Vault.Accounts;
 
-/// <summary>Opens an account with a root secret. Compares the vault's answer with the state in the device's store.</summary>
+/// <summary>Opens an account with a root. Compares the vault's answer with the state in the device's store.</summary>
 internal static class Opening
 {
     /// <summary>Opens an account, and makes it if there is none.</summary>
@@ -11,7 +11,7 @@ internal static class Opening
     /// Cancels a reset, and opens the account. This works during the 30 days of the reset, after them, and even after another account took
     /// its place.
     /// </summary>
-    /// <param name="root">The root secret.</param>
+    /// <param name="root">The root.</param>
     /// <param name="isRecovered">Whether custody has just returned it.</param>
     /// <param name="options">The vault's address, and the client's settings.</param>
     /// <param name="cancellation">Cancels.</param>
@@ -22,7 +22,7 @@ internal static class Opening
         CancellationToken cancellation
     ) => BeginAsync(root, options, session => UndoResetAsync(session, root, isRecovered, cancellation), cancellation);
 
-    /// <summary>Whether another account has taken the place of the one that this root secret opens.</summary>
+    /// <summary>Whether another account has taken the place of the one that this root opens.</summary>
     internal static async Task<bool> IsReplacedAsync(ReadOnlyMemory<byte> root, VaultOptions options, CancellationToken cancellation)
     {
         // With DiscardStore, the call after this one still compares the vault with what the device knew.
@@ -91,7 +91,7 @@ internal static class Opening
     private static Task EndBroughtBackAsync(VaultSession session, CancellationToken cancellation) =>
         session.State.IsRootChanging || !session.State.BroughtBack.Any() ? Task.CompletedTask : session.ChangeAsync(_ => { }, cancellation);
 
-    private static VaultException NoAccount() => new(VaultFailure.NotFound, "the vault has no account that this root secret opens");
+    private static VaultException NoAccount() => new(VaultFailure.NotFound, "the vault has no account that this root opens");
 
     private static async Task UndoResetAsync(
         VaultSession session,

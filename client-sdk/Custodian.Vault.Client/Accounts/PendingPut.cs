@@ -25,7 +25,7 @@ internal sealed record PendingPut(AttributeId Attribute, uint Newest, AttributeK
     }
 
     /// <summary>
-    /// Encrypts it for the device's own disk, under a key that stays when the root secret changes. A deleted account has no such key, so
+    /// Encrypts it for the device's own disk, under a key that stays when the root changes. A deleted account has no such key, so
     /// the first put of the next one is under the key of the keyring.
     /// </summary>
     internal string Seal(VaultSession session)

@@ -13,7 +13,7 @@ internal static class ReplacedAccount
     /// <summary>Brings the account back. If another device of the user was faster, there is nothing left to do.</summary>
     /// <param name="session">The session of the account. Its state is the device's earlier knowledge.</param>
     /// <param name="isRecovered">
-    /// Whether custody has just returned the root secret. Must be true if two root secrets open the account. The other one then no longer
+    /// Whether custody has just returned the root. Must be true if two roots open the account. The other one then no longer
     /// opens it.
     /// </param>
     /// <param name="cancellation">Cancels.</param>

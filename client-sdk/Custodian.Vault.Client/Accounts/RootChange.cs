@@ -1,13 +1,13 @@
 namespace Custodian.Vault.Accounts;
 
 /// <summary>
-/// Replaces the root secret of an account. Until a recovery has returned one of them, both secrets open the account, because nobody can be
+/// Replaces the root of an account. Until a recovery has returned one of them, both roots open the account, because nobody can be
 /// sure which one the custodians keep.
 /// </summary>
 internal static class RootChange
 {
     /// <summary>
-    /// Encrypts the keyring under a new root secret, and a copy of it under the present one until <see cref="SettleAsync"/>. If it was
+    /// Encrypts the keyring under a new root, and a copy of it under the present one until <see cref="SettleAsync"/>. If it was
     /// interrupted, call it again with the same secret.
     /// </summary>
     internal static Task BeginAsync(VaultSession session, ReadOnlyMemory<byte> root, CancellationToken cancellation) =>
@@ -41,7 +41,7 @@ internal static class RootChange
             cancellation
         );
 
-    /// <summary>Ends the change: from now on, only the root secret that a recovery returned opens the account.</summary>
+    /// <summary>Ends the change: from now on, only the root that a recovery returned opens the account.</summary>
     internal static Task SettleAsync(VaultSession session, ReadOnlyMemory<byte> recovered, CancellationToken cancellation) =>
         WithKeyAsync(
             session,
@@ -56,11 +56,11 @@ internal static class RootChange
             cancellation
         );
 
-    /// <summary>Refuses a Change while two root secrets open the account.</summary>
+    /// <summary>Refuses a Change while two roots open the account.</summary>
     internal static VaultException IsGoingOn() =>
         new(
             VaultFailure.RootIsChanging,
-            "the root secret is being changed; first recover it, open the vault with the recovered secret, and settle on it"
+            "the root is being changed; first recover it, open the vault with the recovered root, and settle on it"
         );
 
     private static VaultException Overtaken() =>
@@ -73,7 +73,7 @@ internal static class RootChange
     }
 
     /// <summary>
-    /// Derives the key of a root secret, and runs the work with it in turn. Zeroes the key afterwards, unless the session now uses it.
+    /// Derives the key of a root, and runs the work with it in turn. Zeroes the key afterwards, unless the session now uses it.
     /// </summary>
     private static Task WithKeyAsync(
         VaultSession session,

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Custodian.Vault.Accounts;
 
 /// <summary>
-/// Checks a vault's answer, and updates the device's state. Only the root secret opens the keyring. The keyring has the counter, and a hash
+/// Checks a vault's answer, and updates the device's state. Only the root opens the keyring. The keyring has the counter, and a hash
 /// over everything in the account. So the vault can neither hide a version or a grant, nor bring back an old one, nor add one.
 /// </summary>
 internal static class Synchronisation
@@ -14,7 +14,7 @@ internal static class Synchronisation
     /// <param name="account">The account.</param>
     /// <param name="key">The key of the keyring.</param>
     /// <exception cref="VaultException">
-    /// The vault shows older or contradictory data, or the root secret does not open the account.
+    /// The vault shows older or contradictory data, or the root does not open the account.
     /// </exception>
     internal static DeviceState Apply(DeviceState known, OpenAnswer answer, VaultAccount account, byte[] key)
     {
@@ -26,7 +26,7 @@ internal static class Synchronisation
             }
 
             AccountIndex index = known.Index.Copy();
-            VaultChange[] changes = AllCores.Select(answer.Changes, VaultChange.ReadUnverified);
+            VaultChange[] changes = ParallelWork.Select(answer.Changes, VaultChange.ReadUnverified);
             foreach ((string jws, VaultChange change) in answer.Changes.Zip(changes))
             {
                 RequireNext(index, change, account);
@@ -90,7 +90,7 @@ internal static class Synchronisation
         return Confirmations.Count(sent, keyring) ? state with { Confirmations = sent } : state;
     }
 
-    /// <summary>The keyring that this root secret opens: the present one, or its copy under the former root.</summary>
+    /// <summary>The keyring that this root opens: the present one, or its copy under the former root.</summary>
     private static string FindKeyring(OpenAnswer answer, VaultChange last, byte[] key)
     {
         foreach (ObjectHash hash in new[] { last.Keyring, last.FormerKeyring }.OfType<ObjectHash>())
@@ -102,7 +102,7 @@ internal static class Synchronisation
             }
         }
 
-        throw new VaultException(VaultFailure.WrongRoot, "this root secret does not open the account");
+        throw new VaultException(VaultFailure.WrongRoot, "this root does not open the account");
     }
 
     private static ImmutableDictionary<(AttributeId, uint), Card> ReadCards(DeviceState state, OpenAnswer answer, byte[] own)
@@ -113,7 +113,7 @@ internal static class Synchronisation
                 .Index.Versions.Where(held => answer.Has(held.Value.Manifest) || !state.Cards.ContainsKey(held.Key))
                 .Select(held => held.Value),
         ];
-        Card[] read = AllCores.Select(changed, item =>
+        Card[] read = ParallelWork.Select(changed, item =>
         {
             using AttributeKey dek = OpenKey(item, answer.Find(item.Manifest), answer.Find(item.Key), own, out Manifest manifest);
             return Card.OpenOwn(answer.Find(item.Card), dek, manifest);

@@ -5,7 +5,7 @@ namespace Custodian.Vault.Accounts;
 /// <summary>
 /// One account at one vault, as this device sees it. Reads the newest state, and changes the account. If another device was faster, makes
 /// the Change again from the newest state. Thread-safe. <see cref="Opening"/> makes sessions, and <see cref="RootChange"/> gives the
-/// account another root secret.
+/// account another root.
 /// </summary>
 internal sealed class VaultSession : IDisposable
 {
@@ -97,7 +97,7 @@ internal sealed class VaultSession : IDisposable
             cancellation
         );
 
-    /// <exception cref="VaultException">Two root secrets open the account.</exception>
+    /// <exception cref="VaultException">Two roots open the account.</exception>
     internal void RequireSettledRoot()
     {
         if (State.IsRootChanging)
@@ -154,7 +154,7 @@ internal sealed class VaultSession : IDisposable
     /// <summary>Changes the account. The caller has the turn.</summary>
     /// <param name="draw">As for <see cref="ChangeAsync(Func{ChangeDraft, Task}, CancellationToken)"/>.</param>
     /// <param name="cancellation">Cancels.</param>
-    /// <param name="isSettling">Whether this Change ends a change of the root secret. All other Changes are refused until then.</param>
+    /// <param name="isSettling">Whether this Change ends a change of the root. All other Changes are refused until then.</param>
     internal async Task ChangeInTurnAsync(Func<ChangeDraft, Task> draw, CancellationToken cancellation, bool isSettling = false)
     {
         for (int round = 0; round < MaxRounds; round++)
@@ -231,7 +231,7 @@ internal sealed class VaultSession : IDisposable
         }
         catch (VaultException refused) when (refused.Failure == VaultFailure.WrongRoot && known.Keyring.Length == 0 && IsAside(answer))
         {
-            // A reset has set the account aside, so this unknown root secret begins a new account. The old secret would bring the old
+            // A reset has set the account aside, so this unknown root begins a new account. The old secret would bring the old
             // account back.
             return Synchronisation.ReadEmpty(known, answer.State);
         }
@@ -247,7 +247,7 @@ internal sealed class VaultSession : IDisposable
 
     private bool IsAside(OpenAnswer answer) => answer.State.ResetMs > 0 && answer.State.ResetMs <= NowMs;
 
-    /// <summary>Saves the state, one line for each root secret that opens the account: the next start may have either.</summary>
+    /// <summary>Saves the state, one line for each root that opens the account: the next start may have either.</summary>
     private void Save()
     {
         string saved = State.Seal(Key);

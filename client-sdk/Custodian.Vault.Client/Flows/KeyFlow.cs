@@ -66,7 +66,7 @@ internal sealed class KeyFlow(VaultSession session)
 
     private async Task DrawAsync(ChangeDraft draft, byte[] own, PrivateJwk signing, PrivateJwk reading, CancellationToken cancellation)
     {
-        // The thief may have the former root secret, so no new key may be encrypted under it. The state can change between rounds, so each
+        // The thief may have the former root, so no new key may be encrypted under it. The state can change between rounds, so each
         // round checks this.
         session.RequireSettledRoot();
 
@@ -84,7 +84,7 @@ internal sealed class KeyFlow(VaultSession session)
         draft.PublishKeys(counter);
         draft.ForgetKeyrings = true;
         PutItem[] versions = [.. session.State.Index.Versions.Values];
-        string[] wrapped = AllCores.Select(versions, item => WrapAnew(item, everything, former, own));
+        string[] wrapped = ParallelWork.Select(versions, item => WrapAnew(item, everything, former, own));
         foreach ((PutItem item, string key) in versions.Zip(wrapped))
         {
             draft.Put(item with { Key = draft.Add(key) });

@@ -1,7 +1,7 @@
 namespace Custodian.Vault;
 
 /// <summary>
-/// Stores a device's knowledge of its vault: one text, encrypted under a key that is derived from the root secret. If the text is lost, the
+/// Stores a device's knowledge of its vault: one text, encrypted under a key that is derived from the root. If the text is lost, the
 /// next start takes longer, and the device cannot notice whether the vault shows older data than before.
 /// </summary>
 public interface IVaultStore

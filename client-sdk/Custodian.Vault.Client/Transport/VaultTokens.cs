@@ -8,7 +8,7 @@ namespace Custodian.Vault.Transport;
 /// </summary>
 internal sealed class VaultTokens(VaultOptions options)
 {
-    private volatile KeptToken? _token;
+    private volatile CachedToken? _token;
     private volatile VaultAccount? _account;
     private volatile TokenClaims? _claims;
 
@@ -44,7 +44,7 @@ internal sealed class VaultTokens(VaultOptions options)
 
         var account = new VaultAccount(options.Vault, claims.Issuer, claims.Subject);
         _account = _account is null || _account == account ? account : throw VaultException.NoToken("it names another user than before");
-        (_claims, _token) = (claims, KeptToken.Of(token, claims, options.TimeProvider));
+        (_claims, _token) = (claims, CachedToken.Of(token, claims, options.TimeProvider));
         return token;
     }
 

@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Custodian.Vault.Protocol;
 
 /// <summary>
-/// All keys and secrets of an account, encrypted under a key that is derived from the root secret. The secrets are pinned, and zeroed on
+/// All keys and secrets of an account, encrypted under a key that is derived from the root. The secrets are pinned, and zeroed on
 /// dispose.
 /// </summary>
 /// <param name="Counter">The counter of the Change that brought it.</param>
@@ -38,7 +38,7 @@ internal sealed record Keyring(
     /// <summary>The largest keyring, in bytes of its padded JSON.</summary>
     internal const int MaxSize = 1 << 20;
 
-    /// <summary>The shortest root secret, in bytes. The secret must be random: somebody could guess a passphrase offline.</summary>
+    /// <summary>The shortest root, in bytes. The secret must be random: somebody could guess a passphrase offline.</summary>
     internal const int MinRootSize = 32;
 
     /// <summary>The most contacts that the format allows. Fewer fit into <see cref="MaxSize"/>.</summary>
@@ -46,7 +46,7 @@ internal sealed record Keyring(
 
     private const string Type = "vault-keyring+jwe";
 
-    /// <summary>Derives the key of the keyring from the root secret.</summary>
+    /// <summary>Derives the key of the keyring from the root.</summary>
     /// <returns>A pinned array, which the caller zeroes.</returns>
     internal static byte[] DeriveKey(ReadOnlySpan<byte> root, VaultId vault)
     {
@@ -95,7 +95,7 @@ internal sealed record Keyring(
     }
 
     /// <summary>Decrypts a keyring.</summary>
-    /// <exception cref="VaultFormatException">The keyring was encrypted under another root secret, or was changed.</exception>
+    /// <exception cref="VaultFormatException">The keyring was encrypted under another root, or was changed.</exception>
     internal static Keyring Open(string jwe, byte[] key) => PaddedText.Read(Jwe.Open(Type, jwe, key), "keyring", Read);
 
     /// <summary>Whether a keyring is encrypted under this key.</summary>

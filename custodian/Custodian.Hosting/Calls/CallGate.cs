@@ -21,7 +21,7 @@ internal sealed class CallGate(
     ILogger<CallGate> logger
 )
 {
-    private readonly CallPlaces _places = new(limits);
+    private readonly ConcurrentCallLimits _places = new(limits);
 
     /// <summary>Puts this in front of every method of a service, and of every guard that was put there before.</summary>
     internal void Guard(IEndpointConventionBuilder methods) =>

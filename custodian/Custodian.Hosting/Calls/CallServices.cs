@@ -20,7 +20,7 @@ internal static class CallServices
         services.AddSingleton<CallMetrics>();
         services.AddSingleton<CallRates>();
         services.AddSingleton<CallGate>();
-        services.AddSingleton<PlainGate>();
+        services.AddSingleton<AnonymousRequestGate>();
         services.AddSingleton<BoundedCallLog>();
         services.AddSingleton<CallPipeline>();
     }
@@ -32,9 +32,9 @@ internal static class CallServices
         services.GetRequiredService<CallGate>().Guard(methods);
     }
 
-    /// <summary>Guards endpoints that are no gRPC methods by <see cref="PlainGate"/>.</summary>
+    /// <summary>Guards endpoints that are no gRPC methods by <see cref="AnonymousRequestGate"/>.</summary>
     internal static void GuardPlainCalls(this IEndpointConventionBuilder endpoints, IServiceProvider services) =>
-        services.GetRequiredService<PlainGate>().Guard(endpoints);
+        services.GetRequiredService<AnonymousRequestGate>().Guard(endpoints);
 
     private static void Configure(GrpcServiceOptions options, ServiceProfile service)
     {

@@ -18,7 +18,7 @@ internal sealed class CertificateWatch : IDisposable
     private static readonly TimeSpan Day = TimeSpan.FromDays(1);
 
     private readonly TlsSettings _tls;
-    private readonly FileBacked<ServerCertificate> _files;
+    private readonly ReloadedFromFiles<ServerCertificate> _files;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
     private readonly ITimer _timer;
@@ -33,7 +33,12 @@ internal sealed class CertificateWatch : IDisposable
     internal CertificateWatch(TlsSettings tls, ServerCertificate first, TimeProvider time, ILogger logger)
     {
         (_tls, _latest, _time, _logger) = (tls, first, time, logger);
-        _files = new FileBacked<ServerCertificate>(tls.Files, contents => Take(ServerCertificate.Parse(tls, contents)), first, Refuse);
+        _files = new ReloadedFromFiles<ServerCertificate>(
+            tls.Files,
+            contents => Take(ServerCertificate.Parse(tls, contents)),
+            first,
+            Refuse
+        );
         _isRefused = !tls.Allows(first);
         _timer = time.CreateTimer(_ => Look(), null, Interval, Timeout.InfiniteTimeSpan);
     }

@@ -9,7 +9,7 @@ namespace Custodian.Hosting.Tokens;
 /// </remarks>
 internal sealed class JwksFile(string issuer, string path, ILogger logger) : IIssuerKeys
 {
-    private readonly FileBacked<IReadOnlyList<SecurityKey>> _keys = new(
+    private readonly ReloadedFromFiles<IReadOnlyList<SecurityKey>> _keys = new(
         [path],
         contents => Parse(issuer, path, contents[0], logger),
         [],

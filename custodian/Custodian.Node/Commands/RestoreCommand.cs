@@ -71,7 +71,7 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
             );
         }
 
-        AcceptanceWords.Require(arguments.Accept, restoration);
+        RestoreAcceptanceQuestion.Require(arguments.Accept, restoration);
         await runtime.Store.AcceptRestorationAsync(cancellation);
         Terminal.Print(
             arguments.Json,
@@ -238,7 +238,7 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
     {
         await using INodeStore store = await NodeRuntime.OpenStoreAsync(staged.Options, hsm);
         Restoration restoration = (await store.ReadRestorationAsync(cancellation))!;
-        AcceptanceWords.Require(arguments.Accept, restoration);
+        RestoreAcceptanceQuestion.Require(arguments.Accept, restoration);
         ReportTombstones(await TombstoneCopier.CopyAsync(configuration, former ?? throw DatabaseInUse(), store, hsm, cancellation));
         await store.AcceptRestorationAsync(cancellation);
         StoreStatus status = await store.ReadStatusAsync(cancellation);

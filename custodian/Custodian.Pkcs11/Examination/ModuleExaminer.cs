@@ -42,7 +42,7 @@ internal static class ModuleExaminer
                 token = slot.Token;
                 marks += $" {token.Manufacturer} {token.Model}";
                 parts.Add(new("the module and its token", $"'{token.Label}', serial {token.Serial}", Fitness.Good, ""));
-                parts.Add(PinStanding.Examine(slot.Flags));
+                parts.Add(PinState.Examine(slot.Flags));
                 using var connection = TokenConnection.Open(options);
                 var found = ExamineOpened(connection, token, options, parts);
                 return found with { Parts = VendorAdvice.AddTo(found.Parts, marks) };
@@ -50,7 +50,7 @@ internal static class ModuleExaminer
         }
         catch (HsmException e)
         {
-            var what = e.Class == HsmErrorClass.Pin ? PinStanding.Taken : "a module and token that open";
+            var what = e.Class == HsmErrorClass.Pin ? PinState.Taken : "a module and token that open";
             if (parts.TrueForAll(part => part.Fitness != Fitness.Unfit))
             {
                 parts.Add(new(what, e.Message.TrimEnd('.'), Fitness.Unfit, e.Function == TokenChoice.Search ? NoToken : Nothing));
@@ -72,7 +72,7 @@ internal static class ModuleExaminer
             .All.Where(mode => abilities.TrueForAll(tried => tried.Failure is null || !tried.Ability.IsOf(mode)))
             .ToList();
         parts.AddRange(abilities.Select(tried => Part(tried.Ability, tried.Failure, offered, options.Evaluation)));
-        parts.Add(ModePart.Of(options.Evaluation, modes));
+        parts.Add(EvaluationModeCheck.Of(options.Evaluation, modes));
         parts.Add(ExamineSessions(connection, options.Sessions));
         var wraps = abilities.Exists(tried => tried.Ability.Words == Ability.KeyWrap && tried.Failure is null);
         parts.AddRange(
@@ -111,11 +111,16 @@ internal static class ModuleExaminer
         };
         if (!ability.IsOf(mode))
         {
-            return new(ability.Words, found, Fitness.Good, ModePart.NotNeeded);
+            return new(ability.Words, found, Fitness.Good, EvaluationModeCheck.NotNeeded);
         }
         return failure is null
             ? new(ability.Words, found, Fitness.Good, "")
-            : new(ability.Words, found, Fitness.Unfit, ability.IsOfBothModes ? ModePart.Refused : ModePart.RefusedInTheHsm);
+            : new(
+                ability.Words,
+                found,
+                Fitness.Unfit,
+                ability.IsOfBothModes ? EvaluationModeCheck.Refused : EvaluationModeCheck.RefusedInTheHsm
+            );
     }
 
     private static ExaminedPart Examine(Protection protection, TokenConnection connection, bool wraps)

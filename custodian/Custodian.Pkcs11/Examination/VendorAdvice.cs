@@ -22,7 +22,7 @@ internal static class VendorAdvice
 
     private static readonly (string Vendor, string Needed, string Advice)[] Settings =
     [
-        (CloudHsm, PinStanding.Taken, "AWS CloudHSM: the PIN is USER:PASSWORD of a crypto user"),
+        (CloudHsm, PinState.Taken, "AWS CloudHSM: the PIN is USER:PASSWORD of a crypto user"),
         (CloudHsm, Ability.RawEcdh, "AWS CloudHSM has no setting for this"),
         (
             Luna,

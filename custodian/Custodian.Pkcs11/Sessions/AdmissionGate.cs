@@ -11,13 +11,13 @@ internal sealed class AdmissionGate
     // Each item is a free place. Reading one takes a place, and writing one gives it back. Readers get them in their order.
     private readonly Channel<byte> places = Channel.CreateUnbounded<byte>();
     private readonly Pkcs11HsmOptions options;
-    private readonly LinePace pace;
+    private readonly QueueWaitEstimate pace;
     private int waiting;
 
     public AdmissionGate(Pkcs11HsmOptions options)
     {
         this.options = options;
-        pace = new LinePace(options.TimeProvider);
+        pace = new QueueWaitEstimate(options.TimeProvider);
         for (var i = 0; i < options.MaxAdmitted; i++)
         {
             places.Writer.TryWrite(0);

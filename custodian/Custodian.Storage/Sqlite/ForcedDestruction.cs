@@ -107,7 +107,7 @@ internal sealed class ForcedDestruction(SqliteConnection connection, NodeId node
 
     private bool TruncateLog()
     {
-        SqliteConnections.SetBusyTimeout(connection, LogErasure.Patience);
+        SqliteConnections.SetBusyTimeout(connection, WriteAheadLogErasure.Patience);
         return connection.Number("PRAGMA wal_checkpoint(TRUNCATE)") == raw.SQLITE_OK;
     }
 }

@@ -10,7 +10,7 @@ internal sealed class GroupCommitLoop : IAsyncDisposable
 {
     private readonly Channel<WriteCall> _waiting;
     private readonly BatchTransaction _transaction;
-    private readonly LogErasure _erasure;
+    private readonly WriteAheadLogErasure _erasure;
     private readonly StoreMetrics _metrics;
     private readonly ILogger _logger;
     private readonly int _batchSize;
@@ -41,7 +41,7 @@ internal sealed class GroupCommitLoop : IAsyncDisposable
             }
         );
         (_transaction, _metrics, _logger) = (transaction, metrics, logger);
-        _erasure = new LogErasure(connection, options, metrics, logger);
+        _erasure = new WriteAheadLogErasure(connection, options, metrics, logger);
         (_batchSize, _path) = (options.BatchSize, options.Path);
         new Thread(Run) { IsBackground = true, Name = "custodian store" }.Start();
     }

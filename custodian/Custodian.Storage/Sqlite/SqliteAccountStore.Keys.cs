@@ -47,7 +47,7 @@ internal sealed partial class SqliteAccountStore
             () =>
                 OnOwnConnection(connection =>
                 {
-                    SqliteConnections.SetBusyTimeout(connection, LogErasure.Patience);
+                    SqliteConnections.SetBusyTimeout(connection, WriteAheadLogErasure.Patience);
                     return connection.Number("PRAGMA wal_checkpoint(TRUNCATE)") == 0;
                 }),
             cancellationToken

@@ -49,7 +49,7 @@ internal sealed class AccountFlow(VaultProfile profile, VaultStore store, CallRa
     }
 
     /// <summary>
-    /// Begins the reset of an account whose root secret is lost. A token is enough to ask for a reset, so a reset destroys nothing: any
+    /// Begins the reset of an account whose root is lost. A token is enough to ask for a reset, so a reset destroys nothing: any
     /// Change within 30 days cancels it, and after that the account is only set aside.
     /// </summary>
     internal async Task<Outcome<ResetResponse>> ResetAsync(ResetRequest wire, Caller caller, CallScope scope)

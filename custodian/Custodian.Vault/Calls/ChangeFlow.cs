@@ -14,7 +14,7 @@ internal sealed class ChangeFlow(
     VaultProfile profile,
     VaultStore store,
     LongReads reads,
-    WholeDatabase database,
+    RollbackGate database,
     ActiveUploads active,
     AccountRemoval accounts,
     FileRemoval removal,
@@ -76,7 +76,7 @@ internal sealed class ChangeFlow(
 
         // Usually there is nothing to do. After a crash or on a full disk, a deletion may have left something.
         await accounts.TryRunAsync(row, end);
-        BroughtObjects brought = await GatherAsync(wire, claimed, row, end);
+        ReceivedChangeObjects brought = await GatherAsync(wire, claimed, row, end);
         if (await AcceptAsync(caller, wire.Change, claimed, account, brought, end) is { } ready)
         {
             keepPlace();
@@ -100,7 +100,7 @@ internal sealed class ChangeFlow(
         string signed,
         VaultChange claimed,
         VaultAccount account,
-        BroughtObjects brought,
+        ReceivedChangeObjects brought,
         CancellationToken waiting
     ) =>
         reads.ReadAsync(
@@ -172,7 +172,7 @@ internal sealed class ChangeFlow(
     }
 
     /// <summary>
-    /// Deletes the uploads that broke off before the root secret changed. Devices have encrypted under the former one what they need to go
+    /// Deletes the uploads that broke off before the root changed. Devices have encrypted under the former one what they need to go
     /// on.
     /// </summary>
     private void ForgetUnfinished(SqliteConnection connection, byte[] row)
@@ -184,7 +184,7 @@ internal sealed class ChangeFlow(
     }
 
     /// <summary>Gathers the Change's objects: those in the request, and those that did not fit into it and were uploaded before.</summary>
-    private async Task<BroughtObjects> GatherAsync(ChangeRequest wire, VaultChange claimed, byte[] row, CancellationToken waiting)
+    private async Task<ReceivedChangeObjects> GatherAsync(ChangeRequest wire, VaultChange claimed, byte[] row, CancellationToken waiting)
     {
         Dictionary<ObjectHash, byte[]> objects = [];
         foreach (ByteString bytes in wire.Objects)
@@ -197,7 +197,7 @@ internal sealed class ChangeFlow(
         foreach (ObjectHash hash in claimed.Objects.Where(hash => !objects.ContainsKey(hash)).ToList())
         {
             StoredUpload? upload = await store.ReadAsync(connection => UploadTable.Find(connection, row, hash), waiting);
-            if (upload is { IsWhole: true, Size: <= BroughtObjects.MaxBytes })
+            if (upload is { IsWhole: true, Size: <= ReceivedChangeObjects.MaxBytes })
             {
                 room -= upload.Size;
                 if (room < 0)
@@ -210,12 +210,12 @@ internal sealed class ChangeFlow(
             }
         }
 
-        var brought = new BroughtObjects(objects, uploads) { Confirmations = Encoding.UTF8.GetBytes(wire.Confirmations) };
+        var brought = new ReceivedChangeObjects(objects, uploads) { Confirmations = Encoding.UTF8.GetBytes(wire.Confirmations) };
         brought.CheckSizes(claimed, MaxRequestBytes + MaxUploadedBytes);
         return brought;
     }
 
     private long NowMs() => time.GetUtcNow().ToUnixTimeMilliseconds();
 
-    private sealed record PendingChange(string Text, byte[] Signed, AccountHead Head, BroughtObjects Brought);
+    private sealed record PendingChange(string Text, byte[] Signed, AccountHead Head, ReceivedChangeObjects Brought);
 }

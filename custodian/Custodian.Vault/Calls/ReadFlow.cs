@@ -9,7 +9,7 @@ namespace Custodian.Vault.Service.Calls;
 /// Handles Read: sends one version of an attribute to its owner, or to the reader of a grant. The vault logs a reader's request before it
 /// sends the first byte.
 /// </summary>
-internal sealed class ReadFlow(VaultProfile profile, VaultStore store, WholeDatabase database, CallRates rates, TimeProvider time)
+internal sealed class ReadFlow(VaultProfile profile, VaultStore store, RollbackGate database, CallRates rates, TimeProvider time)
 {
     private const int MessageBytes = 64 * 1024;
 

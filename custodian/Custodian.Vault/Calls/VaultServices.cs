@@ -31,7 +31,7 @@ internal static class VaultServices
         services.AddSingleton<AccountRemoval>();
         services.AddSingleton<FileRemoval>();
         services.AddWitnessedLog();
-        services.AddSingleton<WholeDatabase>();
+        services.AddSingleton<RollbackGate>();
         services.AddSingleton<LongReads>();
         services.AddSingleton<OpenFlow>();
         services.AddSingleton<UploadFlow>();

@@ -69,7 +69,7 @@ internal static class RestoreCommand
             );
         }
 
-        AcceptanceWords.Require(words, restoration);
+        RestoreAcceptanceQuestion.Require(words, restoration);
         long now = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds();
         connection.InTransaction(() => VaultRestoration.Accept(connection, identity.Vault, now));
         var accepted = new

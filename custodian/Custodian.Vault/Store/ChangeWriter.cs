@@ -6,7 +6,7 @@ namespace Custodian.Vault.Service.Store;
 /// <param name="Head">The account that it was accepted for.</param>
 /// <param name="Begins">Whether it is signed by the key that it brings, and so begins an account.</param>
 /// <param name="Brought">The objects that came with it.</param>
-internal sealed record ReadyChange(AcceptedChange Accepted, byte[] Signed, AccountHead Head, bool Begins, BroughtObjects Brought)
+internal sealed record ReadyChange(AcceptedChange Accepted, byte[] Signed, AccountHead Head, bool Begins, ReceivedChangeObjects Brought)
 {
     internal VaultChange Change => Accepted.Change;
 }

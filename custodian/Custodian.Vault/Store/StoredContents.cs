@@ -11,7 +11,7 @@ internal sealed class StoredContents(
     AccountHead head,
     PublicJwk? signing,
     VaultChange change,
-    BroughtObjects brought
+    ReceivedChangeObjects brought
 ) : IAccountContents
 {
     /// <summary>

@@ -5,7 +5,7 @@ using Custodian.Vault;
 
 namespace Custodian.Client.Tests.Cli;
 
-/// <summary>One person's device with <c>custody</c> and a root secret. The vault runs inside the test.</summary>
+/// <summary>One person's device with <c>custody</c> and a root. The vault runs inside the test.</summary>
 internal sealed class CustodyWithVault : IDisposable
 {
     private readonly string _user;

@@ -245,7 +245,7 @@ public sealed class FailuresTests
     [Fact]
     public void Text_EveryStage_IsASentenceOfItsOwn()
     {
-        string[] lines = [.. Enum.GetValues<CustodyStage>().Select(s => StepLines.Text(s, 5))];
+        string[] lines = [.. Enum.GetValues<CustodyStage>().Select(s => ProgressLines.Text(s, 5))];
 
         Assert.Equal(lines.Length, lines.Distinct().Count());
         Assert.All(lines, AssertForm);
@@ -257,7 +257,7 @@ public sealed class FailuresTests
     [InlineData(CustodyStage.Depositing, 1, "giving 1 custodian a part")]
     [InlineData(CustodyStage.Depositing, 2, "giving 2 custodians a part each")]
     public void Text_OneCustodianOrMore_AgreesInNumber(CustodyStage stage, int nodes, string text) =>
-        Assert.Equal(text, StepLines.Text(stage, nodes));
+        Assert.Equal(text, ProgressLines.Text(stage, nodes));
 
     private static void AssertForm(string text)
     {

@@ -98,7 +98,7 @@ public sealed class KitTests : IDisposable
         Reporter reporter = new(environment, json: false, quiet: false);
         KeptFiles files = new(environment, reporter, SavedSetup.Find(environment)!);
 
-        Task asking = new KeptFilesQuestion(environment, reporter, files).AskAsync(CancellationToken.None);
+        Task asking = new KitAndReminderQuestion(environment, reporter, files).AskAsync(CancellationToken.None);
         foreach (string answer in (string[])["paper codes\n", "nope\n"])
         {
             await terminal.SeeAsync("or type no: ");

@@ -57,7 +57,7 @@ public sealed class TokenSourceTests : IDisposable
         Assert.Equal("e.y.J", await new FileTokens(NodeFilePattern.Parse(_folder.Path)).GetAsync(Node, default));
         Assert.Equal("e.y.J", await Command($"cat '{file}'").GetAsync(Node, default));
         string map = JsonSerializer.Serialize(new Dictionary<string, string> { [Node.Value] = content });
-        Assert.Equal("e.y.J", await MapTokens.Parse("TOKENS", "\uFEFF" + map).GetAsync(Node, default));
+        Assert.Equal("e.y.J", await EnvironmentTokens.Parse("TOKENS", "\uFEFF" + map).GetAsync(Node, default));
     }
 
     [Theory]
@@ -80,7 +80,7 @@ public sealed class TokenSourceTests : IDisposable
     [Fact]
     public async Task MapTokens_AnswerOfATokenEndpoint_GivesItsAccessToken()
     {
-        var tokens = MapTokens.Parse(
+        var tokens = EnvironmentTokens.Parse(
             "TOKENS",
             """{ "node-1.eu-west": { "access_token": "e.y.J", "refresh_token": "r", "expires_in": 1 } }"""
         );
@@ -101,7 +101,7 @@ public sealed class TokenSourceTests : IDisposable
     [Fact]
     public async Task MapTokens_Object_GivesEachNodeItsToken()
     {
-        var tokens = MapTokens.Parse("TOKENS", """{ "node-1.eu-west": "one", "node-2.us-east": "two" }""");
+        var tokens = EnvironmentTokens.Parse("TOKENS", """{ "node-1.eu-west": "one", "node-2.us-east": "two" }""");
 
         Assert.Equal("one", await tokens.GetAsync(Node, default));
         await Assert.ThrowsAsync<IOException>(() => tokens.GetAsync(NodeId.Parse("node-3"), default).AsTask());
@@ -116,7 +116,7 @@ public sealed class TokenSourceTests : IDisposable
     [InlineData("SECRET-TOKEN")]
     public void MapTokens_NoMap_IsAUsageFailureThatQuotesNoToken(string? json)
     {
-        var failure = Assert.Throws<CommandFailedException>(() => MapTokens.Parse("TOKENS", json));
+        var failure = Assert.Throws<CommandFailedException>(() => EnvironmentTokens.Parse("TOKENS", json));
 
         Assert.Equal(ExitCode.Usage, failure.ExitCode);
         Assert.DoesNotContain("SECRET-TOKEN", failure.Message + failure.Hint, StringComparison.Ordinal);
@@ -198,7 +198,7 @@ public sealed class TokenSourceTests : IDisposable
         using CancellationTokenSource cancel = new();
         ValueTask<string> hanging = Command("exec tail -f /dev/null", console.CommandEnvironment(time: clock)).GetAsync(Node, cancel.Token);
 
-        clock.Advance(StepLines.Silence);
+        clock.Advance(ProgressLines.Silence);
 
         Assert.Equal("still waiting for the token command; this can take half a minute", await said.Task);
         await cancel.CancelAsync();

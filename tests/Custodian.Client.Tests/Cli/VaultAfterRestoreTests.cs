@@ -38,7 +38,7 @@ public sealed class VaultAfterRestoreTests : CustodyVaultTests
 
     /// <summary>Perhaps another device has withdrawn the permission since the backup.</summary>
     [Fact]
-    public async Task Put_WhileNobodyCanReadSinceARestore_NeedsAgreement()
+    public async Task Change_WhileNobodyCanReadSinceARestore_AsksAPersonAndWarnsAScript()
     {
         await PutBirthAsync();
         await _anna.MeetAsync(_bank);
@@ -51,17 +51,19 @@ public sealed class VaultAfterRestoreTests : CustodyVaultTests
         _vault.Script.IsPaused = true;
 
         (int status, _, string messages) = await _anna.SayAsync(["put", "-", "--name", "Address"], "1 New Road");
-        Assert.Equal(8, status);
+        Assert.Equal(0, status);
         Assert.Contains("bank: Date of birth", messages, StringComparison.Ordinal);
-        Assert.Single((await _anna.DoAsync("list")).GetProperty("items").EnumerateArray());
-        Assert.Equal(0, (await _anna.SayAsync(["put", "-", "--name", "Address", "--restored"], "1 New Road")).Status);
 
         using PseudoTerminal terminal = new();
         _anna.TerminalPath = terminal.Path;
+        Assert.Equal(8, (await _anna.SayAsync(["remove", "Address", "--yes", "--json"])).Status);
         Task<(int Status, string Output, string Messages)> removing = _anna.SayAsync(["remove", "Address", "--yes"]);
         await terminal.SeeAsync("to go on: ");
         terminal.Type("share\n");
         Assert.Equal(0, (await removing).Status);
+
+        // Nobody must agree to share what they are withdrawing.
+        Assert.Equal(0, (await _anna.SayAsync(["withdraw", "Date of birth", "--json"])).Status);
     }
 
     private Task<byte[]> RootAsync() => File.ReadAllBytesAsync(_anna.Folder["root.key"]);

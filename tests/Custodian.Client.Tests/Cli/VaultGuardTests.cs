@@ -80,6 +80,19 @@ public sealed class VaultGuardTests : DeviceWithVaultTests
         await Device.DoAsync("secret\nanother\n", "change-secret", "--key", key);
     }
 
+    [Fact]
+    public async Task ChangeSecret_NewKeyIsSetUpAsTheRootOfAVaultThatWasNeverOpenedHere_IsRefused()
+    {
+        await Device.BeginVaultAsync();
+        await using DeviceWithVault laptop = await Device.AnotherAsync();
+        string other = laptop.Key("other");
+        await laptop.DoAsync("", "vault", "setup", laptop.VaultFile, "--root", other);
+
+        var refused = await laptop.ScriptAsync("secret\nanother\n", "change-secret", "--key", other);
+
+        AssertSays(ExitCode.Conflict, "has never opened your vault", refused);
+    }
+
     /// <summary>A business may have a root of its own, and change only the secret of another key.</summary>
     [Fact]
     public async Task ChangeSecret_OwnerKeyAndStateOfAnEarlierVersion_StopsAPersonAndWarnsAScript()

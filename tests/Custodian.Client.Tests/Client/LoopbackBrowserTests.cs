@@ -95,7 +95,7 @@ public sealed class LoopbackBrowserTests : IDisposable
             "   3: 0100007F:9C44 0100007F:232A 01 00000000:00000000 00:00000000 00000000  1001        0 4004 1 0 20 4 30 10 -1",
         ];
 
-        Assert.Equal(expected, LocalPeer.IsOfAnotherUser(status, connections, port: 9001, from));
+        Assert.Equal(expected, LoopbackOwnerCheck.IsOfAnotherUser(status, connections, port: 9001, from));
     }
 
     [Fact]

@@ -25,12 +25,19 @@ public sealed class ParserMutationTests
 
         foreach (DescribeResponse response in Parsed(DescribeResponse.Parser, Mutations(good, Rounds, "answers to Describe")))
         {
-            wasRead.Add(ViewReading.TryRead(response, SampleRecord.Node(1), set, SampleRecord.Account, out NodeView? view, out _));
+            wasRead.Add(DescribeAnswerCheck.TryRead(response, SampleRecord.Node(1), set, SampleRecord.Account, out NodeView? view, out _));
             Assert.All(view?.Live ?? [], s => Assert.InRange(s.AttemptsRemaining, 0, s.Header.MaxAttempts));
         }
 
         Assert.True(
-            ViewReading.TryRead(DescribeResponse.Parser.ParseFrom(good), SampleRecord.Node(1), set, SampleRecord.Account, out _, out _)
+            DescribeAnswerCheck.TryRead(
+                DescribeResponse.Parser.ParseFrom(good),
+                SampleRecord.Node(1),
+                set,
+                SampleRecord.Account,
+                out _,
+                out _
+            )
         );
         AssertSomeReadAndSomeRefused(wasRead);
     }

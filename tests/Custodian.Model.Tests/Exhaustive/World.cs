@@ -108,7 +108,7 @@ internal sealed class World
         {
             NodeId id = Set.Nodes[node].Id;
             Assert.True(
-                ViewReading.TryRead(Describe(_accounts[account], id), id, Set, _account, out view, out NodeOutcome? failure),
+                DescribeAnswerCheck.TryRead(Describe(_accounts[account], id), id, Set, _account, out view, out NodeOutcome? failure),
                 $"{failure}"
             );
             _views[(account, node)] = view;

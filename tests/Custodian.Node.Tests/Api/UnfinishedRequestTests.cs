@@ -101,7 +101,7 @@ public sealed class UnfinishedRequestTests
         await using Limited limited = await Limited.StartAsync(new CallLimits { CallsOfAddress = 500 });
         var end = new TaskCompletionSource();
         var endpoint = new RouteEndpointBuilder(_ => end.Task, RoutePatternFactory.Parse("/"), order: 0);
-        limited.Node.Services.GetRequiredService<PlainGate>().Guard(new Conventions(endpoint));
+        limited.Node.Services.GetRequiredService<AnonymousRequestGate>().Guard(new Conventions(endpoint));
 
         Task[] line = [.. Enumerable.Range(0, 256 * 20).Select(i => SendFrom($"2001:db8:1:{i % 256:x}::1"))];
         Task other = SendFrom("2001:db8:2::1");

@@ -26,7 +26,10 @@ public static class Lacks
         Assert.False(found.CanServe);
         var part = found.Parts.First(p => p.Fitness == Fitness.Unfit);
         Assert.Equal(ability, part.Needed);
-        Assert.Equal(ability is Ability.RawEcdh or Ability.KeyWrap ? ModePart.RefusedInTheHsm : ModePart.Refused, part.Meaning);
+        Assert.Equal(
+            ability is Ability.RawEcdh or Ability.KeyWrap ? EvaluationModeCheck.RefusedInTheHsm : EvaluationModeCheck.Refused,
+            part.Meaning
+        );
         if (code != 0x70 || ability[0] != 'w')
         {
             Assert.Contains(ErrorCodes.Describe(code), part.Found, StringComparison.Ordinal);

@@ -46,7 +46,7 @@ public sealed class PendingUploadTests : IAsyncLifetime, IDisposable
         Assert.Equal(stored == 0 ? VaultFailure.Contended : null, failure?.Failure);
     }
 
-    /// <summary>Another device may have replaced the root secret and all keys while this one was off.</summary>
+    /// <summary>Another device may have replaced the root and all keys while this one was off.</summary>
     [Fact]
     public async Task Resume_AfterTheRootAndAllKeysWereReplaced_StoresTheFile()
     {

@@ -2,7 +2,7 @@ using Custodian.Client.Testing;
 
 namespace Custodian.Vault.Tests.Client;
 
-/// <summary>A vault with users, each with a root secret of their own and as many devices as a test wants.</summary>
+/// <summary>A vault with users, each with a root of their own and as many devices as a test wants.</summary>
 internal sealed class People : IAsyncDisposable
 {
     internal static readonly VaultConsent Words = new("to open an account", "Bank, 1 High Street", "The bank reads your passport once.");

@@ -4,7 +4,7 @@ using Custodian.Vault.Protocol.Wire;
 namespace Custodian.Vault.Tests.Client;
 
 /// <summary>
-/// While the root secret is being changed, the custodians may keep the former or the new one. Both must open the account.
+/// While the root is being changed, the custodians may keep the former or the new one. Both must open the account.
 /// </summary>
 public sealed class RootChangeTests : VaultUserTests
 {

@@ -133,7 +133,7 @@ public sealed class QuotaTests() : ServedVaultTests("quota:account_mib=20")
             connection =>
             {
                 AccountHead head = AccountTable.Find(connection, store.Rows.Of(_anna.Person.Account));
-                var none = new BroughtObjects(new Dictionary<ObjectHash, byte[]>(), []);
+                var none = new ReceivedChangeObjects(new Dictionary<ObjectHash, byte[]>(), []);
                 var contents = new StoredContents(connection, head, signing: null, change, none);
                 Assert.Equal(passport.Signed, contents.FindObject(manifest));
                 VersionTable.Delete(connection, VersionTable.Find(connection, head.Id, item.Attribute, item.Version)!);

@@ -8,7 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Custodian.Vault.Tests.Service;
 
 /// <summary>
-/// An owner who lost the root secret begins a new account. If the owner finds the secret again, it brings everything back.
+/// An owner who lost the root begins a new account. If the owner finds the secret again, it brings everything back.
 /// </summary>
 public sealed class ResetTests : ServedVaultTests
 {
@@ -90,7 +90,7 @@ public sealed class ResetTests : ServedVaultTests
         (_anew.Counter, _anew.Last) = (3, ObjectHash.Of(beginning));
         await _anew.PutAsync(Encoding.UTF8.GetBytes("the thief's"));
 
-        // With this answer, a device that has only the root secret can sign the Change.
+        // With this answer, a device that has only the root can sign the Change.
         OlderAccount older = Assert.Single(await _anew.OpenAsync(), part => part.Older is not null).Older;
         Assert.Equal(2ul, older.Counter);
         Assert.Equal(_anna.Last, ObjectHash.Of(older.Change));
@@ -144,7 +144,7 @@ public sealed class ResetTests : ServedVaultTests
             Encoding.UTF8.GetBytes(signed),
             head,
             Begins: true,
-            new BroughtObjects(new[] { keys, _anew.Keyring }.ToDictionary(ObjectHash.Of, Encoding.UTF8.GetBytes), [])
+            new ReceivedChangeObjects(new[] { keys, _anew.Keyring }.ToDictionary(ObjectHash.Of, Encoding.UTF8.GetBytes), [])
         );
 
         await Assert.ThrowsAsync<RefusedException>(() => ApplyAsync(head.ResetMs - 1));

@@ -99,7 +99,7 @@ public sealed class ThiefTests : ServedVaultTests
         VaultFormatException Refused(VaultChange forged)
         {
             using var closed = new SqliteConnection();
-            var nothing = new BroughtObjects(new Dictionary<ObjectHash, byte[]>(), []);
+            var nothing = new ReceivedChangeObjects(new Dictionary<ObjectHash, byte[]>(), []);
             var contents = new StoredContents(closed, head, head.Signing, forged, nothing);
             string signed = forged.Sign(_thief.Person.Signing);
             return Assert.Throws<VaultFormatException>(() => ChangeRule.Check(signed, _anna.Person.Account, contents));
@@ -112,7 +112,7 @@ public sealed class ThiefTests : ServedVaultTests
         var consents = new ObjectHash[11];
         for (int i = 0; i < consents.Length; i++)
         {
-            byte[] consent = RandomNumberGenerator.GetBytes(BroughtObjects.MaxBytes);
+            byte[] consent = RandomNumberGenerator.GetBytes(ReceivedChangeObjects.MaxBytes);
             await _thief.UploadAsync(consent);
             consents[i] = ObjectHash.Of(consent);
         }

@@ -4,7 +4,7 @@ using Custodian.Vault.Tests.Service;
 namespace Custodian.Vault.Tests.Story;
 
 /// <summary>
-/// An account is reset: by its owner, who lost the root secret, or by somebody who has the owner's login. The SDK with the real service.
+/// An account is reset: by its owner, who lost the root, or by somebody who has the owner's login. The SDK with the real service.
 /// </summary>
 public sealed class ResetStoryTests : IAsyncLifetime, IDisposable
 {
@@ -100,7 +100,7 @@ public sealed class ResetStoryTests : IAsyncLifetime, IDisposable
     }
 
     /// <summary>
-    /// The custodians keep one of the two root secrets. If that one no longer opened the account, nobody could ever open it again.
+    /// The custodians keep one of the two roots. If that one no longer opened the account, nobody could ever open it again.
     /// </summary>
     [Fact]
     public async Task UndoReset_WhileTheRootWasChanging_NeedsTheRecoveredOne()
@@ -129,7 +129,7 @@ public sealed class ResetStoryTests : IAsyncLifetime, IDisposable
         await Assert.ThrowsAsync<VaultException>(() => VaultClient.ResetAsync(options));
     }
 
-    /// <summary>The thief has Anna's login, and a root secret of their own.</summary>
+    /// <summary>The thief has Anna's login, and a root of their own.</summary>
     private async Task LetAThiefTakeThePlaceAsync()
     {
         await VaultClient.ResetAsync(Options());

@@ -90,7 +90,7 @@ public sealed class RestoreStoryTests : IDisposable
     }
 
     /// <summary>
-    /// The user tells the device about the restore while the root secret is being changed. The device cannot change anything then. At a
+    /// The user tells the device about the restore while the root is being changed. The device cannot change anything then. At a
     /// later start, it must still know the withdrawn grants.
     /// </summary>
     [Fact]

@@ -11,7 +11,7 @@ internal static class ConsentQuestion
     private const string Word = "share";
 
     /// <exception cref="CommandFailedException">The user did not agree.</exception>
-    internal static async Task AskAsync(VaultCall call, Proposal proposal, string? code, CancellationToken cancellation)
+    internal static async Task AskAsync(VaultCommandContext call, Proposal proposal, string? code, CancellationToken cancellation)
     {
         if (code is not null)
         {

@@ -13,7 +13,7 @@ internal static class ContactAdvice
 
     /// <summary>Stops a person who is about to send something to an unconfirmed contact, and warns a script.</summary>
     /// <exception cref="CommandFailedException">The command must not go on.</exception>
-    internal static void RequireConfirmed(VaultCall call, VaultContact contact)
+    internal static void RequireConfirmed(VaultCommandContext call, VaultContact contact)
     {
         if (call.Client.UnconfirmedContacts.Contains(contact))
         {
@@ -22,7 +22,7 @@ internal static class ContactAdvice
     }
 
     /// <summary>Warns a person who is about to believe an unconfirmed contact.</summary>
-    internal static void WarnIfUnconfirmed(VaultCall call, IEnumerable<VaultContact> contacts)
+    internal static void WarnIfUnconfirmed(VaultCommandContext call, IEnumerable<VaultContact> contacts)
     {
         foreach (VaultContact contact in call.Client.UnconfirmedContacts.Intersect(contacts))
         {
@@ -31,7 +31,7 @@ internal static class ContactAdvice
     }
 
     /// <summary>The user's invitation, unless the contact has shown that they have it.</summary>
-    internal static string? InvitationToSend(VaultCall call, VaultContact contact) =>
+    internal static string? InvitationToSend(VaultCommandContext call, VaultContact contact) =>
         call.Client.IsKnownTo(contact) ? null : call.Client.Invitation;
 
     /// <summary>The lines that follow a result which the contact may not see yet; empty if there is no invitation to send.</summary>
@@ -40,6 +40,6 @@ internal static class ContactAdvice
             ? ""
             : $"{contact} sees nothing of yours without your invitation; if they do not have it yet, send it:\n{invitation}\n";
 
-    private static string Doubt(VaultCall call, VaultContact contact) =>
+    private static string Doubt(VaultCommandContext call, VaultContact contact) =>
         $"{call.ReadContacts().Of(contact)} is {Unconfirmed}: a thief may have added or changed this contact";
 }

@@ -12,7 +12,7 @@ internal sealed class ContactNames(IReadOnlyList<VaultContact> contacts)
     private const int IdLength = 12;
 
     private readonly ILookup<string, VaultContact> _byName = contacts.ToLookup(
-        contact => VaultCall.Plain(contact.Name),
+        contact => VaultCommandContext.Plain(contact.Name),
         StringComparer.OrdinalIgnoreCase
     );
 
@@ -24,10 +24,10 @@ internal sealed class ContactNames(IReadOnlyList<VaultContact> contacts)
 
     /// <summary>Whether a person who types this may mean the contact.</summary>
     internal static bool IsMeant(VaultContact contact, string typed) =>
-        VaultCall.IsName(contact.Name, typed) || VaultCall.IsName(IdOf(contact), typed);
+        VaultCommandContext.IsName(contact.Name, typed) || VaultCommandContext.IsName(IdOf(contact), typed);
 
     /// <summary>The contacts of this name.</summary>
-    internal IEnumerable<VaultContact> Called(string name) => _byName[VaultCall.Plain(name)];
+    internal IEnumerable<VaultContact> Called(string name) => _byName[VaultCommandContext.Plain(name)];
 
     /// <summary>The contact's name for a screen. The id follows it if another contact has the name, or if nobody could type it.</summary>
     internal string Of(VaultContact contact)

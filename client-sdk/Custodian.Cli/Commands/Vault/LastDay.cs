@@ -41,7 +41,7 @@ internal readonly partial record struct LastDay(DateOnly? Date, int Months, int 
 
     /// <summary>The first moment after the day that an option names; null if the option is not given.</summary>
     /// <exception cref="CommandFailedException">The day is over.</exception>
-    internal static DateTimeOffset? EndOf(Option<LastDay?> option, VaultCall call) =>
+    internal static DateTimeOffset? EndOf(Option<LastDay?> option, VaultCommandContext call) =>
         call.Parsed.GetValue(option) is { } day
             ? day.End(call.Client.Now, call.Environment.Time.LocalTimeZone)
                 ?? throw CommandFailedException.Usage(

@@ -37,7 +37,7 @@ internal sealed record Proposal(VaultItem Item, VaultContact Reader, DateTimeOff
                 Terms.Text.Length == 0 || Terms.Text == Terms.Purpose ? "" : $"{ReaderName} writes:\n{ForeignText.Quote(Terms.Text)}\n";
             string asked = Asked is null ? "" : $"  asked for    {VaultWording.Words(Asked)}\n";
             string check =
-                Asked is null || VaultCall.IsName(Asked, Item.Card.Name)
+                Asked is null || VaultCommandContext.IsName(Asked, Item.Card.Name)
                     ? ""
                     : $"You answer with \"{what}\". Check that this is what {ReaderName} asked for.\n";
             return string.Create(

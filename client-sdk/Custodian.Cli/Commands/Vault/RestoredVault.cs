@@ -7,6 +7,7 @@ namespace Custodian.Cli.Commands.Vault;
 internal static class RestoredVault
 {
     private const string Word = "share";
+    private const string Restored = "your vault was restored from a backup";
     private const string Withdraw = "custody vault withdraw ends what you no longer share";
 
     /// <summary>After these commands, contacts can read no more than before.</summary>
@@ -42,7 +43,7 @@ internal static class RestoredVault
     /// before.
     /// </summary>
     /// <exception cref="CommandFailedException">The user did not agree, or cannot be asked.</exception>
-    internal static async Task AskBeforeChangeAsync(VaultCall call, CancellationToken cancellation)
+    internal static async Task AskBeforeChangeAsync(VaultCommandContext call, CancellationToken cancellation)
     {
         bool isRestored = call.Parsed.GetValue<bool>(VaultAccess.RestoredName);
         string permissions = call.Client.IsPaused || isRestored ? Permissions(call) : "";
@@ -51,23 +52,30 @@ internal static class RestoredVault
             return;
         }
 
+        string command = call.Parsed.CommandResult.Command.Name;
         if (!call.Client.IsPaused)
         {
             call.Reporter.Warn($"your contacts can read this: {permissions}", Withdraw);
         }
-        else if (!Harmless.Contains(call.Parsed.CommandResult.Command.Name))
+        else if (command == "withdraw")
         {
-            await RequireAgreementAsync(
-                call,
-                $"your vault was restored from a backup; after this change, your contacts can read this again: {permissions}",
-                isRestored,
-                cancellation
-            );
+            call.Reporter.Warn($"{Restored}; unless you withdraw it, your contacts can read this again: {permissions}", Withdraw);
+        }
+        else if (!Harmless.Contains(command))
+        {
+            string what = $"{Restored}; after this change, your contacts can read this again: {permissions}";
+            await RequireAgreementAsync(call, what, isRestored, cancellation);
         }
     }
 
-    private static async Task RequireAgreementAsync(VaultCall call, string what, bool isRestored, CancellationToken cancellation)
+    private static async Task RequireAgreementAsync(VaultCommandContext call, string what, bool isRestored, CancellationToken cancellation)
     {
+        if (call.Caller.IsScript)
+        {
+            call.Reporter.Warn(what, Withdraw);
+            return;
+        }
+
         using Terminal? terminal = call.Reporter.Json ? null : Terminal.TryOpen(call.Environment.TerminalPath);
         bool isAgreed = terminal is null
             ? isRestored
@@ -85,7 +93,7 @@ internal static class RestoredVault
     }
 
     /// <summary>Lists the contacts and what each can read. Empty if nobody can read anything.</summary>
-    private static string Permissions(VaultCall call)
+    private static string Permissions(VaultCommandContext call)
     {
         var names = call.Client.List().ToDictionary(item => item.Id, item => item.Card.Name);
         return string.Join(

@@ -21,9 +21,9 @@ internal sealed class RootCustody(
     internal async Task<VaultRoot> RecoverAsync(CancellationToken cancellation)
     {
         await using ClientInput input = await ReadAsync(cancellation);
-        using ChosenKey key = Choose(input);
+        using StartOverChoice key = Choose(input);
         SecretInput secrets = new(environment, parsed.GetValue<bool>(Caller.SecretStdinName));
-        await using StepLines progress = new(reporter, environment.Time, input.Set.Nodes);
+        await using ProgressLines progress = new(reporter, environment.Time, input.Set.Nodes);
         try
         {
             using RecoverySession session = await key.Client.PrepareRecoveryAsync(progress, cancellation);
@@ -117,8 +117,8 @@ internal sealed class RootCustody(
         try
         {
             await using ClientInput input = await ReadAsync(cancellation);
-            using ChosenKey key = Choose(input);
-            await using StepLines progress = new(reporter, environment.Time, input.Set.Nodes);
+            using StartOverChoice key = Choose(input);
+            await using ProgressLines progress = new(reporter, environment.Time, input.Set.Nodes);
             return await key.Client.DescribeAsync(progress, cancellation);
         }
         catch (Exception error) when (error is CustodyException or LoginException or CommandFailedException)
@@ -142,6 +142,6 @@ internal sealed class RootCustody(
         }
     }
 
-    private ChosenKey Choose(ClientInput input) =>
+    private StartOverChoice Choose(ClientInput input) =>
         new(input, input.NewOptions(environment, reporter), environment, custodians.StartedOver(parsed));
 }

@@ -4,7 +4,7 @@ using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Vault;
 
-/// <summary>Which vault, whose login, and the root secret that opens the account. Every command of a vault has these options.</summary>
+/// <summary>Which vault, whose login, and the root that opens the account. Every command of a vault has these options.</summary>
 internal sealed class VaultAccess
 {
     /// <summary>The option that takes standard input.</summary>
@@ -13,7 +13,7 @@ internal sealed class VaultAccess
     /// <summary>The option that names the vault's file.</summary>
     internal const string VaultName = "--vault";
 
-    /// <summary>The option that names the root secret's file.</summary>
+    /// <summary>The option that names the root's file.</summary>
     internal const string RootName = "--root";
 
     /// <summary>The option for the time after a restore.</summary>
@@ -45,7 +45,7 @@ internal sealed class VaultAccess
     /// <summary>The option that names the file with the keys of the vault's log; null for a command that does not read the log.</summary>
     internal Option<string>? LogKeys { get; init; }
 
-    /// <summary>The option that names the root secret's file.</summary>
+    /// <summary>The option that names the root's file.</summary>
     internal static Option<string> RootOption(string description) => new(RootName) { Description = description, HelpName = "FILE" };
 
     internal void AddTo(Command command)
@@ -72,7 +72,7 @@ internal sealed class VaultAccess
     }
 
     /// <summary>Opens the account.</summary>
-    /// <exception cref="CommandFailedException">Nothing says where the vault is, or the root secret cannot be had.</exception>
+    /// <exception cref="CommandFailedException">Nothing says where the vault is, or the root cannot be had.</exception>
     /// <exception cref="VaultException">The vault does not open.</exception>
     internal async Task<VaultClient> OpenAsync(
         ParseResult parsed,

@@ -12,8 +12,8 @@ internal static class VaultAskCommand
 
     internal static Command Build(CommandEnvironment environment)
     {
-        Argument<string> contact = BareFile.Argument<string>("CONTACT", "whom you ask");
-        Argument<string> what = BareFile.Argument<string>("WHAT", "what you ask for, such as \"date of birth\"");
+        Argument<string> contact = FileArgument.Argument<string>("CONTACT", "whom you ask");
+        Argument<string> what = FileArgument.Argument<string>("WHAT", "what you ask for, such as \"date of birth\"");
         Option<string> purpose = Required("--for", "what you will use it for", "PURPOSE");
         Option<string> responsible = Required("--by", "who is responsible: your name and address", "NAME");
         Option<LastDay?> kept = LastDay.Option("--keep-until", "the last day on which you keep it");
@@ -29,7 +29,7 @@ internal static class VaultAskCommand
             place,
             text,
         };
-        VaultBody.Attach(command, environment, async (call, cancellation) =>
+        VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
         {
             VaultContact owner = call.ReadContacts().Find(call.Parsed.GetRequiredValue(contact));
             ContactAdvice.RequireConfirmed(call, owner);
@@ -46,7 +46,7 @@ internal static class VaultAskCommand
         return command;
     }
 
-    private static void Report(VaultCall call, VaultContact owner, string kind)
+    private static void Report(VaultCommandContext call, VaultContact owner, string kind)
     {
         string name = call.ReadContacts().Of(owner);
         string? invitation = ContactAdvice.InvitationToSend(call, owner);

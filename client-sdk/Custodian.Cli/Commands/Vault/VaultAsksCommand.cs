@@ -15,7 +15,7 @@ internal static class VaultAsksCommand
     {
         Option<bool> all = new("--all") { Description = "show those that this device has answered too" };
         DocumentedCommand command = new("asks", "what your contacts ask you for", Details) { all };
-        VaultBody.Attach(command, environment, async (call, cancellation) =>
+        VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
         {
             // They are in the order of their arrival, so their numbers stay while new ones come, whatever the askers' clocks say.
             (int Index, VaultAsk Ask)[] asks = [.. (await call.Client.AsksAsync(cancellation)).Index()];

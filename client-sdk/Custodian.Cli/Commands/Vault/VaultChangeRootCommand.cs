@@ -23,7 +23,7 @@ internal static class VaultChangeRootCommand
 
     internal static Command Build(CommandEnvironment environment)
     {
-        Argument<string> key = BareFile.Argument<string>(
+        Argument<string> key = FileArgument.Argument<string>(
             "FILE",
             "the new private key; with --finish, the one that custody recover got back"
         );
@@ -40,7 +40,7 @@ internal static class VaultChangeRootCommand
         command.RefuseIf(result => result.GetValue(stolen) && !result.GetValue(finish), "--stolen goes with --finish");
         command.RefuseIf(result => result.GetValue(ownRoot) && !result.GetValue(finish), "--own-root goes with --finish");
         VaultAccess access = new();
-        VaultBody.Attach(command, environment, access, async (call, cancellation) =>
+        VaultCommandRunner.Attach(command, environment, access, async (call, cancellation) =>
         {
             using var root = VaultRoot.Read(call.Parsed.GetRequiredValue(key));
             await (
@@ -52,7 +52,7 @@ internal static class VaultChangeRootCommand
         return command;
     }
 
-    private static async Task BeginAsync(VaultCall call, VaultRoot root, CancellationToken cancellation)
+    private static async Task BeginAsync(VaultCommandContext call, VaultRoot root, CancellationToken cancellation)
     {
         string path = root.Name;
         NewRoot.RequireSecret(new Caller(call.Parsed, call.Environment, call.Reporter), path, root.Bytes);
@@ -70,7 +70,7 @@ internal static class VaultChangeRootCommand
     }
 
     private static async Task FinishAsync(
-        VaultCall call,
+        VaultCommandContext call,
         VaultAccess access,
         VaultRoot root,
         bool isStolen,
@@ -111,7 +111,7 @@ internal static class VaultChangeRootCommand
         );
 
     /// <summary>Remembers who keeps the root from now on.</summary>
-    private static void Remember(VaultCall call, VaultId vault, VaultRoot root, bool isOwn, bool isKept)
+    private static void Remember(VaultCommandContext call, VaultId vault, VaultRoot root, bool isOwn, bool isKept)
     {
         var watch = RootWatch.OfLastUser(call.Environment);
         if (isOwn)
@@ -126,7 +126,7 @@ internal static class VaultChangeRootCommand
         }
     }
 
-    private static void ReportFinished(VaultCall call, bool isFormer, bool isStolen) =>
+    private static void ReportFinished(VaultCommandContext call, bool isFormer, bool isStolen) =>
         call.Reporter.Result(
             new JsonObject { ["finished"] = true, ["taken_back"] = isFormer },
             (
@@ -137,11 +137,11 @@ internal static class VaultChangeRootCommand
         );
 
     /// <summary>The vault that this device has saved; null if the command names another one.</summary>
-    private static SavedVault? Saved(VaultCall call) =>
+    private static SavedVault? Saved(VaultCommandContext call) =>
         call.Parsed.GetResult(VaultAccess.VaultName) is null ? SavedVault.Find(call.Environment) : null;
 
     /// <summary>If nothing shows which key the custodians keep, at least the file that the person made is no proof.</summary>
-    private static void RefuseOwnFile(VaultCall call, string path)
+    private static void RefuseOwnFile(VaultCommandContext call, string path)
     {
         bool isOwn = Saved(call)?.NewRootPath is { } made && FileIdentity.Of(made) is { } file && file == FileIdentity.Of(path);
         if (isOwn && SavedSetup.Find(call.Environment) is not null)
@@ -154,7 +154,7 @@ internal static class VaultChangeRootCommand
     }
 
     /// <summary>The saved setup of the vault names the file of the former key, which will open nothing any more.</summary>
-    private static void KeepPlace(VaultCall call, string path)
+    private static void KeepPlace(VaultCommandContext call, string path)
     {
         if (call.Parsed.GetResult(VaultAccess.RootName) is null && Saved(call) is { RootPath: not null } saved)
         {
@@ -167,7 +167,7 @@ internal static class VaultChangeRootCommand
     }
 
     /// <summary>Returns false if it fails. After a theft, the change must not wait for this.</summary>
-    private static bool Save(VaultCall call, string path, SavedVault vault)
+    private static bool Save(VaultCommandContext call, string path, SavedVault vault)
     {
         try
         {

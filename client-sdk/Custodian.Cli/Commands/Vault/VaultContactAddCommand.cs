@@ -16,18 +16,18 @@ internal static class VaultContactAddCommand
 
     internal static Command Build(CommandEnvironment environment)
     {
-        Argument<string> name = BareFile.Argument<string>("NAME", "your name for the contact");
-        Argument<string> source = BareFile.Argument<string>("INVITATION", "what your contact gave you");
+        Argument<string> name = FileArgument.Argument<string>("NAME", "your name for the contact");
+        Argument<string> source = FileArgument.Argument<string>("INVITATION", "what your contact gave you");
         DocumentedCommand command = new("add", "add a contact, or take their new invitation", Details) { name, source };
-        VaultBody.Attach(command, environment, async (call, cancellation) =>
+        VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
         {
             Invitation invitation = await ReadAsync(call, call.Parsed.GetRequiredValue(source), cancellation);
-            await AddAsync(call, VaultCall.Plain(call.Parsed.GetRequiredValue(name)), invitation, cancellation);
+            await AddAsync(call, VaultCommandContext.Plain(call.Parsed.GetRequiredValue(name)), invitation, cancellation);
         });
         return command;
     }
 
-    private static async Task AddAsync(VaultCall call, string name, Invitation invitation, CancellationToken cancellation)
+    private static async Task AddAsync(VaultCommandContext call, string name, Invitation invitation, CancellationToken cancellation)
     {
         ContactNames before = call.ReadContacts();
         VaultAccount account = invitation.Account;
@@ -37,7 +37,7 @@ internal static class VaultContactAddCommand
             call.Caller.Object("own_invitation", "this is your own invitation", "ask your contact for theirs");
         }
 
-        if (known is null || !VaultCall.IsName(known.Name, name))
+        if (known is null || !VaultCommandContext.IsName(known.Name, name))
         {
             ObjectToRenaming(call, before, known);
             ObjectToTakenName(call, before, name);
@@ -58,7 +58,7 @@ internal static class VaultContactAddCommand
     }
 
     /// <summary>Somebody may pass on another person's invitation as their own, or the user has pasted the wrong one.</summary>
-    private static void ObjectToRenaming(VaultCall call, ContactNames contacts, VaultContact? known)
+    private static void ObjectToRenaming(VaultCommandContext call, ContactNames contacts, VaultContact? known)
     {
         if (known is not null)
         {
@@ -70,7 +70,7 @@ internal static class VaultContactAddCommand
         }
     }
 
-    private static void ObjectToTakenName(VaultCall call, ContactNames contacts, string name)
+    private static void ObjectToTakenName(VaultCommandContext call, ContactNames contacts, string name)
     {
         if (contacts.Called(name).FirstOrDefault() is { } other)
         {
@@ -85,9 +85,9 @@ internal static class VaultContactAddCommand
         }
     }
 
-    private static VaultAccount OwnAccount(VaultCall call) => Invitation.Parse(call.Client.Invitation).Account;
+    private static VaultAccount OwnAccount(VaultCommandContext call) => Invitation.Parse(call.Client.Invitation).Account;
 
-    private static async Task<Invitation> ReadAsync(VaultCall call, string source, CancellationToken cancellation)
+    private static async Task<Invitation> ReadAsync(VaultCommandContext call, string source, CancellationToken cancellation)
     {
         bool isFile = File.Exists(source);
         bool isDomain = !isFile && source.Contains('.', StringComparison.Ordinal) && Uri.CheckHostName(source) == UriHostNameType.Dns;

@@ -32,7 +32,7 @@ internal static class VaultContactCommand
         command.Add(VaultContactAddCommand.Build(environment));
         command.Add(BuildRename(environment));
         command.Add(BuildRemove(environment));
-        VaultBody.Attach(command, environment, (call, _) =>
+        VaultCommandRunner.Attach(command, environment, (call, _) =>
         {
             if (call.Parsed.GetValue(publish) is { } path)
             {
@@ -49,7 +49,7 @@ internal static class VaultContactCommand
         return command;
     }
 
-    private static void Show(VaultCall call)
+    private static void Show(VaultCommandContext call)
     {
         ContactNames contacts = call.ReadContacts();
         HashSet<VaultContact> unconfirmed = [.. call.Client.UnconfirmedContacts];
@@ -74,14 +74,14 @@ internal static class VaultContactCommand
 
     private static DocumentedCommand BuildRename(CommandEnvironment environment)
     {
-        Argument<string> former = BareFile.Argument<string>("CONTACT", "the present name, or the id");
-        Argument<string> name = BareFile.Argument<string>("NAME", "the new name");
+        Argument<string> former = FileArgument.Argument<string>("CONTACT", "the present name, or the id");
+        Argument<string> name = FileArgument.Argument<string>("NAME", "the new name");
         DocumentedCommand command = new("rename", "give a contact another name", RenameDetails) { former, name };
-        VaultBody.Attach(command, environment, async (call, cancellation) =>
+        VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
         {
             ContactNames contacts = call.ReadContacts();
             VaultContact contact = contacts.Find(call.Parsed.GetRequiredValue(former));
-            string given = VaultCall.Plain(call.Parsed.GetRequiredValue(name));
+            string given = VaultCommandContext.Plain(call.Parsed.GetRequiredValue(name));
             if (contacts.Called(given).Any(other => other != contact))
             {
                 throw new CommandFailedException(
@@ -100,9 +100,9 @@ internal static class VaultContactCommand
 
     private static DocumentedCommand BuildRemove(CommandEnvironment environment)
     {
-        Argument<string> name = BareFile.Argument<string>("NAME", "your name for the contact");
+        Argument<string> name = FileArgument.Argument<string>("NAME", "your name for the contact");
         DocumentedCommand command = new("remove", "remove a contact, and end what they may read", RemoveDetails) { name };
-        VaultBody.Attach(command, environment, async (call, cancellation) =>
+        VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
         {
             ContactNames contacts = call.ReadContacts();
             VaultContact contact = contacts.Find(call.Parsed.GetRequiredValue(name));

@@ -14,13 +14,13 @@ internal static class VaultDeleteCommand
     {
         Option<bool> yes = new("--yes") { Description = "do not ask for confirmation" };
         DocumentedCommand command = new("delete", "delete your whole vault", Details) { yes };
-        VaultBody.Attach(command, environment, async (call, cancellation) =>
+        VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
         {
             int count = call.Client.List().Count;
             if (!call.Parsed.GetValue(yes))
             {
                 string what = $"this deletes your whole vault ({Reporting.Wording.Count(count, "thing")}), for good";
-                await TypedWord.RequireAsync(environment, what, "delete", cancellation);
+                await TypedConfirmation.RequireAsync(environment, what, "delete", cancellation);
             }
 
             await call.Client.DeleteAccountAsync(cancellation);

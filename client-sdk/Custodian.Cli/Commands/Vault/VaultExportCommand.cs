@@ -12,9 +12,9 @@ internal static class VaultExportCommand
 
     internal static Command Build(CommandEnvironment environment)
     {
-        Argument<string> folder = BareFile.Argument<string>("FOLDER", "a new or empty folder");
+        Argument<string> folder = FileArgument.Argument<string>("FOLDER", "a new or empty folder");
         DocumentedCommand command = new("export", "write everything into a folder, not encrypted", Details) { folder };
-        VaultBody.Attach(command, environment, async (call, cancellation) =>
+        VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
         {
             string path = Path.GetFullPath(call.Parsed.GetRequiredValue(folder));
             if (File.Exists(path) || (Directory.Exists(path) && Directory.EnumerateFileSystemEntries(path).Any()))
@@ -25,7 +25,7 @@ internal static class VaultExportCommand
             PrivateFolder.Create(path);
             try
             {
-                await call.Client.ExportAsync(path, new TransferLines(call.Reporter), cancellation);
+                await call.Client.ExportAsync(path, new TransferProgress(call.Reporter), cancellation);
             }
             catch (VaultException missing) when (missing.IsPartial)
             {

@@ -12,7 +12,7 @@ internal static class VaultGetCommand
 
     internal static Command Build(CommandEnvironment environment)
     {
-        Argument<string?> name = BareFile.Argument<string?>("NAME", "what you stored, by its name", ArgumentArity.ZeroOrOne);
+        Argument<string?> name = FileArgument.Argument<string?>("NAME", "what you stored, by its name", ArgumentArity.ZeroOrOne);
         Option<uint?> version = OldVersions.Option("an older version of what you stored, such as 1");
         Option<string> from = new("--from") { Description = "read what this contact shares with you", HelpName = "CONTACT" };
         Option<string> grant = new("--grant") { Description = "which of the things that the contact shares", HelpName = "ID" };
@@ -39,7 +39,7 @@ internal static class VaultGetCommand
             result => result.GetValue(output) == KeyOutput.StandardOutput && OutputOptions.IsJson(result),
             "--json and --out - both want standard output"
         );
-        VaultBody.Attach(command, environment, async (call, cancellation) =>
+        VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
         {
             SharedItem? shared = call.Parsed.GetValue(from) is { } contact
                 ? await FindSharedAsync(call, contact, call.Parsed.GetValue(grant), cancellation)
@@ -55,7 +55,7 @@ internal static class VaultGetCommand
     /// <summary>Reads into a stream, and returns what was read.</summary>
     private delegate Task<VaultCard> Reading(Stream destination, CancellationToken cancellation);
 
-    private static Reading Own(VaultCall call, VaultItem item, uint? version)
+    private static Reading Own(VaultCommandContext call, VaultItem item, uint? version)
     {
         uint number = version ?? item.Version;
         if (number != item.Version && !call.Client.ListOldVersions().Any(old => (old.Id, old.Version) == (item.Id, number)))
@@ -64,13 +64,18 @@ internal static class VaultGetCommand
         }
 
         return async (destination, cancellation) =>
-            (await call.Client.GetVersionAsync(item.Id, number, destination, new TransferLines(call.Reporter), cancellation)).Card;
+            (await call.Client.GetVersionAsync(item.Id, number, destination, new TransferProgress(call.Reporter), cancellation)).Card;
     }
 
-    private static Reading Shared(VaultCall call, SharedItem item) =>
-        (destination, cancellation) => call.Client.GetSharedAsync(item, destination, new TransferLines(call.Reporter), cancellation);
+    private static Reading Shared(VaultCommandContext call, SharedItem item) =>
+        (destination, cancellation) => call.Client.GetSharedAsync(item, destination, new TransferProgress(call.Reporter), cancellation);
 
-    private static async Task<SharedItem> FindSharedAsync(VaultCall call, string contact, string? grant, CancellationToken cancellation)
+    private static async Task<SharedItem> FindSharedAsync(
+        VaultCommandContext call,
+        string contact,
+        string? grant,
+        CancellationToken cancellation
+    )
     {
         IReadOnlyList<SharedItem> all = await call.Client.SharedWithMeAsync(cancellation);
         SharedItem[] found =
@@ -101,7 +106,7 @@ internal static class VaultGetCommand
     }
 
     private static async Task WriteAsync(
-        VaultCall call,
+        VaultCommandContext call,
         Reading read,
         SharedItem? shared,
         string? path,

@@ -15,7 +15,7 @@ internal static class VaultHistoryCommand
     {
         Option<string> keys = new("--keys") { Description = "the public keys of the vault's log", HelpName = "FILE" };
         DocumentedCommand command = new("history", "who read what and when, and everything else that happened", Details) { keys };
-        VaultBody.Attach(command, environment, new VaultAccess { LogKeys = keys }, async (call, cancellation) =>
+        VaultCommandRunner.Attach(command, environment, new VaultAccess { LogKeys = keys }, async (call, cancellation) =>
         {
             VaultHistory history = await call.Client.HistoryAsync(cancellation);
             if (!history.IsSigned)

@@ -17,7 +17,7 @@ internal static class VaultListCommand
         {
             versions,
         };
-        VaultBody.Attach(command, environment, async (call, cancellation) =>
+        VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
         {
             IReadOnlyList<VaultItem> items = call.Client.List();
             IReadOnlyList<SharedItem> received = await call.Client.SharedWithMeAsync(cancellation);
@@ -44,7 +44,7 @@ internal static class VaultListCommand
     }
 
     private static string Text(
-        VaultCall call,
+        VaultCommandContext call,
         IReadOnlyList<VaultItem> items,
         IReadOnlyList<VaultItem> old,
         IReadOnlyList<SharedItem> received

@@ -16,7 +16,7 @@ internal static class VaultPutCommand
 
     internal static Command Build(CommandEnvironment environment)
     {
-        Argument<string> file = BareFile.Argument<string>("FILE", "what to store; - for standard input");
+        Argument<string> file = FileArgument.Argument<string>("FILE", "what to store; - for standard input");
         Option<string> name = new("--name") { Description = "your name for it; by default the file's name", HelpName = "NAME" };
         Option<string> type = new("--type") { Description = "its media type, if the file's name does not tell", HelpName = "TYPE" };
         DocumentedCommand command = new("put", "store a document or a piece of data", Details) { file, name, type };
@@ -28,12 +28,12 @@ internal static class VaultPutCommand
             result => result.GetValue(file) == StandardInput && result.GetValue<bool>(VaultAccess.SecretStdinName),
             $"standard input cannot hold both the data and the secret: leave {VaultAccess.SecretStdinName} out"
         );
-        VaultBody.Attach(command, environment, async (call, cancellation) =>
+        VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
         {
             Caller caller = new(call.Parsed, environment, call.Reporter);
             string path = call.Parsed.GetRequiredValue(file);
             bool isInput = path == StandardInput;
-            string given = VaultCall.Plain(call.Parsed.GetValue(name) ?? Path.GetFileName(path));
+            string given = VaultCommandContext.Plain(call.Parsed.GetValue(name) ?? Path.GetFileName(path));
             VaultItem? former = FindFormer(call, caller, given);
             if (call.Parsed.GetValue(name) is null && former is not null)
             {
@@ -51,15 +51,18 @@ internal static class VaultPutCommand
 
     /// <summary>The thing of this name or id, which gets a new version; null if there is none.</summary>
     /// <exception cref="CommandFailedException">There are several.</exception>
-    private static VaultItem? FindFormer(VaultCall call, Caller caller, string name)
+    private static VaultItem? FindFormer(VaultCommandContext call, Caller caller, string name)
     {
-        VaultItem[] found = [.. call.Client.List().Where(item => VaultCall.IsName(item.Card.Name, name) || item.Id.ToString() == name)];
+        VaultItem[] found =
+        [
+            .. call.Client.List().Where(item => VaultCommandContext.IsName(item.Card.Name, name) || item.Id.ToString() == name),
+        ];
         if (found.Length > 1)
         {
             caller.Object(
                 "name_unclear",
                 $"{found.Length} things are called {Wording.Line(name)}",
-                $"add --name with the id of one: {string.Join(", ", found.Select(VaultCall.Describe))}"
+                $"add --name with the id of one: {string.Join(", ", found.Select(VaultCommandContext.Describe))}"
             );
         }
 
@@ -67,7 +70,7 @@ internal static class VaultPutCommand
     }
 
     /// <summary>Two different files may have one name. As a version of the other, the first would be hard to find.</summary>
-    private static async Task RequireNewVersionAsync(VaultCall call, string name, CancellationToken cancellation)
+    private static async Task RequireNewVersionAsync(VaultCommandContext call, string name, CancellationToken cancellation)
     {
         const string Hint = "with --name, the same name makes a new version, and another name keeps both";
         using Terminal? terminal = call.Reporter.IsForPerson ? Terminal.TryOpen(call.Environment.TerminalPath) : null;
@@ -84,14 +87,14 @@ internal static class VaultPutCommand
     }
 
     private static async Task<VaultItem> StoreAsync(
-        VaultCall call,
+        VaultCommandContext call,
         VaultItem? former,
         VaultCard card,
         Stream data,
         CancellationToken cancellation
     )
     {
-        TransferLines progress = new(call.Reporter);
+        TransferProgress progress = new(call.Reporter);
         HashSet<string> before = [.. call.Client.ListWaitingUploads().Select(upload => upload.Id)];
         try
         {
@@ -108,7 +111,7 @@ internal static class VaultPutCommand
         }
     }
 
-    private static void Report(VaultCall call, VaultItem stored)
+    private static void Report(VaultCommandContext call, VaultItem stored)
     {
         WaitingUploads.WarnOf(call, stored);
         string version = stored.Version == 1 ? "" : $", version {stored.Version}";

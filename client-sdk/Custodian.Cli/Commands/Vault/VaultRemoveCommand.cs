@@ -15,7 +15,7 @@ internal static class VaultRemoveCommand
 
     internal static Command Build(CommandEnvironment environment)
     {
-        Argument<string> name = BareFile.Argument<string>("NAME", "what you stored, by its name");
+        Argument<string> name = FileArgument.Argument<string>("NAME", "what you stored, by its name");
         Option<uint?> version = OldVersions.Option("only this old version, such as 1");
         Option<bool> old = new("--old-versions") { Description = "all versions but the newest" };
         Option<bool> yes = new("--yes") { Description = "do not ask for confirmation" };
@@ -24,7 +24,7 @@ internal static class VaultRemoveCommand
             result => result.GetValue(version) is not null && result.GetValue(old),
             "--version and --old-versions exclude each other"
         );
-        VaultBody.Attach(command, environment, (call, cancellation) =>
+        VaultCommandRunner.Attach(command, environment, (call, cancellation) =>
         {
             VaultItem item = call.Find(call.Parsed.GetRequiredValue(name));
             uint? number = call.Parsed.GetValue(version);
@@ -36,12 +36,12 @@ internal static class VaultRemoveCommand
         return command;
     }
 
-    private static async Task RemoveAsync(VaultCall call, VaultItem item, bool isConfirmed, CancellationToken cancellation)
+    private static async Task RemoveAsync(VaultCommandContext call, VaultItem item, bool isConfirmed, CancellationToken cancellation)
     {
         string name = Wording.Line(item.Card.Name);
         if (!isConfirmed)
         {
-            await TypedWord.RequireAsync(call.Environment, $"this removes {name} from your vault, for good", Word, cancellation);
+            await TypedConfirmation.RequireAsync(call.Environment, $"this removes {name} from your vault, for good", Word, cancellation);
         }
 
         await call.Client.RemoveAsync(item.Id, cancellation);
@@ -51,7 +51,7 @@ internal static class VaultRemoveCommand
 
     /// <param name="number">The one version that the person means; null for all old ones.</param>
     /// <exception cref="CommandFailedException">It is the newest, or there is none of that number.</exception>
-    private static VaultItem[] ChooseOld(VaultCall call, VaultItem item, uint? number)
+    private static VaultItem[] ChooseOld(VaultCommandContext call, VaultItem item, uint? number)
     {
         if (number == item.Version)
         {
@@ -69,7 +69,7 @@ internal static class VaultRemoveCommand
     }
 
     private static async Task RemoveOldAsync(
-        VaultCall call,
+        VaultCommandContext call,
         VaultItem item,
         VaultItem[] old,
         bool isConfirmed,
@@ -82,7 +82,12 @@ internal static class VaultRemoveCommand
         string readers = ReadersOf(call, item, numbers);
         if (!isConfirmed && old.Length > 0)
         {
-            await TypedWord.RequireAsync(call.Environment, $"this removes {what} from your vault, for good{readers}", Word, cancellation);
+            await TypedConfirmation.RequireAsync(
+                call.Environment,
+                $"this removes {what} from your vault, for good{readers}",
+                Word,
+                cancellation
+            );
         }
 
         await call.Client.RemoveOldVersionsAsync(item.Id, numbers, cancellation);
@@ -95,7 +100,7 @@ internal static class VaultRemoveCommand
     }
 
     /// <summary>A permission is for one version, and ends with it. Empty if nobody can read these versions.</summary>
-    private static string ReadersOf(VaultCall call, VaultItem item, uint[] versions)
+    private static string ReadersOf(VaultCommandContext call, VaultItem item, uint[] versions)
     {
         string[] readers =
         [

@@ -31,7 +31,7 @@ internal static class VaultResetCommand
             WarnIfKept(environment, reporter, access.Vault(parsed, environment).Place.Id);
             if (!parsed.GetValue(yes))
             {
-                await TypedWord.RequireAsync(environment, "in 30 days, this sets your whole vault aside", "reset", cancellation);
+                await TypedConfirmation.RequireAsync(environment, "in 30 days, this sets your whole vault aside", "reset", cancellation);
             }
 
             await using TokenSource tokens = access.Tokens(parsed, environment, reporter);

@@ -13,7 +13,7 @@ internal static class VaultResumeCommand
 
     internal static Command Build(CommandEnvironment environment)
     {
-        Argument<string?> upload = BareFile.Argument<string?>("UPLOAD", "only this one, by its name or id", ArgumentArity.ZeroOrOne);
+        Argument<string?> upload = FileArgument.Argument<string?>("UPLOAD", "only this one, by its name or id", ArgumentArity.ZeroOrOne);
         Option<bool> drop = new("--drop") { Description = "delete the upload from this device, for good" };
         Option<string> name = new("--name") { Description = "store the upload under this name", HelpName = "NAME" };
         DocumentedCommand command = new("resume", "go on with an upload that broke off, or drop it", Details) { upload, drop, name };
@@ -22,7 +22,7 @@ internal static class VaultResumeCommand
             "say which upload; custody vault list shows them"
         );
         command.RefuseIf(result => result.GetValue(drop) && result.GetValue(name) is not null, "--drop and --name exclude each other");
-        VaultBody.Attach(command, environment, async (call, cancellation) =>
+        VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
         {
             if (call.Parsed.GetValue(upload) is not { } named)
             {
@@ -41,16 +41,16 @@ internal static class VaultResumeCommand
         return command;
     }
 
-    private static Task ResumeAllAsync(VaultCall call, CancellationToken cancellation) =>
+    private static Task ResumeAllAsync(VaultCommandContext call, CancellationToken cancellation) =>
         ResumeAsync(
             call,
             WaitingUploads.Of(call).Where(waiting => waiting.Objection is null).Select(waiting => waiting.Upload),
             cancellation
         );
 
-    private static async Task ResumeAsync(VaultCall call, IEnumerable<WaitingUpload> uploads, CancellationToken cancellation)
+    private static async Task ResumeAsync(VaultCommandContext call, IEnumerable<WaitingUpload> uploads, CancellationToken cancellation)
     {
-        IReadOnlyList<VaultItem> stored = await call.Client.ResumeUploadsAsync(uploads, new TransferLines(call.Reporter), cancellation);
+        IReadOnlyList<VaultItem> stored = await call.Client.ResumeUploadsAsync(uploads, new TransferProgress(call.Reporter), cancellation);
         Waiting[] left = WaitingUploads.Of(call);
         WaitingUploads.Warn(call, left);
         call.Reporter.Result(
@@ -72,11 +72,11 @@ internal static class VaultResumeCommand
 
     /// <summary>The upload is encrypted for a thing of its own. So it cannot become a version of another one that has its name.</summary>
     /// <exception cref="CommandFailedException">Two things would have one name.</exception>
-    private static WaitingUpload Rename(VaultCall call, WaitingUpload upload, string? given)
+    private static WaitingUpload Rename(VaultCommandContext call, WaitingUpload upload, string? given)
     {
-        string name = given is null ? upload.Card.Name : VaultCall.Plain(given);
+        string name = given is null ? upload.Card.Name : VaultCommandContext.Plain(given);
         bool keepsName = given is null && upload.State == UploadState.NextVersion;
-        return !keepsName && call.Client.List().Any(item => item.Id != upload.Attribute && VaultCall.IsName(item.Card.Name, name))
+        return !keepsName && call.Client.List().Any(item => item.Id != upload.Attribute && VaultCommandContext.IsName(item.Card.Name, name))
             ? throw new CommandFailedException(
                 ExitCode.Conflict,
                 "name_taken",
@@ -89,7 +89,7 @@ internal static class VaultResumeCommand
             };
     }
 
-    private static void Drop(VaultCall call, Waiting waiting)
+    private static void Drop(VaultCommandContext call, Waiting waiting)
     {
         if (!call.Client.DropUpload(waiting.Upload))
         {

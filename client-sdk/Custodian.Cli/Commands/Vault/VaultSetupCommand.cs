@@ -17,7 +17,7 @@ internal static class VaultSetupCommand
 
     internal static Command Build(CommandEnvironment environment)
     {
-        Argument<string> file = BareFile.Argument<string>("FILE", "the vault's file");
+        Argument<string> file = FileArgument.Argument<string>("FILE", "the vault's file");
         Option<string> root = VaultAccess.RootOption("the private key that your custodians keep for you");
         Option<bool> ownRoot = NewRoot.OwnRootOption();
         DocumentedCommand command = new("setup", "tell this device where your vault is", Details) { file, root, ownRoot };

@@ -15,7 +15,7 @@ internal static class VaultShareCommand
 
     internal static Command Build(CommandEnvironment environment)
     {
-        Argument<string> name = BareFile.Argument<string>("NAME", "what you stored, by its name");
+        Argument<string> name = FileArgument.Argument<string>("NAME", "what you stored, by its name");
         Option<string> with = new("--with") { Description = "who may read it", HelpName = "CONTACT" };
         Option<string> purpose = new("--for") { Description = "what they will use it for", HelpName = "PURPOSE" };
         Option<int?> ask = new("--ask")
@@ -36,7 +36,7 @@ internal static class VaultShareCommand
             result => new[] { with, purpose }.Any(option => result.GetValue(option) is null == result.GetResult(ask) is null),
             "say who may read it and what for with --with and --for, or answer an ask with --ask"
         );
-        VaultBody.Attach(command, environment, async (call, cancellation) =>
+        VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
         {
             DateTimeOffset end = LastDay.EndOf(until, call)!.Value;
             ContactNames contacts = call.ReadContacts();
@@ -55,7 +55,7 @@ internal static class VaultShareCommand
     }
 
     /// <summary>Says that the contact can read only if they are known to have the user's invitation.</summary>
-    private static void Report(VaultCall call, Proposal proposal, VaultShare share, string? invitation)
+    private static void Report(VaultCommandContext call, Proposal proposal, VaultShare share, string? invitation)
     {
         (string reader, string what) = (proposal.ReaderName, Wording.Line(proposal.Item.Card.Name));
         JsonObject members = VaultReport.ToJson(share, proposal.Item.Card.Name);
@@ -64,7 +64,12 @@ internal static class VaultShareCommand
         call.Reporter.Result(members, $"{done} until {VaultWording.LastDay(proposal.End)}\n{ContactAdvice.Remind(reader, invitation)}");
     }
 
-    private static async Task<VaultShare> ShareAsync(VaultCall call, Proposal proposal, VaultAsk? asked, CancellationToken cancellation)
+    private static async Task<VaultShare> ShareAsync(
+        VaultCommandContext call,
+        Proposal proposal,
+        VaultAsk? asked,
+        CancellationToken cancellation
+    )
     {
         try
         {
@@ -87,7 +92,7 @@ internal static class VaultShareCommand
     private static (VaultContact Reader, VaultConsent Terms) Own(VaultContact reader, string purpose) =>
         (reader, new VaultConsent(purpose, reader.Name, Text: ""));
 
-    private static async Task<VaultAsk> FindAskAsync(VaultCall call, int number, CancellationToken cancellation)
+    private static async Task<VaultAsk> FindAskAsync(VaultCommandContext call, int number, CancellationToken cancellation)
     {
         IReadOnlyList<VaultAsk> asks = await call.Client.AsksAsync(cancellation);
         return number <= asks.Count

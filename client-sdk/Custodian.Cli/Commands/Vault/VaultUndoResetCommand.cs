@@ -72,6 +72,6 @@ internal static class VaultUndoResetCommand
             return;
         }
 
-        await TypedWord.RequireAsync(environment, What, "undo", cancellation);
+        await TypedConfirmation.RequireAsync(environment, What, "undo", cancellation);
     }
 }

@@ -11,10 +11,10 @@ internal static class VaultWithdrawCommand
 
     internal static Command Build(CommandEnvironment environment)
     {
-        Argument<string> name = BareFile.Argument<string>("NAME", "what you stored, by its name");
+        Argument<string> name = FileArgument.Argument<string>("NAME", "what you stored, by its name");
         Option<string> from = new("--from") { Description = "who may no longer read it, if several may", HelpName = "CONTACT" };
         DocumentedCommand command = new("withdraw", "take back a contact's permission to read something", Details) { name, from };
-        VaultBody.Attach(command, environment, async (call, cancellation) =>
+        VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
         {
             VaultItem item = call.Find(call.Parsed.GetRequiredValue(name));
             VaultShare[] shares = FindShares(call, item, call.Parsed.GetValue(from));
@@ -32,14 +32,14 @@ internal static class VaultWithdrawCommand
     }
 
     /// <summary>The user's grants that are in force.</summary>
-    internal static IEnumerable<VaultShare> Open(VaultCall call) =>
+    internal static IEnumerable<VaultShare> Open(VaultCommandContext call) =>
         call.Client.Shares.Where(share => share.Withdrawn is null && share.Until > call.Client.Now);
 
     /// <summary>
     /// The grants to end. Those that seem to have expired are among them, so no wrong clock leaves the contact a grant. The time only
     /// helps to guess whom the user means.
     /// </summary>
-    private static VaultShare[] FindShares(VaultCall call, VaultItem item, string? reader)
+    private static VaultShare[] FindShares(VaultCommandContext call, VaultItem item, string? reader)
     {
         VaultShare[] held =
         [
@@ -72,6 +72,6 @@ internal static class VaultWithdrawCommand
             );
     }
 
-    private static string[] Readers(VaultCall call, VaultShare[] shares) =>
+    private static string[] Readers(VaultCommandContext call, VaultShare[] shares) =>
         [.. shares.Select(share => share.Reader).Distinct().Select(call.ReadContacts().Of)];
 }

@@ -20,7 +20,7 @@ internal sealed record Waiting(WaitingUpload Upload, string? Objection)
 internal static class WaitingUploads
 {
     /// <summary>All of them, the oldest first.</summary>
-    internal static Waiting[] Of(VaultCall call)
+    internal static Waiting[] Of(VaultCommandContext call)
     {
         IReadOnlyList<WaitingUpload> uploads = call.Client.ListWaitingUploads();
         IReadOnlyList<VaultItem> items = uploads.Count == 0 ? [] : call.Client.List();
@@ -30,9 +30,12 @@ internal static class WaitingUploads
     /// <summary>The upload that a person means.</summary>
     /// <param name="name">Its name, in any letter case, or its id.</param>
     /// <exception cref="CommandFailedException">There is none, or there are several.</exception>
-    internal static Waiting Find(VaultCall call, string name)
+    internal static Waiting Find(VaultCommandContext call, string name)
     {
-        Waiting[] found = [.. Of(call).Where(waiting => waiting.Upload.Id == name || VaultCall.IsName(waiting.Upload.Card.Name, name))];
+        Waiting[] found =
+        [
+            .. Of(call).Where(waiting => waiting.Upload.Id == name || VaultCommandContext.IsName(waiting.Upload.Card.Name, name)),
+        ];
         return found switch
         {
             [var one] => one,
@@ -50,13 +53,16 @@ internal static class WaitingUploads
         new(ExitCode.NoRecord, "not_found", $"no upload called {name} waits on this device", "custody vault list shows those that wait");
 
     /// <summary>Names the uploads of a thing that the person has just stored again, or removed.</summary>
-    internal static void WarnOf(VaultCall call, VaultItem item) =>
+    internal static void WarnOf(VaultCommandContext call, VaultItem item) =>
         Warn(
             call,
-            Of(call).Where(waiting => waiting.Upload.Attribute == item.Id || VaultCall.IsName(waiting.Upload.Card.Name, item.Card.Name))
+            Of(call)
+                .Where(waiting =>
+                    waiting.Upload.Attribute == item.Id || VaultCommandContext.IsName(waiting.Upload.Card.Name, item.Card.Name)
+                )
         );
 
-    internal static void Warn(VaultCall call, IEnumerable<Waiting> uploads)
+    internal static void Warn(VaultCommandContext call, IEnumerable<Waiting> uploads)
     {
         foreach (Waiting waiting in uploads)
         {
@@ -98,9 +104,9 @@ internal static class WaitingUploads
         IEnumerable<VaultCard> cards = items.Select(item => item.Card).Concat(later.Select(other => other.Card));
         return upload.State switch
         {
-            UploadState.Removed => "you have removed it since",
-            UploadState.Superseded => "you have stored a newer version since",
-            UploadState.NewAttribute when cards.Any(card => VaultCall.IsName(card.Name, upload.Card.Name)) =>
+            UploadState.Removed => "you have removed it since, or a backup without it was restored",
+            UploadState.Superseded => "you have stored a newer version since, or a backup was restored",
+            UploadState.NewAttribute when cards.Any(card => VaultCommandContext.IsName(card.Name, upload.Card.Name)) =>
                 "you have stored something of this name since",
             _ => null,
         };

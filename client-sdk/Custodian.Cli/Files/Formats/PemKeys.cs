@@ -62,7 +62,7 @@ internal static class PemKeys
     private static KeyKind Kind(ReadOnlySpan<byte> label, ReadOnlySpan<byte> body) =>
         label.StartsWith("PGP "u8) ? SecretDecoding.FromBase64(Armoured(body), PgpKeys.Find) ?? ByLabel(label, body)
         : label.SequenceEqual("OPENSSH PRIVATE KEY"u8) ? SecretDecoding.FromBase64(body, OpenSshKeys.Find)
-        : label.SequenceEqual("AGE ENCRYPTED FILE"u8) ? SecretDecoding.FromBase64(body, LineKeys.Find) ?? KeyKind.Locked
+        : label.SequenceEqual("AGE ENCRYPTED FILE"u8) ? SecretDecoding.FromBase64(body, OneLineKeyFormats.Find) ?? KeyKind.Locked
         : label.StartsWith("TSS"u8) || label.StartsWith("PKCS#11 "u8) ? KeyKind.Hardware
         : ByLabel(label, body);
 

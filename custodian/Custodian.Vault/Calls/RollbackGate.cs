@@ -1,0 +1,38 @@
+using Custodian.Witnessing;
+
+namespace Custodian.Vault.Service.Calls;
+
+/// <summary>
+/// Refuses Change and Read while the database is older than it was, or may be. An older database can lack the withdrawal of a grant, or the
+/// newest Changes of an account.
+/// </summary>
+internal sealed class RollbackGate(OwnLog log, WitnessedLog witnessed)
+{
+    /// <exception cref="RefusedException">The operator has not accepted the loss yet, or the witnesses have not answered yet.</exception>
+    internal void Require()
+    {
+        if (!log.IsWhole)
+        {
+            string expected = log.Standing.IsChecked
+                ? "as new as it was; the vault's operator must first accept the loss of newer changes"
+                : "compared with the checkpoints of the vault's witnesses, who have not answered yet";
+            throw new RefusedException(new Refusal(RefusalReason.StorageUnavailable, new FieldFault("database", expected)));
+        }
+    }
+
+    /// <summary>
+    /// Lets nobody read others' data while the log cannot be signed. Owners go on: their devices check their data themselves.
+    /// </summary>
+    /// <exception cref="RefusedException">The log cannot be signed.</exception>
+    internal void RequireLog()
+    {
+        if (!witnessed.TakesEntries)
+        {
+            var fault = new FieldFault(
+                "log",
+                "signed, so that its owner can check who reads; the vault's operator must mend the log first"
+            );
+            throw new RefusedException(new Refusal(RefusalReason.StorageUnavailable, fault));
+        }
+    }
+}
