@@ -9,7 +9,7 @@ internal static class ForeignAttempts
     internal const string Advice =
         "if that was you, all is well. If not: (1) change your login password, and sign out everywhere; (2) log in again with custody login; "
         + "(3) run custody change-secret; (4) if your secret was easy to guess, somebody may have your key. Then also replace it; if you have a "
-        + "vault, begin with custody vault change-root";
+        + "vault, begin with custody vault change-root, and add --stolen to its last step";
 
     /// <summary>The same while the person is changing the secret.</summary>
     internal const string AdviceBeforeNewSecret =

@@ -78,6 +78,7 @@ internal static class LeftoverReport
         leftover switch
         {
             { Reason: LeftoverReason.SameKey } => $"{Content(leftover)}; run custody check again when all custodians answer",
+            { Reason: LeftoverReason.Unreadable } => $"{Content(leftover)}; update custody before you change anything",
             { IsNewer: true } => $"{Content(leftover)}; run custody check with your latest secret; if you do not know that, {NameTheKey}",
             _ => $"{Content(leftover)}; if you do not need it, custody check at a terminal offers to remove it, and {NameTheKey}",
         };

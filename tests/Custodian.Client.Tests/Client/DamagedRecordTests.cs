@@ -55,8 +55,10 @@ public sealed class DamagedRecordTests
         (int changedStatus, JsonElement change) = await custody.RunAsync(input, command);
 
         Assert.Equal((ExitCode.Done, ExitCode.Conflict), (checkedStatus, changedStatus));
-        string warning = Assert.Single(check.GetProperty("warnings").EnumerateArray()).GetString()!;
-        Assert.Contains("a key that this version of custody cannot read", warning, StringComparison.Ordinal);
+        string[] warnings = [.. check.GetProperty("warnings").EnumerateArray().Select(warning => warning.GetString()!)];
+        Assert.Contains("a key that this version of custody cannot read", warnings[0], StringComparison.Ordinal);
+        Assert.All(warnings, warning => Assert.Contains("update custody", warning, StringComparison.Ordinal));
+        Assert.All(warnings, warning => Assert.DoesNotContain("change-secret", warning, StringComparison.Ordinal));
         Assert.StartsWith("update custody", change.GetProperty("hint").GetString(), StringComparison.Ordinal);
         Assert.All(All, n => Assert.Equal(2, custody.Set.At(n).Records.Count));
     }
