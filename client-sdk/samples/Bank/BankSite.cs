@@ -63,8 +63,13 @@ public static class BankSite
     }
 
     /// <summary>For a trial without a login server.</summary>
+    /// <exception cref="FormatException">There is no such file.</exception>
     private static Func<CancellationToken, ValueTask<string>> FromFile(string file) =>
-        cancellation => new(File.ReadAllTextAsync(file, cancellation));
+        File.Exists(file)
+            ? cancellation => new(File.ReadAllTextAsync(file, cancellation))
+            : throw new FormatException(
+                $"Bank:TokenFile should name a file with a token, but {file} {(Directory.Exists(file) ? "is a folder" : "does not exist")}"
+            );
 
     /// <summary>A person's app fetches this from another origin, for every request that it opens.</summary>
     private static async Task<IResult> ServeContactFileAsync(BusinessClient vault, HttpContext context)

@@ -75,9 +75,10 @@ internal sealed class SampleBank : IAsyncDisposable
         Folder.Dispose();
     }
 
-    private async Task StartSiteAsync()
-    {
-        Site = BankSite.Build([
+    /// <summary>A site with this bank's settings, not started.</summary>
+    /// <param name="settings">Further arguments of its command line.</param>
+    internal WebApplication Build(params string[] settings) =>
+        BankSite.Build([
             $"--Urls=http://127.0.0.1:{_port.Number}",
             $"--Bank:Address={Address}",
             "--Bank:App=https://app.example/",
@@ -94,7 +95,12 @@ internal sealed class SampleBank : IAsyncDisposable
             $"--Vault:SilenceTimeout={Patience.Limit}",
             "--Logging:Console:LogLevel:Default=Error",
             "--HostBuilder:ReloadConfigOnChange=false",
+            .. settings,
         ]);
+
+    private async Task StartSiteAsync()
+    {
+        Site = Build();
         await Site.StartAsync();
     }
 

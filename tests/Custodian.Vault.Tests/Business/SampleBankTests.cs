@@ -109,6 +109,18 @@ public sealed class SampleBankTests
         Assert.Equal("*", contact.Headers.GetValues("Access-Control-Allow-Origin").Single());
     }
 
+    [Fact]
+    public async Task Build_TokenFileIsAFolderOrMissing_NamesTheSetting()
+    {
+        await using TestVault vault = await TestVault.StartAsync();
+        await using SampleBank bank = await StartAsync(vault);
+
+        string Refusal(string name) => Assert.Throws<FormatException>(() => bank.Build($"--Bank:TokenFile={bank.Folder[name]}")).Message;
+
+        Assert.Matches("Bank:TokenFile .* is a folder", Refusal("data"));
+        Assert.Matches("Bank:TokenFile .* does not exist", Refusal("none.jwt"));
+    }
+
     private static Task<SampleBank> StartAsync(TestVault vault) =>
         SampleBank.StartAsync(vault.OptionsFor("bank"), $$"""{ "{{vault.Memory.Id}}": ["{{vault.Memory.LogKey}}"] }""");
 }
