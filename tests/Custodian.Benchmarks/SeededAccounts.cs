@@ -1,11 +1,11 @@
 using System.Diagnostics.Metrics;
 using System.Text;
 using Custodian.Core;
+using Custodian.Node.Store;
 using Custodian.Pkcs11;
 using Custodian.Protocol.Log;
 using Custodian.Protocol.Wire;
-using Custodian.Storage;
-using Custodian.Storage.Sqlite;
+using Custodian.Server.Data;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -1,5 +1,5 @@
+using Custodian.Node.Store;
 using Custodian.Protocol.Log;
-using Custodian.Storage.Sqlite;
 
 namespace Custodian.Benchmarks;
 

@@ -1,4 +1,4 @@
-using Custodian.Witnessing;
+using Custodian.Server.Log;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 

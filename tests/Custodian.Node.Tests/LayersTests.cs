@@ -1,7 +1,5 @@
-using Custodian.Hosting;
 using Custodian.Node.Calls;
-using Custodian.Witnessing;
-using NetArchTest.Rules;
+using Custodian.Server;
 
 namespace Custodian.Node.Tests;
 
@@ -9,10 +7,10 @@ namespace Custodian.Node.Tests;
 public sealed class LayersTests
 {
     [Fact]
-    public void Hosting_Folders_UseLowerOnesOnly() =>
+    public void Server_Folders_UseLowerOnesOnly() =>
         Layers.AssertOrdered(
             typeof(ServiceProfile).Assembly,
-            "Custodian.Hosting",
+            "Custodian.Server",
             "Settings",
             "Tls",
             "Tokens",
@@ -20,8 +18,9 @@ public sealed class LayersTests
             "Calls",
             "Health",
             "Metrics",
-            "Server",
-            "CommandLine"
+            "Data",
+            "Log",
+            "Host"
         );
 
     [Fact]
@@ -39,41 +38,20 @@ public sealed class LayersTests
             "Isolation"
         );
 
+    /// <summary>A vault uses it too, and has neither.</summary>
     [Fact]
-    public void Storage_Seam_DoesNotUseSqlite() =>
-        Assert.True(
-            Types
-                .InAssembly(typeof(IAccountStore).Assembly)
-                .That()
-                .ResideInNamespaceMatching(@"^Custodian\.Storage$")
-                .ShouldNot()
-                .HaveDependencyOnAny("Custodian.Storage.Sqlite", "Microsoft.Data.Sqlite")
-                .GetResult()
-                .IsSuccessful
-        );
-
-    /// <summary>A vault uses it too, and has no HSM.</summary>
-    [Fact]
-    public void Witnessing_UsesNeitherHsmNorSqlite() =>
-        Assert.True(
-            Types
-                .InAssembly(typeof(OwnLog).Assembly)
-                .ShouldNot()
-                .HaveDependencyOnAny("Custodian.Pkcs11", "Custodian.Storage.Sqlite")
-                .GetResult()
-                .IsSuccessful
-        );
+    public void Server_References_NeitherHsmNorCustodyRules() => Layers.AssertKnowsNoCustody(typeof(ServiceProfile).Assembly);
 
     [Fact]
     public void Node_Folders_UseLowerOnesOnly() =>
         Layers.AssertOrdered(
             typeof(CustodyService).Assembly,
             "Custodian.Node",
+            "Store",
             "Log",
             "Witnessing",
             "Calls",
-            "Server",
-            "CommandLine",
+            "Host",
             "Keys",
             "Commands"
         );

@@ -1,6 +1,6 @@
 using System.Globalization;
-using Custodian.Hosting.Server;
-using Custodian.Hosting.Tokens;
+using Custodian.Server.Host;
+using Custodian.Server.Tokens;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Data.Sqlite;
 

@@ -28,4 +28,10 @@ internal static class Layers
             );
         }
     }
+
+    /// <summary>Fails if a project uses the HSM's code or a node's rules.</summary>
+    internal static void AssertKnowsNoCustody(Assembly assembly) =>
+        Assert.DoesNotContain(assembly.GetReferencedAssemblies(), used =>
+            used.Name is "Custodian.Core" or "Custodian.Pkcs11" or "custodian"
+        );
 }

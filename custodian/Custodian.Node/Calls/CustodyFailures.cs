@@ -1,4 +1,4 @@
-using Custodian.Hosting.Calls;
+using Custodian.Server.Calls;
 
 namespace Custodian.Node.Calls;
 

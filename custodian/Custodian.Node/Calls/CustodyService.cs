@@ -1,5 +1,5 @@
-using Custodian.Hosting.Calls;
 using Custodian.Protocol.Wire;
+using Custodian.Server.Calls;
 using Grpc.AspNetCore.Server.Model;
 
 namespace Custodian.Node.Calls;

@@ -1,8 +1,8 @@
-using Custodian.Hosting.Calls;
-using Custodian.Hosting.Health;
 using Custodian.Node.Log;
 using Custodian.Node.Witnessing;
-using Custodian.Witnessing;
+using Custodian.Server.Calls;
+using Custodian.Server.Health;
+using Custodian.Server.Log;
 using Grpc.AspNetCore.Server.Model;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 

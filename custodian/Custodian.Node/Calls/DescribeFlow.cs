@@ -1,6 +1,5 @@
-using Custodian.Core;
-using Custodian.Hosting.Calls;
 using Custodian.Protocol.Wire;
+using Custodian.Server.Calls;
 using Google.Protobuf;
 
 namespace Custodian.Node.Calls;

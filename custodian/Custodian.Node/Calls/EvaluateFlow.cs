@@ -1,9 +1,8 @@
-using Custodian.Core;
 using Custodian.Core.Rules;
-using Custodian.Hosting.Calls;
 using Custodian.Node.Calls.Requests;
 using Custodian.Protocol.Wire;
-using Custodian.Witnessing;
+using Custodian.Server.Calls;
+using Custodian.Server.Log;
 using Google.Protobuf;
 
 namespace Custodian.Node.Calls;

@@ -1,4 +1,4 @@
-using Custodian.Hosting.Settings;
+using Custodian.Server.Settings;
 
 namespace Custodian.Node.Calls;
 

@@ -1,5 +1,5 @@
-using Custodian.Hosting.Calls;
-using Custodian.Hosting.Limits;
+using Custodian.Server.Calls;
+using Custodian.Server.Limits;
 
 namespace Custodian.Node.Calls;
 

@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using Custodian.Core;
 
 namespace Custodian.Node.Calls;
 

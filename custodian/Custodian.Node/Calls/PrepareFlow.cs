@@ -1,6 +1,6 @@
-using Custodian.Hosting.Calls;
 using Custodian.Node.Calls.Requests;
 using Custodian.Protocol.Wire;
+using Custodian.Server.Calls;
 using Google.Protobuf;
 
 namespace Custodian.Node.Calls;

@@ -1,8 +1,7 @@
-using Custodian.Core;
 using Custodian.Core.Rules;
-using Custodian.Hosting.Calls;
 using Custodian.Node.Calls.Requests;
 using Custodian.Protocol.Wire;
+using Custodian.Server.Calls;
 
 namespace Custodian.Node.Calls;
 

@@ -1,4 +1,4 @@
-using Custodian.Hosting.Health;
+using Custodian.Server.Health;
 
 namespace Custodian.Node.Calls;
 

@@ -1,7 +1,5 @@
-using Custodian.Core;
-using Custodian.Hosting.Calls;
-using Custodian.Hosting.Limits;
-using Custodian.Protocol.Log;
+using Custodian.Server.Calls;
+using Custodian.Server.Limits;
 
 namespace Custodian.Node.Calls;
 

@@ -1,7 +1,5 @@
-using Custodian.Core;
 using Custodian.Core.Rules;
-using Custodian.Protocol.Log;
-using Custodian.Storage.Sqlite.Verification;
+using Custodian.Node.Verify;
 
 namespace Custodian.Node.Commands;
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Custodian.Core;
 
 namespace Custodian.Node.Commands;
 

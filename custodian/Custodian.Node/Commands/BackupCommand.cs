@@ -1,3 +1,4 @@
+using Custodian.Node.Backup;
 using Custodian.Node.Keys;
 
 namespace Custodian.Node.Commands;

@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using Custodian.Hosting.Tls;
+using Custodian.Server.Tls;
 
 namespace Custodian.Node.Commands;
 

@@ -1,5 +1,3 @@
-using Custodian.Node.Keys;
-
 namespace Custodian.Node.Commands;
 
 /// <summary>The command line of <c>custodian</c>.</summary>

@@ -1,7 +1,7 @@
 using System.Globalization;
-using Custodian.Hosting.Tokens;
 using Custodian.Node.Keys;
 using Custodian.Pkcs11.Examination;
+using Custodian.Server.Tokens;
 
 namespace Custodian.Node.Commands;
 
@@ -137,7 +137,7 @@ internal static class DoctorCommand
             return false;
         }
 
-        if (NodeDatabase.SchemaOf(configuration.Database) < Schema.WithKeyList)
+        if (NodeDatabase.SchemaOf(configuration.Database) < NodeSchema.WithKeyList)
         {
             Terminal.Error(
                 "the database is of an older program and does not list its keys yet; start 'custodian serve' once, which does that, and make the proof then"

@@ -1,4 +1,5 @@
 using Custodian.Node.Keys;
+using Custodian.Server.Files;
 
 namespace Custodian.Node.Commands;
 

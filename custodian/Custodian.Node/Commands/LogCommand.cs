@@ -1,7 +1,7 @@
 using Custodian.Node.Keys;
 using Custodian.Node.Log;
-using Custodian.Protocol.Log;
-using Custodian.Witnessing;
+using Custodian.Server.Log;
+using Custodian.Server.Restore;
 
 namespace Custodian.Node.Commands;
 

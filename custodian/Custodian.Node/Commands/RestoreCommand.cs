@@ -1,6 +1,8 @@
+using Custodian.Node.Backup;
 using Custodian.Node.Keys;
-using Custodian.Storage.Sqlite.Verification;
-using Custodian.Witnessing;
+using Custodian.Node.Verify;
+using Custodian.Server.Files;
+using Custodian.Server.Restore;
 
 namespace Custodian.Node.Commands;
 
@@ -182,7 +184,7 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
         KeyInventory keys = await hsm.RefreshKeysAsync();
         staged.UpgradeAndMark(
             secrets,
-            NodeDatabase.SchemaOf(staged.Options) < Schema.WithKeyList ? KeyListRow.MakeFirst(keys, staged.Options) : KeyList.Empty
+            NodeDatabase.SchemaOf(staged.Options) < NodeSchema.WithKeyList ? KeyListRow.MakeFirst(keys, staged.Options) : KeyList.Empty
         );
         VerificationReport report = new DatabaseVerifier(staged.Options, secrets, VerificationText.Progress).Run(cancellation);
         await KeyVersionCheck.RunAsync(staged.Options, secrets, () => ValueTask.FromResult(keys), report);

@@ -1,7 +1,7 @@
-using Custodian.Hosting.Tls;
-using Custodian.Hosting.Tokens;
 using Custodian.Node.Keys;
-using Custodian.Witnessing;
+using Custodian.Server.Files;
+using Custodian.Server.Tls;
+using Custodian.Server.Tokens;
 
 namespace Custodian.Node.Commands;
 

@@ -1,5 +1,5 @@
-using Custodian.Core;
 using Custodian.Core.Rules;
+using Custodian.Node.Backup;
 
 namespace Custodian.Node.Commands;
 

@@ -1,4 +1,5 @@
-using Custodian.Storage.Sqlite.Verification;
+using Custodian.Node.Verify;
+using Custodian.Server.Files;
 
 namespace Custodian.Node.Commands;
 

@@ -25,7 +25,7 @@ internal static class KeyListExaminer
             SqliteStoreOptions database = configuration.Database;
             await using Pkcs11Hsm hsm = await Pkcs11Hsm.OpenAsync(options, cancellation);
             using NodeSecrets secrets = await NodeRuntime.OpenSecretsAsync(configuration, database, hsm);
-            if (NodeDatabase.SchemaOf(database) < Schema.WithKeyList)
+            if (NodeDatabase.SchemaOf(database) < NodeSchema.WithKeyList)
             {
                 return
                 [

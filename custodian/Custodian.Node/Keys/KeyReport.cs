@@ -1,4 +1,4 @@
-using Custodian.Storage.Sqlite.Verification;
+using Custodian.Node.Verify;
 
 namespace Custodian.Node.Keys;
 

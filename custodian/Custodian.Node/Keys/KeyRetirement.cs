@@ -1,3 +1,5 @@
+using Custodian.Server.Restore;
+
 namespace Custodian.Node.Keys;
 
 /// <summary>The rules for destroying a version of a key.</summary>

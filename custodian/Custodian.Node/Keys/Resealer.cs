@@ -1,4 +1,3 @@
-using Custodian.Core;
 using Custodian.Core.Rules;
 
 namespace Custodian.Node.Keys;

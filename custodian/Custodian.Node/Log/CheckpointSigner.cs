@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Text;
-using Custodian.Protocol.Log;
-using Custodian.Witnessing;
+using Custodian.Server.Log;
 
 namespace Custodian.Node.Log;
 

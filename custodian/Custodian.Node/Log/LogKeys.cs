@@ -1,5 +1,3 @@
-using Custodian.Protocol.Log;
-
 namespace Custodian.Node.Log;
 
 /// <summary>The public keys under which a node's checkpoints verify.</summary>

@@ -2,8 +2,7 @@ using System.Collections.Frozen;
 using System.Globalization;
 using System.Text;
 using Custodian.Core.Log;
-using Custodian.Protocol.Log;
-using Custodian.Witnessing;
+using Custodian.Server.Log;
 
 namespace Custodian.Node.Witnessing;
 

@@ -1,6 +1,5 @@
-using Custodian.Hosting.Calls;
-using Custodian.Protocol.Log;
-using Custodian.Witnessing;
+using Custodian.Server.Calls;
+using Custodian.Server.Log;
 
 namespace Custodian.Node.Witnessing;
 

@@ -1,5 +1,3 @@
-using Custodian.Protocol.Log;
-
 namespace Custodian.Node.Witnessing;
 
 /// <summary>A peer's log, as far as this witness knows it. Take <see cref="Gate"/> before you change it.</summary>

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
-using Custodian.Hosting.Limits;
+using Custodian.Server.Limits;
 using Custodian.Vault.Protocol.Wire;
 using Google.Protobuf;
 

@@ -1,5 +1,5 @@
 using System.Text;
-using Custodian.Hosting.Limits;
+using Custodian.Server.Limits;
 using Custodian.Vault.Protocol.Wire;
 using Google.Protobuf;
 

@@ -1,6 +1,6 @@
 using System.Text;
+using Custodian.Server.Log;
 using Custodian.Vault.Protocol.Wire;
-using Custodian.Witnessing;
 using Google.Protobuf;
 
 namespace Custodian.Vault.Service.Calls;

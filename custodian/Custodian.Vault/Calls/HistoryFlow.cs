@@ -1,6 +1,6 @@
+using Custodian.Server.Log;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Service.Log;
-using Custodian.Witnessing;
 using Google.Protobuf;
 
 namespace Custodian.Vault.Service.Calls;

@@ -1,3 +1,4 @@
+using Custodian.Vault.Service.Contents;
 using Google.Protobuf;
 
 namespace Custodian.Vault.Service.Calls;

@@ -1,5 +1,6 @@
-using Custodian.Hosting.Limits;
+using Custodian.Server.Limits;
 using Custodian.Vault.Protocol.Wire;
+using Custodian.Vault.Service.Contents;
 
 namespace Custodian.Vault.Service.Calls;
 

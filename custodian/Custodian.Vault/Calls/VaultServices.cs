@@ -1,5 +1,5 @@
-using Custodian.Hosting.Health;
-using Custodian.Witnessing;
+using Custodian.Server.Health;
+using Custodian.Server.Log;
 using Grpc.AspNetCore.Server.Model;
 
 namespace Custodian.Vault.Service.Calls;

@@ -1,4 +1,4 @@
-using Custodian.Hosting.Limits;
+using Custodian.Server.Limits;
 
 namespace Custodian.Vault.Service.Calls;
 

@@ -1,10 +1,11 @@
 using System.CommandLine;
 using System.Diagnostics;
 using System.Globalization;
-using Custodian.Hosting.CommandLine;
-using Custodian.Hosting.Tls;
-using Custodian.Hosting.Tokens;
-using Custodian.Vault.Service.Server;
+using Custodian.Server.Files;
+using Custodian.Server.Host;
+using Custodian.Server.Tls;
+using Custodian.Server.Tokens;
+using Custodian.Vault.Service.Host;
 
 namespace Custodian.Vault.Service.Commands;
 

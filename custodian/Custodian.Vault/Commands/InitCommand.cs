@@ -1,7 +1,9 @@
 using System.CommandLine;
-using Custodian.Hosting.CommandLine;
+using Custodian.Server.Files;
+using Custodian.Server.Host;
+using Custodian.Vault.Service.Contents;
+using Custodian.Vault.Service.Host;
 using Custodian.Vault.Service.Log;
-using Custodian.Vault.Service.Server;
 
 namespace Custodian.Vault.Service.Commands;
 

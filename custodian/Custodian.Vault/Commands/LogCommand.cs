@@ -1,9 +1,9 @@
 using System.CommandLine;
-using Custodian.Hosting.CommandLine;
 using Custodian.Protocol.Log;
+using Custodian.Server.Host;
+using Custodian.Server.Log;
+using Custodian.Vault.Service.Host;
 using Custodian.Vault.Service.Log;
-using Custodian.Vault.Service.Server;
-using Custodian.Witnessing;
 
 namespace Custodian.Vault.Service.Commands;
 

@@ -1,9 +1,11 @@
 using System.CommandLine;
-using Custodian.Hosting.CommandLine;
+using Custodian.Server.Files;
+using Custodian.Server.Host;
+using Custodian.Server.Restore;
+using Custodian.Vault.Service.Backup;
+using Custodian.Vault.Service.Host;
 using Custodian.Vault.Service.Log;
-using Custodian.Vault.Service.Server;
-using Custodian.Vault.Service.Verification;
-using Custodian.Witnessing;
+using Custodian.Vault.Service.Verify;
 
 namespace Custodian.Vault.Service.Commands;
 

@@ -1,7 +1,8 @@
 using System.CommandLine;
-using Custodian.Hosting.Tls;
-using Custodian.Vault.Service.Server;
-using Custodian.Witnessing;
+using Custodian.Server.Files;
+using Custodian.Server.Host;
+using Custodian.Server.Tls;
+using Custodian.Vault.Service.Host;
 
 namespace Custodian.Vault.Service.Commands;
 

@@ -1,10 +1,12 @@
 using System.CommandLine;
-using Custodian.Hosting.CommandLine;
-using Custodian.Hosting.Tls;
-using Custodian.Hosting.Tokens;
+using Custodian.Server.Host;
+using Custodian.Server.Log;
+using Custodian.Server.Restore;
+using Custodian.Server.Tls;
+using Custodian.Server.Tokens;
+using Custodian.Vault.Service.Contents;
+using Custodian.Vault.Service.Host;
 using Custodian.Vault.Service.Log;
-using Custodian.Vault.Service.Server;
-using Custodian.Witnessing;
 
 namespace Custodian.Vault.Service.Commands;
 
@@ -97,7 +99,7 @@ internal static class StatusCommand
             DataHistory.LastBackup(database.Path)?.UtcDateTime,
             ServerCertificate.FindEnd(configuration.Tls),
             [.. key.Public],
-            WitnessReport.Of(WitnessTables.ReadSafe(connection), TimeProvider.System.GetUtcNow()),
+            WitnessReport.Of(SafeCheckpoint.Read(connection), TimeProvider.System.GetUtcNow()),
             RestorationReport.Of(VaultRestoration.Read(connection)),
             issuers
         );

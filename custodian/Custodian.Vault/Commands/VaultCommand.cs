@@ -1,6 +1,6 @@
 using System.CommandLine;
-using Custodian.Hosting.CommandLine;
-using Custodian.Vault.Service.Server;
+using Custodian.Server.Host;
+using Custodian.Vault.Service.Host;
 
 namespace Custodian.Vault.Service.Commands;
 

@@ -1,5 +1,6 @@
-using Custodian.Hosting.CommandLine;
-using Custodian.Vault.Service.Server;
+using Custodian.Server.Files;
+using Custodian.Server.Host;
+using Custodian.Vault.Service.Host;
 
 namespace Custodian.Vault.Service.Commands;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
-using Custodian.Hosting.CommandLine;
-using Custodian.Vault.Service.Verification;
+using Custodian.Server.Host;
+using Custodian.Vault.Service.Verify;
 
 namespace Custodian.Vault.Service.Commands;
 

@@ -1,7 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
 using Custodian.Protocol.Log;
-using Custodian.Witnessing;
+using Custodian.Server.Files;
+using Custodian.Server.Log;
 using Microsoft.Win32.SafeHandles;
 
 namespace Custodian.Vault.Service.Log;

@@ -1,3 +1,5 @@
+using Custodian.Server.Files;
+
 namespace Custodian.Vault.Service.Store;
 
 /// <summary>

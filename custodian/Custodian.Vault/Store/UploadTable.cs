@@ -1,3 +1,5 @@
+using Custodian.Vault.Service.Contents;
+
 namespace Custodian.Vault.Service.Store;
 
 /// <summary>An upload that no Change has named yet.</summary>

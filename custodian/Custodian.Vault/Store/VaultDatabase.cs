@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Custodian.Server.Files;
 
 namespace Custodian.Vault.Service.Store;
 

@@ -1,4 +1,5 @@
 using Custodian.Protocol.Log;
+using Custodian.Server.Log;
 
 namespace Custodian.Vault.Service.Store;
 

@@ -1,3 +1,5 @@
+using Custodian.Server.Log;
+using Custodian.Server.Restore;
 using SQLitePCL;
 
 namespace Custodian.Vault.Service.Store;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Custodian.Vault.Service.Contents;
 
 namespace Custodian.Vault.Service.Store;
 

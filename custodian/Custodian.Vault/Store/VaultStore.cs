@@ -1,4 +1,7 @@
 using System.Runtime.CompilerServices;
+using Custodian.Server.Log;
+using Custodian.Server.Restore;
+using Custodian.Vault.Service.Contents;
 
 namespace Custodian.Vault.Service.Store;
 
@@ -184,14 +187,13 @@ internal sealed partial class VaultStore : IWitnessedStore, IAsyncDisposable
         WriteAsync(
             connection =>
             {
-                WitnessTables.WriteSafe(connection, checkpoint);
+                SafeCheckpoint.Write(connection, checkpoint);
                 return true;
             },
             cancellationToken
         );
 
-    public Task<string?> ReadSafeCheckpointAsync(CancellationToken cancellationToken) =>
-        ReadAsync(WitnessTables.ReadSafe, cancellationToken);
+    public Task<string?> ReadSafeCheckpointAsync(CancellationToken cancellationToken) => ReadAsync(SafeCheckpoint.Read, cancellationToken);
 
     public async ValueTask DisposeAsync()
     {

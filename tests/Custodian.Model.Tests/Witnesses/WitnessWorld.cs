@@ -1,4 +1,5 @@
 using Custodian.Core.Log;
+using Custodian.Server.Log;
 
 namespace Custodian.Model.Tests.Witnesses;
 

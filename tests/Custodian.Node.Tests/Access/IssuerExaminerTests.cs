@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using Custodian.Hosting.Tokens;
 using Custodian.Node.Tests.Host;
+using Custodian.Server.Tokens;
 
 namespace Custodian.Node.Tests.Access;
 

@@ -1,5 +1,5 @@
-using Custodian.Hosting.Tokens;
 using Custodian.Node.Tests.Host;
+using Custodian.Server.Tokens;
 
 namespace Custodian.Node.Tests.Access;
 

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using Custodian.Hosting;
-using Custodian.Hosting.Tokens;
+using Custodian.Server;
+using Custodian.Server.Tokens;
 using Microsoft.IdentityModel.Tokens;
 
 namespace Custodian.Node.Tests.Access;

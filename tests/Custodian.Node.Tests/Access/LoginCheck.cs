@@ -1,7 +1,7 @@
-using Custodian.Hosting;
-using Custodian.Hosting.Tokens;
-using Custodian.Node.Server;
+using Custodian.Node.Host;
 using Custodian.Node.Tests.Host;
+using Custodian.Server;
+using Custodian.Server.Tokens;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Custodian.Hosting;
+using Custodian.Server;
 
 namespace Custodian.Node.Tests.Access;
 

@@ -1,5 +1,5 @@
 using System.Net;
-using Custodian.Hosting.Tokens;
+using Custodian.Server.Tokens;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;

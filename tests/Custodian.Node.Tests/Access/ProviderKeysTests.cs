@@ -1,4 +1,4 @@
-using Custodian.Hosting.Tokens;
+using Custodian.Server.Tokens;
 using Microsoft.IdentityModel.Tokens;
 
 namespace Custodian.Node.Tests.Access;

@@ -1,5 +1,5 @@
 using System.Buffers.Text;
-using Custodian.Hosting.Tokens;
+using Custodian.Server.Tokens;
 
 namespace Custodian.Node.Tests.Access;
 

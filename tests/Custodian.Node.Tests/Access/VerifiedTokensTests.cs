@@ -1,5 +1,5 @@
-using Custodian.Hosting;
-using Custodian.Hosting.Tokens;
+using Custodian.Server;
+using Custodian.Server.Tokens;
 
 namespace Custodian.Node.Tests.Access;
 

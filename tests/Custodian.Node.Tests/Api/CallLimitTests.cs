@@ -1,7 +1,7 @@
 using System.Net;
-using Custodian.Hosting.Limits;
 using Custodian.Node.Calls;
 using Custodian.Node.Tests.Api.Node;
+using Custodian.Server.Limits;
 using Grpc.Core;
 using Grpc.Health.V1;
 using Grpc.Net.Client;

@@ -1,6 +1,6 @@
-using Custodian.Hosting.Health;
-using Custodian.Hosting.Limits;
 using Custodian.Node.Tests.Api.Node;
+using Custodian.Server.Health;
+using Custodian.Server.Limits;
 using Grpc.Core;
 
 namespace Custodian.Node.Tests.Api;

@@ -1,7 +1,7 @@
-using Custodian.Hosting.Health;
-using Custodian.Hosting.Limits;
 using Custodian.Node.Tests.Api.Node;
-using Custodian.Witnessing;
+using Custodian.Server.Health;
+using Custodian.Server.Limits;
+using Custodian.Server.Log;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Win32.SafeHandles;

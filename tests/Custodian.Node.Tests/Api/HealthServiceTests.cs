@@ -1,5 +1,5 @@
-using Custodian.Hosting.Health;
 using Custodian.Node.Tests.Api.Node;
+using Custodian.Server.Health;
 using Grpc.Core;
 using Grpc.Health.V1;
 using Grpc.Net.Client;

@@ -1,6 +1,6 @@
-using Custodian.Hosting.Limits;
 using Custodian.Node.Tests.Api.Node;
 using Custodian.Node.Tests.Storage;
+using Custodian.Server.Limits;
 
 namespace Custodian.Node.Tests.Api;
 

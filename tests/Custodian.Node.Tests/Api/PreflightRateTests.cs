@@ -1,6 +1,6 @@
 using System.Net;
-using Custodian.Hosting.Limits;
 using Custodian.Node.Tests.Api.Node;
+using Custodian.Server.Limits;
 
 namespace Custodian.Node.Tests.Api;
 

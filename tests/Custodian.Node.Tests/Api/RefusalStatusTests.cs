@@ -1,4 +1,4 @@
-using Custodian.Hosting.Calls;
+using Custodian.Server.Calls;
 using Grpc.Core;
 using RpcStatus = Custodian.Protocol.Wire.Status;
 

@@ -1,5 +1,5 @@
-using Custodian.Hosting.Limits;
 using Custodian.Node.Tests.Api.Node;
+using Custodian.Server.Limits;
 using Grpc.Core;
 
 namespace Custodian.Node.Tests.Api;

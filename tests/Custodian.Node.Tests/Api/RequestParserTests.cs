@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
-using Custodian.Hosting;
 using Custodian.Node.Calls;
 using Custodian.Node.Calls.Requests;
+using Custodian.Server;
 using Google.Protobuf;
 
 namespace Custodian.Node.Tests.Api;

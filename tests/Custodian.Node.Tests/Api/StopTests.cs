@@ -1,6 +1,6 @@
-using Custodian.Hosting.Limits;
 using Custodian.Node.Tests.Api.Node;
-using Custodian.Witnessing;
+using Custodian.Server.Limits;
+using Custodian.Server.Log;
 using Grpc.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;

@@ -1,8 +1,8 @@
 using System.Net;
-using Custodian.Hosting.Calls;
-using Custodian.Hosting.Limits;
 using Custodian.Node.Tests.Api.Node;
-using Custodian.Witnessing;
+using Custodian.Server.Calls;
+using Custodian.Server.Limits;
+using Custodian.Server.Log;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;

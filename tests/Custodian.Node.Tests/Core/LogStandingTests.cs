@@ -1,4 +1,4 @@
-using Custodian.Core.Log;
+using Custodian.Server.Log;
 
 namespace Custodian.Node.Tests.Core;
 

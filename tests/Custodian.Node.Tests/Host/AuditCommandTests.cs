@@ -1,4 +1,4 @@
-using Custodian.Hosting;
+using Custodian.Server;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Host;

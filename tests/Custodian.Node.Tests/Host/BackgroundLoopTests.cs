@@ -1,4 +1,4 @@
-using Custodian.Hosting;
+using Custodian.Server;
 
 namespace Custodian.Node.Tests.Host;
 

@@ -1,5 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
-using Custodian.Hosting;
+using Custodian.Server;
 
 namespace Custodian.Node.Tests.Host;
 

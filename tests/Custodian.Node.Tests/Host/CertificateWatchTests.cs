@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Security.Cryptography.X509Certificates;
-using Custodian.Hosting;
-using Custodian.Hosting.Tls;
+using Custodian.Server;
+using Custodian.Server.Tls;
 using static Custodian.Testing.OwnCertificate;
 
 namespace Custodian.Node.Tests.Host;

@@ -1,5 +1,5 @@
-using Custodian.Hosting;
 using Custodian.Pkcs11.Tests;
+using Custodian.Server;
 using Net.Pkcs11Interop.Common;
 
 namespace Custodian.Node.Tests.Host;

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
-using Custodian.Hosting;
 using Custodian.Node.Tests.Storage;
+using Custodian.Server;
+using Custodian.Server.Files;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Host;
@@ -27,7 +28,7 @@ public sealed class CommandFilesTests : IDisposable
         }
 
         Assert.Equal(ExitCode.NotFound, (await _node.RunAsync("restore", "--accept", "yes")).Status);
-        Assert.Equal(Schema.Migrations[^1].To, connection.Number("PRAGMA user_version"));
+        Assert.Equal(NodeSchema.Migrations[^1].To, connection.Number("PRAGMA user_version"));
     }
 
     [Fact]

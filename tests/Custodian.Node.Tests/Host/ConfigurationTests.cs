@@ -1,9 +1,10 @@
 using System.Net;
-using Custodian.Hosting.Limits;
-using Custodian.Hosting.Metrics;
-using Custodian.Hosting.Settings;
 using Custodian.Node.Calls;
-using Custodian.Node.Server;
+using Custodian.Node.Host;
+using Custodian.Node.Hsm;
+using Custodian.Server.Limits;
+using Custodian.Server.Metrics;
+using Custodian.Server.Settings;
 
 namespace Custodian.Node.Tests.Host;
 

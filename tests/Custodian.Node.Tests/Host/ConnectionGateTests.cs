@@ -1,8 +1,8 @@
 using System.Diagnostics.Metrics;
 using System.IO.Pipelines;
 using System.Net;
-using Custodian.Hosting;
-using Custodian.Hosting.Limits;
+using Custodian.Server;
+using Custodian.Server.Limits;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;

@@ -1,5 +1,5 @@
 using System.Runtime.InteropServices;
-using Custodian.Hosting;
+using Custodian.Server.Files;
 
 namespace Custodian.Node.Tests.Host;
 

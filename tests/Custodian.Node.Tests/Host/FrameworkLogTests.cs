@@ -1,4 +1,4 @@
-using Custodian.Hosting;
+using Custodian.Server;
 using Microsoft.Extensions.Logging;
 
 namespace Custodian.Node.Tests.Host;

@@ -1,5 +1,5 @@
-using Custodian.Hosting.Health;
-using Custodian.Node.Server;
+using Custodian.Node.Host;
+using Custodian.Server.Health;
 using Microsoft.Extensions.Hosting.Internal;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -1,7 +1,7 @@
 using System.Diagnostics.Metrics;
-using Custodian.Hosting.Health;
-using Custodian.Node.Server;
+using Custodian.Node.Hsm;
 using Custodian.Pkcs11.Isolation;
+using Custodian.Server.Health;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 

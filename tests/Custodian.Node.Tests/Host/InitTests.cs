@@ -1,6 +1,6 @@
-using Custodian.Hosting;
+using Custodian.Node.Hsm;
 using Custodian.Node.Keys;
-using Custodian.Node.Server;
+using Custodian.Server;
 
 namespace Custodian.Node.Tests.Host;
 

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Custodian.Node.Server;
+using Custodian.Node.Host;
 
 namespace Custodian.Node.Tests.Host;
 

@@ -1,5 +1,5 @@
-using Custodian.Hosting.Settings;
-using Custodian.Node.Server;
+using Custodian.Node.Host;
+using Custodian.Server.Settings;
 
 namespace Custodian.Node.Tests.Host;
 

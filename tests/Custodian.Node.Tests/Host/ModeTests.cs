@@ -1,8 +1,8 @@
 using System.Diagnostics.Metrics;
 using System.Text.Json.Nodes;
-using Custodian.Hosting;
 using Custodian.Node.Keys;
 using Custodian.Node.Tests.Storage;
+using Custodian.Server;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,4 +1,4 @@
-using Custodian.Hosting.CommandLine;
+using Custodian.Server.Host;
 
 namespace Custodian.Node.Tests.Host;
 

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
-using Custodian.Hosting;
-using Custodian.Node.Server;
+using Custodian.Node.Hsm;
+using Custodian.Server;
 
 namespace Custodian.Node.Tests.Host;
 

@@ -1,5 +1,5 @@
 using System.Net;
-using Custodian.Hosting.Limits;
+using Custodian.Server.Limits;
 
 namespace Custodian.Node.Tests.Host;
 

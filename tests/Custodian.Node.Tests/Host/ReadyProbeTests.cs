@@ -1,9 +1,9 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
-using Custodian.Hosting;
-using Custodian.Hosting.CommandLine;
 using Custodian.Node.Commands;
+using Custodian.Server;
+using Custodian.Server.Host;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.Logging;

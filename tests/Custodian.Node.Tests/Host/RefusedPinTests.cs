@@ -1,8 +1,9 @@
 using System.Diagnostics.Metrics;
-using Custodian.Hosting;
-using Custodian.Hosting.Health;
-using Custodian.Node.Server;
+using Custodian.Node.Host;
+using Custodian.Node.Hsm;
 using Custodian.Pkcs11.Isolation;
+using Custodian.Server;
+using Custodian.Server.Health;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 

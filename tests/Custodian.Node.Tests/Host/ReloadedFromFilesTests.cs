@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Custodian.Hosting;
+using Custodian.Server.Files;
 
 namespace Custodian.Node.Tests.Host;
 

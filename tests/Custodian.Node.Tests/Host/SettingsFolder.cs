@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
-using Custodian.Hosting.Settings;
-using Custodian.Node.Server;
+using Custodian.Node.Host;
+using Custodian.Server.Settings;
 
 namespace Custodian.Node.Tests.Host;
 

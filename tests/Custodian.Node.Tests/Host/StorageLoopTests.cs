@@ -1,7 +1,7 @@
-using Custodian.Hosting.Health;
 using Custodian.Node.Calls;
 using Custodian.Node.Tests.Storage;
-using Custodian.Witnessing;
+using Custodian.Server.Health;
+using Custodian.Server.Host;
 using Microsoft.Extensions.Hosting.Internal;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using Custodian.Hosting;
-using Custodian.Hosting.Tokens;
+using Custodian.Server;
+using Custodian.Server.Tokens;
 
 namespace Custodian.Node.Tests.Host;
 

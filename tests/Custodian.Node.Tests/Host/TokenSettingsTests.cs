@@ -1,5 +1,5 @@
-using Custodian.Hosting.Settings;
-using Custodian.Hosting.Tokens;
+using Custodian.Server.Settings;
+using Custodian.Server.Tokens;
 
 namespace Custodian.Node.Tests.Host;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using Custodian.Node.Keys;
-using Custodian.Storage.Sqlite.Verification;
+using Custodian.Node.Verify;
 
 namespace Custodian.Node.Tests.Keys;
 

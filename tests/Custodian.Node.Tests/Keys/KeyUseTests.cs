@@ -1,5 +1,5 @@
 using Custodian.Node.Keys;
-using Custodian.Storage.Sqlite.Verification;
+using Custodian.Node.Verify;
 
 namespace Custodian.Node.Tests.Keys;
 

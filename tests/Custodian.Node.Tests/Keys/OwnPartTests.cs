@@ -1,5 +1,5 @@
 using Custodian.Node.Tests.Storage;
-using Custodian.Storage.Sqlite.Verification;
+using Custodian.Node.Verify;
 
 namespace Custodian.Node.Tests.Keys;
 

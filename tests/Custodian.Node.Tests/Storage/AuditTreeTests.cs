@@ -1,3 +1,5 @@
+using Custodian.Server.Log;
+
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>Compares the tree of a real database's audit log with a tree that is computed from the entries' bytes.</summary>

@@ -1,3 +1,5 @@
+using Custodian.Server.Restore;
+
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>A server looks every second whether its operator has accepted a loss. Meanwhile a witness may show that there is one.</summary>

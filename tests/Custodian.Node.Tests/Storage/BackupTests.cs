@@ -111,7 +111,7 @@ public sealed class BackupTests : StoreTests
         await store.DestroyAsync(gone, destroyed.Id);
         StoreStatus status = await store.ReadStatusAsync(CancellationToken.None);
         Assert.Equal(
-            (Schema.Migrations[^1].To, 2L, 5L, 0L),
+            (NodeSchema.Migrations[^1].To, 2L, 5L, 0L),
             (status.SchemaVersion, status.Accounts, status.AuditEntries, status.TamperedSeen)
         );
         Assert.All(status.Records, r => Assert.Equal(1, r.Value));

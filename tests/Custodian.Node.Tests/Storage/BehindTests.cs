@@ -1,4 +1,5 @@
-using Custodian.Witnessing;
+using Custodian.Server.Log;
+using Custodian.Server.Restore;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;

@@ -1,3 +1,4 @@
+using Custodian.Server.Log;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.InteropServices;
+using Custodian.Server.Files;
 using Microsoft.Win32.SafeHandles;
 
 namespace Custodian.Node.Tests.Storage;

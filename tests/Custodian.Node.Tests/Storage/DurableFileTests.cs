@@ -1,3 +1,5 @@
+using Custodian.Server.Files;
+
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>A new file gets its final name only when it is complete, even if several programs write it at the same time.</summary>

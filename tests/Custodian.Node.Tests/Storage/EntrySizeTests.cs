@@ -25,7 +25,7 @@ public sealed class EntrySizeTests
             AuditEntry entry = Evaluation(NodeId.Parse(new string('n', length)));
             byte[] first = (entry with { Links = null }).Encode();
             byte[] now = entry.Encode();
-            double growth = SizeOf(now, RowMacs.KeptSize, Schema.Migrations[^1].To) - SizeOf(first, RowMacs.Size, FirstSchema);
+            double growth = SizeOf(now, RowMacs.KeptSize, NodeSchema.Migrations[^1].To) - SizeOf(first, RowMacs.Size, FirstSchema);
             Assert.True(growth is > 0 and <= MostGrowth, $"with {length} characters, an entry takes {growth:0} bytes more");
         }
     }
@@ -35,7 +35,7 @@ public sealed class EntrySizeTests
     {
         using var database = new SqliteConnection("Data Source=:memory:");
         database.Open();
-        Schema.Upgrade(database, [.. Schema.Migrations.Where(step => step.To <= schema)]);
+        Schema.Upgrade(database, [.. NodeSchema.Migrations.Where(step => step.To <= schema)]);
         long empty = database.Number("PRAGMA page_count");
         database.Run("BEGIN");
         using (var insert = new Statement(database, "INSERT INTO audit (account, entry, mac, chain) VALUES (?1, ?2, ?3, ?4)"))

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using Custodian.Server.Log;
 
 namespace Custodian.Node.Tests.Storage;
 

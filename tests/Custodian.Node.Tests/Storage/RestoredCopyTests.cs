@@ -1,3 +1,4 @@
+using Custodian.Server.Restore;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;

@@ -6,7 +6,7 @@ namespace Custodian.Node.Tests.Storage;
 public sealed class SchemaTests : StoreTests
 {
     /// <summary>The newest schema version that this program knows.</summary>
-    private static readonly int Newest = Schema.Migrations[^1].To;
+    private static readonly int Newest = NodeSchema.Migrations[^1].To;
 
     [Fact]
     public void Open_NewerSchema_IsRefusedWithWhatToDo()
@@ -46,7 +46,7 @@ public sealed class SchemaTests : StoreTests
 
         ImmutableArray<Migration> longer =
         [
-            .. Schema.Migrations,
+            .. NodeSchema.Migrations,
             new Migration(Newest + 1, "ALTER TABLE node ADD COLUMN later INTEGER"),
             new Migration(Newest + 2, "CREATE TABLE more (id INTEGER PRIMARY KEY) STRICT"),
         ];
@@ -79,7 +79,7 @@ public sealed class SchemaTests : StoreTests
     {
         ImmutableArray<Migration> broken =
         [
-            .. Schema.Migrations,
+            .. NodeSchema.Migrations,
             new Migration(Newest + 1, "CREATE TABLE good (id INTEGER PRIMARY KEY) STRICT"),
             new Migration(Newest + 2, "CREATE TABLE half (id INTEGER PRIMARY KEY) STRICT; INSERT INTO nowhere VALUES (1)"),
         ];

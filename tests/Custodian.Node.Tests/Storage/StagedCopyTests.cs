@@ -1,5 +1,6 @@
-using Custodian.Storage.Sqlite.Verification;
-using Custodian.Witnessing;
+using Custodian.Node.Backup;
+using Custodian.Node.Verify;
+using Custodian.Server.Log;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;

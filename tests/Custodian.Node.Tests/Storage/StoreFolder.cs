@@ -1,5 +1,5 @@
 using System.Diagnostics.Metrics;
-using Custodian.Storage.Sqlite.Verification;
+using Custodian.Node.Verify;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;

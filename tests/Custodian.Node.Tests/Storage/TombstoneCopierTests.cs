@@ -1,3 +1,4 @@
+using Custodian.Node.Backup;
 using Custodian.Node.Commands;
 
 namespace Custodian.Node.Tests.Storage;

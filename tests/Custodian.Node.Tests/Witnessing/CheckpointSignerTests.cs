@@ -1,6 +1,6 @@
 using Custodian.Node.Log;
 using Custodian.Node.Tests.Keys;
-using Custodian.Witnessing;
+using Custodian.Server.Log;
 
 namespace Custodian.Node.Tests.Witnessing;
 

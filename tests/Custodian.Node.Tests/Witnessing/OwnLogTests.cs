@@ -1,5 +1,5 @@
 using Custodian.Node.Tests.Storage;
-using Custodian.Witnessing;
+using Custodian.Server.Log;
 
 namespace Custodian.Node.Tests.Witnessing;
 

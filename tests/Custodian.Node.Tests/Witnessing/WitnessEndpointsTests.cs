@@ -1,6 +1,6 @@
 using System.IO.Pipelines;
 using Custodian.Node.Witnessing;
-using Custodian.Witnessing;
+using Custodian.Server.Log;
 using Microsoft.AspNetCore.Http;
 
 namespace Custodian.Node.Tests.Witnessing;

@@ -6,7 +6,7 @@ using Custodian.Node.Tests.Keys;
 using Custodian.Node.Tests.Storage;
 using Custodian.Node.Witnessing;
 using Custodian.Protocol.Sets;
-using Custodian.Witnessing;
+using Custodian.Server.Log;
 using Microsoft.Extensions.Logging;
 
 namespace Custodian.Node.Tests.Witnessing;

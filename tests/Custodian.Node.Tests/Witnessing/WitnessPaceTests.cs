@@ -1,4 +1,4 @@
-using Custodian.Witnessing;
+using Custodian.Server.Log;
 
 namespace Custodian.Node.Tests.Witnessing;
 

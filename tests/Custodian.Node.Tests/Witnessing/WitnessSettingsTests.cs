@@ -1,7 +1,7 @@
-using Custodian.Hosting.Settings;
-using Custodian.Node.Server;
+using Custodian.Node.Host;
 using Custodian.Node.Tests.Host;
-using Custodian.Witnessing;
+using Custodian.Server.Log;
+using Custodian.Server.Settings;
 
 namespace Custodian.Node.Tests.Witnessing;
 

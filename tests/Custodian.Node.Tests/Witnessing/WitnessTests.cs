@@ -2,7 +2,7 @@ using System.Globalization;
 using Custodian.Node.Tests.Storage;
 using Custodian.Node.Witnessing;
 using Custodian.Protocol.Sets;
-using Custodian.Witnessing;
+using Custodian.Server.Log;
 using Microsoft.Extensions.Logging;
 
 namespace Custodian.Node.Tests.Witnessing;

@@ -1,11 +1,11 @@
 using System.Buffers.Binary;
 using System.Net;
 using System.Net.Sockets;
-using Custodian.Hosting.Health;
-using Custodian.Hosting.Limits;
 using Custodian.Node.Tests.Api.Node;
 using Custodian.Protocol.Sets;
-using Custodian.Witnessing;
+using Custodian.Server.Health;
+using Custodian.Server.Limits;
+using Custodian.Server.Log;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Custodian.Node.Tests.Witnessing;

@@ -1,6 +1,6 @@
 using Custodian.Vault.Protocol.Wire;
+using Custodian.Vault.Service.Host;
 using Custodian.Vault.Service.Rules;
-using Custodian.Vault.Service.Server;
 using Custodian.Vault.Service.Store;
 using Custodian.Vault.Tests.Service;
 using Custodian.Vault.Transport;

@@ -1,4 +1,4 @@
-using Custodian.Hosting.Limits;
+using Custodian.Server.Limits;
 using Custodian.Vault.Tests.Service;
 
 namespace Custodian.Vault.Tests.Grants;

@@ -1,6 +1,6 @@
 using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Vault.Protocol.Wire;
-using Custodian.Vault.Service.Verification;
+using Custodian.Vault.Service.Verify;
 using Custodian.Vault.Tests.Service;
 using Custodian.Vault.Transport;
 using static Custodian.Vault.Protocol.Wire.GrantEventKind;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Storage.Sqlite;
+using Custodian.Server.Data.Sqlite;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Service.Rules;
 using Custodian.Vault.Service.Store;

@@ -1,4 +1,4 @@
-using Custodian.Vault.Service.Store;
+using Custodian.Vault.Service.Contents;
 
 namespace Custodian.Vault.Tests.Service;
 

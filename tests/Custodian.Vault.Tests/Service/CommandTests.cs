@@ -2,9 +2,9 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text.Json;
 using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Storage;
-using Custodian.Vault.Service.Server;
-using Custodian.Witnessing;
+using Custodian.Server.Data;
+using Custodian.Server.Log;
+using Custodian.Vault.Service.Host;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Custodian.Vault.Tests.Service;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Vault.Service.Server;
+using Custodian.Vault.Service.Host;
 using Custodian.Vault.Tests.Grants;
 using Grpc.Core;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,5 +1,5 @@
-using Custodian.Hosting.Health;
 using Custodian.Protocol.Log;
+using Custodian.Server.Health;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Service.Store;
 using Grpc.Core;

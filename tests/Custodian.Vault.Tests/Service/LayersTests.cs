@@ -1,4 +1,4 @@
-using Custodian.Vault.Service.Server;
+using Custodian.Vault.Service.Host;
 
 namespace Custodian.Vault.Tests.Service;
 
@@ -11,11 +11,16 @@ public sealed class LayersTests
             typeof(VaultRuntime).Assembly,
             "Custodian.Vault.Service",
             "Rules",
+            "Contents",
             "Store",
             "Log",
             "Calls",
-            "Server",
-            "Verification",
+            "Host",
+            "Backup",
+            "Verify",
             "Commands"
         );
+
+    [Fact]
+    public void Vault_References_NeitherHsmNorCustodyRules() => Layers.AssertKnowsNoCustody(typeof(VaultRuntime).Assembly);
 }

@@ -1,7 +1,7 @@
-using Custodian.Hosting;
+using Custodian.Server;
 using Custodian.Vault.Protocol.Wire;
+using Custodian.Vault.Service.Host;
 using Custodian.Vault.Service.Rules;
-using Custodian.Vault.Service.Server;
 using Custodian.Vault.Service.Store;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,10 +1,10 @@
 using System.Security.Cryptography.X509Certificates;
 using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Hosting;
-using Custodian.Hosting.Health;
-using Custodian.Hosting.Tls;
-using Custodian.Vault.Service.Server;
-using Custodian.Witnessing;
+using Custodian.Server;
+using Custodian.Server.Health;
+using Custodian.Server.Log;
+using Custodian.Server.Tls;
+using Custodian.Vault.Service.Host;
 using Grpc.Core;
 using Grpc.Net.Client;
 using Microsoft.AspNetCore.Builder;

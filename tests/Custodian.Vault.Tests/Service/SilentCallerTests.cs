@@ -1,5 +1,5 @@
-using Custodian.Hosting;
-using Custodian.Hosting.Calls;
+using Custodian.Server;
+using Custodian.Server.Calls;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Service.Calls;
 using Custodian.Vault.Service.Store;
@@ -232,7 +232,7 @@ public sealed class SilentCallerTests() : ServedVaultTests("limits:account_calls
     [Fact]
     public async Task Places_WhenNoneIsLeft_AreTakenFromWhoeverHoldsMost()
     {
-        var calls = new WaitingCalls(all: 4, each: 3, new Hosting.Limits.CallLimits());
+        var calls = new WaitingCalls(all: 4, each: 3, new Server.Limits.CallLimits());
         Task<bool> single = HoldAsync("bank");
         Task<bool>[] many = [HoldAsync("eve"), HoldAsync("eve"), HoldAsync("eve")];
         Task<bool> anna = HoldAsync("anna");

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Hosting;
-using Custodian.Hosting.Tokens;
-using Custodian.Vault.Service.Server;
-using Custodian.Witnessing;
+using Custodian.Server;
+using Custodian.Server.Log;
+using Custodian.Server.Tokens;
+using Custodian.Vault.Service.Host;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 

@@ -1,4 +1,4 @@
-using Custodian.Storage.Sqlite;
+using Custodian.Server.Data.Sqlite;
 using Custodian.Vault.Protocol.Wire;
 using Grpc.Core;
 

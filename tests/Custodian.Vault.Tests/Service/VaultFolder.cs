@@ -2,10 +2,10 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Hosting.Settings;
-using Custodian.Storage.Sqlite;
+using Custodian.Server.Data.Sqlite;
+using Custodian.Server.Settings;
 using Custodian.Vault.Service.Commands;
-using Custodian.Vault.Service.Server;
+using Custodian.Vault.Service.Host;
 using Custodian.Vault.Service.Store;
 using Microsoft.Data.Sqlite;
 

@@ -1,6 +1,6 @@
-using Custodian.Hosting.Health;
-using Custodian.Storage;
-using Custodian.Witnessing;
+using Custodian.Server.Health;
+using Custodian.Server.Log;
+using Custodian.Server.Restore;
 
 namespace Custodian.Vault.Tests.Service;
 

@@ -1,6 +1,6 @@
 using System.Buffers.Text;
 using System.Text.RegularExpressions;
-using Custodian.Storage.Sqlite;
+using Custodian.Server.Data.Sqlite;
 using Custodian.Vault.Tests.Client;
 using Custodian.Vault.Tests.Service;
 using Microsoft.Data.Sqlite;

@@ -1,4 +1,3 @@
-using Custodian.Core;
 using Custodian.Core.Rules;
 using Custodian.Protocol.Wire;
 

@@ -1,5 +1,5 @@
-using Custodian.Hosting.Limits;
 using Custodian.Node.Calls;
+using Custodian.Server.Limits;
 
 namespace Custodian.Node.Tests.Api.Node;
 

@@ -1,4 +1,4 @@
-using Custodian.Hosting;
+using Custodian.Server;
 using Microsoft.AspNetCore.Http;
 
 namespace Custodian.Node.Tests.Api.Node;

@@ -1,0 +1,173 @@
+using System.Globalization;
+using Custodian.Server.Files;
+
+namespace Custodian.Node.Backup;
+
+/// <summary>
+/// The database that a restored copy replaces. No other process can open it until this is disposed, not even one that does not use <see
+/// cref="DataLock"/>. If a page is damaged, the others can still be read. Not thread-safe.
+/// </summary>
+internal sealed class FormerDatabase : IDisposable
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+
+    private readonly string _path;
+
+    /// <summary>Null if there is no database, or it cannot be opened.</summary>
+    private readonly SqliteConnection? _connection;
+    private readonly bool _isHeld;
+
+    /// <summary>Whether the database had a write-ahead log and was not moved yet.</summary>
+    private bool _lacksLog;
+
+    private FormerDatabase(string path, SqliteConnection? connection, string? unread) =>
+        (_path, _connection, _isHeld, Unread) = (path, connection, unread is null, unread);
+
+    /// <summary>Why a part of it could not be read, for the operator. Null if all was read.</summary>
+    internal string? Unread { get; private set; }
+
+    /// <summary>
+    /// Locks the database against all other processes, and moves its write-ahead log into it. If SQLite cannot read the database, it stays
+    /// unchanged with its log.
+    /// </summary>
+    /// <param name="path">The database's path. There may be no file.</param>
+    /// <returns>Null if another process uses it.</returns>
+    internal static FormerDatabase? TryHold(string path)
+    {
+        SqliteConnection? connection = null;
+        try
+        {
+            connection = File.Exists(path) ? SqliteConnections.Open(new SqliteStoreOptions { Path = path, BusyTimeout = Patience }) : null;
+            bool hadLog = connection?.LockExclusively() ?? false;
+            return new FormerDatabase(path, connection, null) { _lacksLog = hadLog };
+        }
+        catch (SqliteException held) when (held.SqliteErrorCode is SQLitePCL.raw.SQLITE_BUSY or SQLitePCL.raw.SQLITE_LOCKED)
+        {
+            connection?.Dispose();
+            return null;
+        }
+        catch (SqliteException damaged)
+        {
+            return new FormerDatabase(path, connection, SqliteFaults.Translate(damaged, path).Message);
+        }
+        catch (StorageException unreadable)
+        {
+            return new FormerDatabase(path, null, unreadable.Message);
+        }
+    }
+
+    /// <summary>Reads which node the database belongs to.</summary>
+    /// <exception cref="StorageException">There is no database, or it cannot be read.</exception>
+    internal NodeIdentity ReadIdentity() =>
+        _connection is null
+            ? throw new StorageException(StorageFault.Unavailable, Unread ?? $"there is no database {_path}")
+            : NodeDatabase.ReadIdentity(_connection, _path);
+
+    /// <summary>Reads the accounts with destroyed records, with their row names.</summary>
+    /// <param name="secrets">The secrets of the database's node. The caller disposes them.</param>
+    internal IEnumerable<(byte[] Row, Account Known)> ReadTombstones(NodeSecrets secrets)
+    {
+        if (_connection is null)
+        {
+            yield break;
+        }
+
+        using AccountReader? reader = Try(() => new AccountReader(_connection, secrets, new BodyCache(0)));
+        foreach (byte[] row in reader is null ? [] : Rows(_connection))
+        {
+            if (Try(() => reader!.Load(row).Account) is { } known)
+            {
+                yield return (row, known);
+            }
+        }
+    }
+
+    /// <summary>
+    /// Gives the database a second name, and removes its log, which SQLite would otherwise apply to the new database. There is a log only
+    /// if SQLite could not read the database. A crash after this leaves that damaged database without its log, and both under their second
+    /// names.
+    /// </summary>
+    /// <returns>The second name. Null if there was no database.</returns>
+    /// <exception cref="IOException">A file could not be linked, or the folder not synced. The database is still in place.</exception>
+    internal string? SetAside(TimeProvider time)
+    {
+        // From here on, a log with this name belongs to the new database.
+        _lacksLog = false;
+        if (!_isHeld)
+        {
+            // When SQLite closes the database, it removes the log by its name. After the renaming, that would be the new database's log.
+            _connection?.Dispose();
+        }
+
+        string aside = string.Create(CultureInfo.InvariantCulture, $"{_path}.before-{time.GetUtcNow():yyyyMMdd'T'HHmmss'.'fff'Z'}");
+        bool isThere = File.Exists(_path);
+        if (isThere)
+        {
+            DurableFile.Link(_path, aside);
+        }
+
+        string[] left = [.. SqliteConnections.Companions.Where(c => File.Exists(_path + c))];
+        Array.ForEach(left, c => DurableFile.Link(_path + c, aside + c));
+        DurableFile.SyncFolderOf(_path);
+        Array.ForEach(left, c => File.Delete(_path + c));
+        DurableFile.SyncFolderOf(_path);
+        return isThere ? aside : null;
+    }
+
+    /// <summary>Unlocks the database. If it stays in place, it gets a write-ahead log again.</summary>
+    public void Dispose()
+    {
+        if (_lacksLog)
+        {
+            _lacksLog = false;
+            RestoreLog(_connection!);
+        }
+
+        _connection?.Dispose();
+    }
+
+    private static void RestoreLog(SqliteConnection connection)
+    {
+        try
+        {
+            connection.RollBackIfOpen();
+            connection.Run("PRAGMA journal_mode = WAL");
+        }
+        catch (SqliteException)
+        {
+            // Another process has opened the database, or the disk is full. The node does the same when it starts.
+        }
+    }
+
+    private List<byte[]> Rows(SqliteConnection connection)
+    {
+        List<byte[]> rows = [];
+        Try(() =>
+        {
+            connection.ForEach("SELECT row FROM accounts WHERE tombstones <> x'' OR forgotten_generation <> 0", found =>
+                rows.Add(found.Blob(0))
+            );
+            return rows;
+        });
+        return rows;
+    }
+
+    private T? Try<T>(Func<T> read)
+        where T : class
+    {
+        try
+        {
+            return read();
+        }
+        catch (SqliteException damaged)
+        {
+            Unread ??= SqliteFaults.Translate(damaged, _path).Message;
+        }
+        catch (StorageException refused)
+        {
+            Unread ??= refused.Message;
+        }
+
+        return null;
+    }
+}

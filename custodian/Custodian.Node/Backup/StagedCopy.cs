@@ -1,0 +1,138 @@
+using Custodian.Server.Files;
+using Custodian.Server.Log;
+
+namespace Custodian.Node.Backup;
+
+/// <summary>A backup that is about to be restored: a copy beside the node's database, which is prepared there and then renamed.</summary>
+/// <remarks>Until <see cref="Place"/> renames the copy, the old database is unchanged. After a crash a <c>.restoring</c> file remains. No
+/// node opens it, and the next restore replaces it. The backup itself is only read.</remarks>
+internal sealed class StagedCopy : IDisposable
+{
+    private const string Suffix = ".restoring";
+
+    private readonly string _target;
+
+    private StagedCopy(string target)
+    {
+        _target = target;
+        Options = new SqliteStoreOptions { Path = target + Suffix };
+    }
+
+    /// <summary>The options to open the copy.</summary>
+    internal SqliteStoreOptions Options { get; }
+
+    /// <summary>Copies the backup to the folder of the database.</summary>
+    /// <param name="target">The node's database, which may not exist.</param>
+    /// <exception cref="IOException">The backup cannot be read or copied, or it is the database itself.</exception>
+    internal static StagedCopy Take(string from, string target)
+    {
+        if (Path.GetFullPath(from) == Path.GetFullPath(target))
+        {
+            throw new IOException(
+                $"{from} is the node's own database; to accept a copy that was put there, run 'custodian restore --accept' without --from"
+            );
+        }
+
+        var staged = new StagedCopy(target);
+        staged.Clear();
+        try
+        {
+            DurableFile.CopyPrivately(from, staged.Options.Path);
+            foreach (string part in SqliteConnections.Logs.Where(c => File.Exists(from + c)))
+            {
+                DurableFile.CopyPrivately(from + part, staged.Options.Path + part);
+            }
+
+            return staged;
+        }
+        catch
+        {
+            staged.Clear();
+            throw;
+        }
+    }
+
+    /// <summary>Upgrades the copy's schema, and marks it as a copy, even if it says otherwise.</summary>
+    /// <param name="secrets">The secrets of the copy's node. The caller disposes them.</param>
+    /// <param name="first">The list of keys for a copy of an older schema without such a list.</param>
+    /// <exception cref="StorageException">The copy has a newer schema, or cannot be written.</exception>
+    internal void UpgradeAndMark(NodeSecrets secrets, KeyList first) =>
+        Change(connection =>
+        {
+            SqliteAccountStore.Upgrade(connection, secrets, first, TimeProvider.System);
+
+            // A copy that a store has opened before must be marked too, because its newer records are not limited yet.
+            RestoredCopy.Mark(connection, copiedMs: 0);
+        });
+
+    /// <summary>Lets the copy's audit log go on although entries are damaged or missing.</summary>
+    /// <param name="secrets">The secrets of the copy's node. The caller disposes them.</param>
+    /// <exception cref="StorageException">Too many entries are missing, or the copy cannot be read or written.</exception>
+    internal void TakeLogAsItStands(NodeSecrets secrets) =>
+        Change(connection =>
+        {
+            NodeId node = NodeDatabase.ReadIdentity(connection, Options.Path).Node;
+            using var audit = new AuditWriter(connection, node, secrets, TimeProvider.System);
+            var log = new DamagedLog(connection, "audit", "entry", "mac", "chain");
+            log.Tidy();
+            log.TakeAsItStands(
+                () => audit.Continue(LogTables.ReadCheckpoint(connection), awaitsAcceptance: true).Id,
+                blocks => LogTables.WriteBlocks(connection, secrets, first: 0, blocks)
+            );
+        });
+
+    private void Change(Action<SqliteConnection> change)
+    {
+        try
+        {
+            using SqliteConnection connection = SqliteConnections.OpenWriter(Options);
+            change(connection);
+        }
+        catch (SqliteException failure)
+        {
+            throw SqliteFaults.Translate(failure, Options.Path);
+        }
+    }
+
+    /// <summary>Replaces the database by the copy.</summary>
+    /// <param name="former">The locked former database, or its locked place.</param>
+    /// <param name="time">The time for the former database's new name.</param>
+    /// <returns>The new path of the former database. Null if there was none.</returns>
+    /// <exception cref="StorageException">The copy could not be made a single file. The former database is still in place.</exception>
+    /// <exception cref="IOException">A file could not be linked, renamed or synced. The former database is still in place, or is beside
+    /// it.</exception>
+    internal string? Place(FormerDatabase former, TimeProvider time)
+    {
+        MakeOneFile();
+        DurableFile.Sync(Options.Path);
+        string? aside = former.SetAside(time);
+
+        // This is the decisive step. A start before it finds the former database; a start after it finds the restored one.
+        File.Move(Options.Path, _target, overwrite: true);
+        DurableFile.SyncFolderOf(_target);
+        return aside;
+    }
+
+    /// <summary>Removes the copy if it was not put in place.</summary>
+    public void Dispose() => Clear();
+
+    /// <summary>Moves the write-ahead log into the copy and removes it.</summary>
+    private void MakeOneFile()
+    {
+        try
+        {
+            using SqliteConnection connection = SqliteConnections.Open(Options);
+            connection.Run("PRAGMA journal_mode = DELETE");
+        }
+        catch (SqliteException failure)
+        {
+            throw SqliteFaults.Translate(failure, Options.Path);
+        }
+    }
+
+    private void Clear()
+    {
+        File.Delete(Options.Path);
+        Array.ForEach(SqliteConnections.Companions, c => File.Delete(Options.Path + c));
+    }
+}

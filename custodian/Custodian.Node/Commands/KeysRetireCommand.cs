@@ -1,0 +1,130 @@
+using Custodian.Node.Keys;
+using Custodian.Node.Verify;
+
+namespace Custodian.Node.Commands;
+
+/// <summary><c>custodian keys retire</c>: destroys a version of a key that nothing needs.</summary>
+internal sealed class KeysRetireCommand(NodeConfiguration configuration, KeyPurpose purpose, uint version, bool acceptsFindings)
+{
+    private string Label => TokenKeys.LabelOf(purpose, version);
+
+    private string Consequence =>
+        purpose == KeyPurpose.Audit
+            ? "old signatures still verify; a backup from before the newest audit key was made needs 'custodian keys adopt' before a node serves from it"
+            : "backups made while data was under it never open again, unless a backup of the token still has the key";
+
+    internal static Command Build()
+    {
+        var common = new CommonOptions();
+        Option<KeyPurpose> purpose = KeysCommand.PurposeOption();
+        Option<uint> version = KeysCommand.VersionOption();
+        var yes = new Option<bool>("--yes") { Description = "do not ask for confirmation" };
+        var findings = new Option<bool>("--with-findings")
+        {
+            Description = "continue in spite of findings, unless they could hide a record that needs the key",
+        };
+        return common.Build(
+            "retire",
+            """
+            Destroys a version of a key for good, if nothing needs it. Otherwise says what does. Verifies the whole database first.
+            A backup of the database never opens again if it was made while data was under that seal or wrap key. To make old copies of deleted
+            records useless, also delete the key from the token's own backups.
+            The public half of an audit key stays in the database, so old signatures still verify. A backup that knows only that audit key opens, but
+            needs 'custodian keys adopt' before a node serves from it. If other nodes witness this one's audit log, a majority of them must know the
+            next audit key first.
+            Exit status 1: something needs the key. 3: there is no such key. 5: the database has findings.
+            """,
+            [purpose, version, yes, findings],
+            (parsed, configuration, cancellation) =>
+                new KeysRetireCommand(
+                    configuration,
+                    parsed.GetValue(purpose),
+                    parsed.GetValue(version),
+                    parsed.GetValue(findings)
+                ).RunAsync(parsed.GetValue(yes), parsed.GetValue(common.Json), cancellation),
+            sectionsWithFiles: ["hsm", "witness"]
+        );
+    }
+
+    private async Task<int> RunAsync(bool isConfirmed, bool json, CancellationToken cancellation)
+    {
+        using HsmPin pin = PinSource.Read(configuration.Hsm.PinFile);
+        if (!isConfirmed)
+        {
+            // The lock is not held while the operator thinks, so that a scheduled backup can run. Therefore all is checked again below.
+            await CheckAsync(pin, mustVerify: false, cancellation);
+            Terminal.Confirm(Label, $"this destroys {Label} for good: {Consequence}");
+        }
+
+        using KeyLock? keyLock = KeyLock.Take(configuration);
+        KeyList list = await CheckAsync(pin, mustVerify: purpose != KeyPurpose.Audit, cancellation);
+        TokenKey key = list.Find(purpose, version)!.Key;
+        await TokenKeys.RetireAsync(configuration.HsmOptions(pin, list.Authorised), key, cancellation);
+        Terminal.Print(json, new { Label }, text => text.WriteLine($"destroyed  {Label}; {Consequence}"));
+        return ExitCode.Done;
+    }
+
+    /// <summary>Returns the list of the node's keys if the key can be destroyed.</summary>
+    /// <exception cref="OperatorException">The key cannot be destroyed.</exception>
+    private async Task<KeyList> CheckAsync(HsmPin pin, bool mustVerify, CancellationToken cancellation)
+    {
+        await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation, pin: pin);
+        KeyReport report = mustVerify
+            ? await KeyReport.ReadVerifiedAsync(
+                configuration.Database,
+                runtime.Store,
+                runtime.Hsm,
+                runtime.CallTime,
+                TimeProvider.System,
+                CheckFindings,
+                cancellation
+            )
+            : await KeyReport.ReadAsync(runtime, cancellation);
+        KeysCommand.RefuseWrapKeyInMemory(runtime, purpose);
+        KeyList list = report.Status.List ?? throw new OperatorException(KeyStatus.NoList, ExitCode.NotFound);
+        TokenKey? listed = list.Find(purpose, version)?.Key;
+        if (listed is null || report.Status.Keys.Fit.Count(key => key == listed) != 1)
+        {
+            throw new OperatorException(
+                report.Status.Keys.Of(purpose).Contains(version)
+                    ? $"the token's {Label} is not the one key that the database lists, so nobody knows what is under it; nothing was changed"
+                    : $"the token has no key {Label}; 'custodian keys list' prints the keys there are",
+                ExitCode.NotFound
+            );
+        }
+
+        List<string> obstacles = [.. KeyRetirement.Obstacles(report, purpose, version)];
+        NodeId[] peers = [.. configuration.Witnesses.Peers.Select(peer => peer.Id!.Value)];
+        if (
+            purpose == KeyPurpose.Audit
+            && KeyRetirement.PeersObstacle(await runtime.Store.ReadAuditKeysAsync(cancellation), peers, version) is { } unknown
+        )
+        {
+            obstacles.Add(unknown);
+        }
+
+        return obstacles.Count == 0
+            ? list
+            : throw new OperatorException($"{Label} is still needed, and nothing was changed: {string.Join("; ", obstacles)}");
+    }
+
+    private void CheckFindings(VerificationReport findings)
+    {
+        VerificationText.Write(findings, Console.Error);
+        if (!findings.AreCountsReliableFor(Label))
+        {
+            throw new OperatorException(
+                $"the database has findings that may hide records under {Label}; nothing was changed",
+                ExitCode.Findings
+            );
+        }
+
+        if (!acceptsFindings)
+        {
+            throw new OperatorException(
+                $"the database has findings, and nothing was changed; none of them hides a record under {Label}; to destroy it, add --with-findings",
+                ExitCode.Findings
+            );
+        }
+    }
+}

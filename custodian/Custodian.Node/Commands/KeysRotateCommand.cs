@@ -1,0 +1,118 @@
+using Custodian.Node.Keys;
+
+namespace Custodian.Node.Commands;
+
+/// <summary><c>custodian keys rotate</c>: makes the next version of a key and puts it on the database's list.</summary>
+internal sealed class KeysRotateCommand(NodeConfiguration configuration, KeyPurpose purpose, CancellationToken cancellation)
+{
+    internal static Command Build()
+    {
+        var common = new CommonOptions();
+        Option<KeyPurpose> purpose = KeysCommand.PurposeOption();
+        return common.Build(
+            "rotate",
+            """
+            Makes the next version of a key. A serving node uses it within a second for all new data, and refuses no call meanwhile.
+            Then clone or back up the token and test the copy: new data opens only with the new key.
+            Older data stays under the older key. After a new seal key, 'custodian keys reseal' moves it. Records leave a wrap key only when
+            their users enrol again or change the secret.
+            If the command was interrupted, run it again; at most an unused key remains.
+            """,
+            [purpose],
+            (parsed, configuration, cancellation) =>
+                new KeysRotateCommand(configuration, parsed.GetValue(purpose), cancellation).RunAsync(parsed.GetValue(common.Json))
+        );
+    }
+
+    private async Task<int> RunAsync(bool json)
+    {
+        using KeyLock? keyLock = KeyLock.Take(configuration);
+        using HsmPin pin = PinSource.Read(configuration.Hsm.PinFile);
+        TokenKeyDescription made = await MakeKeyAsync(pin);
+        KeyStatus status = await ListKeyAsync(made, pin);
+        string? problem = status.Refusal;
+        if (problem is null && !status.Keys.InUse.Contains(made.Key))
+        {
+            string reason = status.Keys.Unused.FirstOrDefault(key => key.Label == made.Label)?.Why ?? "the token does not show it";
+            problem = $"the node does not use {made.Label}: {reason}";
+        }
+
+        var result = new
+        {
+            made.Label,
+            made.Algorithm,
+            made.Use,
+            made.Missing,
+            Still = problem,
+        };
+        Terminal.Print(json, result, text => Write(made, problem, text));
+        return problem is null ? ExitCode.Done : ExitCode.Failed;
+    }
+
+    private async Task<TokenKeyDescription> MakeKeyAsync(HsmPin pin)
+    {
+        KeyStatus status;
+        KeyUse use;
+        await using (NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation, pin: pin))
+        {
+            KeysCommand.RefuseWrapKeyInMemory(runtime, purpose);
+            status = await KeyStatus.ReadAsync(runtime.Store, runtime.Hsm, cancellation);
+            use = await runtime.Store.ReadKeyUseAsync(cancellation);
+        }
+
+        // With an older list, the next version could be one that was retired.
+        if (status.List is not { } list || (use.Secrets is { } secrets && list.Find(KeyPurpose.Seal, secrets.Seal) is null))
+        {
+            throw new OperatorException(status.Refusal ?? KeyStatus.NoList);
+        }
+
+        // Edited rows can raise the new version, but never lower it.
+        uint above = use.Named(purpose).Where(version => version < int.MaxValue).DefaultIfEmpty().Max();
+        return await TokenKeys.RotateAsync(configuration.HsmOptions(pin, list.Authorised), purpose, above, cancellation);
+    }
+
+    /// <summary>
+    /// Until the key is listed, nothing is made under it. So a crash before that leaves an unused key, which <c>keys list</c> names.
+    /// </summary>
+    private async Task<KeyStatus> ListKeyAsync(TokenKeyDescription made, HsmPin pin)
+    {
+        try
+        {
+            await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation, pin: pin);
+            await runtime.Store.ChangeKeyListAsync(
+                list =>
+                    list?.With(new ListedKey(made.Key, MayReseal: false))
+                    ?? throw new StorageException(StorageFault.Tampered, KeyStatus.NoList),
+                cancellation
+            );
+            return await KeyStatus.ReadAsync(runtime.Store, runtime.Hsm, cancellation);
+        }
+        catch (Exception failure) when (failure is HsmException or StorageException or OperatorException)
+        {
+            Terminal.Note(
+                $"made {made.Label}, {KeyStatus.IdentityOf(made.Key)}, but then failed; if 'custodian keys list' calls it unlisted, run 'custodian keys adopt'"
+            );
+            throw;
+        }
+    }
+
+    private void Write(TokenKeyDescription made, string? problem, TextWriter text)
+    {
+        text.WriteLine($"key       {made.Label}  {made.Algorithm}, {made.Use}");
+        foreach (string missing in made.Missing)
+        {
+            text.WriteLine($"          the module does not protect it here: {missing}");
+        }
+
+        string older = purpose switch
+        {
+            KeyPurpose.Seal => "older records stay under the older key until 'custodian keys reseal'",
+            KeyPurpose.Wrap => "older records stay under the older key",
+            _ => "older signatures verify with the public keys that 'custodian keys list' prints",
+        };
+        text.WriteLine(problem is null ? $"next      a serving node uses it within a second; {older}" : $"problem   {problem}");
+        text.WriteLine(
+            "backup    clone or back up the token now, and test the copy: new data and new backups of the database open only with this key"
+        );
+    }
+}

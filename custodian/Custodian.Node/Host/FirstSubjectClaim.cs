@@ -1,0 +1,29 @@
+using Custodian.Server.Tokens;
+
+namespace Custodian.Node.Host;
+
+/// <summary>Guards the accounts of the first release, which named all users by <c>sub</c> and kept no <see cref="SubjectClaims"/>.</summary>
+internal static class FirstSubjectClaim
+{
+    private const string First = "sub";
+
+    /// <exception cref="OperatorException">The database has such accounts, and an issuer has another claim.</exception>
+    /// <exception cref="StorageException">The database cannot be read.</exception>
+    internal static async Task RequireAsync(NodeRuntime runtime, CancellationToken cancellation)
+    {
+        string path = SubjectClaims.PathIn(runtime.Configuration.DataFolder);
+
+        // A copy that was restored has no such file beside it, whatever its claims are.
+        if (
+            !File.Exists(path)
+            && runtime.Configuration.Issuers.Any(issuer => issuer.Tokens.SubjectClaim != First)
+            && await runtime.Store.ReadStatusAsync(cancellation) is { Accounts: > 0, Restoration: null }
+        )
+        {
+            throw new OperatorException(
+                $"{path} is missing, and the database has accounts of a version that named all users by '{First}'; start the node once with the "
+                    + $"issuers that it had, each with subject_claim '{First}'; then add new issuers with a claim of their own"
+            );
+        }
+    }
+}

@@ -1,0 +1,195 @@
+using System.Collections.Immutable;
+using System.Net;
+using Custodian.Node.Calls;
+using Custodian.Server.Calls;
+using Custodian.Server.Limits;
+using Custodian.Server.Log;
+using Custodian.Server.Metrics;
+using Custodian.Server.Settings;
+using Custodian.Server.Tls;
+using Custodian.Server.Tokens;
+
+namespace Custodian.Node.Host;
+
+/// <summary>Everything <c>custodian</c> needs to know, checked as a whole (see <see cref="Read"/>).</summary>
+internal sealed record NodeConfiguration
+{
+    /// <summary>As many as the HSM's own limit: each has a thread.</summary>
+    private const int MostSessions = 256;
+
+    /// <summary>The time for the commits after the HSM has answered, on a slow disk.</summary>
+    private static readonly TimeSpan Commits = TimeSpan.FromSeconds(5);
+
+    internal required NodeId NodeId { get; init; }
+
+    internal required ImmutableArray<SetId> Sets { get; init; }
+
+    internal required IPEndPoint Listen { get; init; }
+
+    /// <summary>The folder of the database.</summary>
+    internal required string DataFolder { get; init; }
+
+    internal required TlsSettings Tls { get; init; }
+
+    internal required HsmSettings Hsm { get; init; }
+
+    internal required ImmutableArray<IssuerSettings> Issuers { get; init; }
+
+    internal required AttemptPolicy Attempts { get; init; }
+
+    /// <summary>The limits on connections and calls.</summary>
+    internal required LimitSettings Limits { get; init; }
+
+    /// <summary>How much of the HSM one account may take.</summary>
+    internal required HsmLimits HsmLimits { get; init; }
+
+    /// <summary>The timeouts for clients.</summary>
+    internal required DeadlineSettings Deadlines { get; init; }
+
+    /// <summary>Where its metrics go.</summary>
+    internal MetricsSettings Metrics { get; init; } = MetricsSettings.Off;
+
+    /// <summary>The web pages that may call it.</summary>
+    internal WebOrigins Origins { get; init; } = WebOrigins.None;
+
+    /// <summary>The witnesses of its audit log, and the logs that it witnesses.</summary>
+    internal WitnessSettings Witnesses { get; init; } = WitnessSettings.None;
+
+    /// <summary>Longer than any call takes: its wait, one operation of the HSM, and its commits.</summary>
+    internal TimeSpan LongestCall => LongestCallOf(Deadlines.CallWait, TimeSpan.FromMilliseconds(Hsm.Isolation.DeadlineMs));
+
+    /// <summary>Longer than any call takes if every timeout has its highest value.</summary>
+    internal static TimeSpan LongestCallOfAny => LongestCallOf(DeadlineSettings.MostCallWait, IsolationSettings.MostDeadline);
+
+    /// <summary>The part that the web server needs.</summary>
+    internal ServerSettings Server =>
+        new(Listen, Tls, NodeId.Value, Issuers, Limits, Deadlines, LongestCall) { Metrics = Metrics, Origins = Origins };
+
+    /// <summary>After this time, every call that began before is over: 1.5 times the longest call.</summary>
+    internal TimeSpan CallTime => 1.5 * LongestCall;
+
+    /// <summary>How many calls may wait for the database's writer.</summary>
+    internal int DatabaseQueue { get; init; }
+
+    /// <summary>SQLite's <c>max_page_count</c>; 0 leaves it unlimited.</summary>
+    internal int MaxDatabasePages { get; init; }
+
+    internal string DatabaseFile => Path.Combine(DataFolder, "custodian.db");
+
+    internal SqliteStoreOptions Database =>
+        new()
+        {
+            Path = DatabaseFile,
+            MaxPageCount = MaxDatabasePages,
+            QueueLength = DatabaseQueue,
+        };
+
+    /// <summary>The options to open the token of a node that has a database, in the mode that the database claims.</summary>
+    internal Pkcs11HsmOptions HsmOptions(HsmPin pin, IReadOnlyList<TokenKey> authorised) =>
+        Hsm.Options(pin, NodeMode.Claimed(Database), authorised);
+
+    /// <summary>Reads and checks every setting. Returns null, and all mistakes, when there is any.</summary>
+    internal static NodeConfiguration? Read(SettingsReader settings)
+    {
+        HsmSettings hsm = ReadHsm(settings);
+        NodeId node = ReadNodeId(settings);
+        IPEndPoint listen = ListenAddress.ReadOwn(settings, usualPort: 8443);
+        HsmLimits hsmLimits = HsmLimits.Read(settings, hsm.MaxAdmitted, TimeSpan.FromMilliseconds(hsm.WaitMs));
+        var configuration = new NodeConfiguration
+        {
+            NodeId = node,
+            Sets = ReadSets(settings),
+            Listen = listen,
+            DataFolder = settings.RequiredPath("data", "the folder for the database"),
+            Tls = TlsSettings.Read(settings),
+            Hsm = hsm,
+            Issuers = IssuerSettings.ReadAll(settings),
+            Attempts = ReadAttempts(settings),
+            Limits = LimitSettings.Read(settings, hsmLimits.CallsOfAccount),
+            HsmLimits = hsmLimits,
+            Deadlines = DeadlineSettings.Read(settings),
+            Metrics = MetricsSettings.Read(settings, listen),
+            Origins = WebOrigins.Read(settings),
+            Witnesses = WitnessSettings.Read(settings, node, vault: null),
+            DatabaseQueue = settings.Number("database:queue", 1024, 1, 1_000_000),
+            MaxDatabasePages = settings.Number("database:max_pages", 0, 0, int.MaxValue),
+        };
+        settings.RefuseUnknown();
+        return settings.Mistakes.Count == 0 ? configuration : null;
+    }
+
+    private static TimeSpan LongestCallOf(TimeSpan wait, TimeSpan operation) => wait + operation + Commits;
+
+    private static NodeId ReadNodeId(SettingsReader settings)
+    {
+        string text = settings.Required("node_id", "this node's name, the 'aud' of its tokens");
+        if (!NodeId.TryParse(text, out NodeId id) && text.Length > 0)
+        {
+            settings.Mistake("node_id", $"is '{text}'; {DnsLikeName.Form}");
+        }
+
+        return id;
+    }
+
+    private static ImmutableArray<SetId> ReadSets(SettingsReader settings)
+    {
+        var sets = ImmutableArray.CreateBuilder<SetId>();
+        IReadOnlyList<string> items = settings.Items("sets");
+        foreach (string item in items)
+        {
+            string text = settings.Required(item, "a set_id");
+            if (SetId.TryParse(text, out SetId set) && !sets.Contains(set))
+            {
+                sets.Add(set);
+            }
+            else
+            {
+                settings.Mistake(item, $"is '{text}'; a set_id named once: {DnsLikeName.Form}");
+            }
+        }
+
+        if (items.Count == 0)
+        {
+            settings.Mistake("sets", "is empty; a list of the set_ids this node serves");
+        }
+
+        return sets.ToImmutable();
+    }
+
+    private static HsmSettings ReadHsm(SettingsReader settings)
+    {
+        int sessions = settings.Number("hsm:sessions", Math.Min(2 * Environment.ProcessorCount, MostSessions), 1, MostSessions);
+        return new HsmSettings(
+            settings.RequiredFile("hsm:module", "the path of the PKCS#11 module, such as /usr/lib/softhsm/libsofthsm2.so"),
+            settings.Required("hsm:token", "the label of the token"),
+            settings.OptionalFile("hsm:pin_file"),
+            sessions,
+            settings.Number("hsm:wait_ms", 2000, 1, 60_000),
+            settings.Number("hsm:max_waiting", 256, 1, 100_000),
+            settings.Number("hsm:max_admitted", Math.Max(sessions, Math.Min(16 * sessions, 128)), 1, 100_000)
+        )
+        {
+            TokenSerial = settings.Optional("hsm:serial"),
+            Isolation = IsolationSettings.Read(settings),
+            ResealRate = settings.Number("hsm:reseal_rate", 100, 0, 100_000),
+        };
+    }
+
+    private static AttemptPolicy ReadAttempts(SettingsReader settings)
+    {
+        int first = settings.Number("attempts:first_delay_s", 30, 0, 86_400);
+        int longest = settings.Number("attempts:longest_delay_s", 86_400, 0, 30 * 86_400);
+        if (longest < first)
+        {
+            string effect = longest == 0 ? "there is no delay between attempts" : $"every delay is {longest} s";
+            settings.Warn("attempts:longest_delay_s", $"is {longest}, below attempts:first_delay_s, so {effect}");
+        }
+
+        return new AttemptPolicy
+        {
+            FreeAttempts = settings.Number("attempts:free", 3, 1, 100),
+            FirstDelay = TimeSpan.FromSeconds(first),
+            LongestDelay = TimeSpan.FromSeconds(longest),
+        };
+    }
+}

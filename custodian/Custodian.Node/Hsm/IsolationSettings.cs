@@ -1,0 +1,57 @@
+using Custodian.Pkcs11.Isolation;
+using Custodian.Pkcs11.Isolation.Host;
+using Custodian.Server.Settings;
+
+namespace Custodian.Node.Hsm;
+
+/// <summary>
+/// Where <c>serve</c> runs the PKCS#11 module, from the settings <c>hsm:*</c>. All other commands run it in their own process.
+/// </summary>
+/// <param name="InProcess">Whether the module runs in the node's process, for tests. Default false: it has a process of its own.</param>
+/// <param name="DeadlineMs">How long one operation may take, milliseconds, before its process is killed. Default 5000.</param>
+/// <param name="MemoryMb">The process is killed above this many MiB of memory. It is replaced before it reaches them. Default 1024.</param>
+/// <param name="RecycleAfter">Keys made or unwrapped after which the process is replaced; 0 never. Default 100000.</param>
+internal sealed record IsolationSettings(bool InProcess, int DeadlineMs, int MemoryMb, int RecycleAfter)
+{
+    private const int LongestDeadlineMs = 600_000;
+
+    /// <summary>A start logs in, tries what the module can do, and reads the labels of all keys. With a slow HSM that takes longer.</summary>
+    private const int ShortestStartMs = 30_000;
+
+    /// <summary>A longer start must be allowed by a longer <c>hsm:deadline_ms</c>. Kubernetes ends a node that is not up after 5 minutes.</summary>
+    private const int LongestStartMs = 240_000;
+
+    /// <summary>The longest deadline that can be set.</summary>
+    internal static TimeSpan MostDeadline { get; } = TimeSpan.FromMilliseconds(LongestDeadlineMs);
+
+    internal static IsolationSettings Default { get; } = new(false, 5000, 1024, 100_000);
+
+    internal static IsolationSettings Read(SettingsReader settings) =>
+        new(
+            settings.Choice("hsm:isolation", "process", "in_process") == "in_process",
+            settings.Number("hsm:deadline_ms", Default.DeadlineMs, 100, LongestDeadlineMs),
+            settings.Number("hsm:memory_mb", Default.MemoryMb, 128, 1_000_000),
+            settings.Number("hsm:recycle_after", Default.RecycleAfter, 0, int.MaxValue)
+        );
+
+    /// <summary>The options of a process of this very program.</summary>
+    internal IsolationOptions Options(Action<IsolationEvent> observer) =>
+        new()
+        {
+            Program = ThisProgram(),
+            Deadline = TimeSpan.FromMilliseconds(DeadlineMs),
+            StartDeadline = TimeSpan.FromMilliseconds(Math.Max(DeadlineMs, Math.Clamp(6L * DeadlineMs, ShortestStartMs, LongestStartMs))),
+            MemoryLimit = (long)MemoryMb << 20,
+            RecycleAfter = RecycleAfter,
+            Observer = observer,
+        };
+
+    /// <summary>The command that starts this program again: its own file, or <c>dotnet custodian.dll</c>.</summary>
+    private static HostProgram ThisProgram()
+    {
+        string program = Environment.ProcessPath ?? throw new OperatorException("the path of this program is unknown; mount /proc");
+        return Path.GetFileNameWithoutExtension(program) == "dotnet"
+            ? new HostProgram(program, [typeof(IsolationSettings).Assembly.Location, HsmHost.Command])
+            : new HostProgram(program, [HsmHost.Command]);
+    }
+}

@@ -1,0 +1,155 @@
+using Custodian.Server.Files;
+
+namespace Custodian.Node.Store;
+
+/// <summary>The node that a database belongs to.</summary>
+/// <param name="SealedSecrets">The node's secrets, sealed by its HSM.</param>
+/// <param name="CreatedMs">When the database was made, in Unix milliseconds.</param>
+internal sealed record NodeIdentity(NodeId Node, ReadOnlyMemory<byte> SealedSecrets, long CreatedMs);
+
+/// <summary>Creates a node's database, and reads which node a database belongs to.</summary>
+internal static class NodeDatabase
+{
+    /// <summary>
+    /// Makes a new node's secrets, has the HSM seal them, and creates the database. The file appears complete or not at all. After a crash,
+    /// the next call replaces the <c>.new</c> file.
+    /// </summary>
+    /// <exception cref="IOException">The file exists or cannot be written.</exception>
+    /// <exception cref="HsmException">The HSM did not seal the secrets.</exception>
+    /// <param name="keys">The keys to list. Null for those that the HSM uses.</param>
+    internal static async Task CreateAsync(
+        SqliteStoreOptions options,
+        NodeId node,
+        IHsm hsm,
+        TimeProvider time,
+        IReadOnlyList<TokenKey>? keys = null
+    )
+    {
+        using NodeSecrets secrets = NodeSecrets.Draw();
+        byte[] sealedSecrets = await secrets.SealAsync(hsm, node).ConfigureAwait(false);
+        KeyList list = KeyList.Of(keys ?? (await hsm.RefreshKeysAsync().ConfigureAwait(false)).InUse);
+        Create(options, new NodeIdentity(node, sealedSecrets, time.GetUtcNow().ToUnixTimeMilliseconds()), connection =>
+        {
+            KeyListRow.Write(connection, secrets, list);
+            using var audit = new AuditWriter(connection, node, secrets, time);
+            audit.Continue(checkpoint: null, awaitsAcceptance: false);
+        });
+    }
+
+    /// <summary>Creates the database with secrets that are sealed already.</summary>
+    /// <param name="identity">The node, with its sealed secrets.</param>
+    /// <param name="further">Writes further data, in the same step.</param>
+    /// <exception cref="IOException">The file exists or cannot be written.</exception>
+    internal static void Create(SqliteStoreOptions options, NodeIdentity identity, Action<SqliteConnection>? further = null) =>
+        DurableFile.WriteNew(options.Path, ".new", unfinished => Fill(unfinished, identity, further));
+
+    /// <summary>Reads which node the database belongs to. Changes nothing.</summary>
+    /// <exception cref="StorageException">There is no database, or it is of another program or a newer schema.</exception>
+    internal static NodeIdentity ReadIdentity(SqliteStoreOptions options)
+    {
+        try
+        {
+            using SqliteConnection connection = SqliteConnections.OpenReader(options);
+            return ReadIdentity(connection, options.Path);
+        }
+        catch (SqliteException failure)
+        {
+            throw SqliteFaults.Translate(failure, options.Path);
+        }
+    }
+
+    /// <summary>As above, with an open connection.</summary>
+    /// <exception cref="StorageException">The database is of another program or a newer schema.</exception>
+    internal static NodeIdentity ReadIdentity(SqliteConnection connection, string path)
+    {
+        try
+        {
+            Schema.RefuseNewer(connection, NodeSchema.Migrations);
+            return connection.ReadFirst("SELECT node_id, secrets, created_ms FROM node WHERE id = 1", found =>
+                NodeId.TryParse(found.Text(0), out NodeId node) ? new NodeIdentity(node, found.Blob(1), found.Number(2)) : null
+            ) ?? throw Nameless(path);
+        }
+        catch (SqliteException failure)
+        {
+            throw SqliteFaults.Translate(failure, path);
+        }
+        catch (InvalidCastException)
+        {
+            throw Nameless(path);
+        }
+    }
+
+    /// <summary>Reads the database's schema version.</summary>
+    /// <exception cref="StorageException">It cannot be read.</exception>
+    internal static int SchemaOf(SqliteStoreOptions options)
+    {
+        try
+        {
+            using SqliteConnection connection = SqliteConnections.OpenReader(options);
+            return Schema.VersionOf(connection);
+        }
+        catch (SqliteException failure)
+        {
+            throw SqliteFaults.Translate(failure, options.Path);
+        }
+    }
+
+    /// <summary>Has the HSM open the secrets of a database.</summary>
+    /// <exception cref="StorageException">They are under another token's keys, or damaged.</exception>
+    /// <exception cref="HsmException">The HSM failed.</exception>
+    internal static async Task<NodeSecrets> OpenSecretsAsync(SqliteStoreOptions options, NodeIdentity identity, IHsm hsm)
+    {
+        try
+        {
+            return await NodeSecrets.OpenAsync(hsm, identity.Node, identity.SealedSecrets).ConfigureAwait(false);
+        }
+        catch (HsmException failure) when (failure.IsOfOtherMode)
+        {
+            throw new StorageException(
+                StorageFault.Unavailable,
+                $"the node's secrets in {options.Path} do not open: {failure.Message.TrimEnd('.')}; 'custodian init' decides where a node evaluates, and this cannot be changed",
+                failure
+            );
+        }
+        catch (HsmException failure) when (failure.IsOfMissingKey)
+        {
+            throw new StorageException(
+                StorageFault.Unavailable,
+                $"this HSM's token lacks the key that the node's secrets in {options.Path} are under: {failure.Message.TrimEnd('.')}; bring that key "
+                    + "back from the HSM's backup; where it was retired on purpose, the file is lost, and a newer backup opens; where the database was "
+                    + "edited, restore a backup",
+                failure
+            );
+        }
+        catch (HsmException failure) when (failure.Class == HsmErrorClass.Data)
+        {
+            throw new StorageException(
+                StorageFault.Unavailable,
+                $"this HSM's token does not open the node's secrets in {options.Path}: they were sealed under another token's keys, or are damaged; "
+                    + "bring the token back that the node had, or 'custodian restore' a backup that was made under this one",
+                failure
+            );
+        }
+    }
+
+    private static StorageException Nameless(string path) =>
+        new(
+            StorageFault.Tampered,
+            $"the database {path} does not say which node it belongs to; put a backup in place with 'custodian restore --from FILE --replace'"
+        );
+
+    private static void Fill(string path, NodeIdentity identity, Action<SqliteConnection>? further)
+    {
+        using SqliteConnection connection = SqliteConnections.Open(new SqliteStoreOptions { Path = path });
+        connection.Run("PRAGMA synchronous = FULL");
+        connection.Run($"PRAGMA application_id = {NodeSchema.ApplicationId}");
+        Schema.Upgrade(connection, NodeSchema.Migrations);
+        connection.Write(
+            "INSERT INTO node (id, node_id, secrets, created_ms) VALUES (1, ?1, ?2, ?3)",
+            identity.Node.Value,
+            identity.SealedSecrets.ToArray(),
+            identity.CreatedMs
+        );
+        further?.Invoke(connection);
+    }
+}

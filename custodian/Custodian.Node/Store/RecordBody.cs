@@ -1,0 +1,111 @@
+using System.Buffers.Binary;
+using System.Security.Cryptography;
+
+namespace Custodian.Node.Store;
+
+/// <summary>
+/// The deposited data that never changes. It holds only ciphertext and public values, but the store encrypts it, because the header names
+/// the account.
+/// </summary>
+internal sealed record RecordBody(
+    Header Header,
+    ReadOnlyMemory<byte> MaskedShareDigest,
+    ReadOnlyMemory<byte> DepositSignature,
+    Replacement? Replacement,
+    ReadOnlyMemory<byte> Envelope
+)
+{
+    private const int SignatureSize = 64;
+    private const int ReplacementSize = RecordId.Size + SignatureSize;
+
+    internal static RecordBody Of(StoredRecord record) =>
+        new(record.Header, record.MaskedShareDigest, record.DepositSignature, record.Replacement, record.Envelope);
+
+    /// <summary>Its approximate size in memory, in bytes.</summary>
+    internal int Weight => 1024 + (3 * Header.Bytes.Length) + Envelope.Length;
+
+    /// <summary>
+    /// <c>lp(header) || lp(H(masked)) || lp(deposit signature) || lp(replaced record_id || signature, or nothing) || envelope</c>.
+    /// </summary>
+    internal byte[] Encode()
+    {
+        byte[] replacement = Replacement is { } by ? [.. by.Replaced.ToArray(), .. by.Signature.Span] : [];
+        return new LengthPrefixed()
+            .Lp(Header.Bytes.Span)
+            .Lp(MaskedShareDigest.Span)
+            .Lp(DepositSignature.Span)
+            .Lp(replacement)
+            .Raw(Envelope.Span)
+            .ToArray();
+    }
+
+    /// <exception cref="FormatException">The bytes are not a valid body.</exception>
+    internal static RecordBody Decode(ReadOnlyMemory<byte> bytes)
+    {
+        ReadOnlyMemory<byte> header = Take(ref bytes);
+        ReadOnlyMemory<byte> digest = Take(ref bytes);
+        ReadOnlyMemory<byte> signature = Take(ref bytes);
+        ReadOnlyMemory<byte> replacement = Take(ref bytes);
+        return Header.TryParse(header.Span, out Header? parsed, out _)
+            ? new RecordBody(parsed, digest, signature, DecodeReplacement(replacement), bytes)
+            : throw new FormatException("a stored header that is none");
+    }
+
+    private static Replacement? DecodeReplacement(ReadOnlyMemory<byte> bytes) =>
+        bytes.Length switch
+        {
+            0 => null,
+            ReplacementSize => new Replacement(RecordId.Read(bytes.Span[..RecordId.Size]), bytes[RecordId.Size..]),
+            _ => throw new FormatException("a stored replacement of a broken length"),
+        };
+
+    private static ReadOnlyMemory<byte> Take(ref ReadOnlyMemory<byte> rest)
+    {
+        uint length = rest.Length >= sizeof(uint) ? BinaryPrimitives.ReadUInt32BigEndian(rest.Span) : uint.MaxValue;
+        if (length > rest.Length - sizeof(uint))
+        {
+            throw new FormatException("a stored body that ends early");
+        }
+
+        ReadOnlyMemory<byte> taken = rest.Slice(sizeof(uint), (int)length);
+        rest = rest[(sizeof(uint) + (int)length)..];
+        return taken;
+    }
+}
+
+/// <summary>
+/// Encrypts bodies under the storage key with AES-256-GCM, bound to the account's row and the record_id. The record row has the nonce and
+/// the tag, which its MAC covers. The ciphertext is in a separate table. Use one thread at a time.
+/// </summary>
+internal sealed class BodyCipher(NodeSecrets secrets) : IDisposable
+{
+    private const int NonceSize = 12;
+    private const int GcmTagSize = 16;
+
+    /// <summary>The length of <c>nonce || GCM tag</c>.</summary>
+    internal const int TagSize = NonceSize + GcmTagSize;
+
+    private readonly AesGcm _gcm = new(secrets.StorageKey, GcmTagSize);
+
+    internal (byte[] Tag, byte[] Ciphertext) Seal(ReadOnlySpan<byte> row, ReadOnlySpan<byte> recordId, ReadOnlySpan<byte> plaintext)
+    {
+        byte[] tag = new byte[TagSize];
+        byte[] ciphertext = new byte[plaintext.Length];
+        RandomNumberGenerator.Fill(tag.AsSpan(0, NonceSize));
+        _gcm.Encrypt(tag.AsSpan(0, NonceSize), plaintext, ciphertext, tag.AsSpan(NonceSize), Context(row, recordId));
+        return (tag, ciphertext);
+    }
+
+    /// <exception cref="CryptographicException">The ciphertext or its context was changed.</exception>
+    internal byte[] Open(ReadOnlySpan<byte> row, ReadOnlySpan<byte> recordId, ReadOnlySpan<byte> tag, ReadOnlySpan<byte> ciphertext)
+    {
+        byte[] plaintext = new byte[ciphertext.Length];
+        _gcm.Decrypt(tag[..NonceSize], ciphertext, tag[NonceSize..], plaintext, Context(row, recordId));
+        return plaintext;
+    }
+
+    public void Dispose() => _gcm.Dispose();
+
+    private static byte[] Context(ReadOnlySpan<byte> row, ReadOnlySpan<byte> recordId) =>
+        new LengthPrefixed("custodian/store/1 bodies").Lp(row).Lp(recordId).ToArray();
+}

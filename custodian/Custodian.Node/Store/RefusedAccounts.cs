@@ -1,0 +1,66 @@
+namespace Custodian.Node.Store;
+
+/// <summary>
+/// Keeps in the database which accounts were refused as tampered, so that the operator sees them after the process has ended. Uses its own
+/// connection, because the writer's transactions are for calls.
+/// </summary>
+internal sealed class RefusedAccounts(SqliteStoreOptions options, TimeProvider time, ILogger logger) : IAsyncDisposable
+{
+    private const int Remembered = 65_536;
+
+    private readonly HashSet<UInt128> _noted = [];
+    private readonly Lock _gate = new();
+    private Task _last = Task.CompletedTask;
+
+    /// <summary>Records a refusal, once for each account and process. A failure to write is only logged.</summary>
+    internal void Note(byte[] row, string what)
+    {
+        lock (_gate)
+        {
+            if (_noted.Count < Remembered && _noted.Add(System.Buffers.Binary.BinaryPrimitives.ReadUInt128BigEndian(row)))
+            {
+                _last = WriteAfterAsync(_last, row, what);
+            }
+        }
+    }
+
+    /// <summary>The recorded accounts, the oldest first.</summary>
+    internal static List<RefusedAccount> Read(SqliteConnection connection, long limit) =>
+        connection.ReadAll(
+            "SELECT row, first_ms, what FROM refused_accounts ORDER BY id LIMIT ?1",
+            found => new RefusedAccount(found.Blob(0), found.Number(1), found.Text(2)),
+            limit
+        );
+
+    /// <summary>Waits until all refusals until now are recorded.</summary>
+    internal Task WhenWrittenAsync()
+    {
+        lock (_gate)
+        {
+            return _last;
+        }
+    }
+
+    public async ValueTask DisposeAsync() => await WhenWrittenAsync().ConfigureAwait(false);
+
+    private async Task WriteAfterAsync(Task before, byte[] row, string what)
+    {
+        await before.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        try
+        {
+            using SqliteConnection connection = SqliteConnections.OpenWriter(options);
+            connection.InTransaction(() =>
+                connection.Run(
+                    "INSERT OR IGNORE INTO refused_accounts (row, first_ms, what) VALUES (?1, ?2, ?3)",
+                    row,
+                    time.GetUtcNow().ToUnixTimeMilliseconds(),
+                    what
+                )
+            );
+        }
+        catch (Exception failure) when (failure is SqliteException or StorageException)
+        {
+            StorageLog.NoticeLost(logger, failure);
+        }
+    }
+}

@@ -1,0 +1,98 @@
+using Custodian.Server.Log;
+
+namespace Custodian.Node.Verify;
+
+/// <summary>
+/// Checks a whole database, and names everything that others than the node changed. Changes nothing; a copy stays marked as a copy.
+/// </summary>
+/// <remarks>Can run beside a serving node. Accounts and the log are read in pages, and each page shows one moment, so checkpoints do not
+/// wait for long. SQLite's own check and the search for stray rows read whole tables at once. Meanwhile calls that destroy a record wait
+/// for the truncation of the log. Data that the node writes during the check is never a finding.</remarks>
+internal sealed class DatabaseVerifier(SqliteStoreOptions options, NodeSecrets secrets, VerificationProgress progress)
+{
+    private readonly VerificationReport _report = new();
+
+    /// <summary>Runs all checks that need no HSM.</summary>
+    /// <exception cref="StorageException">The database cannot be opened at all.</exception>
+    internal VerificationReport Run(CancellationToken cancellationToken)
+    {
+        using SqliteConnection connection = Open();
+        Guarded("file", () => new FileCheck(connection, _report).Run(progress));
+        TreeCheck? tree = null;
+        Guarded("audit", () => tree = ReadTree(connection));
+        var log = new LogCheck(connection, secrets, tree, _report);
+        Guarded("audit", () => log.Run(progress, cancellationToken));
+        Guarded("account", () => new AccountCheck(connection, secrets, log.AccountKeys, _report).Run(progress, cancellationToken));
+        Guarded("slot", () => new StrayCheck(connection, _report).Run());
+        return _report;
+    }
+
+    private TreeCheck ReadTree(SqliteConnection connection) =>
+        new(LogTables.ReadBlocks(connection, secrets), LogTables.ReadCheckpoint(connection), (where, what) =>
+            _report.Add(new Finding("audit", null, where, what, FindingAdvice.Audit))
+        );
+
+    private SqliteConnection Open()
+    {
+        try
+        {
+            return SqliteConnections.OpenReader(options);
+        }
+        catch (SqliteException failure)
+        {
+            throw SqliteFaults.Translate(failure, options.Path);
+        }
+    }
+
+    /// <summary>A damaged page ends only the check that meets it.</summary>
+    private void Guarded(string part, Action check)
+    {
+        try
+        {
+            check();
+        }
+        catch (SqliteException failure)
+        {
+            _report.Add(
+                new Finding(
+                    part,
+                    null,
+                    null,
+                    $"SQLite stopped the check here with result {failure.SqliteExtendedErrorCode}; the rest of this part is not checked",
+                    FindingAdvice.File
+                )
+            );
+        }
+        catch (InvalidCastException)
+        {
+            _report.Add(
+                new Finding(
+                    part,
+                    null,
+                    null,
+                    "a column holds a value of another type; the rest of this part is not checked",
+                    FindingAdvice.File
+                )
+            );
+        }
+    }
+}
+
+/// <summary>Reports the progress every two seconds.</summary>
+internal sealed class VerificationProgress(Action<string> say, TimeProvider time)
+{
+    private static readonly TimeSpan Pace = TimeSpan.FromSeconds(2);
+
+    private long _last = time.GetTimestamp();
+
+    internal void Report(string what) => say(what);
+
+    internal void Count(string what, long done, long all)
+    {
+        if (time.GetElapsedTime(_last) >= Pace)
+        {
+            _last = time.GetTimestamp();
+            say($"{done} of {all} {what}");
+        }
+    }
+}

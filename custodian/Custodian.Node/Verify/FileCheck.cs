@@ -1,0 +1,30 @@
+namespace Custodian.Node.Verify;
+
+/// <summary>Checks that the tables are those of the schema, and runs SQLite's own check of the file.</summary>
+internal sealed class FileCheck(SqliteConnection connection, VerificationReport report)
+{
+    internal void Run(VerificationProgress progress)
+    {
+        Schema.RefuseNewer(connection, NodeSchema.Migrations);
+        int version = Schema.VersionOf(connection);
+        if (!Schema.HasExpectedTables(connection, [.. NodeSchema.Migrations.Where(m => m.To <= version)]))
+        {
+            report.Add(
+                new Finding(
+                    "schema",
+                    null,
+                    null,
+                    "the tables, indexes, triggers or views are not those that this program makes",
+                    FindingAdvice.Schema
+                )
+            );
+        }
+
+        progress.Report("SQLite checks its own structures");
+        StructureCheck.Run(
+            connection,
+            damaged => report.Add(new Finding("file", null, null, damaged, FindingAdvice.File)),
+            unused => report.Add(new Finding("file", null, null, unused, FindingAdvice.Unused))
+        );
+    }
+}

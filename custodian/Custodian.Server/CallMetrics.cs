@@ -1,0 +1,47 @@
+using System.Diagnostics.Metrics;
+
+namespace Custodian.Server;
+
+/// <summary>Counts and times the calls of a service. No tag names a caller, an account or a record.</summary>
+internal sealed class CallMetrics
+{
+    private readonly Counter<long> _calls;
+    private readonly Histogram<double> _callSeconds;
+    private readonly Counter<long> _overloads;
+    private readonly TimeProvider _time;
+
+    public CallMetrics(IMeterFactory meters, ServiceProfile service, TimeProvider time)
+    {
+        Meter meter = meters.Create(service.MeterName);
+        _time = time;
+        _calls = meter.CreateCounter<long>(
+            "custodian.calls",
+            "{call}",
+            "Calls by method and outcome: OK, a refusal's reason, CANCELLED or INTERNAL."
+        );
+        _callSeconds = meter.CreateHistogram<double>(
+            "custodian.call.duration",
+            "s",
+            "Time from a call's arrival to its answer, by method.",
+            tags: null,
+            DurationBuckets.Advice
+        );
+        _overloads = meter.CreateCounter<long>(
+            "custodian.overloads",
+            "{call}",
+            "Calls that met a limit, by which: address, account, account_writes, issuer, calls, address_calls, account_calls, "
+                + "plain_calls, account_hsm_calls, hsm or store."
+        );
+    }
+
+    /// <summary>Counts a call that ended.</summary>
+    internal void CallEnded(string method, string outcome, long started)
+    {
+        var tag = new KeyValuePair<string, object?>("method", method);
+        _calls.Add(1, tag, new("outcome", outcome));
+        _callSeconds.Record(_time.GetElapsedTime(started).TotalSeconds, tag);
+    }
+
+    /// <summary>Counts a call that a limit turned away.</summary>
+    internal void Overloaded(string limit) => _overloads.Add(1, new KeyValuePair<string, object?>("limit", limit));
+}

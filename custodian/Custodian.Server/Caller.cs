@@ -1,0 +1,22 @@
+namespace Custodian.Server;
+
+/// <summary>The caller's identity, from the verified token and never from the request (protocol.md section 3).</summary>
+internal sealed record Caller(string Issuer, string Subject);
+
+/// <summary>The outcome of the one authorisation check of a call: a caller, or TOKEN_REJECTED, SCOPE_MISSING or OVERLOADED.</summary>
+internal sealed record AccessDecision(Caller? Caller, Refusal? Refusal)
+{
+    /// <summary>
+    /// SHA-256 of the token without its signature, by which the provider can tell the login. A digest of the whole token would not do:
+    /// an ES256 signature has a second valid form. For a bound login this is the ID token's digest, because the device can sign any number
+    /// of tokens.
+    /// </summary>
+    internal ReadOnlyMemory<byte> Login { get; init; }
+}
+
+/// <summary>The one place where a call's token is checked (protocol.md section 12).</summary>
+internal interface IAccessCheck
+{
+    /// <summary>Checks the call's bearer token. Never throws for anything a caller sent.</summary>
+    ValueTask<AccessDecision> CheckAsync(HttpContext context);
+}

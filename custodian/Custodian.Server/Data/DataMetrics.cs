@@ -1,0 +1,33 @@
+using System.Diagnostics.Metrics;
+
+namespace Custodian.Server.Data;
+
+/// <summary>Measures the data folder of a server: its free disk space, its last backup and the commits that failed.</summary>
+internal static class DataMetrics
+{
+    /// <param name="program">The server's program, for the texts.</param>
+    /// <param name="database">The path of its database.</param>
+    /// <param name="made">When the database was made.</param>
+    internal static void Measure(Meter meter, string program, string database, DateTimeOffset made, TimeProvider time)
+    {
+        var disk = new DriveInfo(Path.GetDirectoryName(database)!);
+        meter.CreateObservableGauge(
+            "custodian.disk.free",
+            () => disk.AvailableFreeSpace,
+            "By",
+            "Free space of the disk with the database."
+        );
+        meter.CreateObservableGauge(
+            "custodian.backup.age",
+            () => (time.GetUtcNow() - (DataHistory.LastBackup(database) ?? made)).TotalSeconds,
+            "s",
+            $"Time since the last '{program} backup', or since '{program} init' if there was none."
+        );
+        meter.CreateObservableCounter(
+            "custodian.store.commit_failures",
+            () => DataHistory.FailedCommits(database),
+            "{commit}",
+            "Commits whose outcome is unknown, over all starts of the server; each ends it."
+        );
+    }
+}

@@ -1,0 +1,203 @@
+using System.Threading.Channels;
+using Custodian.Server.Data.Sqlite;
+
+namespace Custodian.Server.Data;
+
+/// <summary>
+/// The writer's thread. It runs the waiting calls as one batch in one transaction, and answers them after its commit. Meanwhile the next
+/// batch gathers. So many callers share one fsync, and a single caller does not wait for others.
+/// </summary>
+internal sealed class GroupCommitLoop : IAsyncDisposable
+{
+    private readonly Channel<WriteCall> _waiting;
+    private readonly BatchTransaction _transaction;
+    private readonly WriteAheadLogErasure _erasure;
+    private readonly StoreMetrics _metrics;
+    private readonly ILogger _logger;
+    private readonly int _batchSize;
+    private readonly string _path;
+    private Task<bool>? _more;
+    private volatile bool _closed;
+    private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource<StorageException> _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <param name="options">Length of the queue, and how many calls share a transaction.</param>
+    /// <param name="connection">The writer's connection.</param>
+    /// <param name="transaction">Writes on this connection. It is disposed with the loop.</param>
+    internal GroupCommitLoop(
+        SqliteStoreOptions options,
+        SqliteConnection connection,
+        BatchTransaction transaction,
+        StoreMetrics metrics,
+        ILogger logger
+    )
+    {
+        _waiting = Channel.CreateBounded<WriteCall>(
+            new BoundedChannelOptions(options.QueueLength)
+            {
+                SingleReader = true,
+
+                // The reader is a blocked thread. The caller wakes it directly, without a thread in between.
+                AllowSynchronousContinuations = true,
+            }
+        );
+        (_transaction, _metrics, _logger) = (transaction, metrics, logger);
+        _erasure = new WriteAheadLogErasure(connection, options, metrics, logger);
+        (_batchSize, _path) = (options.BatchSize, options.Path);
+        new Thread(Run) { IsBackground = true, Name = "custodian store" }.Start();
+    }
+
+    /// <summary>Completes if the store can no longer write reliably. The store does not recover from that.</summary>
+    internal Task<StorageException> Failed => _failed.Task;
+
+    /// <summary>Adds a call to the queue if there is room.</summary>
+    /// <exception cref="StorageException">The queue is full (<see cref="StorageFault.Busy"/>), or the store has failed.</exception>
+    internal void Enqueue(WriteCall call)
+    {
+        if (!_waiting.Writer.TryWrite(call))
+        {
+            throw _closed || _failed.Task.IsCompletedSuccessfully
+                ? Ended()
+                : new StorageException(StorageFault.Busy, "too many calls wait for the database");
+        }
+    }
+
+    /// <summary>Adds a call to the queue, and waits for room.</summary>
+    /// <exception cref="StorageException">The store has failed.</exception>
+    /// <exception cref="OperationCanceledException">Cancelled while the queue was full.</exception>
+    internal async ValueTask EnqueueAsync(WriteCall call, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await _waiting.Writer.WriteAsync(call, cancellationToken).ConfigureAwait(false);
+        }
+        catch (ChannelClosedException)
+        {
+            throw Ended();
+        }
+    }
+
+    /// <summary>Refuses new calls, finishes the waiting ones, and ends the thread.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        _closed = true;
+        _waiting.Writer.TryComplete();
+        await _ended.Task.ConfigureAwait(false);
+        _erasure.Dispose();
+        _transaction.Dispose();
+    }
+
+    private void Run()
+    {
+        try
+        {
+            // An earlier process may have destroyed a record just before it died. Then the log still has it.
+            _erasure.Begin();
+            _erasure.TryFinish();
+            while (NextBatch() is { } calls)
+            {
+                RunBatch(calls);
+                _erasure.TryFinish();
+            }
+
+            _erasure.GiveUp();
+        }
+        catch (Exception failure)
+        {
+            Fail(failure);
+        }
+        finally
+        {
+            _ended.SetResult();
+        }
+    }
+
+    /// <summary>The calls to run next. Empty if only an erasure must continue; null if no more calls will come.</summary>
+    private List<WriteCall>? NextBatch()
+    {
+        _more ??= _waiting.Reader.WaitToReadAsync().AsTask();
+        if (!_more.Wait(_erasure.TimeToNextTry))
+        {
+            return [];
+        }
+
+        bool more = _more.Result;
+        _more = null;
+        return more ? Take() : null;
+    }
+
+    private List<WriteCall> Take()
+    {
+        List<WriteCall> calls = [];
+        while (calls.Count < _batchSize && _waiting.Reader.TryRead(out WriteCall? call))
+        {
+            if (call.TryTake())
+            {
+                calls.Add(call);
+            }
+        }
+
+        return calls;
+    }
+
+    private void RunBatch(List<WriteCall> calls)
+    {
+        if (calls.Count == 0)
+        {
+            return;
+        }
+
+        try
+        {
+            Answer(calls.Count, _transaction.Run(calls));
+        }
+        catch
+        {
+            // Nobody knows whether the batch is on the disk, so no caller may be told that it is or is not. Clients can send their calls
+            // again.
+            var lost = new StorageException(
+                StorageFault.Unavailable,
+                "the outcome of the write is unknown; the same call may be sent again"
+            );
+            calls.ForEach(c => c.Fail(lost));
+            throw;
+        }
+    }
+
+    private void Answer(int calls, BatchResult result)
+    {
+        _metrics.Decided(calls, result.Commits);
+        foreach (WriteCall call in result.Destroyers)
+        {
+            _erasure.Begin();
+            call.Complete(_erasure.WaitAsync());
+        }
+
+        foreach (WriteCall call in result.Decided)
+        {
+            // A client that sends its Delete again must not get the answer that the first call still waits for.
+            call.Complete(_erasure.IsPending && call.SaysDestroyed ? _erasure.WaitAsync() : null);
+        }
+    }
+
+    private void Fail(Exception failure)
+    {
+        StorageLog.CommitLost(_logger, failure);
+        var lost = new StorageException(StorageFault.Unavailable, "the database failed; the server must be started again", failure);
+        _failed.TrySetResult(lost);
+        _waiting.Writer.TryComplete();
+        _erasure.GiveUp();
+        while (_waiting.Reader.TryRead(out WriteCall? call))
+        {
+            call.Fail(Lost(lost));
+        }
+
+        // This comes last, because a failing disk may block the write.
+        DataHistory.NoteFailedCommit(_path, TimeProvider.System.GetUtcNow());
+    }
+
+    private Exception Ended() =>
+        _failed.Task.IsCompletedSuccessfully ? Lost(_failed.Task.Result) : new ObjectDisposedException(nameof(GroupCommitLoop));
+
+    private static StorageException Lost(StorageException cause) => new(cause.Fault, cause.Message, cause);
+}

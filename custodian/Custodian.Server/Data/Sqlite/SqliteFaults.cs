@@ -1,0 +1,39 @@
+using SQLitePCL;
+
+namespace Custodian.Server.Data.Sqlite;
+
+/// <summary>Translates SQLite's result codes. The messages fit the commands of a node and of a vault.</summary>
+internal static class SqliteFaults
+{
+    /// <summary>Translates the failure. The message has the result code and the path, but no data of a row.</summary>
+    internal static StorageException Translate(SqliteException failure, string path) =>
+        new(failure.SqliteErrorCode == raw.SQLITE_FULL ? StorageFault.Full : StorageFault.Unavailable, Describe(failure, path), failure);
+
+    /// <summary>Translates the failures of a damaged file, and returns any other unchanged.</summary>
+    internal static Exception ForCaller(Exception failure, string path) =>
+        failure switch
+        {
+            SqliteException sqlite => Translate(sqlite, path),
+            InvalidCastException => new StorageException(
+                StorageFault.Unavailable,
+                $"the database {path} is damaged: {failure.Message}; the command 'verify' shows where",
+                failure
+            ),
+            _ => failure,
+        };
+
+    private static string Describe(SqliteException failure, string path) =>
+        failure.SqliteErrorCode switch
+        {
+            raw.SQLITE_FULL => $"the database {path} cannot grow: the disk is full, or its page limit is reached",
+            raw.SQLITE_CANTOPEN => $"the database {path} cannot be opened; is it there, and readable and writable for this user?",
+            raw.SQLITE_BUSY or raw.SQLITE_LOCKED => $"the database {path} is held by another process, or its file system has no locks",
+            raw.SQLITE_CORRUPT or raw.SQLITE_NOTADB =>
+                $"the database {path} is damaged (SQLite result {failure.SqliteExtendedErrorCode}); find the newest backup that the command 'verify' calls "
+                    + "sound, keep the damaged file, and put the backup in place with 'restore --from'",
+            raw.SQLITE_READONLY => $"the database {path} cannot be written; is its file system mounted read-only?",
+            raw.SQLITE_IOERR =>
+                $"reading or writing the database {path} failed (SQLite result {failure.SqliteExtendedErrorCode}); check the disk and the system's log",
+            _ => $"the database {path} failed with SQLite result {failure.SqliteExtendedErrorCode}",
+        };
+}

@@ -1,0 +1,58 @@
+using System.Diagnostics.Metrics;
+
+namespace Custodian.Server.Data;
+
+/// <summary>A store's metrics. No tag names an account or a record.</summary>
+internal sealed class StoreMetrics
+{
+    /// <summary>The name of the node's meter.</summary>
+    internal const string MeterName = "Custodian.Node";
+
+    private readonly Counter<long> _commits;
+    private readonly Counter<long> _decisions;
+    private readonly Counter<long> _erasures;
+
+    private long _commitCount;
+    private long _tamperedCount;
+
+    internal StoreMetrics(IMeterFactory meters)
+        : this(meters.Create(MeterName)) { }
+
+    internal StoreMetrics(Meter meter)
+    {
+        _commits = meter.CreateCounter<long>(
+            "custodian.store.commits",
+            "{commit}",
+            "Transactions committed; each is one fsync of the log."
+        );
+        _decisions = meter.CreateCounter<long>("custodian.store.decisions", "{call}", "Calls decided, whether or not they wrote anything.");
+        meter.CreateObservableCounter(
+            "custodian.store.tampered",
+            () => TamperedCount,
+            "{account}",
+            "Accounts refused because a row did not authenticate."
+        );
+        _erasures = meter.CreateCounter<long>(
+            "custodian.store.erasures",
+            "{checkpoint}",
+            "Truncations of the write-ahead log after key material was destroyed."
+        );
+    }
+
+    /// <summary>Transactions committed since the store was opened.</summary>
+    internal long CommitCount => Interlocked.Read(ref _commitCount);
+
+    /// <summary>How many calls were refused because their account was tampered with, since the store was opened.</summary>
+    internal long TamperedCount => Interlocked.Read(ref _tamperedCount);
+
+    internal void Decided(int calls, int commits)
+    {
+        Interlocked.Add(ref _commitCount, commits);
+        _decisions.Add(calls);
+        _commits.Add(commits);
+    }
+
+    internal void Tampered() => Interlocked.Increment(ref _tamperedCount);
+
+    internal void Erased() => _erasures.Add(1);
+}

@@ -1,0 +1,44 @@
+namespace Custodian.Server.Files;
+
+/// <summary>Error messages for files that cannot be read or written.</summary>
+internal static class FileFailure
+{
+    /// <summary>Who runs this process. In a container, the user may have no name.</summary>
+    private static string User => Environment.UserName is { Length: > 0 } name ? $"the user {name}" : "this user";
+
+    /// <summary>
+    /// Describes the failure in the style of the other messages. .NET gives the path only inside its message, in apostrophes.
+    /// </summary>
+    internal static string Describe(Exception failure)
+    {
+        string message = failure.Message;
+        (int start, int end) = (message.IndexOf('\'') + 1, message.LastIndexOf('\''));
+        string? path = start < end ? message[start..end] : null;
+        return failure switch
+        {
+            FileNotFoundException when path is not null => $"there is no file {path}",
+            DirectoryNotFoundException when path is not null => $"there is no folder {Path.GetDirectoryName(path)}",
+            UnauthorizedAccessException when path is not null => $"{User} has no permission for {path}",
+            _ => message,
+        };
+    }
+
+    /// <summary>Describes why <see cref="File.Exists"/> is false: it also is if this user may not look into the file's folder.</summary>
+    internal static string DescribeMissing(string path)
+    {
+        try
+        {
+            File.GetAttributes(path);
+        }
+        catch (UnauthorizedAccessException)
+        {
+            return $"{User} may not look into the folder of {path}; put the file elsewhere, and let this user read it";
+        }
+        catch (IOException)
+        {
+            // It is missing, or lies behind something that is no folder.
+        }
+
+        return $"there is no file {path}";
+    }
+}

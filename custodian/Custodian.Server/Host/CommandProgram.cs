@@ -1,0 +1,66 @@
+using System.CommandLine;
+using System.CommandLine.Invocation;
+
+namespace Custodian.Server.Host;
+
+/// <summary>Runs the command line of a server's program.</summary>
+internal static class CommandProgram
+{
+    /// <summary>Runs a command and returns the exit status.</summary>
+    /// <param name="timeToStop">How long each command may take to end after a signal; null for a short time. By the command's name.</param>
+    internal static async Task<int> RunAsync(RootCommand root, string[] args, Func<string, TimeSpan?> timeToStop)
+    {
+        ParseResult parsed = root.Parse(args);
+
+        // In a list of commands, the help shows one sentence for each. The help of a command itself has the rest.
+        foreach (Command listed in parsed.CommandResult.Command.Subcommands)
+        {
+            listed.Description = FirstSentence(listed.Description ?? "");
+        }
+
+        if (parsed.Action is ParseErrorAction)
+        {
+            return IsGroupAlone(parsed) ? ListCommands(root, parsed) : ReportMistakes(parsed);
+        }
+
+        var invocation = new InvocationConfiguration();
+        if (timeToStop(parsed.CommandResult.Command.Name) is { } time)
+        {
+            invocation.ProcessTerminationTimeout = time;
+        }
+
+        return await parsed.InvokeAsync(invocation);
+    }
+
+    /// <summary>Whether the command line names a group of commands, such as <c>custodian account</c>, and nothing else.</summary>
+    private static bool IsGroupAlone(ParseResult parsed) =>
+        parsed is { CommandResult.Command: { Action: null, Subcommands.Count: > 0 }, UnmatchedTokens.Count: 0 };
+
+    private static int ListCommands(RootCommand root, ParseResult parsed)
+    {
+        root.Parse([.. PathOf(parsed.CommandResult.Command), "--help"]).Invoke(new InvocationConfiguration { Output = Console.Error });
+        return ExitCode.Usage;
+    }
+
+    /// <summary>Prints the mistakes in one line. The library would print a page of help with them.</summary>
+    private static int ReportMistakes(ParseResult parsed)
+    {
+        Command command = parsed.CommandResult.Command;
+        string mistakes = Misspelling.Explain(
+            parsed.Errors.Select(e => ToMessage(e.Message)).Distinct(),
+            parsed.UnmatchedTokens,
+            [.. command.Subcommands.Select(c => c.Name), .. command.Options.Select(o => o.Name)]
+        );
+        string help = string.Join(' ', [Terminal.Program, .. PathOf(command), "--help"]);
+        Terminal.Error($"{mistakes}{(mistakes.EndsWith('?') ? "" : ";")} see {help}");
+        return ExitCode.Usage;
+    }
+
+    /// <summary>The words that lead to a command, without the program's name.</summary>
+    private static IEnumerable<string> PathOf(Command command) =>
+        command.Parents.Append(command).Where(c => c is not RootCommand).Select(c => c.Name);
+
+    private static string FirstSentence(string text) => text.Split(['\n', '\r'], 2)[0].Split(". ", 2)[0].TrimEnd('.');
+
+    private static string ToMessage(string sentence) => char.ToLowerInvariant(sentence[0]) + sentence[1..].TrimEnd('.');
+}

@@ -1,0 +1,132 @@
+using System.CommandLine;
+using System.CommandLine.Parsing;
+using Custodian.Server.Settings;
+
+namespace Custodian.Server.Host;
+
+/// <summary>
+/// The options that every command of a server has. Also loads the configuration and reports failures for every command.
+/// </summary>
+/// <param name="file">The default of <c>--config</c>.</param>
+/// <param name="example">A setting with its value, for the help text.</param>
+/// <param name="sections">The sections whose files most commands read, so that they must exist.</param>
+/// <param name="read">Reads the settings by name; null if one of them is a mistake.</param>
+internal abstract class ServerOptions<T>(string file, string example, IReadOnlyList<string> sections, Func<SettingsReader, T?> read)
+    where T : class
+{
+    internal Option<string> Config { get; } =
+        new("--config") { Description = "the configuration file (JSON)", DefaultValueFactory = _ => file };
+
+    internal Option<string[]> Override { get; } =
+        new("--override")
+        {
+            Description = $"replaces a setting of the file, such as {example}; can be given several times",
+            DefaultValueFactory = _ => [],
+            AllowMultipleArgumentsPerToken = false,
+        };
+
+    internal Option<bool> Json { get; } = new("--json") { Description = "print the result as JSON" };
+
+    /// <summary>Makes a command that has these options and its own.</summary>
+    /// <param name="description">The text for <c>--help</c>.</param>
+    /// <param name="own">The command's own options.</param>
+    /// <param name="run">Runs the command, and returns the exit status.</param>
+    /// <param name="sectionsWithFiles">The sections whose files this command reads. Null if it reads the same as most.</param>
+    internal Command Build(
+        string name,
+        string description,
+        IEnumerable<Option> own,
+        Func<ParseResult, T, CancellationToken, Task<int>> run,
+        IReadOnlyList<string>? sectionsWithFiles = null
+    )
+    {
+        var command = new Command(name, JoinLines(description)) { Config, Override, Json };
+        foreach (Option option in own)
+        {
+            command.Options.Add(option);
+        }
+
+        command.Validators.Add(RefuseEmptyValues);
+        command.SetAction((parsed, cancellation) => RunAsync(parsed, run, sectionsWithFiles ?? sections, cancellation));
+        return command;
+    }
+
+    /// <summary>
+    /// Finds files because of which the server would not start. A running server goes on with what it has read from them, so nobody notices
+    /// before the next start.
+    /// </summary>
+    /// <param name="sectionsOfServe">The sections whose files <c>serve</c> reads.</param>
+    internal IEnumerable<string> FindStartProblems(ParseResult parsed, IReadOnlyList<string> sectionsOfServe) =>
+        Load(parsed, sectionsOfServe)
+            .Mistakes.Select(mistake => $"{mistake}; a running server goes on with what it has read, but does not start again");
+
+    /// <summary>The message and the exit status for a failure. The message contains no secret. Null for an unexpected exception.</summary>
+    protected abstract (string Message, int ExitCode)? Read(Exception failure, T configuration);
+
+    /// <summary>
+    /// Joins the lines of a help text, so that it wraps at the terminal's width. A line that ends with a full stop ends a paragraph.
+    /// </summary>
+    private static string JoinLines(string text) => text.Replace(".\n", "\0").Replace('\n', ' ').Replace("\0", ".\n");
+
+    /// <summary>An empty value usually comes from a variable that a script has not set.</summary>
+    private static void RefuseEmptyValues(CommandResult command)
+    {
+        foreach (OptionResult option in command.Children.OfType<OptionResult>().Where(o => o.Tokens.Any(t => t.Value.Length == 0)))
+        {
+            command.AddError($"{option.Option.Name} is empty");
+        }
+    }
+
+    private LoadedConfiguration<T> Load(ParseResult parsed, IReadOnlyList<string> sectionsWithFiles) =>
+        ConfigurationLoader.Load(parsed.GetValue(Config)!, parsed.GetValue(Override)!, read, sectionsWithFiles);
+
+    private async Task<int> RunAsync(
+        ParseResult parsed,
+        Func<ParseResult, T, CancellationToken, Task<int>> run,
+        IReadOnlyList<string> sectionsWithFiles,
+        CancellationToken cancellation
+    )
+    {
+        LoadedConfiguration<T> loaded = Load(parsed, sectionsWithFiles);
+        if (loaded.Configuration is not { } configuration)
+        {
+            foreach (SettingMistake mistake in loaded.Mistakes)
+            {
+                Terminal.Error(mistake.ToString());
+            }
+
+            return ExitCode.Usage;
+        }
+
+        foreach (SettingMistake warning in loaded.Warnings)
+        {
+            Terminal.Note($"warning: {warning}");
+        }
+
+        try
+        {
+            return await run(parsed, configuration, cancellation);
+        }
+        catch (OperatorException error)
+        {
+            Terminal.Error(error.Message);
+            return error.ExitCode;
+        }
+        catch (Exception error) when (Read(error, configuration) is { } known)
+        {
+            Terminal.Error(known.Message);
+            return known.ExitCode;
+        }
+        catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
+        {
+            Terminal.Error("interrupted");
+            return ExitCode.Failed;
+        }
+        catch (Exception unforeseen)
+        {
+            // No stack trace: it does not help an operator.
+            Terminal.Error($"unexpected error: {unforeseen.GetType().Name}: {unforeseen.Message.ReplaceLineEndings(" ")}");
+            return ExitCode.Failed;
+        }
+    }
+}

@@ -1,0 +1,65 @@
+using Custodian.Server.Health;
+using Custodian.Server.Limits;
+using Custodian.Server.Metrics;
+using Custodian.Server.Tls;
+using Custodian.Server.Tokens;
+
+namespace Custodian.Server.Host;
+
+/// <summary>Builds the web server that a service runs in: its log, its connections, the token check and the probes.</summary>
+internal static class WebServer
+{
+    /// <summary>A builder with everything but the service itself.</summary>
+    internal static WebApplicationBuilder CreateBuilder(ServerSettings settings, ServerCertificate certificate)
+    {
+        WebApplicationBuilder builder = BareServer.CreateBuilder();
+        ConfigureLogging(builder.Logging);
+        builder.WebHost.UseKestrelHttpsConfiguration();
+        builder.WebHost.ConfigureKestrel(kestrel => Connections.Configure(kestrel, settings, certificate));
+        builder.Services.Configure<HostOptions>(o => o.ShutdownTimeout = settings.LongestCall);
+        builder.Services.AddSingleton(TimeProvider.System);
+        builder.Services.AddSingleton(settings.Limits.Calls);
+        builder.Services.AddSingleton(settings.Origins);
+        builder.Services.AddSingleton<ClosedConnections>();
+        builder.Services.AddSingleton(services => new CertificateWatch(
+            settings.Tls,
+            certificate,
+            TimeProvider.System,
+            services.GetRequiredService<ILogger<CertificateWatch>>()
+        ));
+        TokenAccess.Add(builder.Services, settings.Issuers, settings.Name, TimeProvider.System);
+        builder.Services.AddMetricsExport(settings.Metrics, settings.Name);
+        return builder;
+    }
+
+    /// <summary>Maps <c>/livez</c> and <c>/readyz</c>. The latter also tells the server's name.</summary>
+    internal static void MapProbes(this WebApplication app, Readiness readiness, string name)
+    {
+        app.MapGet("/livez", () => Results.Text("live\n"));
+        app.MapGet(Probes.ReadyPath, (HttpResponse response) =>
+        {
+            response.Headers[Probes.NodeIdHeader] = name;
+            return Ready(readiness.Current);
+        });
+    }
+
+    private static IResult Ready(ReadinessState state) =>
+        Results.Text(state.Summary + "\n", statusCode: state.IsReady ? StatusCodes.Status200OK : StatusCodes.Status503ServiceUnavailable);
+
+    private static void ConfigureLogging(ILoggingBuilder logging)
+    {
+        logging.AddServerLog();
+        logging.SetMinimumLevel(LogLevel.Information);
+        logging.AddFilter("Microsoft", LogLevel.Warning);
+        logging.AddFilter("Grpc", LogLevel.Warning);
+
+        // Kestrel writes a critical line for every frame of some floods. gRPC writes an error with its stack for every call whose
+        // connection breaks. So anybody could fill the log and the disk without a token. The meters count these events. CallPipeline logs
+        // the failures of calls.
+        logging.AddFilter("Microsoft.AspNetCore.Server.Kestrel.Http2", LogLevel.None);
+        logging.AddFilter("Grpc.AspNetCore.Server.ServerCallHandler", LogLevel.None);
+
+        // If the host cannot start, it throws, and the command shows the reason in one line.
+        logging.AddFilter("Microsoft.Extensions.Hosting.Internal.Host", LogLevel.None);
+    }
+}

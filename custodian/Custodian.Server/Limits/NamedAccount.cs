@@ -1,0 +1,59 @@
+using System.Collections.Immutable;
+using Custodian.Server.Settings;
+
+namespace Custodian.Server.Limits;
+
+/// <summary>An account with limits of its own (<c>limits:accounts</c>), such as that of a business with many customers.</summary>
+/// <param name="Key">The key of its user (see <see cref="CallRates.KeyOf(Caller?)"/>).</param>
+/// <param name="Calls">How often it may call.</param>
+/// <param name="Writes">How often it may cause a durable write.</param>
+/// <param name="CallsAtOnce">How many calls it may have at once.</param>
+internal sealed record NamedAccount(UInt128 Key, Rate Calls, Rate Writes, int CallsAtOnce)
+{
+    private const int UsualRate = 500;
+    private const int UsualCallsAtOnce = 3 * LimitSettings.UsualAccountCalls;
+
+    /// <summary>Reads <c>limits:accounts</c>. By default, each call of such an account may be a write.</summary>
+    internal static ImmutableArray<NamedAccount> ReadAll(SettingsReader settings)
+    {
+        HashSet<string?> issuers = [.. settings.Items("issuers").Select(item => settings.Optional($"{item}:issuer"))];
+        List<NamedAccount> accounts = [];
+        foreach (string item in settings.Items("limits:accounts"))
+        {
+            string issuer = settings.Required($"{item}:issuer", "the exact 'iss' of the account's tokens");
+            string subject = settings.Required($"{item}:subject", "the account's name at this issuer, usually the 'sub' of its tokens");
+            if (issuer.Length > 0 && !issuers.Contains(issuer))
+            {
+                settings.Mistake($"{item}:issuer", $"is '{issuer}'; one of those in 'issuers'");
+            }
+
+            NamedAccount account = Read(settings, item, CallRates.KeyOf(issuer, subject));
+            if (accounts.Exists(other => other.Key == account.Key))
+            {
+                settings.Mistake($"{item}:subject", $"'{subject}' is named twice");
+            }
+
+            accounts.Add(account);
+        }
+
+        return [.. accounts];
+    }
+
+    private static NamedAccount Read(SettingsReader settings, string item, UInt128 key)
+    {
+        int rate = Often("rate", UsualRate, lowest: 0);
+        return new NamedAccount(
+            key,
+            new Rate(rate, Often("burst", Math.Max(1, 10 * rate), lowest: 1)),
+            new Rate(
+                Often("writes_per_minute", 60 * rate, lowest: 0),
+                Often("writes_burst", Math.Max(5000, 60 * rate), lowest: 1),
+                Seconds: 60
+            ),
+            settings.Number($"{item}:calls", UsualCallsAtOnce, 1, LimitSettings.MostAtOnce)
+        );
+
+        int Often(string name, int fallback, int lowest) =>
+            settings.Number($"{item}:{name}", Math.Min(fallback, LimitSettings.MostOften), lowest, LimitSettings.MostOften);
+    }
+}

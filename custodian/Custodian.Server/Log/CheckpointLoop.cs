@@ -1,0 +1,142 @@
+using System.Text;
+using Custodian.Server.Data;
+
+namespace Custodian.Server.Log;
+
+/// <summary>The log's tree, and a signed checkpoint of it.</summary>
+/// <param name="Tree">The tree. It may have grown since the checkpoint.</param>
+/// <param name="Note">The checkpoint with its signatures.</param>
+/// <param name="Signed">The text that this process signed; null if an earlier process signed it.</param>
+/// <param name="SignedAt">When this process signed or read it, as a timestamp of the server's clock.</param>
+internal sealed record SignedTree(AuditTree Tree, Checkpoint Checkpoint, SignedNote Note, SignedText? Signed, long SignedAt);
+
+/// <summary>
+/// Signs a checkpoint of the log once a second, if the log grew. No call waits for this, but if it fails for long, the server refuses
+/// those that the log must show. A crash loses at most the newest checkpoint; the next start signs another.
+/// </summary>
+internal sealed class CheckpointLoop : IAsyncDisposable
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+
+    /// <summary>About a minute. The HSM or the disk may fail for a moment, and entries that wait are signed afterwards.</summary>
+    private const int FailuresBeforeReport = 60;
+
+    private readonly IWitnessedStore _store;
+    private readonly OwnLog _log;
+    private readonly ILogSigner _signer;
+    private readonly TimeProvider _time;
+    private readonly ILogger _logger;
+    private readonly CancellationTokenSource _stop = new();
+    private readonly Task _ended;
+    private SignedTree? _newest;
+    private volatile string? _failure;
+    private int _failures;
+
+    public CheckpointLoop(IWitnessedStore store, OwnLog log, ILogSigner signer, TimeProvider time, ILogger<CheckpointLoop> logger)
+    {
+        (_store, _log, _signer, _time, _logger) = (store, log, signer, time, logger);
+        _ended = RunAsync();
+    }
+
+    /// <summary>The newest signed state; null until there is one.</summary>
+    internal SignedTree? Newest => Volatile.Read(ref _newest);
+
+    /// <summary>
+    /// Whether the log is damaged, or could not be read or signed for a minute. The server's log has the reason. An HSM that is away does
+    /// not count: the calls that need it fail anyway.
+    /// </summary>
+    internal bool Fails => _failure is not null;
+
+    public async ValueTask DisposeAsync()
+    {
+        await _stop.CancelAsync();
+        await _ended.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _stop.Dispose();
+    }
+
+    private async Task RunAsync()
+    {
+        using var timer = new PeriodicTimer(Interval, _time);
+        do
+        {
+            try
+            {
+                await SignAsync(await _log.GrowAsync(_stop.Token));
+                (_failure, _failures) = (null, 0);
+            }
+            catch (StorageException tampered) when (tampered.Fault == StorageFault.Tampered)
+            {
+                Report(tampered.Message.TrimEnd('.'));
+            }
+            catch (LogSigningException failure)
+            {
+                ReportIfLasting(failure.Problem);
+            }
+            catch (StorageException failure)
+            {
+                ReportIfLasting(failure.Message.TrimEnd('.'));
+            }
+            catch (Exception unforeseen) when (!_stop.IsCancellationRequested)
+            {
+                Report($"{unforeseen.GetType().Name}: {unforeseen.Message.TrimEnd('.')}");
+            }
+        } while (await timer.WaitForNextTickAsync(_stop.Token));
+    }
+
+    private async Task SignAsync(AuditTree tree)
+    {
+        Checkpoint now = tree.Checkpoint(_signer.Server);
+        if (now.Size == 0 || now.Text == Newest?.Checkpoint.Text)
+        {
+            return;
+        }
+
+        // While a loss awaits its acceptance, the newer database may still be put back. It must contain all that was ever signed: anybody
+        // who gets a checkpoint can take it to the peers.
+        bool maySign = _log.MayBeOffered && _log.Standing.MaySign(tree.Epoch);
+        if (await ReadKeptAsync(tree, now, maySign) is { } kept)
+        {
+            Volatile.Write(ref _newest, kept);
+        }
+        else if (maySign)
+        {
+            SignedText signed = await _signer.SignAsync(now.Text, _stop.Token);
+            if (await _log.TryKeepAsync(tree, signed.Note.ToString(), _stop.Token))
+            {
+                Volatile.Write(ref _newest, new SignedTree(tree, now, signed.Note, signed, _time.GetTimestamp()));
+            }
+        }
+    }
+
+    /// <summary>
+    /// After a start, the checkpoint that was signed before, if the log has not grown since. While no new one may be signed, users see the
+    /// log as of that one.
+    /// </summary>
+    private async Task<SignedTree?> ReadKeptAsync(AuditTree tree, Checkpoint now, bool maySign) =>
+        (Newest is null || (!maySign && Newest.Tree != tree))
+        && await _store.ReadCheckpointAsync(_stop.Token) is { } kept
+        && SignedNote.TryParse(Encoding.UTF8.GetBytes(kept), out SignedNote? note)
+        && Checkpoint.TryParse(note.Text, out Checkpoint? signed)
+        && (note.Text == now.Text || (!maySign && await tree.ContainsAsync(signed, _stop.Token)))
+        && await _signer.HasSignedAsync(note, _stop.Token)
+            ? new SignedTree(tree, signed, note, null, _time.GetTimestamp())
+            : null;
+
+    private void ReportIfLasting(string? failure)
+    {
+        if (++_failures % FailuresBeforeReport == 0 && failure is not null)
+        {
+            Report(failure);
+        }
+    }
+
+    private void Report(string failure)
+    {
+        if (failure != _failure)
+        {
+            LogLines.NotSigned(_logger, failure);
+        }
+
+        _failure = failure;
+    }
+}

@@ -1,0 +1,136 @@
+using Custodian.Server.Data;
+using Custodian.Server.Data.Sqlite;
+using SQLitePCL;
+
+namespace Custodian.Server.Log;
+
+/// <summary>
+/// Lets the log of a copy go on although entries are damaged or missing. The copy begins an epoch, and nothing was signed under its name
+/// yet. So the tree may have the entries as they stand. They stay there as evidence, and <c>verify</c> goes on naming them.
+/// </summary>
+/// <remarks>Only for a copy that is not in place yet. The damage may hide that entries were lost, so it must cost as much as that, and the
+/// operator must accept it.</remarks>
+/// <param name="table">The table of the log. Its first columns are <c>id</c> and <c>account</c>.</param>
+internal sealed class DamagedLog(SqliteConnection connection, string table, params string[] blobs)
+{
+    /// <summary>Somebody may have given an entry any key. No real log has this many entries.</summary>
+    private const long MostMissing = 100_000_000;
+
+    /// <summary>
+    /// Makes room for new entries, and lets a server read those that are there. Comes before anything is appended.
+    /// </summary>
+    /// <exception cref="SqliteException">The copy cannot be written.</exception>
+    internal void Tidy()
+    {
+        string readable = "typeof(account) = 'integer'" + string.Concat(blobs.Select(column => $" AND typeof({column}) = 'blob'"));
+        try
+        {
+            connection.InTransaction(() => RemoveOthers(readable));
+        }
+        catch (SqliteException lost) when (lost.SqliteErrorCode == raw.SQLITE_CORRUPT)
+        {
+            new LogRescue(connection, table, readable).Run();
+        }
+
+        connection.InTransaction(LowerFarKeys);
+        Array.ForEach(["log_blocks", "log_checkpoint"], ClearIfDamaged);
+    }
+
+    /// <summary>Keeps the hashes of all entries as they are now. A server does not look at the entries below them one by one.</summary>
+    /// <param name="append">Appends the entry that begins an epoch, and returns its key.</param>
+    /// <param name="keep">Writes the hashes of all blocks.</param>
+    /// <exception cref="StorageException">Too many entries are missing. Nothing was changed.</exception>
+    internal void TakeAsItStands(Func<long> append, Action<IReadOnlyList<byte[]>> keep) =>
+        connection.InTransaction(() =>
+        {
+            long size;
+            do
+            {
+                // Hashes are kept of whole blocks only.
+                size = append();
+            } while (size % TreeHashes.BlockSize != 0);
+
+            FillGaps(size);
+            connection.Run("DELETE FROM log_blocks");
+            keep(ReadBlocks(size));
+        });
+
+    /// <summary>
+    /// SQLite cannot write to a table with a damaged page. The hashes in these two are made anew, and the next checkpoint replaces the
+    /// last.
+    /// </summary>
+    private void ClearIfDamaged(string kept)
+    {
+        if (connection.ReadFirst($"PRAGMA integrity_check({kept})", found => found.Text(0)) != "ok")
+        {
+            new LogRescue(connection, kept, condition: "true").Clear();
+        }
+    }
+
+    /// <summary>Removes entries with a value of another type. The backup still has them.</summary>
+    private void RemoveOthers(string readable)
+    {
+        // If the disk changed such a value, the index has the former one. SQLite deletes only what the index has, too.
+        connection.Run($"REINDEX {table}");
+        connection.Run($"DELETE FROM {table} WHERE NOT ({readable})");
+    }
+
+    /// <summary>
+    /// Somebody may have given an entry a key far above the others. Later entries may stand above it, so all of them move down.
+    /// </summary>
+    private void LowerFarKeys()
+    {
+        long last = connection.Number(
+            $"""
+            SELECT min(id) FROM (SELECT 0 AS id UNION ALL SELECT id FROM {table} WHERE id > 0) AS entry
+            WHERE NOT EXISTS (SELECT 1 FROM {table} WHERE id > entry.id AND id <= entry.id + {MostMissing})
+            """
+        );
+        connection.Run(
+            $"""
+            UPDATE {table} SET id = ?1 + place
+            FROM (SELECT id AS former, row_number() OVER (ORDER BY id) AS place FROM {table} WHERE id > ?1)
+            WHERE id = former
+            """,
+            last
+        );
+    }
+
+    /// <summary>Puts an empty entry in each free place, because an entry's key says its place in the tree.</summary>
+    private void FillGaps(long size)
+    {
+        long missing = size - connection.Number($"SELECT count(*) FROM {table} WHERE id BETWEEN 1 AND {size}");
+        if (missing > MostMissing)
+        {
+            throw new StorageException(StorageFault.Tampered, $"the log lacks {missing} entries; use another backup");
+        }
+
+        string empty = string.Concat(blobs.Select(_ => ", x''"));
+        connection.Run(
+            $"""
+            WITH RECURSIVE places (id) AS (SELECT 1 UNION ALL SELECT id + 1 FROM places WHERE id < ?1)
+            INSERT OR IGNORE INTO {table} SELECT id, 0{empty} FROM places
+            """,
+            size
+        );
+    }
+
+    private List<byte[]> ReadBlocks(long size)
+    {
+        using var entries = new Statement(connection, $"SELECT entry FROM {table} WHERE id >= 1 ORDER BY id LIMIT ?1");
+        using Statement.Rows found = entries.Query(size);
+        var hashes = new TreeHashes();
+        while (found.Read())
+        {
+            hashes.Add(LogTree.Leaf(found.Blob(0)));
+        }
+
+        List<byte[]> blocks = [];
+        for (long block = 0; block < hashes.Blocks; block++)
+        {
+            blocks.Add(hashes.Block(block));
+        }
+
+        return blocks;
+    }
+}

@@ -1,0 +1,80 @@
+using System.Collections.Immutable;
+using System.Net.Security;
+using System.Security.Cryptography.X509Certificates;
+using System.Text;
+using Custodian.Protocol.Sets;
+
+namespace Custodian.Server.Log;
+
+/// <summary>Sends requests to one witness. Thread-safe.</summary>
+internal sealed class WitnessClient : IDisposable
+{
+    private const int LongestAnswer = 128 * 1024;
+
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+
+    private readonly HttpClient _http;
+
+    /// <param name="prefix">The address to which the names of the requests are appended.</param>
+    /// <param name="patience">How long the witness may take for an answer; null for five seconds.</param>
+    internal WitnessClient(Uri prefix, HttpMessageHandler handler, TimeSpan? patience = null) =>
+        _http = new HttpClient(handler)
+        {
+            BaseAddress = prefix,
+            Timeout = patience ?? Patience,
+            MaxResponseContentBufferSize = LongestAnswer,
+        };
+
+    /// <summary>Makes a client for a node of a set. The set says which certificate the node may show.</summary>
+    internal static WitnessClient Of(NodeDraft peer, TimeProvider time) =>
+        new(
+            new Uri(peer.Address!, WitnessRequests.Prefix),
+            HandlerFor(new CertificateCheck(peer.Address!, peer.Pins, peer.Authorities, time))
+        );
+
+    /// <summary>Makes a client for a public witness.</summary>
+    internal static WitnessClient Of(PublicWitness witness, TimeProvider time) =>
+        new(witness.Url, HandlerFor(new CertificateCheck(witness.Url, ImmutableArray<string>.Empty, [], time)));
+
+    /// <summary>Posts a body. Returns null if the witness did not answer.</summary>
+    internal async Task<WitnessReply?> PostAsync(string name, byte[] body, CancellationToken cancellation)
+    {
+        try
+        {
+            using var content = new ByteArrayContent(body);
+            using HttpResponseMessage answer = await _http.PostAsync(new Uri(name, UriKind.Relative), content, cancellation);
+
+            // ReadAsStringAsync would throw if the witness named an unknown encoding.
+            byte[] text = await answer.Content.ReadAsByteArrayAsync(cancellation);
+            return new WitnessReply((int)answer.StatusCode, Encoding.UTF8.GetString(text));
+        }
+        catch (Exception failure) when (failure is HttpRequestException or TaskCanceledException or InvalidOperationException)
+        {
+            cancellation.ThrowIfCancellationRequested();
+            return null;
+        }
+    }
+
+    public void Dispose() => _http.Dispose();
+
+    private static SocketsHttpHandler HandlerFor(CertificateCheck check) =>
+        new()
+        {
+            AllowAutoRedirect = false,
+            ConnectTimeout = Patience,
+
+            // New connections look the address up again, so a peer can move.
+            PooledConnectionLifetime = TimeSpan.FromMinutes(5),
+            SslOptions = new SslClientAuthenticationOptions
+            {
+                EnabledSslProtocols = TlsRules.Versions,
+                CipherSuitesPolicy = new CipherSuitesPolicy(TlsRules.Suites),
+                CertificateChainPolicy = check.ChainPolicy(),
+                RemoteCertificateValidationCallback = (_, shown, _, errors) =>
+                {
+                    using X509Certificate2? certificate = shown is null ? null : new X509Certificate2(shown);
+                    return check.WhyNot(certificate, errors) is null;
+                },
+            },
+        };
+}

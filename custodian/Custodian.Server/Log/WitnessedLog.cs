@@ -1,0 +1,162 @@
+using System.Collections.Immutable;
+using Custodian.Protocol.Sets;
+using Custodian.Server.Data;
+using Custodian.Server.Health;
+
+namespace Custodian.Server.Log;
+
+/// <summary>
+/// Asks all witnesses to cosign this server's log. Keeps the server unready while the log cannot be signed, and after a start until enough
+/// peers have told it which checkpoint they hold of the log.
+/// </summary>
+internal sealed class WitnessedLog : IAsyncDisposable
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>How often the newest safe checkpoint is stored, for the command <c>status</c>.</summary>
+    private static readonly TimeSpan KeepInterval = TimeSpan.FromMinutes(1);
+
+    private readonly WitnessSettings _settings;
+    private readonly OwnLog _log;
+    private readonly CheckpointLoop _checkpoints;
+    private readonly IWitnessedStore _store;
+    private readonly Readiness _readiness;
+    private readonly TimeProvider _time;
+    private readonly Cosignatures _cosignatures;
+    private readonly SelfProof _self;
+    private readonly ImmutableArray<AskedWitness> _witnesses;
+    private readonly CancellationTokenSource _stop = new();
+    private readonly Task _ended;
+
+    public WitnessedLog(
+        WitnessSettings settings,
+        PeerKeys keys,
+        OwnLog log,
+        CheckpointLoop checkpoints,
+        ILogSigner signer,
+        IWitnessedStore store,
+        Readiness readiness,
+        TimeProvider time,
+        ILogger<WitnessedLog> logger
+    )
+    {
+        (_settings, _log, _checkpoints, _store, _readiness, _time) = (settings, log, checkpoints, store, readiness, time);
+        _cosignatures = new Cosignatures(settings.Majority, time);
+        _witnesses =
+        [
+            .. settings.Peers.Select(peer => OfPeer(peer, keys, time)),
+            .. settings.Public.Select(witness => OfPublic(witness, settings.PublicInterval, time)),
+        ];
+        _self = new SelfProof(log, signer);
+        _ended = Task.WhenAll([
+            ReadAgeAsync(),
+            WatchAsync(),
+            .. _witnesses.Select(w =>
+                new WitnessLoop(w, log, checkpoints, _cosignatures, _self, signer, time, logger).RunAsync(_stop.Token)
+            ),
+        ]);
+    }
+
+    /// <summary>
+    /// Whether the server may answer calls that others must find in its log: the database is whole, and new entries get signed. Damage to
+    /// older entries changes nothing, as long as the log goes on: the signed checkpoints show what they were.
+    /// </summary>
+    internal bool TakesEntries => _log.IsWhole && !_checkpoints.Fails;
+
+    /// <summary>The time since a majority of the peers last confirmed the log.</summary>
+    internal TimeSpan Age => _cosignatures.Age;
+
+    /// <summary>The checkpoint that users see. Null until there is one.</summary>
+    internal SignedTree? Best => _checkpoints.Newest is { } newest ? _cosignatures.Best(newest) : null;
+
+    /// <summary>The newest checkpoint that a public witness has cosigned since the start; null if there is none.</summary>
+    internal SignedNote? CosignedBy(string witness) => _cosignatures.OfPublic(witness);
+
+    public async ValueTask DisposeAsync()
+    {
+        await _stop.CancelAsync();
+        await _ended.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        foreach (AskedWitness witness in _witnesses)
+        {
+            witness.Client.Dispose();
+        }
+
+        _stop.Dispose();
+    }
+
+    private static AskedWitness OfPeer(NodeDraft peer, PeerKeys keys, TimeProvider time)
+    {
+        NodeId node = peer.Id!.Value;
+        return new AskedWitness(node.Value, node, WitnessClient.Of(peer, time), () => keys.OfWitness(node));
+    }
+
+    private static AskedWitness OfPublic(PublicWitness witness, TimeSpan interval, TimeProvider time) =>
+        new(witness.Key.Name, null, WitnessClient.Of(witness, time), () => [witness.Key]) { Interval = interval };
+
+    /// <summary>Makes the server unready while its log takes no entries. Stores safe checkpoints for the operator.</summary>
+    private async Task WatchAsync()
+    {
+        using var timer = new PeriodicTimer(Interval, _time);
+        for (long? kept = null; ; await timer.WaitForNextTickAsync(_stop.Token))
+        {
+            if (FindFault() is { } fault)
+            {
+                _readiness.Fails(ReadinessPart.Log, fault);
+                continue;
+            }
+
+            _readiness.Holds(ReadinessPart.Log);
+            if (_cosignatures.Safe is { } safe && (kept is not { } at || _time.GetElapsedTime(at) >= KeepInterval))
+            {
+                kept = await TryKeepAsync(safe.Note) ? _time.GetTimestamp() : kept;
+            }
+        }
+    }
+
+    private string? FindFault()
+    {
+        LogStanding standing = _log.Standing;
+        if (_checkpoints.Fails || (!standing.IsChecked && _self.Fails))
+        {
+            return "the audit log cannot be read or signed, and this server's log says why";
+        }
+
+        IEnumerable<NodeId> missing = _settings.Peers.Select(peer => peer.Id!.Value).Except(standing.Answered);
+        return standing.IsChecked
+            ? null
+            : $"{_settings.Answers - standing.Answered.Count} more of these nodes must send their copy of this server's checkpoint: "
+                + string.Join(", ", missing);
+    }
+
+    /// <summary>Reads when a majority of the peers last confirmed the log before this start.</summary>
+    private async Task ReadAgeAsync()
+    {
+        DateTimeOffset start = _time.GetUtcNow();
+        try
+        {
+            var report = WitnessReport.Of(await _store.ReadSafeCheckpointAsync(_stop.Token), start);
+            if (report.By.Count > 0 && report.At < start)
+            {
+                _cosignatures.AgeAtStart = start - report.At.Value;
+            }
+        }
+        catch (StorageException)
+        {
+            // The calls report the database.
+        }
+    }
+
+    private async Task<bool> TryKeepAsync(SignedNote safe)
+    {
+        try
+        {
+            await _store.KeepSafeCheckpointAsync(safe.ToString(), _stop.Token);
+            return true;
+        }
+        catch (StorageException)
+        {
+            // The calls report the database.
+            return false;
+        }
+    }
+}

@@ -1,0 +1,30 @@
+namespace Custodian.Server.Tokens;
+
+/// <summary>How well an issuer meets a need.</summary>
+internal enum IssuerFitness
+{
+    /// <summary>As it should be.</summary>
+    Good,
+
+    /// <summary>Only a real login shows whether it works.</summary>
+    Unsure,
+
+    /// <summary>Nobody can log in.</summary>
+    Unfit,
+}
+
+/// <summary>One thing that a server needs of an issuer, and what <c>doctor</c> found.</summary>
+internal sealed record IssuerFinding(string Needed, string Found, IssuerFitness Fitness)
+{
+    /// <summary>The fitness as <c>doctor</c> prints it.</summary>
+    internal string Word =>
+        Fitness switch
+        {
+            IssuerFitness.Good => "ok",
+            IssuerFitness.Unsure => "unsure",
+            _ => "UNFIT",
+        };
+
+    /// <summary>A provider's text for a terminal: at most 200 characters, none of them a control character.</summary>
+    internal static string Printable(string? text) => string.Concat((text ?? "").Where(c => !char.IsControl(c)).Take(200));
+}

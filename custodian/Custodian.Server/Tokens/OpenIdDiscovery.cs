@@ -1,0 +1,69 @@
+using System.Diagnostics;
+using System.Security.Cryptography.X509Certificates;
+using Microsoft.IdentityModel.Protocols;
+using Microsoft.IdentityModel.Protocols.OpenIdConnect;
+
+namespace Custodian.Server.Tokens;
+
+/// <summary>Asks an OpenID provider for its keys (OpenID Connect Discovery 1.0, section 4).</summary>
+internal static class OpenIdDiscovery
+{
+    private const string WellKnown = "/.well-known/openid-configuration";
+
+    private const int LongestDocument = 1024 * 1024;
+
+    /// <summary>Reads from the provider's metadata where its key set is. Throws if the provider gives anything else.</summary>
+    internal static async Task<string> FindKeySetAsync(IssuerSettings issuer, CancellationToken cancellation) =>
+        (await ReadMetadataAsync(issuer, cancellation)).JwksUri ?? throw new InvalidDataException("its configuration names no jwks_uri");
+
+    /// <summary>Reads the provider's metadata. Throws if the provider gives anything else.</summary>
+    internal static async Task<OpenIdConnectConfiguration> ReadMetadataAsync(IssuerSettings issuer, CancellationToken cancellation) =>
+        OpenIdConnectConfiguration.Create(await ReadAsync(issuer, issuer.Issuer.TrimEnd('/') + WellKnown, cancellation));
+
+    /// <summary>Asks for an address of the provider, and returns where it redirects to; null if it does not.</summary>
+    internal static async Task<Uri?> FindRedirectAsync(IssuerSettings issuer, Uri address, CancellationToken cancellation)
+    {
+        if (address.Scheme != Uri.UriSchemeHttps && !(address.IsLoopback && new Uri(issuer.Issuer).IsLoopback))
+        {
+            throw new InvalidDataException("its configuration names an address without https");
+        }
+
+        SocketsHttpHandler connection = Connection(issuer.CaFile);
+        connection.AllowAutoRedirect = false;
+        using var http = new HttpClient(connection) { Timeout = issuer.DocumentWait };
+        using HttpResponseMessage answer = await http.GetAsync(address, HttpCompletionOption.ResponseHeadersRead, cancellation);
+        return answer.Headers.Location;
+    }
+
+    /// <summary>Reads a document of the provider.</summary>
+    internal static async Task<string> ReadAsync(IssuerSettings issuer, string address, CancellationToken cancellation)
+    {
+        // A new client for each document: it takes up changes of DNS and of the CA file.
+        using var http = new HttpClient(Connection(issuer.CaFile))
+        {
+            Timeout = issuer.DocumentWait,
+            MaxResponseContentBufferSize = LongestDocument,
+        };
+        var documents = new HttpDocumentRetriever(http) { RequireHttps = !new Uri(issuer.Issuer).IsLoopback };
+        return await documents.GetDocumentAsync(address, cancellation);
+    }
+
+    private static SocketsHttpHandler Connection(string? caFile)
+    {
+        // The caller's trace is none of the provider's business.
+        var handler = new SocketsHttpHandler { ActivityHeadersPropagator = DistributedContextPropagator.CreateNoOutputPropagator() };
+        if (caFile is not null)
+        {
+            handler.SslOptions.CertificateChainPolicy = TrustOnly(caFile);
+        }
+
+        return handler;
+    }
+
+    private static X509ChainPolicy TrustOnly(string caFile)
+    {
+        var policy = new X509ChainPolicy { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck };
+        policy.CustomTrustStore.ImportFromPemFile(caFile);
+        return policy;
+    }
+}

@@ -1,0 +1,178 @@
+using System.Security.Cryptography;
+using Custodian.Server.Files;
+using Custodian.Vault.Service.Contents;
+
+namespace Custodian.Vault.Service.Backup;
+
+/// <summary>Copies a vault into a folder, and back.</summary>
+/// <remarks>
+/// <para>A backup folder has the database and its contents. Contents never change, so a later backup into the same folder copies only new
+/// ones. The backup first copies these, then replaces the folder's database, and last deletes contents that no row names any more. After a
+/// crash at any step, the folder holds the former backup or the new one.</para>
+/// <para>While a backup runs, the vault deletes no files.</para>
+/// </remarks>
+internal static class VaultBackup
+{
+    /// <summary>Writes a backup, also while the vault serves.</summary>
+    /// <exception cref="IOException">A file cannot be read or written, or the folder has another database.</exception>
+    /// <exception cref="StorageException">The database cannot be read.</exception>
+    internal static async Task<CopiedVault> WriteAsync(string data, string to, TimeProvider time, CancellationToken cancellation)
+    {
+        SqliteStoreOptions options = VaultDatabase.Options(data);
+        RequireEarlierBackup(options, VaultDatabase.Options(to));
+        DateTimeOffset started = time.GetUtcNow();
+        var source = new ContentFolder(data);
+        var target = new ContentFolder(to);
+        DurableFile.MakeFolder(to);
+        target.Make();
+        using DataLock keepsFiles = await WaitForRemovalsAsync(source.Aside, cancellation);
+        string staged = VaultDatabase.Options(to).Path + ".new";
+        File.Delete(staged);
+        try
+        {
+            using (SqliteConnection connection = SqliteConnections.OpenReader(options))
+            {
+                DurableFile.WriteNew(staged, ".partial", path => VaultDatabase.Copy(connection, path, started.ToUnixTimeMilliseconds()));
+            }
+
+            CopiedVault copied = ContentCopy.Run(staged, source, target, cancellation);
+            File.Move(staged, VaultDatabase.Options(to).Path, overwrite: true);
+            DurableFile.SyncFolderOf(staged);
+            DeleteStrays(VaultDatabase.Options(to), target);
+            DataHistory.NoteBackup(options.Path, started);
+            return copied;
+        }
+        catch (SqliteException failure)
+        {
+            throw SqliteFaults.Translate(failure, options.Path);
+        }
+    }
+
+    /// <summary>Copies a backup's contents into a data folder.</summary>
+    /// <exception cref="IOException">The folder cannot be written.</exception>
+    internal static CopiedVault RestoreContents(string from, string data, CancellationToken cancellation)
+    {
+        var target = new ContentFolder(data);
+        target.Make();
+        return ContentCopy.Run(VaultDatabase.Options(from).Path, new ContentFolder(from), target, cancellation);
+    }
+
+    /// <summary>
+    /// Puts a backup's database into a data folder that has none. It comes after the contents, so a crash leaves no database without them.
+    /// The operator chose the backup, and thereby accepts that it lacks all later changes.
+    /// </summary>
+    /// <param name="isLogDamaged">Whether entries of the backup's log are damaged or missing.</param>
+    /// <returns>Why the log stays damaged; null if it goes on.</returns>
+    /// <exception cref="IOException">There is a database already, or a file cannot be read or written.</exception>
+    /// <exception cref="StorageException">The backup's database is damaged in other places than old entries of the
+    /// log.</exception>
+    internal static string? RestoreDatabase(string from, string data, bool isLogDamaged, TimeProvider time)
+    {
+        string backup = VaultDatabase.Options(from).Path;
+        string? logDamage = null;
+        try
+        {
+            DurableFile.WriteNew(VaultDatabase.Options(data).Path, ".new", unfinished =>
+            {
+                DurableFile.CopyPrivately(backup, unfinished);
+                logDamage = VaultRestoration.AcceptBackup(unfinished, isLogDamaged, time.GetUtcNow().ToUnixTimeMilliseconds());
+            });
+            return logDamage;
+        }
+        catch (SqliteException failure)
+        {
+            throw SqliteFaults.Translate(failure, backup);
+        }
+    }
+
+    /// <summary>Every content that a database names, with its hash.</summary>
+    internal static List<(string File, long Size, ObjectHash Hash)> ReadContents(SqliteConnection connection) =>
+        connection.ReadAll(
+            "SELECT file, size, content FROM versions UNION ALL SELECT file, size, hash FROM uploads WHERE is_whole = 1",
+            found => (found.Text(0), found.Number(1), ObjectHash.TryRead(found.Blob(2), out ObjectHash hash) ? hash : default)
+        );
+
+    /// <summary>The hash of a file.</summary>
+    internal static async Task<ObjectHash> HashAsync(string path, CancellationToken cancellation)
+    {
+        await using FileStream file = File.OpenRead(path);
+        ObjectHash.TryRead(await SHA256.HashDataAsync(file, cancellation), out ObjectHash hash);
+        return hash;
+    }
+
+    /// <summary>
+    /// Refuses to replace a database that is no backup of this vault. A mistyped folder can be a data folder, and its vault would go on in
+    /// the deleted file. If somebody made the vault anew, the folder can have the only copy of the former one. And if an older state of the
+    /// vault was put in place, the backup has the changes that this vault forgot.
+    /// </summary>
+    private static void RequireEarlierBackup(SqliteStoreOptions database, SqliteStoreOptions there)
+    {
+        if (!File.Exists(there.Path))
+        {
+            return;
+        }
+
+        VaultIdentity held = Read(there, VaultDatabase.ReadIdentity);
+        if (held.CopiedMs == 0 || !held.RowKey.AsSpan().SequenceEqual(Read(database, VaultDatabase.ReadIdentity).RowKey))
+        {
+            throw new IOException($"{there.Path} is not a backup of this vault; choose another folder");
+        }
+
+        long newest = Read(there, VaultLogTable.ReadNewest);
+        if (!ReadEntry(there, newest).AsSpan().SequenceEqual(ReadEntry(database, newest)))
+        {
+            throw new IOException(
+                $"{there.Path} has changes that this vault lacks or cannot read; choose another folder, and keep this one"
+            );
+        }
+    }
+
+    private static byte[]? ReadEntry(SqliteStoreOptions database, long id)
+    {
+        try
+        {
+            return Read(database, connection => VaultLogTable.ReadEntries(connection, id, 1).FirstOrDefault());
+        }
+        catch (StorageException)
+        {
+            return null;
+        }
+    }
+
+    private static T Read<T>(SqliteStoreOptions database, Func<SqliteConnection, T> read)
+    {
+        try
+        {
+            using SqliteConnection connection = SqliteConnections.OpenReader(database);
+            return read(connection);
+        }
+        catch (SqliteException failure)
+        {
+            throw SqliteFaults.Translate(failure, database.Path);
+        }
+    }
+
+    private static async Task<DataLock> WaitForRemovalsAsync(string folder, CancellationToken cancellation)
+    {
+        DataLock? shared;
+        while ((shared = DataLock.TryShare(folder)) is null)
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, cancellation);
+        }
+
+        return shared;
+    }
+
+    /// <summary>Deletes contents that no row names, also those that a crash left half copied.</summary>
+    private static void DeleteStrays(SqliteStoreOptions database, ContentFolder folder)
+    {
+        using SqliteConnection connection = SqliteConnections.OpenReader(database);
+        foreach (string file in Directory.EnumerateFiles(folder.Content).Concat(Directory.EnumerateFiles(folder.Uploads)))
+        {
+            if (ContentFolder.IsName(Path.GetFileName(file)) && !UploadTable.IsNamed(connection, Path.GetFileName(file)))
+            {
+                File.Delete(file);
+            }
+        }
+    }
+}

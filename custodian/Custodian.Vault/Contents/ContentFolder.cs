@@ -1,0 +1,111 @@
+using System.Security.Cryptography;
+using Custodian.Server.Files;
+
+namespace Custodian.Vault.Service.Contents;
+
+/// <summary>
+/// The files beside the database. The folder <c>uploads</c> holds unfinished contents, <c>content</c> holds whole ones, and <c>aside</c>
+/// holds files that no row names. File names are random, and a file keeps its name when it moves to another folder.
+/// </summary>
+internal sealed class ContentFolder(string data)
+{
+    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+
+    internal string Content { get; } = Path.Combine(data, "content");
+
+    internal string Uploads { get; } = Path.Combine(data, "uploads");
+
+    internal string Aside { get; } = Path.Combine(data, "aside");
+
+    /// <summary>Free space of the disk, in bytes.</summary>
+    internal long FreeBytes => new DriveInfo(data).AvailableFreeSpace;
+
+    /// <summary>Refuses to store more when the disk is nearly full. So people can still read, delete and withdraw.</summary>
+    /// <exception cref="IOException">The disk has less free space than the reserve.</exception>
+    internal void RequireReserve(long reserve)
+    {
+        if (FreeBytes < reserve)
+        {
+            throw new IOException("the disk has too little free space to store, share or ask more; see quota:reserve_mib");
+        }
+    }
+
+    /// <summary>Makes the folders that are missing.</summary>
+    internal void Make()
+    {
+        foreach (string folder in (string[])[Content, Uploads, Aside])
+        {
+            Directory.CreateDirectory(folder, OwnerOnly | UnixFileMode.UserExecute);
+        }
+
+        DurableFile.SyncFolderOf(Content);
+    }
+
+    /// <summary>A name for a new file.</summary>
+    internal static string DrawName() => RandomNumberGenerator.GetHexString(32, lowercase: true);
+
+    /// <summary>Whether a file has such a name. Others are not the vault's.</summary>
+    internal static bool IsName(string file) => file.Length == 32 && file.All(char.IsAsciiHexDigitLower);
+
+    internal string PathOf(string file) => Path.Combine(Content, file);
+
+    /// <summary>How much of an upload has arrived.</summary>
+    internal long LengthOfUpload(string file)
+    {
+        var info = new FileInfo(Path.Combine(Uploads, file));
+        return info.Exists ? info.Length : 0;
+    }
+
+    /// <summary>Opens the file of an upload to append data. Makes the file if it is missing.</summary>
+    /// <exception cref="IOException">The disk is full or fails.</exception>
+    internal FileStream OpenUpload(string file) =>
+        new(
+            Path.Combine(Uploads, file),
+            new FileStreamOptions
+            {
+                Mode = FileMode.OpenOrCreate,
+                Access = FileAccess.ReadWrite,
+                BufferSize = 0,
+                UnixCreateMode = OwnerOnly,
+            }
+        );
+
+    /// <summary>
+    /// Moves a complete upload to the contents. After a crash before the move, the file is still an upload, and the next call for it
+    /// continues. After a crash later than that, the file is a content, which <see cref="IsContent"/> finds.
+    /// </summary>
+    /// <exception cref="IOException">The disk is full or fails.</exception>
+    internal void Keep(string file)
+    {
+        string upload = Path.Combine(Uploads, file);
+        if (File.Exists(upload))
+        {
+            DurableFile.Sync(upload);
+            File.Move(upload, PathOf(file), overwrite: false);
+        }
+
+        DurableFile.SyncFolderOf(PathOf(file));
+    }
+
+    internal bool IsContent(string file) => File.Exists(PathOf(file));
+
+    /// <summary>Deletes a file, wherever it is. Only for <see cref="FileRemoval"/>: the database decides which files may go.</summary>
+    internal void Delete(string file)
+    {
+        File.Delete(Path.Combine(Uploads, file));
+        File.Delete(PathOf(file));
+    }
+
+    /// <summary>
+    /// Moves a file that no row names to the folder <c>aside</c>. It is not deleted at once, because somebody may have restored an older
+    /// database by mistake.
+    /// </summary>
+    internal void SetAside(string path, DateTimeOffset now)
+    {
+        string aside = Path.Combine(Aside, Path.GetFileName(path));
+
+        // The time comes first. After a crash in between, a file with its old time would be deleted at once.
+        File.SetLastWriteTimeUtc(path, now.UtcDateTime);
+        File.Move(path, aside, overwrite: true);
+    }
+}

@@ -1,0 +1,162 @@
+using Custodian.Vault.Service.Calls;
+
+namespace Custodian.Vault.Service.Host;
+
+/// <summary>
+/// Deletes old data once an hour: uploads that no Change used, files that no row names, old questions, accounts that were set aside a
+/// year ago, and the grants of accounts that were deleted 90 days ago. Everything but the uploads waits until the clock is steady, because
+/// nobody could bring it back. It also tells readers of the resets that have taken effect.
+/// </summary>
+internal sealed partial class Housekeeping : IAsyncDisposable
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromHours(1);
+    private static readonly TimeSpan UploadTime = TimeSpan.FromDays(1);
+    private static readonly TimeSpan StrayTime = TimeSpan.FromDays(30);
+    private static readonly TimeSpan AskTime = TimeSpan.FromDays(90);
+
+    private readonly VaultStore _store;
+    private readonly ActiveUploads _active;
+    private readonly AccountRemoval _accounts;
+    private readonly FileRemoval _removal;
+    private readonly TimeProvider _time;
+    private readonly ILogger _logger;
+    private readonly SteadyClock _clock;
+    private readonly BackgroundLoop _loop;
+
+    public Housekeeping(
+        VaultStore store,
+        ActiveUploads active,
+        AccountRemoval accounts,
+        FileRemoval removal,
+        TimeProvider time,
+        ILogger<Housekeeping> logger
+    )
+    {
+        (_store, _active, _accounts, _removal, _time, _logger) = (store, active, accounts, removal, time, logger);
+        _clock = new SteadyClock(time);
+        _loop = new BackgroundLoop(TurnAsync, logger);
+    }
+
+    public ValueTask DisposeAsync() => _loop.DisposeAsync();
+
+    /// <summary>Runs every task once.</summary>
+    internal async Task TidyAsync(CancellationToken stop = default)
+    {
+        DateTimeOffset now = _time.GetUtcNow();
+        bool isSteady = _clock.IsSteady();
+        await _store.WriteAsync(connection => Forget(connection, now, isSteady), stop);
+        await _removal.RunAsync();
+        await SetStraysAsideAsync(now, stop);
+        if (isSteady)
+        {
+            foreach (string file in Directory.EnumerateFiles(_store.Contents.Aside).Where(file => IsOlder(file, now - StrayTime)))
+            {
+                File.Delete(file);
+            }
+
+            while (await _store.WriteAsync(connection => EndedGrantTable.ForgetSome(connection, Ms(now - EndedGrantTable.KeepTime)), stop))
+            { }
+        }
+
+        // This needs the most room in the database, so everything else is deleted before it.
+        await _accounts.RunAsync(stop);
+        await _removal.RunAsync();
+        foreach (long account in await _store.ReadAsync(connection => GrantEventWriter.ReadUntoldAside(connection, Ms(now)), stop))
+        {
+            await _store.WriteAsync((connection, events) => TellAside(AccountTable.Find(connection, account), events, now), stop);
+        }
+    }
+
+    private async Task TurnAsync(CancellationToken stop)
+    {
+        try
+        {
+            await TidyAsync(stop);
+        }
+        catch (Exception failure) when (failure is StorageException or IOException or UnauthorizedAccessException)
+        {
+            LogFailed(_logger, failure.Message);
+        }
+
+        await Task.Delay(Interval, _time, stop);
+    }
+
+    private bool Forget(SqliteConnection connection, DateTimeOffset now, bool isSteady)
+    {
+        foreach (StoredUpload upload in UploadTable.ReadOlder(connection, Ms(now - UploadTime)).Where(u => !_active.Contains(u.File)))
+        {
+            UploadTable.Forget(connection, upload);
+        }
+
+        connection.Run("DELETE FROM reads WHERE logged_ms < ?1", Ms(now - (3 * GrantedReading.Freshness)));
+        if (isSteady)
+        {
+            connection.Run("DELETE FROM asks WHERE asked_ms < ?1", Ms(now - AskTime));
+            ForgetAccounts(connection, now);
+        }
+
+        return true;
+    }
+
+    /// <summary>The account may have come back since it was listed.</summary>
+    private static bool TellAside(AccountHead owner, GrantEventWriter events, DateTimeOffset now)
+    {
+        if (owner.IsAside(Ms(now)))
+        {
+            events.TellAside(owner);
+        }
+
+        return true;
+    }
+
+    /// <summary>Deletes the contents of accounts that were set aside a year ago.</summary>
+    private void ForgetAccounts(SqliteConnection connection, DateTimeOffset now)
+    {
+        using var log = new VaultLogWriter(connection, _store.Vault, Ms(now));
+        foreach (AccountHead head in AccountTable.ReadAside(connection, Ms(now - AccountHead.AsideTime)))
+        {
+            AccountTable.Write(connection, head with { Keys = [], ResetMs = 0 });
+            AccountTable.Remove(connection, head);
+            log.Append(head.Row[..AccountRows.Size], new LoggedEvent(VaultEvent.Deleted, Signed: null), login: default);
+        }
+    }
+
+    /// <summary>
+    /// Sets files aside that no row names. The vault always writes a file's row before the file. If the row is missing, somebody replaced
+    /// the database by an older one, perhaps by mistake.
+    /// </summary>
+    private async Task SetStraysAsideAsync(DateTimeOffset now, CancellationToken stop)
+    {
+        int strays = 0;
+        foreach (string file in Files().Where(file => IsOlder(file, now - UploadTime)))
+        {
+            if (!await _store.ReadAsync(connection => UploadTable.IsNamed(connection, Path.GetFileName(file)), stop))
+            {
+                _store.Contents.SetAside(file, now);
+                strays++;
+            }
+        }
+
+        if (strays > 0)
+        {
+            LogStrays(_logger, strays, _store.Contents.Aside, StrayTime.TotalDays);
+        }
+    }
+
+    private IEnumerable<string> Files() =>
+        Directory.EnumerateFiles(_store.Contents.Content).Concat(Directory.EnumerateFiles(_store.Contents.Uploads));
+
+    private static bool IsOlder(string file, DateTimeOffset time) => File.GetLastWriteTimeUtc(file) < time.UtcDateTime;
+
+    private static long Ms(DateTimeOffset time) => time.ToUnixTimeMilliseconds();
+
+    [LoggerMessage(
+        20,
+        LogLevel.Warning,
+        "{Files} files that the database does not name were moved to {Folder}; they are deleted after {Days} days"
+    )]
+    private static partial void LogStrays(ILogger logger, int files, string folder, double days);
+
+    [LoggerMessage(21, LogLevel.Warning, "old data could not be deleted: {Why}; the vault tries again in an hour")]
+    private static partial void LogFailed(ILogger logger, string why);
+}

@@ -1,0 +1,47 @@
+using Custodian.Server.Log;
+
+namespace Custodian.Vault.Service.Verify;
+
+/// <summary>Compares the entries of a vault's log with what the database keeps of their tree.</summary>
+internal static class VaultLogCheck
+{
+    /// <summary>Adds what is wrong to the findings. A log that cannot be read is a finding, too.</summary>
+    /// <returns>How many entries the log has.</returns>
+    internal static long Run(SqliteConnection connection, List<string> findings)
+    {
+        long size = 0;
+        try
+        {
+            size = VaultLogTable.ReadNewest(connection);
+            Compare(connection, size, findings);
+        }
+        catch (Exception unreadable) when (unreadable is SqliteException or InvalidCastException)
+        {
+            findings.Add($"the log cannot be read to its end: {unreadable.Message}");
+        }
+
+        return size;
+    }
+
+    private static void Compare(SqliteConnection connection, long size, List<string> findings)
+    {
+        var tree = new TreeCheck(VaultLogTable.ReadBlocks(connection), VaultLogTable.ReadCheckpoint(connection), (where, what) =>
+            findings.Add($"the log, {where}: {what}")
+        );
+        for (long id = 1; id <= size; )
+        {
+            foreach (TreeEntry entry in VaultLogTable.ReadPage(connection, id))
+            {
+                if (entry.Id != id++ || !entry.IsAuthentic)
+                {
+                    findings.Add($"log entry {id - 1} is missing or damaged");
+                    return;
+                }
+
+                tree.Add(entry.Id, entry.Bytes.Span);
+            }
+        }
+
+        tree.Finish();
+    }
+}

@@ -1,0 +1,129 @@
+using System.Text;
+using Custodian.Vault.Service.Backup;
+using Custodian.Vault.Service.Contents;
+
+namespace Custodian.Vault.Service.Verify;
+
+/// <summary>The result of a verification.</summary>
+internal sealed record VerifiedVault(long Accounts, long Changes, long Contents, long LogEntries, IReadOnlyList<string> Findings)
+{
+    internal bool IsSound => Findings.Count == 0;
+}
+
+/// <summary>Checks a data folder, or a backup. Findings name accounts by the first eight bytes of their rows' names.</summary>
+internal sealed class VaultVerifier(string data, VaultId vault)
+{
+    private const int MostFindings = 1000;
+
+    private readonly List<string> _findings = [];
+
+    /// <exception cref="StorageException">The database cannot be read.</exception>
+    internal async Task<VerifiedVault> RunAsync(CancellationToken cancellation)
+    {
+        SqliteStoreOptions options = VaultDatabase.Options(data);
+        try
+        {
+            using SqliteConnection connection = SqliteConnections.OpenReader(options);
+            connection.Run("BEGIN");
+            if (VaultDatabase.ReadIdentity(connection).Vault is var found && found != vault)
+            {
+                _findings.Add($"the database is of vault {found}");
+            }
+
+            CheckFile(connection);
+            (long accounts, long changes) = CheckChains(connection);
+            GrantEventCheck.Run(connection, _findings);
+            long entries = VaultLogCheck.Run(connection, _findings);
+            List<(string File, long Size, ObjectHash Hash)> contents = VaultBackup.ReadContents(connection);
+            await CheckContentsAsync(contents, cancellation);
+            return new VerifiedVault(accounts, changes, contents.Count, entries, [.. _findings.Take(MostFindings)]);
+        }
+        catch (SqliteException failure)
+        {
+            throw SqliteFaults.Translate(failure, options.Path);
+        }
+    }
+
+    private void CheckFile(SqliteConnection connection)
+    {
+        int version = Schema.VersionOf(connection);
+        if (!Schema.HasExpectedTables(connection, [.. VaultSchema.Migrations.Where(step => step.To <= version)]))
+        {
+            _findings.Add("the tables are not those that this program makes");
+        }
+
+        try
+        {
+            StructureCheck.Run(connection, AddDamage, _findings.Add);
+        }
+        catch (SqliteException damaged)
+        {
+            AddDamage(damaged.Message);
+        }
+
+        void AddDamage(string what) => _findings.Add($"the database's file is damaged: {what}");
+    }
+
+    /// <summary>Each account's Changes must follow one another up to its head.</summary>
+    private (long Accounts, long Changes) CheckChains(SqliteConnection connection)
+    {
+        long changes = 0;
+        List<AccountHead> heads = AccountTable.ReadAll(connection);
+        foreach (AccountHead head in heads)
+        {
+            using var find = new Statement(connection, "SELECT counter, change FROM changes WHERE account = ?1 ORDER BY counter");
+            using Statement.Rows found = find.Query(head.Id);
+            (long Counter, ObjectHash Hash)? last = null;
+            while (found.Read())
+            {
+                byte[] signed = found.Blob(1);
+                if (last is { } before && !Follows(signed, before.Counter, before.Hash))
+                {
+                    _findings.Add($"account {NameOf(head)}: its change {found.Number(0)} does not follow the one before");
+                }
+
+                last = (found.Number(0), ObjectHash.Of(signed));
+                changes++;
+            }
+
+            if (head.Keys.Length > 0 && (last?.Counter != head.Counter || last?.Hash != head.Newest))
+            {
+                _findings.Add($"account {NameOf(head)}: its newest changes are missing");
+            }
+        }
+
+        return (heads.Count, changes);
+    }
+
+    private static bool Follows(byte[] signed, long counter, ObjectHash hash)
+    {
+        try
+        {
+            var change = VaultChange.ReadUnverified(Encoding.UTF8.GetString(signed));
+            return change.Counter == counter + 1 && change.Previous == hash;
+        }
+        catch (VaultFormatException)
+        {
+            return false;
+        }
+    }
+
+    private async Task CheckContentsAsync(List<(string File, long Size, ObjectHash Hash)> contents, CancellationToken cancellation)
+    {
+        var folder = new ContentFolder(data);
+        foreach ((string file, long size, ObjectHash hash) in contents)
+        {
+            var info = new FileInfo(folder.PathOf(file));
+            if (!info.Exists)
+            {
+                _findings.Add($"content {file} is missing");
+            }
+            else if (info.Length != size || await VaultBackup.HashAsync(info.FullName, cancellation) != hash)
+            {
+                _findings.Add($"content {file} is damaged");
+            }
+        }
+    }
+
+    private static string NameOf(AccountHead head) => Convert.ToHexStringLower(head.Row.AsSpan(0, 8));
+}
