@@ -50,7 +50,8 @@ internal static class KitPage
             {Login(kit)}
             <h2>Steps, on a new device</h2>
             <ol>
-            <li>Log in to your account in the browser, and <b>sign out all devices</b> there. Then no finder or thief can act as you.</li>
+            <li>Log in to your account in the browser, and <b>sign out all devices</b> there. Then no finder or thief can log in as you.
+            A login that is on the lost device may last some hours more, so do not wait with the next steps.</li>
             <li>Get the command <code>custody</code> from the app or company that you enrolled with.</li>
             {Setup(kit)}
             {Recover(kit)}

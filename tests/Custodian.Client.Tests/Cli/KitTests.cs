@@ -58,6 +58,14 @@ public sealed class KitTests : IDisposable
         Assert.Contains(_home.Fingerprint(), output, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Kit_StepOfSigningOut_SaysThatALoginMayLastLonger()
+    {
+        await MakePageAsync();
+
+        Assert.Contains("may last some hours", await File.ReadAllTextAsync(Page), StringComparison.Ordinal);
+    }
+
     /// <summary>A person may have only the paper. It must say that there is a vault, too.</summary>
     [Fact]
     public async Task Kit_DeviceHasAVault_NamesIt()
