@@ -39,7 +39,7 @@ const web = {
   redirect_uris: ['http://localhost:5173/'],
 };
 
-// docs/operators/identity-providers.md shows the lines between these marks.
+// docs/operators/access-tokens.md shows the lines between these marks.
 // page: begin
 const NODES = 'https://custody.acme.example/';
 

@@ -3,16 +3,18 @@ using Custodian.Node.Host;
 
 namespace Custodian.Node.Tests.Host;
 
-/// <summary>Operators must be able to copy every example of docs/operators/identity-providers.md into a node's configuration.</summary>
+/// <summary>Operators must be able to copy every example of issuers from the manual into a node's configuration.</summary>
 public sealed class IssuerExamplesTests
 {
-    [Fact]
-    public void Load_EveryExampleOfThePage_IsWithoutMistakes()
+    [Theory]
+    [InlineData("docs/operators/identity-providers.md")]
+    [InlineData("docs/operators/access-tokens.md")]
+    public void Load_EveryExampleOfThePage_IsWithoutMistakes(string page)
     {
         JsonNode[] examples =
         [
             .. Repository
-                .Read("docs/operators/identity-providers.md")
+                .Read(page)
                 .Split("```json\n")[1..]
                 .Select(part => JsonNode.Parse(part.Split("```")[0])!)
                 .Where(example => example["issuers"] is not null),
