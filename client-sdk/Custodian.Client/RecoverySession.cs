@@ -28,6 +28,12 @@ public sealed class RecoverySession : IDisposable
     /// <summary>As <see cref="CustodianClientOptions.TryOlderRecords"/>, which is the default, for the next tries of this session.</summary>
     public bool TryOlderRecords { get; set; }
 
+    /// <summary>
+    /// Whether the secret is tried at no older record once it has opened a newer one; false by default. Set it if you know that the older
+    /// one has another secret: a try there stands in the user's history as a wrong secret. It overrides <see cref="TryOlderRecords"/>.
+    /// </summary>
+    public bool SkipOlderRecords { get; set; }
+
     /// <summary>The account as the nodes show it. It becomes more complete as slow nodes answer.</summary>
     public AccountDescription Account => Leftovers.Describe(_operation, _query.View());
 
@@ -169,7 +175,7 @@ public sealed class RecoverySession : IDisposable
     private async Task<RecoverResult> OpenOnceAsync(SecretBytes utf8, bool awaitsSettlement, CancellationToken cancellation)
     {
         _isTried = true;
-        RecoveryFlow flow = new(_operation, _query, TryOlderRecords);
+        RecoveryFlow flow = new(_operation, _query, TryOlderRecords) { SkipsOlder = SkipOlderRecords };
         ImmutableArray<OpenedRecord> opened = await flow.RunAsync(utf8, cancellation).ConfigureAwait(false);
         return opened.IsEmpty
             ? throw await ExplainAsync(flow, cancellation).ConfigureAwait(false)

@@ -25,6 +25,9 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query, bool
     private readonly List<HeldRecord> _tooLarge = [];
     private AccountView _seen = query.View();
 
+    /// <summary>Whether no older record is tried after a newer one has opened, however many attempts it has left.</summary>
+    internal bool SkipsOlder { get; init; }
+
     /// <summary>Whether enough nodes evaluated the secret at some record: they have counted it as wrong.</summary>
     internal bool IsCounted => _failed.Exists(t => t.IsComplete);
 
@@ -120,16 +123,15 @@ internal sealed class RecoveryFlow(Operation operation, AccountQuery query, bool
 
     /// <summary>
     /// Whether a record is still to be tried, given those that have opened. Not if one of them says that it holds the same key, nor if it
-    /// is older and has no attempts to spare.
+    /// is older and is to be spared.
     /// </summary>
     private bool IsWanted(HeldRecord record) =>
         !_opened.Exists(o =>
             o.Payload is { } payload
-            && (
-                payload.SameKey.Contains(record.Header.RecordId)
-                || (o.Header.Generation > record.Header.Generation && !triesOlder && !RetirementRule.HasAttemptsToSpare(record))
-            )
+            && (payload.SameKey.Contains(record.Header.RecordId) || (o.Header.Generation > record.Header.Generation && IsSpared(record)))
         );
+
+    private bool IsSpared(HeldRecord older) => SkipsOlder || !(triesOlder || RetirementRule.HasAttemptsToSpare(older));
 
     private RecoveryFailure Failure(AccountView now) => new(operation, _seen, now, [.. _failed], [.. _tooLarge]);
 

@@ -32,7 +32,7 @@ public sealed record LeftoverRecord
 /// <summary>Why a <see cref="LeftoverRecord"/> stays.</summary>
 public enum LeftoverReason
 {
-    /// <summary>Its key is unknown. No secret was given, or the record takes no attempt now, or too few nodes answered.</summary>
+    /// <summary>Its key is unknown. No secret was given, the record was skipped or takes no attempt now, or too few nodes answered.</summary>
     NotTried,
 
     /// <summary>

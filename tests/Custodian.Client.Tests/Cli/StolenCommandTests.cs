@@ -31,10 +31,14 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
         using Theft theft = await Theft.CommitAsync(Device);
         await using DeviceWithVault next = await theft.NewDeviceAsync();
         Assert.True(await theft.IsSharedAsync());
+        int attempts = Device.Custodians.Set[0].Script.Count("Evaluate");
 
         var ran = await next.PersonAsync(["stolen", "--new-key", next.Folder["new.pem"]], [("secret: ", "secret"), .. NewSecret]);
 
         AssertSays(ExitCode.Done, "confirm each contact anew", ran);
+
+        // Each secret is tried at its own record alone, so the history shows no wrong one.
+        Assert.Equal(attempts + 2, Device.Custodians.Set[0].Script.Count("Evaluate"));
         Assert.DoesNotContain("warning", ran.Messages, StringComparison.Ordinal);
         Assert.Equal(await File.ReadAllTextAsync(Device.Folder["private.pem"]), await File.ReadAllTextAsync(next.Folder["former-key"]));
         await theft.AssertOverAsync(next);

@@ -67,11 +67,11 @@ internal sealed class TheftCustody(ClientCall call, TheftChoices choices, TheftS
             cancellation
         );
 
-    /// <summary>Gets the key of a record back.</summary>
+    /// <summary>Gets the key of the new record back.</summary>
     /// <exception cref="CommandFailedException">The secret opens another record.</exception>
     internal async Task RecoverAsync(RecordId record, SecretText secret, CancellationToken cancellation)
     {
-        await TakeAsync(await secrets.RecoverAsync(secret, cancellation), cancellation);
+        await TakeAsync(await secrets.RecoverNewAsync(secret, cancellation), cancellation);
         if (Present.Record.Id != record)
         {
             throw TheftFailures.Overtaken();

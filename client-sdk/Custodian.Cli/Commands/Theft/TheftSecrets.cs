@@ -41,15 +41,21 @@ internal sealed class TheftSecrets(ClientCall call, bool? allowWeak) : IDisposab
         }
         catch (WrongSecretException) when (isSeveral)
         {
-            return await RecoverAsync(former, cancellation);
+            _present = former;
+            return await call.Client.RecoverAsync(former.Span, call.Progress, cancellation);
         }
     }
 
-    /// <summary>Recovers with a secret, which is the present one from then on.</summary>
-    internal Task<RecoverResult> RecoverAsync(SecretText secret, CancellationToken cancellation)
+    /// <summary>
+    /// Recovers with the new secret, which is the present one from then on. A try at the former record would write a wrong secret into the
+    /// history, and other devices would take it for the thief's.
+    /// </summary>
+    internal async Task<RecoverResult> RecoverNewAsync(SecretText secret, CancellationToken cancellation)
     {
         _present = secret;
-        return call.Client.RecoverAsync(secret.Span, call.Progress, cancellation);
+        using RecoverySession session = await call.Client.PrepareRecoveryAsync(call.Progress, cancellation);
+        session.SkipOlderRecords = true;
+        return await session.RecoverAsync(secret.Span, cancellation);
     }
 
     /// <summary>
