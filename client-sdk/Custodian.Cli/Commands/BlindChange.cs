@@ -81,7 +81,7 @@ internal sealed class BlindChange(ClientCall call, KeyOptions options, bool mayR
         };
         call.Progress.Pause();
         return TypedConfirmation.RequireAsync(
-            call.CommandEnvironment,
+            call.Environment,
             $"{effect}\nyou choose a new secret for it; afterwards the old one opens nothing",
             "forgotten",
             "run it in a terminal",

@@ -21,7 +21,7 @@ internal static class CheckCommand
     /// <returns>Whether the custodians keep no other record afterwards.</returns>
     internal static async Task<bool> RunAsync(ClientCall call, CancellationToken cancellation)
     {
-        DateTimeOffset begun = call.CommandEnvironment.Time.GetUtcNow();
+        DateTimeOffset begun = call.Environment.Time.GetUtcNow();
         await call.RequireLoginAsync(cancellation);
         using SecretText secret = await call.Secrets.AskAsync("secret", cancellation);
         using RecoverySession session = await call.Client.PrepareRecoveryAsync(call.Progress, cancellation);

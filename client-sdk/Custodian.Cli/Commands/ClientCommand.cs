@@ -1,9 +1,6 @@
-using Custodian.Cli.Secrets;
-using Custodian.Cli.State;
-
 namespace Custodian.Cli.Commands;
 
-/// <summary>Gives a command the set, the tokens, a source of secrets, and a client for as long as it runs.</summary>
+/// <summary>Gives a command the options of the custodians, and a client of theirs for as long as it runs.</summary>
 internal static class ClientCommand
 {
     /// <summary>The work of the command.</summary>
@@ -29,14 +26,10 @@ internal static class ClientCommand
     )
     {
         ClientOptions options = new();
-        Option<bool> secretStdin = new(Caller.SecretStdinName)
-        {
-            Description = "read the secret from standard input, one line, instead of asking for it",
-        };
         options.AddTo(command, isFirst);
         if (takesSecret)
         {
-            command.Add(secretStdin);
+            command.Add(Caller.SecretStdinOption("read the secret from standard input, one line, instead of asking for it"));
         }
 
         Option<bool> tryOlder = new(LeftoverReport.TryOlderName)
@@ -50,57 +43,45 @@ internal static class ClientCommand
 
         CommandBody.Attach(command, environment, async (parsed, reporter, cancellation) =>
         {
-            await using ClientInput input = await options.ReadAsync(parsed, environment, interrupted is not null, reporter, cancellation);
-            CustodianClientOptions clientOptions = input.NewOptions(environment, reporter);
-            clientOptions.TryOlderRecords = parsed.GetResult(tryOlder) is not null && parsed.GetValue(tryOlder);
-            adjust?.Invoke(parsed, clientOptions);
-            using StartOverChoice key = new(input, clientOptions, environment, isFirst ? 0 : options.StartedOver(parsed));
-            await input.Tokens.RenewAsync(key.Client, cancellation);
-            await using ProgressLines progress = new(reporter, environment.Time, input.Set.Nodes);
-            SecretInput secrets = new(environment, takesSecret && parsed.GetValue(secretStdin), reporter.IsForPerson)
-            {
-                Renew = token => input.Tokens.RenewAsync(key.Client, token),
-            };
-            ClientCall call = new()
-            {
-                Parsed = parsed,
-                CommandEnvironment = environment,
-                Reporter = reporter,
-                Progress = progress,
-                Secrets = secrets,
-                Inputs =
-                [
-                    .. input.Files,
-                    .. input.Tokens.FilesOf(input.Set.Nodes.Select(n => n.Id)),
-                    .. environment.Redirected.Where(f => secrets.IsStandardInput && f.Use == CommandEnvironment.InputName),
-                ],
-                State = key.State,
-                Tokens = input.Tokens,
-                Client = key.Client,
-            };
-            try
-            {
-                await (interrupted is null ? work(call, cancellation) : RunAsync(call, work, interrupted, cancellation));
-            }
-            catch (Exception error)
-                when (input.Tokens is SavedLogin { Ended: not null }
-                    && Failures.Of(error).ExitCode is ExitCode.TokenRefused or ExitCode.TooFewNodes
-                )
-            {
-                throw Failures.Of(((SavedLogin)input.Tokens).Ended!);
-            }
-            catch (Exception error) when (StartedOver.MayExplain(error))
-            {
-                throw await key.ExplainAsync(error, secrets, cancellation);
-            }
+            Caller caller = new(parsed, environment, reporter);
+            await using ClientInput input = await options.ReadAsync(caller, isLoginNeeded: interrupted is not null, cancellation);
+            await using ClientCall call = await ClientCall.OpenAsync(
+                caller,
+                input,
+                isFirst ? 0 : options.StartedOver(parsed),
+                client =>
+                {
+                    client.TryOlderRecords = parsed.GetResult(tryOlder) is not null && parsed.GetValue(tryOlder);
+                    adjust?.Invoke(parsed, client);
+                },
+                cancellation
+            );
+            await RunAsync(call, work, interrupted, cancellation);
         });
+    }
+
+    private static async Task RunAsync(ClientCall call, Work work, InterruptionHint? interrupted, CancellationToken cancellation)
+    {
+        try
+        {
+            await (interrupted is null ? work(call, cancellation) : ChangeAsync(call, work, interrupted, cancellation));
+        }
+        catch (Exception error)
+            when (call.Login?.Ended is { } ended && Failures.Of(error).ExitCode is ExitCode.TokenRefused or ExitCode.TooFewNodes)
+        {
+            throw Failures.Of(ended);
+        }
+        catch (Exception error) when (StartedOver.MayExplain(error))
+        {
+            throw await call.ExplainAsync(error, cancellation);
+        }
     }
 
     /// <summary>
     /// After the first Activate, cancellation does not stop the operation. The process may be killed all the same, so this prints at once
     /// which secret is valid.
     /// </summary>
-    private static async Task RunAsync(ClientCall call, Work work, InterruptionHint interrupted, CancellationToken cancellation)
+    private static async Task ChangeAsync(ClientCall call, Work work, InterruptionHint interrupted, CancellationToken cancellation)
     {
         using CancellationTokenRegistration late = cancellation.Register(() =>
         {

@@ -74,47 +74,39 @@ internal sealed class ClientOptions
     }
 
     /// <summary>Reads what the command line names, and the rest from <c>custody setup</c>.</summary>
-    /// <param name="environment">Input, output and clock.</param>
     /// <param name="isLoginNeeded">Whether the command stops if the <c>login.json</c> beside a set file has mistakes.</param>
     /// <exception cref="CommandFailedException">Something cannot be read, or is neither given nor set up.</exception>
     /// <exception cref="CustodianSetException">The set is not usable.</exception>
-    internal async Task<ClientInput> ReadAsync(
-        ParseResult parsed,
-        CommandEnvironment environment,
-        bool isLoginNeeded,
-        Reporter reporter,
-        CancellationToken cancellation
-    )
+    internal async Task<ClientInput> ReadAsync(Caller caller, bool isLoginNeeded, CancellationToken cancellation)
     {
-        ClientInput input = parsed.GetValue(_set) is { } path
-            ? ReadFiles(path, parsed, environment, isLoginNeeded, reporter)
-            : await ReadSetupAsync(parsed, environment, reporter, cancellation);
+        ClientInput input = caller.Parsed.GetValue(_set) is { } path
+            ? ReadFiles(path, caller, isLoginNeeded)
+            : await ReadSetupAsync(caller, cancellation);
         foreach (SetMistake warning in input.Set.Warnings)
         {
-            reporter.Warn($"the set of custodians writes one name in several ways: {warning}", "it works, but tell the makers of the app");
+            caller.Reporter.Warn(
+                $"the set of custodians writes one name in several ways: {warning}",
+                "it works, but tell the makers of the app"
+            );
         }
 
         return input;
     }
 
-    private ClientInput ReadFiles(string path, ParseResult parsed, CommandEnvironment environment, bool isLoginNeeded, Reporter reporter)
+    private ClientInput ReadFiles(string path, Caller caller, bool isLoginNeeded)
     {
         SetInput set = ReadSet(_set.Name, path);
-        var login = LoginInput.Read(set, isLoginNeeded, reporter);
-        return new ClientInput(set.Set, login, FindTokens(parsed, environment, reporter)!, set.Files, State: null);
+        var login = LoginInput.Read(set, isLoginNeeded, caller.Reporter);
+        return new ClientInput(set.Set, login, FindTokens(caller)!, set.Files, State: null);
     }
 
-    private async Task<ClientInput> ReadSetupAsync(
-        ParseResult parsed,
-        CommandEnvironment environment,
-        Reporter reporter,
-        CancellationToken cancellation
-    )
+    private async Task<ClientInput> ReadSetupAsync(Caller caller, CancellationToken cancellation)
     {
+        (ParseResult parsed, CommandEnvironment environment, Reporter reporter) = caller;
         SavedSetup setup = SavedSetup.Required(environment, parsed.CommandResult.Command);
         (CustodianSet saved, CustodianLogin? login) = setup.Current.Parse();
         StateFolder folder = StateFolder.Required(environment);
-        TokenSource? given = FindTokens(parsed, environment, reporter);
+        TokenSource? given = FindTokens(caller);
         CommandState state = new(
             folder,
             given is null
@@ -149,9 +141,9 @@ internal sealed class ClientOptions
 
     /// <summary>The tokens, from wherever they were said to come; null if nothing was said.</summary>
     /// <exception cref="CommandFailedException">They cannot come from there.</exception>
-    internal TokenSource? FindTokens(ParseResult parsed, CommandEnvironment surroundings, Reporter reporter) =>
-        parsed.GetValue(_tokens) is { } pattern ? new FileTokens(NodeFilePattern.Parse(pattern))
-        : parsed.GetValue(_tokensVariable) is { } variable ? EnvironmentTokens.Parse(variable, surroundings.Variable(variable))
-        : parsed.GetValue(_tokensCommand) is { } command ? new CommandTokens(command, surroundings, reporter)
+    internal TokenSource? FindTokens(Caller caller) =>
+        caller.Parsed.GetValue(_tokens) is { } pattern ? new FileTokens(NodeFilePattern.Parse(pattern))
+        : caller.Parsed.GetValue(_tokensVariable) is { } name ? EnvironmentTokens.Parse(name, caller.Environment.Variable(name))
+        : caller.Parsed.GetValue(_tokensCommand) is { } command ? new CommandTokens(command, caller.Environment, caller.Reporter)
         : null;
 }

@@ -49,7 +49,7 @@ internal static class DeleteCommand
             {
                 string what =
                     $"this removes your key from all {Wording.Count(call.Set.Nodes.Length, "custodian")} of {call.Set.Id}, for good";
-                await TypedConfirmation.RequireAsync(call.CommandEnvironment, string.Join('\n', [what, .. doubts]), "delete", cancellation);
+                await TypedConfirmation.RequireAsync(call.Environment, string.Join('\n', [what, .. doubts]), "delete", cancellation);
             }
 
             DeleteResult deleted =

@@ -140,7 +140,7 @@ internal static class EnrollCommand
     {
         if (call.State is not null && path != KeyOptions.StandardInput)
         {
-            SavedKeyFile.Offer(call.CommandEnvironment, path);
+            SavedKeyFile.Offer(call.Environment, path);
         }
     }
 
@@ -163,7 +163,7 @@ internal static class EnrollCommand
         call.Progress.Pause();
         if (IsPersonThere(call) && call.State is { IsLoggedIn: true, User: { } user, Account: { } account })
         {
-            await WayToLogInQuestion.AskAsync(call.CommandEnvironment, call.Reporter, user, account, cancellation);
+            await WayToLogInQuestion.AskAsync(call.Environment, call.Reporter, user, account, cancellation);
         }
 
         using SecretText secret = await call.Secrets.AskNewAsync("new secret", options.AllowsWeakSecret(call.Parsed), cancellation);
@@ -192,12 +192,12 @@ internal static class EnrollCommand
         // The person may think for minutes, and a core image of this process would hold the owner key.
         enrolled.Dispose();
         call.Progress.Pause();
-        if (call.State is not null && IsPersonThere(call) && SavedSetup.Find(call.CommandEnvironment) is { } setup)
+        if (call.State is not null && IsPersonThere(call) && SavedSetup.Find(call.Environment) is { } setup)
         {
-            KeptFiles files = new(call.CommandEnvironment, call.Reporter, setup);
+            KeptFiles files = new(call.Environment, call.Reporter, setup);
             try
             {
-                await new KitAndReminderQuestion(call.CommandEnvironment, call.Reporter, files).AskAsync(cancellation);
+                await new KitAndReminderQuestion(call.Environment, call.Reporter, files).AskAsync(cancellation);
             }
             catch (OperationCanceledException) { }
         }

@@ -44,7 +44,7 @@ internal static class FirstKey
     /// <exception cref="CommandFailedException">The person has a vault, or may have one.</exception>
     internal static async Task RefuseVaultAsync(ClientCall call, CancellationToken cancellation)
     {
-        if (call.State is null || SavedVault.Find(call.CommandEnvironment)?.IsOwnRoot == true)
+        if (call.State is null || SavedVault.Find(call.Environment)?.IsOwnRoot == true)
         {
             return;
         }

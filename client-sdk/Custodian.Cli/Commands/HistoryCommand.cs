@@ -32,7 +32,8 @@ internal static class HistoryCommand
         ClientCommand.Attach(
             command,
             environment,
-            (parsed, options) => options.LogKeys = NodeKeys(environment, parsed.GetValue(keys), parsed.GetValue<string?>("--set")),
+            (parsed, options) =>
+                options.LogKeys = LogKeyFiles.OfNodes(environment, parsed.GetValue(keys), parsed.GetValue<string?>("--set")),
             takesSecret: false,
             interrupted: null,
             (call, cancellation) =>
@@ -63,14 +64,16 @@ internal static class HistoryCommand
         );
         CommandBody.Attach(command, environment, (parsed, reporter, _) =>
         {
-            HistoryEvidence evidence = Read(parsed.GetRequiredValue(file), path => HistoryEvidence.Parse(File.ReadAllText(path)));
+            HistoryEvidence evidence = LogKeyFiles.Read(parsed.GetRequiredValue(file), path =>
+                HistoryEvidence.Parse(File.ReadAllText(path))
+            );
             bool isNamed = parsed.GetValue(subject) is not null;
             if (isNamed && evidence.Account != AccountId.Derive(evidence.Set, parsed.GetValue(issuer)!, parsed.GetValue(subject)!))
             {
                 throw new CommandFailedException(ExitCode.Failed, "evidence", "this is the history of another user, or of another set");
             }
 
-            AccountHistory history = evidence.Read(Read(parsed.GetRequiredValue(keys), CustodianLogKeys.Load));
+            AccountHistory history = evidence.Read(LogKeyFiles.Read(parsed.GetRequiredValue(keys), CustodianLogKeys.Load));
             bool isWhole = !history.SignedBy.IsEmpty && history.Nodes.Values.All(outcome => outcome.Condition == NodeCondition.Answered);
             if (isWhole || !reporter.Json)
             {
@@ -93,25 +96,6 @@ internal static class HistoryCommand
 
     private static Option<string> KeysOption(string which) =>
         new("--keys") { Description = $"the public keys of the custodians' logs{which}", HelpName = "FILE" };
-
-    /// <summary>The keys of the vault's log: those that were named, or those of <c>custody setup</c>. Null if there are none.</summary>
-    internal static CustodianLogKeys? VaultKeys(CommandEnvironment environment, string? named) =>
-        named is not null ? Read(named, CustodianLogKeys.Load) : SavedKeys(environment, files => files.VaultKeys);
-
-    /// <summary>The keys that were named, or those that belong to the set; null if there are none.</summary>
-    private static CustodianLogKeys? NodeKeys(CommandEnvironment environment, string? named, string? set)
-    {
-        string beside = Path.Combine(Path.GetDirectoryName(set) ?? "", CustodianLogKeys.FileName);
-        return named is not null ? Read(named, CustodianLogKeys.Load)
-            : set is null ? SavedKeys(environment, files => files.LogKeys)
-            : File.Exists(beside) ? Read(beside, CustodianLogKeys.Load)
-            : null;
-    }
-
-    private static CustodianLogKeys? SavedKeys(CommandEnvironment environment, Func<CompanionFiles, string?> choose) =>
-        SavedSetup.Find(environment)?.Current.Companions is { } files && choose(files) is { } text
-            ? Read("the copy of the log keys that custody setup keeps", _ => CustodianLogKeys.Parse(text))
-            : null;
 
     private static async Task RunAsync(ClientCall call, string? save, bool overwrite, CancellationToken cancellation)
     {
@@ -139,21 +123,5 @@ internal static class HistoryCommand
             HistoryReport.Text(history, isNewDevice) + HistoryReport.Unsigned(history)
         );
         RecentEventsNotice.Remember(call, history);
-    }
-
-    private static T Read<T>(string path, Func<string, T> read)
-    {
-        try
-        {
-            return read(path);
-        }
-        catch (FormatException wrong)
-        {
-            throw CommandFailedException.Usage($"{path} cannot be used: {wrong.Message}");
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
-        {
-            throw CommandFailedException.Usage($"cannot read {path}: {Wording.OfFile(error)}");
-        }
     }
 }

@@ -249,5 +249,5 @@ internal sealed class KeyOptions
                 "standard input cannot hold both the key and the secret",
                 "leave one of --key - and --secret-stdin out"
             )
-            : call.CommandEnvironment.Input;
+            : call.Environment.Input;
 }

@@ -84,7 +84,7 @@ internal static class LeftoverRemoval
         {
             call.Progress.Pause();
             string what = $"{Describe(unread)}this change destroys it, and keeps only the key that you named";
-            await TypedConfirmation.RequireAsync(call.CommandEnvironment, what, Word, "run it in a terminal", cancellation);
+            await TypedConfirmation.RequireAsync(call.Environment, what, Word, "run it in a terminal", cancellation);
             return;
         }
 
@@ -108,7 +108,7 @@ internal static class LeftoverRemoval
     {
         cancellation.ThrowIfCancellationRequested();
         call.Progress.Pause();
-        using Terminal terminal = Terminal.Open(call.CommandEnvironment.TerminalPath, "run it in a terminal");
+        using Terminal terminal = Terminal.Open(call.Environment.TerminalPath, "run it in a terminal");
         return await terminal.AskAsync(question, cancellation);
     }
 
@@ -118,6 +118,6 @@ internal static class LeftoverRemoval
     /// <summary>Whether the present key is not known to open a vault that has no root of its own.</summary>
     private static bool IsVaultInDoubt(ClientCall call, RecordId present) =>
         KnownVault
-            .All(call.CommandEnvironment)
+            .All(call.Environment)
             .Any(vault => !vault.HasOwnRoot && call.Roots.Ties.Of(vault.Id) != new RootTie(present.ToString(), RootState.Kept));
 }

@@ -24,7 +24,7 @@ internal static class RecentEventsNotice
             return;
         }
 
-        using CancellationTokenSource patience = new(call.CommandEnvironment.Timeouts.For(Patience), call.CommandEnvironment.Time);
+        using CancellationTokenSource patience = new(call.Environment.Timeouts.For(Patience), call.Environment.Time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellation, patience.Token);
         try
         {
@@ -35,7 +35,7 @@ internal static class RecentEventsNotice
 
     private static async Task TellAsync(ClientCall call, SavedAccount account, DateTimeOffset? begun, CancellationToken cancellation)
     {
-        DateTimeOffset now = call.CommandEnvironment.Time.GetUtcNow();
+        DateTimeOffset now = call.Environment.Time.GetUtcNow();
         AccountHistory history = await call.Client.HistoryAsync(progress: null, cancellation);
         LogComparison.Run(call, history.Evidence);
         DateTimeOffset? told = account.HistoryTold <= now ? account.HistoryTold : null;
@@ -62,7 +62,7 @@ internal static class RecentEventsNotice
     {
         if (call.State?.Account is { } account && call.Reporter.IsForPerson)
         {
-            Remember(call, account, Shown(seen, call.CommandEnvironment.Time.GetUtcNow()));
+            Remember(call, account, Shown(seen, call.Environment.Time.GetUtcNow()));
         }
     }
 

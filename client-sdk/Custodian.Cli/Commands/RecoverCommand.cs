@@ -48,11 +48,11 @@ internal static class RecoverCommand
 
     private static async Task RunAsync(ClientCall call, KeyOutput output, PrivateFile? ownerKeyFile, CancellationToken cancellation)
     {
-        DateTimeOffset begun = call.CommandEnvironment.Time.GetUtcNow();
+        DateTimeOffset begun = call.Environment.Time.GetUtcNow();
         using RecoverySession session = await call.Client.PrepareRecoveryAsync(call.Progress, cancellation);
-        RefuseLocked(session, call.CommandEnvironment.Time, call.State);
+        call.RefuseLocked(session);
         call.Reporter.Step(
-            InterruptedChange.Text(session.Account.Attempts, call.CommandEnvironment.Time.GetUtcNow())
+            InterruptedChange.Text(session.Account.Attempts, call.Environment.Time.GetUtcNow())
                 ?? $"your key is there: {Wording.Count(session.AttemptsLeft, "attempt")} left"
         );
         using RecoverResult recovered = await AskAndRecoverAsync(call, session, cancellation);
@@ -63,7 +63,7 @@ internal static class RecoverCommand
         catch
         {
             // The secret was right: the nodes give the attempt back only if they are told before the client is disposed.
-            _ = await SettlementWait.AwaitAndWarnAsync(call.Reporter, call.Progress, recovered, call.CommandEnvironment, cancellation);
+            _ = await SettlementWait.AwaitAndWarnAsync(call, recovered, cancellation);
             throw;
         }
 
@@ -79,7 +79,7 @@ internal static class RecoverCommand
         call.Note(recovered);
         if (call.State is not null && output.Path is { } file && recovered is { IsOlderRecord: false, OtherKeys.IsEmpty: true })
         {
-            SavedKeyFile.Offer(call.CommandEnvironment, file);
+            SavedKeyFile.Offer(call.Environment, file);
         }
 
         using SecretBytes? ownerKey = LeftoverRemoval.OwnerKeyFor(call, recovered);
@@ -89,13 +89,7 @@ internal static class RecoverCommand
 
         // An interruption from here on ends the waiting, and not the command: the person has the key.
         call.Reporter.Step("the key is written; waiting for slow custodians");
-        SettlementReport? settlement = await SettlementWait.AwaitAndWarnAsync(
-            call.Reporter,
-            call.Progress,
-            recovered,
-            call.CommandEnvironment,
-            cancellation
-        );
+        SettlementReport? settlement = await SettlementWait.AwaitAndWarnAsync(call, recovered, cancellation);
         Report(call, recovered, settlement, output.Path, others, ownerKeyPath);
         await RecentEventsNotice.TellAsync(call, begun, cancellation);
         await LeftoverRemoval.OfferAsync(call, ownerKey, recovered, settlement, cancellation);
@@ -128,29 +122,6 @@ internal static class RecoverCommand
         call.Progress.Pause();
         using SecretText secret = await call.Secrets.AskAsync("secret", cancellation);
         return await session.RecoverAsync(secret.Span, cancellation);
-    }
-
-    /// <summary>If no secret can be tried now, says so before one is asked for.</summary>
-    internal static void RefuseLocked(RecoverySession session, TimeProvider time, CommandState? state)
-    {
-        TimeSpan? delay = session.Delay;
-        if (delay is null && !session.Account.Attempts.All(a => a.IsExhausted))
-        {
-            throw AttemptFailures.NoAttemptAnswers(NodeReport.Lines(session.Nodes));
-        }
-
-        if (delay != TimeSpan.Zero)
-        {
-            DateTimeOffset? until = time.GetUtcNow() + delay;
-            throw AttemptFailures.Locked(
-                delay,
-                until,
-                session.AttemptsLeft,
-                session.Account.Attempts,
-                NodeReport.Lines(session.Nodes),
-                StoredOwnerKey.ChangeCommand(state, session.Account.Attempts)
-            );
-        }
     }
 
     private static void Report(

@@ -12,16 +12,14 @@ internal static class SettlementWait
     /// <summary>Waits for a limited time, and warns of attempts from other devices.</summary>
     /// <returns>The report; null if it has not come in time, or the person did not want to wait.</returns>
     internal static async Task<SettlementReport?> AwaitAndWarnAsync(
-        Reporter reporter,
-        ProgressLines progress,
+        ClientCall call,
         RecoverResult recovered,
-        CommandEnvironment environment,
         CancellationToken cancellation
     )
     {
-        using IDisposable wait = Begin(reporter, progress);
-        SettlementReport? settlement = await AwaitAsync(recovered.Settlement, environment, cancellation);
-        ForeignAttempts.Warn(reporter, settlement?.ForeignAttempts ?? recovered.ForeignAttempts, recovered.Record.Threshold);
+        using IDisposable wait = Begin(call);
+        SettlementReport? settlement = await AwaitAsync(recovered.Settlement, call.Environment, cancellation);
+        ForeignAttempts.Warn(call.Reporter, settlement?.ForeignAttempts ?? recovered.ForeignAttempts, recovered.Record.Threshold);
         return settlement;
     }
 
@@ -30,7 +28,7 @@ internal static class SettlementWait
     /// <exception cref="OperationCanceledException">Cancelled, after the warning.</exception>
     internal static async Task AwaitAllAndWarnAsync(ClientCall call, RecoverResult recovered, string advice, CancellationToken cancellation)
     {
-        using IDisposable wait = Begin(call.Reporter, call.Progress);
+        using IDisposable wait = Begin(call);
         IReadOnlyDictionary<NodeId, int> foreign = recovered.ForeignAttempts;
         try
         {
@@ -42,11 +40,11 @@ internal static class SettlementWait
         }
     }
 
-    /// <summary>The recovery has ended, so <paramref name="progress"/> hears of no more answers.</summary>
-    private static IDisposable Begin(Reporter reporter, ProgressLines progress)
+    /// <summary>The recovery has ended, so the progress lines hear of no more answers.</summary>
+    private static IDisposable Begin(ClientCall call)
     {
-        progress.Pause();
-        return reporter.Wait("slow custodians");
+        call.Progress.Pause();
+        return call.Reporter.Wait("slow custodians");
     }
 
     /// <summary>The report; null if it has not come in time, or the person did not want to wait.</summary>

@@ -58,9 +58,9 @@ internal static class StatusCommand
     private static void Report(ClientCall call, AccountDescription account)
     {
         JsonObject members = AccountReport.ToJson(account, call.Set);
-        IEnumerable<KnownVault> vaults = call.State?.IsKeyInUse == true ? KnownVault.All(call.CommandEnvironment) : [];
+        IEnumerable<KnownVault> vaults = call.State?.IsKeyInUse == true ? KnownVault.All(call.Environment) : [];
         members["vault_roots"] = RootReport.ToJson(vaults, call.Roots.Ties, account.Record!.Id.ToString());
         members["leftovers"] = LeftoverReport.ToJson(account.Leftovers);
-        call.Reporter.Result(members, AccountReport.Text(account, call.Set, call.CommandEnvironment.Time.GetUtcNow()));
+        call.Reporter.Result(members, AccountReport.Text(account, call.Set, call.Environment.Time.GetUtcNow()));
     }
 }

@@ -118,5 +118,5 @@ internal sealed class VaultGuard
             _ => vault.HasOwnRoot ? false : null,
         };
 
-    private ImmutableArray<KnownVault> Vaults(ClientCall call) => IsWaived(call.Parsed) ? [] : KnownVault.All(call.CommandEnvironment);
+    private ImmutableArray<KnownVault> Vaults(ClientCall call) => IsWaived(call.Parsed) ? [] : KnownVault.All(call.Environment);
 }

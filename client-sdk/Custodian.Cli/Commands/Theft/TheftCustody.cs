@@ -150,6 +150,6 @@ internal sealed class TheftCustody(ClientCall call, TheftChoices choices, TheftS
         _present = recovered;
         await SettlementWait.AwaitAllAndWarnAsync(call, recovered, ForeignAttempts.AdviceBeforeNewSecret, cancellation);
         call.State?.Keep(call.Reporter, recovered);
-        call.State?.Note(call.CommandEnvironment, recovered);
+        call.State?.Note(call.Environment, recovered);
     }
 }

@@ -38,7 +38,7 @@ internal static class TheftFailures
         const string Save = "custody recover FILE, with its secret, saves its key first";
         string hint = $"{resume}; else {Save}, and {TheftChoices.RemoveOthersName} agrees";
         return call.Caller.CanBeAsked
-            ? TypedConfirmation.RequireAsync(call.CommandEnvironment, $"{kept}\n{danger}\n{resume}\n{Save}", "remove", hint, cancellation)
+            ? TypedConfirmation.RequireAsync(call.Environment, $"{kept}\n{danger}\n{resume}\n{Save}", "remove", hint, cancellation)
             : throw new CommandFailedException(ExitCode.Conflict, "other_records", $"nothing was changed: {kept}; {danger}", hint)
             {
                 Details = [new("leftovers", LeftoverReport.ToJson(unread))],

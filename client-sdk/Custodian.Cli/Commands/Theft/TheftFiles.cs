@@ -17,9 +17,7 @@ internal sealed class TheftFiles
     internal TheftFiles(ClientCall call, string? named)
     {
         _call = call;
-        string? root = call.State is null
-            ? null
-            : SavedKeyFile.Find(call.CommandEnvironment) ?? SavedVault.Find(call.CommandEnvironment)?.RootPath;
+        string? root = call.State is null ? null : SavedKeyFile.Find(call.Environment) ?? SavedVault.Find(call.Environment)?.RootPath;
         string path = named ?? Path.Combine(File.Exists(root) ? Path.GetDirectoryName(root)! : "", NewName);
 
         // Only tests the folder, before a secret is typed. A claim that is not committed touches no file.

@@ -22,7 +22,7 @@ internal sealed class TheftSecrets(ClientCall call, bool? allowWeak) : IDisposab
     internal async Task<RecoverResult> RecoverPresentAsync(CancellationToken cancellation)
     {
         using RecoverySession session = await call.Client.PrepareRecoveryAsync(call.Progress, cancellation);
-        RecoverCommand.RefuseLocked(session, call.CommandEnvironment.Time, call.State);
+        call.RefuseLocked(session);
         bool isSeveral = session.Account.Attempts.Length > 1;
         call.Progress.Pause();
         if (!call.Secrets.IsStandardInput)

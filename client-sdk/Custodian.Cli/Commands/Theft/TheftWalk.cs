@@ -203,7 +203,7 @@ internal sealed class TheftWalk : IDisposable
     /// <summary>If the device cannot save the new place of the root, the vault keeps both roots, and the next run tries again.</summary>
     private void KeepNew()
     {
-        CommandEnvironment environment = _call.CommandEnvironment;
+        CommandEnvironment environment = _call.Environment;
         string file = _files.KeepNew(Present.PrivateKey);
         if (_call.State is not null)
         {

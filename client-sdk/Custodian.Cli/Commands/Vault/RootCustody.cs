@@ -5,25 +5,16 @@ using Custodian.Vault;
 namespace Custodian.Cli.Commands.Vault;
 
 /// <summary>The custodians, as the commands of a vault need them: they give the root back, and say whether they keep it.</summary>
-internal sealed class RootCustody(
-    ClientOptions custodians,
-    ParseResult parsed,
-    CommandEnvironment environment,
-    Reporter reporter,
-    VaultPlace place
-)
+internal sealed class RootCustody(ClientOptions custodians, Caller caller, VaultPlace place)
 {
-    private readonly Caller _caller = new(parsed, environment, reporter);
-
-    private bool IsSetUp => custodians.NamesSet(parsed) || SavedSetup.Find(environment) is not null;
+    private bool IsSetUp => custodians.NamesSet(caller.Parsed) || SavedSetup.Find(caller.Environment) is not null;
 
     /// <summary>Their key, from this device's file of it. They are asked if there is none, or if the command line is meant for them.</summary>
     /// <exception cref="CommandFailedException">It cannot be had, or there are several.</exception>
     internal async Task<VaultRoot> GetAsync(CancellationToken cancellation)
     {
-        bool isMeant =
-            parsed.GetValue<bool>(Caller.SecretStdinName) || custodians.NamesSet(parsed) || custodians.StartedOver(parsed) is not null;
-        return !isMeant && SavedKeyFile.Find(environment) is { } path
+        bool isMeant = caller.PassesSecret || custodians.NamesSet(caller.Parsed) || custodians.StartedOver(caller.Parsed) is not null;
+        return !isMeant && SavedKeyFile.Find(caller.Environment) is { } path
             ? VaultRoot.Read(path, isRemembered: true)
             : await RecoverAsync(cancellation);
     }
@@ -33,36 +24,35 @@ internal sealed class RootCustody(
     private async Task<VaultRoot> RecoverAsync(CancellationToken cancellation)
     {
         await using ClientInput input = await ReadAsync(cancellation);
-        using StartOverChoice key = Choose(input);
-        await input.Tokens.RenewAsync(key.Client, cancellation);
-        SecretInput secrets = new(environment, parsed.GetValue<bool>(Caller.SecretStdinName))
-        {
-            Renew = token => input.Tokens.RenewAsync(key.Client, token),
-        };
-        await using ProgressLines progress = new(reporter, environment.Time, input.Set.Nodes);
+        await using ClientCall call = await OpenAsync(input, cancellation);
         try
         {
-            using RecoverySession session = await key.Client.PrepareRecoveryAsync(progress, cancellation);
-            RecoverCommand.RefuseLocked(session, environment.Time, key.State);
-            progress.Pause();
-            using SecretText secret = await secrets.AskAsync("secret of your key", cancellation);
-            using RecoverResult recovered = await session.RecoverAsync(secret.Span, cancellation);
-            SettlementReport? settlement = await SettlementWait.AwaitAndWarnAsync(reporter, progress, recovered, environment, cancellation);
-            RecoveryReport.WarnOfOtherRecords(reporter, recovered, settlement);
-            if (!recovered.OtherKeys.IsEmpty)
-            {
-                // Only the person knows which of them opens the vault. A new vault could be made under the wrong one.
-                throw SeveralKeys.Refusal(1 + recovered.OtherKeys.Length, recovered.Nodes);
-            }
-
-            cancellation.ThrowIfCancellationRequested();
-            key.State?.Note(environment, recovered);
-            return VaultRoot.Recovered(recovered);
+            return await RecoverAsync(call, cancellation);
         }
         catch (Exception error) when (StartedOver.MayExplain(error))
         {
-            throw await key.ExplainAsync(error, secrets, cancellation);
+            throw await call.ExplainAsync(error, cancellation);
         }
+    }
+
+    private static async Task<VaultRoot> RecoverAsync(ClientCall call, CancellationToken cancellation)
+    {
+        using RecoverySession session = await call.Client.PrepareRecoveryAsync(call.Progress, cancellation);
+        call.RefuseLocked(session);
+        call.Progress.Pause();
+        using SecretText secret = await call.Secrets.AskAsync("secret of your key", cancellation);
+        using RecoverResult recovered = await session.RecoverAsync(secret.Span, cancellation);
+        SettlementReport? settlement = await SettlementWait.AwaitAndWarnAsync(call, recovered, cancellation);
+        RecoveryReport.WarnOfOtherRecords(call.Reporter, recovered, settlement);
+        if (!recovered.OtherKeys.IsEmpty)
+        {
+            // Only the person knows which of them opens the vault. A new vault could be made under the wrong one.
+            throw SeveralKeys.Refusal(1 + recovered.OtherKeys.Length, recovered.Nodes);
+        }
+
+        cancellation.ThrowIfCancellationRequested();
+        call.State?.Note(call.Environment, recovered);
+        return VaultRoot.Recovered(recovered);
     }
 
     /// <summary>Call it before every other root of the vault is dropped.</summary>
@@ -74,8 +64,8 @@ internal sealed class RootCustody(
         bool? isKept = root.IsKept ? true : await KeepsAsync(root, cancellation);
         if (isKept == false)
         {
-            bool wasKept = RootWatch.OfLastUser(environment).Ties.Of(place.Id)?.State == RootState.Kept;
-            _caller.Object(
+            bool wasKept = RootWatch.OfLastUser(caller.Environment).Ties.Of(place.Id)?.State == RootState.Kept;
+            caller.Object(
                 "root_not_kept",
                 $"your custodians do not keep the key in {root.Name}: a vault under it alone may be lost with this device",
                 $"run custody change-secret --key {root.Name} first, or custody check if that was interrupted; to take the change back, name the file that custody recover writes; {Own}",
@@ -84,7 +74,7 @@ internal sealed class RootCustody(
         }
         else if (isKept is null)
         {
-            reporter.Warn(
+            caller.Reporter.Warn(
                 $"this device cannot check whether your custodians keep the key in {root.Name}",
                 $"make sure with custody recover that they do, while you still have the file; {Own}"
             );
@@ -120,14 +110,17 @@ internal sealed class RootCustody(
         {
             { Absence: RecordNotFoundException } => false,
             { Record: { } record } account when !IsFinal(account, record) => false,
-            { Record: { } record } when StateFolder.Of(environment) is { } folder => new KeptKey(folder, record.Id).Opens(root.Bytes),
+            { Record: { } record } when StateFolder.Of(caller.Environment) is { } folder => new KeptKey(folder, record.Id).Opens(
+                root.Bytes
+            ),
 
             // Nobody answers. The last key that this device saw may be outdated, so it counts only against the root.
-            null or { Record: null } when _caller.IsScript && RootWatch.OfLastUser(environment).LastKey?.Opens(root.Bytes) == false =>
+            null
+            or { Record: null } when caller.IsScript && RootWatch.OfLastUser(caller.Environment).LastKey?.Opens(root.Bytes) == false =>
                 false,
             _ => null,
         };
-        if (isKept is not null || _caller.IsScript)
+        if (isKept is not null || caller.IsScript)
         {
             return isKept;
         }
@@ -148,10 +141,8 @@ internal sealed class RootCustody(
         try
         {
             await using ClientInput input = await ReadAsync(cancellation);
-            using StartOverChoice key = Choose(input);
-            await input.Tokens.RenewAsync(key.Client, cancellation);
-            await using ProgressLines progress = new(reporter, environment.Time, input.Set.Nodes);
-            return await key.Client.DescribeAsync(progress, cancellation);
+            await using ClientCall call = await OpenAsync(input, cancellation);
+            return await call.Client.DescribeAsync(call.Progress, cancellation);
         }
         catch (Exception error) when (error is CustodyException or LoginException or CommandFailedException)
         {
@@ -161,7 +152,7 @@ internal sealed class RootCustody(
 
     private async Task<ClientInput> ReadAsync(CancellationToken cancellation)
     {
-        ClientInput input = await custodians.ReadAsync(parsed, environment, isLoginNeeded: false, reporter, cancellation);
+        ClientInput input = await custodians.ReadAsync(caller, isLoginNeeded: false, cancellation);
         try
         {
             SavedVault.RefuseCustodian(input.Set, input.Login, place);
@@ -174,6 +165,6 @@ internal sealed class RootCustody(
         }
     }
 
-    private StartOverChoice Choose(ClientInput input) =>
-        new(input, input.NewOptions(environment, reporter), environment, custodians.StartedOver(parsed));
+    private Task<ClientCall> OpenAsync(ClientInput input, CancellationToken cancellation) =>
+        ClientCall.OpenAsync(caller, input, custodians.StartedOver(caller.Parsed), adjust: null, cancellation);
 }

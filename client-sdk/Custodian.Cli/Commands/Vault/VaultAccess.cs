@@ -7,9 +7,6 @@ namespace Custodian.Cli.Commands.Vault;
 /// <summary>Which vault, whose login, and the root that opens the account. Every command of a vault has these options.</summary>
 internal sealed class VaultAccess
 {
-    /// <summary>The option that takes standard input.</summary>
-    internal const string SecretStdinName = Caller.SecretStdinName;
-
     /// <summary>The option that names the vault's file.</summary>
     internal const string VaultName = "--vault";
 
@@ -28,11 +25,6 @@ internal sealed class VaultAccess
     private readonly Option<string> _root = RootOption(
         "the private key that your custodians keep for you. By default the file that you enrolled or recovered; without that, they are asked"
     );
-
-    private readonly Option<bool> _secretStdin = new(SecretStdinName)
-    {
-        Description = "if the custodians are asked: read your secret from standard input, one line",
-    };
 
     private readonly Option<bool> _restored = new(RestoredName)
     {
@@ -57,7 +49,7 @@ internal sealed class VaultAccess
     {
         AddPlaceTo(command);
         command.Add(_root);
-        command.Add(_secretStdin);
+        command.Add(Caller.SecretStdinOption("if the custodians are asked: read your secret from standard input, one line"));
         _custodians.AddTo(command, isFirst: false);
     }
 
@@ -89,44 +81,31 @@ internal sealed class VaultAccess
     /// <summary>Opens the account.</summary>
     /// <exception cref="CommandFailedException">Nothing says where the vault is, or the root cannot be had.</exception>
     /// <exception cref="VaultException">The vault does not open.</exception>
-    internal async Task<VaultClient> OpenAsync(
-        ParseResult parsed,
-        CommandEnvironment environment,
-        Reporter reporter,
-        TokenSource tokens,
-        CancellationToken cancellation
-    )
+    internal async Task<VaultClient> OpenAsync(Caller caller, TokenSource tokens, CancellationToken cancellation)
     {
-        Caller caller = new(parsed, environment, reporter);
-        VaultOptions options = Options(parsed, environment, tokens) with { AllowUnconfirmedContacts = caller.IsScript };
-        using VaultRoot root = await RootAsync(parsed, environment, reporter, cancellation);
-        VaultOpening opening = new(caller, environment, reporter, options, root);
-        RootCustody custody = Custody(parsed, environment, reporter);
-        return await tokens.AtVaultAsync(options.Vault, () => opening.OpenOrBeginAsync(custody, cancellation), cancellation);
+        VaultOptions options = Options(caller, tokens) with { AllowUnconfirmedContacts = caller.IsScript };
+        using VaultRoot root = await RootAsync(caller, cancellation);
+        VaultOpening opening = new(caller, options, root);
+        return await tokens.AtVaultAsync(options.Vault, () => opening.OpenOrBeginAsync(Custody(caller), cancellation), cancellation);
     }
 
     /// <summary>The root, from its file or from the custodians, for the caller to dispose.</summary>
     /// <exception cref="CommandFailedException">Nothing says where the vault is, or the root cannot be had.</exception>
-    internal async Task<VaultRoot> RootAsync(
-        ParseResult parsed,
-        CommandEnvironment environment,
-        Reporter reporter,
-        CancellationToken cancellation
-    ) =>
-        (parsed.GetValue(_root) ?? Vault(parsed, environment).RootPath) is { } path
+    internal async Task<VaultRoot> RootAsync(Caller caller, CancellationToken cancellation) =>
+        (caller.Parsed.GetValue(_root) ?? Vault(caller).RootPath) is { } path
             ? VaultRoot.Read(path)
-            : await Custody(parsed, environment, reporter).GetAsync(cancellation);
+            : await Custody(caller).GetAsync(cancellation);
 
     /// <summary>The custodians that the command line or <c>custody setup</c> names.</summary>
-    internal RootCustody Custody(ParseResult parsed, CommandEnvironment environment, Reporter reporter) =>
-        new(_custodians, parsed, environment, reporter, Vault(parsed, environment).Place);
+    internal RootCustody Custody(Caller caller) => new(_custodians, caller, Vault(caller).Place);
 
     /// <summary>The tokens of the vault: from where the command line says, or from the login of this device.</summary>
     /// <exception cref="CommandFailedException">Nobody is logged in.</exception>
-    internal TokenSource Tokens(ParseResult parsed, CommandEnvironment environment, Reporter reporter)
+    internal TokenSource Tokens(Caller caller)
     {
-        VaultPlace place = Vault(parsed, environment).Place;
-        if (_custodians.FindTokens(parsed, environment, reporter) is { } given)
+        (ParseResult parsed, CommandEnvironment environment, Reporter reporter) = caller;
+        VaultPlace place = Vault(caller).Place;
+        if (_custodians.FindTokens(caller) is { } given)
         {
             return given;
         }
@@ -136,12 +115,12 @@ internal sealed class VaultAccess
     }
 
     /// <summary>The vault of the command. Its file is read once: it may be a pipe.</summary>
-    internal SavedVault Vault(ParseResult parsed, CommandEnvironment environment)
+    internal SavedVault Vault(Caller caller)
     {
         if (_read is null)
         {
-            SavedVault? saved = SavedVault.Find(environment);
-            _read = parsed.GetValue(_vault) is { } path
+            SavedVault? saved = SavedVault.Find(caller.Environment);
+            _read = caller.Parsed.GetValue(_vault) is { } path
                 ? SavedVault.Load(path, saved?.RootPath)
                 : saved
                     ?? throw CommandFailedException.Usage(
@@ -149,7 +128,7 @@ internal sealed class VaultAccess
                         "custody setup takes it, with the newest fingerprint from the makers of the app; if they gave you a file for the vault, "
                             + "run custody vault setup FILE, or name it with --vault"
                     );
-            SavedVault.RefuseCustodian(environment, _read.Place);
+            SavedVault.RefuseCustodian(caller.Environment, _read.Place);
         }
 
         return _read;
@@ -157,9 +136,10 @@ internal sealed class VaultAccess
 
     /// <summary>How a client of the vault works on this device.</summary>
     /// <exception cref="CommandFailedException">Nothing says where the vault is.</exception>
-    internal VaultOptions Options(ParseResult parsed, CommandEnvironment environment, TokenSource tokens)
+    internal VaultOptions Options(Caller caller, TokenSource tokens)
     {
-        VaultPlace place = Vault(parsed, environment).Place;
+        (ParseResult parsed, CommandEnvironment environment, _) = caller;
+        VaultPlace place = Vault(caller).Place;
         string subjectClaim = (tokens.IsBound ? null : place.SubjectClaim)
             ?? SavedSetup.Find(environment)?.Current.Parse().Login?.SubjectClaim
             ?? "sub";
@@ -178,7 +158,7 @@ internal sealed class VaultAccess
                 return store?.Of(token) ?? token;
             },
             Store = store ?? (IVaultStore)new MemoryVaultStore(),
-            LogKeys = LogKeys is null ? null : HistoryCommand.VaultKeys(environment, parsed.GetValue(LogKeys)),
+            LogKeys = LogKeys is null ? null : LogKeyFiles.OfVault(environment, parsed.GetValue(LogKeys)),
             DiscardStore = parsed.GetValue(_restored),
             UploadFolder = StateFolder.Of(environment)?[$"vaults/{place.Id}.uploads"],
             AllowLocalRequests = AllowsLocalRequests is not null && parsed.GetValue(AllowsLocalRequests),

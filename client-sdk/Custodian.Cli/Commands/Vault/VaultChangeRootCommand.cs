@@ -54,7 +54,7 @@ internal static class VaultChangeRootCommand
     private static async Task BeginAsync(VaultCommandContext call, VaultRoot root, CancellationToken cancellation)
     {
         string path = root.Name;
-        NewRoot.RequireSecret(new Caller(call.Parsed, call.Environment, call.Reporter), path, root.Bytes);
+        NewRoot.RequireSecret(call.Caller, path, root.Bytes);
         await call.Client.ChangeRootAsync(root.Bytes, cancellation);
         if (Saved(call) is { } saved)
         {
@@ -83,7 +83,7 @@ internal static class VaultChangeRootCommand
             throw StolenKey(root.Name);
         }
 
-        bool isKept = !isOwn && await access.Custody(call.Parsed, call.Environment, call.Reporter).RequireKeptAsync(root, cancellation);
+        bool isKept = !isOwn && await access.Custody(call.Caller).RequireKeptAsync(root, cancellation);
         if (!isOwn && !isKept)
         {
             RefuseOwnFile(call, root.Name);
@@ -92,7 +92,7 @@ internal static class VaultChangeRootCommand
         // The file opens the vault already. If one of the next steps fails, the same command goes on with it.
         KeepPlace(call, root.Name);
         await call.Client.SettleRootAsync(root.Bytes, cancellation);
-        Remember(call, access.Vault(call.Parsed, call.Environment).Place.Id, root, isOwn, isKept);
+        Remember(call, access.Vault(call.Caller).Place.Id, root, isOwn, isKept);
         if (isStolen)
         {
             await call.Client.ReplaceKeysAsync(cancellation);

@@ -19,8 +19,9 @@ internal static class VaultCommandRunner
         access.AddTo(command);
         CommandBody.Attach(command, environment, async (parsed, reporter, cancellation) =>
         {
-            await using TokenSource tokens = access.Tokens(parsed, environment, reporter);
-            using VaultClient client = await access.OpenAsync(parsed, environment, reporter, tokens, cancellation);
+            Caller caller = new(parsed, environment, reporter);
+            await using TokenSource tokens = access.Tokens(caller);
+            using VaultClient client = await access.OpenAsync(caller, tokens, cancellation);
             WarnOfReset(reporter, client);
             WarnOfClock(reporter, client.Now, environment.Time.GetUtcNow());
             RestoredVault.WarnOfLoss(reporter, client);

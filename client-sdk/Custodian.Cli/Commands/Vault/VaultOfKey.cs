@@ -14,17 +14,16 @@ internal sealed class VaultOfKey : IAsyncDisposable
 
     private VaultOfKey(ClientCall call, VaultAccess access)
     {
-        (ParseResult parsed, CommandEnvironment environment) = (call.Parsed, call.CommandEnvironment);
-        SavedVault.RefuseCustodian(call.Set, login: null, access.Vault(parsed, environment).Place);
+        SavedVault.RefuseCustodian(call.Set, login: null, access.Vault(call.Caller).Place);
         _call = call;
-        _login = call.Login is null ? null : access.Tokens(parsed, environment, call.Reporter);
-        _options = access.Options(parsed, environment, _login ?? call.Tokens) with { CreateAccount = false };
+        _login = call.Login is null ? null : access.Tokens(call.Caller);
+        _options = access.Options(call.Caller, _login ?? call.Tokens) with { CreateAccount = false };
     }
 
     /// <summary>The vault of <c>--vault</c> or of this device; null if there is none. With <c>--set</c>, the key may be another app's.</summary>
     /// <exception cref="CommandFailedException">Its file cannot be used.</exception>
     internal static VaultOfKey? Find(ClientCall call, VaultAccess access) =>
-        access.NamesVault(call.Parsed) || (call.State is not null && SavedVault.Find(call.CommandEnvironment) is not null)
+        access.NamesVault(call.Parsed) || (call.State is not null && SavedVault.Find(call.Environment) is not null)
             ? new VaultOfKey(call, access)
             : null;
 
@@ -57,7 +56,7 @@ internal sealed class VaultOfKey : IAsyncDisposable
 
         using IDisposable wait = Wait();
         using var root = VaultRoot.Recovered(recovered);
-        VaultOpening opening = new(_call.Caller, _call.CommandEnvironment, _call.Reporter, _options, root);
+        VaultOpening opening = new(_call.Caller, _options, root);
         try
         {
             return (await opening.OpenAsync(spelling => OpenAsync(spelling, _options, cancellation)), true);

@@ -4,9 +4,9 @@ using Custodian.Vault;
 namespace Custodian.Cli.Commands.Vault;
 
 /// <summary>Opens a vault with a root. Begins a new vault only if no spelling of the root opens one, and <see cref="NewRoot"/> agrees.</summary>
-internal sealed class VaultOpening(Caller caller, CommandEnvironment environment, Reporter reporter, VaultOptions options, VaultRoot root)
+internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoot root)
 {
-    private readonly RootWatch _watch = RootWatch.OfLastUser(environment);
+    private readonly RootWatch _watch = RootWatch.OfLastUser(caller.Environment);
 
     /// <exception cref="CommandFailedException">There is no vault, and the root is not fit for a new one.</exception>
     /// <exception cref="VaultException">The vault does not open.</exception>
@@ -14,13 +14,13 @@ internal sealed class VaultOpening(Caller caller, CommandEnvironment environment
     {
         try
         {
-            using IDisposable wait = reporter.Wait("the vault");
+            using IDisposable wait = caller.Reporter.Wait("the vault");
             return await OpenAsync(spelling => VaultClient.OpenAsync(spelling, options with { CreateAccount = false }, cancellation));
         }
         catch (VaultException none) when (none.Failure == VaultFailure.NotFound)
         {
             await custody.RefuseOutdatedAsync(root, cancellation);
-            using IDisposable wait = reporter.Wait("the vault");
+            using IDisposable wait = caller.Reporter.Wait("the vault");
             return await BeginAsync(cancellation);
         }
     }
@@ -60,13 +60,13 @@ internal sealed class VaultOpening(Caller caller, CommandEnvironment environment
                 "use your latest secret"
             );
         }
-        else if (!root.IsRecovered && SavedVault.Find(environment)?.IsOwnRoot != true)
+        else if (!root.IsRecovered && SavedVault.Find(caller.Environment)?.IsOwnRoot != true)
         {
             NewRoot.RequireKept(caller, root.Name, root.Bytes, _watch.LastKey);
         }
 
         VaultClient client = await VaultClient.OpenAsync(root.Bytes, options, cancellation);
-        if (KnownVault.Find(environment, options.Vault)?.Stores.Length == 1)
+        if (KnownVault.Find(caller.Environment, options.Vault)?.Stores.Length == 1)
         {
             _watch.Forget(options.Vault);
         }
@@ -77,7 +77,7 @@ internal sealed class VaultOpening(Caller caller, CommandEnvironment environment
 
     private void Note(VaultClient client, byte[] opened)
     {
-        if (KnownVault.Find(environment, options.Vault) is not { } vault)
+        if (KnownVault.Find(caller.Environment, options.Vault) is not { } vault)
         {
             return;
         }
@@ -85,13 +85,13 @@ internal sealed class VaultOpening(Caller caller, CommandEnvironment environment
         _watch.NoteRoot(vault.Id, opened, isOnlyOne: !client.IsRootChanging && vault.Stores.Length == 1);
         if (_watch.Ties is var ties && ties.Of(vault.Id)?.State == RootState.Parted && !client.IsRootChanging)
         {
-            RootReport.Warn(reporter, [vault], ties, ties.Record);
+            RootReport.Warn(caller.Reporter, [vault], ties, ties.Record);
         }
 
         // Each login has a vault of its own. A browser may have logged the person in as another user than before.
         if (client.List().Count == 0 && vault.LoginsOf(opened) > 1)
         {
-            reporter.Warn(
+            caller.Reporter.Warn(
                 "this vault is empty, but with another login this device has opened another one",
                 "if things are missing, log in with custody login as the user that you were before"
             );
@@ -102,7 +102,7 @@ internal sealed class VaultOpening(Caller caller, CommandEnvironment environment
     {
         if (opened != root.Bytes)
         {
-            reporter.Warn(
+            caller.Reporter.Warn(
                 $"{root.Name} opens your vault only with other line ends, or without a byte-order mark or empty lines",
                 "a program has changed the file; custody copes with that, but another app may not"
             );
@@ -110,7 +110,7 @@ internal sealed class VaultOpening(Caller caller, CommandEnvironment environment
 
         if (NewRoot.PublicContent(root.Name, opened) is { } content)
         {
-            reporter.Warn(
+            caller.Reporter.Warn(
                 $"{root.Name} holds {content}: everybody who has it and a copy of your vault can read the vault",
                 "give the vault a private key with custody vault change-root, as after a theft"
             );

@@ -29,7 +29,7 @@ internal static class VaultPutCommand
         DocumentedCommand command = new("put", "store a document or a fact", Details) { file, name, text, type };
         command.Check(result =>
         {
-            bool passesSecret = result.GetValue<bool>(VaultAccess.SecretStdinName);
+            bool passesSecret = result.GetValue<bool>(Caller.SecretStdinName);
             (bool hasName, bool hasType) = (result.GetValue(name) is not null, result.GetValue(type) is not null);
             if (FindMistake(result.GetValue(file), result.GetValue(text), hasName, hasType, passesSecret) is { } mistake)
             {
@@ -53,7 +53,7 @@ internal static class VaultPutCommand
             (null, _) when hasType => $"--type is for a file: leave it out beside {TextName}",
             (StandardInput, _) when !hasName => "standard input has no name: add --name NAME",
             (StandardInput, _) when passesSecret =>
-                $"standard input cannot hold both the data and the secret: leave {VaultAccess.SecretStdinName} out",
+                $"standard input cannot hold both the data and the secret: leave {Caller.SecretStdinName} out",
             _ => null,
         };
 

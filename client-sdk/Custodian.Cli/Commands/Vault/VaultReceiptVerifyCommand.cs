@@ -1,3 +1,4 @@
+using Custodian.Cli.State;
 using Custodian.Vault;
 using Custodian.Vault.Protocol;
 
@@ -20,7 +21,7 @@ internal static class VaultReceiptVerifyCommand
         CommandBody.Attach(command, environment, async (parsed, reporter, cancellation) =>
         {
             string json = await ReadAsync(parsed.GetRequiredValue(file), cancellation);
-            VaultReceipt receipt = Check(json, HistoryCommand.VaultKeys(environment, parsed.GetValue(keys)));
+            VaultReceipt receipt = Check(json, LogKeyFiles.OfVault(environment, parsed.GetValue(keys)));
             if (receipt.Confirmation is null)
             {
                 reporter.ExitStatus = ExitCode.Failed;

@@ -28,14 +28,15 @@ internal static class VaultResetCommand
         access.AddTo(command);
         CommandBody.Attach(command, environment, async (parsed, reporter, cancellation) =>
         {
-            WarnIfKept(environment, reporter, access.Vault(parsed, environment).Place.Id);
+            Caller caller = new(parsed, environment, reporter);
+            WarnIfKept(environment, reporter, access.Vault(caller).Place.Id);
             if (!parsed.GetValue(yes))
             {
                 await TypedConfirmation.RequireAsync(environment, "in 30 days, this sets your whole vault aside", "reset", cancellation);
             }
 
-            await using TokenSource tokens = access.Tokens(parsed, environment, reporter);
-            VaultOptions options = access.Options(parsed, environment, tokens);
+            await using TokenSource tokens = access.Tokens(caller);
+            VaultOptions options = access.Options(caller, tokens);
             DateTimeOffset time = await tokens.AtVaultAsync(
                 options.Vault,
                 () => VaultClient.ResetAsync(options, cancellation),

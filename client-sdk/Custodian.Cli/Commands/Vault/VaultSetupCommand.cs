@@ -38,7 +38,7 @@ internal static class VaultSetupCommand
             using VaultRoot? given = rootPath is null ? null : VaultRoot.Read(rootPath);
             SavedVault vault = Load(environment, parsed.GetValue(file), rootPath) with { IsOwnRoot = parsed.GetValue(ownRoot) };
             SavedVault.RefuseCustodian(environment, vault.Place);
-            Keep(new Caller(parsed, environment, reporter), environment, reporter, vault, given);
+            Keep(new Caller(parsed, environment, reporter), vault, given);
             Report(reporter, vault, isServed: SavedSetup.Find(environment)?.Current.Parse().Login?.IsBound == true);
             return Task.CompletedTask;
         });
@@ -51,8 +51,9 @@ internal static class VaultSetupCommand
         : throw CommandFailedException.Usage("this device has no vault yet", "also name the vault's file, which comes with the app");
 
     /// <summary>Does not ask the vault. If it has no account yet, the first command that opens it checks the root again.</summary>
-    private static void Keep(Caller caller, CommandEnvironment environment, Reporter reporter, SavedVault vault, VaultRoot? root)
+    private static void Keep(Caller caller, SavedVault vault, VaultRoot? root)
     {
+        (_, CommandEnvironment environment, Reporter reporter) = caller;
         VaultId id = vault.Place.Id;
         var watch = RootWatch.OfLastUser(environment);
         KnownVault? opened = KnownVault.Find(environment, id) is { Stores.IsEmpty: false } known ? known : null;

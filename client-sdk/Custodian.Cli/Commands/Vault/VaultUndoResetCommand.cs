@@ -33,26 +33,26 @@ internal static class VaultUndoResetCommand
         access.AddTo(command);
         CommandBody.Attach(command, environment, async (parsed, reporter, cancellation) =>
         {
-            await using TokenSource tokens = access.Tokens(parsed, environment, reporter);
-            VaultOptions options = access.Options(parsed, environment, tokens);
             Caller caller = new(parsed, environment, reporter);
-            using VaultRoot root = await access.RootAsync(parsed, environment, reporter, cancellation);
+            await using TokenSource tokens = access.Tokens(caller);
+            VaultOptions options = access.Options(caller, tokens);
+            using VaultRoot root = await access.RootAsync(caller, cancellation);
             if (parsed.GetValue(recovered) && !parsed.GetValue(ownRoot))
             {
-                await access.Custody(parsed, environment, reporter).RequireKeptAsync(root, cancellation);
+                await access.Custody(caller).RequireKeptAsync(root, cancellation);
             }
 
             async Task<VaultClient> UndoAsync(byte[] spelling)
             {
                 if (!parsed.GetValue(yes) && await VaultClient.IsReplacedAsync(spelling, options, cancellation))
                 {
-                    await AskAsync(caller, environment, reporter, cancellation);
+                    await AskAsync(caller, cancellation);
                 }
 
                 return await VaultClient.UndoResetAsync(spelling, options, root.IsKept || parsed.GetValue(recovered), cancellation);
             }
 
-            VaultOpening opening = new(caller, environment, reporter, options, root);
+            VaultOpening opening = new(caller, options, root);
             using VaultClient client = await tokens.AtVaultAsync(options.Vault, () => opening.OpenAsync(UndoAsync), cancellation);
             RestoredVault.WarnOfLoss(reporter, client);
             int count = client.List().Count;
@@ -66,15 +66,15 @@ internal static class VaultUndoResetCommand
     }
 
     /// <summary>The other vault is only set aside, so a script is not stopped.</summary>
-    private static async Task AskAsync(Caller caller, CommandEnvironment environment, Reporter reporter, CancellationToken cancellation)
+    private static async Task AskAsync(Caller caller, CancellationToken cancellation)
     {
         const string What = "this sets aside the vault that is in use now: no device can use it any more";
         if (caller.IsScript)
         {
-            reporter.Warn(What, "add --yes to confirm it");
+            caller.Reporter.Warn(What, "add --yes to confirm it");
             return;
         }
 
-        await TypedConfirmation.RequireAsync(environment, What, "undo", cancellation);
+        await TypedConfirmation.RequireAsync(caller.Environment, What, "undo", cancellation);
     }
 }
