@@ -32,4 +32,20 @@ public sealed class LayersTests
             "State",
             "Commands"
         );
+
+    [Fact]
+    public void Commands_Folders_UseLowerOnesOnly() =>
+        Layers.AssertOrdered(
+            typeof(CustodyCommand).Assembly,
+            "Custodian.Cli.Commands",
+            "Parsing",
+            "Running",
+            "Device",
+            "Sets",
+            "Trial",
+            "Vault",
+            "Recovery",
+            "Enrolment",
+            "Theft"
+        );
 }

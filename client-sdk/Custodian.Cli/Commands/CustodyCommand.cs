@@ -1,7 +1,12 @@
 using System.CommandLine.Help;
 using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
+using Custodian.Cli.Commands.Device;
+using Custodian.Cli.Commands.Enrolment;
+using Custodian.Cli.Commands.Recovery;
+using Custodian.Cli.Commands.Sets;
 using Custodian.Cli.Commands.Theft;
+using Custodian.Cli.Commands.Trial;
 using Custodian.Cli.Commands.Vault;
 using Custodian.Cli.State;
 

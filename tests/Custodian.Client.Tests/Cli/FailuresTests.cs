@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using Custodian.Cli.Reporting.Errors;
+using Custodian.Cli.Reporting.Warnings;
 
 namespace Custodian.Client.Tests.Cli;
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Custodian.Cli.Reporting.Results;
 
 namespace Custodian.Client.Tests.Cli;
 

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Custodian.Cli.Commands.Vault;
+using Custodian.Cli.Commands.Vault.Sharing;
 
 namespace Custodian.Client.Tests.Cli;
 

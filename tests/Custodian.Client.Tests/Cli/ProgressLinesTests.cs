@@ -1,4 +1,4 @@
-using Custodian.Cli.Commands.Vault;
+using Custodian.Cli.Commands.Vault.Things;
 using Custodian.Vault;
 
 namespace Custodian.Client.Tests.Cli;

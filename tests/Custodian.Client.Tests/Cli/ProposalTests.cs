@@ -1,4 +1,4 @@
-using Custodian.Cli.Commands.Vault;
+using Custodian.Cli.Commands.Vault.Sharing;
 using Custodian.Vault;
 using Custodian.Vault.Protocol;
 

@@ -1,4 +1,6 @@
 using System.Text.Json;
+using Custodian.Cli.Reporting.Results;
+using Custodian.Cli.Reporting.Warnings;
 
 namespace Custodian.Client.Tests.Cli;
 

@@ -1,4 +1,5 @@
-using Custodian.Cli.Commands;
+using Custodian.Cli.Commands.Running;
+using Custodian.Cli.Reporting.Results;
 
 namespace Custodian.Client.Tests.Cli;
 

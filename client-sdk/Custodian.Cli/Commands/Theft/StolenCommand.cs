@@ -1,4 +1,5 @@
-using Custodian.Cli.Commands.Vault;
+using Custodian.Cli.Commands.Enrolment;
+using Custodian.Cli.Commands.Vault.Opening;
 
 namespace Custodian.Cli.Commands.Theft;
 
@@ -48,7 +49,7 @@ internal static class StolenCommand
         access.AddPlaceTo(command);
         command.RefuseIf(result => key.IsGiven(result) && result.GetResult(newKey) is not null, "use either --key or --new-key");
         command.RefuseIf(result => result.GetValue(newKey) == KeyOutput.StandardOutput, "--new-key names a file, not standard output");
-        ClientCommand.Attach(command, environment, key.Apply, takesSecret: true, Interrupted, async (call, cancellation) =>
+        KeyCommandRunner.Attach(command, environment, key.Apply, takesSecret: true, Interrupted, async (call, cancellation) =>
         {
             ParseResult parsed = call.Parsed;
             call.RequireDistinctFiles([newKey], key.File);

@@ -1,3 +1,5 @@
+using Custodian.Cli.Commands.Enrolment;
+
 namespace Custodian.Cli.Commands.Theft;
 
 /// <summary>The choices on the command line of <c>custody stolen</c>.</summary>

@@ -1,9 +1,10 @@
+using Custodian.Cli.Commands.Recovery;
 using Custodian.Cli.Secrets;
 
 namespace Custodian.Cli.Commands.Theft;
 
 /// <summary>The steps of <c>custody stolen</c> at the custodians. It holds the key that came back last.</summary>
-internal sealed class TheftCustody(ClientCall call, TheftChoices choices, TheftSecrets secrets) : IDisposable
+internal sealed class TheftCustody(KeyCommandContext call, TheftChoices choices, TheftSecrets secrets) : IDisposable
 {
     private RecoverResult? _present;
     private RecordId[] _givenUp = [];

@@ -30,7 +30,7 @@ internal static class TheftFailures
 
     /// <summary>Asks a person before records go whose key nobody has seen.</summary>
     /// <exception cref="CommandFailedException">The person does not agree, or cannot be asked.</exception>
-    internal static Task RequireRemovalAsync(ClientCall call, LeftoverRecord[] unread, CancellationToken cancellation)
+    internal static Task RequireRemovalAsync(KeyCommandContext call, LeftoverRecord[] unread, CancellationToken cancellation)
     {
         string kept = $"your custodians also keep {string.Join(", and ", unread.Select(LeftoverReport.Name))}";
         string danger = "this command must destroy it, and any key in it";

@@ -8,13 +8,13 @@ internal sealed class TheftFiles
     private const string NewName = "new-key.pem";
     private const string FormerName = "former-key";
 
-    private readonly ClientCall _call;
+    private readonly KeyCommandContext _call;
     private readonly string _new;
     private readonly string _folder;
 
     /// <param name="named">The file that the person named for the new key; null for one beside this device's root.</param>
     /// <exception cref="CommandFailedException">The folder cannot be written.</exception>
-    internal TheftFiles(ClientCall call, string? named)
+    internal TheftFiles(KeyCommandContext call, string? named)
     {
         _call = call;
         string? root = call.State is null ? null : SavedKeyFile.Find(call.Environment) ?? SavedVault.Find(call.Environment)?.RootPath;

@@ -61,7 +61,7 @@ internal static class TheftReport
 
     /// <param name="begun">When the run began that this one has finished; null if it began now.</param>
     internal static void End(
-        ClientCall call,
+        KeyCommandContext call,
         RecordSummary record,
         TheftFiles files,
         TheftMark mark,

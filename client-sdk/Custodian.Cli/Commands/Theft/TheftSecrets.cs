@@ -1,3 +1,4 @@
+using Custodian.Cli.Commands.Recovery;
 using Custodian.Cli.Secrets;
 
 namespace Custodian.Cli.Commands.Theft;
@@ -6,7 +7,7 @@ namespace Custodian.Cli.Commands.Theft;
 /// The secret from before the theft, and the new one. A person is asked for each when it is needed. A script passes the same two lines to
 /// every run.
 /// </summary>
-internal sealed class TheftSecrets(ClientCall call, bool? allowWeak) : IDisposable
+internal sealed class TheftSecrets(KeyCommandContext call, bool? allowWeak) : IDisposable
 {
     private const string Unfinished =
         "your custodians keep several versions of your key. If custody stolen was interrupted, type the new secret that you chose then";

@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using Custodian.Cli.Commands.Vault;
+using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.Secrets;
 using Custodian.Cli.State;
 using Custodian.Vault;
@@ -12,7 +12,7 @@ namespace Custodian.Cli.Commands.Theft;
 /// </summary>
 internal sealed class TheftWalk : IDisposable
 {
-    private readonly ClientCall _call;
+    private readonly KeyCommandContext _call;
     private readonly TheftChoices _choices;
     private readonly TheftFiles _files;
     private readonly TheftSecrets _secrets;
@@ -23,7 +23,7 @@ internal sealed class TheftWalk : IDisposable
     private SecretText? _newSecret;
     private RecordSummary? _newRecord;
 
-    internal TheftWalk(ClientCall call, TheftChoices choices, TheftFiles files)
+    internal TheftWalk(KeyCommandContext call, TheftChoices choices, TheftFiles files)
     {
         (_call, _choices, _files) = (call, choices, files);
         _secrets = new TheftSecrets(call, choices.Key.AllowsWeakSecret(call.Parsed));

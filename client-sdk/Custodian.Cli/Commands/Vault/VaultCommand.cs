@@ -1,3 +1,8 @@
+using Custodian.Cli.Commands.Vault.Account;
+using Custodian.Cli.Commands.Vault.Requests;
+using Custodian.Cli.Commands.Vault.Sharing;
+using Custodian.Cli.Commands.Vault.Things;
+
 namespace Custodian.Cli.Commands.Vault;
 
 /// <summary><c>custody vault</c>: personal data that only its owner can read, and lets others read one by one.</summary>

@@ -1,3 +1,4 @@
+using Custodian.Cli.Commands.Vault.Sharing;
 using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Vault;

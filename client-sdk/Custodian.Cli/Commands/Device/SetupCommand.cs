@@ -1,0 +1,192 @@
+using Custodian.Cli.State;
+
+namespace Custodian.Cli.Commands.Device;
+
+/// <summary><c>custody setup</c>.</summary>
+internal static class SetupCommand
+{
+    private const string Details = """
+        Reads the list of your custodians and keeps a copy, so that no other command needs to be told. It also takes the files beside the list:
+        where your vault is, and the keys that check your history. Run it once on each device, and again when the makers of the app say so;
+        then without an address it reads the last one again.
+
+        The fingerprint is 20 letters and digits that stand for these files. The makers of the app give it to you separately from the
+        address, such as on paper. You type it on the first time, for a new vault or new keys, and whenever so many custodians have changed
+        that false ones could guess your secret.
+        """;
+
+    internal static Command Build(CommandEnvironment environment)
+    {
+        Argument<string?> source = FileArgument.Argument<string?>(
+            "ADDRESS",
+            "the https address of the list of custodians, or a file from the app. The file of a recovery kit works, too",
+            ArgumentArity.ZeroOrOne
+        );
+        Option<string> fingerprint = new("--fingerprint")
+        {
+            Description = "the fingerprint, in place of typing it when asked",
+            HelpName = "TEXT",
+        };
+        Option<bool> code = new("--code") { Description = "log in on another device, if this one has no browser" };
+        DocumentedCommand command = new("setup", "begin here: tell this device who your custodians are, and log in", Details)
+        {
+            source,
+            fingerprint,
+            code,
+        };
+        CommandBody.Attach(command, environment, async (parsed, reporter, cancellation) =>
+        {
+            StateFolder folder = StateFolder.Required(environment);
+            SavedSetup? former = ReadFormer(environment, reporter);
+            FoundSet found = await new SetSource(environment, reporter).ReadAsync(
+                PlaceOf(parsed.GetValue(source) ?? former?.Source),
+                cancellation
+            );
+            (CustodianSet set, CustodianLogin? login) = found.Copy.Parse();
+            Show(set, reporter);
+            SetupChange change = new(former, found);
+            Coverage typed = await AskAsync(environment, reporter, change, parsed.GetValue(fingerprint), cancellation);
+            bool isLoggedIn = SavedLogin.User(folder, login) is not null;
+            if (!isLoggedIn)
+            {
+                // The saved login is that of a former login server, so it has no use any more.
+                SavedLogin.Forget(folder);
+            }
+
+            if (change.TakesCompanions(typed))
+            {
+                // The vault comes first. After a crash here, the next setup still finds these files new, and offers them again.
+                SetupVault.Adopt(environment, reporter, found.Copy.CompanionsOrNone);
+            }
+
+            SavedSetup setup = change.Result(typed);
+            setup.Write(folder);
+            WarnOfCompanions(reporter, change, setup);
+            WarnOfPage(reporter, former, setup);
+            Report(reporter, setup);
+            if (login is not null && reporter.IsForPerson && !isLoggedIn)
+            {
+                _ = await new LoginDialogue(environment, reporter).RunAsync(login, parsed.GetValue(code), cancellation);
+            }
+
+            reporter.Step(NextStep.Text(environment).TrimEnd());
+        });
+        return command;
+    }
+
+    private static async Task<Coverage> AskAsync(
+        CommandEnvironment environment,
+        Reporter reporter,
+        SetupChange change,
+        string? given,
+        CancellationToken cancellation
+    )
+    {
+        FingerprintQuestion question = new(environment, change.Found.Copy.Fingerprint(), change.Former is null, reporter.IsForPerson);
+        return given is not null ? question.Check(given)
+            : change.NeedsFingerprint ? await question.RequireAsync(cancellation)
+            : change.HasNewCompanions ? await question.OfferAsync(cancellation)
+            : Coverage.Nothing;
+    }
+
+    /// <summary>A damaged setup must not stand in the way of a new one. Its fingerprint has to be typed again.</summary>
+    private static SavedSetup? ReadFormer(CommandEnvironment environment, Reporter reporter)
+    {
+        try
+        {
+            SavedSetup? former = SavedSetup.Find(environment);
+            _ = former?.Current.Fingerprint();
+            _ = former?.Confirmed.Parse();
+            return former;
+        }
+        catch (Exception damaged) when (damaged is CommandFailedException or CustodianSetException or FormatException)
+        {
+            reporter.Warn($"the former setup cannot be used: {Wording.Of(damaged)}", "it is replaced now");
+            return null;
+        }
+    }
+
+    private static string PlaceOf(string? source) =>
+        source is null
+            ? throw CommandFailedException.Usage(
+                "custody setup needs the address of your custodians",
+                "custody setup ADDRESS, with the address that you got from the app; see also custody setup --help"
+            )
+        : SetSource.IsAddress(source) ? source
+        : !File.Exists(source) && SetSource.IsBareAddress(source)
+            ? throw CommandFailedException.Usage($"there is no file {source}", $"if it is an address, type custody setup https://{source}")
+        : Path.GetFullPath(source);
+
+    private static void Show(CustodianSet set, Reporter reporter)
+    {
+        reporter.Step(
+            $"the custodians of {set.Id}; any {set.Threshold} of these {set.Participants.Length} and your secret give a key back:"
+        );
+        foreach (CustodianNode node in set.Participants)
+        {
+            reporter.Step($"  {Wording.Line(node.Operator)}, {Wording.Line(node.Region)}");
+        }
+    }
+
+    private static void WarnOfCompanions(Reporter reporter, SetupChange change, SavedSetup setup)
+    {
+        if (!change.Differs(setup.Current))
+        {
+            return;
+        }
+
+        if (change.HasNewCompanions)
+        {
+            reporter.Warn(
+                $"no fingerprint that you typed covers these files, so they were not taken: {string.Join(", ", change.Found.Copy.CompanionsOrNone.Names)}",
+                "your key does not need them; for your vault and your history, get the newest fingerprint from the makers of the app, and "
+                    + "run custody setup again"
+            );
+        }
+        else
+        {
+            reporter.Warn(
+                $"these files are no longer beside the set of custodians, so this device keeps its copies: {string.Join(", ", setup.Current.CompanionsOrNone.Names)}"
+            );
+        }
+    }
+
+    /// <summary>The printed page has the custodians of its day, and their fingerprint. A person may need it when this device is gone.</summary>
+    private static void WarnOfPage(Reporter reporter, SavedSetup? former, SavedSetup setup)
+    {
+        if (former is not null && former.Current.Fingerprint() != setup.Current.Fingerprint())
+        {
+            reporter.Warn(
+                "the files of your custodians have changed: if you printed a page for the day when this device is lost, that page is out of date",
+                "run custody kit kit.html, and print the new page"
+            );
+        }
+    }
+
+    private static void Report(Reporter reporter, SavedSetup setup)
+    {
+        CustodianSet set = setup.Current.Parse().Set;
+        CompanionFiles files = setup.Current.CompanionsOrNone;
+        string fingerprint = setup.Current.Fingerprint().OfAll;
+        reporter.Result(
+            new JsonObject
+            {
+                ["set_id"] = set.Id.Value,
+                ["threshold"] = set.Threshold,
+                ["source"] = setup.Source,
+                ["fingerprint"] = fingerprint,
+                ["custodians"] = new JsonArray([
+                    .. set.Participants.Select(n => new JsonObject
+                    {
+                        ["node_id"] = n.Id.Value,
+                        ["operator"] = n.Operator,
+                        ["region"] = n.Region,
+                    }),
+                ]),
+                ["vault_id"] = files.Place?.Id.Value,
+                ["files"] = new JsonArray([.. files.Names.Select(name => (JsonNode)name)]),
+            },
+            $"this device knows your custodians{(files.Vault is null ? "" : " and their vault")} now; their fingerprint is {fingerprint}\n"
+        );
+    }
+}

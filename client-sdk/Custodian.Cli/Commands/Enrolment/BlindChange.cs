@@ -1,0 +1,101 @@
+using Custodian.Cli.Commands.Recovery;
+using Custodian.Cli.Secrets;
+using Custodian.Cli.State;
+
+namespace Custodian.Cli.Commands.Enrolment;
+
+/// <summary>
+/// <c>custody change-secret</c> with an owner key in place of the old secret. Nobody can read the present key then, so a wrong file would
+/// destroy it without a copy.
+/// </summary>
+/// <param name="mayReplace">Whether the person means to give the custodians another key.</param>
+internal sealed class BlindChange(KeyCommandContext call, KeyOptions options, bool mayReplace)
+{
+    internal const string ReplaceKeyName = "--replace-key";
+
+    private string File => options.NameOf(call.Parsed);
+
+    /// <summary>For <c>--forgotten</c>.</summary>
+    internal async Task<EnrollResult> WithStoredOwnerKeyAsync(CancellationToken cancellation)
+    {
+        (SecretBytes found, AccountDescription held) = await StoredOwnerKey.FindAsync(call, cancellation);
+        using SecretBytes ownerKey = found;
+        using SecretBytes key = options.ReadKey(call);
+        await RequireWordAsync(await CheckAsync(key, held, cancellation), cancellation);
+        return await ReplaceAsync(ownerKey, key, cancellation);
+    }
+
+    /// <summary>For <c>--owner-key</c>.</summary>
+    internal async Task<EnrollResult> WithOwnerKeyFileAsync(string path, CancellationToken cancellation)
+    {
+        using SecretBytes ownerKey = OwnerKeyFile.Read(path);
+        using SecretBytes key = options.ReadKey(call);
+
+        // A script with --set has no marks, and is asked nothing.
+        AccountDescription? held =
+            call.State is null && call.Caller.IsScript ? null : await call.Client.DescribeAsync(call.Progress, cancellation);
+        if (await CheckAsync(key, held, cancellation) is null && !mayReplace && !call.Caller.IsScript)
+        {
+            call.Reporter.Warn(CannotBeChecked, "if you are not sure of the file, press Ctrl-C");
+        }
+
+        return await ReplaceAsync(ownerKey, key, cancellation);
+    }
+
+    private string CannotBeChecked =>
+        $"this device cannot check whether {File} is the key that your custodians keep: if it is another one, they destroy theirs";
+
+    /// <summary>Returns whether the present record holds this very key; null if this device cannot tell.</summary>
+    /// <exception cref="CommandFailedException">A key or a vault would be lost by mistake.</exception>
+    private async Task<bool?> CheckAsync(SecretBytes key, AccountDescription? held, CancellationToken cancellation)
+    {
+        bool? isSame =
+            held?.Record is { } record && call.State is { } state ? key.WithBytes(new KeptKey(state.Folder, record.Id).Is) : null;
+        if (isSame == false)
+        {
+            options.RequirePrivate(call, key);
+        }
+
+        if (isSame == false && !mayReplace)
+        {
+            call.Caller.Object(
+                "another_key",
+                $"{File} is not the key that your custodians keep, and nobody could get that one back afterwards",
+                $"name the very file that you enrolled; if your custodians shall destroy that key and keep this one, add {ReplaceKeyName}"
+            );
+        }
+
+        options.Vaults.BeforeBlindChange(call, key, isSame);
+        LeftoverRecord[] unread = LeftoverRemoval.Unread(call, held?.Leftovers ?? [], key);
+        options.Vaults.BeforeRemoval(call, key, unread);
+        await LeftoverRemoval.ConfirmAsync(call, unread, cancellation);
+        return isSame;
+    }
+
+    private Task RequireWordAsync(bool? isSame, CancellationToken cancellation)
+    {
+        string effect = isSame switch
+        {
+            true => $"{File} is the key that your custodians keep",
+            false => $"your custodians will destroy the key that they have, and keep {File}",
+            null => CannotBeChecked,
+        };
+        call.Progress.Pause();
+        return TypedConfirmation.RequireAsync(
+            call.Environment,
+            $"{effect}\nyou choose a new secret for it; afterwards the old one opens nothing",
+            "forgotten",
+            "run it in a terminal",
+            cancellation
+        );
+    }
+
+    private async Task<EnrollResult> ReplaceAsync(SecretBytes ownerKey, SecretBytes key, CancellationToken cancellation)
+    {
+        call.Progress.Pause();
+        using SecretText secret = await call.Secrets.AskNewAsync("new secret", options.AllowsWeakSecret(call.Parsed), cancellation);
+        return await call.ReplaceAsync(key, bytes =>
+            call.Client.ReplaceAsync(ownerKey, bytes, secret.Span, options.Beside(call.Parsed), call.Progress, cancellation)
+        );
+    }
+}

@@ -1,0 +1,114 @@
+using Custodian.Cli.Secrets;
+
+namespace Custodian.Cli.Commands.Enrolment;
+
+/// <summary><c>custody delete</c>.</summary>
+internal static class DeleteCommand
+{
+    private const string Details = """
+        Removes the key from every custodian. Nobody can get it back from them afterwards, you included: make sure that you have it elsewhere.
+        Needs the secret. If it is forgotten, --forgotten works on the device where you ran custody enroll after custody setup; elsewhere,
+        give the owner key, the file that --owner-key of custody enroll wrote.
+
+        If this key opens your vault, the vault is lost with the last file that has the key. So custody refuses then, without --without-vault.
+        """;
+
+    private static readonly InterruptionHint Interrupted = new(
+        "nothing was deleted; to delete the key, run the same command again",
+        "some custodians may have deleted the key already, so do not rely on them; run the same command again to delete the rest"
+    );
+
+    internal static Command Build(CommandEnvironment environment)
+    {
+        Option<bool> yes = new("--yes") { Description = "do not ask for confirmation" };
+        Option<string> ownerKey = new("--owner-key")
+        {
+            Description = "the owner key, a file that custody wrote, in place of the secret",
+            HelpName = "FILE",
+        };
+        Option<bool> forgotten = StoredOwnerKey.NewOption();
+        DocumentedCommand command = new("delete", "remove the key from the custodians, for good", Details) { yes, forgotten, ownerKey };
+        VaultGuard vaults = new();
+        vaults.AddTo(command);
+        command.Check(result =>
+        {
+            StoredOwnerKey.RefuseBeside(result, forgotten, ownerKey);
+            StoredOwnerKey.RefuseBeside(result, forgotten, yes);
+        });
+        KeyCommandRunner.Attach(command, environment, adjust: null, takesSecret: true, Interrupted, async (call, cancellation) =>
+        {
+            using SecretBytes? stored = call.Parsed.GetValue(forgotten)
+                ? (await StoredOwnerKey.FindAsync(call, cancellation)).OwnerKey
+                : null;
+            List<string> doubts = vaults.BeforeDeletion(call);
+            if (call.Parsed.GetValue(yes))
+            {
+                doubts.ForEach(doubt => call.Reporter.Warn(doubt));
+            }
+            else
+            {
+                string what =
+                    $"this removes your key from all {Wording.Count(call.Set.Nodes.Length, "custodian")} of {call.Set.Id}, for good";
+                await TypedConfirmation.RequireAsync(call.Environment, string.Join('\n', [what, .. doubts]), "delete", cancellation);
+            }
+
+            DeleteResult deleted =
+                stored is not null ? await call.Client.DeleteAsync(stored, call.Progress, cancellation)
+                : call.Parsed.GetValue(ownerKey) is { } path ? await WithOwnerKeyAsync(call, path, cancellation)
+                : await WithSecretAsync(call, cancellation);
+            if (deleted.IsComplete)
+            {
+                call.State?.Forget(call.Reporter);
+            }
+
+            Report(call, deleted);
+        });
+        return command;
+    }
+
+    private static async Task<DeleteResult> WithOwnerKeyAsync(KeyCommandContext call, string path, CancellationToken cancellation)
+    {
+        using SecretBytes ownerKey = OwnerKeyFile.Read(path);
+        return await call.Client.DeleteAsync(ownerKey, call.Progress, cancellation);
+    }
+
+    private static async Task<DeleteResult> WithSecretAsync(KeyCommandContext call, CancellationToken cancellation)
+    {
+        using SecretText secret = await call.Secrets.AskAsync("secret", cancellation);
+        return await call.Client.DeleteAsync(secret.Span, call.Progress, cancellation);
+    }
+
+    // The lowest threshold ever used decides: with as many nodes left, a record of that time could still be recovered.
+    private static void Report(KeyCommandContext call, DeleteResult deleted)
+    {
+        string remaining = NodeReport.Join(deleted.Remaining);
+        if (deleted.Remaining.Length >= call.Set.MinThreshold)
+        {
+            throw new CommandFailedException(
+                ExitCode.TooFewNodes,
+                "too_few_nodes",
+                $"deleted at {Wording.Count(deleted.Empty.Length, "custodian")}, but {remaining} may still give the key back",
+                "run the command again when these custodians answer"
+            )
+            {
+                Nodes = NodeReport.Lines(deleted.Nodes),
+            };
+        }
+
+        if (!deleted.IsComplete)
+        {
+            call.Reporter.Warn($"not reached: {remaining}", "too few to give the key back; run the command again to delete their parts");
+        }
+
+        call.Reporter.Result(
+            new JsonObject
+            {
+                ["empty"] = RecordReport.Names(deleted.Empty),
+                ["remaining"] = RecordReport.Names(deleted.Remaining),
+                ["complete"] = deleted.IsComplete,
+                ["nodes"] = Reporter.ToJson(NodeReport.Lines(deleted.Nodes)),
+            },
+            $"deleted at {Wording.Count(deleted.Empty.Length, "custodian")}; the key cannot be recovered any more\n"
+        );
+    }
+}

@@ -1,0 +1,207 @@
+using System.CommandLine.Parsing;
+using Custodian.Cli.Kit;
+using Custodian.Cli.Secrets;
+using Custodian.Cli.State;
+
+namespace Custodian.Cli.Commands.Enrolment;
+
+/// <summary><c>custody enroll</c>.</summary>
+internal static class EnrollCommand
+{
+    private const string Details = """
+        With --new-key, custody makes the key; at a terminal, custody enroll alone offers that. It replaces no file. It refuses if your
+        custodians keep a key already, or if you have a vault. The key opens your vault too: custody vault put needs no further setup.
+
+        The key is encrypted on this device, and what opens it is split over the custodians under your secret. The secret is asked twice. Choose
+        one that you will know without this device: four or more random words are good, a birthday is not. The file itself is left as it is.
+
+        The owner key is a small file that proves that the key is yours. When the secret is forgotten, a device that has the private key and
+        this file can set a new secret, or delete what the custodians keep. It cannot open the key. After custody setup, this device keeps it
+        for you: see --forgotten of custody change-secret. Keep a copy where the private key is, not where the secret is.
+        """;
+
+    private static readonly InterruptionHint Interrupted = new(
+        "the key is not kept yet; run the same command again",
+        "the key may be enrolled already: run custody status to see"
+    );
+
+    internal static Command Build(CommandEnvironment environment)
+    {
+        KeyOptions key = new(isFirst: true);
+        Option<string> ownerKey = OwnerKeyOption();
+        Option<bool> replacePending = new("--replace-pending")
+        {
+            Description =
+                "give up an earlier enrolment that was interrupted before it took effect; its secret then recovers nothing. Do not use "
+                + "this while another device may still be enrolling: both can fail, and then only the operators can unlock the account",
+        };
+        Option<string> newKey = new(FirstKey.OptionName) { Description = "make a new key, and write it there", HelpName = "FILE" };
+        DocumentedCommand command = new("enroll", "keep a private key with the custodians, under a secret of yours", Details)
+        {
+            newKey,
+            ownerKey,
+            replacePending,
+        };
+        key.AddTo(command, mayLackKey: result => result.GetResult(newKey) is not null || CanBeAsked(result, environment));
+        command.RefuseIf(
+            result => result.GetResult(newKey) is not null && FileArgument.IsNamed(result, key.File),
+            $"name one file: either FILE with a key that you have, or {FirstKey.OptionName} FILE"
+        );
+        KeyCommandRunner.Attach(
+            command,
+            environment,
+            key.Apply,
+            takesSecret: true,
+            Interrupted,
+            work: async (call, cancellation) =>
+            {
+                call.RequireDistinctFiles([newKey, ownerKey], key.File);
+                using PrivateFile? ownerKeyFile = call.ClaimForOwnerKey(ownerKey, overwrite: false);
+                EnrollOptions how = key.Beside(call.Parsed) with { ReplacePending = call.Parsed.GetValue(replacePending) };
+                using EnrollResult enrolled = call.Parsed.GetValue(key.File) is null
+                    ? await EnrolNewKeyAsync(call, call.Parsed.GetValue(newKey), key, how, cancellation)
+                    : await EnrolAsync(call, call.Client, startedOver: null, key, how, cancellation);
+                call.Report(enrolled, NewRecordCause.Enrolment, ownerKeyFile);
+                await OfferFilesAsync(call, enrolled, cancellation);
+            },
+            isFirst: true
+        );
+        return command;
+    }
+
+    internal static Option<string> OwnerKeyOption() =>
+        new("--owner-key")
+        {
+            Description = "write the owner key there: a file that can set a new secret when this one is forgotten",
+            HelpName = "FILE",
+        };
+
+    /// <summary>Reads the key, asks for a secret, and enrols. From then on, the commands on this device mean this key.</summary>
+    /// <param name="startedOver">Which time the person starts over; null for the first key.</param>
+    internal static async Task<EnrollResult> EnrolAsync(
+        KeyCommandContext call,
+        CustodianClient client,
+        int? startedOver,
+        KeyOptions options,
+        EnrollOptions how,
+        CancellationToken cancellation
+    )
+    {
+        using SecretBytes key = options.ReadKey(call);
+        options.Vaults.BeforeEnrolment(call, key);
+        await call.RequireLoginAsync(cancellation);
+        if (IsPersonThere(call))
+        {
+            await RefuseSecondAsync(call, client, cancellation);
+        }
+
+        EnrollResult enrolled = await KeepAsync(call, client, startedOver, key, options, how, cancellation);
+        RememberFile(call, call.Parsed.GetRequiredValue(options.File));
+        return enrolled;
+    }
+
+    /// <summary>Makes a key and enrols it. Its file comes last, so a failure or a crash leaves no key that nobody keeps.</summary>
+    /// <param name="path">The file to be; null to ask.</param>
+    private static async Task<EnrollResult> EnrolNewKeyAsync(
+        KeyCommandContext call,
+        string? path,
+        KeyOptions options,
+        EnrollOptions how,
+        CancellationToken cancellation
+    )
+    {
+        await call.RequireLoginAsync(cancellation);
+        await RefuseSecondAsync(call, call.Client, cancellation);
+        if (!options.Vaults.IsWaived(call.Parsed))
+        {
+            await FirstKey.RefuseVaultAsync(call, cancellation);
+        }
+
+        using PrivateFile file = FirstKey.Claim(path ?? await FirstKey.AskAsync(call, cancellation));
+        using SecretBytes key = NewKey.Make();
+        options.Vaults.BeforeEnrolment(call, key);
+        EnrollResult enrolled = await KeepAsync(call, call.Client, startedOver: null, key, options, how, cancellation);
+        try
+        {
+            FirstKey.Write(call, file, key);
+        }
+        catch
+        {
+            enrolled.Dispose();
+            throw;
+        }
+
+        call.Reporter.Step($"your new key is in {file.FullPath}; leave it there");
+        RememberFile(call, file.FullPath);
+        return enrolled;
+    }
+
+    private static void RememberFile(KeyCommandContext call, string path)
+    {
+        if (call.State is not null && path != KeyOptions.StandardInput)
+        {
+            SavedKeyFile.Offer(call.Environment, path);
+        }
+    }
+
+    /// <summary>Whether a command line without a file can get one by a question.</summary>
+    private static bool CanBeAsked(CommandResult parsed, CommandEnvironment environment) =>
+        Terminal.IsThere(environment.TerminalPath)
+        && parsed.GetResult(Caller.SecretStdinName) is not OptionResult { Implicit: false }
+        && !OutputOptions.IsJson(parsed);
+
+    private static async Task<EnrollResult> KeepAsync(
+        KeyCommandContext call,
+        CustodianClient client,
+        int? startedOver,
+        SecretBytes key,
+        KeyOptions options,
+        EnrollOptions how,
+        CancellationToken cancellation
+    )
+    {
+        call.Progress.Pause();
+        if (IsPersonThere(call) && call.State is { IsLoggedIn: true, User: { } user, Account: { } account })
+        {
+            await WayToLogInQuestion.AskAsync(call.Environment, call.Reporter, user, account, cancellation);
+        }
+
+        using SecretText secret = await call.Secrets.AskNewAsync("new secret", options.AllowsWeakSecret(call.Parsed), cancellation);
+        call.State?.Keeper.NextKey = key;
+        EnrollResult enrolled = await key.WithBytes(bytes => client.EnrollAsync(bytes, secret.Span, how, call.Progress, cancellation));
+        call.State?.KeepStartedOver(call.Reporter, startedOver);
+        call.Roots.NoteKey(enrolled.Record.Id, key);
+        return enrolled;
+    }
+
+    /// <summary>Ends the command before a person thinks of a secret, if the custodians have a key already.</summary>
+    private static async Task RefuseSecondAsync(KeyCommandContext call, CustodianClient client, CancellationToken cancellation)
+    {
+        AccountDescription held = await client.DescribeAsync(call.Progress, cancellation);
+
+        // One custodian alone could make up another record.
+        if (held.AtNodes.Values.Any(records => records.Any(r => r.Record.Id == held.Record?.Id && r.State == RecordState.Active)))
+        {
+            throw Failures.AlreadyEnrolled(NodeReport.Lines(held.Nodes));
+        }
+    }
+
+    /// <summary>Offers the recovery kit and the reminder. The key is kept already, so an interruption here only means no.</summary>
+    internal static async Task OfferFilesAsync(KeyCommandContext call, EnrollResult enrolled, CancellationToken cancellation)
+    {
+        // The person may think for minutes, and a core image of this process would hold the owner key.
+        enrolled.Dispose();
+        call.Progress.Pause();
+        if (call.State is not null && IsPersonThere(call) && SavedSetup.Find(call.Environment) is { } setup)
+        {
+            KeptFiles files = new(call.Environment, call.Reporter, setup);
+            try
+            {
+                await new KitAndReminderQuestion(call.Environment, call.Reporter, files).AskAsync(cancellation);
+            }
+            catch (OperationCanceledException) { }
+        }
+    }
+
+    private static bool IsPersonThere(KeyCommandContext call) => call.Reporter.IsForPerson && !call.Secrets.IsStandardInput;
+}

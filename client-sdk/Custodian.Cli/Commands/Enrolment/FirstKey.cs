@@ -1,0 +1,102 @@
+using Custodian.Cli.Commands.Recovery;
+using Custodian.Cli.Commands.Vault.Opening;
+using Custodian.Cli.Secrets;
+using Custodian.Cli.State;
+using Custodian.Vault;
+
+namespace Custodian.Cli.Commands.Enrolment;
+
+/// <summary>The key that <c>custody enroll</c> makes for a person who has none.</summary>
+internal static class FirstKey
+{
+    internal const string OptionName = "--new-key";
+
+    private const string UsualName = "private.pem";
+
+    /// <summary>Offers to make a key. Returns the name of its file.</summary>
+    /// <exception cref="CommandFailedException">The person does not want one.</exception>
+    internal static async Task<string> AskAsync(KeyCommandContext call, CancellationToken cancellation)
+    {
+        string question = $"you named no key file\nshall custody make a new key, in {UsualName}? type yes or no: ";
+        return Wording.IsYes(await LeftoverRemoval.AskAsync(call, question, cancellation))
+            ? UsualName
+            : throw CommandFailedException.Usage(
+                "nothing was enrolled",
+                $"custody enroll FILE keeps a key that you have; custody enroll {OptionName} FILE makes one"
+            );
+    }
+
+    /// <summary>Claims the key's file. A file that is there is never replaced.</summary>
+    /// <exception cref="CommandFailedException">The place is taken, or cannot be written.</exception>
+    internal static PrivateFile Claim(string path) =>
+        path == KeyOutput.StandardOutput ? throw CommandFailedException.Usage($"{OptionName} names a file, not standard output")
+        : Path.Exists(path)
+            ? throw new CommandFailedException(
+                ExitCode.Output,
+                "output",
+                $"nothing was changed: {path} is there already",
+                $"if it is your key, run custody enroll {path}; else name another file with {OptionName}"
+            )
+        : PrivateFile.Claim(path, overwrite: false);
+
+    /// <summary>
+    /// A new key would not open the vault, and the person would believe that it does. A vault that does not answer may hold an account.
+    /// </summary>
+    /// <exception cref="CommandFailedException">The person has a vault, or may have one.</exception>
+    internal static async Task RefuseVaultAsync(KeyCommandContext call, CancellationToken cancellation)
+    {
+        if (call.State is null || SavedVault.Find(call.Environment)?.IsOwnRoot == true)
+        {
+            return;
+        }
+
+        await using VaultOfKey? vault = VaultOfKey.Find(call, new VaultAccess());
+        if (vault is not null && await HasAccountAsync(vault, cancellation))
+        {
+            throw new CommandFailedException(
+                ExitCode.Conflict,
+                "vault_exists",
+                "nothing was changed: you have a vault, and a new key would not open it",
+                "get your key back with custody recover FILE, or name its file: custody enroll FILE. If the key is lost for good, add "
+                    + "--without-vault, and see custody vault reset --help"
+            );
+        }
+    }
+
+    /// <summary>Call it after the enrolment. A crash before it leaves no file, and the custodians give the key back.</summary>
+    /// <exception cref="CommandFailedException">It cannot be written.</exception>
+    internal static void Write(KeyCommandContext call, PrivateFile file, SecretBytes key)
+    {
+        try
+        {
+            call.Reporter.WarnIfUnsynced(key.WithBytes(bytes => file.Commit(bytes)));
+        }
+        catch (CommandFailedException failure)
+        {
+            throw new CommandFailedException(
+                failure.ExitCode,
+                failure.Code,
+                $"your custodians keep the new key, but it is not written: {failure.Message}",
+                "custody recover FILE writes it"
+            );
+        }
+    }
+
+    private static async Task<bool> HasAccountAsync(VaultOfKey vault, CancellationToken cancellation)
+    {
+        try
+        {
+            return await vault.HasAccountAsync(cancellation);
+        }
+        catch (Exception error) when (error is VaultException or CommandFailedException)
+        {
+            CommandFailedException failure = Failures.Of(error);
+            throw new CommandFailedException(
+                failure.ExitCode,
+                failure.Code,
+                $"no key was made, because you may have a vault already: {failure.Message}",
+                $"{failure.Hint}. If you are sure that you have no vault, add --without-vault"
+            );
+        }
+    }
+}

@@ -1,0 +1,253 @@
+using System.CommandLine.Parsing;
+using Custodian.Cli.Secrets;
+
+namespace Custodian.Cli.Commands.Enrolment;
+
+/// <summary>The key to be kept and what is kept beside it; <c>enroll</c> and <c>change-secret</c> have these.</summary>
+internal sealed class KeyOptions
+{
+    /// <summary>The name for a key on standard input.</summary>
+    internal const string StandardInput = "-";
+
+    private readonly Option<string> _key = new("--key")
+    {
+        Description = "the private key, any file of up to about 63 KiB; - for standard input",
+        HelpName = "FILE",
+    };
+
+    private readonly Option<string> _label = new("--label")
+    {
+        Description = "your name for the key, kept encrypted beside it",
+        HelpName = "NAME",
+    };
+
+    private readonly Option<int?> _maxAttempts = new("--max-attempts") { HelpName = "N" };
+
+    private readonly Option<bool> _allowMissing = new("--allow-missing")
+    {
+        Description = "accept that some custodians do not store the key, if at least one more stores it than a recovery needs",
+    };
+
+    private readonly Option<bool> _allowPublicKey = new("--allow-public-key")
+    {
+        Description = "keep the file even if it looks like a public key, which opens nothing",
+    };
+
+    private readonly Option<bool?> _allowWeakSecret = new("--allow-weak-secret")
+    {
+        Description =
+            "take a new secret that is easy to guess or hard to type again. With --secret-stdin this is the default, and "
+            + "--allow-weak-secret=false refuses such a secret",
+    };
+
+    private readonly bool _isFirst;
+
+    /// <param name="isFirst">Whether it is a first enrolment: then the key is required, and nothing can stay as it was.</param>
+    internal KeyOptions(bool isFirst)
+    {
+        _isFirst = isFirst;
+        _maxAttempts.Description = $"how many wrong secrets in a row lock the key, 1 to 100; default {(isFirst ? "10" : "as before")}";
+        _maxAttempts.CustomParser = OptionRules.Number(1, 100, "--max-attempts must be 1 to 100");
+    }
+
+    /// <summary>Refuses a key that would cut a vault off.</summary>
+    internal VaultGuard Vaults { get; } = new();
+
+    /// <param name="mayLackKey">Whether a first enrolment can do without a file; null if it never can.</param>
+    internal void AddTo(Command command, Func<CommandResult, bool>? mayLackKey = null)
+    {
+        command.Add(_key);
+        command.Add(_label);
+        command.Add(_maxAttempts);
+        command.Add(_allowMissing);
+        command.Add(_allowWeakSecret);
+        command.Add(_allowPublicKey);
+        Vaults.AddTo(command);
+        if (_isFirst)
+        {
+            FileArgument.AddTo(command, _key, "the private key; the same as --key", mayLackKey);
+        }
+    }
+
+    /// <summary>Sets up the client.</summary>
+    internal void Apply(ParseResult parsed, CustodianClientOptions options) =>
+        options.AllowPartialEnrolment = parsed.GetValue(_allowMissing);
+
+    /// <summary>The option that names the key's file.</summary>
+    internal Option<string> File => _key;
+
+    /// <summary>The name of the key's file, for files beside it. A key from standard input gets a usual one.</summary>
+    internal string PathBeside(ParseResult parsed) => parsed.GetValue(_key) is { } path and not StandardInput ? path : "private.pem";
+
+    /// <summary>The key's file as messages name it.</summary>
+    internal string NameOf(ParseResult parsed) =>
+        parsed.GetRequiredValue(_key) is var name && name == StandardInput ? "the key on standard input" : name;
+
+    /// <summary>Whether a key was given.</summary>
+    internal bool IsGiven(SymbolResult parsed) => parsed.GetResult(_key) is not null;
+
+    /// <summary>Whether a weak new secret is taken; null if the command line does not say.</summary>
+    internal bool? AllowsWeakSecret(ParseResult parsed) => parsed.GetValue(_allowWeakSecret);
+
+    /// <summary>
+    /// The label and the number of attempts from the command line. If one is not given, it stays unset, so that a record keeps its value.
+    /// </summary>
+    internal EnrollOptions Beside(ParseResult parsed)
+    {
+        EnrollOptions options = new() { MaxAttempts = parsed.GetValue(_maxAttempts) };
+        return parsed.GetValue(_label) is { } label ? options with { Label = label } : options;
+    }
+
+    /// <summary>
+    /// As above, with label and content type of the recovered key where the command line gives none. If there are several keys, they stay
+    /// unset: the client takes those of the key that is kept.
+    /// </summary>
+    internal EnrollOptions Beside(ParseResult parsed, RecoverResult former) =>
+        former.OtherKeys.IsEmpty
+            ? Beside(parsed) with
+            {
+                Label = parsed.GetValue(_label) ?? former.Label,
+                ContentType = former.ContentType,
+            }
+            : Beside(parsed);
+
+    /// <summary>
+    /// Warns after a change under the owner key alone, which cannot read the label and the content type that the key had.
+    /// </summary>
+    internal void WarnOfLostText(KeyCommandContext call)
+    {
+        const string restore = "only an app can set a content type again";
+        if (call.Parsed.GetResult(_label) is null)
+        {
+            call.Reporter.Warn(
+                "your key file is kept unchanged, but a label or content type that was kept with it is gone: an owner key cannot read them",
+                $"custody change-secret --label NAME, with the new secret, sets a label; {restore}"
+            );
+        }
+        else
+        {
+            call.Reporter.Warn(
+                "your key file is kept unchanged, but a content type that was kept with it is gone: an owner key cannot read it",
+                restore
+            );
+        }
+    }
+
+    /// <summary>Reads the key, for the caller to dispose.</summary>
+    /// <exception cref="CommandFailedException">
+    /// It cannot be read, or is empty, too large or no private key, or standard input is taken by the secret.
+    /// </exception>
+    internal SecretBytes ReadKey(KeyCommandContext call)
+    {
+        string name = call.Parsed.GetRequiredValue(_key);
+        (SecretBytes key, KeyKind kind) =
+            name == StandardInput
+                ? SecretFile.Read("the key on standard input", InputFor(call), content => Copy(call, name, content))
+                : SecretFile.Read(name, content => Copy(call, name, content));
+        if (key.Length is > 0 and <= Limits.MaxPayloadSize)
+        {
+            Warn(call, kind, key);
+            return key;
+        }
+
+        int excess = key.Length - Limits.MaxPayloadSize;
+        key.Dispose();
+        throw excess > 0
+            ? Failures.KeyTooLarge(excess)
+            : CommandFailedException.Usage($"the key is empty: {name}", "name the private key to be kept");
+    }
+
+    /// <summary>
+    /// Warns if the secret alone will not be enough. A person can still stop before they type it. A script chose the passphrase or the other
+    /// key itself, but nobody can copy a key out of hardware.
+    /// </summary>
+    private static void Warn(KeyCommandContext call, KeyKind kind, SecretBytes key)
+    {
+        bool isForPerson = call.Reporter.IsForPerson && !call.Secrets.IsStandardInput;
+        if (kind == KeyKind.Hardware)
+        {
+            call.Reporter.Warn(
+                "this file only points to a key in hardware, such as a security key, a smartcard or a TPM: without that very hardware, the file "
+                    + "opens nothing",
+                "your custodians cannot replace the hardware; have them keep a private key that is a file"
+            );
+        }
+        else if (kind == KeyKind.Locked && isForPerson)
+        {
+            call.Reporter.Warn(
+                "this key has a passphrase of its own: on a new device, you need your secret and the passphrase",
+                "keep the passphrase where you find it without this device"
+            );
+        }
+        else if (kind == KeyKind.Sealed && isForPerson)
+        {
+            call.Reporter.Warn(
+                "this file is encrypted to another key: on a new device, you need your secret and that key",
+                "have your custodians keep the other key, or the file before it was encrypted"
+            );
+        }
+        else if (kind == KeyKind.Unknown && isForPerson && key.WithBytes(PlainText.IsIn))
+        {
+            call.Reporter.Warn(
+                "this file is plain text and does not look like a private key",
+                "if you mean another file, press Ctrl-C and name that one"
+            );
+        }
+    }
+
+    /// <summary>Refuses a file that is no private key, for scripts too. Call it when it is certain that the file would destroy a key.</summary>
+    /// <exception cref="CommandFailedException">It is such a file.</exception>
+    internal void RequirePrivate(KeyCommandContext call, SecretBytes key)
+    {
+        string name = call.Parsed.GetRequiredValue(_key);
+        if (FindMistake(call, name, key.WithBytes(content => KeyFile.Recognise(name, content))) is var (message, hint))
+        {
+            throw CommandFailedException.Usage(message, $"nothing was changed; {hint}");
+        }
+    }
+
+    /// <summary>
+    /// Copies the key. Refuses a file that people mix up with their private key: it would be kept in its place. A script is refused only
+    /// what every released version refuses.
+    /// </summary>
+    private (SecretBytes Key, KeyKind Kind) Copy(KeyCommandContext call, string name, ReadOnlySpan<byte> content)
+    {
+        KeyKind kind = KeyFile.Recognise(name, content);
+        if (FindMistake(call, name, kind) is var (message, hint))
+        {
+            if (!call.Caller.IsScript || MistakenKey.Find(content) is not null)
+            {
+                throw CommandFailedException.Usage(message, $"nothing was changed; {hint}");
+            }
+
+            call.Reporter.Warn(message, hint);
+        }
+
+        return (new SecretBytes(content), kind);
+    }
+
+    private (string Message, string Hint)? FindMistake(KeyCommandContext call, string name, KeyKind kind)
+    {
+        bool mayBeMeant = kind != KeyKind.OwnerKey;
+        return MistakenKey.Name(kind) is not { } mistake || (mayBeMeant && call.Parsed.GetValue(_allowPublicKey))
+            ? null
+            : (
+                $"{name} holds {mistake}, which is not the private key to be kept",
+                $"name the private key{PrivateKeyBeside(name)}{(mayBeMeant ? ". If you mean this file, add --allow-public-key" : "")}"
+            );
+    }
+
+    /// <summary>SSH keeps the private key beside the public one, under the same name without <c>.pub</c>.</summary>
+    private static string PrivateKeyBeside(string name) =>
+        name.EndsWith(".pub", StringComparison.OrdinalIgnoreCase) && name[..^4] is var other && System.IO.File.Exists(other)
+            ? $", which is probably {other}"
+            : "";
+
+    private static Stream InputFor(KeyCommandContext call) =>
+        call.Secrets.IsStandardInput
+            ? throw CommandFailedException.Usage(
+                "standard input cannot hold both the key and the secret",
+                "leave one of --key - and --secret-stdin out"
+            )
+            : call.Environment.Input;
+}

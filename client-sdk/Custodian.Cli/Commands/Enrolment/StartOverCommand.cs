@@ -1,0 +1,105 @@
+namespace Custodian.Cli.Commands.Enrolment;
+
+/// <summary><c>custody start-over</c>.</summary>
+internal static class StartOverCommand
+{
+    private const string Details = """
+        Use this if you forgot the secret and have no owner key, but still have the private key. Nobody can set a new secret for the copy
+        that your custodians keep. So this command enrols the private key again, beside the old copy, under a new secret. You can do this
+        nine times.
+
+        From then on, all commands on this device use the new copy. On another device, begin with
+        custody recover FILE --started-over 1, or the number that is shown.
+        If you find the old secret or its owner key, run custody delete --started-over 0. Until then, a thief has twice as many guesses.
+        """;
+
+    private static readonly InterruptionHint Interrupted = new(
+        "the key is not enrolled again yet; run the same command again",
+        "the key may be enrolled again already: run custody status --started-over 1 to see, or with the number of this time"
+    );
+
+    internal static Command Build(CommandEnvironment environment)
+    {
+        KeyOptions key = new(isFirst: true);
+        Option<string> ownerKey = EnrollCommand.OwnerKeyOption();
+        DocumentedCommand command = new("start-over", "keep the key anew when its secret is forgotten and the owner key is gone", Details)
+        {
+            ownerKey,
+        };
+        key.AddTo(command);
+        KeyCommandRunner.Attach(
+            command,
+            environment,
+            key.Apply,
+            takesSecret: true,
+            Interrupted,
+            async (call, cancellation) =>
+            {
+                call.RequireDistinctFiles([ownerKey], key.File);
+                using PrivateFile? ownerKeyFile = call.ClaimForOwnerKey(ownerKey, overwrite: false);
+                int number = await FindPlaceAsync(call, cancellation);
+                using CustodianClient client = call.Client.ForRestart(number);
+                using EnrollResult enrolled = await EnrollCommand.EnrolAsync(
+                    call,
+                    client,
+                    number,
+                    key,
+                    key.Beside(call.Parsed),
+                    cancellation
+                );
+                call.Report(enrolled, NewRecordCause.Enrolment, ownerKeyFile, number);
+                await EnrollCommand.OfferFilesAsync(call, enrolled, cancellation);
+            },
+            isFirst: true
+        );
+        return command;
+    }
+
+    /// <summary>Finds the first number that nobody has used, and says what is about to happen.</summary>
+    private static async Task<int> FindPlaceAsync(KeyCommandContext call, CancellationToken cancellation)
+    {
+        AccountDescription first = await call.Client.DescribeAsync(call.Progress, cancellation);
+        if (first.Absence is RecordNotFoundException { Remains: [] })
+        {
+            throw new CommandFailedException(
+                ExitCode.NoRecord,
+                "no_record",
+                "no key is enrolled for this account, so you need not start over",
+                "run custody enroll to keep your key"
+            );
+        }
+
+        IReadOnlyDictionary<int, AccountDescription> taken = await call.Client.DescribeRestartsAsync(cancellation);
+        int free = Enumerable.Range(1, SetId.MaxStartOvers).FirstOrDefault(number => !taken.ContainsKey(number));
+        if (free > 0)
+        {
+            Explain(call, first, taken);
+            return free;
+        }
+
+        // If too few nodes answer, their reasons matter more than the numbers.
+        throw taken.Values.FirstOrDefault(account => account.Record is null)?.Absence
+            ?? (Exception)
+                new CommandFailedException(
+                    ExitCode.Conflict,
+                    "no_place_left",
+                    "you have started over nine times, or somebody who can log in as you has",
+                    $"ask the custodians' operators to remove one: custodian account destroy --set {call.Set.Id}.again-1"
+                );
+    }
+
+    /// <summary>Says how many copies there are, and whether this device can do without another one.</summary>
+    private static void Explain(KeyCommandContext call, AccountDescription first, IReadOnlyDictionary<int, AccountDescription> later)
+    {
+        AccountDescription present = later.GetValueOrDefault(call.State?.StartedOver ?? 0, first);
+        if (call.State?.HasOwnerKeyOf(present.Attempts) == true)
+        {
+            call.Reporter.Warn(
+                "you need no other copy: this device can give the present one a new secret",
+                $"stop here, and run {StoredOwnerKey.ChangeCommand(call.State.IsLoggedIn)}"
+            );
+        }
+
+        call.Reporter.Step(StartedOver.Plan(later.Values.Prepend(first).Count(account => account.Record is not null)));
+    }
+}

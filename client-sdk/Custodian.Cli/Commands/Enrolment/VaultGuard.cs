@@ -1,0 +1,122 @@
+using Custodian.Cli.State;
+
+namespace Custodian.Cli.Commands.Enrolment;
+
+/// <summary>
+/// Keeps the commands for the key from cutting a vault off. Call it before anything is sent. <see cref="Vault.Opening.NewRoot"/> does the
+/// same for the commands of the vault.
+/// </summary>
+internal sealed class VaultGuard
+{
+    private const string Code = "vault_needs_key";
+    private const string WayOut = "if you do not need the vault any more, or keep its root elsewhere, add --without-vault";
+
+    private const string ChangeRootFirst =
+        $"first run custody vault change-root with this key's file, then this command again; {RootReport.ChangedElsewhere}; {WayOut}";
+
+    private readonly Option<bool> _withoutVault = new("--without-vault")
+    {
+        Description = "go on even if your custodians then keep no key that opens your vault",
+    };
+
+    internal void AddTo(Command command) => command.Add(_withoutVault);
+
+    /// <summary>Whether the person has said that no vault matters.</summary>
+    internal bool IsWaived(ParseResult parsed) => parsed.GetValue(_withoutVault);
+
+    /// <summary>Before an enrolment, which destroys no key.</summary>
+    /// <exception cref="CommandFailedException">A person's vault does not open with the key.</exception>
+    internal void BeforeEnrolment(KeyCommandContext call, SecretBytes key)
+    {
+        // With --set, the key may be for another app.
+        foreach (KnownVault vault in call.State is null ? [] : Vaults(call).Where(v => !v.HasOwnRoot && v.OpensWith(key) == false))
+        {
+            call.Caller.Object(
+                Code,
+                $"your vault {vault.Id} does not open with this key",
+                $"name the key that opens your vault; for a new key, {ChangeRootFirst}"
+            );
+        }
+    }
+
+    /// <summary>Before a change that destroys these keys.</summary>
+    /// <exception cref="CommandFailedException">A vault may need one of them.</exception>
+    internal void BeforeChange(KeyCommandContext call, SecretBytes next, SecretBytes[] former)
+    {
+        BeforeChange(call, next, vault => former.Any(key => vault.OpensWith(key) ?? !vault.HasOwnRoot), isAnotherKey: true);
+
+        // Until this device has opened a vault, the file that was set up is only a claim. The vault may well be under the former key.
+        foreach (
+            KnownVault vault in Vaults(call).Where(v => former.Length > 0 && v.Stores.IsEmpty && !v.HasOwnRoot && v.OpensWith(next) == true)
+        )
+        {
+            call.Caller.Object(
+                Code,
+                $"this device has never opened your vault {vault.Id}, so it may not open with the new key",
+                $"run custody vault list; if that fails, {ChangeRootFirst}",
+                stopsScripts: true
+            );
+        }
+    }
+
+    /// <summary>Before a change without the old secret. Nobody can read the former key then.</summary>
+    /// <param name="isSame">Whether the custodians keep this very key; null if this device cannot tell.</param>
+    /// <exception cref="CommandFailedException">A vault may need the former key.</exception>
+    internal void BeforeBlindChange(KeyCommandContext call, SecretBytes next, bool? isSame) =>
+        BeforeChange(call, next, vault => isSame != true && NeedsKey(call, vault) != false, isAnotherKey: isSame == false);
+
+    /// <summary>Before a change that also destroys records whose key nobody has seen. One of them may be the last with a vault's root.</summary>
+    /// <exception cref="CommandFailedException">A vault may need one of them.</exception>
+    internal void BeforeRemoval(KeyCommandContext call, SecretBytes next, LeftoverRecord[] unread)
+    {
+        bool wasKept = call.Roots.Ties.Vaults.Values.Any(tie => tie.State != RootState.Apart);
+        BeforeChange(call, next, vault => unread.Length > 0 && !vault.HasOwnRoot, isAnotherKey: wasKept);
+    }
+
+    /// <summary>Before a deletion.</summary>
+    /// <returns>A line for each vault that may need the key, although this device cannot tell.</returns>
+    /// <exception cref="CommandFailedException">A vault needs the key.</exception>
+    internal List<string> BeforeDeletion(KeyCommandContext call)
+    {
+        const string Copy = "make sure that you have a copy of the key that you find without this device";
+        List<string> doubts = [];
+        foreach (KnownVault vault in Vaults(call))
+        {
+            bool? needsKey = NeedsKey(call, vault);
+            if (needsKey == true)
+            {
+                string message = $"this key opens your vault {vault.Id}: without your custodians, the vault is lost with this device";
+                call.Caller.Object(Code, message, $"{Copy}, or run custody vault export; then add --without-vault", stopsScripts: true);
+            }
+            else if (needsKey is null)
+            {
+                doubts.Add($"if this key opens your vault {vault.Id}, {Copy}: else you may lose the vault");
+            }
+        }
+
+        return doubts;
+    }
+
+    /// <param name="isAnotherKey">Whether it is certain that a key is destroyed.</param>
+    private void BeforeChange(KeyCommandContext call, SecretBytes next, Func<KnownVault, bool> mayNeedFormer, bool isAnotherKey)
+    {
+        foreach (KnownVault vault in Vaults(call).Where(vault => vault.OpensWith(next) != true && mayNeedFormer(vault)))
+        {
+            string verb = vault.OpensWith(next) is null ? "may not" : "does not";
+            call.Caller.Object(Code, $"your vault {vault.Id} {verb} open with the new key", ChangeRootFirst, stopsScripts: isAnotherKey);
+        }
+    }
+
+    /// <summary>Whether a vault needs the key that the command is about; null if this device cannot tell.</summary>
+    private static bool? NeedsKey(KeyCommandContext call, KnownVault vault) =>
+        (call.Roots.Ties.Of(vault.Id)?.State, call.State?.IsKeyInUse) switch
+        {
+            // After custody start-over, the key in use opens the vault, and the command is about another copy.
+            (RootState.Kept, false) => false,
+            (RootState.Kept, _) => true,
+            (RootState.Apart, true) => false,
+            _ => vault.HasOwnRoot ? false : null,
+        };
+
+    private ImmutableArray<KnownVault> Vaults(KeyCommandContext call) => IsWaived(call.Parsed) ? [] : KnownVault.All(call.Environment);
+}

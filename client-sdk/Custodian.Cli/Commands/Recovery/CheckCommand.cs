@@ -1,0 +1,55 @@
+using Custodian.Cli.Secrets;
+
+namespace Custodian.Cli.Commands.Recovery;
+
+/// <summary><c>custody check</c>.</summary>
+internal static class CheckCommand
+{
+    private const string Details = """
+        Tests your secret as custody recover does, but writes no key. The right secret gives all attempts back. A wrong one costs an
+        attempt. If a change of the secret was interrupted, this command finishes it, as soon as all custodians answer. If the older version
+        may hold another key, it asks you first. If you have a vault, it also compares the vault's root with the key that your custodians keep.
+        """;
+
+    internal static Command Build(CommandEnvironment environment)
+    {
+        DocumentedCommand command = new("check", "see whether you still know the secret, without writing the key", Details);
+        KeyCommandRunner.Attach(command, environment, adjust: null, takesSecret: true, interrupted: null, RunAsync);
+        return command;
+    }
+
+    /// <returns>Whether the custodians keep no other record afterwards.</returns>
+    internal static async Task<bool> RunAsync(KeyCommandContext call, CancellationToken cancellation)
+    {
+        DateTimeOffset begun = call.Environment.Time.GetUtcNow();
+        await call.RequireLoginAsync(cancellation);
+        using SecretText secret = await call.Secrets.AskAsync("secret", cancellation);
+        using RecoverySession session = await call.Client.PrepareRecoveryAsync(call.Progress, cancellation);
+        using RecoverResult recovered = await session.RecoverAsync(secret.Span, cancellation);
+        secret.Dispose();
+        call.Note(recovered);
+        using SecretBytes? ownerKey = LeftoverRemoval.OwnerKeyFor(call, recovered);
+        recovered.Dispose();
+        await SettlementWait.AwaitAllAndWarnAsync(call, recovered, ForeignAttempts.Advice, cancellation);
+        SettlementReport settlement = await recovered.Settlement;
+        Report(call, recovered, settlement, await session.FindLackingAsync(recovered, cancellation));
+        await RecentEventsNotice.TellAsync(call, begun, cancellation);
+        return await LeftoverRemoval.OfferAsync(call, ownerKey, recovered, settlement, cancellation);
+    }
+
+    private static void Report(KeyCommandContext call, RecoverResult check, SettlementReport settlement, ImmutableArray<NodeId> missing)
+    {
+        RecoveryReport.WarnOfOtherRecords(call.Reporter, check, settlement);
+        if (!check.OtherKeys.IsEmpty)
+        {
+            call.Reporter.Warn(SeveralKeys.Cause(1 + check.OtherKeys.Length), SeveralKeys.Writing);
+        }
+
+        RecoveryReport.Settled(call.Reporter, settlement, check.Record.Threshold);
+        RecoveryReport.WarnOfMissing(call.Reporter, call.Set, missing, check.IsOlderRecord, settlement.IsHeld);
+        JsonObject members = RecoveryReport.ToJson(check.Record, settlement.ForeignAttempts, check.IsOlderRecord, settlement);
+        members["missing_at"] = RecordReport.Names(missing);
+        members["leftovers"] = LeftoverReport.ToJson(settlement.Leftovers);
+        call.Reporter.Result(members, $"the secret is right; {Wording.Count(check.Record.MaxAttempts, "attempt")} left\n");
+    }
+}

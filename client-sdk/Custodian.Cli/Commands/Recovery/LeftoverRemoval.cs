@@ -1,0 +1,123 @@
+using Custodian.Cli.Secrets;
+using Custodian.Cli.State;
+
+namespace Custodian.Cli.Commands.Recovery;
+
+/// <summary>
+/// Asks a person before a record goes that stayed beside the present one. Its secret is a danger, but it may hold the only copy of a key.
+/// </summary>
+internal static class LeftoverRemoval
+{
+    private const string Word = "remove";
+
+    /// <summary>The records that the command can offer to remove: none if nobody can be asked, or if a vault may need one of them.</summary>
+    /// <param name="present">The record that would be left.</param>
+    internal static LeftoverRecord[] Removable(KeyCommandContext call, RecordId present, IEnumerable<LeftoverRecord> leftovers)
+    {
+        LeftoverRecord[] removable = [.. leftovers.Where(leftover => leftover is { IsHeld: true, CanBeRetired: true })];
+        return removable.Length > 0 && call.Caller.CanBeAsked && !IsVaultInDoubt(call, present) ? removable : [];
+    }
+
+    /// <summary>A copy of the owner key for <see cref="OfferAsync"/>, for the caller to dispose; null if nothing will be offered.</summary>
+    internal static SecretBytes? OwnerKeyFor(KeyCommandContext call, RecoverResult recovered) =>
+        recovered is { Leftovers.IsEmpty: false, IsOlderRecord: false } && call.Caller.CanBeAsked
+            ? recovered.OwnerKey.WithBytes(key => new SecretBytes(key))
+            : null;
+
+    /// <summary>Asks, and removes them. The command has done its own work by now, so an interruption only means no.</summary>
+    /// <param name="ownerKey">From <see cref="OwnerKeyFor"/>. The person has just shown that they know the secret of what stays.</param>
+    /// <param name="settlement">The result of the settlement; null if it has not come in time.</param>
+    /// <returns>Whether no other record is left.</returns>
+    internal static async Task<bool> OfferAsync(
+        KeyCommandContext call,
+        SecretBytes? ownerKey,
+        RecoverResult recovered,
+        SettlementReport? settlement,
+        CancellationToken cancellation
+    )
+    {
+        ImmutableArray<LeftoverRecord> leftovers = RecoveryReport.Leftovers(recovered, settlement);
+        return ownerKey is not null && Removable(call, recovered.Record.Id, leftovers) is { Length: > 0 } removable
+            ? await RemoveAsync(call, ownerKey, removable, cancellation)
+            : !leftovers.Any(leftover => leftover.IsHeld);
+    }
+
+    private static async Task<bool> RemoveAsync(
+        KeyCommandContext call,
+        SecretBytes ownerKey,
+        LeftoverRecord[] removable,
+        CancellationToken cancellation
+    )
+    {
+        try
+        {
+            string question = $"{Describe(removable)}the key of the secret that you just typed stays\n";
+            if (
+                await AskAsync(call, $"{question}type \"{Word}\" to remove the rest for good, or press Enter to keep it: ", cancellation)
+                != Word
+            )
+            {
+                return false;
+            }
+
+            RetireResult retired = await call.Client.RetireAsync(ownerKey, removable.Select(l => l.Record.Id), call.Progress, cancellation);
+            if (retired.IsComplete)
+            {
+                call.Reporter.Step("it is removed: its secret and its owner key open nothing any more");
+                return !retired.Leftovers.Any(leftover => leftover.IsHeld);
+            }
+        }
+        catch (Exception error) when (error is OperationCanceledException or CustodyException)
+        {
+            // The warning below says all that the person can do.
+        }
+
+        call.Reporter.Warn("the other version may still be there", "run custody check again when all custodians answer");
+        return false;
+    }
+
+    /// <summary>Before a change that names the key to keep, and so destroys these records. Asks a person, and warns a script.</summary>
+    /// <exception cref="CommandFailedException">The person did not agree.</exception>
+    internal static async Task ConfirmAsync(KeyCommandContext call, LeftoverRecord[] unread, CancellationToken cancellation)
+    {
+        if (unread.Length > 0 && call.Caller.CanBeAsked)
+        {
+            call.Progress.Pause();
+            string what = $"{Describe(unread)}this change destroys it, and keeps only the key that you named";
+            await TypedConfirmation.RequireAsync(call.Environment, what, Word, "run it in a terminal", cancellation);
+            return;
+        }
+
+        foreach (LeftoverRecord leftover in unread)
+        {
+            call.Reporter.Warn($"this change also destroys {LeftoverReport.Name(leftover)}, which may hold another key");
+        }
+    }
+
+    /// <summary>The records whose key nobody has seen, and that this device does not know to hold the key that stays.</summary>
+    internal static LeftoverRecord[] Unread(KeyCommandContext call, IEnumerable<LeftoverRecord> leftovers, SecretBytes staying) =>
+        [
+            .. from leftover in leftovers
+            where leftover.Reason is not (LeftoverReason.SameKey or LeftoverReason.OtherKey)
+            where call.State is null || staying.WithBytes(new KeptKey(call.State.Folder, leftover.Record.Id).Is) != true
+            select leftover,
+        ];
+
+    /// <summary>Asks for a line at the terminal.</summary>
+    internal static async Task<string> AskAsync(KeyCommandContext call, string question, CancellationToken cancellation)
+    {
+        cancellation.ThrowIfCancellationRequested();
+        call.Progress.Pause();
+        using Terminal terminal = Terminal.Open(call.Environment.TerminalPath, "run it in a terminal");
+        return await terminal.AskAsync(question, cancellation);
+    }
+
+    private static string Describe(LeftoverRecord[] leftovers) =>
+        string.Concat(leftovers.Select(l => $"your custodians keep {LeftoverReport.Name(l)}\n{LeftoverReport.Content(l)}\n"));
+
+    /// <summary>Whether the present key is not known to open a vault that has no root of its own.</summary>
+    private static bool IsVaultInDoubt(KeyCommandContext call, RecordId present) =>
+        KnownVault
+            .All(call.Environment)
+            .Any(vault => !vault.HasOwnRoot && call.Roots.Ties.Of(vault.Id) != new RootTie(present.ToString(), RootState.Kept));
+}

@@ -1,0 +1,166 @@
+using Custodian.Cli.Secrets;
+using Custodian.Cli.State;
+
+namespace Custodian.Cli.Commands.Recovery;
+
+/// <summary><c>custody recover</c>.</summary>
+internal static class RecoverCommand
+{
+    private const string Details = """
+        On a new device, after custody setup. Before the secret is asked for, it says how many attempts are left and makes sure that the key
+        can be written. The key is written with mode 0600, whole or not at all. If you have a vault, this device opens it with that file.
+
+        A wrong secret costs an attempt; the right one gives all of them back. If you are not sure of the secret, see custody status first.
+        """;
+
+    internal static Command Build(CommandEnvironment environment)
+    {
+        Option<string> output = new("--out")
+        {
+            Description = "where the key is written, mode 0600; - for standard output",
+            HelpName = "FILE",
+        };
+        Option<bool> force = new("--force")
+        {
+            Description = "replace a file that is there; another key in it gets a name such as private.pem.2, unless a script names --set",
+        };
+        Option<string> ownerKey = new("--owner-key")
+        {
+            Description = "write the owner key there too: a file that can change the secret or delete the key, but not open it",
+            HelpName = "FILE",
+        };
+        DocumentedCommand command = new("recover", "get the key back with your secret", Details) { output, force, ownerKey };
+        FileArgument.AddTo(command, output, "where the key is written; the same as --out");
+        command.RefuseIf(
+            result => result.GetValue(output) == KeyOutput.StandardOutput && OutputOptions.IsJson(result),
+            "--json and --out - both want standard output"
+        );
+        KeyCommandRunner.Attach(command, environment, adjust: null, takesSecret: true, interrupted: null, async (call, cancellation) =>
+        {
+            call.RequireDistinctFiles([output, ownerKey]);
+            bool overwrite = call.Parsed.GetValue(force);
+            using KeyOutput key = KeyOutput.Claim(call.Parsed.GetRequiredValue(output), overwrite, environment);
+            using PrivateFile? owner = call.ClaimForOwnerKey(ownerKey, overwrite);
+            await RunAsync(call, key, owner, cancellation);
+        });
+        return command;
+    }
+
+    private static async Task RunAsync(KeyCommandContext call, KeyOutput output, PrivateFile? ownerKeyFile, CancellationToken cancellation)
+    {
+        DateTimeOffset begun = call.Environment.Time.GetUtcNow();
+        using RecoverySession session = await call.Client.PrepareRecoveryAsync(call.Progress, cancellation);
+        call.RefuseLocked(session);
+        call.Reporter.Step(
+            InterruptedChange.Text(session.Account.Attempts, call.Environment.Time.GetUtcNow())
+                ?? $"your key is there: {Wording.Count(session.AttemptsLeft, "attempt")} left"
+        );
+        using RecoverResult recovered = await AskAndRecoverAsync(call, session, cancellation);
+        try
+        {
+            WriteKey(call, output, recovered);
+        }
+        catch
+        {
+            // The secret was right: the nodes give the attempt back only if they are told before the client is disposed.
+            _ = await SettlementWait.AwaitAndWarnAsync(call, recovered, cancellation);
+            throw;
+        }
+
+        string? ownerKeyPath = OwnerKeyFile.WriteOrWarn(ownerKeyFile, recovered.OwnerKey, call.Reporter);
+        if (ownerKeyPath is not null)
+        {
+            call.Reporter.Step($"the owner key is in {ownerKeyPath}");
+        }
+
+        // After the owner key, which may replace a file that has one of these keys.
+        JsonArray others = OtherKeys.Write(call, output.Path, recovered);
+        call.State?.Keep(call.Reporter, recovered);
+        call.Note(recovered);
+        if (call.State is not null && output.Path is { } file && recovered is { IsOlderRecord: false, OtherKeys.IsEmpty: true })
+        {
+            SavedKeyFile.Offer(call.Environment, file);
+        }
+
+        using SecretBytes? ownerKey = LeftoverRemoval.OwnerKeyFor(call, recovered);
+
+        // Nodes that do not answer may keep this process for seconds more, and a core image of it would hold the key.
+        recovered.Dispose();
+
+        // An interruption from here on ends the waiting, and not the command: the person has the key.
+        call.Reporter.Step("the key is written; waiting for slow custodians");
+        SettlementReport? settlement = await SettlementWait.AwaitAndWarnAsync(call, recovered, cancellation);
+        Report(call, recovered, settlement, output.Path, others, ownerKeyPath);
+        await RecentEventsNotice.TellAsync(call, begun, cancellation);
+        await LeftoverRemoval.OfferAsync(call, ownerKey, recovered, settlement, cancellation);
+    }
+
+    private static void WriteKey(KeyCommandContext call, KeyOutput output, RecoverResult recovered)
+    {
+        try
+        {
+            string? former = call.KeepsCopies ? output.NameForFormer(recovered.PrivateKey) : null;
+            call.Reporter.WarnIfUnsynced(output.Write(recovered.PrivateKey, former));
+            if (former is not null)
+            {
+                call.Reporter.Warn($"{output.Path} had another content; that is in {former} now");
+            }
+        }
+        catch (CommandFailedException failure)
+        {
+            throw new CommandFailedException(
+                failure.ExitCode,
+                failure.Code,
+                $"the secret is right, but the key is not written: {failure.Message}",
+                "the key is still kept; make room or name another file, and recover again"
+            );
+        }
+    }
+
+    private static async Task<RecoverResult> AskAndRecoverAsync(
+        KeyCommandContext call,
+        RecoverySession session,
+        CancellationToken cancellation
+    )
+    {
+        call.Progress.Pause();
+        using SecretText secret = await call.Secrets.AskAsync("secret", cancellation);
+        return await session.RecoverAsync(secret.Span, cancellation);
+    }
+
+    private static void Report(
+        KeyCommandContext call,
+        RecoverResult recovered,
+        SettlementReport? settlement,
+        string? path,
+        JsonArray others,
+        string? ownerKeyPath
+    )
+    {
+        IReadOnlyDictionary<NodeId, int> foreign = settlement?.ForeignAttempts ?? recovered.ForeignAttempts;
+        RecoveryReport.WarnOfOtherRecords(call.Reporter, recovered, settlement);
+        RecoveryReport.Settled(call.Reporter, settlement, recovered.Record.Threshold);
+        RecoveryReport.WarnOfMissing(
+            call.Reporter,
+            call.Set,
+            recovered.MissingAt,
+            recovered.IsOlderRecord,
+            isHeld: settlement?.IsHeld != false
+        );
+        JsonObject members = RecoveryReport.ToJson(recovered.Record, foreign, recovered.IsOlderRecord, settlement);
+        members["missing_at"] = RecordReport.Names(recovered.MissingAt);
+        members["leftovers"] = LeftoverReport.ToJson(RecoveryReport.Leftovers(recovered, settlement));
+        members["out"] = path;
+        members["other_keys"] = others;
+        members["owner_key_file"] = ownerKeyPath;
+        members["label"] = recovered.Label;
+        members["content_type"] = recovered.ContentType;
+        if (settlement is null)
+        {
+            members["nodes"] = Reporter.ToJson(NodeReport.Lines(recovered.Nodes));
+        }
+
+        string label = recovered.Label.Length == 0 ? "the key" : $"the key \"{recovered.Label}\"";
+        call.Reporter.Result(members, path is null ? "" : $"recovered {label} to {path}\n");
+    }
+}

@@ -1,0 +1,149 @@
+using Custodian.Cli.State;
+using Custodian.Cli.Tokens;
+
+namespace Custodian.Cli.Commands.Running;
+
+/// <summary>
+/// The options for the set of custodians and the tokens. Every command that talks to nodes has them. If they are not given, the values come
+/// from <c>custody setup</c>.
+/// </summary>
+internal sealed class ClientOptions
+{
+    private readonly Option<string> _set = new("--set")
+    {
+        Description = "the set of custodians, a JSON file that comes with the app you enrolled with, in place of the one of custody setup",
+        HelpName = "FILE",
+    };
+
+    private readonly Option<string> _tokens = new("--tokens")
+    {
+        Description =
+            "token files, one for each custodian, with a token or a token endpoint's JSON answer: a name with {node_id} in it, which "
+            + "stands for the custodian's name, or a folder for {node_id}.jwt",
+        HelpName = "PATTERN",
+    };
+
+    private readonly Option<string> _tokensVariable = new("--tokens-env")
+    {
+        Description = "an environment variable with the tokens, a JSON object { custodian: token }",
+        HelpName = "VAR",
+    };
+
+    private readonly Option<string> _tokensCommand = new("--tokens-command")
+    {
+        Description = $"a shell command that prints a custodian's token; {CommandTokens.NodeVariable} names the custodian",
+        HelpName = "COMMAND",
+    };
+
+    private readonly Option<int?> _startedOver = new("--started-over")
+    {
+        Description =
+            "the key that you enrolled with custody start-over: 1 for the first time, 0 for the key before that. This device "
+            + "remembers the last one",
+        HelpName = "N",
+        CustomParser = OptionRules.Number(0, 9, "--started-over must be 0 to 9"),
+    };
+
+    /// <summary>The number of <c>--started-over</c>: 0 for the first key, null without the option.</summary>
+    internal int? StartedOver(ParseResult parsed) => parsed.GetValue(_startedOver);
+
+    /// <summary>Whether the command line names a set.</summary>
+    internal bool NamesSet(ParseResult parsed) => parsed.GetValue(_set) is not null;
+
+    /// <param name="isFirst">Whether it enrols a key, and so finds its place by itself.</param>
+    internal void AddTo(Command command, bool isFirst)
+    {
+        if (!isFirst)
+        {
+            command.Add(_startedOver);
+        }
+
+        command.Add(_set);
+        command.Add(_tokens);
+        command.Add(_tokensVariable);
+        command.Add(_tokensCommand);
+        Option[] sources = [_tokens, _tokensVariable, _tokensCommand];
+        command.RefuseIf(
+            result =>
+            {
+                int given = sources.Count(source => result.GetResult(source) is not null);
+                return given > 1 || (given == 0 && result.GetResult(_set) is not null);
+            },
+            "give the tokens with one of --tokens, --tokens-env and --tokens-command"
+        );
+    }
+
+    /// <summary>Reads what the command line names, and the rest from <c>custody setup</c>.</summary>
+    /// <param name="isLoginNeeded">Whether the command stops if the <c>login.json</c> beside a set file has mistakes.</param>
+    /// <exception cref="CommandFailedException">Something cannot be read, or is neither given nor set up.</exception>
+    /// <exception cref="CustodianSetException">The set is not usable.</exception>
+    internal async Task<ClientInput> ReadAsync(Caller caller, bool isLoginNeeded, CancellationToken cancellation)
+    {
+        ClientInput input = caller.Parsed.GetValue(_set) is { } path
+            ? ReadFiles(path, caller, isLoginNeeded)
+            : await ReadSetupAsync(caller, cancellation);
+        foreach (SetMistake warning in input.Set.Warnings)
+        {
+            caller.Reporter.Warn(
+                $"the set of custodians writes one name in several ways: {warning}",
+                "it works, but tell the makers of the app"
+            );
+        }
+
+        return input;
+    }
+
+    private ClientInput ReadFiles(string path, Caller caller, bool isLoginNeeded)
+    {
+        SetInput set = ReadSet(_set.Name, path);
+        var login = LoginInput.Read(set, isLoginNeeded, caller.Reporter);
+        return new ClientInput(set.Set, login, FindTokens(caller)!, set.Files, State: null);
+    }
+
+    private async Task<ClientInput> ReadSetupAsync(Caller caller, CancellationToken cancellation)
+    {
+        (ParseResult parsed, CommandEnvironment environment, Reporter reporter) = caller;
+        SavedSetup setup = SavedSetup.Required(environment, parsed.CommandResult.Command);
+        (CustodianSet saved, CustodianLogin? login) = setup.Current.Parse();
+        StateFolder folder = StateFolder.Required(environment);
+        TokenSource? given = FindTokens(caller);
+        CommandState state = new(
+            folder,
+            given is null
+                ? SavedLogin.User(folder, login)
+                : await TokenUser.FindAsync(folder, given, saved, login?.SubjectClaim ?? "sub", environment.Time, cancellation),
+            given is null,
+            saved.Id,
+            new OwnerKeyKeeper(folder, reporter)
+        );
+        return new ClientInput(saved, login, given ?? SavedLogin.Find(environment, login, reporter), [], state);
+    }
+
+    /// <summary>Reads a set file.</summary>
+    /// <param name="use">The option or argument that names it.</param>
+    /// <exception cref="CommandFailedException">It cannot be read.</exception>
+    /// <exception cref="CustodianSetException">It is no usable set.</exception>
+    internal static SetInput ReadSet(string use, string path)
+    {
+        try
+        {
+            return SetInput.Read(use, path);
+        }
+        catch (Exception error) when (error is FileNotFoundException or DirectoryNotFoundException)
+        {
+            throw CommandFailedException.Usage($"{path} does not exist", $"{use} names the file of custodians that comes with the app");
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw CommandFailedException.Usage($"cannot read {path}: {Wording.OfFile(error)}");
+        }
+    }
+
+    /// <summary>The tokens, from wherever they were said to come; null if nothing was said.</summary>
+    /// <exception cref="CommandFailedException">They cannot come from there.</exception>
+    internal TokenSource? FindTokens(Caller caller) =>
+        caller.Parsed.GetValue(_tokens) is { } pattern ? new FileTokens(NodeFilePattern.Parse(pattern))
+        : caller.Parsed.GetValue(_tokensVariable) is { } name ? EnvironmentTokens.Parse(name, caller.Environment.Variable(name))
+        : caller.Parsed.GetValue(_tokensCommand) is { } command ? new CommandTokens(command, caller.Environment, caller.Reporter)
+        : null;
+}

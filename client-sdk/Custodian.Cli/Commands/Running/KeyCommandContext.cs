@@ -1,0 +1,212 @@
+using Custodian.Cli.Secrets;
+using Custodian.Cli.State;
+using Custodian.Cli.Tokens;
+
+namespace Custodian.Cli.Commands.Running;
+
+/// <summary>The client, the inputs and the outputs of a command while it talks to nodes. A vault's command has one to get its root.</summary>
+internal sealed class KeyCommandContext : IAsyncDisposable
+{
+    private readonly ClientInput _input;
+    private readonly StartOverChoice _key;
+
+    private KeyCommandContext(Caller caller, ClientInput input, StartOverChoice key)
+    {
+        (Caller, _input, _key) = (caller, input, key);
+        Progress = new ProgressLines(caller.Reporter, caller.Environment.Time, input.Set.Nodes);
+        Secrets = new SecretInput(caller.Environment, caller.PassesSecret, caller.Reporter.IsForPerson)
+        {
+            Renew = cancellation => input.Tokens.RenewAsync(key.Client, cancellation),
+        };
+    }
+
+    /// <summary>The person or the script that runs the command.</summary>
+    internal Caller Caller { get; }
+
+    /// <summary>The command line.</summary>
+    internal ParseResult Parsed => Caller.Parsed;
+
+    /// <summary>Input, output and clock.</summary>
+    internal CommandEnvironment Environment => Caller.Environment;
+
+    /// <summary>How the command speaks.</summary>
+    internal Reporter Reporter => Caller.Reporter;
+
+    /// <summary>Where secrets come from.</summary>
+    internal SecretInput Secrets { get; }
+
+    /// <summary>The files that hold the set, the tokens and, with <c>--secret-stdin</c>, the secret.</summary>
+    internal ImmutableArray<NamedFile> Inputs =>
+        [
+            .. _input.Files,
+            .. Tokens.FilesOf(_input.Set.Nodes.Select(n => n.Id)),
+            .. Environment.Redirected.Where(f => Secrets.IsStandardInput && f.Use == CommandEnvironment.InputName),
+        ];
+
+    /// <summary>The state folder. Null with <c>--set</c>: the command then keeps only its own attempts in the folder.</summary>
+    internal CommandState? State => _key.State;
+
+    /// <summary>Where the access tokens come from.</summary>
+    internal TokenSource Tokens => _input.Tokens;
+
+    /// <summary>The login that this device keeps; null if the tokens come from elsewhere.</summary>
+    internal SavedLogin? Login => Tokens as SavedLogin;
+
+    /// <summary>The client of the set.</summary>
+    internal CustodianClient Client => _key.Client;
+
+    /// <summary>The set.</summary>
+    internal CustodianSet Set => Client.Custodians;
+
+    /// <summary>Says each step of the operation.</summary>
+    internal ProgressLines Progress { get; }
+
+    /// <summary>How the roots of this device's vaults stand to the person's key. With <c>--set</c>, nothing is known.</summary>
+    internal RootWatch Roots => State?.Roots(Environment) ?? new RootWatch(Environment, account: null);
+
+    /// <summary>Whether a key that would be lost is copied beside its file. Under a script with <c>--set</c>, such copies would pile up.</summary>
+    internal bool KeepsCopies => State is not null || !Caller.IsScript;
+
+    /// <summary>Makes a client of the custodians, for the caller to dispose before the input. Renews the login if it is about to end.</summary>
+    /// <param name="startedOver">The number of <c>--started-over</c>; null for the key that this device remembers.</param>
+    /// <param name="adjust">Changes the client's options; null for no change.</param>
+    internal static async Task<KeyCommandContext> OpenAsync(
+        Caller caller,
+        ClientInput input,
+        int? startedOver,
+        Action<CustodianClientOptions>? adjust,
+        CancellationToken cancellation
+    )
+    {
+        CustodianClientOptions options = input.NewOptions(caller.Environment, caller.Reporter);
+        adjust?.Invoke(options);
+        StartOverChoice key = new(input, options, caller.Environment, startedOver);
+        try
+        {
+            await input.Tokens.RenewAsync(key.Client, cancellation);
+            return new KeyCommandContext(caller, input, key);
+        }
+        catch
+        {
+            key.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>The failure of the command, with a hint if another key may be meant.</summary>
+    /// <param name="error">See <see cref="StartedOver.MayExplain"/>.</param>
+    internal Task<CommandFailedException> ExplainAsync(Exception error, CancellationToken cancellation) =>
+        _key.ExplainAsync(error, Secrets, cancellation);
+
+    /// <summary>Makes a record in the place of the present one, and has this device remember which key it holds.</summary>
+    /// <param name="replace">Makes the record.</param>
+    internal async Task<EnrollResult> ReplaceAsync(SecretBytes key, SecretBytesReading.Reading<Task<EnrollResult>> replace)
+    {
+        State?.Keeper.NextKey = key;
+        EnrollResult made = await key.WithBytes(replace);
+        if (State?.IsKeyInUse == true)
+        {
+            Roots.NoteKey(made.Record.Id, key);
+            WarnOfVaults(made.Record.Id);
+        }
+
+        return made;
+    }
+
+    /// <summary>Has this device remember which key the custodians gave back, and warns of vaults that it does not open.</summary>
+    internal void Note(RecoverResult recovered)
+    {
+        State?.Note(Environment, recovered);
+        if (!recovered.IsOlderRecord)
+        {
+            WarnOfVaults(recovered.Record.Id);
+        }
+    }
+
+    /// <summary>Warns of vaults that the key in this record does not open, or may not. Returns whether the person must act.</summary>
+    internal bool WarnOfVaults(RecordId record) =>
+        State is { IsKeyInUse: true, Account: not null }
+        && RootReport.Warn(Reporter, KnownVault.All(Environment), Roots.Ties, record.ToString());
+
+    /// <summary>Ends the command if the login has ended, before a person types a secret in vain.</summary>
+    /// <exception cref="LoginException">It has ended.</exception>
+    internal Task RequireLoginAsync(CancellationToken cancellation) =>
+        Login is null || Secrets.IsStandardInput ? Task.CompletedTask : Login.RequireAsync(Set.Participants[0].Id, cancellation);
+
+    /// <summary>If no secret can be tried now, says so before one is asked for.</summary>
+    internal void RefuseLocked(RecoverySession session)
+    {
+        TimeSpan? delay = session.Delay;
+        if (delay is null && !session.Account.Attempts.All(a => a.IsExhausted))
+        {
+            throw AttemptFailures.NoAttemptAnswers(NodeReport.Lines(session.Nodes));
+        }
+
+        if (delay != TimeSpan.Zero)
+        {
+            DateTimeOffset? until = Environment.Time.GetUtcNow() + delay;
+            throw AttemptFailures.Locked(
+                delay,
+                until,
+                session.AttemptsLeft,
+                session.Account.Attempts,
+                NodeReport.Lines(session.Nodes),
+                StoredOwnerKey.ChangeCommand(State, session.Account.Attempts)
+            );
+        }
+    }
+
+    /// <summary>Checks that no file of the command is named for two things. Call it first.</summary>
+    /// <param name="written">The options that name files to be written.</param>
+    /// <param name="read">The options that name files to be read, besides the set and the tokens.</param>
+    /// <exception cref="CommandFailedException">One is.</exception>
+    internal void RequireDistinctFiles(Option<string>[] written, params Option<string>[] read)
+    {
+        DistinctFiles.Require(Given(written), [.. Environment.Redirected, .. Inputs, .. Given(read)]);
+        DistinctFiles.RequireOneMeaning(Given(read), Inputs);
+    }
+
+    /// <summary>Claims the place that an option names for an owner key; null if it names none.</summary>
+    /// <exception cref="CommandFailedException">The place cannot be had, or is standard output.</exception>
+    internal PrivateFile? ClaimForOwnerKey(Option<string> option, bool overwrite) =>
+        Parsed.GetValue(option) switch
+        {
+            null => null,
+            KeyOutput.StandardOutput => throw CommandFailedException.Usage(
+                $"an owner key cannot go to standard output: {option.Name} names a file",
+                $"name a file for {option.Name}"
+            ),
+            { } path => PrivateFile.Claim(path, overwrite),
+        };
+
+    /// <summary>Ends a command that has made a new record: writes its owner key, drops the former ones, and reports.</summary>
+    /// <param name="cause">Why it was made.</param>
+    /// <param name="ownerKeyFile">The place that was claimed for the owner key; null for none.</param>
+    /// <param name="startedOver">Which time the person started over with it; null for the first key.</param>
+    /// <param name="keptFile">The key's file, if the person named one for a change.</param>
+    internal void Report(
+        EnrollResult made,
+        NewRecordCause cause,
+        PrivateFile? ownerKeyFile,
+        int? startedOver = null,
+        string? keptFile = null
+    )
+    {
+        string? path = OwnerKeyFile.WriteOrWarn(ownerKeyFile, made.OwnerKey, Reporter);
+        State?.Keeper.Finish(made);
+        string? forgotten = State?.Keeper.IsKept == true ? StoredOwnerKey.ChangeCommand(State.IsLoggedIn) : null;
+        RecordReport.Enrolled(Reporter, made, cause, path, forgotten, startedOver, State?.IsLoggedIn == true, keptFile);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await Progress.DisposeAsync();
+        _key.Dispose();
+    }
+
+    private IEnumerable<NamedFile> Given(Option<string>[] options) =>
+        from option in options
+        let path = Parsed.GetValue(option)
+        where path is not (null or KeyOutput.StandardOutput)
+        select new NamedFile(option.Name, path);
+}

@@ -1,0 +1,77 @@
+using Custodian.Cli.State;
+
+namespace Custodian.Cli.Commands.Running;
+
+/// <summary>Tells a person whether their custodians' key opens their vault.</summary>
+internal static class RootReport
+{
+    /// <summary>This device learns of such a change only when it opens the vault with the new key.</summary>
+    internal const string ChangedElsewhere =
+        "if you changed the vault's root on another device, run custody vault setup FILE --root KEY with the new key, and then "
+        + "custody vault list";
+
+    private const string Compare = "run custody check: it compares them";
+
+    private const string Repair =
+        "if you ran custody stolen on another device, run custody vault list: if it shows your things, all is well; "
+        + $"{ChangedElsewhere}; if not, run custody recover kept.pem, custody vault change-root kept.pem, and the same with --finish; "
+        + "if you keep the root yourself, run custody vault setup FILE --root KEY --own-root";
+
+    /// <summary>Warns of each vault that the key does not open, or may not.</summary>
+    /// <param name="record">The record that the custodians hold now.</param>
+    /// <returns>Whether the person must act: the key once opened a vault, and is not known to do so now.</returns>
+    internal static bool Warn(Reporter reporter, IEnumerable<KnownVault> vaults, RootTies ties, string? record)
+    {
+        bool mustAct = false;
+        foreach (KnownVault vault in vaults.Where(vault => !vault.HasOwnRoot))
+        {
+            RootTie? tie = ties.Of(vault.Id);
+            if (Finding(vault, tie, record) is var (message, hint))
+            {
+                reporter.Warn(message, hint);
+                mustAct |= tie is { State: not RootState.Apart };
+            }
+        }
+
+        return mustAct;
+    }
+
+    private static (string Message, string Hint)? Finding(KnownVault vault, RootTie? tie, string? record) =>
+        tie?.State switch
+        {
+            RootState.Kept when tie.Record == record => null,
+            RootState.Kept => (
+                $"your key or its secret was changed elsewhere: this device cannot tell whether the key still opens your vault {vault.Id}",
+                Compare
+            ),
+            RootState.Parted => (
+                $"the key that your custodians keep no longer opens your vault {vault.Id}: you may lose the vault with this device",
+                Repair
+            ),
+
+            // A vault that only --vault names may be somebody else's, or a business's.
+            RootState.Apart when vault.Saved is not null => (
+                $"the key that your custodians keep does not open your vault {vault.Id}: you may lose the vault with this device",
+                Repair
+            ),
+            null when vault.Saved is { } saved && (saved.RootPath is not null || !vault.Stores.IsEmpty) => (
+                $"this device cannot tell whether the key that your custodians keep opens your vault {vault.Id}",
+                Compare
+            ),
+            _ => null,
+        };
+
+    /// <summary>The state of each vault for scripts: <c>kept</c>, <c>parted</c>, <c>apart</c>, <c>own</c> or <c>unknown</c>.</summary>
+    internal static JsonObject ToJson(IEnumerable<KnownVault> vaults, RootTies ties, string record) =>
+        new(vaults.Select(vault => KeyValuePair.Create(vault.Id.Value, (JsonNode?)Name(vault, ties.Of(vault.Id), record))));
+
+    private static string Name(KnownVault vault, RootTie? tie, string record) =>
+        tie?.State switch
+        {
+            RootState.Kept when tie.Record == record => "kept",
+            _ when vault.HasOwnRoot => "own",
+            RootState.Parted => "parted",
+            RootState.Apart => "apart",
+            _ => "unknown",
+        };
+}

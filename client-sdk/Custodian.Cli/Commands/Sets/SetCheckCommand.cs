@@ -1,0 +1,86 @@
+using System.Globalization;
+
+namespace Custodian.Cli.Commands.Sets;
+
+/// <summary><c>custody set check</c>.</summary>
+internal static class SetCheckCommand
+{
+    private const string Details = """
+        Asks each node once, without a token: whether it answers at its address, with a certificate that clients take, and under the name
+        that the file gives it. Whether it serves the set, and whose tokens it takes, shows only when somebody enrols.
+        """;
+
+    internal static Command Build(CommandEnvironment environment)
+    {
+        Argument<string> file = SetCommand.File();
+        DocumentedCommand command = new("check", "ask every node whether it is the one that the set file describes", Details) { file };
+        CommandBody.Attach(command, environment, async (parsed, reporter, cancellation) =>
+        {
+            string path = parsed.GetRequiredValue(file);
+            CustodianSet set = ClientOptions.ReadSet("FILE", path).Set;
+            foreach (SetMistake variant in set.NameVariants)
+            {
+                reporter.Warn(variant.ToString());
+            }
+
+            using IDisposable wait = reporter.Wait("the nodes");
+            Report(reporter, path, await set.ProbeAsync(cancellation));
+        });
+        return command;
+    }
+
+    private static void Report(Reporter reporter, string path, ImmutableArray<NodeProbe> probes)
+    {
+        ImmutableArray<NodeProbe> good = [.. probes.Where(probe => probe.Outcome.Condition == NodeCondition.Answered)];
+        string text = string.Concat(good.Select(probe => $"{probe.Node}: {Text(probe)}\n"));
+        if (good.Length == probes.Length)
+        {
+            reporter.Result(new JsonObject { ["nodes"] = ToJson(probes) }, text + $"every node is the one that {path} describes\n");
+            return;
+        }
+
+        if (good.Length > 0)
+        {
+            reporter.Step(text.TrimEnd('\n'));
+        }
+
+        throw new CommandFailedException(
+            ExitCode.Failed,
+            "node_differs",
+            $"{probes.Length - good.Length} of {Wording.Count(probes.Length, "node")} did not answer, or differ from {path}",
+            "ask their operators to start the node, or for a new card if its address or key has changed (custodian card)"
+        )
+        {
+            Nodes = [.. probes.Select(probe => new NodeLine(probe.Node.Value, NodeReport.Name(probe.Outcome.Condition), Explain(probe)))],
+        };
+    }
+
+    private static string Text(NodeProbe probe) =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{(probe.IsReady ? "ready" : "NOT READY, its operator sees why")}, certificate until {probe.CertificateEnds:yyyy-MM-dd}"
+        ) + (probe.IsNamed ? "" : "; it is of an older version, which does not tell its name");
+
+    /// <summary>The operators compare the pin that was seen with the node's own log.</summary>
+    private static string Explain(NodeProbe probe) =>
+        probe.Outcome.Condition == NodeCondition.Untrusted && probe.Pin is { } pin
+            ? $"{probe.Outcome.Explanation}; the key that it shows has the pin {pin}; "
+                + "if its operator confirms this pin, add it to the set file as spki_sha256"
+            : probe.Outcome.Explanation;
+
+    private static JsonObject ToJson(ImmutableArray<NodeProbe> probes) =>
+        new(
+            probes.Select(probe =>
+                KeyValuePair.Create<string, JsonNode?>(
+                    probe.Node.Value,
+                    new JsonObject
+                    {
+                        ["ready"] = probe.IsReady,
+                        ["named"] = probe.IsNamed,
+                        ["spki_sha256"] = probe.Pin,
+                        ["certificate_ends"] = probe.CertificateEnds is { } end ? Wording.Iso(end) : null,
+                    }
+                )
+            )
+        );
+}

@@ -1,0 +1,186 @@
+using Custodian.Cli.Commands.Vault.Opening;
+using Custodian.Cli.State;
+using Custodian.Vault.Protocol;
+
+namespace Custodian.Cli.Commands.Vault.Account;
+
+/// <summary><c>custody vault change-root</c>.</summary>
+internal static class VaultChangeRootCommand
+{
+    private const string Details = """
+        After a theft, run custody stolen instead: it does all of this. For another private key, there are four steps:
+          custody vault change-root new.pem                  from now on both keys open the vault
+          custody change-secret --key new.pem                your custodians keep the new key
+          custody recover recovered.pem                      check that they give it back
+          custody vault change-root --finish recovered.pem   only the key that came back opens the vault
+
+        The last step is refused while your custodians keep another key. If you keep the root yourself, add --own-root to it.
+
+        With --stolen, the last step also replaces every key in the vault, and ends all permissions. Your contacts need your new invitation then.
+        """;
+
+    private const string Confirm = "the thief may have changed your contacts: before you share, add each one's invitation again\n";
+
+    internal static Command Build(CommandEnvironment environment)
+    {
+        Argument<string> key = FileArgument.Argument<string>(
+            "FILE",
+            "the new private key; with --finish, the one that custody recover got back"
+        );
+        Option<bool> finish = new("--finish") { Description = "the custodians have given the new key back: forget the former one" };
+        Option<bool> stolen = new("--stolen") { Description = "with --finish: replace every key, and end all permissions" };
+        Option<bool> ownRoot = NewRoot.OwnRootOption();
+        DocumentedCommand command = new("change-root", "have another private key open your vault", Details)
+        {
+            key,
+            finish,
+            stolen,
+            ownRoot,
+        };
+        command.RefuseIf(result => result.GetValue(stolen) && !result.GetValue(finish), "--stolen goes with --finish");
+        command.RefuseIf(result => result.GetValue(ownRoot) && !result.GetValue(finish), "--own-root goes with --finish");
+        VaultAccess access = new();
+        VaultCommandRunner.Attach(command, environment, access, async (call, cancellation) =>
+        {
+            using var root = VaultRoot.Read(call.Parsed.GetRequiredValue(key));
+            await (
+                call.Parsed.GetValue(finish)
+                    ? FinishAsync(call, access, root, call.Parsed.GetValue(stolen), call.Parsed.GetValue(ownRoot), cancellation)
+                    : BeginAsync(call, root, cancellation)
+            );
+        });
+        return command;
+    }
+
+    private static async Task BeginAsync(VaultCommandContext call, VaultRoot root, CancellationToken cancellation)
+    {
+        string path = root.Name;
+        NewRoot.RequireSecret(call.Caller, path, root.Bytes);
+        await call.Client.ChangeRootAsync(root.Bytes, cancellation);
+        if (Saved(call) is { } saved)
+        {
+            // If this fails, the same command can be run again.
+            (saved with { NewRootPath = Path.GetFullPath(path) }).Write(StateFolder.Required(call.Environment));
+        }
+
+        call.Reporter.Result(
+            new JsonObject { ["finished"] = false },
+            $"both private keys open your vault now\nnext: custody change-secret --key {path}, and then custody recover recovered.pem\n"
+        );
+    }
+
+    private static async Task FinishAsync(
+        VaultCommandContext call,
+        VaultAccess access,
+        VaultRoot root,
+        bool isStolen,
+        bool isOwn,
+        CancellationToken cancellation
+    )
+    {
+        bool isFormer = await call.Client.IsFormerRootAsync(root.Bytes, cancellation);
+        if (isFormer && isStolen)
+        {
+            throw StolenKey(root.Name);
+        }
+
+        bool isKept = !isOwn && await access.Custody(call.Caller).RequireKeptAsync(root, cancellation);
+        if (!isOwn && !isKept)
+        {
+            RefuseOwnFile(call, root.Name);
+        }
+
+        // The file opens the vault already. If one of the next steps fails, the same command goes on with it.
+        KeepPlace(call, root.Name);
+        await call.Client.SettleRootAsync(root.Bytes, cancellation);
+        Remember(call, access.Vault(call.Caller).Place.Id, root, isOwn, isKept);
+        if (isStolen)
+        {
+            await call.Client.ReplaceKeysAsync(cancellation);
+        }
+
+        ReportFinished(call, isFormer, isStolen);
+    }
+
+    private static CommandFailedException StolenKey(string path) =>
+        new(
+            ExitCode.Conflict,
+            "former_key",
+            $"{path} is the key from before the theft, which the thief may have; nothing was changed",
+            "your custodians still keep it: run custody change-secret --key with the new key's file, and custody recover again"
+        );
+
+    /// <summary>Remembers who keeps the root from now on.</summary>
+    private static void Remember(VaultCommandContext call, VaultId vault, VaultRoot root, bool isOwn, bool isKept)
+    {
+        var watch = RootWatch.OfLastUser(call.Environment);
+        if (isOwn)
+        {
+            watch.Forget(vault);
+        }
+
+        watch.NoteRoot(vault, root.Bytes, isOnlyOne: KnownVault.Find(call.Environment, vault)?.Stores.Length == 1);
+        if (Saved(call) is { } saved)
+        {
+            Save(call, root.Name, saved with { NewRootPath = null, IsOwnRoot = isOwn || (saved.IsOwnRoot && !isKept) });
+        }
+    }
+
+    private static void ReportFinished(VaultCommandContext call, bool isFormer, bool isStolen) =>
+        call.Reporter.Result(
+            new JsonObject { ["finished"] = true, ["taken_back"] = isFormer },
+            (
+                isFormer
+                    ? "the change is taken back: only your former private key opens your vault\n"
+                    : "only this private key opens your vault now\n"
+            ) + (isStolen ? "all permissions are ended; custody vault contact shows your new invitation for your contacts\n" + Confirm : "")
+        );
+
+    /// <summary>The vault that this device has saved; null if the command names another one.</summary>
+    private static SavedVault? Saved(VaultCommandContext call) =>
+        call.Parsed.GetResult(VaultAccess.VaultName) is null ? SavedVault.Find(call.Environment) : null;
+
+    /// <summary>If nothing shows which key the custodians keep, at least the file that the person made is no proof.</summary>
+    private static void RefuseOwnFile(VaultCommandContext call, string path)
+    {
+        bool isOwn = Saved(call)?.NewRootPath is { } made && FileIdentity.Of(made) is { } file && file == FileIdentity.Of(path);
+        if (isOwn && SavedSetup.Find(call.Environment) is not null)
+        {
+            throw CommandFailedException.Usage(
+                $"{path} is the file that you made, not the one that your custodians gave back",
+                "run custody recover recovered.pem, and name that file; if you keep the root yourself, add --own-root"
+            );
+        }
+    }
+
+    /// <summary>The saved setup of the vault names the file of the former key, which will open nothing any more.</summary>
+    private static void KeepPlace(VaultCommandContext call, string path)
+    {
+        if (call.Parsed.GetResult(VaultAccess.RootName) is null && Saved(call) is { RootPath: not null } saved)
+        {
+            string full = Path.GetFullPath(path);
+            if (Save(call, path, saved with { RootPath = full }))
+            {
+                call.Reporter.Step($"this device opens your vault with {full} from now on: leave the file there");
+            }
+        }
+    }
+
+    /// <summary>Returns false if it fails. After a theft, the change must not wait for this.</summary>
+    private static bool Save(VaultCommandContext call, string path, SavedVault vault)
+    {
+        try
+        {
+            vault.Write(StateFolder.Required(call.Environment));
+            return true;
+        }
+        catch (CommandFailedException failure)
+        {
+            call.Reporter.Warn(
+                $"this device still names your former key: {failure.Message}",
+                $"add --root {Path.GetFullPath(path)} to each command"
+            );
+            return false;
+        }
+    }
+}

@@ -1,0 +1,32 @@
+using Custodian.Cli.Commands.Vault.Opening;
+using Custodian.Cli.Secrets;
+
+namespace Custodian.Cli.Commands.Vault.Account;
+
+/// <summary><c>custody vault delete</c>.</summary>
+internal static class VaultDeleteCommand
+{
+    private const string Details = """
+        Deletes everything that you stored, at once and for good. custody vault export writes it into a folder before. The vault's backups lose it
+        later. Its log keeps that something happened, but not what. For 90 days, those with whom you shared can still fetch what you agreed to.
+        """;
+
+    internal static Command Build(CommandEnvironment environment)
+    {
+        Option<bool> yes = new("--yes") { Description = "do not ask for confirmation" };
+        DocumentedCommand command = new("delete", "delete your whole vault", Details) { yes };
+        VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
+        {
+            int count = call.Client.List().Count;
+            if (!call.Parsed.GetValue(yes))
+            {
+                string what = $"this deletes your whole vault ({Reporting.Wording.Count(count, "thing")}), for good";
+                await TypedConfirmation.RequireAsync(environment, what, "delete", cancellation);
+            }
+
+            await call.Client.DeleteAccountAsync(cancellation);
+            call.Reporter.Result(new JsonObject { ["deleted"] = count }, "your vault is deleted\n");
+        });
+        return command;
+    }
+}

@@ -1,0 +1,82 @@
+using Custodian.Cli.Commands.Vault.Opening;
+using Custodian.Cli.Commands.Vault.Things;
+using Custodian.Vault;
+
+namespace Custodian.Cli.Commands.Vault.Account;
+
+/// <summary><c>custody vault export</c>.</summary>
+internal static class VaultExportCommand
+{
+    private const string Details = """
+        Writes everything that is in your vault, your consents, those that you got from others, and your history. If something cannot be read,
+        it writes the rest, and then says what is missing. Anybody who gets the folder can read it, without this program.
+        """;
+
+    internal static Command Build(CommandEnvironment environment)
+    {
+        Argument<string> folder = FileArgument.Argument<string>("FOLDER", "a new or empty folder");
+        DocumentedCommand command = new("export", "write everything into a folder, not encrypted", Details) { folder };
+        VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
+        {
+            string path = Path.GetFullPath(call.Parsed.GetRequiredValue(folder));
+            if (File.Exists(path) || (Directory.Exists(path) && Directory.EnumerateFileSystemEntries(path).Any()))
+            {
+                throw new CommandFailedException(ExitCode.Output, "output", $"{path} is not empty", "name a new folder");
+            }
+
+            PrivateFolder.Create(path);
+            try
+            {
+                await call.Client.ExportAsync(path, new TransferProgress(call.Reporter), cancellation);
+            }
+            catch (VaultException missing) when (missing.IsPartial)
+            {
+                throw Incomplete(missing, path);
+            }
+            catch (Exception stopped)
+                when (stopped
+                        is VaultException
+                            or IOException
+                            or UnauthorizedAccessException
+                            or OperationCanceledException
+                            or CommandFailedException
+                )
+            {
+                throw Unfinished(stopped, path);
+            }
+
+            call.Reporter.Result(
+                new JsonObject { ["folder"] = path },
+                $"everything is in {path}; it is not encrypted, so keep it where only you can read it\n"
+            );
+        });
+        return command;
+    }
+
+    private static CommandFailedException Incomplete(VaultException missing, string path)
+    {
+        CommandFailedException failure = Failures.Of(missing);
+        string next =
+            $"the rest is in {path}, which is not encrypted; list.json there names all that is missing. Do not delete your vault, and "
+            + "send this message to the makers of the app";
+        return new CommandFailedException(failure.ExitCode, failure.Code, failure.Message, next)
+        {
+            Details = [new("folder", path), new("rest_is_written", true)],
+        };
+    }
+
+    /// <summary>The person may delete the vault after an export. So they must not take this folder for a whole one.</summary>
+    private static CommandFailedException Unfinished(Exception stopped, string path)
+    {
+        CommandFailedException failure = stopped is (IOException or UnauthorizedAccessException) and not TemporaryFileException
+            ? PrivateFile.Unwritable(path, stopped)
+            : Failures.Of(stopped);
+        string delete = $"first delete {path}, which is not encrypted";
+        return new CommandFailedException(
+            failure.ExitCode,
+            failure.Code,
+            $"the export is unfinished: {failure.Message}",
+            $"{delete}; then {failure.Hint ?? "run the same command again"}"
+        );
+    }
+}

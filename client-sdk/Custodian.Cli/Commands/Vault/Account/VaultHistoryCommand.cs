@@ -1,0 +1,106 @@
+using Custodian.Cli.Commands.Vault.Opening;
+using Custodian.Cli.Commands.Vault.Sharing;
+using Custodian.Vault;
+using Custodian.Vault.Protocol;
+
+namespace Custodian.Cli.Commands.Vault.Account;
+
+/// <summary><c>custody vault history</c>.</summary>
+internal static class VaultHistoryCommand
+{
+    private const string Details = """
+        From the vault's log, which notes each reading before it sends anything. The command checks the vault's signature with the
+        keys that custody setup took, or with those of --keys. Only that shows whether events are missing.
+        """;
+
+    internal static Command Build(CommandEnvironment environment)
+    {
+        Option<string> keys = new("--keys")
+        {
+            Description = "the public keys of the vault's log; by default those of custody setup",
+            HelpName = "FILE",
+        };
+        DocumentedCommand command = new("history", "who read what and when, and everything else that happened", Details) { keys };
+        VaultCommandRunner.Attach(command, environment, new VaultAccess { LogKeys = keys }, async (call, cancellation) =>
+        {
+            VaultHistory history = await ReadAsync(call.Client, cancellation);
+            if (!history.IsSigned)
+            {
+                call.Reporter.Warn(
+                    "events may be missing: the vault's signature was not checked",
+                    "run custody setup with the newest fingerprint from the makers of the app, or add --keys FILE with the keys of this vault's log"
+                );
+            }
+
+            Dictionary<AttributeId, string> names = call.Client.List().ToDictionary(item => item.Id, item => Wording.Line(item.Card.Name));
+            ContactNames contacts = call.ReadContacts();
+            call.Reporter.Result(
+                new JsonObject
+                {
+                    ["events"] = VaultReport.List(history.Events, entry => ToJson(entry, names)),
+                    ["signature_checked"] = history.IsSigned,
+                },
+                string.Concat(history.Events.Select(entry => $"{Wording.Time(entry.Time)}  {Text(entry, names, contacts)}\n"))
+            );
+        });
+        return command;
+    }
+
+    /// <summary>After a restore, the log may have a new key. The usual advice, <c>--restored</c>, does not help with that.</summary>
+    private static async Task<VaultHistory> ReadAsync(VaultClient client, CancellationToken cancellation)
+    {
+        try
+        {
+            return await client.HistoryAsync(cancellation);
+        }
+        catch (VaultException error) when (error.Failure == VaultFailure.Untrustworthy)
+        {
+            CommandFailedException failure = VaultFailures.Of(error);
+            throw new CommandFailedException(
+                failure.ExitCode,
+                failure.Code,
+                failure.Message,
+                "if the makers of the app say that the log has new keys, run custody setup with their newest fingerprint; else send them this message"
+            )
+            {
+                Details = failure.Details,
+            };
+        }
+    }
+
+    private static JsonObject ToJson(VaultHistoryEvent entry, Dictionary<AttributeId, string> names) =>
+        new()
+        {
+            ["time"] = Wording.Iso(entry.Time),
+            ["event"] = NodeReport.Name(entry.Event),
+            ["what"] = entry.Attribute is { } id ? names.GetValueOrDefault(id) : null,
+            ["attribute"] = entry.Attribute?.ToString(),
+            ["version"] = entry.Version,
+            ["contact"] = entry.Other is { } other ? VaultReport.ToJson(other) : null,
+        };
+
+    private static string Text(VaultHistoryEvent entry, Dictionary<AttributeId, string> names, ContactNames contacts)
+    {
+        string? what = entry.Attribute is { } id ? names.GetValueOrDefault(id) : null;
+        string who = entry.Other is { Name.Length: > 0 } contact ? contacts.Of(contact) : "somebody";
+        string thing = what ?? "something that is no longer here";
+        return entry.Event switch
+        {
+            VaultEvent.Put => $"you stored {thing}, version {entry.Version}",
+            VaultEvent.Removed => $"you removed {thing}, version {entry.Version}",
+            VaultEvent.Granted => $"you let {who} read {thing}",
+            VaultEvent.Withdrawn => $"you withdrew {thing} from {who}",
+
+            // The reader's own history has the event too, about something that is not in the reader's vault.
+            VaultEvent.Read => what is null && entry.Other is null ? "you read something that a contact shares" : $"{who} read {thing}",
+            VaultEvent.KeysChanged => "your vault was begun, or got new keys",
+            VaultEvent.KeyringChanged => "your contacts or settings changed",
+            VaultEvent.Deleted => "you deleted your account",
+            VaultEvent.ResetAsked => "somebody with your login asked for a reset of your account",
+            VaultEvent.ResetCancelled => "the reset was cancelled",
+            VaultEvent.SetAside => "your account was set aside after a reset",
+            VaultEvent.Restored => "your account was restored",
+            _ => "the vault's log went on from a copy",
+        };
+    }
+}

@@ -1,0 +1,81 @@
+using Custodian.Cli.Commands.Vault.Opening;
+using Custodian.Cli.Secrets;
+using Custodian.Cli.Tokens;
+using Custodian.Vault;
+
+namespace Custodian.Cli.Commands.Vault.Account;
+
+/// <summary><c>custody vault undo-reset</c>.</summary>
+internal static class VaultUndoResetCommand
+{
+    private const string Details = """
+        Whoever has your login can have your vault reset, but cannot read or delete anything in it. This ends the reset, and everything is
+        there again. It works for a year after the reset, also if another vault has taken the place of yours. That other one is set aside
+        then: if it is yours too, first save what is in it with custody vault export, on the device that uses it.
+
+        Afterwards change the password of your login, and log out everywhere.
+        """;
+
+    internal static Command Build(CommandEnvironment environment)
+    {
+        Option<bool> recovered = new("--recovered")
+        {
+            Description = "the private key of --root has just come back from your custodians; needed only if you were changing it",
+        };
+        Option<bool> yes = new("--yes") { Description = "do not ask, also if another vault is in use now" };
+        Option<bool> ownRoot = NewRoot.OwnRootOption();
+        DocumentedCommand command = new("undo-reset", "get your vault back after somebody had it reset", Details)
+        {
+            recovered,
+            ownRoot,
+            yes,
+        };
+        VaultAccess access = new();
+        access.AddTo(command);
+        CommandBody.Attach(command, environment, async (parsed, reporter, cancellation) =>
+        {
+            Caller caller = new(parsed, environment, reporter);
+            await using TokenSource tokens = access.Tokens(caller);
+            VaultOptions options = access.Options(caller, tokens);
+            using VaultRoot root = await access.RootAsync(caller, cancellation);
+            if (parsed.GetValue(recovered) && !parsed.GetValue(ownRoot))
+            {
+                await access.Custody(caller).RequireKeptAsync(root, cancellation);
+            }
+
+            async Task<VaultClient> UndoAsync(byte[] spelling)
+            {
+                if (!parsed.GetValue(yes) && await VaultClient.IsReplacedAsync(spelling, options, cancellation))
+                {
+                    await AskAsync(caller, cancellation);
+                }
+
+                return await VaultClient.UndoResetAsync(spelling, options, root.IsKept || parsed.GetValue(recovered), cancellation);
+            }
+
+            VaultOpening opening = new(caller, options, root);
+            using VaultClient client = await tokens.AtVaultAsync(options.Vault, () => opening.OpenAsync(UndoAsync), cancellation);
+            RestoredVault.WarnOfLoss(reporter, client);
+            int count = client.List().Count;
+            reporter.Result(
+                new JsonObject { ["items"] = count },
+                $"your vault is in use again, with {Wording.Count(count, "thing")} in it\n"
+            );
+            reporter.Step("next: change the password of your login, and log out everywhere");
+        });
+        return command;
+    }
+
+    /// <summary>The other vault is only set aside, so a script is not stopped.</summary>
+    private static async Task AskAsync(Caller caller, CancellationToken cancellation)
+    {
+        const string What = "this sets aside the vault that is in use now: no device can use it any more";
+        if (caller.IsScript)
+        {
+            caller.Reporter.Warn(What, "add --yes to confirm it");
+            return;
+        }
+
+        await TypedConfirmation.RequireAsync(caller.Environment, What, "undo", cancellation);
+    }
+}

@@ -1,0 +1,110 @@
+using Custodian.Cli.Commands.Vault.Sharing;
+using Custodian.Cli.Secrets;
+using Custodian.Vault;
+
+namespace Custodian.Cli.Commands.Vault.Opening;
+
+/// <summary>Tells a person what it means for them that the vault's operator restored a backup.</summary>
+internal static class RestoredVault
+{
+    private const string Word = "share";
+    private const string Restored = "your vault was restored from a backup";
+    private const string Withdraw = "custody vault withdraw ends what you no longer share";
+
+    /// <summary>After these commands, contacts can read no more than before.</summary>
+    private static readonly string[] Harmless = ["asks", "contact", "delete", "export", "get", "history", "list"];
+
+    /// <summary>Names everything that this device knew, and that the vault has no longer.</summary>
+    internal static void WarnOfLoss(Reporter reporter, VaultClient client)
+    {
+        if (client.Lost is not { } lost)
+        {
+            return;
+        }
+
+        if (lost.Items.Count > 0)
+        {
+            reporter.Warn(
+                $"your vault no longer has {string.Join(", ", lost.Items.Select(Describe))}",
+                "if you still have the files, store them again with custody vault put"
+            );
+        }
+
+        foreach (LostContact contact in lost.Contacts)
+        {
+            reporter.Warn(
+                $"your vault no longer knows your contact {Wording.Line(contact.Name)}",
+                $"custody vault contact add NAME {contact.Invitation}"
+            );
+        }
+    }
+
+    /// <summary>
+    /// The backup can have permissions that the user has withdrawn since. They hold again after the next change, so the user must see them
+    /// before.
+    /// </summary>
+    /// <exception cref="CommandFailedException">The user did not agree, or cannot be asked.</exception>
+    internal static async Task AskBeforeChangeAsync(VaultCommandContext call, CancellationToken cancellation)
+    {
+        bool isRestored = call.Parsed.GetValue<bool>(VaultAccess.RestoredName);
+        string permissions = call.Client.IsPaused || isRestored ? Permissions(call) : "";
+        if (permissions.Length == 0)
+        {
+            return;
+        }
+
+        string command = call.Parsed.CommandResult.Command.Name;
+        if (!call.Client.IsPaused)
+        {
+            call.Reporter.Warn($"your contacts can read this: {permissions}", Withdraw);
+        }
+        else if (command == "withdraw")
+        {
+            call.Reporter.Warn($"{Restored}; unless you withdraw it, your contacts can read this again: {permissions}", Withdraw);
+        }
+        else if (!Harmless.Contains(command))
+        {
+            string what = $"{Restored}; after this change, your contacts can read this again: {permissions}";
+            await RequireAgreementAsync(call, what, isRestored, cancellation);
+        }
+    }
+
+    private static async Task RequireAgreementAsync(VaultCommandContext call, string what, bool isRestored, CancellationToken cancellation)
+    {
+        if (call.Caller.IsScript)
+        {
+            call.Reporter.Warn(what, Withdraw);
+            return;
+        }
+
+        using Terminal? terminal = call.Reporter.Json ? null : Terminal.TryOpen(call.Environment.TerminalPath);
+        bool isAgreed = terminal is null
+            ? isRestored
+            : await terminal.AskAsync($"{what}\n{Withdraw}\ntype \"{Word}\" to go on: ", cancellation) == Word;
+        if (!isAgreed)
+        {
+            string next = terminal is null ? $"add {VaultAccess.RestoredName}" : $"run the same command again, and type {Word}";
+            throw new CommandFailedException(
+                ExitCode.Conflict,
+                "vault_restored",
+                $"nothing was changed: {what}",
+                $"to agree, {next}; {Withdraw}"
+            );
+        }
+    }
+
+    /// <summary>Lists the contacts and what each can read. Empty if nobody can read anything.</summary>
+    private static string Permissions(VaultCommandContext call)
+    {
+        var names = call.Client.List().ToDictionary(item => item.Id, item => item.Card.Name);
+        return string.Join(
+            "; ",
+            VaultWithdrawCommand
+                .Open(call)
+                .Select(share => Wording.Line($"{share.Reader.Name}: {names.GetValueOrDefault(share.Attribute, "")}"))
+        );
+    }
+
+    private static string Describe(VaultItem item) =>
+        Wording.Line(item.Card.Name) + (item.Version == 1 ? "" : $" (version {item.Version})");
+}

@@ -1,0 +1,167 @@
+using Custodian.Cli.Secrets;
+using Custodian.Cli.State;
+using Custodian.Vault;
+
+namespace Custodian.Cli.Commands.Vault.Opening;
+
+/// <summary>The custodians, as the commands of a vault need them: they give the root back, and say whether they keep it.</summary>
+internal sealed class RootCustody(ClientOptions custodians, Caller caller, VaultPlace place)
+{
+    private bool IsSetUp => custodians.NamesSet(caller.Parsed) || SavedSetup.Find(caller.Environment) is not null;
+
+    /// <summary>Their key, from this device's file of it. They are asked if there is none, or if the command line is meant for them.</summary>
+    /// <exception cref="CommandFailedException">It cannot be had, or there are several.</exception>
+    internal async Task<VaultRoot> GetAsync(CancellationToken cancellation)
+    {
+        bool isMeant = caller.PassesSecret || custodians.NamesSet(caller.Parsed) || custodians.StartedOver(caller.Parsed) is not null;
+        return !isMeant && SavedKeyFile.Find(caller.Environment) is { } path
+            ? VaultRoot.Read(path, isRemembered: true)
+            : await RecoverAsync(cancellation);
+    }
+
+    /// <summary>Asks for the secret, and gets the key back.</summary>
+    /// <exception cref="CommandFailedException">It cannot be had, or there are several.</exception>
+    private async Task<VaultRoot> RecoverAsync(CancellationToken cancellation)
+    {
+        await using ClientInput input = await ReadAsync(cancellation);
+        await using KeyCommandContext call = await OpenAsync(input, cancellation);
+        try
+        {
+            return await RecoverAsync(call, cancellation);
+        }
+        catch (Exception error) when (StartedOver.MayExplain(error))
+        {
+            throw await call.ExplainAsync(error, cancellation);
+        }
+    }
+
+    private static async Task<VaultRoot> RecoverAsync(KeyCommandContext call, CancellationToken cancellation)
+    {
+        using RecoverySession session = await call.Client.PrepareRecoveryAsync(call.Progress, cancellation);
+        call.RefuseLocked(session);
+        call.Progress.Pause();
+        using SecretText secret = await call.Secrets.AskAsync("secret of your key", cancellation);
+        using RecoverResult recovered = await session.RecoverAsync(secret.Span, cancellation);
+        SettlementReport? settlement = await SettlementWait.AwaitAndWarnAsync(call, recovered, cancellation);
+        RecoveryReport.WarnOfOtherRecords(call.Reporter, recovered, settlement);
+        if (!recovered.OtherKeys.IsEmpty)
+        {
+            // Only the person knows which of them opens the vault. A new vault could be made under the wrong one.
+            throw SeveralKeys.Refusal(1 + recovered.OtherKeys.Length, recovered.Nodes);
+        }
+
+        cancellation.ThrowIfCancellationRequested();
+        call.State?.Note(call.Environment, recovered);
+        return VaultRoot.Recovered(recovered);
+    }
+
+    /// <summary>Call it before every other root of the vault is dropped.</summary>
+    /// <returns>Whether the custodians are known to keep this root.</returns>
+    /// <exception cref="CommandFailedException">They keep another key.</exception>
+    internal async Task<bool> RequireKeptAsync(VaultRoot root, CancellationToken cancellation)
+    {
+        const string Own = "if you keep this root yourself, add --own-root";
+        bool? isKept = root.IsKept ? true : await KeepsAsync(root, cancellation);
+        if (isKept == false)
+        {
+            bool wasKept = RootWatch.OfLastUser(caller.Environment).Ties.Of(place.Id)?.State == RootState.Kept;
+            caller.Object(
+                "root_not_kept",
+                $"your custodians do not keep the key in {root.Name}: a vault under it alone may be lost with this device",
+                $"run custody change-secret --key {root.Name} first, or custody check if that was interrupted; to take the change back, name the file that custody recover writes; {Own}",
+                stopsScripts: wasKept
+            );
+        }
+        else if (isKept is null)
+        {
+            caller.Reporter.Warn(
+                $"this device cannot check whether your custodians keep the key in {root.Name}",
+                $"make sure with custody recover that they do, while you still have the file; {Own}"
+            );
+        }
+
+        return isKept == true;
+    }
+
+    /// <summary>Call it before a vault is begun. Another device may have replaced the key that this one remembers, as after a theft.</summary>
+    /// <exception cref="CommandFailedException">The root is a remembered one, and they are not known to keep it.</exception>
+    internal async Task RefuseOutdatedAsync(VaultRoot root, CancellationToken cancellation)
+    {
+        if (root.IsRemembered && await KeepsAsync(root, cancellation) != true)
+        {
+            throw new CommandFailedException(
+                ExitCode.Conflict,
+                "root_not_kept",
+                $"no vault was begun: your custodians do not confirm that they still keep the key in {root.Name}",
+                "get your present key with custody recover FILE, and run this command again"
+            );
+        }
+    }
+
+    /// <summary>Null if that cannot be found out. A person is asked for the secret if nothing else tells.</summary>
+    private async Task<bool?> KeepsAsync(VaultRoot root, CancellationToken cancellation)
+    {
+        if (!IsSetUp)
+        {
+            return null;
+        }
+
+        CommandEnvironment environment = caller.Environment;
+        bool? isKept = await DescribeAsync(cancellation) switch
+        {
+            { Absence: RecordNotFoundException } => false,
+            { Record: { } record } account when !IsFinal(account, record) => false,
+            { Record: { } record } when StateFolder.Of(environment) is { } folder => new KeptKey(folder, record.Id).Opens(root.Bytes),
+
+            // Nobody answers. The last key that this device saw may be outdated, so it counts only against the root.
+            null or { Record: null } when caller.IsScript && RootWatch.OfLastUser(environment).LastKey?.Opens(root.Bytes) == false => false,
+            _ => null,
+        };
+        if (isKept is not null || caller.IsScript)
+        {
+            return isKept;
+        }
+
+        using VaultRoot recovered = await RecoverAsync(cancellation);
+        return recovered.IsKept && recovered.StandsFor(root);
+    }
+
+    /// <summary>Whether a record is in effect, and no newer one can still take its place.</summary>
+    private static bool IsFinal(AccountDescription account, RecordSummary record) =>
+        account.AtNodes.Values.Count(records => records.Any(at => at.Record.Id == record.Id && at.State == RecordState.Active))
+            >= record.Threshold
+        && account.OtherRecords.All(other => other.Generation < record.Generation);
+
+    /// <summary>Null if the custodians cannot be asked: a script may have a token for the vault alone.</summary>
+    private async Task<AccountDescription?> DescribeAsync(CancellationToken cancellation)
+    {
+        try
+        {
+            await using ClientInput input = await ReadAsync(cancellation);
+            await using KeyCommandContext call = await OpenAsync(input, cancellation);
+            return await call.Client.DescribeAsync(call.Progress, cancellation);
+        }
+        catch (Exception error) when (error is CustodyException or LoginException or CommandFailedException)
+        {
+            return null;
+        }
+    }
+
+    private async Task<ClientInput> ReadAsync(CancellationToken cancellation)
+    {
+        ClientInput input = await custodians.ReadAsync(caller, isLoginNeeded: false, cancellation);
+        try
+        {
+            SavedVault.RefuseCustodian(input.Set, input.Login, place);
+            return input;
+        }
+        catch (CommandFailedException)
+        {
+            await input.DisposeAsync();
+            throw;
+        }
+    }
+
+    private Task<KeyCommandContext> OpenAsync(ClientInput input, CancellationToken cancellation) =>
+        KeyCommandContext.OpenAsync(caller, input, custodians.StartedOver(caller.Parsed), adjust: null, cancellation);
+}

@@ -1,0 +1,201 @@
+using Custodian.Cli.State;
+using Custodian.Cli.Tokens;
+using Custodian.Vault;
+
+namespace Custodian.Cli.Commands.Vault.Opening;
+
+/// <summary>Which vault, whose login, and the root that opens the account. Every command of a vault has these options.</summary>
+internal sealed class VaultAccess
+{
+    /// <summary>The option that names the vault's file.</summary>
+    internal const string VaultName = "--vault";
+
+    /// <summary>The option that names the root's file.</summary>
+    internal const string RootName = "--root";
+
+    /// <summary>The option for the time after a restore.</summary>
+    internal const string RestoredName = "--restored";
+
+    private readonly Option<string> _vault = new(VaultName)
+    {
+        Description = "the vault, a JSON file that comes with the app, in place of the one of custody vault setup",
+        HelpName = "FILE",
+    };
+
+    private readonly Option<string> _root = RootOption(
+        "the private key that your custodians keep for you. By default the file that you enrolled or recovered; without that, they are asked"
+    );
+
+    private readonly Option<bool> _restored = new(RestoredName)
+    {
+        Description =
+            "believe what the vault shows now, after its operator restored a backup, or after you deleted your vault on another device",
+    };
+
+    private readonly ClientOptions _custodians = new();
+
+    private SavedVault? _read;
+
+    /// <summary>The option that names the file with the keys of the vault's log; null for a command that does not read the log.</summary>
+    internal Option<string>? LogKeys { get; init; }
+
+    /// <summary>The option that allows requests from this computer; null for a command that opens no request.</summary>
+    internal Option<bool>? AllowsLocalRequests { get; init; }
+
+    /// <summary>The option that names the root's file.</summary>
+    internal static Option<string> RootOption(string description) => new(RootName) { Description = description, HelpName = "FILE" };
+
+    internal void AddTo(Command command)
+    {
+        AddPlaceTo(command);
+        command.Add(_root);
+        command.Add(Caller.SecretStdinOption("if the custodians are asked: read your secret from standard input, one line"));
+        _custodians.AddTo(command, isFirst: false);
+    }
+
+    /// <summary>For a command that has the options of the custodians already, and gets the root from them.</summary>
+    internal void AddPlaceTo(Command command)
+    {
+        command.Add(_vault);
+        command.Add(_restored);
+    }
+
+    /// <summary>Whether the command line names a vault.</summary>
+    internal bool NamesVault(ParseResult parsed) => parsed.GetValue(_vault) is not null;
+
+    /// <summary>The files that a command reads, from the command line or from <c>custody vault setup</c>.</summary>
+    internal static IEnumerable<NamedFile> Inputs(ParseResult parsed, CommandEnvironment environment)
+    {
+        if (parsed.GetValue<string>(VaultName) is { } vault)
+        {
+            yield return new NamedFile(VaultName, vault);
+        }
+
+        string?[] roots = [parsed.GetValue<string>(RootName), SavedVault.Find(environment)?.RootPath, SavedKeyFile.Find(environment)];
+        foreach (string root in roots.OfType<string>())
+        {
+            yield return new NamedFile("the private key that opens your vault", root);
+        }
+    }
+
+    /// <summary>Opens the account.</summary>
+    /// <exception cref="CommandFailedException">Nothing says where the vault is, or the root cannot be had.</exception>
+    /// <exception cref="VaultException">The vault does not open.</exception>
+    internal async Task<VaultClient> OpenAsync(Caller caller, TokenSource tokens, CancellationToken cancellation)
+    {
+        VaultOptions options = Options(caller, tokens) with { AllowUnconfirmedContacts = caller.IsScript };
+        using VaultRoot root = await RootAsync(caller, cancellation);
+        VaultOpening opening = new(caller, options, root);
+        return await tokens.AtVaultAsync(options.Vault, () => opening.OpenOrBeginAsync(Custody(caller), cancellation), cancellation);
+    }
+
+    /// <summary>The root, from its file or from the custodians, for the caller to dispose.</summary>
+    /// <exception cref="CommandFailedException">Nothing says where the vault is, or the root cannot be had.</exception>
+    internal async Task<VaultRoot> RootAsync(Caller caller, CancellationToken cancellation) =>
+        (caller.Parsed.GetValue(_root) ?? Vault(caller).RootPath) is { } path
+            ? VaultRoot.Read(path)
+            : await Custody(caller).GetAsync(cancellation);
+
+    /// <summary>The custodians that the command line or <c>custody setup</c> names.</summary>
+    internal RootCustody Custody(Caller caller) => new(_custodians, caller, Vault(caller).Place);
+
+    /// <summary>The tokens of the vault: from where the command line says, or from the login of this device.</summary>
+    /// <exception cref="CommandFailedException">Nobody is logged in.</exception>
+    internal TokenSource Tokens(Caller caller)
+    {
+        (ParseResult parsed, CommandEnvironment environment, Reporter reporter) = caller;
+        VaultPlace place = Vault(caller).Place;
+        if (_custodians.FindTokens(caller) is { } given)
+        {
+            return given;
+        }
+
+        CustodianLogin? login = SavedSetup.Required(environment, parsed.CommandResult.Command).Current.Parse().Login;
+        return SavedLogin.Find(environment, login?.With(NodeId.Parse(place.Id.Value), place.Login), reporter);
+    }
+
+    /// <summary>The vault of the command. Its file is read once: it may be a pipe.</summary>
+    internal SavedVault Vault(Caller caller)
+    {
+        if (_read is null)
+        {
+            SavedVault? saved = SavedVault.Find(caller.Environment);
+            _read = caller.Parsed.GetValue(_vault) is { } path
+                ? SavedVault.Load(path, saved?.RootPath)
+                : saved
+                    ?? throw CommandFailedException.Usage(
+                        "this device has no vault yet",
+                        "custody setup takes it, with the newest fingerprint from the makers of the app; if they gave you a file for the vault, "
+                            + "run custody vault setup FILE, or name it with --vault"
+                    );
+            SavedVault.RefuseCustodian(caller.Environment, _read.Place);
+        }
+
+        return _read;
+    }
+
+    /// <summary>How a client of the vault works on this device.</summary>
+    /// <exception cref="CommandFailedException">Nothing says where the vault is.</exception>
+    internal VaultOptions Options(Caller caller, TokenSource tokens)
+    {
+        (ParseResult parsed, CommandEnvironment environment, _) = caller;
+        VaultPlace place = Vault(caller).Place;
+        string subjectClaim = (tokens.IsBound ? null : place.SubjectClaim)
+            ?? SavedSetup.Find(environment)?.Current.Parse().Login?.SubjectClaim
+            ?? "sub";
+        AccountVaultStore? store = Store(place, subjectClaim, environment);
+        VaultOptions options = new()
+        {
+            Vault = place.Id,
+            Address = place.Address,
+            Pins = place.Pins,
+            Authorities = place.Authorities,
+            Audience = tokens.IsBound ? place.Id.Value : place.Login.Audience,
+            SubjectClaim = subjectClaim,
+            Token = async cancellation =>
+            {
+                string token = await TokenAsync(tokens, NodeId.Parse(place.Id.Value), cancellation);
+                return store?.Of(token) ?? token;
+            },
+            Store = store ?? (IVaultStore)new MemoryVaultStore(),
+            LogKeys = LogKeys is null ? null : LogKeyFiles.OfVault(environment, parsed.GetValue(LogKeys)),
+            DiscardStore = parsed.GetValue(_restored),
+            UploadFolder = StateFolder.Of(environment)?[$"vaults/{place.Id}.uploads"],
+            AllowLocalRequests = AllowsLocalRequests is not null && parsed.GetValue(AllowsLocalRequests),
+            NewWebHandler = environment.NewWebHandler,
+            TimeProvider = environment.Time,
+            ReadingKeyBits = environment.ReadingKeyBits,
+        };
+        return environment.Timeouts.AppliedTo(options);
+    }
+
+    private static async Task<string> TokenAsync(TokenSource tokens, NodeId vault, CancellationToken cancellation)
+    {
+        try
+        {
+            return await tokens.GetAsync(vault, cancellation);
+        }
+        catch (Exception missing) when (missing is IOException or LoginException { IsEnded: true })
+        {
+            throw new CommandFailedException(
+                ExitCode.TokenRefused,
+                "token_refused",
+                $"there is no access token for the vault {vault}: {Wording.Of(missing)}",
+                "log in again with custody login, or get a new token file for the vault; if custody login warns of the vault, tell the makers of the "
+                    + "app"
+            );
+        }
+    }
+
+    private static AccountVaultStore? Store(VaultPlace place, string subjectClaim, CommandEnvironment environment)
+    {
+        if (StateFolder.Of(environment) is not { } folder)
+        {
+            return null;
+        }
+
+        string path = folder[$"vaults/{place.Id}"];
+        PrivateFolder.Create(Path.GetDirectoryName(path)!);
+        return new AccountVaultStore(path, subjectClaim);
+    }
+}

@@ -1,0 +1,64 @@
+using Custodian.Cli.Tokens;
+using Custodian.Vault;
+
+namespace Custodian.Cli.Commands.Vault.Opening;
+
+/// <summary>Gives a command the options of a vault, and opens the user's account for as long as it runs.</summary>
+internal static class VaultCommandRunner
+{
+    /// <summary>The work of the command.</summary>
+    /// <exception cref="CommandFailedException">It failed.</exception>
+    /// <exception cref="VaultException">It failed at the vault.</exception>
+    internal delegate Task Work(VaultCommandContext call, CancellationToken cancellation);
+
+    internal static void Attach(Command command, CommandEnvironment environment, Work work) =>
+        Attach(command, environment, new VaultAccess(), work);
+
+    internal static void Attach(Command command, CommandEnvironment environment, VaultAccess access, Work work)
+    {
+        access.AddTo(command);
+        CommandBody.Attach(command, environment, async (parsed, reporter, cancellation) =>
+        {
+            Caller caller = new(parsed, environment, reporter);
+            await using TokenSource tokens = access.Tokens(caller);
+            using VaultClient client = await access.OpenAsync(caller, tokens, cancellation);
+            WarnOfReset(reporter, client);
+            WarnOfClock(reporter, client.Now, environment.Time.GetUtcNow());
+            RestoredVault.WarnOfLoss(reporter, client);
+            if (client.StoreError is { } full)
+            {
+                reporter.Warn(
+                    $"this device cannot save what it knows of your vault: {Wording.OfFile(full)}",
+                    "your vault itself is in order; make room on the disk"
+                );
+            }
+
+            var call = new VaultCommandContext(parsed, environment, reporter, client);
+            await RestoredVault.AskBeforeChangeAsync(call, cancellation);
+            await work(call, cancellation);
+        });
+    }
+
+    /// <summary>The user must know: the vault's time goes into what they sign, and the vault may be the one that is wrong.</summary>
+    private static void WarnOfClock(Reporter reporter, DateTimeOffset vault, DateTimeOffset device)
+    {
+        if ((vault - device).Duration() > TimeSpan.FromMinutes(5))
+        {
+            reporter.Warn(
+                $"this device's clock says {Wording.Time(device)}, and the vault's says {Wording.Time(vault)}; the vault's counts",
+                "set this device's clock and time zone; if they are right, tell the makers of the app"
+            );
+        }
+    }
+
+    private static void WarnOfReset(Reporter reporter, VaultClient client)
+    {
+        if (client.ResetTime is { } time)
+        {
+            reporter.Warn(
+                $"somebody with your login had your vault reset; it is set aside on {Wording.Time(time)}",
+                "custody vault undo-reset keeps it; if it was not you, change the password of your login too"
+            );
+        }
+    }
+}

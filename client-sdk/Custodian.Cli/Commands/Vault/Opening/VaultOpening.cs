@@ -1,0 +1,119 @@
+using Custodian.Cli.State;
+using Custodian.Vault;
+
+namespace Custodian.Cli.Commands.Vault.Opening;
+
+/// <summary>Opens a vault with a root. Begins a new vault only if no spelling of the root opens one, and <see cref="NewRoot"/> agrees.</summary>
+internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoot root)
+{
+    private readonly RootWatch _watch = RootWatch.OfLastUser(caller.Environment);
+
+    /// <exception cref="CommandFailedException">There is no vault, and the root is not fit for a new one.</exception>
+    /// <exception cref="VaultException">The vault does not open.</exception>
+    internal async Task<VaultClient> OpenOrBeginAsync(RootCustody custody, CancellationToken cancellation)
+    {
+        try
+        {
+            using IDisposable wait = caller.Reporter.Wait("the vault");
+            return await OpenAsync(spelling => VaultClient.OpenAsync(spelling, options with { CreateAccount = false }, cancellation));
+        }
+        catch (VaultException none) when (none.Failure == VaultFailure.NotFound)
+        {
+            await custody.RefuseOutdatedAsync(root, cancellation);
+            using IDisposable wait = caller.Reporter.Wait("the vault");
+            return await BeginAsync(cancellation);
+        }
+    }
+
+    /// <summary>Tries the exact bytes, and then each other spelling.</summary>
+    /// <param name="open">Opens a vault that is there.</param>
+    /// <exception cref="VaultException">None opens it: the failure of the exact bytes.</exception>
+    internal async Task<VaultClient> OpenAsync(Func<byte[], Task<VaultClient>> open)
+    {
+        VaultException? first = null;
+        foreach (byte[] spelling in root.Spellings)
+        {
+            try
+            {
+                VaultClient client = await open(spelling);
+                Note(client, spelling);
+                WarnOfRoot(spelling);
+                return client;
+            }
+            catch (VaultException closed) when (closed.Failure is VaultFailure.WrongRoot or VaultFailure.NotFound)
+            {
+                first ??= closed;
+            }
+        }
+
+        throw first!;
+    }
+
+    private async Task<VaultClient> BeginAsync(CancellationToken cancellation)
+    {
+        NewRoot.RequireSecret(caller, root.Name, root.Bytes);
+        if (root is { IsRecovered: true, IsKept: false })
+        {
+            caller.Object(
+                "newer_key",
+                "this is a former secret, and your custodians may not go on keeping its key: a new vault under it may be lost",
+                "use your latest secret"
+            );
+        }
+        else if (!root.IsRecovered && SavedVault.Find(caller.Environment)?.IsOwnRoot != true)
+        {
+            NewRoot.RequireKept(caller, root.Name, root.Bytes, _watch.LastKey);
+        }
+
+        VaultClient client = await VaultClient.OpenAsync(root.Bytes, options, cancellation);
+        if (KnownVault.Find(caller.Environment, options.Vault)?.Stores.Length == 1)
+        {
+            _watch.Forget(options.Vault);
+        }
+
+        Note(client, root.Bytes);
+        return client;
+    }
+
+    private void Note(VaultClient client, byte[] opened)
+    {
+        if (KnownVault.Find(caller.Environment, options.Vault) is not { } vault)
+        {
+            return;
+        }
+
+        _watch.NoteRoot(vault.Id, opened, isOnlyOne: !client.IsRootChanging && vault.Stores.Length == 1);
+        if (_watch.Ties is var ties && ties.Of(vault.Id)?.State == RootState.Parted && !client.IsRootChanging)
+        {
+            RootReport.Warn(caller.Reporter, [vault], ties, ties.Record);
+        }
+
+        // Each login has a vault of its own. A browser may have logged the person in as another user than before.
+        if (client.List().Count == 0 && vault.LoginsOf(opened) > 1)
+        {
+            caller.Reporter.Warn(
+                "this vault is empty, but with another login this device has opened another one",
+                "if things are missing, log in with custody login as the user that you were before"
+            );
+        }
+    }
+
+    private void WarnOfRoot(byte[] opened)
+    {
+        if (opened != root.Bytes)
+        {
+            caller.Reporter.Warn(
+                $"{root.Name} opens your vault only with other line ends, or without a byte-order mark or empty lines",
+                "a program has changed the file; custody copes with that, but another app may not"
+            );
+        }
+
+        if (NewRoot.PublicContent(root.Name, opened) is { } content)
+        {
+            caller.Reporter.Warn(
+                $"{root.Name} holds {content}: everybody who has it and a copy of your vault can read the vault",
+                "give the vault a private key with custody vault change-root, as after a theft"
+            );
+        }
+    }
+}

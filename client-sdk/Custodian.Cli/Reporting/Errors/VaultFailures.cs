@@ -1,0 +1,166 @@
+using Custodian.Vault;
+
+namespace Custodian.Cli.Reporting.Errors;
+
+/// <summary>Messages for people and scripts when a vault refuses something, or cannot be trusted.</summary>
+internal static class VaultFailures
+{
+    /// <summary>A thief who began a vault before its owner did can bring it back. The owner's device sees only a vault that is not its own.</summary>
+    private const string Foreign =
+        "somebody with your login may have put another vault in the place of yours: custody vault reset --help says what to do then";
+
+    internal static CommandFailedException Of(VaultException error) => OfCause(error.Cause, Wording.Of(error)) ?? OfFailure(error);
+
+    internal static CommandFailedException Of(TemporaryFileException error)
+    {
+        bool isTemporary = error.Folder == Path.TrimEndingDirectorySeparator(Path.GetTempPath());
+        string variable = OperatingSystem.IsWindows() ? "TMP" : "TMPDIR";
+        return new CommandFailedException(
+            ExitCode.Failed,
+            "failed",
+            Wording.Of(error),
+            isTemporary
+                ? $"set {variable} to a folder that has room for the whole file, and run the same command again"
+                : "make room there for the whole file, and run the same command again"
+        );
+    }
+
+    private static CommandFailedException? OfCause(VaultCause cause, string message) =>
+        cause switch
+        {
+            VaultCause.TokenRejected => new(
+                ExitCode.TokenRefused,
+                "token_refused",
+                message,
+                "log in again with custody login, or get a new token for the vault; if that does not help, check the clock of this device"
+            ),
+            VaultCause.ServerUntrusted => new(
+                ExitCode.Failed,
+                "vault_refused",
+                message,
+                "somebody may stand between you and the vault, such as a company's proxy or a virus scanner that ends TLS: try another "
+                    + "network. If that fails too, the vault's file may be old: get it again from the app"
+            ),
+            VaultCause.AccountFull => new(
+                ExitCode.Failed,
+                "too_large",
+                message,
+                "custody vault list --versions shows what takes the room; custody vault remove NAME frees it, or with --old-versions that "
+                    + "of old versions"
+            ),
+            VaultCause.ContentTooLarge => new(
+                ExitCode.Failed,
+                "too_large",
+                message,
+                "compress the file, or split it into parts and store each; removing other things does not help"
+            ),
+            _ => OfRequest(cause, message),
+        };
+
+    private static CommandFailedException? OfRequest(VaultCause cause, string message) =>
+        cause switch
+        {
+            VaultCause.LinkDamaged => new(ExitCode.Usage, "link_damaged", message, "put the whole link in quotes, or into a file"),
+            VaultCause.RequestExpired => new(ExitCode.Failed, "request_expired", message, "begin again on the business's page"),
+            VaultCause.OtherVault => new(ExitCode.Usage, "other_vault", message, "if you use that vault too, name its file with --vault"),
+            VaultCause.LocalRequest => new(
+                ExitCode.Usage,
+                "local_request",
+                message,
+                "if you run that site yourself, add --allow-localhost"
+            ),
+            VaultCause.DomainMismatch => new(
+                ExitCode.Failed,
+                "domain_mismatch",
+                message,
+                "the link may be forged: do not answer it; if it came from the business's own page, send them this message"
+            ),
+            VaultCause.DomainUnreachable => new(
+                ExitCode.Failed,
+                "domain_unreachable",
+                message,
+                "check your connection, and try again in a few minutes; nothing is shared"
+            ),
+            _ => null,
+        };
+
+    private static CommandFailedException OfFailure(VaultException error)
+    {
+        string message = Wording.Of(error);
+        return error.Failure switch
+        {
+            VaultFailure.Unavailable when error.MayHaveChanged => new(
+                ExitCode.TooFewNodes,
+                "vault_unavailable",
+                message,
+                "custody vault list shows whether it did; look before you try again"
+            ),
+            VaultFailure.Unavailable => new(
+                ExitCode.TooFewNodes,
+                "vault_unavailable",
+                message,
+                "check your connection, and try again in a few minutes; nothing in your vault is lost"
+            ),
+            VaultFailure.Untrustworthy => new(
+                ExitCode.Failed,
+                "vault_untrustworthy",
+                message,
+                "if you deleted your vault on another device, or the makers of the app restored a backup, add --restored; else do not use "
+                    + "this vault now, and send them this message; "
+                    + Foreign
+            ),
+            VaultFailure.AccountGone => new(
+                ExitCode.NoRecord,
+                "account_gone",
+                message,
+                "if you deleted it yourself, add --restored to begin a new one; else tell the makers of the app"
+            ),
+            VaultFailure.WrongRoot => new(
+                ExitCode.Usage,
+                "wrong_root",
+                message,
+                "if you ran custody stolen on another device, run custody recover new-key.pem here. Else "
+                    + "name the vault's private key with custody vault setup FILE --root KEY; custody recover gets it back. If you gave your "
+                    + "custodians another key without custody vault change-root, your vault still opens with the former one. So may a vault that "
+                    + "its operator has restored. If no key of yours opens it, "
+                    + Foreign
+            ),
+            VaultFailure.Replaced => new(
+                ExitCode.Conflict,
+                "vault_replaced",
+                message,
+                "custody vault undo-reset brings it back; if the reset was not yours, change the password of your login too"
+            ),
+            VaultFailure.RootIsChanging => new(
+                ExitCode.Conflict,
+                "root_is_changing",
+                message,
+                "if custody stolen was interrupted, run it again; else run custody recover recovered.pem, and then custody vault change-root "
+                    + "--finish recovered.pem"
+            ),
+            VaultFailure.NotFound => new(ExitCode.NoRecord, "not_found", message),
+            VaultFailure.GrantEnded => new(
+                ExitCode.Failed,
+                "grant_ended",
+                message,
+                "the permission has ended or was withdrawn; custody vault ask asks your contact for it again"
+            ),
+            VaultFailure.TooLarge => new(
+                ExitCode.Failed,
+                "too_large",
+                message,
+                "if you have thousands of contacts, custody vault contact remove NAME makes room"
+            ),
+            VaultFailure.Outdated => new(
+                ExitCode.Conflict,
+                "outdated",
+                message,
+                "custody vault list shows what is there now; then decide again"
+            ),
+            VaultFailure.Unconfirmed => new(ExitCode.Conflict, "unconfirmed_contact", message, "custody vault contact says how"),
+            VaultFailure.RequestRefused => CommandFailedException.Usage(message),
+            VaultFailure.Contended => new(ExitCode.Conflict, "conflict", message, "try again in a minute"),
+            _ => new(ExitCode.Failed, "vault_refused", message, "if this happens again, send this message to the makers of the app"),
+        };
+    }
+}
