@@ -82,7 +82,7 @@ internal static class Transfer
 
     /// <summary>Sends the rest of the ciphertext.</summary>
     /// <returns>How many bytes the vault has.</returns>
-    private static async Task<ulong> SendAsync(VaultCommandContext call, UploadStart start, Stream ciphertext, IProgress<long>? progress)
+    private static async Task<ulong> SendAsync(VaultCall call, UploadStart start, Stream ciphertext, IProgress<long>? progress)
     {
         using AsyncClientStreamingCall<UploadRequest, UploadResponse> upload = call.Stub.Upload(call.Options);
         try
@@ -126,7 +126,7 @@ internal static class Transfer
 
     /// <summary>Receives the rest of the ciphertext. False if the connection broke after some data had arrived.</summary>
     private static async Task<bool> ReceiveAsync(
-        VaultCommandContext call,
+        VaultCall call,
         ReadRequest request,
         Func<ReadStart, long> accept,
         ArrivingCiphertext ciphertext,

@@ -9,7 +9,7 @@ using Stub = Custodian.Vault.Protocol.Wire.Vault.VaultClient;
 namespace Custodian.Vault.Transport;
 
 /// <summary>One attempt of a call: the stub, the headers with the token, and the guard that ends it if nothing moves.</summary>
-internal sealed record VaultCommandContext(Stub Stub, Metadata Headers, StallGuard Guard)
+internal sealed record VaultCall(Stub Stub, Metadata Headers, StallGuard Guard)
 {
     internal CallOptions Options => new(Headers, cancellationToken: Guard.Token);
 }
@@ -48,7 +48,7 @@ internal sealed class VaultConnection : IDisposable
     /// <param name="cancellation">Cancels.</param>
     /// <exception cref="VaultException">The call failed.</exception>
     /// <exception cref="OperationCanceledException">Cancelled by the caller.</exception>
-    internal async Task<T> CallAsync<T>(Func<VaultCommandContext, Task<T>> call, CancellationToken cancellation)
+    internal async Task<T> CallAsync<T>(Func<VaultCall, Task<T>> call, CancellationToken cancellation)
     {
         bool isKept = Tokens.IsKept;
         try
@@ -63,7 +63,7 @@ internal sealed class VaultConnection : IDisposable
 
     public void Dispose() => _channel.Dispose();
 
-    private async Task<T> CallOnceAsync<T>(Func<VaultCommandContext, Task<T>> call, CancellationToken cancellation)
+    private async Task<T> CallOnceAsync<T>(Func<VaultCall, Task<T>> call, CancellationToken cancellation)
     {
         var headers = new Metadata { { "authorization", "Bearer " + await Tokens.TakeAsync(cancellation).ConfigureAwait(false) } };
         try
@@ -86,12 +86,12 @@ internal sealed class VaultConnection : IDisposable
         }
     }
 
-    private async ValueTask<T> AttemptAsync<T>(Func<VaultCommandContext, Task<T>> call, Metadata headers, CancellationToken cancellation)
+    private async ValueTask<T> AttemptAsync<T>(Func<VaultCall, Task<T>> call, Metadata headers, CancellationToken cancellation)
     {
         using var guard = new StallGuard(_options.SilenceTimeout, _options.TimeProvider, cancellation);
         try
         {
-            return await call(new VaultCommandContext(_stub, headers, guard)).ConfigureAwait(false);
+            return await call(new VaultCall(_stub, headers, guard)).ConfigureAwait(false);
         }
         catch (Exception failure) when (guard.HasStalled && !cancellation.IsCancellationRequested)
         {
