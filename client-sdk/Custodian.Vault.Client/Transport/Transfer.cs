@@ -82,45 +82,47 @@ internal static class Transfer
 
     /// <summary>Sends the rest of the ciphertext.</summary>
     /// <returns>How many bytes the vault has.</returns>
-    private static async Task<ulong> SendAsync(VaultCall call, UploadStart start, Stream ciphertext, IProgress<long>? progress)
+    internal static async Task<ulong> SendAsync(VaultCall call, UploadStart start, Stream ciphertext, IProgress<long>? progress)
     {
         using AsyncClientStreamingCall<UploadRequest, UploadResponse> upload = call.Stub.Upload(call.Options);
-        try
+        IClientStreamWriter<UploadRequest> requests = upload.RequestStream;
+        if (await TryWriteAsync(() => requests.WriteAsync(new UploadRequest { Start = start })).ConfigureAwait(false))
         {
-            await WrittenAsync(upload.RequestStream.WriteAsync(new UploadRequest { Start = start })).ConfigureAwait(false);
             ciphertext.Position = (long)start.Offset;
             byte[] part = new byte[PartSize];
             while (await ciphertext.ReadAsync(part, call.Guard.Token).ConfigureAwait(false) is > 0 and int length)
             {
                 var data = new UploadRequest { Data = UnsafeByteOperations.UnsafeWrap(part.AsMemory(0, length)) };
-                await WrittenAsync(upload.RequestStream.WriteAsync(data)).ConfigureAwait(false);
+                if (!await TryWriteAsync(() => requests.WriteAsync(data)).ConfigureAwait(false))
+                {
+                    break;
+                }
+
                 call.Guard.Moved();
                 progress?.Report(ciphertext.Position);
             }
+        }
 
-            await WrittenAsync(upload.RequestStream.CompleteAsync()).ConfigureAwait(false);
+        // The request must end after a failed write too. Until then, .NET may hold back the news that the connection is broken.
+        await TryWriteAsync(requests.CompleteAsync).ConfigureAwait(false);
+        return (await upload.ResponseAsync.ConfigureAwait(false)).Received;
+    }
+
+    /// <summary>
+    /// False if the call takes no more data; its response then tells why. The vault answers early if it has more bytes than the device
+    /// knew. If the connection breaks during a write, .NET's HTTP/2 stream can throw a NullReferenceException.
+    /// </summary>
+    private static async Task<bool> TryWriteAsync(Func<Task> write)
+    {
+        try
+        {
+            await write().ConfigureAwait(false);
+            return true;
         }
         catch (Exception failure)
             when (failure is RpcException or InvalidOperationException or IOException or HttpRequestException or NullReferenceException)
         {
-            // If the vault has more bytes than the device knew, it answers before the upload ends. If the connection is broken, the line
-            // below throws. .NET's HTTP/2 stream can throw a NullReferenceException if the connection breaks during a write.
-        }
-
-        return (await upload.ResponseAsync.ConfigureAwait(false)).Received;
-    }
-
-    /// <summary>Waits for a write. If the connection breaks meanwhile, .NET's HTTP/2 stream may throw a NullReferenceException.</summary>
-    /// <exception cref="IOException">The connection broke.</exception>
-    private static async Task WrittenAsync(Task write)
-    {
-        try
-        {
-            await write.ConfigureAwait(false);
-        }
-        catch (Exception failure) when (failure is HttpRequestException or NullReferenceException)
-        {
-            throw new IOException("the connection broke during a write", failure);
+            return false;
         }
     }
 
