@@ -32,7 +32,7 @@ public sealed class BrowserDecisionTests
     [Fact]
     public void BrowserRules_AccountsThatChangesLeave_DecideAsTheSharedFileSays()
     {
-        (int[] enrolled, ModelRecord? first) = EveryStateTests.Begin(_world, new Promises(_world, _client), Operation.Change);
+        (int[] enrolled, ModelRecord? first) = StateSearch.Begin(_world, new Promises(_world, _client), Operation.Change);
         int?[][] once = Ends(enrolled, new DeviceOperation("A", Operation.Change, first));
         int?[] both = once.First(end => Shown(end).All(node => node == "O:SUPERSEDED P:ACTIVE<O"));
         ModelRecord newer = _world.RecordOf(_client.ViewOf(both).Choice.Chosen!.Header.RecordId);

@@ -116,7 +116,7 @@ public sealed class BrowserStateTests(ITestOutputHelper output)
 
     private void AssertKept(int n, int t, ClientRules rules, bool givesNew, params Operation[] operations)
     {
-        Exploration found = EveryStateTests.Explore(output, n, t, rules, givesNew, operations);
+        Exploration found = StateSearch.Explore(output, n, t, rules, givesNew, operations);
         Assert.True(found.Broken is null, $"n={n} t={t} {string.Join('/', operations)}, browsers {rules.Browsers}: {found.Broken}");
         Assert.Contains(found.Ends, end => end.Key.EndsWith(nameof(Step.Succeeded), StringComparison.Ordinal));
     }

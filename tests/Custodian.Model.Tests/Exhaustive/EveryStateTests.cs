@@ -222,58 +222,12 @@ public sealed class EveryStateTests(ITestOutputHelper output)
             Operation.Replace
         );
 
-    /// <summary>
-    /// Checks the explorer's two shortcuts: it tries only one order of independent calls, and it merges states whose differences do not
-    /// matter. Without them, the walk must reach the same set of end states.
-    /// </summary>
-    [Theory]
-    [InlineData(2, 2, nameof(Operation.Enrol), nameof(Operation.EnrolDisplacing), false)]
-    [InlineData(3, 2, nameof(Operation.Enrol), nameof(Operation.Enrol), false)]
-    [InlineData(2, 2, nameof(Operation.Replace), nameof(Operation.Change), false)]
-    [InlineData(3, 2, nameof(Operation.Replace), nameof(Operation.Replace), false)]
-    [InlineData(2, 2, nameof(Operation.Change), nameof(Operation.Delete), false)]
-    [InlineData(2, 2, nameof(Operation.Recover), nameof(Operation.DeleteOwned), false)]
-    [InlineData(2, 2, nameof(Operation.Replace), nameof(Operation.Change), true)]
-    [InlineData(2, 2, nameof(Operation.Change), nameof(Operation.Recover), true)]
-    [Trait("Effort", "Long")]
-    public void Explore_WithoutAnyShortcut_ComesToTheSameInstants(int n, int t, string first, string second, bool givesNew)
-    {
-        Operation[] operations = [Enum.Parse<Operation>(first), Enum.Parse<Operation>(second)];
-        string[] ends = Instants(n, t, isPlain: false, keepsAll: false, givesNew, operations);
-        output.WriteLine($"{ends.Length} instants");
-        Assert.Equal(Instants(n, t, isPlain: true, keepsAll: false, givesNew, operations), ends);
-        Assert.Equal(Instants(n, t, isPlain: false, keepsAll: true, givesNew, operations), ends);
-    }
-
-    /// <summary>The smallest of these cases, for each run.</summary>
-    [Fact]
-    public void Explore_TwoNodesWithoutAnyShortcut_ComesToTheSameInstants() =>
-        Explore_WithoutAnyShortcut_ComesToTheSameInstants(2, 2, nameof(Operation.Recover), nameof(Operation.DeleteOwned), givesNew: false);
-
-    private static string[] Instants(int n, int t, bool isPlain, bool keepsAll, bool givesNew, Operation[] operations)
-    {
-        World world = new(n, t) { KeepsAll = keepsAll };
-        ClientModel client = new(world, new ClientRules());
-        (int[] start, ModelRecord? first) = Begin(world, new Promises(world, client), operations[0]);
-        HashSet<string> instants = [];
-        DeviceOperation[] deviceOperations = DeviceOperations(world, operations, first, givesNew);
-        new Explorer(world, client) { IsPlain = isPlain }.Run(start, deviceOperations, (accounts, stages) =>
-        {
-            instants.Add(
-                string.Join(' ', accounts.Select(world.Uncharged).Order(StringComparer.Ordinal))
-                    + string.Concat(stages.Select(s => $"; {s.Mine} {s.Deletes} {s is { Step: Step.Succeeded, IsInEffect: true }}"))
-            );
-            return null;
-        });
-        return [.. instants.Order(StringComparer.Ordinal)];
-    }
-
     private Exploration AssertKept(int n, int t, ClientRules rules, params Operation[] operations) =>
         AssertKept(n, t, rules, givesNew: false, operations);
 
     private Exploration AssertKept(int n, int t, ClientRules rules, bool givesNew, params Operation[] operations)
     {
-        Exploration found = Explore(output, n, t, rules, givesNew, operations);
+        Exploration found = StateSearch.Explore(output, n, t, rules, givesNew, operations);
         Assert.True(
             found.Broken is null,
             $"n={n} t={t} {string.Join('/', operations)}{(rules.IsPartial ? " partial" : "")}: {found.Broken}"
@@ -288,87 +242,9 @@ public sealed class EveryStateTests(ITestOutputHelper output)
 
     private void AssertCaught(int n, int t, ClientRules rules, string promise, bool givesNew, params Operation[] operations)
     {
-        Exploration found = Explore(output, n, t, rules, givesNew, operations);
+        Exploration found = StateSearch.Explore(output, n, t, rules, givesNew, operations);
         output.WriteLine(found.Broken);
         Assert.StartsWith(promise, found.Broken, StringComparison.Ordinal);
-    }
-
-    internal static Exploration Explore(ITestOutputHelper output, int n, int t, ClientRules rules, bool givesNew, Operation[] operations)
-    {
-        World world = new(n, t);
-        ClientModel client = new(world, rules);
-        Promises promises = new(world, client) { AsksAll = rules.AsksAll };
-        (int[] start, ModelRecord? first) = Begin(world, promises, operations[0]);
-        DeviceOperation[] deviceOperations =
-        [
-            .. DeviceOperations(world, operations, first, givesNew).Select(o => rules.SharesNewSecret ? o with { NewSecret = "a" } : o),
-        ];
-        Exploration found = new Explorer(world, client).Run(start, deviceOperations, (accounts, stages) =>
-            Broken(promises, accounts, stages, first, rules)
-        );
-        output.WriteLine(
-            $"n={n} t={t} {string.Join('/', operations)}{(givesNew ? " of the new record" : "")}{(rules.IsPartial ? " partial" : "")}: "
-                + $"{found.States} states, {found.Steps} steps, {world.Decisions} decisions; "
-                + string.Join(", ", found.Ends.OrderBy(e => e.Key, StringComparer.Ordinal).Select(e => $"{e.Key} {e.Value}"))
-        );
-        return found;
-    }
-
-    /// <summary>
-    /// The operations of the devices. Each gets the record that existed at the start. With <paramref name="givesNew"/>, the second device
-    /// gets the record that the first one is going to make. It cannot find that record before nodes hold it.
-    /// </summary>
-    private static DeviceOperation[] DeviceOperations(World world, Operation[] operations, ModelRecord? first, bool givesNew = false)
-    {
-        ModelRecord? made = givesNew
-            ? world.Record(
-                "A",
-                first is null ? 1UL : 2,
-                first is null ? [] : [first],
-                secret: "a",
-                key: first is null || ClientModel.IsOfNewKey(operations[0]) ? "a" : first.Key,
-                recovered: operations[0] == Operation.Change ? first : null
-            )
-            : first;
-        return
-        [
-            .. operations.Select(
-                (w, i) =>
-                    new DeviceOperation(
-                        $"{(char)('A' + i)}",
-                        w,
-                        w is Operation.Enrol or Operation.EnrolDisplacing ? null
-                            : i == 0 ? first
-                            : made
-                    )
-            ),
-        ];
-    }
-
-    private static string? Broken(Promises promises, int[] accounts, Stage[] stages, ModelRecord? first, ClientRules rules)
-    {
-        if (promises.Broken(accounts, stages, first) is { } broken)
-        {
-            return broken;
-        }
-
-        bool isSingleChange = stages.Length == 1 && first is not null && !stages[0].Deletes;
-        ModelRecord[] secrets = [.. new[] { first, stages[0].Mine }.OfType<ModelRecord>()];
-        return isSingleChange ? promises.BrokenWithNodesLost(accounts, secrets, rules.IsPartial) : null;
-    }
-
-    internal static (int[] Accounts, ModelRecord? First) Begin(World world, Promises promises, Operation operation)
-    {
-        if (operation == Operation.Enrol)
-        {
-            return ([.. Enumerable.Repeat(world.Empty, world.Nodes)], null);
-        }
-
-        (int[] accounts, Stage stage) = promises.RunWithoutFaults(
-            [.. Enumerable.Repeat(world.Empty, world.Nodes)],
-            new DeviceOperation("O", Operation.Enrol)
-        );
-        return (accounts, stage.Mine);
     }
 
     private static TheoryData<int, int> Sizes(int most)

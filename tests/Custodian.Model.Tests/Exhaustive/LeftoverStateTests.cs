@@ -119,7 +119,7 @@ public sealed class LeftoverStateTests(ITestOutputHelper output)
             _client = new ClientModel(World, rules);
             _interrupted = new ClientModel(World, rules with { Browsers = "" });
             Promises = new Promises(World, _client);
-            (_enrolled, ModelRecord? first) = EveryStateTests.Begin(World, Promises, Operation.Change);
+            (_enrolled, ModelRecord? first) = StateSearch.Begin(World, Promises, Operation.Change);
             First = first!;
         }
 
