@@ -29,19 +29,22 @@ cd "$folder/app"
 cat >nuget.config <<XML
 <configuration><packageSources><add key="custodian" value="$folder/feed" /></packageSources></configuration>
 XML
-cat >app.csproj <<'XML'
+cat >app.csproj <<XML
 <Project Sdk="Microsoft.NET.Sdk">
   <PropertyGroup>
     <OutputType>Exe</OutputType>
     <TargetFramework>net10.0</TargetFramework>
     <ImplicitUsings>enable</ImplicitUsings>
     <Nullable>enable</Nullable>
+    <RunAnalyzers>false</RunAnalyzers>
   </PropertyGroup>
+  <ItemGroup>
+    <PackageReference Include="Custodian.Client" Version="$version" />
+    <PackageReference Include="Custodian.Vault.Client" Version="$version" />
+    <PackageReference Include="Custodian.Client.Testing" Version="$version" />
+  </ItemGroup>
 </Project>
 XML
-quiet dotnet add package Custodian.Client --version "$version" --no-restore
-quiet dotnet add package Custodian.Vault.Client --version "$version" --no-restore
-quiet dotnet add package Custodian.Client.Testing --version "$version" --no-restore
 block client-sdk/README.md csharp 1 >Program.cs
 cat >App.cs <<CS
 using Custodian.Client;

@@ -149,11 +149,27 @@ build_parts() {
   ! has Pkcs11 || quiet_build "$root/custodian/Custodian.Node"
 }
 
-# Runs the tests of a part with these variables. Then prints its results in one piece, with the messages of failures.
+# The build compiles the libraries of each program to this machine's code. The tests of a part get these copies from the programs that were
+# built with it, and then need not compile them again.
+take_compiled_libraries() {
+  local part=$1 program library tests
+  shift
+  has "$part" || return 0
+  tests=$(output_of "$part")
+  for program in "$@"; do
+    for library in "$root/$program"/bin/Release/net10.0/*.dll; do
+      [ ! -e "$tests/${library##*/}" ] || cp "$library" "$tests"
+    done
+  done
+}
+
+# Runs the tests of a part with these variables, unless another lane has taken it. Then prints its results in one piece, with the messages
+# of failures.
 run() {
   local part=$1 started=$SECONDS log="$results/$1.log" command running
   shift
   has "$part" || return 0
+  mkdir "$TMPDIR/$part.taken" 2>/dev/null || return 0
   command=(
     dotnet test "$(output_of "$part")/Custodian.$part.Tests.dll" --filter "$filter"
     --blame-hang-timeout "$hung_after" --blame-hang-dump-type none
@@ -178,14 +194,34 @@ run() {
   flock "$results" cat "$TMPDIR/$part.told"
 }
 
+# Each lane goes through all parts. Those that run one test at a time come early, so that none of them is left for the end.
+lane() {
+  # Each process that uses TLS reads the system's root certificates, which takes a quarter of a node's start. No test needs them.
+  local rootless=(SSL_CERT_FILE=/dev/null SSL_CERT_DIR=/dev/null)
+  local usual=("${rootless[@]}" TMPDIR="$memory")
+  run Web "${usual[@]}" NO_COLOR=1
+  run Node "${usual[@]}"
+  # Most devices have no AVX-512, so the SDK's tests run without it. The end-to-end tests use it if the machine has it.
+  run Client "${usual[@]}" DOTNET_EnableAVX512=0
+  run Pkcs11 "${usual[@]}"
+  run Packages
+  run Vault "${usual[@]}"
+  # The models compute for long, so .NET compiles their methods again after 0x1E calls, as usual.
+  run Model "${usual[@]}" DOTNET_TC_CallCountThreshold=1E
+  # The tests with real servers have no long computations, so .NET need not compile any method again.
+  run EndToEnd "${rootless[@]}" DOTNET_TC_CallCounting=0
+}
+
 install_tools
 
 echo "building"
 started=$SECONDS
 if [ -n "$is_everything" ]; then build_everything; else build_parts; fi
-# The tests of Pkcs11 often start the HSM's process from their own folder. It starts faster with the libraries that the build compiled
-# ahead for the node.
-! has Pkcs11 || cp "$root"/custodian/Custodian.Node/bin/Release/net10.0/{Custodian.Pkcs11,Pkcs11Interop}.dll "$(output_of Pkcs11)"
+take_compiled_libraries Client client-sdk/Custodian.Cli
+take_compiled_libraries Vault client-sdk/Custodian.Cli custodian/Custodian.Vault
+take_compiled_libraries Node custodian/Custodian.Node
+take_compiled_libraries Pkcs11 custodian/Custodian.Node
+take_compiled_libraries EndToEnd client-sdk/Custodian.Cli custodian/Custodian.Node
 echo "built in $((SECONDS - started)) s"
 
 # Some features of .NET make a server faster over hours, but only slow down processes that live for seconds. .NET compiles a method again
@@ -196,26 +232,11 @@ export DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0
 
 echo "testing"
 started=$SECONDS
-# Two lanes of about the same length keep two processors busy.
-{
-  # Most devices have no AVX-512, so the SDK's tests run without it. The end-to-end tests use it if the machine has it.
-  run Client TMPDIR="$memory" DOTNET_EnableAVX512=0
-  run Pkcs11 TMPDIR="$memory"
-  # The models compute for long, so .NET compiles their methods again after 0x1E calls, as usual.
-  run Model TMPDIR="$memory" DOTNET_TC_CallCountThreshold=1E
-  run Packages
-} &
-lanes+=($!)
-{
-  run Node TMPDIR="$memory"
-  run Vault TMPDIR="$memory"
-  run Web TMPDIR="$memory" NO_COLOR=1
-} &
-lanes+=($!)
-wait
-# The tests with real servers run alone. They have no long computations, so .NET need not compile any method again.
-run EndToEnd DOTNET_TC_CallCounting=0 &
-lanes=($!)
+# Many tests wait for something. So it takes three lanes to keep two processors busy.
+for _ in 1 2 3; do
+  lane &
+  lanes+=($!)
+done
 wait
 lanes=()
 
