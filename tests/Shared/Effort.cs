@@ -24,4 +24,11 @@ internal static class Effort
 
     /// <summary>For cases that test nearly the same: the long run uses all of them, other runs the one that the seed picks.</summary>
     internal static IEnumerable<T> Some<T>(params T[] cases) => IsWhole ? cases : [new Draws(string.Join(',', cases)).Pick(cases)];
+
+    /// <summary>The same for a longer table: other runs use this many cases.</summary>
+    internal static IEnumerable<T> Sample<T>(int count, string purpose, IEnumerable<T> cases)
+    {
+        var draws = new Draws(purpose);
+        return IsWhole ? cases : [.. cases.OrderBy(_ => draws.Next(int.MaxValue)).Take(count)];
+    }
 }

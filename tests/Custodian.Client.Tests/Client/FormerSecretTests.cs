@@ -13,7 +13,7 @@ public sealed class FormerSecretTests
     /// gets a key that opens nothing. The former secret must still give the former key.
     /// </summary>
     [Theory]
-    [InlineData("Deposit", 4)]
+    [LongData("Deposit", 4)]
     [InlineData("Activate", 0)]
     [InlineData("Activate", 3)]
     public async Task Recover_ChangeOfKeyAndSecretFailed_LeavesTheFormerKeyToItsSecret(string step, int calls)
@@ -37,7 +37,7 @@ public sealed class FormerSecretTests
     /// </summary>
     [Theory]
     [InlineData("Activate", 0)]
-    [InlineData("Activate", 3)]
+    [LongData("Activate", 3)]
     [InlineData("Retire", 0)]
     public async Task Change_FormerSecretOfAnotherKey_LeavesTheNewerKey(string step, int calls)
     {

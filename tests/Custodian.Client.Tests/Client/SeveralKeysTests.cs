@@ -12,10 +12,10 @@ public sealed class SeveralKeysTests
 
     [Theory]
     [InlineData("Deposit", 3)]
-    [InlineData("Deposit", 4)]
-    [InlineData("Activate", 0)]
+    [LongData("Deposit", 4)]
+    [LongData("Activate", 0)]
     [InlineData("Activate", 2)]
-    [InlineData("Retire", 0)]
+    [LongData("Retire", 0)]
     public async Task Recover_KeyChangeWasCutOff_GivesBothKeysUntilOneIsChosen(string step, int calls)
     {
         await using ScriptedSet set = await DyingDevice.CutOffAKeyChangeAsync(step, calls);

@@ -14,9 +14,9 @@ public sealed class GuessBudgetTests(AttackedNodes nodes, ITestOutputHelper outp
 
     [Theory]
     [InlineData(0, 0, 16)]
-    [InlineData(1, 0, 20)]
-    [InlineData(2, 0, 30)]
-    [InlineData(0, 3, 11)]
+    [LongData(1, 0, 20)]
+    [LongData(2, 0, 30)]
+    [LongData(0, 3, 11)]
     [InlineData(1, 3, 14)]
     public async Task Guess_TokensAndWholeNodes_AreAsManyAsTheArithmeticAllows(int whole, int usedBefore, int expected)
     {

@@ -18,7 +18,7 @@ public sealed class LiesBesideAnOlderRecordTests(AttackedNodes nodes)
 
     [Theory]
     [InlineData("records.replace_signature")]
-    [InlineData("records.replaces_record_id")]
+    [LongData("records.replaces_record_id")]
     public async Task Recover_OneNodeLiesInWhoLetTheNewerRecordReplace_TheNewerIsChosenAllTheSame(string field)
     {
         LyingNode[] fronts = await Task.WhenAll(Realm.Nodes.Select(n => LyingNode.StartAsync(Realm, n)));

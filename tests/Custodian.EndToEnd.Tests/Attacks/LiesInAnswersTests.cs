@@ -160,7 +160,7 @@ public sealed class LiesInAnswersTests(AttackedNodes nodes, ITestOutputHelper ou
     /// <param name="method">The method whose answers are false.</param>
     /// <param name="check">Tells one lie. Returns whether the answer changed.</param>
     private Task AllFieldsAsync(LyingNode front, CustodyMethod method, Func<Lie, Task<bool>> check) =>
-        AllAsync(front, Lie.ByField(method), async field =>
+        AllAsync(front, Effort.Sample(3, $"fields of {method}", Lie.ByField(method)), async field =>
         {
             int told = 0;
             foreach (Lie lie in field.Lies.TakeWhile(_ => told == 0 || Effort.IsWhole))

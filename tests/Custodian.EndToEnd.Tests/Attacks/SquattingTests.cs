@@ -37,7 +37,7 @@ public sealed class SquattingTests(AttackedNodes nodes)
     }
 
     [Theory]
-    [InlineData(1)]
+    [LongData(1)]
     [InlineData(FarAbove)]
     public async Task Recover_TheNodeThatMissedTheEnrolmentIsSquatted_GivesTheKeyAndTheSecretCanBeChanged(ulong generation)
     {

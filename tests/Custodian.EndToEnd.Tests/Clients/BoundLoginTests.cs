@@ -13,6 +13,7 @@ public sealed class BoundLoginTests(LoginServer server)
     private const string NewSecret = "five words make more sense";
 
     [OidcProviderFact]
+    [Trait("Effort", "Long")]
     public async Task Custody_DeviceStolen_OneLoginOnEachDeviceServesNodesAndVault()
     {
         await using OidcProvider provider = await OidcProvider.StartPlainAsync();

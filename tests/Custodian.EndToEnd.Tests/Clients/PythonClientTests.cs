@@ -15,6 +15,7 @@ public sealed class PythonClientTests(FiveNodes five)
     private Realm Realm => five.Realm;
 
     [PythonFact]
+    [Trait("Effort", "Long")]
     public async Task Recover_ByPython_GivesWhatTheSdkEnrolled()
     {
         (string subject, string key, string recovered) = (Realm.NewSubject(), Realm.NewKey(), Realm.NewFile("by-python"));

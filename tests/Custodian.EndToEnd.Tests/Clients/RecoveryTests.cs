@@ -122,6 +122,7 @@ public sealed class RecoveryTests(FiveNodes five)
     }
 
     [Fact]
+    [Trait("Effort", "Long")]
     public async Task Recover_OneNodeStopped_WritesTheKeyBeforeTheAttemptsAreGivenBack()
     {
         (string subject, string key) = await EnrolAsync();

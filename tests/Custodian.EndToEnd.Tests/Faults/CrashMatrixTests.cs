@@ -16,12 +16,14 @@ public sealed class CrashMatrixTests(ThreeNodesThatCrash three, ITestOutputHelpe
     private CrashBench Bench => three.Bench;
 
     [FakeClockFact]
+    [Trait("Effort", "Long")]
     public Task Enrol_ClientKilledAtEveryPoint_RecoversOrIsReplacedByTheNext() => KillClientAsync(Bench, CrashOperation.Enrol);
 
     [FakeClockFact]
     public Task ChangeSecret_InterruptedAtEveryPoint_TheOldOrTheNewSecretRecovers() => KillClientAsync(Bench, CrashOperation.ChangeSecret);
 
     [FakeClockFact]
+    [Trait("Effort", "Long")]
     public Task Recover_ClientKilledAtEveryPoint_RecoversAgainAndAllAttemptsComeBack() => KillClientAsync(Bench, CrashOperation.Recover);
 
     [FakeClockFact]

@@ -15,7 +15,10 @@ public sealed class Http2AbuseTests(AttackedNode attacked, ITestOutputHelper out
     /// <summary>The memory in MiB that all floods together may add, whatever their volume.</summary>
     private const int Bound = 256;
 
-    public static TheoryData<string> Names => [.. Floods.All.Keys];
+    /// <summary>Every run has the floods that hold streams open, and some of the others.</summary>
+    private static readonly string[] Holding = [Floods.Held, Floods.HeldChecks];
+
+    public static TheoryData<string> Names => [.. Holding, .. Effort.Sample(4, "floods", Floods.All.Keys.Except(Holding))];
 
     [Theory]
     [MemberData(nameof(Names))]

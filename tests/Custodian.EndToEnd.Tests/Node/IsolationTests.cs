@@ -160,7 +160,7 @@ public sealed class IsolationTests
     }
 
     [Theory]
-    [InlineData(false)]
+    [LongData(false)]
     [InlineData(true)]
     public async Task Node_Killed_LeavesNoHostBehind(bool stopped)
     {

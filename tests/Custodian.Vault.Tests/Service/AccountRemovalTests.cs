@@ -91,7 +91,7 @@ public sealed class AccountRemovalTests : ServedVaultTests
     /// </summary>
     [StraceTheory]
     [InlineData(100)]
-    [InlineData(300)]
+    [LongData(300)]
     public async Task Kill_WhileAnAccountIsRemoved_GoesOnAfterTheNextStart(int write)
     {
         var bank = new Person("bank");

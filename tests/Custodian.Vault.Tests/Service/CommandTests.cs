@@ -125,7 +125,7 @@ public sealed class CommandTests : IDisposable
     /// </summary>
     [Theory]
     [InlineData(0)]
-    [InlineData(1)]
+    [LongData(1)]
     [InlineData(-1)]
     public async Task Restore_OwnNewestDataWithALostPageOfTheLog_ServesEverybody(int leaf)
     {
