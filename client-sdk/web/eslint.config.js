@@ -1,5 +1,6 @@
 import js from "@eslint/js";
 import { defineConfig, globalIgnores } from "eslint/config";
+import hooks from "eslint-plugin-react-hooks";
 import typescript from "typescript-eslint";
 
 export default defineConfig(
@@ -18,6 +19,11 @@ export default defineConfig(
       // A secret must never reach a log.
       "no-console": "error",
     },
+  },
+  {
+    files: ["app/src/**"],
+    plugins: { "react-hooks": hooks },
+    rules: { "react-hooks/rules-of-hooks": "error", "react-hooks/exhaustive-deps": "error" },
   },
   {
     // Tests read vectors of any shape, and fail anyway if a value is missing.

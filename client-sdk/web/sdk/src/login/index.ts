@@ -1,4 +1,5 @@
 export { FieldError } from "../base/json.js";
+export type { TrustOptions } from "../transport/address.js";
 export { LoginError, type LoginFailure } from "./errors.js";
 export { CustodianLogin } from "./login-file.js";
 export type { LoginStore, OpenIdUser, SavedLogins } from "./login-store.js";

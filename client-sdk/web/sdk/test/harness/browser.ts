@@ -3,7 +3,7 @@ import { createHash, X509Certificate } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { mkdtemp } from "node:fs/promises";
 import { delimiter, join } from "node:path";
-import { type BrowserContext, chromium } from "playwright-core";
+import { type BrowserContext, chromium, type LaunchOptions } from "playwright-core";
 import { APP } from "./servers.js";
 import { realm } from "./user.js";
 import type { Site } from "./web-project.js";
@@ -13,21 +13,25 @@ export const OTHER_ORIGIN = "http://localhost:5174";
 
 /** A browser with a new profile on disk. A private window would keep its files in memory. */
 export async function startBrowser(site: Site, ...flags: string[]): Promise<BrowserContext> {
+  const profile = await chromium.launchPersistentContext(await mkdtemp(join(realm.folder, "profile-")), launchOptions(site, ...flags));
+  // The test's own limit counts.
+  profile.setDefaultTimeout(0);
+  return profile;
+}
+
+export function launchOptions(site: Site, ...flags: string[]): LaunchOptions {
   const key = new X509Certificate(readFileSync(join(realm.folder, "tls.pem"))).publicKey.export({ type: "spki", format: "der" });
   const maps = [APP, OTHER_ORIGIN].map((origin) => `MAP ${new URL(origin).host} 127.0.0.1:${site.port}`);
-  const profile = await chromium.launchPersistentContext(await mkdtemp(join(realm.folder, "profile-")), {
+  return {
     executablePath: findChromium(),
     timeout: 0,
     args: [
       ..."--disable-gpu --disable-quic --disable-background-networking --disable-component-update --disable-sync".split(" "),
-      `--host-resolver-rules=${maps.join(", ")}, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1`,
+      `--host-resolver-rules=${maps.join(", ")}, MAP localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1`,
       `--ignore-certificate-errors-spki-list=${createHash("sha256").update(key).digest("base64")}`,
       ...flags,
     ],
-  });
-  // The test's own limit counts.
-  profile.setDefaultTimeout(0);
-  return profile;
+  };
 }
 
 function findChromium(): string {

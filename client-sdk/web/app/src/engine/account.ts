@@ -1,0 +1,95 @@
+import { type CallOptions, CustodianClient } from "@custodian/client/custody";
+import { OpenIdTokens, type OpenIdUser } from "@custodian/client/login";
+import { IndexedDbVaultStore, type VaultOptions } from "@custodian/client/vault";
+import { type Servers, serversOf } from "../settings/servers.js";
+import type { Settings } from "../settings/settings.js";
+import { fetchInWorker } from "./contact-file.js";
+import { Device } from "./device.js";
+import { ProblemError } from "./problem.js";
+import type { Publish } from "./topics.js";
+
+/** The way from this browser to the servers, for the one person who is signed in. It has no key. */
+export class Account {
+  readonly servers: Servers;
+  readonly device: Device;
+  readonly vaultStore: IndexedDbVaultStore;
+  /** Undefined if the app has no vault. */
+  readonly vaultOptions: VaultOptions | undefined;
+  /** The client for the person's first key. One who has started over has theirs under a number. */
+  readonly firstCustody: CustodianClient;
+  /** Tells the page how far the custodians are. */
+  readonly reporting: CallOptions = { progress: ({ stage, done, total }) => this.publish("step", { name: stage, done, total }) };
+
+  readonly #person: string;
+  #busy = 0;
+
+  constructor(
+    readonly settings: Settings,
+    readonly user: OpenIdUser,
+    readonly publish: Publish,
+  ) {
+    this.servers = serversOf(settings);
+    const { login, custodians, vault, logKeys } = this.servers;
+    this.#person = JSON.stringify([user.issuer, user.subject]);
+    this.device = new Device(this.#person);
+    this.vaultStore = new IndexedDbVaultStore(`${vault?.id ?? ""} ${this.#person}`);
+
+    // The page begins and finishes logins. The worker only reads the present one.
+    const tokens = new OpenIdTokens(login, { redirectUri: location.origin });
+    const forUser = <Options extends { token: (server: string) => Promise<string> }>(options: Options): Options => ({
+      ...options,
+      token: async (server: string) => this.#ifSameUser(await options.token(server), await tokens.user()),
+    });
+    const { stretching: cost, timeout_s: timeoutS, trial } = settings;
+    const common = { logKeys, attemptTimeoutMs: timeoutS * 1000 };
+    this.firstCustody = new CustodianClient(custodians, {
+      ...forUser(tokens.forNodes()),
+      ...common,
+      patienceMs: timeoutS * 500,
+      attemptStore: this.device.attempts,
+      stretching: cost && { memoryKib: cost.memory_kib, iterations: cost.iterations, parallelism: cost.parallelism },
+    });
+    this.vaultOptions = vault && {
+      ...forUser(tokens.forVault(vault)),
+      ...common,
+      store: this.vaultStore,
+      allowLocalRequests: trial,
+      fetchContactFile: fetchInWorker,
+    };
+  }
+
+  /** The client for the key that this browser uses. */
+  async custody(): Promise<CustodianClient> {
+    const { restart } = await this.device.read();
+    return restart ? this.firstCustody.forRestart(restart) : this.firstCustody;
+  }
+
+  /** Runs work that the user should not break off. Meanwhile the app does not lock, and the browser asks before it closes the tab. */
+  async busy<T>(work: () => Promise<T>): Promise<T> {
+    this.publish("busy", ++this.#busy);
+    try {
+      return await work();
+    } finally {
+      this.publish("busy", --this.#busy);
+    }
+  }
+
+  /** The same for work with the custodians, at which the tabs take turns. Do not call it within itself. */
+  async inTurn<T>(work: () => Promise<T>): Promise<T> {
+    return this.busy(async () => {
+      try {
+        return await navigator.locks.request(`custody ${this.#person}`, work);
+      } finally {
+        this.publish("step", undefined);
+      }
+    });
+  }
+
+  /** Another tab may have signed in somebody else. This person's secret and key must never go to that account. */
+  #ifSameUser(token: string, present: OpenIdUser | undefined): string {
+    if (present?.issuer !== this.user.issuer || present.subject !== this.user.subject) {
+      throw ProblemError.of("login.ended");
+    }
+    return token;
+  }
+}

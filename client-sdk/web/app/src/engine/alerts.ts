@@ -1,0 +1,40 @@
+import type { Session } from "./session.js";
+import { mostAtOneNode } from "./stage.js";
+
+export interface CustodyAlerts {
+  /** Attempts that this browser did not make, before the last unlocking. */
+  readonly foreignAttempts: number;
+  /** The operators of the custodians that lied. */
+  readonly liars: readonly string[];
+}
+
+export interface VaultAlerts {
+  readonly resetTime: Date | undefined;
+  /** Nobody can read the person's shares until the next change. */
+  readonly isPaused: boolean;
+}
+
+/** What the banners show. */
+export class Alerts {
+  constructor(private readonly session: Session) {}
+
+  /** It waits for the slow custodians of the last unlocking. */
+  async ofCustody(): Promise<CustodyAlerts> {
+    const { recovered, custody } = this.session.key;
+    const { foreignAttempts, faulty } = await recovered.settlement;
+    return {
+      foreignAttempts: Math.max(mostAtOneNode(recovered.foreignAttempts), mostAtOneNode(foreignAttempts)),
+      liars: custody.custodians.nodes.filter(({ id }) => faulty.includes(id)).map(({ operator }) => operator),
+    };
+  }
+
+  ofVault(): VaultAlerts {
+    const { resetTime, isPaused } = this.session.vault;
+    return { resetTime, isPaused };
+  }
+
+  /** Reads the changes of other devices. */
+  async refresh(): Promise<void> {
+    return this.session.refresh();
+  }
+}

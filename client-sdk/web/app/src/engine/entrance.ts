@@ -1,0 +1,154 @@
+import { hintsAfterWrong, type RecoverOptions, throwIfWeak } from "@custodian/client/custody";
+import { VaultClient, type VaultOptions } from "@custodian/client/vault";
+import type { Account } from "./account.js";
+import { ProblemError, problemOf } from "./problem.js";
+import { drawRoot } from "./root.js";
+import { HeldKey, Session } from "./session.js";
+import { type Stage, stageOf } from "./stage.js";
+
+const SHORTEST_ROOT = 32;
+
+/** Opens a vault with a root. */
+export type Opener = (root: Uint8Array, options: VaultOptions) => Promise<VaultClient>;
+
+/** The way from a login to an open vault. */
+export class Entrance {
+  #key: HeldKey | undefined;
+  #session: Session | undefined;
+  #hasOtherKeys = false;
+
+  /** @param onOpen It runs before the page hears that the key is back. The session is undefined if the app has no vault. */
+  constructor(
+    private readonly account: Account,
+    private readonly onOpen: (key: HeldKey, session: Session | undefined) => Promise<void>,
+  ) {}
+
+  /** The key, once it is back. */
+  get key(): HeldKey {
+    if (!this.#key) {
+      throw ProblemError.of("custody.changed");
+    }
+    return this.#key;
+  }
+
+  /** Forgets the key, and asks the servers where the person stands. It costs no attempt. */
+  async look(): Promise<void> {
+    this.forget();
+    this.#show(await this.#findStage().catch((thrown: unknown) => ({ name: "unknown", problem: problemOf(thrown) }) as const));
+  }
+
+  /** Throws if the custodians would not take this as a new secret. */
+  checkSecret(secret: string): void {
+    throwIfWeak(secret);
+  }
+
+  /**
+   * For a person who has nothing yet: keeps a key, and opens a new vault with it. The vault begins only after the key has come back once.
+   * A crash before the enrolment leaves nothing. After it, the secret unlocks as usual.
+   * @param key The person's own key, if the app has no vault.
+   */
+  async begin(secret: string, key: Uint8Array = drawRoot()): Promise<void> {
+    return this.#withCustodians(secret, async () => {
+      // Another tab or device may have been faster.
+      if ((await this.#findStage()).name !== "new") {
+        throw ProblemError.of("custody.hasKey");
+      }
+      await (await this.account.custody()).enroll(key, secret, this.account.reporting);
+      await this.#recover(secret);
+    }).finally(() => key.fill(0));
+  }
+
+  async unlock(secret: string): Promise<void> {
+    return this.#withCustodians(secret, () => this.#recover(secret));
+  }
+
+  /** Opens the vault with the key that is back. If that fails, the key stays, so the person need not type the secret again. */
+  async open(opener: Opener = (root, options) => VaultClient.open(root, options)): Promise<void> {
+    const { key, account } = this;
+    try {
+      if (account.vaultOptions) {
+        if (key.recovered.privateKey.length < SHORTEST_ROOT) {
+          throw ProblemError.of("key.tooShort");
+        }
+        account.publish("step", { name: "opening", done: 0, total: 1 });
+        const vault = await opener(key.recovered.privateKey, account.vaultOptions);
+        this.#session?.dispose();
+        this.#session = new Session(key, vault);
+      }
+      await this.onOpen(key, this.#session);
+      this.#show({ name: "open" });
+    } catch (thrown) {
+      this.#show({ name: "troubled", problem: problemOf(thrown) });
+    } finally {
+      account.publish("step", undefined);
+    }
+  }
+
+  /** Zeroes the keys. */
+  forget(): void {
+    this.#session?.dispose();
+    this.#key?.dispose();
+    this.#key = this.#session = undefined;
+  }
+
+  async #findStage(): Promise<Stage> {
+    const { vaultOptions } = this.account;
+    const found = await (await this.account.custody()).describe();
+    if (found.absence && found.absence.name !== "RecordNotFoundError") {
+      throw found.absence;
+    }
+    this.#hasOtherKeys = found.leftovers.length > 0;
+    return stageOf(found, !found.record && vaultOptions ? await VaultClient.describe(vaultOptions) : undefined, Date.now());
+  }
+
+  async #recover(secret: string): Promise<void> {
+    const { account } = this;
+    const custody = await account.custody();
+    // The custodians give the attempt back only after `accept`, and a large vault opens slowly. So ask only if there is a choice.
+    const choosing: RecoverOptions = this.#hasOtherKeys ? { accept: (key) => this.#fitsVault(key) } : {};
+    const recovered = await custody.recover(secret, { ...account.reporting, ...choosing });
+    this.forget();
+    this.#key = new HeldKey(account, custody, recovered);
+    void account.busy(() => recovered.settlement);
+    await this.open();
+  }
+
+  async #fitsVault(key: Uint8Array): Promise<boolean> {
+    const { vaultOptions } = this.account;
+    if (!vaultOptions || key.length < SHORTEST_ROOT) {
+      return !vaultOptions;
+    }
+    try {
+      (await VaultClient.open(key, { ...vaultOptions, createAccount: false })).dispose();
+      return true;
+    } catch (thrown) {
+      const { kind } = problemOf(thrown);
+      if (kind === "vault.wrongRoot") {
+        return false;
+      }
+      // The person has no vault yet, or must decide something about it. In each case, no other key would do better.
+      if (kind === "vault.notFound" || kind === "vault.replaced" || kind === "vault.untrustworthy" || kind === "vault.accountGone") {
+        return true;
+      }
+      throw thrown;
+    }
+  }
+
+  /** After a failure, the page gets the attempts and the wait as they are now. */
+  async #withCustodians(secret: string, work: () => Promise<void>): Promise<void> {
+    try {
+      await this.account.inTurn(work);
+    } catch (thrown) {
+      const stage = await this.#findStage().catch(() => undefined);
+      if (stage) {
+        this.#show(stage);
+      }
+      const problem = problemOf(thrown);
+      throw new ProblemError(problem.kind === "custody.wrongSecret" ? { ...problem, hints: hintsAfterWrong(secret) } : problem);
+    }
+  }
+
+  #show(stage: Stage): void {
+    this.account.publish("stage", stage);
+  }
+}

@@ -1,0 +1,18 @@
+/** What the page can ask of the worker once the key is back. Each feature is a class whose methods take and return plain data. */
+import { Alerts } from "./alerts.js";
+import type { HeldKey, Session } from "./session.js";
+
+/* eslint-disable @typescript-eslint/explicit-function-return-type -- These two lists are the definition of the type. */
+
+/** These need no vault. */
+export function featuresOfKey(_key: HeldKey) {
+  return {};
+}
+
+export function featuresOfVault(session: Session) {
+  return {
+    alerts: new Alerts(session),
+  };
+}
+
+export type Features = ReturnType<typeof featuresOfKey> & ReturnType<typeof featuresOfVault>;

@@ -1,0 +1,98 @@
+/** Turns whatever was thrown into a few plain facts. Only these cross from the worker to the page. */
+import type { NodeOutcome, SecretHint, SecretProblem, WrongSecretError } from "@custodian/client/custody";
+import type { LoginFailure } from "@custodian/client/login";
+import type { VaultCause, VaultError, VaultFailure } from "@custodian/client/vault";
+
+export type ProblemKind =
+  | "cancelled"
+  | "unexpected"
+  | "offline"
+  | "clockWrong"
+  | `login.${LoginFailure}`
+  | `secret.${SecretProblem}`
+  | `custody.${(typeof CUSTODY)[keyof typeof CUSTODY]}`
+  | `vault.${VaultFailure | Exclude<VaultCause, "other" | "tokenRejected">}`
+  | "key.tooShort";
+
+export interface Problem {
+  readonly kind: ProblemKind;
+  /** For the operator's support, in English. It has no secret. */
+  readonly detail: string;
+  readonly attemptsLeft?: number;
+  readonly waitMs?: number;
+  readonly hints?: readonly SecretHint[];
+  /** The vault's answer was lost, and it may have made the change. */
+  readonly mayHaveChanged?: boolean;
+}
+
+/** A problem that the app has found itself, or that came from the worker. */
+export class ProblemError extends Error {
+  override readonly name = "ProblemError";
+
+  constructor(readonly problem: Problem) {
+    super(problem.detail);
+  }
+
+  static of(kind: ProblemKind): ProblemError {
+    return new ProblemError({ kind, detail: kind });
+  }
+}
+
+const CUSTODY = {
+  WrongSecretError: "wrongSecret",
+  LockedError: "locked",
+  TooFewNodesError: "tooFew",
+  RecordNotFoundError: "noKey",
+  AlreadyEnrolledError: "hasKey",
+  EnrollmentRefusedError: "notStored",
+  SeveralKeysError: "severalKeys",
+  RecordChangedError: "changed",
+  DamagedRecordError: "unreadable",
+  KeyTooLargeError: "tooLarge",
+  TooLittleMemoryError: "memory",
+} as const;
+
+/** It goes by the errors' names, so that the page need not load the SDK for their classes. */
+export function problemOf(thrown: unknown): Problem {
+  if (thrown instanceof ProblemError) {
+    return thrown.problem;
+  }
+  if (!(thrown instanceof Error)) {
+    return { kind: "unexpected", detail: String(thrown) };
+  }
+  const { attemptsLeft, delayMs, mayHaveChanged } = thrown as Error &
+    Partial<Pick<WrongSecretError, "attemptsLeft" | "delayMs"> & Pick<VaultError, "mayHaveChanged">>;
+  return { kind: kindOf(thrown), detail: `${thrown.name}: ${thrown.message}`, attemptsLeft, waitMs: delayMs, mayHaveChanged };
+}
+
+function kindOf(error: Error): ProblemKind {
+  const kind = kindByName(error);
+  const isUnreached = kind === "custody.tooFew" || kind === "vault.unavailable" || kind === "login.unavailable";
+  return isUnreached && !navigator.onLine ? "offline" : kind;
+}
+
+function kindByName(error: Error): ProblemKind {
+  switch (error.name) {
+    case "AbortError":
+      return "cancelled";
+    case "LoginError":
+      return `login.${(error as Error & { failure: LoginFailure }).failure}`;
+    case "UnsupportedSecretError":
+      return `secret.${(error as Error & { problem: SecretProblem }).problem}`;
+    case "TokenRejectedError":
+      return ofRejectedTokens([...(error as WrongSecretError).nodes.values()]);
+    case "VaultError": {
+      const { failure, cause, outcome } = error as VaultError;
+      return cause === "tokenRejected" ? ofRejectedTokens([outcome]) : `vault.${cause === "other" ? failure : cause}`;
+    }
+    default:
+      return error.name in CUSTODY ? `custody.${CUSTODY[error.name as keyof typeof CUSTODY]}` : "unexpected";
+  }
+}
+
+function ofRejectedTokens(outcomes: readonly (NodeOutcome | undefined)[]): ProblemKind {
+  if (outcomes.some((outcome) => outcome?.condition === "noToken" || outcome?.refusal?.isLoginEnded)) {
+    return "login.ended";
+  }
+  return outcomes.some((outcome) => outcome?.refusal?.clockAheadMs !== undefined) ? "clockWrong" : "login.misconfigured";
+}

@@ -1,0 +1,55 @@
+/** Where a person who is signed in stands. Pure. */
+import type { AccountDescription } from "@custodian/client/custody";
+import type { VaultDescription } from "@custodian/client/vault";
+import type { Problem } from "./problem.js";
+
+export type Stage =
+  | { readonly name: "looking" }
+  /** The servers did not say what they hold. */
+  | { readonly name: "unknown"; readonly problem: Problem }
+  /** The person has neither a key nor a vault. Only here may the app make a root. */
+  | { readonly name: "new" }
+  /** The person has a vault, and these custodians keep no key for it. */
+  | { readonly name: "keyless" }
+  | Locked
+  /** The key is back, and the vault does not open. */
+  | { readonly name: "troubled"; readonly problem: Problem }
+  | { readonly name: "open" };
+
+export interface Locked {
+  readonly name: "locked";
+  readonly attemptsLeft: number;
+  readonly maxAttempts: number;
+  readonly isExhausted: boolean;
+  /** When the next attempt is possible, by this device's clock. 0 if there is no wait. */
+  readonly waitUntil: number;
+  /** Attempts that this browser did not make. */
+  readonly foreignAttempts: number;
+}
+
+/** @param vault Undefined if the app has no vault. It counts only if the custodians keep no key. */
+export function stageOf(account: AccountDescription, vault: VaultDescription | undefined, now: number): Stage {
+  const { record, attemptsLeft, isExhausted, delayMs } = account;
+  if (!record) {
+    return { name: vault && isInUse(vault, now) ? "keyless" : "new" };
+  }
+  const foreignAttempts = mostAtOneNode(account.foreignAttempts);
+  return {
+    name: "locked",
+    attemptsLeft,
+    maxAttempts: record.maxAttempts,
+    isExhausted,
+    waitUntil: delayMs > 0 ? now + delayMs : 0,
+    foreignAttempts,
+  };
+}
+
+/** False once a reset has set the account aside. */
+export function isInUse({ hasAccount, resetTime }: VaultDescription, now: number): boolean {
+  return hasAccount && (!resetTime || resetTime.getTime() > now);
+}
+
+/** One attempt goes to every node, so a sum would count it several times. */
+export function mostAtOneNode(attempts: ReadonlyMap<string, number>): number {
+  return Math.max(0, ...attempts.values());
+}

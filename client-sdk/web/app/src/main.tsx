@@ -1,0 +1,56 @@
+import { createRoot } from "react-dom/client";
+import { type Problem, problemOf } from "./engine/problem.js";
+import { accentsOf } from "./page/accent.js";
+import { startEngine } from "./page/engine.js";
+import { startLanguage } from "./page/language.js";
+import { FOR_OTHER_TAB, Login } from "./page/login.js";
+import { SiteContext } from "./page/site.js";
+import { App } from "./screens/app.js";
+import { Broken, Safety } from "./screens/broken.js";
+import { parseSettings, type Settings } from "./settings/settings.js";
+import "./ui/base.css";
+import "./ui/controls.css";
+import "./ui/layout.css";
+
+const root = createRoot(document.getElementById("app") ?? document.body);
+
+start().catch((thrown: unknown) => root.render(<Broken thrown={thrown} />));
+
+async function start(): Promise<void> {
+  startLanguage();
+  const settings = await loadSettings();
+  const { light, dark } = accentsOf(settings.accent);
+  document.documentElement.style.setProperty("--accent-on-light", light);
+  document.documentElement.style.setProperty("--accent-on-dark", dark);
+
+  const login = new Login(settings);
+  const { isAnswered } = login;
+  const refusal: Problem | undefined = isAnswered ? await login.finish().then(() => undefined, problemOf) : undefined;
+  const user = await login.user();
+  login.onChange(() => void reloadIfAnother(login, user?.subject));
+  if (user && location.hash !== FOR_OTHER_TAB) {
+    startEngine(settings, user);
+  }
+  root.render(
+    <SiteContext value={{ settings, login, user }}>
+      <Safety>
+        <App isAnswered={isAnswered} refusal={refusal} />
+      </Safety>
+    </SiteContext>,
+  );
+}
+
+async function loadSettings(): Promise<Settings> {
+  const response = await fetch("settings.json");
+  if (!response.ok) {
+    throw new Error(`settings.json: the web server answered with status ${response.status}`);
+  }
+  return parseSettings(await response.json());
+}
+
+/** Another tab has signed out, or has signed in somebody else. Nothing of this person may stay on the screen. */
+async function reloadIfAnother(login: Login, subject: string | undefined): Promise<void> {
+  if ((await login.user())?.subject !== subject) {
+    location.reload();
+  }
+}

@@ -1,0 +1,61 @@
+/** The page's end of the worker that has the keys. */
+import type { OpenIdUser } from "@custodian/client/login";
+import { type Remote, transfer, wrap } from "comlink";
+import { useSyncExternalStore } from "react";
+import { carryProblems } from "../engine/bridge.js";
+import type { Engine } from "../engine/engine.worker.js";
+import { problemOf } from "../engine/problem.js";
+import { AT_FIRST, type Topics } from "../engine/topics.js";
+import type { Settings } from "../settings/settings.js";
+import { Store } from "./store.js";
+
+export type RemoteEngine = { readonly [Feature in keyof Engine]: Remote<Engine[Feature]> };
+
+const topics = new Store(AT_FIRST);
+let running: { readonly remote: RemoteEngine; stop(): void; restart(): void } | undefined;
+
+carryProblems();
+
+/** Every call is a promise, and fails with a `ProblemError`. Only `entrance` is there before the key is back. */
+export function engine(): RemoteEngine {
+  if (!running) {
+    throw new TypeError("nobody is signed in");
+  }
+  return running.remote;
+}
+
+export function startEngine(settings: Settings, user: OpenIdUser): void {
+  running?.stop();
+  const worker = new Worker(new URL("../engine/engine.worker.ts", import.meta.url), { type: "module" });
+  const remote = wrap(worker) as unknown as RemoteEngine;
+  const { port1: listening, port2: telling } = new MessageChannel();
+  listening.onmessage = ({ data: [name, value] }: MessageEvent<[keyof Topics, unknown]>) => topics.set({ ...topics.get(), [name]: value });
+  const fail = (thrown: unknown): void => topics.set({ ...AT_FIRST, stage: { name: "unknown", problem: problemOf(thrown) } });
+  worker.onerror = () => fail(new Error("the app's worker did not load"));
+  running = {
+    remote,
+    restart: () => startEngine(settings, user),
+    stop() {
+      listening.close();
+      worker.onerror = null;
+      // A worker's memory is not wiped when it ends. So it zeroes its keys first, unless it hangs.
+      const end = (): void => worker.terminate();
+      remote.entrance.forget().then(end, end);
+      setTimeout(end, 2000);
+    },
+  };
+  topics.set(AT_FIRST);
+  remote.life
+    .start(settings, user, transfer(telling, [telling]))
+    .then(() => remote.entrance.look())
+    .catch(fail);
+}
+
+/** Ends the worker with all its keys, and starts one that has none. */
+export function lock(): void {
+  running?.restart();
+}
+
+export function useTopic<Name extends keyof Topics>(name: Name): Topics[Name] {
+  return useSyncExternalStore(topics.subscribe, () => topics.get()[name]);
+}

@@ -1,0 +1,61 @@
+/** Signing in and out. All tabs share one login. */
+import { OpenIdTokens, type OpenIdUser } from "@custodian/client/login";
+import { loginOf, type Settings } from "../settings/settings.js";
+
+/** A tab with this fragment signs in for another tab, which keeps its keys and what the person has typed. */
+export const FOR_OTHER_TAB = "#/sign-in-again";
+
+const RETURN_TO = "return-to";
+
+export class Login {
+  readonly #tokens: OpenIdTokens;
+  readonly #otherTabs = new BroadcastChannel("login");
+  readonly #address = location.origin + location.pathname.replace(/index\.html$/, "");
+
+  constructor(settings: Settings) {
+    this.#tokens = new OpenIdTokens(loginOf(settings), { redirectUri: this.#address });
+  }
+
+  /** Whether the provider has just sent the person back. */
+  get isAnswered(): boolean {
+    return this.#tokens.isAnswer(location.href);
+  }
+
+  /** Leaves the page for the provider's. The person comes back to the same place, also if that is a business's link. */
+  async begin(): Promise<void> {
+    const address = await this.#tokens.beginLogIn();
+    sessionStorage.setItem(RETURN_TO, location.hash);
+    location.assign(address);
+  }
+
+  /** Takes the provider's answer, and removes it from the address. */
+  async finish(): Promise<void> {
+    try {
+      await this.#tokens.finishLogIn(location.href);
+      this.#otherTabs.postMessage(undefined);
+    } finally {
+      history.replaceState(null, "", this.#address + (sessionStorage.getItem(RETURN_TO) ?? ""));
+    }
+  }
+
+  /** The person who signed in last, also if the login has ended. */
+  async user(): Promise<OpenIdUser | undefined> {
+    return this.#tokens.user();
+  }
+
+  /** The custodians take a login for a shorter time than the vault. Ask this before the person types a secret. */
+  async isTooOldForSecret(): Promise<boolean> {
+    return this.#tokens.isAboutToEnd("custody");
+  }
+
+  async end(): Promise<void> {
+    await this.#tokens.logOut();
+    this.#otherTabs.postMessage(undefined);
+  }
+
+  /** The listener runs when another tab has signed in or out. Returns the function that removes it. */
+  onChange(listener: () => void): () => void {
+    this.#otherTabs.addEventListener("message", listener);
+    return () => this.#otherTabs.removeEventListener("message", listener);
+  }
+}

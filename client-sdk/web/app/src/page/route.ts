@@ -1,0 +1,27 @@
+/** The place in the app is in the address's fragment, which no server sees. It never has a name of the person's things. */
+import { useSyncExternalStore } from "react";
+
+function subscribe(listener: () => void): () => void {
+  addEventListener("hashchange", listener);
+  return () => removeEventListener("hashchange", listener);
+}
+
+export function useFragment(): string {
+  return useSyncExternalStore(subscribe, () => location.hash);
+}
+
+/** `["things", "abc"]` for `#/things/abc`. Empty for any other fragment, such as a business's link. */
+export function useRoute(): string[] {
+  const fragment = useFragment();
+  return fragment.startsWith("#/") ? fragment.slice(2).split("/") : [];
+}
+
+/** @param path Such as `/things`. */
+export function go(path: string, { replace = false } = {}): void {
+  location[replace ? "replace" : "assign"](`#${path}`);
+}
+
+/** Whether a business's link has brought the person here. */
+export function isRequest(fragment: string): boolean {
+  return /^#request(=|%3D)/i.test(fragment);
+}

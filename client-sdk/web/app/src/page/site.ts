@@ -1,0 +1,45 @@
+import type { OpenIdUser } from "@custodian/client/login";
+import { createContext, use, useEffect, useState } from "react";
+import type { Settings } from "../settings/settings.js";
+import type { Login } from "./login.js";
+
+/** What every screen may know. It does not change while the page lives. */
+export interface Site {
+  readonly settings: Settings;
+  readonly login: Login;
+  /** Undefined if nobody has signed in. */
+  readonly user: OpenIdUser | undefined;
+}
+
+export const SiteContext = createContext<Site | undefined>(undefined);
+
+export function useSite(): Site {
+  const site = use(SiteContext);
+  if (!site) {
+    throw new TypeError("the component is outside of the app");
+  }
+  return site;
+}
+
+/** Whether the person must sign in again before they type a secret. */
+export function useIsLoginTooOld(): boolean {
+  const { login } = useSite();
+  const [isTooOld, setIsTooOld] = useState(false);
+  useEffect(() => {
+    const check = (): void => void login.isTooOldForSecret().then(setIsTooOld);
+    const timer = setInterval(check, 5000);
+    const stop = login.onChange(check);
+    check();
+    return () => {
+      clearInterval(timer);
+      stop();
+    };
+  }, [login]);
+  return isTooOld;
+}
+
+/** Signs out in all tabs. The reload ends the worker with its keys. */
+export async function signOut(login: Login): Promise<void> {
+  await login.end();
+  location.reload();
+}

@@ -1,0 +1,69 @@
+import { lazy, type ReactNode, Suspense, useEffect } from "react";
+import { I18nProvider } from "react-aria-components";
+import type { Problem } from "../engine/problem.js";
+import { useTopic } from "../page/engine.js";
+import { useIdleLock, useLeaveWarning } from "../page/guards.js";
+import { useLocale } from "../page/language.js";
+import { FOR_OTHER_TAB } from "../page/login.js";
+import { useSite } from "../page/site.js";
+import { FirstTime } from "./entrance/first-time.js";
+import { Looking, Unknown } from "./entrance/looking.js";
+import { SignIn, SignInForOtherTab } from "./entrance/sign-in.js";
+import { Unlock } from "./entrance/unlock.js";
+
+const loadInside = (): Promise<typeof import("./frame/inside.js")> => import("./frame/inside.js");
+const Inside = lazy(async () => ({ default: (await loadInside()).Inside }));
+
+interface AppProps {
+  /** Whether the provider has just sent the person back. */
+  readonly isAnswered: boolean;
+  /** Why that login failed. */
+  readonly refusal: Problem | undefined;
+}
+
+export function App({ isAnswered, refusal }: AppProps): ReactNode {
+  const { user } = useSite();
+  return (
+    <I18nProvider locale={useLocale()}>
+      {location.hash === FOR_OTHER_TAB ? (
+        <SignInForOtherTab isAnswered={isAnswered} refusal={refusal} />
+      ) : user ? (
+        <SignedIn refusal={refusal} />
+      ) : (
+        <SignIn refusal={refusal} />
+      )}
+    </I18nProvider>
+  );
+}
+
+function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
+  const stage = useTopic("stage");
+  const hasKey = stage.name === "open" || stage.name === "troubled";
+  useIdleLock(hasKey);
+  useLeaveWarning();
+  // The screens behind the secret load while the person types.
+  useEffect(() => {
+    const load = (): void => void loadInside().catch(() => undefined);
+    addEventListener("input", load, { once: true });
+    return () => removeEventListener("input", load);
+  }, []);
+  return <Suspense fallback={<Looking />}>{screenOf()}</Suspense>;
+
+  function screenOf(): ReactNode {
+    switch (stage.name) {
+      case "looking":
+        return <Looking />;
+      case "unknown":
+        return stage.problem.kind === "login.ended" ? <SignIn refusal={refusal} /> : <Unknown problem={stage.problem} />;
+      case "new":
+        return <FirstTime />;
+      case "locked":
+        return <Unlock stage={stage} />;
+      case "keyless":
+      case "troubled":
+        return <Looking />;
+      case "open":
+        return <Inside />;
+    }
+  }
+}

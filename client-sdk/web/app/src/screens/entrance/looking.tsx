@@ -1,0 +1,39 @@
+import { CloudOff } from "lucide-react";
+import { type ReactNode, useEffect } from "react";
+import type { Problem } from "../../engine/problem.js";
+import { lock } from "../../page/engine.js";
+import { texts } from "../../page/language.js";
+import { Button } from "../../ui/button.js";
+import { Gate } from "../../ui/gate.js";
+import { ProblemNotice } from "../../ui/problem-notice.js";
+import { CustodyProgress } from "../../ui/progress.js";
+
+const useTexts = texts({
+  en: { looking: "One moment", unknown: "We cannot look for your key right now", retry: "Try again" },
+  de: { looking: "Einen Moment", unknown: "Wir können Ihren Schlüssel gerade nicht suchen", retry: "Erneut versuchen" },
+});
+
+export function Looking(): ReactNode {
+  return (
+    <Gate title={useTexts().looking}>
+      <CustodyProgress />
+    </Gate>
+  );
+}
+
+/** The servers did not say whether the person has a key. So the app must not offer to make one. */
+export function Unknown({ problem }: { problem: Problem }): ReactNode {
+  const t = useTexts();
+  useEffect(() => {
+    addEventListener("online", lock);
+    return () => removeEventListener("online", lock);
+  }, []);
+  return (
+    <Gate icon={CloudOff} tone="warning" title={t.unknown}>
+      <ProblemNotice problem={problem} />
+      <Button look="primary" onPress={lock}>
+        {t.retry}
+      </Button>
+    </Gate>
+  );
+}

@@ -1,0 +1,120 @@
+import { type ReactNode, useEffect, useState } from "react";
+import type { Problem } from "../../engine/problem.js";
+import type { Locked } from "../../engine/stage.js";
+import { useFormats } from "../../page/formats.js";
+import { texts } from "../../page/language.js";
+import type { Action } from "../../page/work.js";
+import { Button } from "../../ui/button.js";
+import { Form, SecretField } from "../../ui/fields.js";
+import { Notice } from "../../ui/notice.js";
+import { ProblemNotice } from "../../ui/problem-notice.js";
+import { useProblemTexts } from "../../ui/problem-texts.js";
+import { CustodyProgress } from "../../ui/progress.js";
+
+const useTexts = texts({
+  en: {
+    secret: "Your secret",
+    all: (most: number) => `You have ${most} ${most === 1 ? "attempt" : "attempts"}.`,
+    left: (left: number, most: number) => `${left} of ${most} attempts left. The right secret brings them all back.`,
+    last: "This is your last attempt",
+    lastAdvice: "If it is wrong, this secret never works again. Take your time, and check what you type.",
+    wait: "Please wait before the next attempt",
+    waitFor: (time: string) => `After several wrong secrets, the custodians slow guessing down. You can try again in ${time}.`,
+    hints: {
+      capsLock: "Is Caps Lock on?",
+      blankAtEnd: "It begins or ends with a space.",
+      hiddenCharacter: "It has an invisible character.",
+    },
+  },
+  de: {
+    secret: "Ihr Geheimnis",
+    all: (most: number) => `Sie haben ${most} ${most === 1 ? "Versuch" : "Versuche"}.`,
+    left: (left: number, most: number) => `Noch ${left} von ${most} Versuchen. Das richtige Geheimnis bringt alle zurück.`,
+    last: "Das ist Ihr letzter Versuch",
+    lastAdvice: "Ist er falsch, gilt dieses Geheimnis nie wieder. Lassen Sie sich Zeit und prüfen Sie Ihre Eingabe.",
+    wait: "Bitte warten Sie vor dem nächsten Versuch",
+    waitFor: (time: string) => `Nach mehreren falschen Eingaben bremsen die Verwahrer das Raten. Wartezeit: ${time}.`,
+    hints: {
+      capsLock: "Ist die Feststelltaste an?",
+      blankAtEnd: "Es beginnt oder endet mit einem Leerzeichen.",
+      hiddenCharacter: "Es enthält ein unsichtbares Zeichen.",
+    },
+  },
+});
+
+interface SecretFormProps {
+  readonly attempts: Pick<Locked, "attemptsLeft" | "maxAttempts" | "waitUntil">;
+  /** The words on the button. */
+  readonly label: string;
+  readonly isDangerous?: boolean;
+  /** Its progress and its problem are shown. */
+  readonly action: Action;
+  readonly onSubmit: (secret: string) => void;
+}
+
+/** Asks for the present secret. It shows the attempts and the wait before the person types. */
+export function SecretForm({ attempts, label, isDangerous, action, onSubmit }: SecretFormProps): ReactNode {
+  const t = useTexts();
+  const { attemptsLeft, maxAttempts, waitUntil } = attempts;
+  const [secret, setSecret] = useState("");
+  const waitMs = useTimeUntil(waitUntil);
+  const { duration } = useFormats();
+  const mistake = useMistake(action.problem);
+  // The same wrong secret again would only cost another attempt.
+  const canTry = waitMs === 0 && action.problem?.kind !== "custody.wrongSecret";
+
+  function change(typed: string): void {
+    action.clear();
+    setSecret(typed);
+  }
+  return (
+    <Form onSubmit={() => canTry && onSubmit(secret)}>
+      <SecretField
+        autoFocus
+        label={t.secret}
+        value={secret}
+        onChange={change}
+        isReadOnly={action.isRunning}
+        mistake={mistake}
+        hint={attemptsLeft < maxAttempts ? t.left(attemptsLeft, maxAttempts) : t.all(maxAttempts)}
+      />
+      {waitMs > 0 && (
+        <Notice tone="warning" title={t.wait}>
+          <span aria-live="off">{t.waitFor(duration(waitMs))}</span>
+        </Notice>
+      )}
+      {attemptsLeft === 1 && (
+        <Notice tone="warning" title={t.last}>
+          {t.lastAdvice}
+        </Notice>
+      )}
+      {!mistake && <ProblemNotice problem={action.problem} />}
+      {action.isRunning && <CustodyProgress />}
+      <Button type="submit" look={isDangerous ? "danger" : "primary"} isPending={action.isRunning} isDisabled={!canTry}>
+        {label}
+      </Button>
+    </Form>
+  );
+}
+
+/** The words for a problem that lies in what the person typed. */
+function useMistake(problem: Problem | undefined): string | undefined {
+  const { hints } = useTexts();
+  const words = useProblemTexts();
+  if (!problem || !(problem.kind === "custody.wrongSecret" || problem.kind.startsWith("secret."))) {
+    return undefined;
+  }
+  const [title, nextStep] = words[problem.kind];
+  return `${title}. ${problem.hints?.length ? problem.hints.map((hint) => hints[hint]).join(" ") : nextStep}`;
+}
+
+/** Counts down, and stays at 0. */
+function useTimeUntil(time: number): number {
+  const [now, setNow] = useState(Date.now);
+  useEffect(() => {
+    const tick = (): void => setNow(Date.now());
+    const timers = [setTimeout(tick), setInterval(tick, 1000)];
+    return () => timers.forEach(clearInterval);
+  }, [time]);
+  return Math.max(0, time - now);
+}

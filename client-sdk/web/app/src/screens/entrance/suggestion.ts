@@ -1,0 +1,10 @@
+import type { Language } from "../../page/language.js";
+
+const LISTS = { en: () => import("./words/en.txt?raw"), de: () => import("./words/de.txt?raw") };
+
+/** Four words out of more than 7,700, which is 51 bits. */
+export async function suggestSecret(language: Language): Promise<string> {
+  const words = (await LISTS[language]()).default.replace(/^#.*/, "").trim().split(/\s+/);
+  // The remainder favours some words by less than two in a million.
+  return Array.from(crypto.getRandomValues(new Uint32Array(4)), (random) => words[random % words.length]).join(" ");
+}

@@ -1,0 +1,56 @@
+import { LockKeyhole } from "lucide-react";
+import type { ReactNode } from "react";
+import type { Locked } from "../../engine/stage.js";
+import { engine } from "../../page/engine.js";
+import { texts } from "../../page/language.js";
+import { useIsLoginTooOld, useSite } from "../../page/site.js";
+import { useAction } from "../../page/work.js";
+import { Gate } from "../../ui/gate.js";
+import { Notice } from "../../ui/notice.js";
+import { RequestWaits } from "./request-waits.js";
+import { SecretForm } from "./secret-form.js";
+import { SignIn } from "./sign-in.js";
+
+const useTexts = texts({
+  en: {
+    vault: "Unlock your vault",
+    key: "Get your key back",
+    unlock: "Unlock",
+    getBack: "Get my key back",
+    foreign: (count: number) => `${count === 1 ? "One attempt" : `${count} attempts`} came from another device`,
+    foreignAdvice: "If that was not you, somebody has your sign-in. Change its password.",
+  },
+  de: {
+    vault: "Tresor entsperren",
+    key: "Schlüssel zurückholen",
+    unlock: "Entsperren",
+    getBack: "Meinen Schlüssel zurückholen",
+    foreign: (count: number) => `${count === 1 ? "Ein Versuch kam" : `${count} Versuche kamen`} von einem anderen Gerät`,
+    foreignAdvice: "Wenn Sie das nicht waren, kennt jemand Ihre Anmeldung. Ändern Sie deren Passwort.",
+  },
+});
+
+export function Unlock({ stage }: { stage: Locked }): ReactNode {
+  const t = useTexts();
+  const { vault } = useSite().settings;
+  const action = useAction();
+  if (useIsLoginTooOld() && !action.isRunning) {
+    return <SignIn />;
+  }
+  return (
+    <Gate icon={LockKeyhole} title={vault ? t.vault : t.key}>
+      <RequestWaits />
+      {stage.foreignAttempts > 0 && (
+        <Notice tone="warning" title={t.foreign(stage.foreignAttempts)}>
+          {t.foreignAdvice}
+        </Notice>
+      )}
+      <SecretForm
+        attempts={stage}
+        label={vault ? t.unlock : t.getBack}
+        action={action}
+        onSubmit={(secret) => action.run(() => engine().entrance.unlock(secret))}
+      />
+    </Gate>
+  );
+}

@@ -1,0 +1,77 @@
+import { Lock } from "lucide-react";
+import { type ReactNode, useState } from "react";
+import { lock, useTopic } from "../../page/engine.js";
+import { texts } from "../../page/language.js";
+import { signOut, useSite } from "../../page/site.js";
+import { Brand, LanguageChoice } from "../../ui/brand.js";
+import { Button } from "../../ui/button.js";
+import { FormDialog } from "../../ui/dialog.js";
+import "./frame.css";
+import { type Place, PLACES } from "./places.js";
+
+const useTexts = texts({
+  en: {
+    places: { things: "My things", shared: "Shared", contacts: "Contacts", activity: "Activity", protection: "Protection" },
+    lock: "Lock",
+    signOut: "Sign out",
+    busy: "Something is still running",
+    breaksOff: "Locking breaks it off. You can do it again after you unlock.",
+    lockAnyway: "Lock anyway",
+  },
+  de: {
+    places: { things: "Ablage", shared: "Geteilt", contacts: "Kontakte", activity: "Verlauf", protection: "Schutz" },
+    lock: "Sperren",
+    signOut: "Abmelden",
+    busy: "Es läuft noch etwas",
+    breaksOff: "Das Sperren bricht es ab. Nach dem Entsperren können Sie es wiederholen.",
+    lockAnyway: "Trotzdem sperren",
+  },
+});
+
+/** The navigation around a screen: beside it on a desktop, and below it on a phone. */
+export function Frame({ place, children }: { place: Place; children: ReactNode }): ReactNode {
+  const t = useTexts();
+  const { login, user } = useSite();
+  return (
+    <div className="frame">
+      <header>
+        <Brand />
+        <nav>
+          {Object.entries(PLACES).map(([name, { icon: Icon }]) => (
+            <a key={name} href={`#/${name}`} aria-current={name === place ? "page" : undefined}>
+              <Icon />
+              {t.places[name as Place]}
+            </a>
+          ))}
+        </nav>
+        <LockButton />
+      </header>
+      <main className="stack">{children}</main>
+      <footer>
+        <bdi>{user?.name}</bdi>
+        <LanguageChoice />
+        <Button look="quiet" onPress={() => void signOut(login)}>
+          {t.signOut}
+        </Button>
+      </footer>
+    </div>
+  );
+}
+
+function LockButton(): ReactNode {
+  const t = useTexts();
+  const isBusy = useTopic("busy") > 0;
+  const [isAsking, setIsAsking] = useState(false);
+  return (
+    <>
+      <Button icon={Lock} onPress={() => (isBusy ? setIsAsking(true) : lock())}>
+        {t.lock}
+      </Button>
+      {isAsking && (
+        <FormDialog title={t.busy} action={t.lockAnyway} onSubmit={() => Promise.resolve().then(lock)} onClose={() => setIsAsking(false)}>
+          <p>{t.breaksOff}</p>
+        </FormDialog>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,61 @@
+/** The operator's `settings.json`. The page reads only what it shows; {@link ./servers.ts} reads the rest, in the worker. */
+import { CustodianLogin, FieldError, type TrustOptions } from "@custodian/client/login";
+import * as v from "valibot";
+
+const File = v.record(v.string(), v.unknown(), "an object");
+const whole = (least: number, most: number): v.GenericSchema<number> =>
+  v.custom(
+    (value) => Number.isInteger(value) && Number(value) >= least && Number(value) <= most,
+    `a whole number from ${least} to ${most}`,
+  );
+const text = (isRight: (text: string) => boolean, expected: string): v.GenericSchema<string> =>
+  v.custom((value) => typeof value === "string" && isRight(value), expected);
+const isHttps = (address: string): boolean => URL.canParse(address) && new URL(address).protocol === "https:";
+
+const Settings = v.strictObject({
+  name: text((name) => name.trim() !== "" && name.length <= 40, "a text of 1 to 40 characters"),
+  accent: v.optional(
+    text((colour) => /^#[0-9a-f]{6}$/i.test(colour), "a colour such as #2f5fd0"),
+    "#2f5fd0",
+  ),
+  help: v.optional(text(isHttps, "an https address")),
+  custodians: File,
+  login: File,
+  login_origins: v.optional(v.array(text(isHttps, "an https address"), "a list"), []),
+  vault: v.optional(File),
+  log_keys: v.optional(File),
+  stretching: v.optional(v.strictObject({ memory_kib: whole(19456, 1048576), iterations: whole(1, 16), parallelism: whole(1, 16) })),
+  timeout_s: v.optional(whole(1, 600), 10),
+  trust: v.optional(v.literal("browser", '"browser"')),
+  trial: v.optional(v.boolean("true or false"), false),
+});
+
+export type Settings = v.InferOutput<typeof Settings>;
+
+/** @throws {FieldError} It names the first field that is wrong. */
+export function parseSettings(json: unknown): Settings {
+  const result = v.safeParse(Settings, json, { abortEarly: true });
+  if (result.success) {
+    return result.output;
+  }
+  const [issue] = result.issues;
+  const ofObject = issue.expected === "never" ? "left out: there is no such setting" : issue.input === undefined ? "there" : "an object";
+  throw new FieldError(v.getDotPath(issue) ?? "", issue.type === "strict_object" ? ofObject : issue.message);
+}
+
+export function trustOf({ trust, trial }: Settings): TrustOptions {
+  return { trust, allowPlainLoopback: trial };
+}
+
+export function loginOf(settings: Settings): CustodianLogin {
+  return within("login", () => CustodianLogin.parse(settings.login, trustOf(settings)));
+}
+
+/** Reads one of the files inside the settings. An error names the whole path. */
+export function within<T>(setting: keyof Settings, read: () => T): T {
+  try {
+    return read();
+  } catch (thrown) {
+    throw thrown instanceof FieldError ? new FieldError([setting, thrown.field].filter(Boolean).join("."), thrown.expected) : thrown;
+  }
+}

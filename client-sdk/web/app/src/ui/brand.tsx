@@ -1,0 +1,38 @@
+import { Languages } from "lucide-react";
+import { type ReactNode, use } from "react";
+import { chooseLanguage, type Language, LANGUAGES, texts, useLanguage } from "../page/language.js";
+import { SiteContext } from "../page/site.js";
+
+const useTexts = texts({ en: { language: "Language" }, de: { language: "Sprache" } });
+
+/** The mark is a ring in three parts around a key that none of them touches. */
+export function Brand(): ReactNode {
+  return (
+    <div className="brand">
+      <svg viewBox="0 0 32 32" aria-hidden>
+        <rect width="32" height="32" rx="8" />
+        <g fill="none" stroke="currentColor" strokeWidth="2.6" strokeLinecap="round">
+          <circle cx="16" cy="16" r="9" strokeDasharray="13.6 5.25" transform="rotate(-73 16 16)" />
+          <circle cx="16" cy="16" r="3" fill="currentColor" stroke="none" />
+        </g>
+      </svg>
+      {use(SiteContext)?.settings.name}
+    </div>
+  );
+}
+
+export function LanguageChoice(): ReactNode {
+  const t = useTexts();
+  return (
+    <span className="language">
+      <Languages />
+      <select aria-label={t.language} value={useLanguage()} onChange={(event) => chooseLanguage(event.target.value as Language)}>
+        {Object.entries(LANGUAGES).map(([tag, name]) => (
+          <option key={tag} value={tag} lang={tag}>
+            {name}
+          </option>
+        ))}
+      </select>
+    </span>
+  );
+}

@@ -1,0 +1,88 @@
+import { Eye, EyeOff } from "lucide-react";
+import { type ReactNode, useState } from "react";
+import { FieldError, Input, Label, Text, TextArea, TextField, type TextFieldProps } from "react-aria-components";
+import { texts } from "../page/language.js";
+import { IconButton } from "./button.js";
+
+const useTexts = texts({
+  en: { show: "Show the secret", hide: "Hide the secret" },
+  de: { show: "Geheimnis zeigen", hide: "Geheimnis verbergen" },
+});
+
+interface FieldProps extends Omit<TextFieldProps, "className" | "children"> {
+  readonly label: string;
+  readonly hint?: ReactNode;
+  /** What is wrong with the value. */
+  readonly mistake?: string;
+}
+
+export function Field({ rows, ...props }: FieldProps & { /** For a text of several lines. */ rows?: number }): ReactNode {
+  // A browser's spell checker may send the text to its maker.
+  return (
+    <Labelled spellCheck="false" autoComplete="off" {...props}>
+      {rows ? <TextArea className="input" rows={rows} /> : <Input className="input" />}
+    </Labelled>
+  );
+}
+
+/** A field for the secret. Nothing corrects or capitalises what the person types. */
+export function SecretField({ isNew = false, ...props }: FieldProps & { isNew?: boolean }): ReactNode {
+  const t = useTexts();
+  const [isShown, setIsShown] = useState(false);
+  return (
+    <Labelled
+      type={isShown ? "text" : "password"}
+      autoComplete={isNew ? "new-password" : "current-password"}
+      autoCorrect="off"
+      spellCheck="false"
+      {...props}
+    >
+      <div className="with-button">
+        <Input className="input" autoCapitalize="none" />
+        <IconButton icon={isShown ? EyeOff : Eye} label={isShown ? t.hide : t.show} onPress={() => setIsShown(!isShown)} />
+      </div>
+    </Labelled>
+  );
+}
+
+function Labelled({ label, hint, mistake, children, ...props }: FieldProps & { children: ReactNode }): ReactNode {
+  return (
+    <TextField className="field" validationBehavior="aria" isInvalid={mistake !== undefined} {...props}>
+      <Label>{label}</Label>
+      {children}
+      <div role="alert" hidden={mistake === undefined}>
+        <FieldError className="mistake">{mistake}</FieldError>
+      </div>
+      {hint && (
+        <Text slot="description" className="hint">
+          {hint}
+        </Text>
+      )}
+    </TextField>
+  );
+}
+
+export function Checkbox(props: { isChecked: boolean; onChange: (isChecked: boolean) => void; children: ReactNode }): ReactNode {
+  return (
+    <label className="choice">
+      <input type="checkbox" checked={props.isChecked} onChange={(event) => props.onChange(event.target.checked)} />
+      <span>{props.children}</span>
+    </label>
+  );
+}
+
+/** A form that the browser never sends. */
+export function Form({ onSubmit, children }: { onSubmit: () => void; children: ReactNode }): ReactNode {
+  return (
+    <form
+      className="stack"
+      noValidate
+      onSubmit={(event) => {
+        event.preventDefault();
+        onSubmit();
+      }}
+    >
+      {children}
+    </form>
+  );
+}

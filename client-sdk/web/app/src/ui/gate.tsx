@@ -1,0 +1,77 @@
+import type { LucideIcon } from "lucide-react";
+import { type ReactNode, use } from "react";
+import { texts } from "../page/language.js";
+import { signOut, SiteContext } from "../page/site.js";
+import { Brand, LanguageChoice } from "./brand.js";
+import { Button } from "./button.js";
+import type { Tone } from "./notice.js";
+import { Title } from "./title.js";
+
+const useTexts = texts({
+  en: { signedInAs: "Signed in as", signOut: "Sign out" },
+  de: { signedInAs: "Angemeldet als", signOut: "Abmelden" },
+});
+
+interface GateProps {
+  readonly icon?: LucideIcon;
+  readonly tone?: Tone;
+  /** It is also the title of the tab, so it must name nothing of the person's. */
+  readonly title: string;
+  /** Takes the place of the title on the screen. */
+  readonly heading?: ReactNode;
+  readonly lead?: ReactNode;
+  readonly isWide?: boolean;
+  readonly children?: ReactNode;
+}
+
+/** A whole page with one decision, and no navigation. */
+export function Gate({ icon: Icon, tone, title, heading, lead, isWide = false, children }: GateProps): ReactNode {
+  const t = useTexts();
+  const site = use(SiteContext);
+  return (
+    <div className="gate">
+      <header>
+        <Brand />
+        <LanguageChoice />
+      </header>
+      <main className={`card stack ${isWide ? "wide" : ""}`}>
+        {Icon && (
+          <span className={`tile large ${tone ?? ""}`}>
+            <Icon />
+          </span>
+        )}
+        <div>
+          <Title tab={title}>{heading}</Title>
+          {lead && <p className="muted">{lead}</p>}
+        </div>
+        {children}
+      </main>
+      <footer>
+        {site?.user && (
+          <>
+            <span>
+              {t.signedInAs} <bdi>{site.user.name}</bdi>
+            </span>
+            <Button look="quiet" onPress={() => void signOut(site.login)}>
+              {t.signOut}
+            </Button>
+          </>
+        )}
+      </footer>
+    </div>
+  );
+}
+
+/** A few short statements, each with an icon. */
+export function Points({ points }: { points: readonly (readonly [LucideIcon, string])[] }): ReactNode {
+  return (
+    <ul className="points">
+      {points.map(([Icon, text]) => (
+        <li key={text}>
+          <Icon />
+          {text}
+        </li>
+      ))}
+    </ul>
+  );
+}

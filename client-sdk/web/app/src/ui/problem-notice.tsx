@@ -1,0 +1,108 @@
+import type { ReactNode } from "react";
+import type { Problem, ProblemKind } from "../engine/problem.js";
+import { texts } from "../page/language.js";
+import { FOR_OTHER_TAB } from "../page/login.js";
+import { useIsLoginTooOld, useSite } from "../page/site.js";
+import type { Query } from "../page/work.js";
+import { Button, LinkButton } from "./button.js";
+import { Notice } from "./notice.js";
+import { useProblemTexts } from "./problem-texts.js";
+import { Waiting } from "./progress.js";
+
+const useTexts = texts({
+  en: {
+    retry: "Try again",
+    signIn: "Sign in again",
+    details: "Details for support",
+    help: "Get help",
+    mayHaveChanged: "It may have worked all the same. Look before you repeat it.",
+  },
+  de: {
+    retry: "Erneut versuchen",
+    signIn: "Erneut anmelden",
+    details: "Angaben für den Support",
+    help: "Hilfe holen",
+    mayHaveChanged: "Vielleicht hat es trotzdem geklappt. Sehen Sie nach, bevor Sie es wiederholen.",
+  },
+});
+
+/** Only the operator can mend these. */
+const FOR_SUPPORT: readonly ProblemKind[] = [
+  "unexpected",
+  "login.misconfigured",
+  "custody.severalKeys",
+  "custody.unreadable",
+  "vault.refused",
+  "vault.untrustworthy",
+];
+
+/** Says what went wrong, and what to do next. It draws nothing without a problem. */
+export function ProblemNotice({ problem, onRetry }: { problem: Problem | undefined; onRetry?: () => void }): ReactNode {
+  const t = useTexts();
+  const words = useProblemTexts();
+  const { help } = useSite().settings;
+  if (!problem) {
+    return null;
+  }
+  const [title, nextStep] = words[problem.kind];
+  const needsSupport = FOR_SUPPORT.includes(problem.kind);
+  const actions = [
+    problem.kind === "login.ended" && <SignInAgain key="login" />,
+    onRetry && (
+      <Button key="retry" onPress={onRetry}>
+        {t.retry}
+      </Button>
+    ),
+    needsSupport && help && (
+      <LinkButton key="help" href={help} target="_blank" rel="noreferrer">
+        {t.help}
+      </LinkButton>
+    ),
+  ].filter(Boolean);
+  return (
+    <Notice tone="danger" title={title} actions={actions.length > 0 && actions}>
+      <p>
+        {nextStep} {problem.mayHaveChanged && t.mayHaveChanged}
+      </p>
+      {needsSupport && (
+        <details>
+          <summary>{t.details}</summary>
+          <p className="code small" lang="en">
+            {problem.detail}
+          </p>
+        </details>
+      )}
+    </Notice>
+  );
+}
+
+/** It signs in in another tab. So this one keeps its keys, and what the person has typed. */
+function SignInAgain(): ReactNode {
+  return (
+    <LinkButton href={FOR_OTHER_TAB} target="_blank">
+      {useTexts().signIn}
+    </LinkButton>
+  );
+}
+
+/** Put this before a form that asks for the secret. It appears if the custodians would no longer take the login. */
+export function OldLoginNotice(): ReactNode {
+  const [title, nextStep] = useProblemTexts()["login.ended"];
+  return (
+    useIsLoginTooOld() && (
+      <Notice tone="warning" title={title} actions={<SignInAgain />}>
+        {nextStep}
+      </Notice>
+    )
+  );
+}
+
+/** Draws a query: its data, its problem, or that it is on its way. */
+export function Loaded<T>({ query, children }: { query: Query<T>; children: (data: T) => ReactNode }): ReactNode {
+  return (
+    <>
+      <ProblemNotice problem={query.problem} onRetry={query.retry} />
+      {query.data === undefined ? !query.problem && <Waiting /> : children(query.data)}
+    </>
+  );
+}

@@ -1,0 +1,36 @@
+import { expect, test } from "vitest";
+import { useApp } from "./harness/app.js";
+import { Person } from "./harness/person.js";
+
+const app = useApp();
+
+test("FirstUse_WithTheSuggestedWords_OpensAVaultThatTheyBringBack", async () => {
+  const person = new Person();
+  const tab = await app.newDevice();
+  await tab.visit();
+  await tab.sees("New here?");
+  await tab.inspect("sign-in");
+  await tab.signIn(person);
+
+  await tab.fill("New secret", "qwertyui");
+  await tab.press("Continue");
+  await tab.sees("That is easy to guess");
+  await tab.press("Suggest four words");
+  const secret = await tab.page.getByLabel("Your suggested secret").filter({ hasText: /\w/ }).innerText();
+  expect(secret).toMatch(/^[a-z]+( [a-z]+){3}$/);
+  await tab.inspect("choose-secret");
+  await tab.press("Continue");
+  await tab.fill("Type the secret once more", `${secret}s`);
+  await tab.press("Create my vault");
+  await tab.sees("That is not the same");
+  await tab.inspect("repeat-secret");
+  await tab.fill("Type the secret once more", secret);
+  await tab.press("Create my vault");
+
+  await tab.seesHeading("My things");
+  await tab.inspect("first-vault");
+  expect((await person.recover(secret)).list()).toEqual([]);
+  await tab.page.reload();
+  await tab.sees("You have 10 attempts");
+  await tab.inspect("unlock");
+});

@@ -1,0 +1,69 @@
+/** Gives the tests of one file the built app and a Chromium. A test fails if a page throws, or breaks its Content-Security-Policy. */
+import { type Browser, type BrowserContext, type BrowserContextOptions, chromium } from "playwright-core";
+import { afterAll, afterEach, beforeAll, expect } from "vitest";
+import { launchOptions } from "../../../sdk/test/harness/browser.js";
+import { APP } from "../../../sdk/test/harness/servers.js";
+import { DESKTOP } from "./inspection.js";
+import { serveApp, usualSettings } from "./site.js";
+import { Tab } from "./tab.js";
+
+/** Less than a test's own limit, so that a failure names the step. */
+const PATIENCE_MS = Number(process.env.TESTS_PATIENCE_S ?? 200) * 1000;
+
+export function useApp() {
+  let site: Awaited<ReturnType<typeof serveApp>>;
+  let browser: Browser;
+  const complaints: string[] = [];
+
+  const app = {
+    /** A test may change them. The next one starts with the usual ones. */
+    settings: usualSettings() as Record<string, any>,
+
+    /** A tab in a browser that has never seen the app. */
+    async newDevice(options: BrowserContextOptions = {}): Promise<Tab> {
+      const profile = await browser.newContext({ viewport: DESKTOP, locale: "en-GB", ...options });
+      watch(profile);
+      return new Tab(await profile.newPage());
+    },
+
+    /** Another tab of the same browser. */
+    async beside({ page }: Tab): Promise<Tab> {
+      return new Tab(await page.context().newPage());
+    },
+  };
+
+  function watch(profile: BrowserContext): void {
+    profile.setDefaultTimeout(PATIENCE_MS);
+    profile.on("weberror", (error) => complaints.push(String(error.error())));
+    profile.on("console", (message) => {
+      if (message.page()?.url().startsWith(APP) && message.text().includes("Content Security Policy")) {
+        complaints.push(message.text());
+      }
+    });
+    // The browser asks before it leaves a page that is at work.
+    profile.on("dialog", (dialog) => void dialog.accept().catch(() => undefined));
+  }
+
+  beforeAll(async () => {
+    site = await serveApp(() => app.settings);
+    browser = await chromium.launch(launchOptions(site));
+  });
+
+  afterEach(async ({ task }) => {
+    for (const profile of browser.contexts()) {
+      for (const page of task.result?.state === "fail" ? profile.pages() : []) {
+        console.error(`${page.url().slice(0, 100)} shows:\n${await page.locator("body").innerText()}`);
+      }
+      await profile.close();
+    }
+    app.settings = usualSettings();
+    expect(complaints.splice(0)).toEqual([]);
+  });
+
+  afterAll(async () => {
+    await browser.close();
+    await site.close();
+  });
+
+  return app;
+}

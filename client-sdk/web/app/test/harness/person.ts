@@ -1,0 +1,67 @@
+import { mkdir, mkdtemp, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { CustodianClient, type CustodianClientOptions, CustodianSet } from "../../../sdk/src/custody/index.js";
+import { CustodianLogin, OpenIdTokens } from "../../../sdk/src/login/index.js";
+import { VaultClient, type VaultOptions, VaultPlace } from "../../../sdk/src/vault/index.js";
+import { logInAt } from "../../../sdk/test/harness/person-at-provider.js";
+import { APP } from "../../../sdk/test/harness/servers.js";
+import { CHEAP, PATIENT, realm } from "../../../sdk/test/harness/user.js";
+import { drawRoot } from "../../src/engine/root.js";
+
+export const SECRET = "lantern orchard velvet canoe";
+
+/** Somebody whom no other test knows. Outside the browser they use the SDK, to prepare a story quickly and to check what it has left. */
+export class Person {
+  readonly name: string;
+  #tokens: Promise<OpenIdTokens> | undefined;
+
+  constructor(name = "alex") {
+    this.name = `${name}.${crypto.randomUUID().slice(0, 8)}`;
+  }
+
+  async custody(options: Partial<CustodianClientOptions> = {}, set: object = realm.set): Promise<CustodianClient> {
+    const tokens = (await this.tokens()).forNodes();
+    return new CustodianClient(CustodianSet.parse(set, { trust: "browser" }), { ...tokens, stretching: CHEAP, ...PATIENT, ...options });
+  }
+
+  async vaultOptions(): Promise<VaultOptions> {
+    return { ...(await this.tokens()).forVault(VaultPlace.parse(realm.vault, { trust: "browser" })), ...PATIENT, allowLocalRequests: true };
+  }
+
+  /** Leaves what a first visit leaves: a key under {@link SECRET}, and an empty vault. */
+  async settleIn(root = drawRoot()): Promise<VaultClient> {
+    await (await this.custody()).enroll(root, SECRET);
+    return VaultClient.open(root, await this.vaultOptions());
+  }
+
+  /** Opens the vault as a new device would. */
+  async recover(secret = SECRET): Promise<VaultClient> {
+    const recovered = await (await this.custody()).recover(secret);
+    await recovered.settlement;
+    return VaultClient.open(recovered.privateKey, { ...(await this.vaultOptions()), createAccount: false });
+  }
+
+  /** A new folder with this person's tokens, for the command `custody`. They last five minutes. */
+  async home(): Promise<string> {
+    const home = await mkdtemp(join(realm.folder, "home-"));
+    await mkdir(join(home, "tokens"));
+    const { token } = (await this.tokens()).forNodes();
+    for (const { node_id } of realm.set.nodes) {
+      await writeFile(join(home, "tokens", `${node_id}.jwt`), await token(node_id));
+    }
+    const { vault_id } = realm.vault;
+    await writeFile(join(home, "tokens", `${vault_id}.jwt`), await (await this.vaultOptions()).token(vault_id));
+    return home;
+  }
+
+  tokens(): Promise<OpenIdTokens> {
+    return (this.#tokens ??= logIn(this.name));
+  }
+}
+
+async function logIn(name: string): Promise<OpenIdTokens> {
+  const login = CustodianLogin.parse({ bound: true, issuer: realm.provider, client_id: "web" }, { allowPlainLoopback: true });
+  const tokens = new OpenIdTokens(login, { redirectUri: `${APP}/` });
+  await tokens.finishLogIn(await logInAt(await tokens.beginLogIn(), name));
+  return tokens;
+}

@@ -1,0 +1,83 @@
+import type { Locator, Page } from "playwright-core";
+import { APP } from "../../../sdk/test/harness/servers.js";
+import { inspect } from "./inspection.js";
+import { type Person, SECRET } from "./person.js";
+
+/** A tab with the app. It finds things as a screen reader does: by role, label and text. */
+export class Tab {
+  constructor(readonly page: Page) {}
+
+  /** @param fragment Such as `#/shared`, or that of a business's link. */
+  async visit(fragment = ""): Promise<void> {
+    await this.page.goto(`${APP}/${fragment}`);
+  }
+
+  /** Presses "Sign in", and fills in the provider's forms. */
+  async signIn({ name }: Person): Promise<void> {
+    await this.press("Sign in");
+    await this.page.locator("input[name=login]").fill(name);
+    await this.page.locator("input[name=password]").fill("any");
+    await this.page.getByRole("button", { name: "Sign-in" }).click();
+    await this.press("Continue");
+    await this.page.waitForURL((address) => address.origin === APP);
+  }
+
+  /** Goes through both steps of choosing a secret. */
+  async chooseSecret(secret: string, lastButton: string): Promise<void> {
+    await this.fill("New secret", secret);
+    await this.press("Continue");
+    await this.fill("Type the secret once more", secret);
+    await this.press(lastButton);
+  }
+
+  /** Types a secret, and does not wait for the outcome. */
+  async trySecret(secret: string, button = "Unlock"): Promise<void> {
+    await this.fill("Your secret", secret);
+    await this.press(button);
+  }
+
+  /** Unlocks, and waits for the navigation of the open vault. */
+  async unlock(secret = SECRET): Promise<void> {
+    await this.trySecret(secret);
+    await this.page.getByRole("navigation").waitFor();
+  }
+
+  /** Takes somebody who has a vault from a new browser into it. */
+  async enter(person: Person, fragment = "", secret = SECRET): Promise<this> {
+    await this.visit(fragment);
+    await this.signIn(person);
+    await this.unlock(secret);
+    return this;
+  }
+
+  /** A button or a link. */
+  control(name: string | RegExp): Locator {
+    return this.page.getByRole("button", { name, exact: true }).or(this.page.getByRole("link", { name, exact: true }));
+  }
+
+  /** If a dialog is open, it presses the one in there. */
+  async press(name: string | RegExp): Promise<void> {
+    await this.control(name).and(this.page.locator(":not([inert] *)")).click();
+  }
+
+  async fill(label: string, text: string): Promise<void> {
+    await this.page.getByLabel(label, { exact: true }).fill(text);
+  }
+
+  async sees(text: string | RegExp): Promise<void> {
+    await this.page.getByText(text).first().waitFor();
+  }
+
+  async seesNoMore(text: string | RegExp): Promise<void> {
+    await this.page.getByText(text).first().waitFor({ state: "hidden" });
+  }
+
+  async seesHeading(name: string | RegExp): Promise<void> {
+    await this.page.getByRole("heading", { name, exact: true }).waitFor();
+  }
+
+  /** See {@link inspect}. Wait for the screen's content first. */
+  async inspect(name: string): Promise<void> {
+    await inspect(this.page, name);
+  }
+}
