@@ -1,6 +1,7 @@
 /** What the page can ask of the worker once the key is back. Each feature is a class whose methods take and return plain data. */
 import { Alerts } from "./alerts.js";
 import type { HeldKey, Session } from "./session.js";
+import { Things } from "./things/things.js";
 
 /* eslint-disable @typescript-eslint/explicit-function-return-type -- These two lists are the definition of the type. */
 
@@ -12,6 +13,7 @@ export function featuresOfKey(_key: HeldKey) {
 export function featuresOfVault(session: Session) {
   return {
     alerts: new Alerts(session),
+    things: new Things(session),
   };
 }
 
