@@ -1,5 +1,5 @@
-# Sourced by deploy/quickstart.sh and deploy/vault.sh: prints numbered steps, and runs custodians on this machine. The calling script must
-# set program, which is its own name, and total_steps.
+# Sourced by deploy/quickstart.sh, deploy/vault.sh and deploy/demo.sh: prints numbered steps, and runs custodians on this machine. The
+# calling script must set program, which is its own name, and total_steps.
 # shellcheck shell=bash disable=SC2154
 
 fail() { echo "$program: $*" >&2; exit 1; }
@@ -18,7 +18,7 @@ keep=""
 cleanup() {
   status=$?
   trap - EXIT
-  trap '' INT TERM
+  trap '' HUP INT TERM
   if [ -n "$keep" ] && [ "$status" -eq 0 ]; then exit 0; fi
   for pid in "${pids[@]}"; do kill -TERM "$pid" 2>/dev/null || true; done
   for pid in "${pids[@]}"; do wait "$pid" 2>/dev/null || true; done
@@ -33,21 +33,25 @@ make_work_folder() {
   mkdir "$work/tmp"
   export TMPDIR="$work/tmp"
   trap cleanup EXIT
+  trap 'exit 129' HUP
   trap 'exit 130' INT
   trap 'exit 143' TERM
 }
+
+custodian="$root/custodian/Custodian.Node/bin/Release/net10.0/custodian"
+custodian_vault="$root/custodian/Custodian.Vault/bin/Release/net10.0/custodian-vault"
+custody="${CUSTODY_PROGRAM:-$root/client-sdk/Custodian.Cli/bin/Release/net10.0/custody}"
+bank="$root/client-sdk/samples/Bank/bin/Release/net10.0/Bank"
 
 build() {
   install_prerequisites
   export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
   quiet_build "$1"
-  custodian="$root/custodian/Custodian.Node/bin/Release/net10.0/custodian"
-  custody="${CUSTODY_PROGRAM:-$root/client-sdk/Custodian.Cli/bin/Release/net10.0/custody}"
 }
 
 # A certificate authority and an identity provider for everything on this machine.
 make_authorities() {
-  openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj "/CN=custodian $program" \
+  openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 90 -subj "/CN=custodian $program" \
     -keyout "$work/ca.key" -out "$work/ca.pem" >/dev/null 2>&1
   issuer="https://login.$program.example"
   "$custody" dev-issuer --dir "$work/issuer" --issuer "$issuer" >/dev/null
@@ -57,7 +61,7 @@ make_authorities() {
 make_certificate() {
   local dir=$1 name=$2
   openssl req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj "/CN=$name" -keyout "$dir/tls.key" -out "$dir/tls.csr" >/dev/null 2>&1
-  openssl x509 -req -in "$dir/tls.csr" -CA "$work/ca.pem" -CAkey "$work/ca.key" -CAcreateserial -days 2 \
+  openssl x509 -req -in "$dir/tls.csr" -CA "$work/ca.pem" -CAkey "$work/ca.key" -CAcreateserial -days 90 \
     -extfile <(printf 'subjectAltName=IP:127.0.0.1,DNS:localhost') -out "$dir/tls.pem" >/dev/null 2>&1
 }
 
@@ -84,6 +88,24 @@ make_node() {
 JSON
   SOFTHSM2_CONF="$dir/softhsm2.conf" "$custodian" init --make-token --config "$dir/node.json" >"$dir/init.log" 2>&1 ||
     { cat "$dir/init.log" >&2; fail "could not set up $name"; }
+}
+
+# Sets up a vault in the folder server, and writes the keys of its log to vault-keys.json.
+make_vault() {
+  local dir="$work/server"
+  mkdir "$dir"
+  make_certificate "$dir" vault
+  cat >"$dir/vault.json" <<JSON
+{
+  "vault_id": "vault.example",
+  "listen": "127.0.0.1:0",
+  "data": "data",
+  "tls": { "certificate": "tls.pem", "key": "tls.key" },
+  "issuers": [ { "issuer": "$issuer", "jwks_file": "../issuer/jwks.json" } ]
+}
+JSON
+  "$custodian_vault" init --config "$dir/vault.json" >"$dir/init.log" 2>&1 || { cat "$dir/init.log" >&2; fail "could not set up the vault"; }
+  "$custodian_vault" log keys --json --config "$dir/vault.json" >"$work/vault-keys.json"
 }
 
 # Waits until the server that was started last has written its address.

@@ -70,6 +70,19 @@ take_file() {
   ) >/dev/null 2>&1 || echo "$(basename "$file") is missing, so some parts are skipped" >&2
 }
 
+# Installs the npm packages of a folder exactly as its lock file says, unless they were installed from this very file.
+install_npm_packages() {
+  local folder=$1 log
+  command -v npm >/dev/null || return 0
+  ! cmp -s "$folder/package-lock.json" "$folder/node_modules/.installed" || return 0
+  log=$(cd "$folder" && npm ci --ignore-scripts --no-audit --no-fund --prefer-offline 2>&1) || {
+    echo "$log" | tail -n 20 >&2
+    echo "could not install the npm packages of $folder" >&2
+    exit 1
+  }
+  cp "$folder/package-lock.json" "$folder/node_modules/.installed"
+}
+
 # Builds without leaving a compiler or build server behind.
 quiet_build() {
   local log status=0

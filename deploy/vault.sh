@@ -73,7 +73,7 @@ await_words() {
 start_bank() {
   for _ in 1 2 3 4 5; do
     site="http://localhost:$((20000 + RANDOM % 10000))"
-    Bank__StaffPassword=$staff_password "$root/client-sdk/samples/Bank/bin/Release/net10.0/Bank" --Urls "$site" --Bank:Address "$site" \
+    Bank__StaffPassword=$staff_password "$bank" --Urls "$site" --Bank:Address "$site" \
       --Bank:Folder "$work/bank/data" --Bank:RootFile "$work/bank/root.key" --Bank:VaultFile "$work/vault.json" \
       --Bank:KeysFile "$work/vault-keys.json" --Bank:TokenFile "$work/tokens/bank/vault.example.jwt" >"$work/bank/serve.log" 2>&1 &
     pids+=($!)
@@ -91,27 +91,14 @@ make_work_folder
 step "installing what is missing and building; the first time takes some minutes"
 command -v curl >/dev/null || need_packages curl
 build "$root/deploy/vault.slnf"
-server="$root/custodian/Custodian.Vault/bin/Release/net10.0/custodian-vault"
 took "custodians, vault, client and bank are built"
 
 step "starting three custodians and a vault"
 make_authorities
 for i in 1 2 3; do make_node "$(node_name "$i")"; done
 start_nodes 3 2
-mkdir "$work/server"
-make_certificate "$work/server" vault
-cat >"$work/server/vault.json" <<JSON
-{
-  "vault_id": "vault.example",
-  "listen": "127.0.0.1:0",
-  "data": "data",
-  "tls": { "certificate": "tls.pem", "key": "tls.key" },
-  "issuers": [ { "issuer": "$issuer", "jwks_file": "../issuer/jwks.json" } ]
-}
-JSON
-"$server" init --config "$work/server/vault.json" >"$work/server/init.log" 2>&1 || { cat "$work/server/init.log" >&2; fail "could not set up the vault"; }
-"$server" log keys --json --config "$work/server/vault.json" >"$work/vault-keys.json"
-"$server" serve --config "$work/server/vault.json" --ready-file "$work/server/address" >"$work/server/serve.log" 2>&1 &
+make_vault
+"$custodian_vault" serve --config "$work/server/vault.json" --ready-file "$work/server/address" >"$work/server/serve.log" 2>&1 &
 pids+=($!)
 await_address server "${pids[-1]}"
 printf '{ "vault_id": "vault.example", "address": "%s", "ca_file": "ca.pem" }\n' "$(cat "$work/server/address")" >"$work/vault.json"

@@ -32,19 +32,6 @@ unpack_servers() {
   rm -f "$folder"/*.deb
 }
 
-# Installs the npm packages of a folder exactly as its lock file says, unless they were installed from this very file.
-install_npm_packages() {
-  local folder=$1 log
-  command -v npm >/dev/null || return 0
-  ! cmp -s "$folder/package-lock.json" "$folder/node_modules/.installed" || return 0
-  log=$(cd "$folder" && npm ci --ignore-scripts --no-audit --no-fund --prefer-offline 2>&1) || {
-    echo "$log" | tail -n 20 >&2
-    echo "could not install the npm packages of $folder" >&2
-    exit 1
-  }
-  cp "$folder/package-lock.json" "$folder/node_modules/.installed"
-}
-
 # Installing Glewlwyd would start a server. So it is unpacked into a folder, together with the scripts and fonts of its pages.
 unpack_glewlwyd() {
   local folder=$1 package packages=(glewlwyd glewlwyd-common libjs-jquery libjs-bootstrap4 libjs-popper.js fonts-fork-awesome)
