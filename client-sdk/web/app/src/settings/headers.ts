@@ -8,11 +8,14 @@ export const CONTACT_WORKER = /\/assets\/contact\.worker-[\w-]+\.js$/;
 /** The names of these files have the hash of their content. */
 export const HASHED_FILE = /\/assets\/[^/]+$/;
 
+/** A worker runs under the policy that was cached with it. That policy changes with the settings, while the file's name stays. */
+const WORKER = /\.worker-[\w-]+\.js$/;
+
 /** @param path Such as `/index.html`. */
 export function headersOf(path: string, settings: Settings): Record<string, string> {
   return {
     "Content-Security-Policy": CONTACT_WORKER.test(path) ? contactPolicy(settings) : appPolicy(settings),
-    "Cache-Control": HASHED_FILE.test(path) ? "public, max-age=31536000, immutable" : "no-cache",
+    "Cache-Control": HASHED_FILE.test(path) && !WORKER.test(path) ? "public, max-age=31536000, immutable" : "no-cache",
     "Cross-Origin-Opener-Policy": "same-origin",
     "Cross-Origin-Resource-Policy": "same-origin",
     "Referrer-Policy": "no-referrer",
