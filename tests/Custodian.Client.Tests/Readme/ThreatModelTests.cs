@@ -17,7 +17,12 @@ public sealed partial class ThreatModelTests
         .. Directory
             .EnumerateFiles(Repository.PathOf("tests"), "*.cs", SearchOption.AllDirectories)
             .Where(f => !f.Contains("/obj/", StringComparison.Ordinal))
-            .Concat(Directory.EnumerateFiles(Repository.PathOf("client-sdk/web/sdk/test"), "*.test.ts", SearchOption.AllDirectories))
+            .Concat(
+                Directory
+                    .EnumerateDirectories(Repository.PathOf("client-sdk/web"))
+                    .SelectMany(workspace => Directory.EnumerateDirectories(workspace, "test"))
+                    .SelectMany(tests => Directory.EnumerateFiles(tests, "*.test.ts", SearchOption.AllDirectories))
+            )
             .Select(File.ReadAllText),
     ]);
 

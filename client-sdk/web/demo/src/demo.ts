@@ -1,0 +1,52 @@
+/** The last step of deploy/demo.sh: runs the servers that the script has set up, until a signal comes. */
+import { renameSync, writeFileSync } from "node:fs";
+import { parseArgs } from "node:util";
+import { readJsonFile } from "./site/files.js";
+import { type Addresses, Trial } from "./trial.js";
+
+const text = { type: "string", default: "" } as const;
+const { values } = parseArgs({
+  options: { folder: text, app: text, node: text, vault: text, bank: text, port: text, settings: text, "ready-file": text },
+});
+
+function announce(addresses: Addresses): void {
+  const { app, bank, guide } = addresses;
+  process.stdout.write(`
+  The app:       ${app}
+  A bank:        ${bank}
+  What to try:   ${guide}
+
+  1. Open the app, sign in with a trial account, choose a secret, and store any picture as your passport.
+  2. Open an account at the bank. You answer from the app, with one consent.
+  3. Stop two custodians on the page "What to try". Then get everything back in a private window.
+
+Ctrl-C ends the demo, and deletes all that you stored.
+`);
+  const file = values["ready-file"];
+  if (file) {
+    writeFileSync(`${file}.new`, `${JSON.stringify(addresses)}\n`, { mode: 0o600 });
+    renameSync(`${file}.new`, file);
+  }
+}
+
+// The listeners stay: Ctrl-C brings one signal from the terminal, and another from the script.
+const signalled = new Promise<undefined>((resolve) => {
+  for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) {
+    process.on(signal, () => resolve(undefined));
+  }
+});
+
+let trial: Trial | undefined;
+try {
+  trial = new Trial({ ...values, port: Number(values.port) || undefined, settings: values.settings ? readJsonFile(values.settings) : {} });
+  const addresses = await Promise.race([trial.start(), signalled]);
+  if (addresses) {
+    announce(addresses);
+    await signalled;
+  }
+} catch (error) {
+  process.stderr.write(`demo: ${error instanceof Error ? error.message : String(error)}\n`);
+  process.exitCode = 1;
+}
+await trial?.stop();
+process.exit();

@@ -1,0 +1,71 @@
+import type { IncomingMessage } from "node:http";
+
+const ENGLISH = {
+  language: "en",
+  demo: "Custodian demo",
+  trial: "Trial",
+  forgets: "This trial runs on your own machine. When it ends, it deletes all that you stored.",
+  choose: "Choose a trial account",
+  madeUp: "These people are made up, and need no password. A real service shows its own sign-in here.",
+  ended: "This sign-in has ended",
+  signInAgain: "It was finished already, or it took too long. Please sign in again from the app.",
+  openApp: "Open the app",
+  openBank: "Open the bank",
+  whatToTry: "What to try",
+  store: "Store a passport",
+  storeHow: "Sign in with a trial account, and choose a secret. Then add your passport: any picture will do.",
+  answer: "Answer the bank",
+  answerHow:
+    "Open an account there. Choose “Open my app”, because a phone cannot reach this trial. Afterwards, the app shows what the bank has read.",
+  staff: "The staff's pages",
+  password: "have the password",
+  lose: "Lose your device, and two custodians",
+  loseHow: "Stop any two. Then open the app in a private window or another browser. Your account and your secret bring everything back.",
+  runs: "running",
+  stopped: "stopped",
+  stop: "Stop",
+  start: "Start",
+  running: (count: number, all: number): string => `Running: ${count} of ${all}.`,
+  enough: "That is enough to get a key back. A new account or a new secret needs all five.",
+  tooFew: "A key comes back only when three run. Nothing is lost.",
+};
+
+export type Words = typeof ENGLISH;
+
+const GERMAN: Words = {
+  language: "de",
+  demo: "Custodian-Demo",
+  trial: "Testbetrieb",
+  forgets: "Dieser Test läuft auf Ihrem eigenen Rechner. Am Ende löscht er alles, was Sie gespeichert haben.",
+  choose: "Wählen Sie ein Testkonto",
+  madeUp: "Diese Personen sind erfunden und brauchen kein Passwort. Ein echter Dienst zeigt hier seine eigene Anmeldung.",
+  ended: "Diese Anmeldung ist beendet",
+  signInAgain: "Sie war schon abgeschlossen oder hat zu lange gedauert. Bitte melden Sie sich in der App noch einmal an.",
+  openApp: "App öffnen",
+  openBank: "Bank öffnen",
+  whatToTry: "Zum Ausprobieren",
+  store: "Einen Reisepass speichern",
+  storeHow:
+    "Melden Sie sich mit einem Testkonto an und wählen Sie ein Geheimnis. Fügen Sie dann Ihren Pass hinzu: Ein beliebiges Bild genügt.",
+  answer: "Der Bank antworten",
+  answerHow:
+    "Eröffnen Sie dort ein Konto. Wählen Sie „Open my app“, denn ein Telefon erreicht diesen Test nicht. Danach zeigt die App, was die Bank gelesen hat.",
+  staff: "Die Seiten des Personals",
+  password: "haben das Passwort",
+  lose: "Das Gerät und zwei Verwahrer verlieren",
+  loseHow:
+    "Stoppen Sie zwei beliebige. Öffnen Sie dann die App in einem privaten Fenster oder einem anderen Browser. Ihr Konto und Ihr Geheimnis bringen alles zurück.",
+  runs: "läuft",
+  stopped: "gestoppt",
+  stop: "Stoppen",
+  start: "Starten",
+  running: (count, all) => `In Betrieb: ${count} von ${all}.`,
+  enough: "Das genügt, um einen Schlüssel zurückzuholen. Ein neues Konto oder ein neues Geheimnis braucht alle fünf.",
+  tooFew: "Ein Schlüssel kommt erst zurück, wenn drei laufen. Nichts ist verloren.",
+};
+
+/** Browsers list their languages with the best one first. */
+export function wordsFor({ headers }: Pick<IncomingMessage, "headers">): Words {
+  const language = /(?:^|,)\s*(en|de)\b/i.exec(headers["accept-language"] ?? "")?.[1];
+  return language?.toLowerCase() === "de" ? GERMAN : ENGLISH;
+}

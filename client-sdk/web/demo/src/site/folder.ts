@@ -1,0 +1,31 @@
+import { createHash } from "node:crypto";
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import type { SiteFile } from "./files.js";
+import { nginxConfiguration } from "./nginx.js";
+
+/**
+ * Writes `public/`, `nginx.conf` and `SHA256SUMS` into a new or empty folder.
+ * @returns The SHA-256 of `SHA256SUMS`, which stands for the whole site.
+ */
+export function writeSite(files: readonly SiteFile[], folder: string): string {
+  // nginx may be serving that folder, and would mix two versions.
+  if (existsSync(folder) && readdirSync(folder).length > 0) {
+    throw new Error(`${folder} is not empty; give each version a new folder`);
+  }
+  const contents: [string, Buffer | string][] = [
+    ...files.map(({ path, content }): [string, Buffer] => [`public${path}`, content]),
+    ["nginx.conf", nginxConfiguration(files)],
+  ];
+  // The list comes last, so a folder that has it is whole.
+  const list = contents.map(([name, content]) => `${sha256(content)}  ${name}\n`).join("");
+  for (const [name, content] of [...contents, ["SHA256SUMS", list] as const]) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), content);
+  }
+  return sha256(list);
+}
+
+function sha256(content: Buffer | string): string {
+  return createHash("sha256").update(content).digest("hex");
+}

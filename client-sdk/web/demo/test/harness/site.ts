@@ -1,0 +1,10 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { ROOT } from "../../../sdk/test/harness/repository.js";
+
+export const WEB = join(ROOT, "client-sdk/web");
+
+/** The first example in this language on the operators' page. */
+export function example(language: string): string {
+  return readFileSync(join(ROOT, "docs/operators/web-app.md"), "utf8").split(`\`\`\`${language}\n`)[1]!.split("```")[0]!;
+}

@@ -1,0 +1,94 @@
+#!/usr/bin/env bash
+# Runs the web app with real servers on this machine, until Ctrl-C. Run with --help for more.
+set -euo pipefail
+here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+root=$(dirname "$here")
+# shellcheck source=prerequisites.sh
+. "$here/prerequisites.sh"
+
+usage() {
+  cat <<'TXT'
+deploy/demo.sh [--port N] [--settings FILE] [--no-build] [--ready-file FILE]
+
+Starts five custodians, a vault, a login server with trial accounts, the web app and the sample bank, and prints their addresses. Only
+this machine can reach them. Ctrl-C stops them, and deletes all that they have stored.
+
+  --port N            the app's port. The demo also takes the nine ports after it. By default it picks ten free ones
+  --settings FILE     JSON with settings of the app to change, such as name and accent; see docs/operators/web-app.md
+  --no-build          install and build nothing, and run what the last build made
+  --ready-file FILE   when everything answers, write the addresses to this file, as JSON
+  --help              this text
+TXT
+}
+
+program=demo total_steps=3
+# shellcheck source=custodians.sh
+. "$here/custodians.sh"
+
+web="$root/client-sdk/web"
+builds=1 port="" settings="" ready_file=""
+while [ $# -gt 0 ]; do
+  case "$1" in
+    --port)
+      port=${2:-}
+      [[ $port =~ ^[1-9][0-9]{3,4}$ ]] && [ "$port" -ge 1024 ] && [ "$port" -le 65526 ] || fail "--port must be 1024 to 65526"
+      shift 2
+      ;;
+    --settings)
+      settings=${2:-}
+      [ -f "$settings" ] || fail "--settings must be a file"
+      shift 2
+      ;;
+    --ready-file)
+      ready_file=${2:-}
+      [ -n "$ready_file" ] && [ ! -d "$ready_file" ] && [ -w "$(dirname "$ready_file")" ] ||
+        fail "--ready-file must be a file in a folder that you may write to"
+      rm -f "$ready_file"
+      shift 2
+      ;;
+    --no-build) builds=""; shift ;;
+    --help | -h) usage; exit 0 ;;
+    *) usage >&2; exit 2 ;;
+  esac
+done
+
+build_all() {
+  local missing
+  mapfile -t missing < <(lacking node:nodejs npm:npm)
+  install_prerequisites "${missing[@]}"
+  printf '20.19\n%s\n' "$(node --print process.versions.node)" | sort --version-sort --check=quiet ||
+    fail "the app needs Node.js 20.19 or later, as in Debian 13; this is $(node --version)"
+  install_npm_packages "$web"
+  (cd "$web" && npm run --silent build) >"$work/web.log" 2>&1 || { tail -n 40 "$work/web.log" >&2; fail "the web app does not build"; }
+  build "$root/deploy/vault.slnf"
+}
+
+require_built() {
+  local file
+  for file in "$custodian" "$custodian_vault" "$custody" "$bank" "$web/app/dist/index.html" "$web/demo/dist/demo.js"; do
+    [ -e "$file" ] || fail "$file is missing; start again without --no-build"
+  done
+}
+
+make_work_folder
+step "installing what is missing and building; the first time takes some minutes"
+[ -z "$builds" ] || build_all
+require_built
+took "servers, app and bank are built"
+
+step "setting up five custodians, each with its own HSM token, and a vault"
+make_authorities
+for i in 1 2 3 4 5; do
+  name=$(node_name "$i")
+  make_node "$name"
+  SOFTHSM2_CONF="$work/$name/softhsm2.conf" "$custodian" log keys --json --config "$work/$name/node.json" >"$work/$name/log-keys.json"
+done
+make_vault
+took "their files are in $work"
+
+step "starting them, the login server, the app and the bank"
+node "$web/demo/dist/demo.js" --folder "$work" --app "$web/app/dist" --node "$custodian" --vault "$custodian_vault" --bank "$bank" \
+  --port "$port" --settings "$settings" --ready-file "$ready_file" 2>"$work/demo.log" &
+pids+=($!)
+# oidc-provider warns of all that is unfit for real users, such as sessions in memory.
+wait "${pids[0]}" || { grep -v 'oidc-provider WARNING' "$work/demo.log" >&2; exit 1; }
