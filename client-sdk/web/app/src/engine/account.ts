@@ -22,6 +22,7 @@ export class Account {
 
   readonly #person: string;
   #busy = 0;
+  #restart: number | undefined;
 
   constructor(
     readonly settings: Settings,
@@ -58,10 +59,31 @@ export class Account {
     };
   }
 
+  vaultOptionsOrThrow(): VaultOptions {
+    if (!this.vaultOptions) {
+      throw new TypeError("the settings name no vault");
+    }
+    return this.vaultOptions;
+  }
+
   /** The client for the key that this browser uses. */
   async custody(): Promise<CustodianClient> {
-    const { restart } = await this.device.read();
+    const restart = await this.restart();
     return restart ? this.firstCustody.forRestart(restart) : this.firstCustody;
+  }
+
+  /** The number under which the person has started over, or 0. */
+  async restart(): Promise<number> {
+    return (this.#restart ??= (await this.device.read()).restart ?? 0);
+  }
+
+  /** The browser remembers it only after {@link rememberRestart}. Locking takes a choice back, and so does undefined. */
+  chooseRestart(number: number | undefined): void {
+    this.#restart = number;
+  }
+
+  async rememberRestart(): Promise<void> {
+    return this.device.note({ restart: await this.restart() });
   }
 
   /** Runs work that the user should not break off. Meanwhile the app does not lock, and the browser asks before it closes the tab. */

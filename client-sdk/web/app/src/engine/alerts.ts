@@ -1,3 +1,4 @@
+import { VaultClient } from "@custodian/client/vault";
 import type { Session } from "./session.js";
 import { mostAtOneNode } from "./stage.js";
 
@@ -31,6 +32,15 @@ export class Alerts {
   ofVault(): VaultAlerts {
     const { resetTime, isPaused } = this.session.vault;
     return { resetTime, isPaused };
+  }
+
+  /** Ends a reset that somebody has asked for. */
+  async cancelReset(): Promise<void> {
+    const { account, key } = this.session;
+    return this.session.change(async (vault) => {
+      (await VaultClient.undoReset(key.recovered.privateKey, account.vaultOptionsOrThrow())).dispose();
+      await vault.refresh();
+    });
   }
 
   /** Reads the changes of other devices. */

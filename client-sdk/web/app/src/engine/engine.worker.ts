@@ -4,16 +4,20 @@ import { expose } from "comlink";
 import type { Settings } from "../settings/settings.js";
 import { Account } from "./account.js";
 import { carryProblems } from "./bridge.js";
-import { Entrance } from "./entrance.js";
+import { Entrance, loadVaultClient } from "./entrance.js";
 import type { Features } from "./features.js";
+import { Rescue } from "./rescue.js";
 import type { Publish } from "./topics.js";
 
 export interface Engine extends Features {
   readonly life: {
     /** @param topics The worker posts `[name, value]` here. */
     start(settings: Settings, user: OpenIdUser, topics: MessagePort): void;
+    /** Loads the code behind the secret, while the person types it. */
+    warmUp(): Promise<void>;
   };
   readonly entrance: Entrance;
+  readonly rescue: Rescue;
 }
 
 const engine: Partial<Engine> = {
@@ -21,14 +25,14 @@ const engine: Partial<Engine> = {
     start(settings, user, topics) {
       const publish: Publish = (name, value) => topics.postMessage([name, value]);
       const account = new Account(settings, user, publish);
-      // The first screen does not wait for the features. They load while the person types.
-      let features = import("./features.js");
       const entrance = new Entrance(account, async (key, session) => {
-        features = features.catch(() => import("./features.js"));
-        const { featuresOfKey, featuresOfVault } = await features;
+        const { featuresOfKey, featuresOfVault } = await import("./features.js");
         Object.assign(engine, featuresOfKey(key), session && featuresOfVault(session));
       });
-      Object.assign(engine, { entrance });
+      Object.assign(engine, { entrance, rescue: new Rescue(account, entrance) });
+    },
+    async warmUp() {
+      await Promise.all([import("./features.js"), loadVaultClient()]);
     },
   },
 };

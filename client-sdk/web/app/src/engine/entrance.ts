@@ -1,5 +1,5 @@
 import { hintsAfterWrong, type RecoverOptions, throwIfWeak } from "@custodian/client/custody";
-import { VaultClient, type VaultOptions } from "@custodian/client/vault";
+import type { VaultClient, VaultOptions } from "@custodian/client/vault";
 import type { Account } from "./account.js";
 import { ProblemError, problemOf } from "./problem.js";
 import { drawRoot } from "./root.js";
@@ -10,6 +10,11 @@ const SHORTEST_ROOT = 32;
 
 /** Opens a vault with a root. */
 export type Opener = (root: Uint8Array, options: VaultOptions) => Promise<VaultClient>;
+
+/** The first screen does not wait for the vault's code. */
+export async function loadVaultClient(): Promise<typeof VaultClient> {
+  return (await import("./vault-client.js")).VaultClient;
+}
 
 /** The way from a login to an open vault. */
 export class Entrance {
@@ -43,17 +48,20 @@ export class Entrance {
   }
 
   /**
-   * For a person who has nothing yet: keeps a key, and opens a new vault with it. The vault begins only after the key has come back once.
+   * For a person whose custodians keep nothing yet: keeps a key, and opens the vault with it. A vault begins only after the key has come back once.
    * A crash before the enrolment leaves nothing. After it, the secret unlocks as usual.
-   * @param key The person's own key, if the app has no vault.
+   * @param ownKey Without it, the app makes a root. If the person has a vault, it must be the key of that one. It is zeroed.
    */
-  async begin(secret: string, key: Uint8Array = drawRoot()): Promise<void> {
+  async begin(secret: string, ownKey?: Uint8Array): Promise<void> {
+    const key = ownKey ?? drawRoot();
     return this.#withCustodians(secret, async () => {
       // Another tab or device may have been faster.
-      if ((await this.#findStage()).name !== "new") {
+      const { name } = await this.#findStage();
+      if (name !== "new" && !(name === "keyless" && ownKey && (await this.fitsVault(key)))) {
         throw ProblemError.of("custody.hasKey");
       }
       await (await this.account.custody()).enroll(key, secret, this.account.reporting);
+      await this.account.rememberRestart();
       await this.#recover(secret);
     }).finally(() => key.fill(0));
   }
@@ -63,7 +71,7 @@ export class Entrance {
   }
 
   /** Opens the vault with the key that is back. If that fails, the key stays, so the person need not type the secret again. */
-  async open(opener: Opener = (root, options) => VaultClient.open(root, options)): Promise<void> {
+  async open(opener: Opener = async (root, options) => (await loadVaultClient()).open(root, options)): Promise<void> {
     const { key, account } = this;
     try {
       if (account.vaultOptions) {
@@ -98,28 +106,29 @@ export class Entrance {
       throw found.absence;
     }
     this.#hasOtherKeys = found.leftovers.length > 0;
-    return stageOf(found, !found.record && vaultOptions ? await VaultClient.describe(vaultOptions) : undefined, Date.now());
+    return stageOf(found, !found.record && vaultOptions ? await (await loadVaultClient()).describe(vaultOptions) : undefined, Date.now());
   }
 
   async #recover(secret: string): Promise<void> {
     const { account } = this;
     const custody = await account.custody();
     // The custodians give the attempt back only after `accept`, and a large vault opens slowly. So ask only if there is a choice.
-    const choosing: RecoverOptions = this.#hasOtherKeys ? { accept: (key) => this.#fitsVault(key) } : {};
+    const choosing: RecoverOptions = this.#hasOtherKeys ? { accept: (key) => this.fitsVault(key) } : {};
     const recovered = await custody.recover(secret, { ...account.reporting, ...choosing });
     this.forget();
     this.#key = new HeldKey(account, custody, recovered);
     void account.busy(() => recovered.settlement);
-    await this.open();
+    await Promise.all([account.rememberRestart(), this.open()]);
   }
 
-  async #fitsVault(key: Uint8Array): Promise<boolean> {
+  /** False if the person has a vault that this key does not open. */
+  async fitsVault(key: Uint8Array): Promise<boolean> {
     const { vaultOptions } = this.account;
     if (!vaultOptions || key.length < SHORTEST_ROOT) {
       return !vaultOptions;
     }
     try {
-      (await VaultClient.open(key, { ...vaultOptions, createAccount: false })).dispose();
+      (await (await loadVaultClient()).open(key, { ...vaultOptions, createAccount: false })).dispose();
       return true;
     } catch (thrown) {
       const { kind } = problemOf(thrown);
@@ -140,7 +149,7 @@ export class Entrance {
       await this.account.inTurn(work);
     } catch (thrown) {
       const stage = await this.#findStage().catch(() => undefined);
-      if (stage) {
+      if (stage?.name === "locked") {
         this.#show(stage);
       }
       const problem = problemOf(thrown);

@@ -12,7 +12,7 @@ export type ProblemKind =
   | `secret.${SecretProblem}`
   | `custody.${(typeof CUSTODY)[keyof typeof CUSTODY]}`
   | `vault.${VaultFailure | Exclude<VaultCause, "other" | "tokenRejected">}`
-  | "key.tooShort";
+  | `key.${"tooShort" | "empty" | "other"}`;
 
 export interface Problem {
   readonly kind: ProblemKind;
@@ -80,9 +80,9 @@ function kindByName(error: Error): ProblemKind {
     case "UnsupportedSecretError":
       return `secret.${(error as Error & { problem: SecretProblem }).problem}`;
     case "TokenRejectedError":
-      return ofRejectedTokens([...(error as WrongSecretError).nodes.values()]);
+      return ofRejectedTokens([...(error as Error & Pick<WrongSecretError, "nodes">).nodes.values()]);
     case "VaultError": {
-      const { failure, cause, outcome } = error as VaultError;
+      const { failure, cause, outcome } = error as Error & Pick<VaultError, "failure" | "cause" | "outcome">;
       return cause === "tokenRejected" ? ofRejectedTokens([outcome]) : `vault.${cause === "other" ? failure : cause}`;
     }
     default:

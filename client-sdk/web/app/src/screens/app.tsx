@@ -1,7 +1,7 @@
-import { lazy, type ReactNode, Suspense, useEffect } from "react";
+import { type ReactNode, Suspense, useEffect } from "react";
 import { I18nProvider } from "react-aria-components";
 import type { Problem } from "../engine/problem.js";
-import { useTopic } from "../page/engine.js";
+import { engine, useTopic } from "../page/engine.js";
 import { useIdleLock, useLeaveWarning } from "../page/guards.js";
 import { useLocale } from "../page/language.js";
 import { FOR_OTHER_TAB } from "../page/login.js";
@@ -10,9 +10,7 @@ import { FirstTime } from "./entrance/first-time.js";
 import { Looking, Unknown } from "./entrance/looking.js";
 import { SignIn, SignInForOtherTab } from "./entrance/sign-in.js";
 import { Unlock } from "./entrance/unlock.js";
-
-const loadInside = (): Promise<typeof import("./frame/inside.js")> => import("./frame/inside.js");
-const Inside = lazy(async () => ({ default: (await loadInside()).Inside }));
+import { CantGetIn, Inside, KeepKey, KeyIsBack, loadInside, Troubled } from "./later.js";
 
 interface AppProps {
   /** Whether the provider has just sent the person back. */
@@ -38,12 +36,13 @@ export function App({ isAnswered, refusal }: AppProps): ReactNode {
 
 function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
   const stage = useTopic("stage");
+  const { vault } = useSite().settings;
   const hasKey = stage.name === "open" || stage.name === "troubled";
   useIdleLock(hasKey);
   useLeaveWarning();
   // The screens behind the secret load while the person types.
   useEffect(() => {
-    const load = (): void => void loadInside().catch(() => undefined);
+    const load = (): void => void Promise.all([loadInside(), engine().life.warmUp()]).catch(() => undefined);
     addEventListener("input", load, { once: true });
     return () => removeEventListener("input", load);
   }, []);
@@ -56,14 +55,15 @@ function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
       case "unknown":
         return stage.problem.kind === "login.ended" ? <SignIn refusal={refusal} /> : <Unknown problem={stage.problem} />;
       case "new":
-        return <FirstTime />;
+        return vault ? <FirstTime /> : <KeepKey />;
       case "locked":
         return <Unlock stage={stage} />;
       case "keyless":
+        return <CantGetIn reason="keyless" />;
       case "troubled":
-        return <Looking />;
+        return <Troubled problem={stage.problem} />;
       case "open":
-        return <Inside />;
+        return vault ? <Inside /> : <KeyIsBack />;
     }
   }
 }

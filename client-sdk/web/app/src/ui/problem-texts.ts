@@ -33,6 +33,11 @@ export const useProblemTexts = texts<Record<ProblemKind, readonly [string, strin
     "custody.tooLarge": ["That file is too large for a key", "Choose the key's own file. It has a few kilobytes."],
     "custody.memory": ["This device has too little free memory", "Close other tabs, or use another device. This try was not counted."],
     "key.tooShort": ["That key cannot open a vault", "It is too short. A vault's key has at least 32 bytes."],
+    "key.empty": ["That file is empty", "Choose the file that has your key."],
+    "key.other": [
+      "That file does not open your vault",
+      "Choose the file exactly as it was saved. An editor or a mail program may have changed it.",
+    ],
     "vault.unavailable": ["Your vault does not answer", "Check your connection, and try again in a moment."],
     "vault.refused": ["The vault refused this", "Try again later. If it keeps happening, tell support."],
     "vault.untrustworthy": ["The vault cannot be trusted right now", "It shows something that you did not store. Please tell support."],
@@ -115,6 +120,11 @@ export const useProblemTexts = texts<Record<ProblemKind, readonly [string, strin
     "custody.tooLarge": ["Diese Datei ist zu groß für einen Schlüssel", "Wählen Sie die Schlüsseldatei selbst. Sie hat wenige Kilobyte."],
     "custody.memory": ["Dieses Gerät hat zu wenig freien Speicher", "Schließen Sie andere Tabs. Dieser Versuch wurde nicht gezählt."],
     "key.tooShort": ["Dieser Schlüssel kann keinen Tresor öffnen", "Er ist zu kurz. Der Schlüssel eines Tresors hat mindestens 32 Byte."],
+    "key.empty": ["Diese Datei ist leer", "Wählen Sie die Datei mit Ihrem Schlüssel."],
+    "key.other": [
+      "Diese Datei öffnet Ihren Tresor nicht",
+      "Wählen Sie die Datei so, wie sie gespeichert wurde. Ein Editor oder Mailprogramm kann sie verändert haben.",
+    ],
     "vault.unavailable": ["Ihr Tresor antwortet nicht", "Prüfen Sie Ihre Verbindung und versuchen Sie es gleich noch einmal."],
     "vault.refused": ["Der Tresor hat das abgelehnt", "Versuchen Sie es später erneut. Hilft das nicht, fragen Sie den Support."],
     "vault.untrustworthy": [

@@ -1,6 +1,183 @@
-import type { ReactNode } from "react";
-import { Screen } from "../../ui/screen.js";
+import {
+  Eye,
+  FilePlus,
+  History,
+  KeyRound,
+  LockKeyholeOpen,
+  type LucideIcon,
+  RefreshCw,
+  Share2,
+  ShieldOff,
+  Trash2,
+  TriangleAlert,
+} from "lucide-react";
+import { type ReactNode, useState } from "react";
+import type { Story } from "../../engine/activity/activity.js";
+import type { Entry, EntryKind } from "../../engine/activity/entries.js";
+import { engine } from "../../page/engine.js";
+import { useFormats } from "../../page/formats.js";
+import { texts } from "../../page/language.js";
+import { useOnce } from "../../page/work.js";
+import { Button } from "../../ui/button.js";
+import { Notice, type Tone } from "../../ui/notice.js";
+import { Loaded, ProblemNotice } from "../../ui/problem-notice.js";
+import { Empty, Row, Rows, Screen, Section } from "../../ui/screen.js";
+import "./activity.css";
+import { useEntryTexts } from "./entry-texts.js";
+
+const AT_ONCE = 100;
+
+const useTexts = texts({
+  en: {
+    title: "Activity",
+    lead: "What happened to your key and your things. The last seconds may be missing.",
+    refresh: "Refresh",
+    more: "Show older",
+    cutOff: "There are older events, which are not shown here.",
+    empty: "Nothing yet",
+    emptyAdvice: "Every unlocking and every reading will appear here.",
+    thisDevice: "this browser",
+    otherDevice: "another device",
+    reported: (count: number, all: number) => `reported by ${count} of ${all} custodians`,
+    verified: "Verified",
+    partly: "Not all of this is verified",
+    signed: (count: number, all: number) => `This device has checked the signatures of ${count} of ${all} custodians.`,
+    vaultSigned: "It has checked those of the vault.",
+    vaultUnsigned: "It could not check the vault's word.",
+    faulty: (names: string) => `The list of ${names} is not in order, and is left out.`,
+  },
+  de: {
+    title: "Verlauf",
+    lead: "Was mit Ihrem Schlüssel und Ihrer Ablage geschah. Die letzten Sekunden können fehlen.",
+    refresh: "Aktualisieren",
+    more: "Ältere zeigen",
+    cutOff: "Es gibt ältere Ereignisse, die hier nicht stehen.",
+    empty: "Noch nichts",
+    emptyAdvice: "Jedes Entsperren und jedes Lesen erscheint hier.",
+    thisDevice: "dieser Browser",
+    otherDevice: "anderes Gerät",
+    reported: (count: number, all: number) => `gemeldet von ${count} der ${all} Verwahrer`,
+    verified: "Geprüft",
+    partly: "Nicht alles hier ist geprüft",
+    signed: (count: number, all: number) => `Dieses Gerät hat die Signaturen von ${count} der ${all} Verwahrer geprüft.`,
+    vaultSigned: "Die des Tresors hat es geprüft.",
+    vaultUnsigned: "Die Angaben des Tresors konnte es nicht prüfen.",
+    faulty: (names: string) => `Die Liste von ${names} ist fehlerhaft und fehlt hier.`,
+  },
+});
+
+const LOOKS: Partial<Record<EntryKind, readonly [LucideIcon, Tone?]>> = {
+  "key.attempt": [TriangleAlert, "warning"],
+  "key.recovered": [LockKeyholeOpen],
+  "key.destroyedByOperator": [TriangleAlert, "danger"],
+  "vault.put": [FilePlus],
+  "vault.removed": [Trash2],
+  "vault.granted": [Share2],
+  "vault.withdrawn": [ShieldOff],
+  "vault.read": [Eye],
+  "vault.readByMe": [Eye],
+  "vault.resetAsked": [TriangleAlert, "danger"],
+  "vault.setAside": [TriangleAlert, "danger"],
+};
 
 export function Activity(): ReactNode {
-  return <Screen title="Activity">{null}</Screen>;
+  const t = useTexts();
+  const [round, setRound] = useState(0);
+  const story = useOnce(() => engine().activity.read(), String(round));
+  const refresh = (
+    <Button icon={RefreshCw} onPress={() => setRound(round + 1)}>
+      {t.refresh}
+    </Button>
+  );
+  return (
+    <Screen title={t.title} lead={t.lead} actions={refresh}>
+      <Loaded query={story}>
+        {(read) => (
+          <>
+            <ProblemNotice problem={read.problem} />
+            <Verification story={read} />
+            <Days story={read} />
+          </>
+        )}
+      </Loaded>
+    </Screen>
+  );
+}
+
+function Verification({ story: { custodians, isVaultSigned } }: { story: Story }): ReactNode {
+  const t = useTexts();
+  const { list } = useFormats();
+  const isWhole = isVaultSigned && custodians && custodians.signed === custodians.all;
+  return (
+    <Notice tone={isWhole ? "good" : "warning"} title={isWhole ? t.verified : t.partly}>
+      {custodians && t.signed(custodians.signed, custodians.all)} {isVaultSigned ? t.vaultSigned : t.vaultUnsigned}{" "}
+      {custodians && custodians.faulty.length > 0 && t.faulty(list(custodians.faulty))}
+    </Notice>
+  );
+}
+
+function Days({ story: { entries, custodians, isCutOff } }: { story: Story }): ReactNode {
+  const t = useTexts();
+  const { date } = useFormats();
+  const [count, setCount] = useState(AT_ONCE);
+  if (entries.length === 0) {
+    return (
+      <Empty icon={History} title={t.empty}>
+        {t.emptyAdvice}
+      </Empty>
+    );
+  }
+  const days = new Map<string, Entry[]>();
+  for (const entry of entries.slice(0, count)) {
+    const day = date(entry.time);
+    days
+      .set(day, days.get(day) ?? [])
+      .get(day)
+      ?.push(entry);
+  }
+  return (
+    <div className="stack activity">
+      {[...days].map(([day, ofDay]) => (
+        <Section key={day} title={day}>
+          <Rows>
+            {ofDay.map((entry, at) => (
+              <EntryRow key={at} entry={entry} all={custodians?.all ?? 0} />
+            ))}
+          </Rows>
+        </Section>
+      ))}
+      {count < entries.length ? (
+        <Button onPress={() => setCount(count + AT_ONCE)}>{t.more}</Button>
+      ) : (
+        isCutOff && <p className="muted">{t.cutOff}</p>
+      )}
+    </div>
+  );
+}
+
+/** @param all How many custodians there are. */
+function EntryRow({ entry, all }: { entry: Entry; all: number }): ReactNode {
+  const t = useTexts();
+  const { sentences, unknownThing, unknownOther } = useEntryTexts();
+  const { timeOfDay } = useFormats();
+  const { kind, thing, other, isFromThisDevice, custodians = all } = entry;
+  const sentence = sentences[kind === "vault.put" && entry.isNewVersion ? "newVersion" : kind];
+  const [icon = KeyRound, tone] = LOOKS[kind] ?? [];
+  const details = [
+    timeOfDay(entry.time),
+    isFromThisDevice !== undefined && (isFromThisDevice ? t.thisDevice : t.otherDevice),
+    custodians < all && t.reported(custodians, all),
+  ];
+  return (
+    <Row
+      icon={icon}
+      tone={tone}
+      title={
+        typeof sentence === "string"
+          ? sentence
+          : sentence(thing ? <bdi>{thing}</bdi> : unknownThing, other ? <bdi>{other}</bdi> : unknownOther)
+      }
+      detail={details.filter(Boolean).join(" · ")}
+    />
+  );
 }

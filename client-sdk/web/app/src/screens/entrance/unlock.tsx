@@ -1,12 +1,14 @@
 import { LockKeyhole } from "lucide-react";
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
 import type { Locked } from "../../engine/stage.js";
 import { engine } from "../../page/engine.js";
 import { texts } from "../../page/language.js";
 import { useIsLoginTooOld, useSite } from "../../page/site.js";
 import { useAction } from "../../page/work.js";
+import { Button } from "../../ui/button.js";
 import { Gate } from "../../ui/gate.js";
 import { Notice } from "../../ui/notice.js";
+import { CantGetIn } from "../later.js";
 import { RequestWaits } from "./request-waits.js";
 import { SecretForm } from "./secret-form.js";
 import { SignIn } from "./sign-in.js";
@@ -17,6 +19,7 @@ const useTexts = texts({
     key: "Get your key back",
     unlock: "Unlock",
     getBack: "Get my key back",
+    cantGetIn: "I can't get in",
     foreign: (count: number) => `${count === 1 ? "One attempt" : `${count} attempts`} came from another device`,
     foreignAdvice: "If that was not you, somebody has your sign-in. Change its password.",
   },
@@ -25,6 +28,7 @@ const useTexts = texts({
     key: "Schlüssel zurückholen",
     unlock: "Entsperren",
     getBack: "Meinen Schlüssel zurückholen",
+    cantGetIn: "Ich komme nicht hinein",
     foreign: (count: number) => `${count === 1 ? "Ein Versuch kam" : `${count} Versuche kamen`} von einem anderen Gerät`,
     foreignAdvice: "Wenn Sie das nicht waren, kennt jemand Ihre Anmeldung. Ändern Sie deren Passwort.",
   },
@@ -34,8 +38,15 @@ export function Unlock({ stage }: { stage: Locked }): ReactNode {
   const t = useTexts();
   const { vault } = useSite().settings;
   const action = useAction();
+  const [needsHelp, setNeedsHelp] = useState(false);
   if (useIsLoginTooOld() && !action.isRunning) {
     return <SignIn />;
+  }
+  if (stage.isExhausted) {
+    return <CantGetIn reason="exhausted" />;
+  }
+  if (needsHelp) {
+    return <CantGetIn reason="asked" onBack={() => setNeedsHelp(false)} />;
   }
   return (
     <Gate icon={LockKeyhole} title={vault ? t.vault : t.key}>
@@ -51,6 +62,9 @@ export function Unlock({ stage }: { stage: Locked }): ReactNode {
         action={action}
         onSubmit={(secret) => action.run(() => engine().entrance.unlock(secret))}
       />
+      <Button look="quiet" isDisabled={action.isRunning} onPress={() => setNeedsHelp(true)}>
+        {t.cantGetIn}
+      </Button>
     </Gate>
   );
 }

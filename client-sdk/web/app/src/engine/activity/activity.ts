@@ -1,0 +1,41 @@
+import { type Problem, problemOf } from "../problem.js";
+import type { Session } from "../session.js";
+import { entriesOf, type Entry } from "./entries.js";
+
+export interface Story {
+  readonly entries: readonly Entry[];
+  /** Undefined if no custodian's history could be read. */
+  readonly custodians: { readonly all: number; readonly signed: number; readonly faulty: readonly string[] } | undefined;
+  /** Undefined if the vault's history could not be read. */
+  readonly isVaultSigned: boolean | undefined;
+  readonly isCutOff: boolean;
+  /** Why one of the two histories is missing. */
+  readonly problem: Problem | undefined;
+}
+
+/** What happened to the person's key and vault. */
+export class Activity {
+  constructor(private readonly session: Session) {}
+
+  /** If one of the two histories fails, the person still gets the other. */
+  async read(): Promise<Story> {
+    const { key, vault } = this.session;
+    const problems: Problem[] = [];
+    const orNothing = async <T>(reading: Promise<T>): Promise<T | undefined> =>
+      reading.catch((thrown: unknown) => void problems.push(problemOf(thrown)));
+    const [ofKey, ofVault] = await Promise.all([orNothing(key.custody.history()), orNothing(vault.refresh().then(() => vault.history()))]);
+    const domains = (await vault.shares.list()).flatMap(({ id, question }) => (question ? [[id, question.domain] as const] : []));
+    const { nodes, participants } = key.custody.custodians;
+    return {
+      entries: entriesOf(ofKey?.events ?? [], ofVault?.events ?? [], new Map(domains)),
+      custodians: ofKey && {
+        all: participants.length,
+        signed: participants.filter(({ id }) => ofKey.signedBy.includes(id)).length,
+        faulty: nodes.filter(({ id }) => ofKey.nodes.get(id)?.condition === "faulty").map(({ operator }) => operator),
+      },
+      isVaultSigned: ofVault?.isSigned,
+      isCutOff: (ofVault?.isCutOff ?? false) || (ofKey?.cutOff.length ?? 0) > 0,
+      problem: problems[0],
+    };
+  }
+}

@@ -1,0 +1,53 @@
+/** Joins the histories of custodians and vault into one list. Pure. */
+import type { HistoryEvent, HistoryEventKind } from "@custodian/client/custody";
+import type { VaultEvent, VaultHistoryEvent } from "@custodian/client/vault";
+
+/** These change nothing that a person could notice. */
+const UNTOLD = ["stored", "removed", "resealed"] as const;
+
+export type EntryKind =
+  `key.${Exclude<HistoryEventKind, (typeof UNTOLD)[number]>}` | `vault.${Exclude<VaultEvent, "keyringChanged">}` | "vault.readByMe";
+
+export interface Entry {
+  readonly time: Date;
+  readonly kind: EntryKind;
+  /** The item's name, if the vault still has it. */
+  readonly thing?: string;
+  /** The contact or business on the other side. */
+  readonly other?: string;
+  readonly isNewVersion?: boolean;
+  /** Undefined if the entry is no attempt, or if the logs do not tell. */
+  readonly isFromThisDevice?: boolean;
+  /** How many custodians report it. */
+  readonly custodians?: number;
+}
+
+/**
+ * The newest first.
+ * @param domains The business of each grant that answers a request.
+ */
+export function entriesOf(
+  key: readonly HistoryEvent[],
+  vault: readonly VaultHistoryEvent[],
+  domains: ReadonlyMap<string, string>,
+): Entry[] {
+  return [...key.flatMap(ofKey), ...vault.flatMap((event) => ofVault(event, domains))].sort((a, b) => b.time.getTime() - a.time.getTime());
+}
+
+function ofKey({ time, kind, isFromThisDevice, nodes }: HistoryEvent): Entry[] {
+  return UNTOLD.some((untold) => untold === kind)
+    ? []
+    : [{ time, kind: `key.${kind}` as EntryKind, isFromThisDevice, custodians: nodes.length }];
+}
+
+function ofVault(
+  { time, event, item, version, other, grants, isOwnReading }: VaultHistoryEvent,
+  domains: ReadonlyMap<string, string>,
+): Entry[] {
+  if (event === "keyringChanged") {
+    return [];
+  }
+  const domain = grants.map((grant) => domains.get(grant)).find(Boolean);
+  const kind = isOwnReading ? "vault.readByMe" : (`vault.${event}` as const);
+  return [{ time, kind, thing: item?.card.name || undefined, other: domain ?? (other?.name || undefined), isNewVersion: version > 1 }];
+}

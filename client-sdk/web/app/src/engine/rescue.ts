@@ -1,0 +1,111 @@
+import type { Account } from "./account.js";
+import { type Entrance, loadVaultClient } from "./entrance.js";
+import { ProblemError } from "./problem.js";
+import { isInUse } from "./stage.js";
+
+const NUMBERS = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9];
+
+/** More than any custodian takes. A larger file is not read. */
+const LARGEST_KEY = 64 * 1024;
+
+/** The keys that the custodians keep for a person. The first has the number 0, and each fresh start another. */
+export interface KeptKeys {
+  /** The number that this browser uses now. */
+  readonly present: number;
+  readonly kept: readonly { readonly number: number; readonly created: Date | undefined }[];
+  /** The numbers under which the custodians certainly keep nothing. */
+  readonly free: readonly number[];
+}
+
+export interface VaultState {
+  /** False if there is none, or if a reset has set it aside. */
+  readonly isInUse: boolean;
+  readonly resetTime: Date | undefined;
+}
+
+/** The ways on for a person who cannot get in. None of them destroys a key or a vault. */
+export class Rescue {
+  constructor(
+    private readonly account: Account,
+    private readonly entrance: Entrance,
+  ) {}
+
+  /** It costs no attempt. */
+  async keys(): Promise<KeptKeys> {
+    const { firstCustody } = this.account;
+    const [first, found] = await Promise.all([firstCustody.describe(), firstCustody.describeRestarts()]);
+    if (first.absence?.name !== "RecordNotFoundError") {
+      found.set(0, first);
+    }
+    const unknown = [...found.values()].find(({ absence }) => absence)?.absence;
+    if (unknown) {
+      throw unknown;
+    }
+    return {
+      present: await this.account.restart(),
+      kept: NUMBERS.filter((number) => found.has(number)).map((number) => ({ number, created: found.get(number)?.record?.created })),
+      free: NUMBERS.filter((number) => !found.has(number)),
+    };
+  }
+
+  /** Goes on under a number that the person has picked. A thief of the login could have put a guess of the secret under any other. */
+  async choose(number: number): Promise<void> {
+    this.account.chooseRestart(number);
+    return this.entrance.look();
+  }
+
+  /** Throws unless the file can be kept, and opens the person's vault if they have one. */
+  async checkKey(file: Blob): Promise<void> {
+    const key = await keyIn(file);
+    if (!(await this.entrance.fitsVault(key).finally(() => key.fill(0)))) {
+      throw ProblemError.of("key.other");
+    }
+  }
+
+  /** Keeps the person's own key under a new secret. The keys under other numbers stay. */
+  async keep(file: Blob, secret: string, number?: number): Promise<void> {
+    const key = await keyIn(file);
+    this.account.chooseRestart(number ?? (await this.account.restart()));
+    return this.entrance.begin(secret, key).finally(() => this.account.chooseRestart(undefined));
+  }
+
+  async vault(): Promise<VaultState> {
+    const { vaultOptions } = this.account;
+    const found = vaultOptions && (await (await loadVaultClient()).describe(vaultOptions));
+    return { isInUse: found ? isInUse(found, Date.now()) : false, resetTime: found?.resetTime };
+  }
+
+  /** Asks the vault to set the account aside after a wait, so that a new one can begin. */
+  async reset(): Promise<void> {
+    await (await loadVaultClient()).reset(this.account.vaultOptionsOrThrow());
+  }
+
+  /** Opens the vault with the key that is back, in one of the ways that the person can choose after a failure. */
+  async open(way: "again" | "undoReset" | "believeVault"): Promise<void> {
+    return this.account.busy(() =>
+      this.entrance.open(async (root, options) => {
+        const client = await loadVaultClient();
+        return way === "undoReset"
+          ? client.undoReset(root, options, true)
+          : client.open(root, { ...options, discardStore: way === "believeVault" });
+      }),
+    );
+  }
+
+  /** The key that is back, for a person who has no open vault. They have just typed their secret. */
+  keyFile(): Blob {
+    const key = this.entrance.key.recovered.privateKey.slice();
+    try {
+      return new Blob([key]);
+    } finally {
+      key.fill(0);
+    }
+  }
+}
+
+async function keyIn(file: Blob): Promise<Uint8Array> {
+  if (file.size === 0 || file.size > LARGEST_KEY) {
+    throw ProblemError.of(file.size === 0 ? "key.empty" : "custody.tooLarge");
+  }
+  return new Uint8Array(await file.arrayBuffer());
+}

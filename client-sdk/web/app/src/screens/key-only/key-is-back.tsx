@@ -1,0 +1,41 @@
+import { Download, ShieldCheck } from "lucide-react";
+import type { ReactNode } from "react";
+import { download } from "../../page/download.js";
+import { engine, lock } from "../../page/engine.js";
+import { texts } from "../../page/language.js";
+import { useAction } from "../../page/work.js";
+import { Button } from "../../ui/button.js";
+import { Gate } from "../../ui/gate.js";
+import { ProblemNotice } from "../../ui/problem-notice.js";
+
+const useTexts = texts({
+  en: {
+    title: "Your key is here",
+    lead: "It has just come back from the custodians, and they go on keeping it. Show its file to nobody.",
+    download: "Download my key",
+    lock: "Lock",
+  },
+  de: {
+    title: "Ihr Schlüssel ist da",
+    lead: "Er kam gerade von den Verwahrern zurück, und sie hüten ihn weiter. Zeigen Sie die Datei niemandem.",
+    download: "Schlüssel herunterladen",
+    lock: "Sperren",
+  },
+});
+
+/** What an app without a vault shows behind the secret. */
+export function KeyIsBack(): ReactNode {
+  const t = useTexts();
+  const { run, problem } = useAction();
+  return (
+    <Gate icon={ShieldCheck} tone="good" title={t.title} lead={t.lead}>
+      <ProblemNotice problem={problem} />
+      <Button look="primary" icon={Download} onPress={() => run(async () => download(await engine().rescue.keyFile(), "private.key"))}>
+        {t.download}
+      </Button>
+      <Button look="quiet" onPress={lock}>
+        {t.lock}
+      </Button>
+    </Gate>
+  );
+}

@@ -1,0 +1,123 @@
+import { CircleHelp, FileKey, KeyRound, LifeBuoy, Lightbulb, RotateCcw, Search, SearchX } from "lucide-react";
+import { type ReactNode, useState } from "react";
+import { texts } from "../../page/language.js";
+import { useSite } from "../../page/site.js";
+import { Button, LinkButton } from "../../ui/button.js";
+import { Gate, Points } from "../../ui/gate.js";
+import { LostBoth } from "./lost-both.js";
+import { Options } from "./options.js";
+import { OtherKeys } from "./other-keys.js";
+import { WithKeyFile } from "./with-key-file.js";
+
+const useTexts = texts<Texts>({
+  en: {
+    reasons: {
+      asked: ["Let's get you in", "Nothing here costs an attempt, and nothing deletes your data."],
+      exhausted: [
+        "Your secret no longer works",
+        "There were too many wrong attempts. If they were not yours, change the password of your sign-in.",
+      ],
+      keyless: ["The custodians keep no key for your vault", "You have a vault, and nothing in it is lost. But it needs its key."],
+    },
+    ways: {
+      unsure: ["I am not sure of my secret", "Some things to check before you try"],
+      keyFile: ["I have my key as a file", "Choose a new secret, and keep everything"],
+      otherKeys: ["I have started over before", "Use the key of that fresh start"],
+      lostBoth: ["I have neither secret nor key file", "Begin again, with nothing in it"],
+    },
+    look: "Look in your password manager, and for a note. It may be four words with spaces between them.",
+    type: "Press the eye to see what you type. Capital letters and spaces count.",
+    notPassword: "It is not the password with which you sign in. If you have changed your secret, use the newest one.",
+    help: "Ask support",
+    back: "Back",
+  },
+  de: {
+    reasons: {
+      asked: ["So kommen Sie hinein", "Nichts hier kostet einen Versuch, und nichts löscht Ihre Daten."],
+      exhausted: [
+        "Ihr Geheimnis gilt nicht mehr",
+        "Es gab zu viele falsche Versuche. Waren es nicht Ihre, ändern Sie das Passwort Ihrer Anmeldung.",
+      ],
+      keyless: [
+        "Die Verwahrer haben keinen Schlüssel für Ihren Tresor",
+        "Sie haben einen Tresor, und nichts darin ist verloren. Aber er braucht seinen Schlüssel.",
+      ],
+    },
+    ways: {
+      unsure: ["Ich bin beim Geheimnis unsicher", "Was Sie vor dem Versuch prüfen können"],
+      keyFile: ["Ich habe meinen Schlüssel als Datei", "Neues Geheimnis wählen und alles behalten"],
+      otherKeys: ["Ich habe schon einmal neu begonnen", "Den Schlüssel dieses Neubeginns verwenden"],
+      lostBoth: ["Ich habe weder Geheimnis noch Datei", "Ohne die alten Daten neu anfangen"],
+    },
+    look: "Sehen Sie im Passwortmanager nach und suchen Sie eine Notiz. Es können vier Wörter mit Leerzeichen sein.",
+    type: "Drücken Sie auf das Auge, um Ihre Eingabe zu sehen. Großbuchstaben und Leerzeichen zählen.",
+    notPassword: "Es ist nicht das Passwort Ihrer Anmeldung. Haben Sie das Geheimnis geändert, nehmen Sie das neueste.",
+    help: "Support fragen",
+    back: "Zurück",
+  },
+});
+
+type Reason = "asked" | "exhausted" | "keyless";
+type Way = keyof typeof ICONS;
+type Pair = readonly [string, string];
+
+interface Texts extends Record<"look" | "type" | "notPassword" | "help" | "back", string> {
+  readonly reasons: Record<Reason, Pair>;
+  readonly ways: Record<Way, Pair>;
+}
+
+const ICONS = { unsure: Lightbulb, keyFile: FileKey, otherKeys: RotateCcw, lostBoth: SearchX };
+
+/** Every way from here ends in a next step. */
+export function CantGetIn({ reason, onBack }: { reason: Reason; onBack?: () => void }): ReactNode {
+  const t = useTexts();
+  const { help } = useSite().settings;
+  const [way, setWay] = useState<Way>();
+  const back = (
+    <Button look="quiet" onPress={way ? () => setWay(undefined) : onBack}>
+      {t.back}
+    </Button>
+  );
+  switch (way) {
+    case "unsure":
+      return (
+        <Gate icon={Lightbulb} title={t.ways.unsure[1]}>
+          <Points
+            points={[
+              [Search, t.look],
+              [CircleHelp, t.type],
+              [KeyRound, t.notPassword],
+            ]}
+          />
+          {back}
+        </Gate>
+      );
+    case "keyFile":
+      return <WithKeyFile back={back} />;
+    case "otherKeys":
+      return <OtherKeys back={back} />;
+    case "lostBoth":
+      return <LostBoth back={back} />;
+    case undefined: {
+      const ways = (Object.keys(ICONS) as Way[]).filter((name) => name !== "unsure" || reason === "asked");
+      return (
+        <Gate icon={LifeBuoy} title={t.reasons[reason][0]} lead={t.reasons[reason][1]}>
+          <Options
+            options={ways.map((name) => ({
+              icon: ICONS[name],
+              title: t.ways[name][0],
+              detail: t.ways[name][1],
+              onPress: () => setWay(name),
+            }))}
+          />
+          {help && (
+            <LinkButton href={help} target="_blank" rel="noreferrer">
+              {t.help}
+            </LinkButton>
+          )}
+          {onBack && back}
+        </Gate>
+      );
+    }
+  }
+}

@@ -1,0 +1,58 @@
+import { type ReactNode, useId, useState } from "react";
+import { engine } from "../../page/engine.js";
+import { texts } from "../../page/language.js";
+import { useOnce } from "../../page/work.js";
+import { Notice } from "../../ui/notice.js";
+import { Loaded } from "../../ui/problem-notice.js";
+
+const useTexts = texts({
+  en: {
+    label: "Number of this fresh start",
+    hint: "Write it down with your new secret. On another device, press “I can't get in”, and pick it.",
+    noneFree: "All nine fresh starts are used. Please ask support.",
+  },
+  de: {
+    label: "Nummer dieses Neubeginns",
+    hint: "Notieren Sie sie mit dem neuen Geheimnis. Auf einem anderen Gerät wählen Sie sie unter „Ich komme nicht hinein“.",
+    noneFree: "Alle neun Neubeginne sind verbraucht. Bitte fragen Sie den Support.",
+  },
+});
+
+/** Lets the person pick the number under which the custodians keep a second key. If they keep no first one, it asks nothing. */
+export function FreshStart({ children }: { children: (number: number) => ReactNode }): ReactNode {
+  const t = useTexts();
+  const id = useId();
+  const keys = useOnce(() => engine().rescue.keys());
+  const [picked, setPicked] = useState<number>();
+  return (
+    <Loaded query={keys}>
+      {({ free, free: [lowest] }) =>
+        lowest === undefined ? (
+          <Notice tone="warning">{t.noneFree}</Notice>
+        ) : (
+          <>
+            {lowest > 0 && (
+              <div className="field">
+                <label htmlFor={id}>{t.label}</label>
+                <select
+                  id={id}
+                  className="input"
+                  aria-describedby={`${id}-hint`}
+                  onChange={(event) => setPicked(Number(event.target.value))}
+                >
+                  {free.map((number) => (
+                    <option key={number}>{number}</option>
+                  ))}
+                </select>
+                <span id={`${id}-hint`} className="hint">
+                  {t.hint}
+                </span>
+              </div>
+            )}
+            {children(picked ?? lowest)}
+          </>
+        )
+      }
+    </Loaded>
+  );
+}

@@ -1,0 +1,30 @@
+import { ChevronRight, type LucideIcon } from "lucide-react";
+import type { ReactNode } from "react";
+import "./rescue.css";
+
+export interface Option {
+  readonly icon: LucideIcon;
+  readonly title: string;
+  readonly detail: string;
+  readonly onPress: () => void;
+}
+
+/** The ways on, of which the person picks one. */
+export function Options({ options }: { options: readonly Option[] }): ReactNode {
+  return (
+    <ul className="card rows">
+      {options.map(({ icon: Icon, title, detail, onPress }) => (
+        <li key={title}>
+          <button type="button" className="row option" onClick={onPress}>
+            <Icon />
+            <span className="words">
+              <span>{title}</span>
+              <span className="muted small">{detail}</span>
+            </span>
+            <ChevronRight />
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}

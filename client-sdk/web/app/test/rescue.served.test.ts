@@ -1,0 +1,110 @@
+import { readFile } from "node:fs/promises";
+import { expect, test } from "vitest";
+import { VaultClient } from "../../sdk/src/vault/index.js";
+import { realm } from "../../sdk/test/harness/user.js";
+import { drawRoot } from "../src/engine/root.js";
+import { useApp } from "./harness/app.js";
+import { Person, SECRET } from "./harness/person.js";
+import type { Tab } from "./harness/tab.js";
+
+const NEW_SECRET = "pebble harbour violet drum";
+
+const app = useApp();
+
+async function arrive(person: Person): Promise<Tab> {
+  const tab = await app.newDevice();
+  await tab.visit();
+  await tab.signIn(person);
+  return tab;
+}
+
+async function chooseKeyFile({ page }: Tab, key: Uint8Array): Promise<void> {
+  await page.locator("input[type=file]").setInputFiles({ name: "private.key", mimeType: "text/plain", buffer: Buffer.from(key) });
+}
+
+test("CantGetIn_AllAttemptsAreUsedAndTheKeyFileIsThere_StartsOverAndKeepsEverything", async () => {
+  const [person, root] = [new Person(), drawRoot()];
+  const custody = await person.custody({ maxAttempts: 1 });
+  await custody.enroll(root, SECRET);
+  await (await VaultClient.open(root, await person.vaultOptions())).put("Oslo", { name: "Place of birth" });
+  await expect(custody.recover("a thief's guess")).rejects.toThrow("wrong");
+
+  const tab = await arrive(person);
+  await tab.seesHeading("Your secret no longer works");
+  await tab.inspect("exhausted");
+  await tab.press(/I have my key as a file/);
+  await chooseKeyFile(tab, drawRoot());
+  await tab.sees("That file does not open your vault");
+  await chooseKeyFile(tab, root);
+  await tab.page.getByLabel("Number of this fresh start").selectOption("3");
+  await tab.inspect("start-over");
+  await tab.chooseSecret(NEW_SECRET, "Keep my key");
+  await tab.sees("Place of birth");
+  await tab.page.reload();
+  await tab.seesHeading("Unlock your vault");
+
+  const other = await arrive(person);
+  await other.press(/I have started over before/);
+  await other.sees("Fresh start 3");
+  await other.inspect("other-keys");
+  await other.press(/Fresh start 3/);
+  await other.unlock(NEW_SECRET);
+  await other.sees("Place of birth");
+});
+
+test("SignIn_AVaultWithoutAKeptKey_MakesNoRootAndOffersAReset", async () => {
+  const person = new Person();
+  await VaultClient.open(drawRoot(), await person.vaultOptions());
+
+  const tab = await arrive(person);
+  await tab.seesHeading("The custodians keep no key for your vault");
+  await tab.press(/I have neither secret nor key file/);
+  await tab.press("Ask for a new vault");
+  await tab.sees("You can begin again on");
+  await tab.inspect("lost-both");
+  expect((await VaultClient.describe(await person.vaultOptions())).resetTime).toBeInstanceOf(Date);
+
+  await tab.page.context().route(`${realm.vault.address}/**`, (route) => route.abort());
+  await tab.page.reload();
+  await tab.sees("Your vault does not answer");
+  await tab.inspect("unknown");
+  expect((await (await person.custody()).describe()).record).toBeUndefined();
+});
+
+test("Unlock_TheVaultHidesTheAccount_AsksBeforeAnEmptyOneBegins", async () => {
+  const person = new Person();
+  const vault = await person.settleIn();
+  const tab = await (await app.newDevice()).enter(person);
+  await vault.deleteAccount();
+
+  await tab.press("Lock");
+  await tab.press("I can't get in");
+  await tab.seesHeading("Let's get you in");
+  await tab.inspect("cant-get-in");
+  await tab.press("Back");
+  await tab.trySecret(SECRET);
+  await tab.sees("Your vault was deleted");
+  await tab.inspect("troubled");
+  expect((await VaultClient.describe(await person.vaultOptions())).hasAccount).toBe(false);
+
+  await tab.press("Begin an empty vault");
+  await tab.page.getByRole("dialog").getByRole("button", { name: "Begin an empty vault" }).click();
+  await tab.seesHeading("My things");
+});
+
+test("KeepKey_InAnAppWithoutAVault_ComesBackByteForByte", async () => {
+  delete app.settings.vault;
+  const [person, key] = [new Person(), crypto.getRandomValues(new Uint8Array(20))];
+  const tab = await arrive(person);
+  await tab.seesHeading("Keep a key");
+  await tab.inspect("keep-key");
+  await chooseKeyFile(tab, key);
+  await tab.chooseSecret(SECRET, "Keep my key");
+  await tab.seesHeading("Your key is here");
+
+  await tab.page.reload();
+  await tab.trySecret(SECRET, "Get my key back");
+  const [download] = await Promise.all([tab.page.waitForEvent("download"), tab.press("Download my key")]);
+  expect(new Uint8Array(await readFile(await download.path()))).toEqual(key);
+  await tab.inspect("key-is-back");
+});

@@ -1,0 +1,49 @@
+import { expect, test } from "vitest";
+import { drawRoot, isMadeByApp } from "../src/engine/root.js";
+import { stageOf } from "../src/engine/stage.js";
+import { accentsOf, contrastOf } from "../src/page/accent.js";
+import { formatsOf } from "../src/page/formats.js";
+import { parseSettings } from "../src/settings/settings.js";
+
+const SETTINGS = { name: "Acme", custodians: {}, login: {} };
+
+test.each<[object, string]>([
+  [{ name: " " }, "name should be a text"],
+  [{ name: undefined }, "name should be"],
+  [{ accent: "blue" }, "accent should be a colour"],
+  [{ help: "javascript:alert(1)" }, "help should be an https address"],
+  [{ stretching: { memory_kib: 8, iterations: 1, parallelism: 1 } }, "stretching.memory_kib should be a whole number from 19456"],
+  [{ trail: true }, "trail should be left out"],
+])("ParseSettings_AWrongField_IsNamed: %j", (fields, message) => {
+  expect(() => parseSettings({ ...SETTINGS, ...fields })).toThrow(message);
+});
+
+test.each<[string, object | undefined, string]>([
+  ["no vault in the settings", undefined, "new"],
+  ["no account", { hasAccount: false }, "new"],
+  ["an account", { hasAccount: true }, "keyless"],
+  ["a reset that is pending", { hasAccount: true, resetTime: new Date(1001) }, "keyless"],
+  ["an account that is set aside", { hasAccount: true, resetTime: new Date(1000) }, "new"],
+])("Stage_WithoutARecord_IsNewOnlyWithoutAVaultInUse: %s", (_, vault, name) => {
+  expect(stageOf({ record: undefined } as any, vault as any, 1000).name).toBe(name);
+});
+
+test("DrawRoot_Twice_GivesTwoTextsWith256BitsThatTheAppKnowsAgain", () => {
+  const [one, other] = [drawRoot(), drawRoot()];
+  expect(new TextDecoder().decode(one)).toMatch(/^[ -~]+\n[0-9a-f]{64}\n$/);
+  expect(one).not.toEqual(other);
+  expect([one, one.subarray(1), new Uint8Array(32)].map(isMadeByApp)).toEqual([true, false, false]);
+});
+
+test.each(["#ffffff", "#000000", "#ffdd00", "#2f5fd0"])("Accents_OfAnyColour_AreReadableInBothThemes: %s", (colour) => {
+  const [light, dark] = Object.values(accentsOf(colour)).map((text) => text.match(/\d+/g)!.map(Number));
+  expect(contrastOf(light!, [255, 255, 255])).toBeGreaterThan(4.5);
+  expect(contrastOf(dark!, [28, 31, 38])).toBeGreaterThan(4.5);
+});
+
+test("Formats_OfSizesWaitsAndImpossibleDates_AreReadable", () => {
+  const { size, duration, date } = formatsOf("en");
+  expect([0, 999, 1500, 262_144_000].map(size)).toEqual(["0 bytes", "999 bytes", "1.5 kB", "262.1 MB"]);
+  expect([1, 90_000, 121_000, 86_400_000].map(duration)).toEqual(["1 second", "90 seconds", "3 minutes", "24 hours"]);
+  expect(date(9e15)).toBe("?");
+});

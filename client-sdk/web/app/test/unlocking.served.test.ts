@@ -1,0 +1,141 @@
+import { fromBinary, toBinary } from "@bufbuild/protobuf";
+import { expect, onTestFinished, test } from "vitest";
+import { concat, u32, u8 } from "../../sdk/src/base/bytes.js";
+import { EvaluateResponseSchema } from "../../sdk/src/generated/custodian/v1/custody_pb.js";
+import { VaultClient } from "../../sdk/src/vault/index.js";
+import { APP, startNode } from "../../sdk/test/harness/servers.js";
+import { realm } from "../../sdk/test/harness/user.js";
+import { drawRoot } from "../src/engine/root.js";
+import { useApp } from "./harness/app.js";
+import { Person, SECRET } from "./harness/person.js";
+
+const app = useApp();
+
+/** A node that only one test uses, so that the test can end it. */
+async function ownNode(name: string) {
+  const node_id = `${name}-${crypto.randomUUID().slice(0, 8)}`;
+  const issuers = [{ issuer: realm.provider, client_ids: ["web"] }];
+  const server = await startNode(realm.folder, node_id, { issuers, web: { origins: [APP] }, sets: [realm.set.set_id] });
+  onTestFinished(server.stop);
+  return { server, entry: { node_id, region: name, operator: name, address: server.address, ca_file: "ca.pem" } };
+}
+
+test("Unlock_TwoNodesHaveDied_GivesAFreshProfileEverythingBack", async () => {
+  const own = await Promise.all([ownNode("north"), ownNode("south")]);
+  const set = { ...realm.set, nodes: [...realm.set.nodes.slice(0, 3), ...own.map(({ entry }) => entry)] };
+  app.settings.custodians = set;
+  const [person, root] = [new Person(), drawRoot()];
+  await (await person.custody({}, set)).enroll(root, SECRET);
+  const vault = await VaultClient.open(root, await person.vaultOptions());
+  await vault.put("C01X00T47", { name: "Passport number" });
+  await Promise.all(own.map(({ server }) => server.stop()));
+
+  const tab = await (await app.newDevice()).enter(person);
+  await tab.page.getByText("Passport number").click();
+  await tab.sees("C01X00T47");
+
+  await tab.press("Activity");
+  await tab.sees("Not all of this is verified");
+  await tab.sees("3 of 5 custodians");
+});
+
+test("Unlock_WrongSecrets_ShowsAttemptsAndTheWaitAlsoOnAnotherDevice", async () => {
+  const person = new Person();
+  await person.settleIn();
+  const tab = await app.newDevice();
+  await tab.visit();
+  await tab.signIn(person);
+
+  await tab.trySecret(SECRET.toUpperCase());
+  await tab.sees("Is Caps Lock on?");
+  await tab.sees("9 of 10 attempts left");
+  await tab.page.getByLabel("Your secret", { exact: true }).press("Enter");
+  await tab.inspect("wrong-secret");
+  await tab.page.reload();
+  await tab.sees("9 of 10 attempts left");
+  expect(await tab.page.getByText("another device").count()).toBe(0);
+
+  // The page's clock stands still, so the wait is there however slow the machine is.
+  await tab.page.clock.setFixedTime(Date.now());
+  for (const left of [8, 7, 6]) {
+    await tab.trySecret(`wrong ${left}`);
+    await tab.sees(`${left} of 10 attempts left`);
+  }
+  await tab.sees("Please wait before the next attempt");
+  await tab.fill("Your secret", SECRET);
+  expect(await tab.control("Unlock").isDisabled()).toBe(true);
+  await tab.inspect("wait");
+
+  const other = await app.newDevice();
+  await other.visit();
+  await other.signIn(person);
+  await other.sees("4 attempts came from another device");
+});
+
+test("Unlock_ANodeLiesAndAStrangerWasBusy_OpensAndSaysSo", async () => {
+  const person = new Person();
+  const vault = await person.settleIn();
+  await vault.put("1990-04-17", { name: "<b>Birthday</b>" });
+  await expect((await person.custody()).recover("a stranger's guess")).rejects.toThrow("wrong");
+  await VaultClient.reset(await person.vaultOptions());
+  const tab = await app.newDevice();
+  await tab.page.context().route(`${realm.set.nodes[1]!.address}/*/Evaluate`, async (route) => {
+    const request = route.request();
+    const response = await fetch(request.url(), { method: "POST", headers: request.headers(), body: request.postDataBuffer() });
+    const body = Buffer.from(await response.arrayBuffer());
+    const end = 5 + body.readUInt32BE(1);
+    const answer = fromBinary(EvaluateResponseSchema, body.subarray(5, end));
+    answer.maskedShare[0]! ^= 1;
+    const lie = toBinary(EvaluateResponseSchema, answer);
+    await route.fulfill({
+      headers: Object.fromEntries(response.headers),
+      body: Buffer.from(concat(u8(0), u32(lie.length), lie, body.subarray(end))),
+    });
+  });
+
+  await tab.enter(person);
+  await tab.sees("Wrong answers came from node-2");
+  await tab.sees("Another device tried a secret without success");
+  await tab.press("Understood");
+  await tab.sees("Somebody has asked to reset your vault");
+  await tab.inspect("banners");
+  await tab.press("Cancel the reset");
+  await tab.seesNoMore("Somebody has asked to reset your vault");
+  expect((await VaultClient.describe(await person.vaultOptions())).resetTime).toBeUndefined();
+
+  await tab.press("See when");
+  await tab.press("That was me");
+  // A log shows an event only after its next checkpoint.
+  do {
+    await tab.press("Refresh");
+    await tab.page.getByText("Verified", { exact: true }).waitFor();
+  } while ((await tab.page.getByText(/The reset was cancelled|Unlocked with your secret/).count()) < 2);
+  await tab.sees("You stored <b>Birthday</b>");
+  expect(await tab.page.getByRole("listitem").filter({ hasText: "tried without success" }).innerText()).toContain("another device");
+  await tab.inspect("activity");
+});
+
+test("OpenVault_IdleOfflineAndSignedOutInAnotherTab_LocksAndCostsNoAttempt", async () => {
+  const person = new Person();
+  await person.settleIn();
+  const tab = await (await app.newDevice()).enter(person, "#/activity");
+  await tab.sees("This device has checked");
+
+  // A closed laptop: the clock moves, and no timer runs.
+  await tab.page.clock.setSystemTime(Date.now() + 16 * 60_000);
+  await tab.seesHeading("Unlock your vault");
+  await tab.page.clock.setSystemTime(Date.now());
+
+  await tab.page.context().route("https://**", (route) => route.abort());
+  await tab.trySecret(SECRET);
+  await tab.sees("Too few custodians answer");
+  await tab.page.context().unrouteAll();
+  expect((await (await person.custody()).describe()).attemptsLeft).toBe(10);
+  await tab.press("Unlock");
+  await tab.seesHeading("Activity");
+
+  const second = await app.beside(tab);
+  await second.visit();
+  await second.press("Sign out");
+  await tab.sees("New here?");
+});
