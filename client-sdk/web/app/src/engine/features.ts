@@ -1,4 +1,5 @@
 /** What the page can ask of the worker once the key is back. Each feature is a class whose methods take and return plain data. */
+import { Activity } from "./activity/activity.js";
 import { Alerts } from "./alerts.js";
 import type { HeldKey, Session } from "./session.js";
 import { Things } from "./things/things.js";
@@ -12,6 +13,7 @@ export function featuresOfKey(_key: HeldKey) {
 
 export function featuresOfVault(session: Session) {
   return {
+    activity: new Activity(session),
     alerts: new Alerts(session),
     things: new Things(session),
   };
