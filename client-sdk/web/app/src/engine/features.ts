@@ -1,6 +1,7 @@
 /** What the page can ask of the worker once the key is back. Each feature is a class whose methods take and return plain data. */
 import { Activity } from "./activity/activity.js";
 import { Alerts } from "./alerts.js";
+import { Requests } from "./requests.js";
 import type { HeldKey, Session } from "./session.js";
 import { Things } from "./things/things.js";
 
@@ -15,6 +16,7 @@ export function featuresOfVault(session: Session) {
   return {
     activity: new Activity(session),
     alerts: new Alerts(session),
+    requests: new Requests(session),
     things: new Things(session),
   };
 }

@@ -1,0 +1,63 @@
+import type { VaultItem } from "@custodian/client/vault";
+import type { ReactNode } from "react";
+import { engine } from "../../page/engine.js";
+import { useFormats } from "../../page/formats.js";
+import { texts } from "../../page/language.js";
+import { useOnce } from "../../page/work.js";
+import { dayOf, textOf } from "../things/content.js";
+import type { Choice } from "./draft.js";
+
+/** In bytes. A longer text is shown by its name, like a file. */
+const LONGEST_SHOWN = 1000;
+
+const useTexts = texts({
+  en: { fromThings: "From my things", isNew: "New. It also stays in your vault." },
+  de: { fromThings: "Aus der Ablage", isNew: "Neu. Es bleibt auch in Ihrem Tresor." },
+});
+
+/** Shows what the business would get. */
+export function Chosen({ choice }: { choice: Exclude<Choice, { from: "typing" }> }): ReactNode {
+  const t = useTexts();
+  const { size } = useFormats();
+  if (choice.from === "file") {
+    return <Lines value={choice.file.name} detail={`${size(choice.file.size)} · ${t.isNew}`} />;
+  }
+  const { item } = choice;
+  const { name, file, type } = item.card;
+  const source = (
+    <>
+      {t.fromThings}: <bdi>{name}</bdi>
+    </>
+  );
+  return !file && type.startsWith("text/plain") && item.size <= LONGEST_SHOWN ? (
+    <Fact item={item} source={source} />
+  ) : (
+    <Lines
+      value={file ?? name}
+      detail={
+        <>
+          {size(item.size)} · {source}
+        </>
+      }
+    />
+  );
+}
+
+function Fact({ item, source }: { item: VaultItem; source: ReactNode }): ReactNode {
+  const { id, version, card } = item;
+  const formats = useFormats();
+  const read = async (): Promise<string> => textOf(new Uint8Array(await (await engine().things.read(id, version)).arrayBuffer()));
+  const { data, problem } = useOnce(read, `${id} ${version}`);
+  const text = data ?? (problem ? card.name : "…");
+  const day = dayOf(text);
+  return <Lines value={day ? formats.date(day) : text} detail={source} />;
+}
+
+function Lines({ value, detail }: { value: string; detail: ReactNode }): ReactNode {
+  return (
+    <div className="chosen">
+      <bdi>{value}</bdi>
+      <div className="muted small">{detail}</div>
+    </div>
+  );
+}

@@ -1,0 +1,153 @@
+import type { OpenedRequest, RequestWarning, VaultItem } from "@custodian/client/vault";
+import { Clock, Globe, Hand, Undo2 } from "lucide-react";
+import { type ReactNode, useEffect, useRef, useState } from "react";
+import { engine } from "../../page/engine.js";
+import { useFormats } from "../../page/formats.js";
+import { texts, useLanguage } from "../../page/language.js";
+import { go } from "../../page/route.js";
+import { useAction } from "../../page/work.js";
+import { Button } from "../../ui/button.js";
+import { Gate, Points } from "../../ui/gate.js";
+import { Notice } from "../../ui/notice.js";
+import { ProblemNotice } from "../../ui/problem-notice.js";
+import { Progress } from "../../ui/progress.js";
+import { Section } from "../../ui/screen.js";
+import { toast } from "../../ui/toast.js";
+import { type Choice, type Draft, firstDraft, isMissing } from "./draft.js";
+import { nameOf } from "./kinds.js";
+import { Question } from "./question.js";
+import { Terms } from "./terms.js";
+import { Warnings } from "./warnings.js";
+
+const useTexts = texts({
+  en: {
+    title: "A request",
+    asks: "asks for your details",
+    checked: "This website confirms that the request is its own. Read its address closely: only the address says who asks.",
+    what: "What you share",
+    readFor: (domain: string, time: string) => `${domain} can read this for ${time}.`,
+    stop: "You can stop that at any time under “Shared”. What it has read by then stays with it.",
+    onlyIfExpected: "Agree only if you began this yourself, or expected this link.",
+    nothingChosen: "Tick at least one thing, or decline.",
+    agree: "Agree and share",
+    decline: "Decline",
+    declined: "Declined",
+    storing: "Storing your new things in your vault…",
+    sharing: "Sharing…",
+  },
+  de: {
+    title: "Eine Anfrage",
+    asks: "bittet um Ihre Angaben",
+    checked: "Diese Website bestätigt, dass die Anfrage von ihr stammt. Lesen Sie die Adresse genau: Nur sie sagt, wer fragt.",
+    what: "Was Sie teilen",
+    readFor: (domain: string, time: string) => `${domain} kann dies ${time} lang lesen.`,
+    stop: "Unter „Geteilt“ können Sie das jederzeit beenden. Was bis dahin gelesen wurde, bleibt dort.",
+    onlyIfExpected: "Stimmen Sie nur zu, wenn Sie dies selbst begonnen oder den Link erwartet haben.",
+    nothingChosen: "Wählen Sie mindestens eine Angabe, oder lehnen Sie ab.",
+    agree: "Zustimmen und teilen",
+    decline: "Ablehnen",
+    declined: "Abgelehnt",
+    storing: "Neues wird in Ihrem Tresor abgelegt …",
+    sharing: "Wird geteilt …",
+  },
+});
+
+interface ConsentProps {
+  readonly request: OpenedRequest;
+  readonly things: readonly VaultItem[];
+  readonly onAnswered: (code: string) => void;
+  /** The request must be opened again, because it may have a new warning. */
+  readonly onOutdated: () => void;
+}
+
+/** Who asks, for what, why and how long; and the one button that agrees. */
+export function Consent({ request, things, onAnswered, onOutdated }: ConsentProps): ReactNode {
+  const t = useTexts();
+  const formats = useFormats();
+  const language = useLanguage();
+  const [drafts, setDrafts] = useState(() => request.questions.map((question) => firstDraft(question, things)));
+  const [confirmed, setConfirmed] = useState<readonly RequestWarning[]>([]);
+  const [refusals, setRefusals] = useState(0);
+  const [isAnswered, setIsAnswered] = useState(false);
+  const { run, isRunning, problem, clear } = useAction();
+  const form = useRef<HTMLFieldSetElement>(null);
+  useEffect(() => form.current?.querySelector<HTMLElement>("[data-missing] :is(.input, button, input:not([hidden]))")?.focus(), [refusals]);
+
+  const change = (at: number, changes: Partial<Draft>): void =>
+    setDrafts((all) => all.map((draft, index) => (index === at ? { ...draft, ...changes } : draft)));
+  const included = drafts.filter(({ isIncluded }) => isIncluded);
+  const isComplete = included.length > 0 && !drafts.some(isMissing) && request.warnings.every((warning) => confirmed.includes(warning));
+  const isWorking = isRunning || isAnswered;
+
+  /** A failure leaves the new things in the vault, and shares none. The next try takes them from there. */
+  async function agree(): Promise<void> {
+    const items: (VaultItem | null)[] = [];
+    for (const [at, { isIncluded, choice, kind }] of drafts.entries()) {
+      const item = isIncluded ? await store(choice, nameOf(kind, language)) : null;
+      change(at, item ? { choice: { from: "vault", item } } : {});
+      items.push(item);
+    }
+    onAnswered((await engine().requests.answer(request, items, confirmed)).code);
+    setIsAnswered(true);
+  }
+
+  function decline(): void {
+    go("/things", { replace: true });
+    toast(t.declined);
+  }
+
+  function reopen(): void {
+    clear();
+    onOutdated();
+  }
+
+  const heading = (
+    <>
+      <bdi className="asker">{request.domain}</bdi> {t.asks}
+    </>
+  );
+  return (
+    <Gate isWide icon={Globe} title={t.title} heading={heading} lead={t.checked}>
+      <Terms domain={request.domain} terms={request.terms} />
+      <fieldset className="stack consent" ref={form} disabled={isWorking}>
+        <Section title={t.what}>
+          <ul className="card rows">
+            {drafts.map((draft, at) => (
+              <Question key={at} draft={draft} things={things} isChecked={refusals > 0} onChange={(changes) => change(at, changes)} />
+            ))}
+          </ul>
+        </Section>
+        <Warnings request={request} confirmed={confirmed} isChecked={refusals > 0} onChange={setConfirmed} />
+      </fieldset>
+      <Points
+        points={[
+          [Clock, t.readFor(request.domain, formats.duration(request.readForMs))],
+          [Undo2, t.stop],
+          [Hand, t.onlyIfExpected],
+        ]}
+      />
+      {refusals > 0 && included.length === 0 && <Notice tone="warning">{t.nothingChosen}</Notice>}
+      <ProblemNotice problem={problem} onRetry={problem?.kind === "vault.outdated" ? reopen : undefined} />
+      {isWorking && <Progress label={included.every(({ choice }) => choice.from === "vault") ? t.sharing : t.storing} />}
+      <div className="stack tight">
+        <Button look="primary" isPending={isWorking} onPress={() => (isComplete ? run(agree) : setRefusals(refusals + 1))}>
+          {t.agree}
+        </Button>
+        <Button isDisabled={isWorking} onPress={decline}>
+          {t.decline}
+        </Button>
+      </div>
+    </Gate>
+  );
+}
+
+async function store(choice: Choice, name: string): Promise<VaultItem> {
+  switch (choice.from) {
+    case "vault":
+      return choice.item;
+    case "file":
+      return engine().things.addFile(choice.file, name);
+    case "typing":
+      return engine().things.addFact(name, choice.text.trim());
+  }
+}

@@ -1,0 +1,63 @@
+import type { VaultItem } from "@custodian/client/vault";
+import { type ReactNode, useMemo, useState } from "react";
+import { Button as AriaButton } from "react-aria-components";
+import { useFormats } from "../../page/formats.js";
+import { texts } from "../../page/language.js";
+import { Button } from "../../ui/button.js";
+import { Dialog } from "../../ui/dialog.js";
+import { Field } from "../../ui/fields.js";
+import { lettersOf } from "./kinds.js";
+
+const MOST_SHOWN = 30;
+
+const useTexts = texts({
+  en: { search: "Search my things", none: "Nothing has that name.", more: "There are more. Search for a name.", cancel: "Cancel" },
+  de: {
+    search: "Ablage durchsuchen",
+    none: "Nichts hat diesen Namen.",
+    more: "Es gibt noch mehr. Suchen Sie nach einem Namen.",
+    cancel: "Abbrechen",
+  },
+});
+
+interface ThingPickerProps {
+  readonly title: string;
+  readonly things: readonly VaultItem[];
+  readonly onPick: (thing: VaultItem) => void;
+  readonly onClose: () => void;
+}
+
+export function ThingPicker({ title, things, onPick, onClose }: ThingPickerProps): ReactNode {
+  const t = useTexts();
+  const formats = useFormats();
+  const [search, setSearch] = useState("");
+  const names = useMemo(() => things.map(({ card }) => lettersOf(card.name + (card.file ?? ""))), [things]);
+  const wanted = lettersOf(search);
+  const found = things.filter((_, at) => names[at]?.includes(wanted));
+  return (
+    <Dialog title={<bdi>{title}</bdi>} onClose={onClose}>
+      <Field label={t.search} type="search" value={search} onChange={setSearch} />
+      <ul className="card rows picker" hidden={found.length === 0}>
+        {found.slice(0, MOST_SHOWN).map((thing) => (
+          <li key={thing.id}>
+            <AriaButton className="row" onPress={() => onPick(thing)}>
+              <span className="words">
+                <bdi>{thing.card.name || "?"}</bdi>
+                <span className="muted small">
+                  {formats.date(thing.changed)}
+                  {thing.card.file && ` · ${formats.size(thing.size)}`}
+                </span>
+              </span>
+            </AriaButton>
+          </li>
+        ))}
+      </ul>
+      <p className="muted small" role="status">
+        {found.length === 0 ? t.none : found.length > MOST_SHOWN && t.more}
+      </p>
+      <div className="actions footer">
+        <Button onPress={onClose}>{t.cancel}</Button>
+      </div>
+    </Dialog>
+  );
+}
