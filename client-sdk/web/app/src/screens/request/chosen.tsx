@@ -11,8 +11,8 @@ import type { Choice } from "./draft.js";
 const LONGEST_SHOWN = 1000;
 
 const useTexts = texts({
-  en: { fromThings: "From my things", isNew: "New. It also stays in your vault." },
-  de: { fromThings: "Aus der Ablage", isNew: "Neu. Es bleibt auch in Ihrem Tresor." },
+  en: { fromThings: "From my things" },
+  de: { fromThings: "Aus der Ablage" },
 });
 
 /** Shows what the business would get. */
@@ -20,7 +20,7 @@ export function Chosen({ choice }: { choice: Exclude<Choice, { from: "typing" }>
   const t = useTexts();
   const { size } = useFormats();
   if (choice.from === "file") {
-    return <Lines value={choice.file.name} detail={`${size(choice.file.size)} · ${t.isNew}`} />;
+    return <Lines value={choice.file.name} detail={size(choice.file.size)} />;
   }
   const { item } = choice;
   const { name, file, type } = item.card;

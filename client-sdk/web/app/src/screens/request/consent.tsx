@@ -25,6 +25,7 @@ const useTexts = texts({
     asks: "asks for your details",
     checked: "This website confirms that the request is its own. Read its address closely: only the address says who asks.",
     what: "What you share",
+    staysInVault: "What you add here also stays in your vault, for the next time.",
     readFor: (domain: string, time: string) => `${domain} can read this for ${time}.`,
     stop: "You can stop that at any time under “Shared”. What it has read by then stays with it.",
     onlyIfExpected: "Agree only if you began this yourself, or expected this link.",
@@ -40,6 +41,7 @@ const useTexts = texts({
     asks: "bittet um Ihre Angaben",
     checked: "Diese Website bestätigt, dass die Anfrage von ihr stammt. Lesen Sie die Adresse genau: Nur sie sagt, wer fragt.",
     what: "Was Sie teilen",
+    staysInVault: "Was Sie hier ergänzen, bleibt für das nächste Mal auch in Ihrem Tresor.",
     readFor: (domain: string, time: string) => `${domain} kann dies ${time} lang lesen.`,
     stop: "Unter „Geteilt“ können Sie das jederzeit beenden. Was bis dahin gelesen wurde, bleibt dort.",
     onlyIfExpected: "Stimmen Sie nur zu, wenn Sie dies selbst begonnen oder den Link erwartet haben.",
@@ -116,6 +118,7 @@ export function Consent({ request, things, onAnswered, onOutdated }: ConsentProp
               <Question key={at} draft={draft} things={things} isChecked={refusals > 0} onChange={(changes) => change(at, changes)} />
             ))}
           </ul>
+          {included.some(({ choice }) => choice.from !== "vault") && <p className="muted small">{t.staysInVault}</p>}
         </Section>
         <Warnings request={request} confirmed={confirmed} isChecked={refusals > 0} onChange={setConfirmed} />
       </fieldset>
