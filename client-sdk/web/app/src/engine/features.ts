@@ -4,6 +4,7 @@ import { Alerts } from "./alerts.js";
 import { Requests } from "./requests.js";
 import type { HeldKey, Session } from "./session.js";
 import { Things } from "./things/things.js";
+import { Transfers } from "./things/transfers.js";
 
 /* eslint-disable @typescript-eslint/explicit-function-return-type -- These two lists are the definition of the type. */
 
@@ -18,6 +19,7 @@ export function featuresOfVault(session: Session) {
     alerts: new Alerts(session),
     requests: new Requests(session),
     things: new Things(session),
+    transfers: new Transfers(session),
   };
 }
 

@@ -8,6 +8,7 @@ export type ProblemKind =
   | "unexpected"
   | "offline"
   | "clockWrong"
+  | "fileUnreadable"
   | `login.${LoginFailure}`
   | `secret.${SecretProblem}`
   | `custody.${(typeof CUSTODY)[keyof typeof CUSTODY]}`

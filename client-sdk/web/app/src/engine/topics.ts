@@ -1,6 +1,7 @@
 /** What the worker tells the page unasked. The page always has the last value of each topic. */
 import type { CustodyStage } from "@custodian/client/custody";
 import type { Stage } from "./stage.js";
+import type { TransferList } from "./things/transfers.js";
 
 export interface Topics {
   readonly stage: Stage;
@@ -10,6 +11,7 @@ export interface Topics {
   readonly revision: number;
   /** How many operations are running that the user should not break off. */
   readonly busy: number;
+  readonly transfers?: TransferList;
 }
 
 export interface Step {

@@ -7,6 +7,7 @@ export const useProblemTexts = texts<Record<ProblemKind, readonly [string, strin
     cancelled: ["It was cancelled", "You can begin again."],
     unexpected: ["Something went wrong", "Try again. If it keeps happening, reload the page, or tell support."],
     offline: ["You are offline", "Connect to the internet, and try again."],
+    fileUnreadable: ["The file cannot be read", "It may have been moved or changed. Add it again."],
     clockWrong: ["This device's clock is wrong", "Set its date and time, and try again."],
     "login.ended": ["Your sign-in has ended", "Sign in again in a new tab, and then go on here. Nothing is lost."],
     "login.unavailable": ["The sign-in service does not answer", "Check your connection, and try again in a moment."],
@@ -70,6 +71,7 @@ export const useProblemTexts = texts<Record<ProblemKind, readonly [string, strin
       "Versuchen Sie es erneut. Hilft das nicht, laden Sie die Seite neu oder fragen Sie den Support.",
     ],
     offline: ["Sie sind offline", "Verbinden Sie sich mit dem Internet und versuchen Sie es erneut."],
+    fileUnreadable: ["Die Datei lässt sich nicht lesen", "Vielleicht wurde sie verschoben oder geändert. Fügen Sie sie erneut hinzu."],
     clockWrong: ["Die Uhr dieses Geräts geht falsch", "Stellen Sie Datum und Uhrzeit ein und versuchen Sie es erneut."],
     "login.ended": [
       "Ihre Anmeldung ist abgelaufen",

@@ -5,8 +5,8 @@ const LONGEST = 900;
 
 /** Makes any name of a file one that the vault takes. */
 export function tidy(name: string): string {
-  const line = name.replace(/[\p{Cc}\p{Cs}\p{Zl}\p{Zp}]+/gu, " ").trim();
-  return Array.from(line).slice(0, LONGEST).join("") || "?";
+  const line = name.slice(0, LONGEST).replace(/[\p{Cc}\p{Cs}\p{Zl}\p{Zp}]+/gu, " ");
+  return line.trim() || "?";
 }
 
 /** Gives out names that nothing else has, such as `scan (2).pdf`. People and the command `custody` tell things apart by their names. */

@@ -1,4 +1,5 @@
 import type { AttributeId, VaultItem, VaultQuota } from "@custodian/client/vault";
+import { ProblemError } from "../problem.js";
 import type { Session } from "../session.js";
 import { FreeNames, tidy } from "./names.js";
 
@@ -65,7 +66,11 @@ export class Things {
     });
   }
 
-  async remove(id: AttributeId): Promise<void> {
+  /** @param seen The newest version that the person saw. If another tab has stored a newer one, nothing is deleted. */
+  async remove(id: AttributeId, seen: number): Promise<void> {
+    if (this.list().some((item) => item.id === id && item.version !== seen)) {
+      throw ProblemError.of("vault.outdated");
+    }
     return this.session.change((vault) => vault.remove(id));
   }
 

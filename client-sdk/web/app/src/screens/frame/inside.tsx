@@ -2,6 +2,7 @@ import type { ReactNode } from "react";
 import { isRequest, useFragment, useRoute } from "../../page/route.js";
 import { Toast } from "../../ui/toast.js";
 import { Request } from "../request/request.js";
+import { Transfers } from "../things/transfers.js";
 import { Banners } from "./banners.js";
 import { Frame } from "./frame.js";
 import { placeOf, PLACES } from "./places.js";
@@ -19,6 +20,7 @@ export function Inside(): ReactNode {
         <Frame place={place}>
           <Banners />
           <Shown />
+          <Transfers />
         </Frame>
       )}
       <Toast />

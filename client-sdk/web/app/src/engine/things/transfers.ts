@@ -1,0 +1,225 @@
+import type { AttributeId, TransferOptions, VaultItem, VaultStage } from "@custodian/client/vault";
+import { type Problem, type ProblemKind, problemOf } from "../problem.js";
+import type { Session } from "../session.js";
+import { FreeNames, tidy } from "./names.js";
+import { Upload } from "./upload.js";
+
+export interface Transfer {
+  readonly id: number;
+  readonly name: string;
+  readonly size: number;
+  /** After `superseded` and `removed`, the person decides: the upload would undo something that they did later. */
+  readonly state: "queued" | VaultStage | "failed" | "superseded" | "removed";
+  /** Of the present stage. */
+  readonly percent: number;
+  readonly problem?: Problem;
+  readonly isUpload: boolean;
+  /** Whether it waits on this device, and so goes on after a reload. */
+  readonly isKept: boolean;
+}
+
+export interface TransferList {
+  readonly open: readonly Transfer[];
+  /** How many files were stored since the list was last empty. */
+  readonly stored: number;
+  /** Why all uploads wait. */
+  readonly hold: Problem | undefined;
+}
+
+export interface NewFile {
+  readonly file: File;
+  readonly name: string;
+}
+
+interface Job {
+  shown: Omit<Transfer, "isUpload" | "isKept">;
+  /** Undefined for a download. */
+  readonly upload: Upload | undefined;
+  readonly cancelling: AbortController;
+}
+
+/** These would stop the next file too, and they pass. */
+const HOLDING: readonly ProblemKind[] = ["offline", "vault.unavailable", "vault.contended", "login.ended", "login.unavailable"];
+
+/** The tries must end, because the app does not lock itself while it is busy. */
+const PAUSES_MS = [5000, 15_000, 30_000, 60_000, 120_000];
+
+/** Uploads, one after the other, and downloads. They run in the worker, whatever screen the person is on. */
+export class Transfers {
+  readonly #jobs = new Map<number, Job>();
+  #lastId = 0;
+  #stored = 0;
+  #hold: Problem | undefined;
+  #pauses = 0;
+  #pause: ReturnType<typeof setTimeout> | undefined;
+  #isSending = false;
+  #shouldLook = false;
+
+  constructor(private readonly session: Session) {}
+
+  /** Each file becomes a new thing. */
+  add(files: readonly NewFile[]): void {
+    const coming = [...this.#jobs.values()].flatMap(({ upload }) => upload?.name ?? []);
+    const names = new FreeNames([...this.session.vault.list().map(({ card }) => card.name), ...coming]);
+    files.forEach(({ file, name }) => this.#queue(new Upload({ file, card: { name: names.take(name), file: tidy(file.name) } })));
+    this.#goOn();
+  }
+
+  addVersion({ id, card }: VaultItem, file: File): void {
+    this.#queue(new Upload({ file, card: { name: card.name || tidy(file.name), file: tidy(file.name) }, attribute: id }));
+    this.#goOn();
+  }
+
+  /** Goes on with the uploads that wait, also with those of a tab that has ended. */
+  wake(): void {
+    this.#shouldLook = true;
+    this.#goOn();
+  }
+
+  /** Sends an upload that has failed or is outdated. */
+  retry(id: number): void {
+    const job = this.#jobs.get(id);
+    if (job?.upload && !isRunning(job)) {
+      this.#show(job, { state: "queued", problem: undefined });
+      this.#goOn();
+    }
+  }
+
+  /** Ends transfers, and deletes their copies from this device. */
+  async cancel(ids: readonly number[]): Promise<void> {
+    const jobs = ids.flatMap((id) => this.#jobs.get(id) ?? []);
+    ids.forEach((id) => this.#jobs.delete(id));
+    jobs.forEach(({ cancelling }) => cancelling.abort());
+    this.#publish();
+    for (const job of jobs.filter((job) => !isRunning(job))) {
+      await job.upload?.discard(this.session.vault);
+    }
+  }
+
+  /**
+   * @param target The file that the person has chosen. It takes the content piece by piece.
+   * @returns The content, which is empty with a target. Undefined if the download was cancelled, or the list shows its failure.
+   */
+  async download({ id, version, card, size }: VaultItem, target?: FileSystemFileHandle): Promise<Blob | undefined> {
+    const job = this.#list(card.name, size, "downloading");
+    this.#publish();
+    let into: FileSystemWritableFileStream | undefined;
+    try {
+      const { data } = await this.session.account.busy(async () => {
+        into = await target?.createWritable();
+        return this.session.vault.getVersion(id, version, { ...this.#optionsOf(job), into });
+      });
+      this.#jobs.delete(job.shown.id);
+      this.#publish();
+      return data;
+    } catch (thrown) {
+      this.#show(job, { state: "failed", problem: problemOf(thrown) });
+      await into?.abort().catch(() => undefined);
+      return undefined;
+    }
+  }
+
+  #queue(upload: Upload): void {
+    this.#list(upload.name, upload.size, stateOf(upload), upload);
+  }
+
+  #list(name: string, size: number, state: Transfer["state"], upload?: Upload): Job {
+    if (this.#jobs.size === 0) {
+      this.#stored = 0;
+    }
+    const job = { shown: { id: ++this.#lastId, name, size, state, percent: 0 }, upload, cancelling: new AbortController() };
+    this.#jobs.set(job.shown.id, job);
+    return job;
+  }
+
+  #goOn(): void {
+    clearTimeout(this.#pause);
+    this.#hold = undefined;
+    this.#publish();
+    if (!this.#isSending) {
+      void this.#sendAll();
+    }
+  }
+
+  async #sendAll(): Promise<void> {
+    this.#isSending = true;
+    try {
+      for (let next = await this.#next(); next?.upload; next = await this.#next()) {
+        await this.#send(next, next.upload);
+      }
+    } catch (thrown) {
+      this.#hold = problemOf(thrown);
+      const pause = PAUSES_MS[this.#pauses++];
+      this.#pause = pause ? setTimeout(() => this.#goOn(), pause) : undefined;
+    } finally {
+      this.#isSending = false;
+      this.#publish();
+    }
+  }
+
+  /** It looks only between two uploads. Otherwise it could take a file that has just been cancelled for one that waits. */
+  async #next(): Promise<Job | undefined> {
+    if (this.#shouldLook) {
+      this.#shouldLook = false;
+      const known = new Set([...this.#jobs.values()].map(({ upload }) => upload?.waiting?.id));
+      const found = await this.session.vault.listWaitingUploads();
+      found.filter(({ id }) => !known.has(id)).forEach((waiting) => this.#queue(new Upload(waiting)));
+    }
+    return [...this.#jobs.values()].find(({ shown }) => shown.state === "queued");
+  }
+
+  /** Throws if the other uploads should wait too. */
+  async #send(job: Job, upload: Upload): Promise<void> {
+    this.#show(job, { state: upload.waiting ? "uploading" : "encrypting", percent: 0 });
+    try {
+      await this.session.change((vault) => upload.send(vault, this.#optionsOf(job)));
+      this.#jobs.delete(job.shown.id);
+      this.#stored++;
+      this.#pauses = 0;
+    } catch (thrown) {
+      const problem = problemOf(thrown);
+      if (job.cancelling.signal.aborted) {
+        await upload.discard(this.session.vault);
+      } else if (problem.kind === "vault.outdated") {
+        // The next look finds it again, as one to ask about.
+        this.#jobs.delete(job.shown.id);
+        this.#shouldLook = true;
+      } else if (HOLDING.includes(problem.kind)) {
+        this.#show(job, { state: stateOf(upload) });
+        throw thrown;
+      } else {
+        this.#show(job, { state: "failed", problem });
+      }
+    }
+  }
+
+  #optionsOf(job: Job): TransferOptions {
+    return {
+      signal: job.cancelling.signal,
+      progress: ({ stage, bytes, total }) => {
+        const percent = Math.floor((100 * bytes) / total);
+        if (stage !== job.shown.state || percent !== job.shown.percent) {
+          this.#show(job, { state: stage, percent });
+        }
+      },
+    };
+  }
+
+  #show(job: Job, news: Partial<Job["shown"]>): void {
+    job.shown = { ...job.shown, ...news };
+    this.#publish();
+  }
+
+  #publish(): void {
+    const open = [...this.#jobs.values()].map(({ shown, upload }) => ({ ...shown, isUpload: !!upload, isKept: !!upload?.waiting }));
+    this.session.account.publish("transfers", { open, stored: this.#stored, hold: this.#hold });
+  }
+}
+
+function stateOf({ waiting }: Upload): Transfer["state"] {
+  return waiting?.state === "superseded" || waiting?.state === "removed" ? waiting.state : "queued";
+}
+
+function isRunning({ shown }: Job): boolean {
+  return !["queued", "failed", "superseded", "removed"].includes(shown.state);
+}

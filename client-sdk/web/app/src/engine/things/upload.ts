@@ -1,0 +1,71 @@
+import type { AttributeId, TransferOptions, VaultCard, VaultClient, VaultItem, WaitingUpload } from "@custodian/client/vault";
+import { ProblemError, problemOf } from "../problem.js";
+
+interface Chosen {
+  readonly file: File;
+  readonly card: VaultCard;
+  /** The thing of which this is the next version. */
+  readonly attribute?: AttributeId;
+}
+
+/** One file on its way into the vault. It can be sent again after any failure, and is stored once. */
+export class Upload {
+  /** From when to when the last try ran, if the vault's answer to it was lost. */
+  #doubt: readonly [Date, Date] | undefined;
+
+  constructor(private source: Chosen | WaitingUpload) {}
+
+  get name(): string {
+    return this.source.card.name;
+  }
+
+  get size(): number {
+    return "file" in this.source ? this.source.file.size : this.source.size;
+  }
+
+  /** Its encrypted copy on this device, which outlives the tab. */
+  get waiting(): WaitingUpload | undefined {
+    return "file" in this.source ? undefined : this.source;
+  }
+
+  async send(vault: VaultClient, options: TransferOptions): Promise<void> {
+    if (!("file" in this.source)) {
+      await vault.resume(this.source, options);
+    } else if (!(await this.#hasArrived(vault))) {
+      await this.#put(vault, this.source, options);
+    }
+  }
+
+  async discard(vault: VaultClient): Promise<void> {
+    if (this.waiting) {
+      await vault.dropUpload(this.waiting);
+    }
+  }
+
+  async #put(vault: VaultClient, { file, card, attribute }: Chosen, options: TransferOptions): Promise<void> {
+    const began = vault.now;
+    const before = new Set((await vault.listWaitingUploads()).map(({ id }) => id));
+    try {
+      await (attribute ? vault.putVersion(attribute, file, card, options) : vault.put(file, card, options));
+    } catch (thrown) {
+      this.#doubt = problemOf(thrown).mayHaveChanged ? [began, vault.now] : undefined;
+      // The next try goes on from the encrypted copy, if this one has left one.
+      this.source = (await vault.listWaitingUploads()).find((left) => !before.has(left.id) && this.#isLike(left)) ?? this.source;
+      const isUnreadable = thrown instanceof DOMException && ["NotReadableError", "NotFoundError"].includes(thrown.name);
+      throw isUnreadable ? ProblemError.of("fileUnreadable") : thrown;
+    }
+  }
+
+  async #hasArrived(vault: VaultClient): Promise<boolean> {
+    if (!this.#doubt) {
+      return false;
+    }
+    const [began, ended] = this.#doubt;
+    await vault.refresh();
+    return vault.list().some((item) => this.#isLike(item) && item.changed >= began && item.changed <= ended);
+  }
+
+  #isLike({ card, size }: Pick<VaultItem, "card" | "size">): boolean {
+    return card.name === this.name && size === this.size;
+  }
+}

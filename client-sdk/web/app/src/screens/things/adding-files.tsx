@@ -1,0 +1,109 @@
+import { type LucideIcon, Upload } from "lucide-react";
+import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
+import { FileTrigger } from "react-aria-components";
+import type { NewFile } from "../../engine/things/transfers.js";
+import { engine } from "../../page/engine.js";
+import { texts } from "../../page/language.js";
+import { Button } from "../../ui/button.js";
+import { Notice } from "../../ui/notice.js";
+import { filesIn, MOST_FILES } from "./dropped.js";
+
+const useTexts = texts({
+  en: {
+    drop: "Drop to store in your vault",
+    ok: "OK",
+    refused: "Nothing was added",
+    none: "That folder has no files.",
+    tooMany: `Add at most ${MOST_FILES} files at once, or pack them into one archive.`,
+    unreadable: "The browser cannot read all of that folder. Add its files one by one.",
+  },
+  de: {
+    drop: "Loslassen, um im Tresor zu speichern",
+    ok: "OK",
+    refused: "Es wurde nichts hinzugefügt",
+    none: "Dieser Ordner enthält keine Dateien.",
+    tooMany: `Fügen Sie höchstens ${MOST_FILES} Dateien auf einmal hinzu oder packen Sie sie in ein Archiv.`,
+    unreadable: "Der Browser kann nicht den ganzen Ordner lesen. Fügen Sie die Dateien einzeln hinzu.",
+  },
+});
+
+interface FileButtonProps {
+  readonly look?: "primary";
+  readonly icon: LucideIcon;
+  readonly allowsMultiple?: boolean;
+  readonly onChoose: (files: [File, ...File[]]) => void;
+  readonly children: string;
+}
+
+export function FileButton({ allowsMultiple, onChoose, ...button }: FileButtonProps): ReactNode {
+  function choose(files: FileList | null): void {
+    const [first, ...others] = files ?? [];
+    if (first) {
+      onChoose([first, ...others]);
+    }
+  }
+  return (
+    <FileTrigger allowsMultiple={allowsMultiple} onSelect={choose}>
+      <Button {...button} />
+    </FileTrigger>
+  );
+}
+
+export function addFiles(files: readonly File[]): void {
+  void engine().transfers.add(files.map((file) => ({ file, name: file.name })));
+}
+
+/** While it is drawn, the whole window takes dropped files and folders. */
+export function DropArea(): ReactNode {
+  const t = useTexts();
+  const [refusal, setRefusal] = useState<"none" | "tooMany" | "unreadable">();
+  function take(files: readonly NewFile[]): void {
+    const why = files.length === 0 ? "none" : files.length > MOST_FILES ? "tooMany" : undefined;
+    setRefusal(why);
+    if (!why) {
+      void engine().transfers.add(files);
+    }
+  }
+  const isOver = useDrops((dropped) => void filesIn(dropped).then(take, () => setRefusal("unreadable")));
+  return (
+    <>
+      {refusal && (
+        <Notice tone="warning" title={t.refused} actions={<Button onPress={() => setRefusal(undefined)}>{t.ok}</Button>}>
+          {t[refusal]}
+        </Notice>
+      )}
+      {isOver && (
+        <p className="drop-area">
+          <Upload />
+          {t.drop}
+        </p>
+      )}
+    </>
+  );
+}
+
+/** Returns whether files are being dragged over the window. */
+function useDrops(onDrop: (dropped: DataTransfer) => void): boolean {
+  // Each element under the pointer reports that it was entered and left.
+  const [depth, setDepth] = useState(0);
+  const follow = useEffectEvent((event: DragEvent) => {
+    if (!event.dataTransfer?.types.includes("Files")) {
+      return;
+    }
+    event.preventDefault();
+    if (event.type === "drop") {
+      setDepth(0);
+      onDrop(event.dataTransfer);
+    } else if (event.type !== "dragover") {
+      setDepth((was) => Math.max(0, was + (event.type === "dragenter" ? 1 : -1)));
+    }
+  });
+  useEffect(() => {
+    const ended = new AbortController();
+    for (const name of ["dragenter", "dragover", "dragleave", "drop"] as const) {
+      addEventListener(name, (event) => follow(event), { signal: ended.signal });
+    }
+    return () => ended.abort();
+  }, []);
+  return depth > 0;
+}

@@ -1,0 +1,152 @@
+import type { VaultItem } from "@custodian/client/vault";
+import { type ReactNode, useRef, useState } from "react";
+import { engine } from "../../page/engine.js";
+import { texts, useLanguage } from "../../page/language.js";
+import { useOnce } from "../../page/work.js";
+import { Button } from "../../ui/button.js";
+import { Dialog, FormDialog } from "../../ui/dialog.js";
+import { Field } from "../../ui/fields.js";
+import { Loaded } from "../../ui/problem-notice.js";
+import { toast } from "../../ui/toast.js";
+import { dayOf, textOf } from "./content.js";
+import { isFact } from "./search.js";
+import { USUAL_FACTS, usualFact } from "./usual-facts.js";
+
+const useTexts = texts({
+  en: {
+    add: "Add a fact",
+    edit: "Edit",
+    rename: "Rename",
+    usual: "Usual facts",
+    what: "What is it?",
+    whatHint: "Choose one above, or type any other, such as “Tax number”.",
+    name: "Name",
+    value: "Details",
+    date: "Date",
+    save: "Save",
+    saved: "Saved",
+    cancel: "Cancel",
+    keepsOld: "This makes a new version. The former one stays until you delete it.",
+  },
+  de: {
+    add: "Angabe hinzufügen",
+    edit: "Bearbeiten",
+    rename: "Umbenennen",
+    usual: "Übliche Angaben",
+    what: "Worum geht es?",
+    whatHint: "Wählen Sie oben etwas aus oder tippen Sie etwas anderes, etwa „Steuernummer“.",
+    name: "Name",
+    value: "Inhalt",
+    date: "Datum",
+    save: "Speichern",
+    saved: "Gespeichert",
+    cancel: "Abbrechen",
+    keepsOld: "Dabei entsteht eine neue Version. Die frühere bleibt, bis Sie sie löschen.",
+  },
+});
+
+const LONGEST_NAME = 200;
+
+interface Closable {
+  readonly onClose: () => void;
+}
+
+/** @param items The dialog offers only the usual facts that are not among them. */
+export function AddFactDialog({ items, onClose }: Closable & { items: readonly VaultItem[] }): ReactNode {
+  const t = useTexts();
+  const language = useLanguage();
+  const [name, setName] = useState("");
+  const [text, setText] = useState("");
+  const [offered] = useState(() => {
+    const held = new Set(items.filter(isFact).map(({ card }) => usualFact(card.name)));
+    return USUAL_FACTS.filter((fact) => !held.has(fact));
+  });
+  const value = useRef<HTMLDivElement>(null);
+  function choose(chosen: string): void {
+    setName(chosen);
+    // The field may be another one after the next drawing.
+    requestAnimationFrame(() => value.current?.querySelector<HTMLElement>("input, textarea")?.focus());
+  }
+  async function save(): Promise<void> {
+    await engine().things.addFact(name, text.trim());
+    toast(t.saved);
+  }
+  return (
+    <FormDialog title={t.add} action={t.save} isDisabled={!name.trim() || !text.trim()} onSubmit={save} onClose={onClose}>
+      {offered.length > 0 && (
+        <div className="actions usual-facts" role="group" aria-label={t.usual}>
+          {offered.map((fact) => (
+            <Button key={fact.name.en} icon={fact.icon} aria-pressed={usualFact(name) === fact} onPress={() => choose(fact.name[language])}>
+              {fact.name[language]}
+            </Button>
+          ))}
+        </div>
+      )}
+      <Field label={t.what} hint={!name && offered.length > 0 && t.whatHint} maxLength={LONGEST_NAME} value={name} onChange={setName} />
+      <div ref={value}>
+        <ValueField name={name} text={text} onChange={setText} />
+      </div>
+    </FormDialog>
+  );
+}
+
+export function EditFactDialog(props: Closable & { item: VaultItem }): ReactNode {
+  const t = useTexts();
+  const { id, version } = props.item;
+  const query = useOnce(async () => textOf(new Uint8Array(await (await engine().things.read(id, version)).arrayBuffer())));
+  return query.data === undefined ? (
+    <Dialog title={t.edit} onClose={props.onClose}>
+      <Loaded query={query}>{() => null}</Loaded>
+      <Button onPress={props.onClose}>{t.cancel}</Button>
+    </Dialog>
+  ) : (
+    <FactForm {...props} former={query.data} />
+  );
+}
+
+function FactForm({ item, former, onClose }: Closable & { item: VaultItem; former: string }): ReactNode {
+  const t = useTexts();
+  const [name, setName] = useState(item.card.name);
+  const [text, setText] = useState(former);
+  async function save(): Promise<void> {
+    if (name !== item.card.name || text !== former) {
+      await engine().things.editFact(item.id, name, text.trim());
+      toast(t.saved);
+    }
+  }
+  return (
+    <FormDialog title={t.edit} action={t.save} isDisabled={!name.trim() || !text.trim()} onSubmit={save} onClose={onClose}>
+      <Field label={t.what} maxLength={LONGEST_NAME} value={name} onChange={setName} />
+      <ValueField name={name} text={text} onChange={setText} autoFocus />
+      <p className="muted small">{t.keepsOld}</p>
+    </FormDialog>
+  );
+}
+
+function ValueField(props: { name: string; text: string; autoFocus?: boolean; onChange: (text: string) => void }): ReactNode {
+  const t = useTexts();
+  const { name, text, ...field } = props;
+  const usual = usualFact(name)?.input ?? "lines";
+  // A field must be able to show the text that is there.
+  const fits = usual === "date" ? text === "" || /^\d{5,}-\d\d-\d\d$/.test(text) || dayOf(text) : !text.includes("\n");
+  const input = fits ? usual : "lines";
+  return (
+    <Field label={input === "date" ? t.date : t.value} value={text} {...field} {...(input === "lines" ? { rows: 3 } : { type: input })} />
+  );
+}
+
+export function RenameDialog({ item, onClose }: Closable & { item: VaultItem }): ReactNode {
+  const t = useTexts();
+  const [name, setName] = useState(item.card.name);
+  async function save(): Promise<void> {
+    if (name !== item.card.name) {
+      await engine().things.rename(item.id, name);
+      toast(t.saved);
+    }
+  }
+  return (
+    <FormDialog title={t.rename} action={t.save} isDisabled={!name.trim()} onSubmit={save} onClose={onClose}>
+      <Field label={t.name} hint={t.keepsOld} maxLength={LONGEST_NAME} value={name} onChange={setName} autoFocus />
+    </FormDialog>
+  );
+}

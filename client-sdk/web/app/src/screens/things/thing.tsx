@@ -1,0 +1,169 @@
+import type { VaultItem } from "@custodian/client/vault";
+import { Download, FileQuestionMark, Pencil, Trash2, Upload } from "lucide-react";
+import { type ReactNode, useState } from "react";
+import type { Thing } from "../../engine/things/things.js";
+import { engine } from "../../page/engine.js";
+import { texts } from "../../page/language.js";
+import { go } from "../../page/route.js";
+import { useQuery } from "../../page/work.js";
+import { Button } from "../../ui/button.js";
+import { FormDialog } from "../../ui/dialog.js";
+import { Notice } from "../../ui/notice.js";
+import { Loaded } from "../../ui/problem-notice.js";
+import { Empty, Screen } from "../../ui/screen.js";
+import { toast } from "../../ui/toast.js";
+import { DropArea, FileButton } from "./adding-files.js";
+import { displayOf } from "./content.js";
+import { EditFactDialog, RenameDialog } from "./edit-dialogs.js";
+import { Preview } from "./preview.js";
+import { MOST_IN_MEMORY, save } from "./saving.js";
+import { isFact } from "./search.js";
+import { Versions } from "./versions.js";
+import { useWords } from "./words.js";
+
+const useTexts = texts({
+  en: {
+    gone: "This is not in your vault",
+    goneAdvice: "It may have been deleted on another device.",
+    share: "Share",
+    download: "Download",
+    edit: "Edit",
+    rename: "Rename",
+    newVersion: "New version",
+    delete: "Delete",
+    shared: "You share this.",
+    sharedOld: "You share an earlier version of this. A new version is not shared by itself.",
+    seeShares: "See with whom",
+    deleteIt: "Delete this for good?",
+    withVersions: (count: number) => (count > 1 ? `All ${count} versions are deleted. ` : "") + "Nobody can bring it back.",
+    endsShares: "Those with whom you share it can no longer read it.",
+    deleted: "Deleted",
+  },
+  de: {
+    gone: "Das ist nicht in Ihrem Tresor",
+    goneAdvice: "Vielleicht wurde es auf einem anderen Gerät gelöscht.",
+    share: "Teilen",
+    download: "Herunterladen",
+    edit: "Bearbeiten",
+    rename: "Umbenennen",
+    newVersion: "Neue Version",
+    delete: "Löschen",
+    shared: "Sie teilen diesen Eintrag.",
+    sharedOld: "Sie teilen eine frühere Version. Eine neue Version wird nicht von selbst geteilt.",
+    seeShares: "Freigaben ansehen",
+    deleteIt: "Endgültig löschen?",
+    withVersions: (count: number) => (count > 1 ? `Alle ${count} Versionen werden gelöscht. ` : "") + "Niemand kann es zurückholen.",
+    endsShares: "Auch die Freigaben dafür enden.",
+    deleted: "Gelöscht",
+  },
+});
+
+type Asking = "edit" | "rename" | "delete";
+
+export function ThingPage({ id }: { id: string }): ReactNode {
+  const t = useTexts();
+  const { title, nameOf, detailOf } = useWords();
+  const query = useQuery(() => engine().things.find(id));
+  // A dialog is about the thing as the person saw it, and stays if another tab changes or deletes that.
+  const [asked, setAsked] = useState<{ about: Asking; thing: Thing }>();
+  const item = query.data?.newest;
+  return (
+    <Screen
+      title={title}
+      heading={item && <bdi>{nameOf(item)}</bdi>}
+      lead={item && detailOf(item)}
+      back={{ href: "#/things", label: title }}
+    >
+      <DropArea />
+      <Loaded query={query}>
+        {(thing) =>
+          thing ? (
+            <Details thing={thing} onAsk={(about) => setAsked({ about, thing })} />
+          ) : (
+            <Empty icon={FileQuestionMark} title={t.gone}>
+              {t.goneAdvice}
+            </Empty>
+          )
+        }
+      </Loaded>
+      {asked && <Question {...asked} onClose={() => setAsked(undefined)} />}
+    </Screen>
+  );
+}
+
+function Details({ thing, onAsk }: { thing: Thing; onAsk: (about: Asking) => void }): ReactNode {
+  const t = useTexts();
+  const { newest: item, sharedVersions } = thing;
+  const { id, version, card, size } = item;
+  return (
+    <>
+      <div className="actions thing-actions">
+        <Button icon={Download} onPress={() => void save(item)}>
+          {t.download}
+        </Button>
+        <Changes item={item} onAsk={onAsk} />
+        <Button icon={Trash2} onPress={() => onAsk("delete")}>
+          {t.delete}
+        </Button>
+      </div>
+      {sharedVersions.length > 0 && (
+        <Notice>
+          {sharedVersions.every((shared) => shared === version) ? t.shared : t.sharedOld} <a href="#/shared">{t.seeShares}</a>
+        </Notice>
+      )}
+      <Preview key={version} name={card.name} type={card.type} size={size} read={() => engine().things.read(id, version)} />
+      <Versions {...thing} />
+    </>
+  );
+}
+
+function Changes({ item, onAsk }: { item: VaultItem; onAsk: (about: Asking) => void }): ReactNode {
+  const t = useTexts();
+  if (isFact(item) && displayOf(item.card.type, item.size) !== "tooLarge") {
+    return (
+      <Button icon={Pencil} onPress={() => onAsk("edit")}>
+        {t.edit}
+      </Button>
+    );
+  }
+  return (
+    <>
+      <FileButton icon={Upload} onChoose={([file]) => void engine().transfers.addVersion(item, file)}>
+        {t.newVersion}
+      </FileButton>
+      {item.size <= MOST_IN_MEMORY && (
+        <Button icon={Pencil} onPress={() => onAsk("rename")}>
+          {t.rename}
+        </Button>
+      )}
+    </>
+  );
+}
+
+function Question({ about, thing, onClose }: { about: Asking; thing: Thing; onClose: () => void }): ReactNode {
+  const t = useTexts();
+  const { newest: item, older, sharedVersions } = thing;
+  const name = useWords().nameOf(item);
+  async function remove(): Promise<void> {
+    await engine().things.remove(item.id, item.version);
+    go("/things", { replace: true });
+    toast(t.deleted);
+  }
+  switch (about) {
+    case "edit":
+      return <EditFactDialog item={item} onClose={onClose} />;
+    case "rename":
+      return <RenameDialog item={item} onClose={onClose} />;
+    case "delete":
+      return (
+        <FormDialog title={t.deleteIt} action={t.delete} isDangerous onSubmit={remove} onClose={onClose}>
+          <strong>
+            <bdi>{name}</bdi>
+          </strong>
+          <p>
+            {t.withVersions(older.length + 1)} {sharedVersions.length > 0 && t.endsShares}
+          </p>
+        </FormDialog>
+      );
+  }
+}

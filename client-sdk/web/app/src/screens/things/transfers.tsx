@@ -1,0 +1,179 @@
+import { ChevronDown, ChevronUp, X } from "lucide-react";
+import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from "react";
+import type { Transfer, TransferList } from "../../engine/things/transfers.js";
+import { engine, useTopic } from "../../page/engine.js";
+import { useFormats } from "../../page/formats.js";
+import { texts } from "../../page/language.js";
+import { useSite } from "../../page/site.js";
+import { Button, IconButton } from "../../ui/button.js";
+import { Notice } from "../../ui/notice.js";
+import { ProblemNotice } from "../../ui/problem-notice.js";
+import { Progress } from "../../ui/progress.js";
+import { toast } from "../../ui/toast.js";
+import "./transfers.css";
+
+const useTexts = texts({
+  en: {
+    title: "Transfers",
+    count: (stored: number, total: number) => `${stored} of ${total} stored`,
+    stored: (count: number) => (count === 1 ? "The file is stored" : `${count} files are stored`),
+    more: (count: number) => `and ${count} more`,
+    hide: "Hide the transfers",
+    show: "Show the transfers",
+    cancel: (name: string) => `Cancel ${name}`,
+    cancelAll: "Cancel all",
+    queued: "Waiting",
+    encrypting: "Encrypting",
+    uploading: "Uploading",
+    downloading: "Downloading",
+    decrypting: "Decrypting",
+    superseded: "This upload broke off, and you have stored another version since. Should this one become the newest?",
+    removed: "This upload broke off, and you have deleted the thing since. Should it be stored again?",
+    storeAnyway: "Store it",
+    discard: "Discard it",
+  },
+  de: {
+    title: "Übertragungen",
+    count: (stored: number, total: number) => `${stored} von ${total} gespeichert`,
+    stored: (count: number) => (count === 1 ? "Die Datei ist gespeichert" : `${count} Dateien sind gespeichert`),
+    more: (count: number) => `und ${count} weitere`,
+    hide: "Übertragungen verbergen",
+    show: "Übertragungen zeigen",
+    cancel: (name: string) => `${name} abbrechen`,
+    cancelAll: "Alle abbrechen",
+    queued: "Wartet",
+    encrypting: "Wird verschlüsselt",
+    uploading: "Wird hochgeladen",
+    downloading: "Wird heruntergeladen",
+    decrypting: "Wird entschlüsselt",
+    superseded: "Das Hochladen brach ab, und Sie haben seither eine andere Version gespeichert. Soll diese die neueste werden?",
+    removed: "Das Hochladen brach ab, und Sie haben den Eintrag seither gelöscht. Soll er wieder gespeichert werden?",
+    storeAnyway: "Speichern",
+    discard: "Verwerfen",
+  },
+});
+
+const MOST_SHOWN = 4;
+const NONE: TransferList = { open: [], stored: 0, hold: undefined };
+
+/** The uploads and downloads, in a corner of every screen. */
+export function Transfers(): ReactNode {
+  const list = useTopic("transfers") ?? NONE;
+  useWaking();
+  useLossWarning(list);
+  useToastAtEnd(list);
+  return list.open.length > 0 && <Panel {...list} />;
+}
+
+function Panel({ open, stored, hold }: TransferList): ReactNode {
+  const t = useTexts();
+  const [isFolded, setIsFolded] = useState(false);
+  const total = stored + open.filter(({ isUpload }) => isUpload).length;
+  const shown = open.toSorted((one, other) => rankOf(one) - rankOf(other)).slice(0, MOST_SHOWN);
+  return (
+    <section className={`transfers ${isFolded ? "folded" : ""}`} aria-label={t.title}>
+      <header>
+        <h2>{total > 1 ? t.count(stored, total) : t.title}</h2>
+        <IconButton icon={isFolded ? ChevronUp : ChevronDown} label={isFolded ? t.show : t.hide} onPress={() => setIsFolded(!isFolded)} />
+      </header>
+      <div className="stack tight" hidden={isFolded}>
+        <ProblemNotice problem={hold} onRetry={wake} />
+        <ul>
+          {shown.map((transfer) => (
+            <Line key={transfer.id} {...transfer} />
+          ))}
+        </ul>
+        {open.length > 1 && (
+          <footer>
+            <span className="muted small">{open.length > shown.length && t.more(open.length - shown.length)}</span>
+            <Button look="quiet" onPress={() => cancel(open.map(({ id }) => id))}>
+              {t.cancelAll}
+            </Button>
+          </footer>
+        )}
+      </div>
+    </section>
+  );
+}
+
+function Line({ id, name, size, state, percent, problem, isUpload }: Transfer): ReactNode {
+  const t = useTexts();
+  const formats = useFormats();
+  const retry = (): void => void engine().transfers.retry(id);
+  return (
+    <li>
+      <div className="name">
+        <bdi>{name}</bdi>
+        <span className="muted small">{state === "queued" ? t.queued : formats.size(size)}</span>
+        <IconButton icon={X} label={t.cancel(name)} onPress={() => cancel([id])} />
+      </div>
+      {state === "failed" ? (
+        <ProblemNotice problem={problem} onRetry={isUpload ? retry : undefined} />
+      ) : state === "superseded" || state === "removed" ? (
+        <Notice
+          tone="warning"
+          actions={
+            <>
+              <Button onPress={retry}>{t.storeAnyway}</Button>
+              <Button onPress={() => cancel([id])}>{t.discard}</Button>
+            </>
+          }
+        >
+          {t[state]}
+        </Notice>
+      ) : (
+        state !== "queued" && <Progress label={t[state]} share={percent / 100} />
+      )}
+    </li>
+  );
+}
+
+/** The running ones come first, and then those that need the person. */
+function rankOf({ state }: Transfer): number {
+  return state === "queued" ? 2 : Number(state === "failed" || state === "superseded" || state === "removed");
+}
+
+function wake(): void {
+  void engine().transfers.wake();
+}
+
+function cancel(ids: readonly number[]): void {
+  void engine().transfers.cancel(ids);
+}
+
+/** Uploads go on after unlocking, and when the network, the login or the person is back. */
+function useWaking(): void {
+  const { login } = useSite();
+  useEffect(() => {
+    const ended = new AbortController();
+    ["online", "focus"].forEach((name) => addEventListener(name, wake, { signal: ended.signal }));
+    ended.signal.addEventListener("abort", login.onChange(wake));
+    wake();
+    return () => ended.abort();
+  }, [login]);
+}
+
+/** The browser asks before it closes a tab that alone knows of a file to store. */
+function useLossWarning({ open }: TransferList): void {
+  const wouldLose = open.some(({ state, isKept }) => state === "queued" && !isKept);
+  useEffect(() => {
+    const warn = (event: Event): void => event.preventDefault();
+    if (wouldLose) {
+      addEventListener("beforeunload", warn);
+    }
+    return () => removeEventListener("beforeunload", warn);
+  }, [wouldLose]);
+}
+
+function useToastAtEnd({ open, stored }: TransferList): void {
+  const t = useTexts();
+  const finished = open.length === 0 ? stored : 0;
+  const told = useRef(finished);
+  const tell = useEffectEvent(() => toast(t.stored(finished)));
+  useEffect(() => {
+    if (finished > told.current) {
+      tell();
+    }
+    told.current = finished;
+  }, [finished]);
+}
