@@ -1,12 +1,14 @@
 /** What this browser remembers of one person beside their encrypted vault. Nothing in it is secret. */
 import type { AttemptStore } from "@custodian/client/custody";
-import { createStore, get, update } from "idb-keyval";
+import { createStore, del, get, update } from "idb-keyval";
 
 interface Notes {
   /** The digests of this browser's attempts. */
   readonly attempts?: readonly string[];
   /** The number under which the person has started over. */
   readonly restart?: number;
+  /** The record whose key the person has reported as stolen. */
+  readonly stolen?: string;
 }
 
 const MOST_ATTEMPTS = 2000;
@@ -27,6 +29,10 @@ export class Device {
 
   async note(notes: Notes): Promise<void> {
     return this.#change(() => notes);
+  }
+
+  async forget(): Promise<void> {
+    return del(this.person, this.#people);
   }
 
   async #change(change: (notes: Notes) => Notes): Promise<void> {

@@ -2,11 +2,10 @@ import { hintsAfterWrong, type RecoverOptions, throwIfWeak } from "@custodian/cl
 import type { VaultClient, VaultOptions } from "@custodian/client/vault";
 import type { Account } from "./account.js";
 import { ProblemError, problemOf } from "./problem.js";
-import { drawRoot } from "./root.js";
+import { mayBeginVault } from "./protection/theft-mark.js";
+import { drawRoot, SHORTEST_ROOT } from "./root.js";
 import { HeldKey, Session } from "./session.js";
 import { type Stage, stageOf } from "./stage.js";
-
-const SHORTEST_ROOT = 32;
 
 /** Opens a vault with a root. */
 export type Opener = (root: Uint8Array, options: VaultOptions) => Promise<VaultClient>;
@@ -79,14 +78,16 @@ export class Entrance {
           throw ProblemError.of("key.tooShort");
         }
         account.publish("step", { name: "opening", done: 0, total: 1 });
-        const vault = await opener(key.recovered.privateKey, account.vaultOptions);
+        const vault = await opener(key.recovered.privateKey, { ...account.vaultOptions, createAccount: mayBeginVault(key.recovered) });
         this.#session?.dispose();
         this.#session = new Session(key, vault);
       }
       await this.onOpen(key, this.#session);
       this.#show({ name: "open" });
     } catch (thrown) {
-      this.#show({ name: "troubled", problem: problemOf(thrown) });
+      const problem = problemOf(thrown);
+      const isHeldBack = problem.kind === "vault.notFound" && !mayBeginVault(key.recovered);
+      this.#show({ name: "troubled", problem: isHeldBack ? { ...problem, kind: "custody.severalKeys" } : problem });
     } finally {
       account.publish("step", undefined);
     }

@@ -1,6 +1,10 @@
 /** What the page can ask of the worker once the key is back. Each feature is a class whose methods take and return plain data. */
 import { Activity } from "./activity/activity.js";
 import { Alerts } from "./alerts.js";
+import { Deletion } from "./protection/deletion.js";
+import { Export } from "./protection/export.js";
+import { Key } from "./protection/key.js";
+import { Theft } from "./protection/theft.js";
 import { Requests } from "./requests.js";
 import type { HeldKey, Session } from "./session.js";
 import { Things } from "./things/things.js";
@@ -9,15 +13,18 @@ import { Transfers } from "./things/transfers.js";
 /* eslint-disable @typescript-eslint/explicit-function-return-type -- These two lists are the definition of the type. */
 
 /** These need no vault. */
-export function featuresOfKey(_key: HeldKey) {
-  return {};
+export function featuresOfKey(key: HeldKey) {
+  return { key: new Key(key) };
 }
 
 export function featuresOfVault(session: Session) {
   return {
     activity: new Activity(session),
     alerts: new Alerts(session),
+    deletion: new Deletion(session),
+    export: new Export(session),
     requests: new Requests(session),
+    theft: new Theft(session),
     things: new Things(session),
     transfers: new Transfers(session),
   };

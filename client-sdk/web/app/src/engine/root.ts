@@ -4,6 +4,9 @@ const FIRST_LINE = new TextEncoder().encode("The key of a vault, made by its web
 const DIGITS = new TextEncoder().encode("0123456789abcdef");
 const NEW_LINE = 10;
 
+/** In bytes. A shorter key opens no vault. */
+export const SHORTEST_ROOT = 32;
+
 /** The first line, and 32 random bytes in hexadecimal. The caller zeroes it. */
 export function drawRoot(): Uint8Array {
   const root = new Uint8Array(FIRST_LINE.length + 65).fill(NEW_LINE);

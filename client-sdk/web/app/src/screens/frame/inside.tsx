@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { isRequest, useFragment, useRoute } from "../../page/route.js";
 import { Toast } from "../../ui/toast.js";
+import { UnfinishedBanner } from "../protection/unfinished-banner.js";
 import { Request } from "../request/request.js";
 import { Transfers } from "../things/transfers.js";
 import { Banners } from "./banners.js";
@@ -19,6 +20,7 @@ export function Inside(): ReactNode {
       ) : (
         <Frame place={place}>
           <Banners />
+          <UnfinishedBanner />
           <Shown />
           <Transfers />
         </Frame>

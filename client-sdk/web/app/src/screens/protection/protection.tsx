@@ -1,6 +1,129 @@
+import { FileArchive, FileKey, RectangleEllipsis, ShieldAlert, Trash2 } from "lucide-react";
 import type { ReactNode } from "react";
-import { Screen } from "../../ui/screen.js";
+import { engine } from "../../page/engine.js";
+import { texts } from "../../page/language.js";
+import { useRoute } from "../../page/route.js";
+import { Row, Rows, Screen, Section } from "../../ui/screen.js";
+import { toast } from "../../ui/toast.js";
+import { AskSecret } from "./ask-secret.js";
+import { ChangeSecret } from "./change-secret.js";
+import { DeleteAll } from "./delete-all.js";
+import { DownloadKey } from "./download-key.js";
+import { ExportAll } from "./export-all.js";
+import { WhoHolds } from "./holders.js";
+import "./protection.css";
+import { Stolen } from "./stolen/stolen.js";
+import { leaveTask, Task } from "./task.js";
+
+const useTexts = texts({
+  en: {
+    title: "Protection",
+    key: "Your secret and your key",
+    data: "Your data",
+    secret: "Change the secret",
+    secretWhy: "Your key and your things stay as they are.",
+    spare: "Keep a spare key",
+    spareWhy: "A file that gets you back in if you forget your secret.",
+    downloaded: "Your key is in your downloads",
+    stolen: "My device was stolen",
+    stolenWhy: "Lock the thief out with a new key and a new secret.",
+    export: "Export everything",
+    exportWhy: "All your things in one zip file.",
+    delete: "Delete my vault",
+    deleteWhy: "Destroy your things and your key for good.",
+    renew: "Renew the key",
+    renewWhy: "Every custodian gets a fresh part. Your secret and your things stay as they are.",
+    renewed: "Your key is renewed",
+  },
+  de: {
+    title: "Schutz",
+    key: "Ihr Geheimnis und Ihr Schlüssel",
+    data: "Ihre Daten",
+    secret: "Geheimnis ändern",
+    secretWhy: "Ihr Schlüssel und Ihre Ablage bleiben, wie sie sind.",
+    spare: "Ersatzschlüssel sichern",
+    spareWhy: "Eine Datei, die Ihnen hilft, wenn Sie Ihr Geheimnis vergessen.",
+    downloaded: "Ihr Schlüssel liegt in Ihren Downloads",
+    stolen: "Mein Gerät wurde gestohlen",
+    stolenWhy: "Sperren Sie den Dieb mit neuem Schlüssel und neuem Geheimnis aus.",
+    export: "Alles exportieren",
+    exportWhy: "Ihre ganze Ablage in einer Zip-Datei.",
+    delete: "Tresor löschen",
+    deleteWhy: "Ihre Ablage und Ihren Schlüssel endgültig vernichten.",
+    renew: "Schlüssel erneuern",
+    renewWhy: "Jeder Verwahrer erhält einen frischen Teil. Ihr Geheimnis und Ihre Ablage bleiben, wie sie sind.",
+    renewed: "Ihr Schlüssel ist erneuert",
+  },
+});
 
 export function Protection(): ReactNode {
-  return <Screen title="Protection">{null}</Screen>;
+  const t = useTexts();
+  const [, task] = useRoute();
+
+  function end(message: string): void {
+    toast(message);
+    leaveTask();
+  }
+  async function renew(secret: string): Promise<void> {
+    await engine().key.renew(secret);
+    end(t.renewed);
+  }
+  switch (task) {
+    case "secret":
+      return (
+        <Task key={task} title={t.secret} lead={t.secretWhy}>
+          <ChangeSecret onDone={leaveTask} />
+        </Task>
+      );
+    case "spare":
+      return (
+        <Task key={task} title={t.spare} lead={t.spareWhy}>
+          <DownloadKey onDone={() => end(t.downloaded)} />
+        </Task>
+      );
+    case "renew":
+      return (
+        <Task key={task} title={t.renew} lead={t.renewWhy}>
+          <AskSecret label={t.renew} onSecret={renew} />
+        </Task>
+      );
+    case "export":
+      return (
+        <Task key={task} title={t.export} lead={t.exportWhy}>
+          <ExportAll />
+        </Task>
+      );
+    case "delete":
+      return (
+        <Task key={task} title={t.delete}>
+          <DeleteAll />
+        </Task>
+      );
+    case "stolen":
+      return <Stolen />;
+    default:
+      return <Overview />;
+  }
+}
+
+function Overview(): ReactNode {
+  const t = useTexts();
+  return (
+    <Screen title={t.title}>
+      <Section title={t.key}>
+        <Rows>
+          <Row icon={RectangleEllipsis} title={t.secret} detail={t.secretWhy} href="#/protection/secret" />
+          <Row icon={FileKey} title={t.spare} detail={t.spareWhy} href="#/protection/spare" />
+          <Row icon={ShieldAlert} tone="warning" title={t.stolen} detail={t.stolenWhy} href="#/protection/stolen" />
+        </Rows>
+      </Section>
+      <WhoHolds />
+      <Section title={t.data}>
+        <Rows>
+          <Row icon={FileArchive} title={t.export} detail={t.exportWhy} href="#/protection/export" />
+          <Row icon={Trash2} tone="danger" title={t.delete} detail={t.deleteWhy} href="#/protection/delete" />
+        </Rows>
+      </Section>
+    </Screen>
+  );
 }

@@ -1,0 +1,38 @@
+import { VaultClient } from "@custodian/client/vault";
+import { ProblemError } from "../problem.js";
+import type { Session } from "../session.js";
+import { requireAllUp } from "./holders.js";
+
+/** Deletes the vault, and then the key. The other order could leave a vault that nobody can open or delete. */
+export class Deletion {
+  constructor(private readonly session: Session) {}
+
+  /** Call `key.confirm` first. After a failure, call this again: the secret may no longer open what is left of the key. */
+  async run(): Promise<void> {
+    const { account, key, vault } = this.session;
+    return account.inTurn(async () => {
+      if (account.vaultOptions && (await VaultClient.describe(account.vaultOptions)).hasAccount) {
+        await this.#requireDeletableKey();
+        // A browser that remembered the vault after a crash would take its absence for an attack.
+        await account.vaultStore.clear();
+        await vault.deleteAccount();
+      }
+      // After a crash here, the secret unlocks an empty vault, which the person deletes in the same way.
+      await account.vaultStore.clear();
+      if (!(await key.custody.delete(key.recovered, account.reporting)).isComplete) {
+        throw ProblemError.of("custody.tooFew");
+      }
+      await account.device.forget();
+    });
+  }
+
+  /** The vault stays if the custodians would refuse their part. */
+  async #requireDeletableKey(): Promise<void> {
+    const { custody, recovered } = this.session.key;
+    const found = await custody.describe();
+    requireAllUp(custody.custodians, found);
+    if (found.record?.id !== recovered.record.id || (await recovered.settlement).leftovers.some(({ isHeld }) => isHeld)) {
+      throw ProblemError.of("custody.severalKeys");
+    }
+  }
+}

@@ -1,0 +1,91 @@
+import { hintsAfterWrong } from "@custodian/client/custody";
+import { ProblemError, problemOf } from "../problem.js";
+import { isMadeByApp } from "../root.js";
+import type { HeldKey } from "../session.js";
+import { type Locked, stageOf } from "../stage.js";
+import { type Holders, holdersOf } from "./holders.js";
+
+/** What a person can do with their key at the custodians. It needs no vault. */
+export class Key {
+  constructor(private readonly key: HeldKey) {}
+
+  /** It costs no attempt. */
+  async holders(): Promise<Holders> {
+    const { custody, recovered } = this.key;
+    return holdersOf(custody.custodians, await custody.describe(), recovered.record);
+  }
+
+  /** The attempts and the wait as they are now. */
+  async attempts(): Promise<Locked> {
+    const found = await this.key.custody.describe();
+    const stage = stageOf(found, undefined, Date.now());
+    if (stage.name !== "locked") {
+      throw found.absence ?? ProblemError.of("custody.noKey");
+    }
+    return stage;
+  }
+
+  /** Makes the person show that they know the secret. An open tab alone must not be enough to change or destroy the key. */
+  async confirm(secret: string): Promise<void> {
+    return this.key.account.inTurn(() => withHints(secret, this.#recover(secret)));
+  }
+
+  async download(secret: string): Promise<File> {
+    await this.confirm(secret);
+    return fileOf(this.key.recovered.privateKey, "key");
+  }
+
+  /**
+   * Call {@link confirm} first. After a crash, the former secret or the new one unlocks, and the new one finishes the change.
+   * @returns Whether the change is known to be finished. If not, the person should keep both secrets until the new one has unlocked.
+   */
+  async changeSecret(next: string): Promise<boolean> {
+    const { account, custody } = this.key;
+    return account.inTurn(async () => {
+      const { recovered } = this.key;
+      await custody.replace(recovered, recovered.privateKey, next, account.reporting);
+      // The new secret counts by now. So a failure here must not look as if the change had failed.
+      return this.#recover(next).then(
+        async () => (await this.key.recovered.settlement).leftovers.every(({ isHeld }) => !isHeld),
+        () => false,
+      );
+    });
+  }
+
+  /** Brings the key to the custodians that lack it. Whenever this breaks off, the same secret unlocks. */
+  async renew(secret: string): Promise<void> {
+    const { account, custody } = this.key;
+    return account.inTurn(async () => {
+      await withHints(secret, this.#recover(secret));
+      await custody.renew(this.key.recovered, secret, account.reporting);
+      await this.#recover(secret);
+    });
+  }
+
+  /** Recovers the key that this tab has. Another tab may have put it under another secret. */
+  async #recover(secret: string): Promise<void> {
+    const { account, custody, recovered: held } = this.key;
+    const accept = (key: Uint8Array): boolean =>
+      key.length === held.privateKey.length && key.every((byte, at) => byte === held.privateKey[at]);
+    const recovered = await custody.recover(secret, { ...account.reporting, accept });
+    await recovered.settlement;
+    if (!recovered.isAccepted) {
+      recovered.dispose();
+      throw ProblemError.of("custody.changed");
+    }
+    this.key.keep(recovered);
+  }
+}
+
+/** Only the app's own keys are known to be text. */
+export function fileOf(key: Uint8Array, name: string): File {
+  return new File([key as Uint8Array<ArrayBuffer>], isMadeByApp(key) ? `${name}.txt` : name);
+}
+
+/** Adds to a wrong secret what may be wrong with it. */
+export async function withHints<T>(secret: string, recovery: Promise<T>): Promise<T> {
+  return recovery.catch((thrown: unknown) => {
+    const problem = problemOf(thrown);
+    throw new ProblemError(problem.kind === "custody.wrongSecret" ? { ...problem, hints: hintsAfterWrong(secret) } : problem);
+  });
+}

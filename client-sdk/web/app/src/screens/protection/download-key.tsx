@@ -1,0 +1,37 @@
+import type { ReactNode } from "react";
+import { download } from "../../page/download.js";
+import { engine } from "../../page/engine.js";
+import { texts } from "../../page/language.js";
+import { Notice } from "../../ui/notice.js";
+import { AskSecret } from "./ask-secret.js";
+
+const useTexts = texts({
+  en: {
+    warning: "Whoever has this file needs no secret",
+    keep: "Put it on a USB stick in a safe place. Then delete it from this device. Never send it to anybody, not even to support.",
+    download: "Download my key",
+  },
+  de: {
+    warning: "Wer diese Datei hat, braucht kein Geheimnis",
+    keep: "Legen Sie sie auf einem USB-Stick an einen sicheren Ort. Löschen Sie sie dann von diesem Gerät. Senden Sie sie niemandem, auch nicht dem Support.",
+    download: "Schlüssel herunterladen",
+  },
+});
+
+/** The content of a card. It needs no vault. */
+export function DownloadKey({ onDone }: { onDone: () => void }): ReactNode {
+  const t = useTexts();
+  async function save(secret: string): Promise<void> {
+    const file = await engine().key.download(secret);
+    download(file, file.name);
+    onDone();
+  }
+  return (
+    <>
+      <Notice tone="warning" title={t.warning}>
+        {t.keep}
+      </Notice>
+      <AskSecret label={t.download} onSecret={save} />
+    </>
+  );
+}
