@@ -7,6 +7,8 @@ import { Key } from "./protection/key.js";
 import { Theft } from "./protection/theft.js";
 import { Requests } from "./requests.js";
 import type { HeldKey, Session } from "./session.js";
+import { Contacts } from "./sharing/contacts.js";
+import { Shares } from "./sharing/shares.js";
 import { Things } from "./things/things.js";
 import { Transfers } from "./things/transfers.js";
 
@@ -21,9 +23,11 @@ export function featuresOfVault(session: Session) {
   return {
     activity: new Activity(session),
     alerts: new Alerts(session),
+    contacts: new Contacts(session),
     deletion: new Deletion(session),
     export: new Export(session),
     requests: new Requests(session),
+    shares: new Shares(session),
     theft: new Theft(session),
     things: new Things(session),
     transfers: new Transfers(session),

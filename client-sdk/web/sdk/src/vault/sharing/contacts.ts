@@ -6,11 +6,12 @@ import type { Session } from "../account/session.js";
 import { isFailure, VaultError } from "../errors.js";
 import { CardText } from "../formats/attribute.js";
 import { isSameAccount, isSameUser, userOf } from "../formats/forms.js";
-import { decodeFile, findInvitation, linkOf } from "../formats/invitation.js";
+import { decodeFile, findInvitation, type Invitation, linkOf } from "../formats/invitation.js";
 import { type AccountKeys, checkKeys, type Contact } from "../formats/keyring.js";
 import { thumbprintOf } from "../formats/keys.js";
 import {
   contactOf,
+  describeContact,
   findContact,
   findUnconfirmed,
   invited,
@@ -51,6 +52,14 @@ export class Contacts {
   }
 
   /**
+   * Says whom an invitation names, and stores nothing. The name is empty unless they are a contact.
+   * @throws {FieldError} As for {@link add}.
+   */
+  async identify(invitation: string | Uint8Array): Promise<VaultContact> {
+    return describeContact(await this.#session.openKeyring(), this.#read(invitation));
+  }
+
+  /**
    * Adds a contact, or takes a new invitation of a contact. Either confirms them.
    * @param name It replaces the name of a known contact.
    * @param invitation A message with their link, also broken into lines or quoted; or their contact file, as text or bytes. It must not come
@@ -58,15 +67,9 @@ export class Contacts {
    * @throws {FieldError} The text has no invitation, a damaged one, several, or only the user's own.
    */
   async add(name: string, invitation: string | Uint8Array): Promise<VaultContact> {
-    const { account, calls } = this.#session;
+    const { calls } = this.#session;
     checkName(name);
-    const found = findInvitation(typeof invitation === "string" ? invitation : decodeFile(invitation), account);
-    if (isSameAccount(found, account)) {
-      throw new FieldError("invitation", "somebody else's; this one is your own");
-    }
-    if (found.vault !== account.vault) {
-      throw new VaultError("refused", `this invitation is for another vault, ${found.vault}`, { cause: "otherVault" });
-    }
+    const found = this.#read(invitation);
     await this.#session.change(async (draft) => {
       const known = findContact(draft.keyring, found);
       const contact = invited(name, found, known, !known || !(await unconfirmedIn(draft)).has(known));
@@ -108,6 +111,18 @@ export class Contacts {
     // Their device encrypts for the newest reading key only after it has checked that key against the invitation.
     const narrowed = { ...keyring, reading: keyring.reading.slice(0, 1), contacts: [knownContact(keyring, contact)] };
     return (await openAsks(this.#session, narrowed)).length > 0 || (await openGrants(this.#session, narrowed)).length > 0;
+  }
+
+  #read(invitation: string | Uint8Array): Invitation {
+    const { account } = this.#session;
+    const found = findInvitation(typeof invitation === "string" ? invitation : decodeFile(invitation), account);
+    if (isSameAccount(found, account)) {
+      throw new FieldError("invitation", "somebody else's; this one is your own");
+    }
+    if (found.vault !== account.vault) {
+      throw new VaultError("refused", `this invitation is for another vault, ${found.vault}`, { cause: "otherVault" });
+    }
+    return found;
   }
 }
 

@@ -1,0 +1,60 @@
+/** Turns the person's shares into the entries of the screen. Pure. */
+import type { VaultItem, VaultShare } from "@custodian/client/vault";
+
+export interface GivenThing {
+  readonly share: string;
+  /** Undefined if the person has deleted this version. */
+  readonly name: string | undefined;
+  readonly version: number;
+  /** Whether the person has a newer version, which the reader does not see. */
+  readonly isOld: boolean;
+}
+
+/** One share with a contact, or the shares of one answer to a business. */
+export interface Entry {
+  /** That of its first share. */
+  readonly id: string;
+  /** A business's domain, or the person's name for a contact. Empty if the contact was removed. */
+  readonly reader: string;
+  readonly isBusiness: boolean;
+  readonly purpose: string | undefined;
+  readonly state: "running" | "stopped" | "over";
+  /** When it ends, or has ended. */
+  readonly end: Date;
+  readonly things: GivenThing[];
+}
+
+/** The entries keep the order of the shares. If only a part of an answer has ended, that part is an entry of its own. */
+export function entriesOf(shares: readonly VaultShare[], newest: readonly VaultItem[], old: readonly VaultItem[], now: Date): Entry[] {
+  const names = new Map([...newest, ...old].map(({ id, version, card }) => [`${id} ${version}`, card.name]));
+  const versions = new Map(newest.map(({ id, version }) => [id, version]));
+  const entries = new Map<string, Entry>();
+  for (const share of shares) {
+    const { id, attribute, version, question } = share;
+    const ending = endingOf(share, now);
+    const group = question ? JSON.stringify([question.domain, question.reference, share.from, ending]) : id;
+    const entry = entries.get(group) ?? {
+      id,
+      reader: question?.domain ?? share.reader.name,
+      isBusiness: question !== undefined,
+      purpose: share.consent?.purpose,
+      ...ending,
+      things: [],
+    };
+    // The shares come newest first, so this gives the order of the questions.
+    entry.things.unshift({
+      share: id,
+      name: names.get(`${attribute} ${version}`),
+      version,
+      isOld: version < (versions.get(attribute) ?? 0),
+    });
+    entries.set(group, entry);
+  }
+  return [...entries.values()];
+}
+
+function endingOf({ withdrawn, until }: VaultShare, now: Date): Pick<Entry, "state" | "end"> {
+  return withdrawn && withdrawn < until
+    ? { state: "stopped", end: withdrawn }
+    : { state: withdrawn || until <= now ? "over" : "running", end: until };
+}

@@ -1,0 +1,106 @@
+import type {
+  ChosenItem,
+  SharedItem,
+  VaultAsk,
+  VaultConsent,
+  VaultContact,
+  VaultHistory,
+  VaultItem,
+  VaultReceipt,
+} from "@custodian/client/vault";
+import { ProblemError } from "../problem.js";
+import type { Session } from "../session.js";
+import { entriesOf, type Entry } from "./entries.js";
+import { accountOf } from "./naming.js";
+
+/** It may come from a thief, if its sender is not confirmed. */
+interface FromContact {
+  readonly isConfirmed: boolean;
+}
+
+export type Received = SharedItem & FromContact & Pick<Entry, "state">;
+export type Ask = VaultAsk & FromContact;
+export type Readings = Omit<VaultHistory, "events">;
+
+/** What the person shares, what others share with them, and what contacts ask for. */
+export class Shares {
+  constructor(private readonly session: Session) {}
+
+  /** Shares end by the vault's clock. */
+  now(): Date {
+    return this.session.vault.now;
+  }
+
+  /** The newest version of each thing. */
+  things(): VaultItem[] {
+    return this.session.vault.list();
+  }
+
+  newest(id: string): VaultItem {
+    const item = this.things().find((one) => one.id === id);
+    if (!item) {
+      throw ProblemError.of("vault.notFound");
+    }
+    return item;
+  }
+
+  async given(): Promise<Entry[]> {
+    const { vault } = this.session;
+    return entriesOf(await vault.shares.list(), vault.list(), vault.listOldVersions(), vault.now);
+  }
+
+  /** It reads the whole history, so no list should wait for it. */
+  async readings(): Promise<Readings> {
+    const { lastRead, isSigned, isCutOff } = await this.session.vault.history();
+    return { lastRead, isSigned, isCutOff };
+  }
+
+  async share(item: ChosenItem, reader: VaultContact, consent: VaultConsent, until: Date): Promise<void> {
+    await this.session.change(({ shares }) => shares.share(item, reader, consent, until));
+  }
+
+  async stop(ids: readonly string[]): Promise<void> {
+    return this.session.change(({ shares }) => shares.withdraw(...ids));
+  }
+
+  async received(): Promise<Received[]> {
+    const { vault } = this.session;
+    const [items, isConfirmed, now] = [await vault.shares.sharedWithMe(), await this.#confirmation(), vault.now];
+    return items.map((item) => ({
+      ...item,
+      isConfirmed: isConfirmed(item.owner),
+      state: item.isWithdrawn ? "stopped" : item.until <= now ? "over" : "running",
+    }));
+  }
+
+  /** The owner sees this reading in their history. */
+  async read(item: SharedItem): Promise<{ card: VaultItem["card"]; data: Blob }> {
+    return this.session.account.busy(() => this.session.vault.shares.getShared(item));
+  }
+
+  async receiptOfGiven(id: string): Promise<VaultReceipt> {
+    return this.session.vault.getReceipt(id);
+  }
+
+  async receiptOfReceived({ signedGrant }: SharedItem): Promise<VaultReceipt> {
+    return this.session.vault.getReceiptOfSigned(signedGrant);
+  }
+
+  async asks(): Promise<Ask[]> {
+    const isConfirmed = await this.#confirmation();
+    return (await this.session.vault.asks.list()).map((ask) => ({ ...ask, isConfirmed: isConfirmed(ask.from) }));
+  }
+
+  async answer(ask: VaultAsk, item: ChosenItem, until: Date): Promise<void> {
+    await this.session.change(({ asks }) => asks.answer(ask, item, until));
+  }
+
+  async decline(ask: VaultAsk): Promise<void> {
+    return this.session.change(({ asks }) => asks.decline(ask));
+  }
+
+  async #confirmation(): Promise<(contact: VaultContact) => boolean> {
+    const inDoubt = new Set((await this.session.vault.contacts.unconfirmed()).map(accountOf));
+    return (contact) => !inDoubt.has(accountOf(contact));
+  }
+}
