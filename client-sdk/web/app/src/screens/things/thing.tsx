@@ -1,5 +1,5 @@
 import type { VaultItem } from "@custodian/client/vault";
-import { Download, FileQuestionMark, Pencil, Trash2, Upload } from "lucide-react";
+import { Download, FileQuestionMark, Pencil, Share2, Trash2, Upload } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import type { Thing } from "../../engine/things/things.js";
 import { engine } from "../../page/engine.js";
@@ -12,6 +12,7 @@ import { Notice } from "../../ui/notice.js";
 import { Loaded } from "../../ui/problem-notice.js";
 import { Empty, Screen } from "../../ui/screen.js";
 import { toast } from "../../ui/toast.js";
+import { ShareDialog } from "../shared/share-dialog.js";
 import { DropArea, FileButton } from "./adding-files.js";
 import { displayOf } from "./content.js";
 import { EditFactDialog, RenameDialog } from "./edit-dialogs.js";
@@ -58,7 +59,7 @@ const useTexts = texts({
   },
 });
 
-type Asking = "edit" | "rename" | "delete";
+type Asking = "share" | "edit" | "rename" | "delete";
 
 export function ThingPage({ id }: { id: string }): ReactNode {
   const t = useTexts();
@@ -98,6 +99,9 @@ function Details({ thing, onAsk }: { thing: Thing; onAsk: (about: Asking) => voi
   return (
     <>
       <div className="actions thing-actions">
+        <Button look="primary" icon={Share2} onPress={() => onAsk("share")}>
+          {t.share}
+        </Button>
         <Button icon={Download} onPress={() => void save(item)}>
           {t.download}
         </Button>
@@ -150,6 +154,8 @@ function Question({ about, thing, onClose }: { about: Asking; thing: Thing; onCl
     toast(t.deleted);
   }
   switch (about) {
+    case "share":
+      return <ShareDialog item={{ id: item.id, name }} onClose={onClose} />;
     case "edit":
       return <EditFactDialog item={item} onClose={onClose} />;
     case "rename":
