@@ -29,11 +29,21 @@ Ctrl-C ends the demo, and deletes all that you stored.
   }
 }
 
+function complain(error: unknown): void {
+  process.stderr.write(`demo: ${error instanceof Error ? error.message : String(error)}\n`);
+  process.exitCode = 1;
+}
+
 // The listeners stay: Ctrl-C brings one signal from the terminal, and another from the script.
 const signalled = new Promise<undefined>((resolve) => {
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) {
     process.on(signal, () => resolve(undefined));
   }
+  // Node would exit at once, for example on a closed output, and leave the servers running.
+  process.on("uncaughtException", (error) => {
+    complain(error);
+    resolve(undefined);
+  });
 });
 
 let trial: Trial | undefined;
@@ -45,8 +55,7 @@ try {
     await signalled;
   }
 } catch (error) {
-  process.stderr.write(`demo: ${error instanceof Error ? error.message : String(error)}\n`);
-  process.exitCode = 1;
+  complain(error);
 }
 await trial?.stop();
 process.exit();
