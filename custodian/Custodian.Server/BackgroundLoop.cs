@@ -1,31 +1,49 @@
 namespace Custodian.Server;
 
 /// <summary>
-/// Does work in the background, turn after turn, until it is disposed. If a turn fails in an unforeseen way, this logs it and goes on.
+/// Does work in the background, turn after turn. The host starts it before the server listens, and stops it after the last call. If a turn
+/// fails in an unforeseen way, this logs it and goes on.
 /// </summary>
-internal sealed partial class BackgroundLoop : IAsyncDisposable
+/// <remarks>
+/// It differs from <see cref="BackgroundService"/> in two ways. The start runs the first turn up to its first wait, so a loop can keep the
+/// server unready before anybody asks. And disposing waits for the turn, even after a stop that took too long, so that no turn finds the
+/// database closed.
+/// </remarks>
+internal abstract partial class BackgroundLoop(ILogger logger) : IHostedService, IAsyncDisposable
 {
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromSeconds(1);
 
-    private readonly Func<CancellationToken, Task> _turn;
-    private readonly ILogger _logger;
     private readonly CancellationTokenSource _stop = new();
-    private readonly Task _running;
+    private Task _running = Task.CompletedTask;
 
-    /// <param name="turn">Waits until there is work, and does it. The token is cancelled when the loop is disposed.</param>
-    internal BackgroundLoop(Func<CancellationToken, Task> turn, ILogger logger)
+    protected ILogger Logger => logger;
+
+    public virtual Task StartAsync(CancellationToken cancellationToken)
     {
-        (_turn, _logger) = (turn, logger);
-        _running = Task.Run(RunAsync);
+        _running = RunAsync();
+        return Task.CompletedTask;
     }
 
-    /// <summary>Cancels the turn, and waits for its end.</summary>
-    public async ValueTask DisposeAsync()
+    /// <summary>Cancels the turn, and waits for its end until <paramref name="cancellationToken"/> is cancelled.</summary>
+    public async Task StopAsync(CancellationToken cancellationToken)
     {
-        await _stop.CancelAsync();
-        await _running;
+        if (!_stop.IsCancellationRequested)
+        {
+            await _stop.CancelAsync();
+        }
+
+        await _running.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    /// <summary>Cancels the turn, and waits for its end. May be called several times.</summary>
+    public virtual async ValueTask DisposeAsync()
+    {
+        await StopAsync(CancellationToken.None);
         _stop.Dispose();
     }
+
+    /// <summary>Waits until there is work, and does it.</summary>
+    protected abstract Task TurnAsync(CancellationToken stop);
 
     private async Task RunAsync()
     {
@@ -34,14 +52,14 @@ internal sealed partial class BackgroundLoop : IAsyncDisposable
         {
             try
             {
-                await _turn(_stop.Token);
+                await TurnAsync(_stop.Token);
                 reported = null;
             }
             catch (Exception unforeseen) when (!_stop.IsCancellationRequested)
             {
                 if (unforeseen.Message != reported)
                 {
-                    LogFailed(_logger, unforeseen);
+                    LogFailed(logger, unforeseen);
                 }
 
                 reported = unforeseen.Message;

@@ -14,9 +14,7 @@ internal sealed record AccessDecision(Caller? Caller, Refusal? Refusal)
     internal ReadOnlyMemory<byte> Login { get; init; }
 }
 
-/// <summary>The one place where a call's token is checked (protocol.md section 12).</summary>
-internal interface IAccessCheck
-{
-    /// <summary>Checks the call's bearer token. Never throws for anything a caller sent.</summary>
-    ValueTask<AccessDecision> CheckAsync(HttpContext context);
-}
+/// <summary>
+/// The one place where a call's bearer token is checked (protocol.md section 12). Never throws for anything a caller sent.
+/// </summary>
+internal delegate ValueTask<AccessDecision> AccessCheck(HttpContext context);

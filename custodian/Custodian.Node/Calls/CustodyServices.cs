@@ -12,7 +12,7 @@ namespace Custodian.Node.Calls;
 internal static class CustodyServices
 {
     /// <summary>
-    /// Registers the custody service and <c>grpc.health.v1.Health</c>. The server must register IHsm, IAccessCheck, and its store as
+    /// Registers the custody service and <c>grpc.health.v1.Health</c>. The server must register IHsm, AccessCheck, and its store as
     /// INodeStore, IAccountStore and IWitnessedStore itself. It can register CallLimits and a TimeProvider to replace the defaults.
     /// </summary>
     internal static IServiceCollection AddCustodyService(this IServiceCollection services, NodeProfile profile, TimeSpan? maxWait = null)

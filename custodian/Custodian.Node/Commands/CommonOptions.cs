@@ -1,22 +1,22 @@
-using Custodian.Server.Files;
-
 namespace Custodian.Node.Commands;
 
 /// <summary>The options that every command of a node has, and its messages for failures.</summary>
 internal sealed class CommonOptions() : ServerOptions<NodeConfiguration>("node.json", "hsm:sessions=8", ["hsm"], NodeConfiguration.Read)
 {
-    /// <summary>The error message for a failure. It contains no secret. Null for an unexpected exception.</summary>
-    internal static string? Explain(Exception failure, NodeConfiguration configuration) =>
-        failure switch
+    /// <summary>Makes a command that runs with the node's HSM and database open.</summary>
+    internal Command BuildOpen(
+        string name,
+        string description,
+        IEnumerable<Option> own,
+        Func<ParseResult, NodeRuntime, CancellationToken, Task<int>> run
+    ) => Build(name, description, own, async (parsed, configuration, cancellation) =>
         {
-            HsmException hsm => HsmAdvice.For(hsm, configuration.Hsm),
-            OperatorException or StorageException => failure.Message,
-            IOException or UnauthorizedAccessException => FileFailure.Describe(failure),
-            _ => null,
-        };
+            await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation);
+            return await run(parsed, runtime, cancellation);
+        });
 
-    protected override (string Message, int ExitCode)? Read(Exception failure, NodeConfiguration configuration) =>
-        Explain(failure, configuration) is { } why
-            ? (why, failure is HsmException { Class: HsmErrorClass.Pin } ? ExitCode.PinRefused : ExitCode.Failed)
-            : null;
+    internal override OperatorException? Explain(Exception failure, NodeConfiguration configuration) =>
+        failure is HsmException hsm
+            ? new(HsmAdvice.For(hsm, configuration.Hsm), hsm.Class == HsmErrorClass.Pin ? ExitCode.PinRefused : ExitCode.Failed)
+            : base.Explain(failure, configuration);
 }

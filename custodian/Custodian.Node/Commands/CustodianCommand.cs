@@ -27,19 +27,8 @@ internal static class CustodianCommand
         6 the HSM refused the PIN.
         """;
 
-    /// <summary>For closing the database and the HSM after the last call.</summary>
-    private static readonly TimeSpan CloseTime = TimeSpan.FromSeconds(20);
-
     /// <summary>Runs the command line and returns the exit status.</summary>
-    /// <remarks>
-    /// After a signal, the command line library gives a command some time and then ends the process. <c>serve</c> gets enough for the
-    /// longest call that any configuration allows, because the configuration is not read yet. Other commands end soon, even if the HSM
-    /// hangs.
-    /// </remarks>
-    internal static Task<int> RunAsync(string[] args) =>
-        CommandProgram.RunAsync(Build(), args, command =>
-            command == ServeCommand.Name ? NodeConfiguration.LongestCallOfAny + CloseTime : null
-        );
+    internal static Task<int> RunAsync(string[] args) => CommandProgram.RunAsync(Build(), args, NodeConfiguration.LongestCallOfAny);
 
     internal static RootCommand Build() =>
         new(About)

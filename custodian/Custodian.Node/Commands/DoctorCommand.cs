@@ -70,16 +70,14 @@ internal static class DoctorCommand
     {
         if (wish.MakeProof is { } taken && Path.Exists(taken))
         {
-            Terminal.Error($"{taken} is there already; name a new file");
-            return ExitCode.Failed;
+            throw new OperatorException($"{taken} is there already; name a new file");
         }
 
         CloneProof? proof = wish.CheckProof is { } file ? CloneProof.Read(file) : null;
         EvaluationMode mode = ModeOf(configuration, proof, wish);
         if (wish.InMemory && mode != EvaluationMode.Memory)
         {
-            Terminal.Error(ModeAdvice.AlreadyChosen(mode));
-            return ExitCode.Usage;
+            throw new OperatorException(ModeAdvice.AlreadyChosen(mode), ExitCode.Usage);
         }
 
         using HsmPin pin = PinSource.Read(configuration.Hsm.PinFile);

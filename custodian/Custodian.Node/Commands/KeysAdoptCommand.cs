@@ -17,7 +17,7 @@ internal sealed class KeysAdoptCommand(NodeRuntime runtime, KeyPurpose purpose, 
             Description = "the key's CKA_ID or public key, if the token has several of that version; 'custodian keys list' prints it",
         };
         var yes = new Option<bool>("--yes") { Description = "do not ask for confirmation" };
-        return common.Build(
+        return common.BuildOpen(
             "adopt",
             """
             Accepts a key in the token as this node's, so that new data may be made under it. You need this after you restored a backup from before
@@ -26,12 +26,11 @@ internal sealed class KeysAdoptCommand(NodeRuntime runtime, KeyPurpose purpose, 
             Exit status 3: the token has no such key, or the key is not usable.
             """,
             [purpose, version, id, yes],
-            async (parsed, configuration, cancellation) =>
+            (parsed, runtime, cancellation) =>
             {
-                await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation);
                 var command = new KeysAdoptCommand(runtime, parsed.GetValue(purpose), parsed.GetValue(version));
                 string? identity = parsed.GetValue(id)?.ToLowerInvariant();
-                return await command.RunAsync(identity, parsed.GetValue(yes), parsed.GetValue(common.Json), cancellation);
+                return command.RunAsync(identity, parsed.GetValue(yes), parsed.GetValue(common.Json), cancellation);
             }
         );
     }

@@ -8,7 +8,7 @@ internal static class KeysListCommand
     internal static Command Build()
     {
         var common = new CommonOptions();
-        return common.Build(
+        return common.BuildOpen(
             "list",
             """
             Lists the node's keys: how many records are under each, and the public halves of the audit keys. The node may be serving or stopped.
@@ -16,13 +16,12 @@ internal static class KeysListCommand
             Exit status 1: the token lacks a key that something needs, or the node can use no new key.
             """,
             [],
-            (parsed, configuration, cancellation) => RunAsync(configuration, parsed.GetValue(common.Json), cancellation)
+            (parsed, runtime, cancellation) => RunAsync(runtime, parsed.GetValue(common.Json), cancellation)
         );
     }
 
-    private static async Task<int> RunAsync(NodeConfiguration configuration, bool json, CancellationToken cancellation)
+    private static async Task<int> RunAsync(NodeRuntime runtime, bool json, CancellationToken cancellation)
     {
-        await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation);
         KeyReport report = await KeyReport.ReadAsync(runtime, cancellation);
         uint newest = report.Status.Newest(KeyPurpose.Seal) ?? 0;
         var result = new

@@ -74,7 +74,7 @@ internal sealed class KeysRetireCommand(NodeConfiguration configuration, KeyPurp
                 configuration.Database,
                 runtime.Store,
                 runtime.Hsm,
-                runtime.CallTime,
+                runtime.Configuration.CallTime,
                 TimeProvider.System,
                 CheckFindings,
                 cancellation

@@ -27,59 +27,57 @@ internal static class LogCommand
     private static Command BuildKeys()
     {
         var common = new CommonOptions();
-        return common.Build(
+        return common.BuildOpen(
             "keys",
             "Prints the public keys that verify the checkpoints of this node's audit log. Give them to the other operators and to auditors. "
                 + "With --json it prints an entry for log-keys.json.",
             [],
-            (parsed, configuration, cancellation) => PrintKeysAsync(configuration, parsed.GetValue(common.Json), cancellation)
+            (parsed, runtime, cancellation) => PrintKeysAsync(runtime, parsed.GetValue(common.Json), cancellation)
         );
     }
 
     private static Command BuildCheckpoint()
     {
         var common = new CommonOptions();
-        return common.Build(
+        return common.BuildOpen(
             "checkpoint",
             "Prints the newest signed checkpoint of this node's audit log. Keep it outside the node: a later log must contain it. "
                 + "Exit status 3 if there is none yet; a serving node signs one within a second.",
             [],
-            (parsed, configuration, cancellation) => PrintCheckpointAsync(configuration, parsed.GetValue(common.Json), cancellation)
+            (parsed, runtime, cancellation) => PrintCheckpointAsync(runtime, parsed.GetValue(common.Json), cancellation)
         );
     }
 
     private static Command BuildForks()
     {
         var common = new CommonOptions();
-        return common.Build(
+        return common.BuildOpen(
             "forks",
             "Prints the evidence that this node has found as a witness: pairs of checkpoints that another node signed for the same length of its "
                 + "audit log, but for different entries. That node was restored without a word, or it shows different logs to different people.",
             [],
-            (parsed, configuration, cancellation) => PrintForksAsync(configuration, parsed.GetValue(common.Json), cancellation)
+            (parsed, runtime, cancellation) => PrintForksAsync(runtime, parsed.GetValue(common.Json), cancellation)
         );
     }
 
     private static Command BuildRegistration()
     {
         var common = new CommonOptions();
-        return common.Build("registration", LogRegistration.Help, [], (parsed, configuration, cancellation) =>
-            PrintRegistrationAsync(configuration, parsed.GetValue(common.Json), cancellation)
+        return common.BuildOpen("registration", LogRegistration.Help, [], (parsed, runtime, cancellation) =>
+            PrintRegistrationAsync(runtime, parsed.GetValue(common.Json), cancellation)
         );
     }
 
-    private static async Task<int> PrintRegistrationAsync(NodeConfiguration configuration, bool json, CancellationToken cancellation)
+    private static async Task<int> PrintRegistrationAsync(NodeRuntime runtime, bool json, CancellationToken cancellation)
     {
-        await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation);
-        var origin = new LogOrigin(configuration.NodeId, await runtime.Store.ReadEpochAsync(long.MaxValue, cancellation));
-        var registration = LogRegistration.Of(runtime.Store.LogKey, origin, configuration.Witnesses);
+        var origin = new LogOrigin(runtime.Configuration.NodeId, await runtime.Store.ReadEpochAsync(long.MaxValue, cancellation));
+        var registration = LogRegistration.Of(runtime.Store.LogKey, origin, runtime.Configuration.Witnesses);
         Terminal.Print(json, registration, registration.Write);
         return ExitCode.Done;
     }
 
-    private static async Task<int> PrintForksAsync(NodeConfiguration configuration, bool json, CancellationToken cancellation)
+    private static async Task<int> PrintForksAsync(NodeRuntime runtime, bool json, CancellationToken cancellation)
     {
-        await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation);
         IReadOnlyList<LogFork> forks = await runtime.Store.ReadForksAsync(cancellation);
         var found = forks.Select(fork => new
         {
@@ -99,32 +97,28 @@ internal static class LogCommand
         return ExitCode.Done;
     }
 
-    private static async Task<int> PrintKeysAsync(NodeConfiguration configuration, bool json, CancellationToken cancellation)
+    private static async Task<int> PrintKeysAsync(NodeRuntime runtime, bool json, CancellationToken cancellation)
     {
-        await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation);
         if (await runtime.Store.ReadKeyListAsync(cancellation) is not { } list)
         {
-            Terminal.Error(KeyStatus.NoList);
-            return ExitCode.Failed;
+            throw new OperatorException(KeyStatus.NoList);
         }
 
         string[] keys = [.. LogKeys.Of(runtime.Store, list).Select(key => key.ToString())];
-        var byNode = new Dictionary<string, string[]> { [configuration.NodeId.Value] = keys };
+        var byNode = new Dictionary<string, string[]> { [runtime.Configuration.NodeId.Value] = keys };
         Terminal.Print(json, byNode, text => Array.ForEach(keys, text.WriteLine));
         return ExitCode.Done;
     }
 
-    private static async Task<int> PrintCheckpointAsync(NodeConfiguration configuration, bool json, CancellationToken cancellation)
+    private static async Task<int> PrintCheckpointAsync(NodeRuntime runtime, bool json, CancellationToken cancellation)
     {
-        await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation);
         if (
             await runtime.Store.ReadCheckpointAsync(cancellation) is not { } note
             || !SignedNote.TryParse(System.Text.Encoding.UTF8.GetBytes(note), out SignedNote? signed)
             || !Checkpoint.TryParse(signed.Text, out Checkpoint? checkpoint)
         )
         {
-            Terminal.Error("this node has signed no checkpoint yet; start it with 'custodian serve'");
-            return ExitCode.NotFound;
+            throw new OperatorException("this node has signed no checkpoint yet; start it with 'custodian serve'", ExitCode.NotFound);
         }
 
         Terminal.Print(json, new Signed(checkpoint.Origin, checkpoint.Size, note), text => text.Write(note));

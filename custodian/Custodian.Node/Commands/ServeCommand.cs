@@ -8,30 +8,15 @@ namespace Custodian.Node.Commands;
 /// <summary><c>custodian serve</c>: runs the node.</summary>
 internal static class ServeCommand
 {
-    internal const string Name = "serve";
-
-    /// <summary>The sections whose files it reads.</summary>
-    internal static readonly string[] SectionsWithFiles = ["hsm", "tls", "issuers", "witness"];
-
-    internal static Command Build()
-    {
-        var common = new CommonOptions();
-        var readyFile = new Option<string?>("--ready-file")
-        {
-            Description =
-                "a file that gets the node's address as soon as it serves, for scripts that wait; the node removes it when it stops",
-        };
-        return common.Build(
-            Name,
+    internal static Command Build() =>
+        new CommonOptions().BuildServe(
+            "node",
             """
             Serves until SIGTERM or SIGINT. Then it refuses new calls, finishes the accepted ones, and exits.
             Exit status 1: the node could not start, or lost its database or HSM.
             """,
-            [readyFile],
-            (parsed, configuration, cancellation) => RunAsync(configuration, parsed.GetValue(readyFile), cancellation),
-            SectionsWithFiles
+            RunAsync
         );
-    }
 
     private static async Task<int> RunAsync(NodeConfiguration configuration, string? readyFile, CancellationToken cancellation)
     {
@@ -45,15 +30,10 @@ internal static class ServeCommand
         }
 
         await FirstSubjectClaim.RequireAsync(runtime, cancellation);
-        await using WebApplication app = WebHost.Build(configuration, runtime, certificate);
-        SubjectClaims.Keep(configuration.DataFolder, configuration.Issuers, DurableFile.Replace, app.Logger);
-        await using KeyWatch keys = KeyWatch.Start(runtime, app);
-        await using HealthLoop health = HealthLoop.Start(runtime, app.Lifetime, app.Logger);
-        return
-            await ServerRun.ServeAsync(app, configuration.Server, configuration.DataFolder, certificate.Pin, readyFile, cancellation)
-            && !health.HsmIsLost
-            ? ExitCode.Done
-            : ExitCode.Failed;
+        SubjectClaims.Keep(configuration.DataFolder, configuration.Issuers, DurableFile.Replace, runtime.Logger);
+        return await ServerRun.ServeAsync(runtime, certificate, readyFile, cancellation, services =>
+            services.AddHostedService(provider => KeyWatch.Of(runtime, provider))
+        );
     }
 
     /// <summary>

@@ -47,35 +47,30 @@ internal static class StatusCommand
             Exit status 4: the node does not answer or is not ready.
             """,
             [],
-            (parsed, configuration, cancellation) =>
-                RunAsync(
-                    configuration,
-                    common.FindStartProblems(parsed, ServeCommand.SectionsWithFiles),
-                    parsed.GetValue(common.Json),
-                    cancellation
-                )
+            (parsed, configuration, cancellation) => RunAsync(common, parsed, configuration, cancellation)
         );
     }
 
     private static async Task<int> RunAsync(
+        CommonOptions common,
+        ParseResult parsed,
         NodeConfiguration configuration,
-        IEnumerable<string> startProblems,
-        bool json,
         CancellationToken cancellation
     )
     {
-        ReadyAnswer serving = await ReadyProbe.AskAsync(configuration.Server, TimeProvider.System, cancellation);
+        IEnumerable<string> startProblems = common.FindStartProblems(parsed);
+        ReadyAnswer serving = await ReadyProbe.AskAsync(configuration, TimeProvider.System, cancellation);
         string[] warnings = [.. startProblems.Prepend(serving.Warning).OfType<string>()];
         try
         {
-            return await PrintAsync(configuration, serving, warnings, json, cancellation);
+            return await PrintAsync(configuration, serving, warnings, parsed.GetValue(common.Json), cancellation);
         }
-        catch (Exception failure) when (CommonOptions.Explain(failure, configuration) is { } why)
+        catch (Exception failure) when (common.Explain(failure, configuration) is { } why)
         {
             // The node may serve although this command cannot open the token or the database.
             Terminal.Note($"serving: {serving.Text}");
             Array.ForEach(warnings, warning => Terminal.Note($"warning: {warning}"));
-            Terminal.Error(why);
+            Terminal.Error(why.Message);
             return serving.IsReady == false ? ExitCode.NotReady : ExitCode.Failed;
         }
     }

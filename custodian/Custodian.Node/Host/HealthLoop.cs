@@ -31,85 +31,54 @@ internal sealed record HealthPace
 /// class: a supervisor would try a wrong PIN until the token locks. If the module has a process of its own, that process is replaced, and
 /// the node waits for it.
 /// </remarks>
-internal sealed class HealthLoop : IAsyncDisposable
+internal sealed class HealthLoop(
+    Func<CancellationToken, ValueTask> probe,
+    Readiness readiness,
+    IHostApplicationLifetime lifetime,
+    ILogger logger,
+    HealthPace pace
+) : BackgroundLoop(logger)
 {
-    private readonly Func<CancellationToken, ValueTask> _probe;
-    private readonly Readiness _readiness;
-    private readonly IHostApplicationLifetime _lifetime;
-    private readonly ILogger _logger;
-    private readonly HealthPace _pace;
-    private readonly CancellationTokenSource _stop = new();
-    private readonly Task _watch;
     private Task? _unanswered;
     private int _fatalProbes;
     private volatile bool _hsmIsLost;
 
-    internal HealthLoop(
-        Func<CancellationToken, ValueTask> probe,
-        Readiness readiness,
-        IHostApplicationLifetime lifetime,
-        ILogger logger,
-        HealthPace pace
-    )
-    {
-        (_probe, _readiness, _lifetime, _logger, _pace) = (probe, readiness, lifetime, logger, pace);
-        _watch = WatchAsync();
-    }
-
     /// <summary>Whether the node stops because its HSM does not come back.</summary>
     internal bool HsmIsLost => _hsmIsLost;
 
-    internal static HealthLoop Start(NodeRuntime runtime, IHostApplicationLifetime lifetime, ILogger logger) =>
-        new(runtime.Hsm.ProbeAsync, runtime.Readiness, lifetime, logger, runtime.HsmHeals ? HealthPace.OfHealingHsm : new HealthPace());
-
-    public async ValueTask DisposeAsync()
+    protected override async Task TurnAsync(CancellationToken stop)
     {
-        await _stop.CancelAsync();
-        await _watch;
-        _stop.Dispose();
-    }
-
-    private async Task WatchAsync()
-    {
-        try
+        await ProbeAsync(stop);
+        if (pace.FatalProbesToStop is not { } most || _fatalProbes < most)
         {
-            await ProbeAsync();
-            while (_pace.FatalProbesToStop is not { } most || _fatalProbes < most)
-            {
-                await PauseAsync();
-                await ProbeAsync();
-            }
-        }
-        catch (Exception) when (_stop.IsCancellationRequested)
-        {
-            // The node stops for another reason, so the result of the probe does not matter.
+            await PauseAsync(stop);
             return;
         }
 
         _hsmIsLost = true;
-        ServerLog.HsmGivenUp(_logger);
-        _lifetime.StopApplication();
+        ServerLog.HsmGivenUp(Logger);
+        lifetime.StopApplication();
+        await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, stop);
     }
 
     /// <summary>Waits until the next probe. Ends early if the readiness changes, because a call may have seen the HSM fail.</summary>
-    private async Task PauseAsync()
+    private async Task PauseAsync(CancellationToken stop)
     {
-        ReadinessState state = _readiness.Current;
+        ReadinessState state = readiness.Current;
         bool failing = state.Faults.ContainsKey(ReadinessPart.Hsm);
-        Task pause = Task.Delay(failing ? _pace.IntervalWhenFailing : _pace.Interval, TimeProvider.System, _stop.Token);
+        Task pause = Task.Delay(failing ? pace.IntervalWhenFailing : pace.Interval, TimeProvider.System, stop);
         await Task.WhenAny(pause, failing ? pause : state.Changed);
-        _stop.Token.ThrowIfCancellationRequested();
     }
 
-    private async Task ProbeAsync()
+    private async Task ProbeAsync(CancellationToken stop)
     {
         try
         {
-            await AskAsync();
+            await AskAsync(stop);
             _fatalProbes = 0;
             Pass();
         }
-        catch (Exception failure) when (!_stop.IsCancellationRequested)
+        catch (Exception failure) when (!stop.IsCancellationRequested)
         {
             _fatalProbes = failure is HsmException { Class: HsmErrorClass.Fatal } or TimeoutException ? _fatalProbes + 1 : 0;
             Fail(failure);
@@ -117,16 +86,16 @@ internal sealed class HealthLoop : IAsyncDisposable
     }
 
     /// <summary>Starts a probe and waits for it. If the last one has not answered yet, waits for that one and starts no other.</summary>
-    private async Task AskAsync()
+    private async Task AskAsync(CancellationToken stop)
     {
-        Task probe = _unanswered ??= _probe(_stop.Token).AsTask();
+        Task answer = _unanswered ??= probe(stop).AsTask();
         try
         {
-            await probe.WaitAsync(_pace.ProbeLimit, TimeProvider.System, _stop.Token);
+            await answer.WaitAsync(pace.ProbeLimit, TimeProvider.System, stop);
         }
         finally
         {
-            if (probe.IsCompleted)
+            if (answer.IsCompleted)
             {
                 _unanswered = null;
             }
@@ -137,8 +106,8 @@ internal sealed class HealthLoop : IAsyncDisposable
     {
         if (HsmFails)
         {
-            _readiness.Holds(ReadinessPart.Hsm);
-            ServerLog.HsmBack(_logger);
+            readiness.Holds(ReadinessPart.Hsm);
+            ServerLog.HsmBack(Logger);
         }
     }
 
@@ -146,27 +115,27 @@ internal sealed class HealthLoop : IAsyncDisposable
     private void Fail(Exception failure)
     {
         bool known = HsmFails;
-        _readiness.Fails(ReadinessPart.Hsm, "the HSM fails its test");
+        readiness.Fails(ReadinessPart.Hsm, "the HSM fails its test");
         if (!known)
         {
             Log(failure);
         }
     }
 
-    private bool HsmFails => _readiness.Current.Faults.ContainsKey(ReadinessPart.Hsm);
+    private bool HsmFails => readiness.Current.Faults.ContainsKey(ReadinessPart.Hsm);
 
     private void Log(Exception failure)
     {
         switch (failure)
         {
             case HsmException hsm:
-                ServerLog.HsmLost(_logger, hsm.Class, hsm.Function, hsm.ReturnValue);
+                ServerLog.HsmLost(Logger, hsm.Class, hsm.Function, hsm.ReturnValue);
                 break;
             case TimeoutException:
-                ServerLog.HsmSilent(_logger, _pace.ProbeLimit);
+                ServerLog.HsmSilent(Logger, pace.ProbeLimit);
                 break;
             default:
-                ServerLog.ProbeFailed(_logger, failure);
+                ServerLog.ProbeFailed(Logger, failure);
                 break;
         }
     }

@@ -12,69 +12,43 @@ using Custodian.Server.Tokens;
 namespace Custodian.Node.Host;
 
 /// <summary>Everything <c>custodian</c> needs to know, checked as a whole (see <see cref="Read"/>).</summary>
-internal sealed record NodeConfiguration
+internal sealed record NodeConfiguration : ServerSettings
 {
     /// <summary>As many as the HSM's own limit: each has a thread.</summary>
     private const int MostSessions = 256;
-
-    /// <summary>The time for the commits after the HSM has answered, on a slow disk.</summary>
-    private static readonly TimeSpan Commits = TimeSpan.FromSeconds(5);
 
     internal required NodeId NodeId { get; init; }
 
     internal required ImmutableArray<SetId> Sets { get; init; }
 
-    internal required IPEndPoint Listen { get; init; }
-
-    /// <summary>The folder of the database.</summary>
-    internal required string DataFolder { get; init; }
-
-    internal required TlsSettings Tls { get; init; }
-
     internal required HsmSettings Hsm { get; init; }
 
-    internal required ImmutableArray<IssuerSettings> Issuers { get; init; }
-
     internal required AttemptPolicy Attempts { get; init; }
-
-    /// <summary>The limits on connections and calls.</summary>
-    internal required LimitSettings Limits { get; init; }
 
     /// <summary>How much of the HSM one account may take.</summary>
     internal required HsmLimits HsmLimits { get; init; }
 
-    /// <summary>The timeouts for clients.</summary>
-    internal required DeadlineSettings Deadlines { get; init; }
+    internal override string Name => NodeId.Value;
 
-    /// <summary>Where its metrics go.</summary>
-    internal MetricsSettings Metrics { get; init; } = MetricsSettings.Off;
+    internal override string ProgramName => "custodian";
 
-    /// <summary>The web pages that may call it.</summary>
-    internal WebOrigins Origins { get; init; } = WebOrigins.None;
+    internal override long? LongestRequest => 256 * 1024;
 
-    /// <summary>The witnesses of its audit log, and the logs that it witnesses.</summary>
-    internal WitnessSettings Witnesses { get; init; } = WitnessSettings.None;
+    internal override int Window => 128 * 1024;
 
-    /// <summary>Longer than any call takes: its wait, one operation of the HSM, and its commits.</summary>
-    internal TimeSpan LongestCall => LongestCallOf(Deadlines.CallWait, TimeSpan.FromMilliseconds(Hsm.Isolation.DeadlineMs));
+    /// <summary>A call's wait, one operation of the HSM, and its commits.</summary>
+    internal override TimeSpan LongestCall => LongestCallOf(Deadlines.CallWait, TimeSpan.FromMilliseconds(Hsm.Isolation.DeadlineMs));
 
     /// <summary>Longer than any call takes if every timeout has its highest value.</summary>
     internal static TimeSpan LongestCallOfAny => LongestCallOf(DeadlineSettings.MostCallWait, IsolationSettings.MostDeadline);
 
-    /// <summary>The part that the web server needs.</summary>
-    internal ServerSettings Server =>
-        new(Listen, Tls, NodeId.Value, Issuers, Limits, Deadlines, LongestCall) { Metrics = Metrics, Origins = Origins };
-
     /// <summary>After this time, every call that began before is over: 1.5 times the longest call.</summary>
     internal TimeSpan CallTime => 1.5 * LongestCall;
-
-    /// <summary>How many calls may wait for the database's writer.</summary>
-    internal int DatabaseQueue { get; init; }
 
     /// <summary>SQLite's <c>max_page_count</c>; 0 leaves it unlimited.</summary>
     internal int MaxDatabasePages { get; init; }
 
-    internal string DatabaseFile => Path.Combine(DataFolder, "custodian.db");
+    internal override string DatabaseFile => Path.Combine(DataFolder, "custodian.db");
 
     internal SqliteStoreOptions Database =>
         new()
@@ -111,7 +85,7 @@ internal sealed record NodeConfiguration
             Metrics = MetricsSettings.Read(settings, listen),
             Origins = WebOrigins.Read(settings),
             Witnesses = WitnessSettings.Read(settings, node, vault: null),
-            DatabaseQueue = settings.Number("database:queue", 1024, 1, 1_000_000),
+            DatabaseQueue = ReadDatabaseQueue(settings),
             MaxDatabasePages = settings.Number("database:max_pages", 0, 0, int.MaxValue),
         };
         settings.RefuseUnknown();

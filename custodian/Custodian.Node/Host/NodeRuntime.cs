@@ -1,6 +1,7 @@
 using System.Collections.Frozen;
 using System.Diagnostics.Metrics;
 using Custodian.Node.Calls;
+using Custodian.Node.Witnessing;
 using Custodian.Pkcs11.Isolation;
 using Custodian.Server.Files;
 using Custodian.Server.Health;
@@ -10,7 +11,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Custodian.Node.Host;
 
 /// <summary>The HSM and the database of a node, opened for one command. Only this HSM can open the database.</summary>
-internal sealed class NodeRuntime : IAsyncDisposable
+internal sealed class NodeRuntime(NodeConfiguration configuration, Readiness readiness, DisposalStack opened)
+    : ServerRuntime(configuration, readiness, opened)
 {
     /// <summary>How long a stop waits for the HSM's last operations. The calls that needed them are over by then.</summary>
     private static readonly TimeSpan HsmPatience = TimeSpan.FromSeconds(10);
@@ -18,44 +20,24 @@ internal sealed class NodeRuntime : IAsyncDisposable
     /// <summary>For stores whose metrics nobody reads.</summary>
     private static readonly Meter UnreadMeter = new(StoreMetrics.MeterName);
 
-    private readonly NodeConfiguration _configuration;
-    private readonly ServiceProvider _metering;
-    private readonly DataLock _shared;
+    internal NodeConfiguration Configuration { get; } = configuration;
 
-    private NodeRuntime(
-        NodeConfiguration configuration,
-        DataLock shared,
-        OpenHsm hsm,
-        INodeStore store,
-        ServiceProvider metering,
-        Readiness readiness
-    )
-    {
-        (_configuration, _shared, _metering) = (configuration, shared, metering);
-        (Hsm, Token, Store, Readiness) = (hsm.Hsm, hsm.Token, store, readiness);
-    }
+    internal required IHsm Hsm { get; init; }
 
-    internal IHsm Hsm { get; }
-
-    internal TokenDescription Token { get; }
+    internal required TokenDescription Token { get; init; }
 
     /// <summary>
     /// Whether records' keys are evaluated in the HSM or in memory. This is authentic: in the other mode, the HSM does not open the
     /// database.
     /// </summary>
-    internal EvaluationMode Evaluation { get; private init; }
+    internal required EvaluationMode Evaluation { get; init; }
 
-    internal INodeStore Store { get; }
+    internal required INodeStore Store { get; init; }
 
-    internal Readiness Readiness { get; }
+    /// <summary>The log until the web server has its own.</summary>
+    internal required ILogger Logger { get; init; }
 
-    internal NodeConfiguration Configuration => _configuration;
-
-    /// <summary>After this time, every call that began before is over.</summary>
-    internal TimeSpan CallTime => _configuration.CallTime;
-
-    /// <summary>Whether the HSM comes back by itself from a failure, or must be opened anew.</summary>
-    internal bool HsmHeals => Hsm is IsolatedHsm;
+    internal override long CreatedMs => NodeDatabase.ReadIdentity(Configuration.Database).CreatedMs;
 
     /// <summary>Logs in to the token and opens the database.</summary>
     /// <param name="configuration">Which token and database.</param>
@@ -74,64 +56,58 @@ internal sealed class NodeRuntime : IAsyncDisposable
         HsmPin? pin = null
     )
     {
-        DataLock shared = ShareDatabase(configuration);
-        ServiceProvider metering = new ServiceCollection()
-            .AddMetrics()
-            .AddLogging(l => l.AddServerLog(toStandardError: !isolate))
-            .BuildServiceProvider();
+        await using var opened = new DisposalStack();
+        opened.Add(ShareDatabase(configuration));
+        ServiceProvider metering = opened.Add(
+            new ServiceCollection().AddMetrics().AddLogging(l => l.AddServerLog(toStandardError: !isolate)).BuildServiceProvider()
+        );
+        IMeterFactory meters = metering.GetRequiredService<IMeterFactory>();
+        ILogger logger = metering.GetRequiredService<ILogger<NodeRuntime>>();
         var readiness = new Readiness();
-        OpenHsm? hsm = null;
-        SqliteAccountStore? store = null;
-        try
-        {
-            var watch = new HsmWatch(
-                readiness,
-                new HsmMetrics(metering.GetRequiredService<IMeterFactory>()),
-                metering.GetRequiredService<ILogger<HsmWatch>>()
-            );
-            SqliteStoreOptions database = configuration.Database;
-            EvaluationMode mode = NodeMode.Claimed(database);
-            using HsmPin? read = pin is null ? PinSource.Read(configuration.Hsm.PinFile) : null;
-            Pkcs11HsmOptions options = configuration.Hsm.Options(pin ?? read!, mode);
-            bool apart = isolate && !configuration.Hsm.Isolation.InProcess;
-            var logins = new RefusedPin(configuration, TimeProvider.System, metering.GetRequiredService<ILogger<NodeRuntime>>(), isolate);
-            hsm = await logins.GuardAsync(options.Pin, () => OpenHsm.OpenAsync(configuration.Hsm, options, apart, watch, cancellation));
-            watch.Logins = logins;
-            store = await SqliteAccountStore.OpenAsync(
-                database with
-                {
-                    Migrate = migrate,
-                },
-                hsm.Hsm,
-                new StoreMetrics(metering.GetRequiredService<IMeterFactory>()),
-                TimeProvider.System,
-                metering.GetRequiredService<ILogger<SqliteAccountStore>>()
-            );
-            return RequireOwn(new NodeRuntime(configuration, shared, hsm, store, metering, readiness) { Evaluation = mode });
-        }
-        catch
-        {
-            if (store is not null)
-            {
-                await store.DisposeAsync();
-            }
+        var watch = new HsmWatch(readiness, new HsmMetrics(meters), metering.GetRequiredService<ILogger<HsmWatch>>());
 
-            if (hsm is not null)
-            {
-                await hsm.Hsm.DisposeAsync();
-            }
+        EvaluationMode mode = NodeMode.Claimed(configuration.Database);
+        using HsmPin? read = pin is null ? PinSource.Read(configuration.Hsm.PinFile) : null;
+        Pkcs11HsmOptions options = configuration.Hsm.Options(pin ?? read!, mode);
+        bool apart = isolate && !configuration.Hsm.Isolation.InProcess;
+        var logins = new RefusedPin(configuration, TimeProvider.System, logger, isolate);
+        OpenHsm hsm = await logins.GuardAsync(options.Pin, () => OpenHsm.OpenAsync(configuration.Hsm, options, apart, watch, cancellation));
+        opened.Defer(() => LeaveAsync(hsm.Hsm, logger));
+        watch.Logins = logins;
 
-            await metering.DisposeAsync();
-            shared.Dispose();
-            throw;
+        SqliteAccountStore store = await SqliteAccountStore.OpenAsync(
+            configuration.Database with
+            {
+                Migrate = migrate,
+            },
+            hsm.Hsm,
+            new StoreMetrics(meters),
+            TimeProvider.System,
+            metering.GetRequiredService<ILogger<SqliteAccountStore>>()
+        );
+        opened.Defer(store.DisposeAsync);
+        if (store.Node != configuration.NodeId)
+        {
+            throw new OperatorException(
+                $"the database is that of node {store.Node}, not of {configuration.NodeId}; check node_id and data"
+            );
         }
+
+        return new NodeRuntime(configuration, readiness, opened.Move())
+        {
+            Hsm = hsm.Hsm,
+            Token = hsm.Token,
+            Evaluation = mode,
+            Store = store,
+            Logger = logger,
+        };
     }
 
     /// <summary>Keeps the node's database in its place until the lock is given back.</summary>
     /// <exception cref="OperatorException">There is no database, or a restore is about to replace it.</exception>
     internal static DataLock ShareDatabase(NodeConfiguration configuration)
     {
-        RequireDatabase(configuration);
+        configuration.RequireDatabase();
         return DataLock.TryShare(configuration.DataFolder)
             ?? throw new OperatorException($"a 'custodian restore' is at work on {configuration.DataFolder}; wait for its end");
     }
@@ -176,64 +152,47 @@ internal sealed class NodeRuntime : IAsyncDisposable
         return await NodeDatabase.OpenSecretsAsync(options, identity, hsm);
     }
 
-    /// <summary>Registers the services that the API needs.</summary>
-    internal void AddTo(IServiceCollection services)
+    internal override void AddTo(IServiceCollection services)
     {
         services.AddSingleton<IHsm>(Hsm);
         services.AddSingleton<IAccountStore>(Store);
         services.AddSingleton(Store);
         services.AddSingleton<IWitnessedStore>(Store);
-        services.AddSingleton(Readiness);
-        services.AddSingleton(_configuration.HsmLimits);
-        services.AddSingleton(_configuration.Witnesses);
+        services.AddSingleton(Configuration.HsmLimits);
         services.AddCustodyService(
-            new NodeProfile(_configuration.NodeId, _configuration.Sets.ToFrozenSet(), _configuration.Attempts),
-            _configuration.Deadlines.CallWait
+            new NodeProfile(Configuration.NodeId, Configuration.Sets.ToFrozenSet(), Configuration.Attempts),
+            Configuration.Deadlines.CallWait
         );
+        services.AddLoop(provider => new HealthLoop(
+            Hsm.ProbeAsync,
+            Readiness,
+            provider.GetRequiredService<IHostApplicationLifetime>(),
+            provider.GetRequiredService<ILogger<HealthLoop>>(),
+            Hsm is IsolatedHsm ? HealthPace.OfHealingHsm : new HealthPace()
+        ));
     }
 
-    public async ValueTask DisposeAsync()
+    internal override void Map(WebApplication app)
     {
-        await Store.DisposeAsync();
-        await LeaveHsmAsync();
-        await _metering.DisposeAsync();
-        _shared.Dispose();
+        app.MapCustodyService();
+        app.MapWitness();
+        WitnessMetrics.Measure(app.Services);
     }
+
+    internal override bool HasGivenUp(IServiceProvider services) => services.GetRequiredService<HealthLoop>().HsmIsLost;
 
     /// <summary>
     /// Leaves the HSM, but does not wait long for one that hangs. Its threads end with the process, and the token then closes the sessions.
     /// </summary>
-    private async Task LeaveHsmAsync()
+    private static async ValueTask LeaveAsync(IHsm hsm, ILogger logger)
     {
         try
         {
-            await Hsm.DisposeAsync().AsTask().WaitAsync(HsmPatience, TimeProvider.System);
+            await hsm.DisposeAsync().AsTask().WaitAsync(HsmPatience, TimeProvider.System);
         }
         catch (TimeoutException)
         {
-            ServerLog.HsmLeft(_metering.GetRequiredService<ILogger<NodeRuntime>>(), HsmPatience);
+            ServerLog.HsmLeft(logger, HsmPatience);
         }
-    }
-
-    private static void RequireDatabase(NodeConfiguration configuration)
-    {
-        if (!File.Exists(configuration.DatabaseFile))
-        {
-            throw new OperatorException(
-                $"there is no database {configuration.DatabaseFile}; run 'custodian init' once, or restore a backup"
-            );
-        }
-    }
-
-    private static NodeRuntime RequireOwn(NodeRuntime runtime)
-    {
-        if (runtime.Store.Node == runtime._configuration.NodeId)
-        {
-            return runtime;
-        }
-
-        throw new OperatorException(
-            $"the database is that of node {runtime.Store.Node}, not of {runtime._configuration.NodeId}; check node_id and data"
-        );
     }
 }

@@ -11,7 +11,7 @@ namespace Custodian.Node.Keys;
 internal sealed record KeyReport(KeyStatus Status, KeyUse Use, long? LastResealMs, long AsOfMs, TimeSpan CallTime)
 {
     internal static Task<KeyReport> ReadAsync(NodeRuntime runtime, CancellationToken cancellation) =>
-        ReadAsync(runtime.Store, runtime.Hsm, runtime.CallTime, TimeProvider.System.GetUtcNow(), cancellation);
+        ReadAsync(runtime.Store, runtime.Hsm, runtime.Configuration.CallTime, TimeProvider.System.GetUtcNow(), cancellation);
 
     /// <summary>Verifies the whole database and counts in the same pass, so that edited rows cannot hide what is under a key.</summary>
     /// <param name="store">The store of that database.</param>

@@ -6,7 +6,7 @@ namespace Custodian.Node.Keys;
 /// Keeps a serving node up to date with its keys, which operators make, accept and retire in other processes. It records in the database
 /// since when each key is in use, and starts resealing once the operator has allowed that.
 /// </summary>
-internal sealed class KeyWatch : IAsyncDisposable
+internal sealed class KeyWatch : BackgroundLoop
 {
     private static readonly TimeSpan TokenInterval = TimeSpan.FromSeconds(5);
 
@@ -19,9 +19,7 @@ internal sealed class KeyWatch : IAsyncDisposable
     private readonly IHsm _hsm;
     private readonly IKeyStore _store;
     private readonly Resealer _resealer;
-    private readonly ILogger _logger;
     private readonly TimeSpan _interval;
-    private readonly BackgroundLoop _loop;
 
     /// <summary>How many checks in a row have found a warning.</summary>
     private Dictionary<UnusedKey, int> _warnings = [];
@@ -34,29 +32,29 @@ internal sealed class KeyWatch : IAsyncDisposable
     /// <param name="pace">How fast records are resealed.</param>
     /// <param name="interval">Between two checks of the token; null for five seconds.</param>
     internal KeyWatch(IHsm hsm, IKeyStore store, ResealPace pace, KeyMetrics metrics, ILogger logger, TimeSpan? interval = null)
+        : base(logger)
     {
-        (_hsm, _store, _logger, _interval) = (hsm, store, logger, interval ?? TokenInterval);
+        (_hsm, _store, _interval) = (hsm, store, interval ?? TokenInterval);
         _resealer = new Resealer(hsm, store, pace, metrics, logger);
-        _loop = new BackgroundLoop(WatchAsync, logger);
     }
 
-    /// <summary>Starts the watch for a serving node.</summary>
-    internal static KeyWatch Start(NodeRuntime runtime, WebApplication app) =>
+    /// <summary>The watch of a serving node.</summary>
+    internal static KeyWatch Of(NodeRuntime runtime, IServiceProvider services) =>
         new(
             runtime.Hsm,
             runtime.Store,
-            new ResealPace(runtime.Configuration.Hsm.ResealRate) { SecondPassDelay = runtime.CallTime },
-            new KeyMetrics(app.Services.GetRequiredService<IMeterFactory>()),
-            app.Logger
+            new ResealPace(runtime.Configuration.Hsm.ResealRate) { SecondPassDelay = runtime.Configuration.CallTime },
+            new KeyMetrics(services.GetRequiredService<IMeterFactory>()),
+            services.GetRequiredService<ILogger<KeyWatch>>()
         );
 
-    public async ValueTask DisposeAsync()
+    public override async ValueTask DisposeAsync()
     {
-        await _loop.DisposeAsync();
+        await base.DisposeAsync();
         await _resealer.DisposeAsync();
     }
 
-    private async Task WatchAsync(CancellationToken stop)
+    protected override async Task TurnAsync(CancellationToken stop)
     {
         await CheckAsync(stop);
         long checkedAt = TimeProvider.System.GetTimestamp();
@@ -125,7 +123,7 @@ internal sealed class KeyWatch : IAsyncDisposable
     {
         if (reason != _refusal)
         {
-            KeyLog.NewKeysRefused(_logger, reason);
+            KeyLog.NewKeysRefused(Logger, reason);
         }
 
         _refusal = reason;
@@ -144,7 +142,7 @@ internal sealed class KeyWatch : IAsyncDisposable
         }
 
         await _store.NoteKeyUseAsync(keys, stop);
-        KeyLog.KeysInUse(_logger, LabelOf(KeyPurpose.Seal), LabelOf(KeyPurpose.Wrap), LabelOf(KeyPurpose.Audit));
+        KeyLog.KeysInUse(Logger, LabelOf(KeyPurpose.Seal), LabelOf(KeyPurpose.Wrap), LabelOf(KeyPurpose.Audit));
         _recorded = keys;
 
         string LabelOf(KeyPurpose purpose) =>
@@ -157,7 +155,7 @@ internal sealed class KeyWatch : IAsyncDisposable
         _warnings = status.Warnings.Distinct().ToDictionary(key => key, key => _warnings.GetValueOrDefault(key) + 1);
         foreach ((UnusedKey key, _) in _warnings.Where(w => w.Value == ChecksBeforeWarning))
         {
-            KeyLog.KeyWarning(_logger, key.Label, key.Why);
+            KeyLog.KeyWarning(Logger, key.Label, key.Why);
         }
     }
 }

@@ -11,7 +11,7 @@ namespace Custodian.Server.Calls;
 /// could hold all places with requests that never end.
 /// </summary>
 internal sealed class CallGate(
-    IAccessCheck access,
+    AccessCheck checkAccess,
     CallRates rates,
     CallLimits limits,
     ServiceProfile service,
@@ -60,7 +60,7 @@ internal sealed class CallGate(
     /// <summary>Returns null if the token is good and its user may call now. Then <see cref="CallPipeline"/> finds the decision.</summary>
     private async ValueTask<Refusal?> CheckCallerAsync(HttpContext context)
     {
-        AccessDecision decision = await access.CheckAsync(context);
+        AccessDecision decision = await checkAccess(context);
         context.Features.Set(decision);
         return decision.Caller is { } caller
             ? rates.ByCaller(caller, decision.Login)

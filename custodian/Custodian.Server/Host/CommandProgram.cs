@@ -6,9 +6,19 @@ namespace Custodian.Server.Host;
 /// <summary>Runs the command line of a server's program.</summary>
 internal static class CommandProgram
 {
+    /// <summary>The command that runs the server.</summary>
+    internal const string Serve = "serve";
+
+    /// <summary>For closing the database and the HSM after the last call.</summary>
+    private static readonly TimeSpan CloseTime = TimeSpan.FromSeconds(20);
+
     /// <summary>Runs a command and returns the exit status.</summary>
-    /// <param name="timeToStop">How long each command may take to end after a signal; null for a short time. By the command's name.</param>
-    internal static async Task<int> RunAsync(RootCommand root, string[] args, Func<string, TimeSpan?> timeToStop)
+    /// <remarks>
+    /// After a signal, the command line library gives a command some time and then ends the process. <c>serve</c> gets enough for its last
+    /// call. Other commands end soon, even if the HSM hangs.
+    /// </remarks>
+    /// <param name="longestCall">The longest call that any configuration allows. The configuration is not read yet.</param>
+    internal static async Task<int> RunAsync(RootCommand root, string[] args, TimeSpan longestCall)
     {
         ParseResult parsed = root.Parse(args);
 
@@ -24,9 +34,9 @@ internal static class CommandProgram
         }
 
         var invocation = new InvocationConfiguration();
-        if (timeToStop(parsed.CommandResult.Command.Name) is { } time)
+        if (parsed.CommandResult.Command.Name == Serve)
         {
-            invocation.ProcessTerminationTimeout = time;
+            invocation.ProcessTerminationTimeout = longestCall + CloseTime;
         }
 
         return await parsed.InvokeAsync(invocation);

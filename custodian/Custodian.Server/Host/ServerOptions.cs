@@ -1,5 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using Custodian.Server.Data;
+using Custodian.Server.Files;
 using Custodian.Server.Settings;
 
 namespace Custodian.Server.Host;
@@ -12,8 +14,11 @@ namespace Custodian.Server.Host;
 /// <param name="sections">The sections whose files most commands read, so that they must exist.</param>
 /// <param name="read">Reads the settings by name; null if one of them is a mistake.</param>
 internal abstract class ServerOptions<T>(string file, string example, IReadOnlyList<string> sections, Func<SettingsReader, T?> read)
-    where T : class
+    where T : ServerSettings
 {
+    /// <summary>The sections whose files <c>serve</c> reads.</summary>
+    private IReadOnlyList<string> SectionsOfServe => [.. sections, "tls", "issuers", "witness"];
+
     internal Option<string> Config { get; } =
         new("--config") { Description = "the configuration file (JSON)", DefaultValueFactory = _ => file };
 
@@ -51,17 +56,42 @@ internal abstract class ServerOptions<T>(string file, string example, IReadOnlyL
         return command;
     }
 
+    /// <summary>Makes the command <c>serve</c>.</summary>
+    /// <param name="server">What the help calls the server.</param>
+    /// <param name="serve">Gets the path of the ready file, or null. Serves, and returns the exit status.</param>
+    internal Command BuildServe(string server, string description, Func<T, string?, CancellationToken, Task<int>> serve)
+    {
+        var readyFile = new Option<string?>("--ready-file")
+        {
+            Description =
+                $"a file that gets the {server}'s address as soon as it serves, for scripts that wait; the {server} removes it when it stops",
+        };
+        return Build(
+            CommandProgram.Serve,
+            description,
+            [readyFile],
+            (parsed, configuration, cancellation) => serve(configuration, parsed.GetValue(readyFile), cancellation),
+            SectionsOfServe
+        );
+    }
+
     /// <summary>
     /// Finds files because of which the server would not start. A running server goes on with what it has read from them, so nobody notices
     /// before the next start.
     /// </summary>
-    /// <param name="sectionsOfServe">The sections whose files <c>serve</c> reads.</param>
-    internal IEnumerable<string> FindStartProblems(ParseResult parsed, IReadOnlyList<string> sectionsOfServe) =>
-        Load(parsed, sectionsOfServe)
+    internal IEnumerable<string> FindStartProblems(ParseResult parsed) =>
+        Load(parsed, SectionsOfServe)
             .Mistakes.Select(mistake => $"{mistake}; a running server goes on with what it has read, but does not start again");
 
-    /// <summary>The message and the exit status for a failure. The message contains no secret. Null for an unexpected exception.</summary>
-    protected abstract (string Message, int ExitCode)? Read(Exception failure, T configuration);
+    /// <summary>Words a failure for the operator. Null for an unexpected exception.</summary>
+    internal virtual OperatorException? Explain(Exception failure, T configuration) =>
+        failure switch
+        {
+            OperatorException worded => worded,
+            StorageException => new(failure.Message),
+            IOException or UnauthorizedAccessException => new(FileFailure.Describe(failure)),
+            _ => null,
+        };
 
     /// <summary>
     /// Joins the lines of a help text, so that it wraps at the terminal's width. A line that ends with a full stop ends a paragraph.
@@ -107,12 +137,7 @@ internal abstract class ServerOptions<T>(string file, string example, IReadOnlyL
         {
             return await run(parsed, configuration, cancellation);
         }
-        catch (OperatorException error)
-        {
-            Terminal.Error(error.Message);
-            return error.ExitCode;
-        }
-        catch (Exception error) when (Read(error, configuration) is { } known)
+        catch (Exception failure) when (Explain(failure, configuration) is { } known)
         {
             Terminal.Error(known.Message);
             return known.ExitCode;

@@ -1,46 +1,42 @@
 using Custodian.Server.Files;
 using Custodian.Server.Health;
-using Custodian.Server.Log;
-using Custodian.Server.Restore;
+using Custodian.Server.Tls;
 
 namespace Custodian.Server.Host;
 
 /// <summary>Runs the server of a node or of a vault.</summary>
 internal static partial class ServerRun
 {
-    private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(5);
-
-    /// <summary>Listens, and serves until the app stops. The app also stops if the database is lost.</summary>
-    /// <param name="app">Has the store and its readiness among its services.</param>
-    /// <param name="data">The data folder.</param>
-    /// <param name="pin">The SPKI pin of its certificate.</param>
+    /// <summary>Listens, and serves until the server stops. It also stops if the database is lost.</summary>
     /// <param name="readyFile">A file that has the server's address while it serves; null for none.</param>
     /// <param name="cancellation">Stops the server.</param>
-    /// <returns>Whether the database still works.</returns>
+    /// <param name="further">Registers further services.</param>
+    /// <returns>The exit status.</returns>
     /// <exception cref="OperatorException">The server cannot listen.</exception>
-    internal static async Task<bool> ServeAsync(
-        WebApplication app,
-        ServerSettings settings,
-        string data,
-        string pin,
+    internal static async Task<int> ServeAsync(
+        ServerRuntime runtime,
+        ServerCertificate certificate,
         string? readyFile,
-        CancellationToken cancellation
+        CancellationToken cancellation,
+        Action<IServiceCollection>? further = null
     )
     {
-        IWitnessedStore store = app.Services.GetRequiredService<IWitnessedStore>();
-        Readiness readiness = app.Services.GetRequiredService<Readiness>();
-        NetworkFolder.WarnOf(app.Logger, data);
-        await using AcceptanceWatch acceptance = await AcceptanceWatch.StartAsync(store, readiness, app.Logger, cancellation);
-        await BareServer.ListenAsync(app, settings.Listen, cancellation);
-        LogServing(app.Logger, settings.Name, BareServer.AddressOf(app), pin);
-        readiness.Holds(ReadinessPart.Start);
-        app.Lifetime.ApplicationStopping.Register(() => readiness.Fails(ReadinessPart.Run, "the server is stopping"));
-        await using var storage = new StorageLoop(store.ProbeAsync, store.Failed, readiness, app.Lifetime, app.Logger, ProbeInterval);
+        await using WebApplication app = WebServer.Build(runtime, certificate, further);
+        NetworkFolder.WarnOf(app.Logger, runtime.Settings.DataFolder);
+        await BareServer.ListenAsync(app, runtime.Settings.Listen, cancellation);
+        LogServing(app.Logger, runtime.Settings.Name, BareServer.AddressOf(app), certificate.Pin);
+        runtime.Readiness.Holds(ReadinessPart.Start);
+        app.Lifetime.ApplicationStopping.Register(() => runtime.Readiness.Fails(ReadinessPart.Run, "the server is stopping"));
+
+        // This begins only now, because the host takes a stop during its start for a failure.
+        StorageLoop storage = app.Services.GetRequiredService<StorageLoop>();
+        Task watching = storage.StopWhenLostAsync(app.Lifetime);
 
         // The file comes last, so that a script that waits for it never finds the server still starting.
         using var ready = ReadyFile.Write(readyFile, BareServer.AddressOf(app));
         await app.WaitForShutdownAsync(cancellation);
-        return !store.Failed.IsCompleted;
+        await watching;
+        return storage.IsLost || runtime.HasGivenUp(app.Services) ? ExitCode.Failed : ExitCode.Done;
     }
 
     [LoggerMessage(1, LogLevel.Information, "{Server} serves at {Address}; its certificate's SPKI pin is {Pin}")]

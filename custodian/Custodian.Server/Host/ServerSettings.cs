@@ -2,45 +2,79 @@ using System.Collections.Immutable;
 using System.Net;
 using Custodian.Server.Calls;
 using Custodian.Server.Limits;
+using Custodian.Server.Log;
 using Custodian.Server.Metrics;
+using Custodian.Server.Settings;
 using Custodian.Server.Tls;
 using Custodian.Server.Tokens;
 
 namespace Custodian.Server.Host;
 
-/// <summary>The settings that every server of Custodian has, for any service.</summary>
-/// <param name="Listen">The address where it takes connections.</param>
-/// <param name="Tls">The files of its certificate.</param>
-/// <param name="Name">Its name, which is in the audience of its tokens.</param>
-/// <param name="Issuers">The issuers of its tokens.</param>
-/// <param name="Limits">The limits on its connections and calls.</param>
-/// <param name="Deadlines">How long it waits for clients.</param>
-/// <param name="LongestCall">Longer than any call takes. A stop waits this long for the calls that were accepted.</param>
-internal sealed record ServerSettings(
-    IPEndPoint Listen,
-    TlsSettings Tls,
-    string Name,
-    ImmutableArray<IssuerSettings> Issuers,
-    LimitSettings Limits,
-    DeadlineSettings Deadlines,
-    TimeSpan LongestCall
-)
+/// <summary>The settings that node and vault share. Each adds its own.</summary>
+internal abstract record ServerSettings
 {
-    /// <summary>The destinations of its metrics; none by default.</summary>
-    internal MetricsSettings Metrics { get; init; } = MetricsSettings.Off;
+    /// <summary>The time in which a call finishes its writes after its wait, even on a slow disk.</summary>
+    protected static readonly TimeSpan Commits = TimeSpan.FromSeconds(5);
 
-    /// <summary>The web pages that may call it; none by default.</summary>
-    internal WebOrigins Origins { get; init; } = WebOrigins.None;
+    /// <summary>The server's name, which is in the audience of its tokens.</summary>
+    internal abstract string Name { get; }
 
-    /// <summary>The longest request in bytes; null for no limit. Default 256 KiB.</summary>
-    internal long? LongestRequest { get; init; } = 256 * 1024;
+    /// <summary>The name of its program, for messages.</summary>
+    internal abstract string ProgramName { get; }
+
+    internal required IPEndPoint Listen { get; init; }
+
+    /// <summary>The folder of everything that it stores.</summary>
+    internal required string DataFolder { get; init; }
+
+    internal abstract string DatabaseFile { get; }
+
+    /// <summary>How many calls may wait for the database's writer.</summary>
+    internal required int DatabaseQueue { get; init; }
+
+    internal required TlsSettings Tls { get; init; }
+
+    /// <summary>The issuers of its tokens.</summary>
+    internal required ImmutableArray<IssuerSettings> Issuers { get; init; }
+
+    /// <summary>The limits on connections and calls.</summary>
+    internal required LimitSettings Limits { get; init; }
+
+    /// <summary>How long it waits for clients.</summary>
+    internal required DeadlineSettings Deadlines { get; init; }
+
+    /// <summary>Where its metrics go.</summary>
+    internal required MetricsSettings Metrics { get; init; }
+
+    /// <summary>The web pages that may call it.</summary>
+    internal required WebOrigins Origins { get; init; }
+
+    /// <summary>The witnesses of its log, and the logs that it witnesses.</summary>
+    internal required WitnessSettings Witnesses { get; init; }
+
+    /// <summary>Longer than any call takes. A stop waits this long for the calls that were accepted.</summary>
+    internal abstract TimeSpan LongestCall { get; }
+
+    /// <summary>The longest request in bytes; null for no limit.</summary>
+    internal abstract long? LongestRequest { get; }
 
     /// <summary>
-    /// How much one call may send before it is read, in bytes. A connection may send twice as much. Default 128 KiB. More makes uploads
-    /// faster over long distances, and lets strangers take more memory.
+    /// How much one call may send before it is read, in bytes. A connection may send twice as much. More makes uploads faster over long
+    /// distances, and lets strangers take more memory.
     /// </summary>
-    internal int Window { get; init; } = 128 * 1024;
+    internal abstract int Window { get; }
 
     /// <summary>How long a command waits for the server to say whether it is ready. Default 5 s.</summary>
     internal TimeSpan ProbeWait { get; init; } = TimeSpan.FromSeconds(5);
+
+    /// <exception cref="OperatorException">There is no database.</exception>
+    internal void RequireDatabase()
+    {
+        if (!File.Exists(DatabaseFile))
+        {
+            throw new OperatorException($"there is no database {DatabaseFile}; run '{ProgramName} init' once, or restore a backup");
+        }
+    }
+
+    protected static int ReadDatabaseQueue(SettingsReader settings) => settings.Number("database:queue", 1024, 1, 1_000_000);
 }

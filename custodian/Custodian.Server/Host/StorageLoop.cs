@@ -7,70 +7,49 @@ namespace Custodian.Server.Host;
 /// While the database takes no writes, tries one every few seconds, and makes the server ready again when one succeeds. Tries nothing while
 /// the database works, because calls show when it fails. If the database is lost, stops the server.
 /// </summary>
-internal sealed partial class StorageLoop : IAsyncDisposable
+/// <param name="probe">Tries a write. Throws a <see cref="StorageException"/> if the database does not take it.</param>
+/// <param name="lost">Completes when a commit has failed and its outcome is unknown.</param>
+/// <param name="readiness">The server's readiness, which this loop watches and changes.</param>
+/// <param name="interval">The time from a failure to the first try, and from one try to the next.</param>
+internal sealed partial class StorageLoop(
+    Func<CancellationToken, Task> probe,
+    Task lost,
+    Readiness readiness,
+    ILogger logger,
+    TimeSpan interval
+) : BackgroundLoop(logger)
 {
-    private readonly Func<CancellationToken, Task> _probe;
-    private readonly Task _lost;
-    private readonly Readiness _readiness;
-    private readonly IHostApplicationLifetime _lifetime;
-    private readonly ILogger _logger;
-    private readonly TimeSpan _interval;
-    private readonly CancellationTokenSource _stop = new();
-    private readonly BackgroundLoop _loop;
-    private readonly Task _stopping;
+    internal bool IsLost => lost.IsCompleted;
 
-    /// <param name="probe">Tries a write. Throws a <see cref="StorageException"/> if the database does not take it.</param>
-    /// <param name="lost">Completes when a commit has failed and its outcome is unknown.</param>
-    /// <param name="readiness">The server's readiness, which this loop watches and changes.</param>
-    /// <param name="lifetime">Stops the server.</param>
-    /// <param name="interval">The time from a failure to the first try, and from one try to the next.</param>
-    internal StorageLoop(
-        Func<CancellationToken, Task> probe,
-        Task lost,
-        Readiness readiness,
-        IHostApplicationLifetime lifetime,
-        ILogger logger,
-        TimeSpan interval
-    )
+    /// <summary>
+    /// Stops the server when the database is lost. Only a restart can tell whether the last commit reached the disk. A probe may hang, so
+    /// this waits for none.
+    /// </summary>
+    /// <returns>Completes then, or when the server has stopped for another reason.</returns>
+    internal async Task StopWhenLostAsync(IHostApplicationLifetime lifetime)
     {
-        (_probe, _lost, _readiness, _lifetime, _logger, _interval) = (probe, lost, readiness, lifetime, logger, interval);
-        _loop = new BackgroundLoop(WatchAsync, logger);
-        _stopping = StopWhenLostAsync();
-    }
-
-    public async ValueTask DisposeAsync()
-    {
-        await _stop.CancelAsync();
-        await _stopping;
-        await _loop.DisposeAsync();
-        _stop.Dispose();
-    }
-
-    /// <summary>Only a restart can tell whether the last commit reached the disk. A probe may hang, so this waits for none.</summary>
-    private async Task StopWhenLostAsync()
-    {
-        await _lost.WaitAsync(_stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (_lost.IsCompleted)
+        await lost.WaitAsync(lifetime.ApplicationStopped).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (IsLost)
         {
-            _readiness.Fails(ReadinessPart.Storage, "the database failed");
-            LogLost(_logger);
-            _lifetime.StopApplication();
+            readiness.Fails(ReadinessPart.Storage, "the database failed");
+            LogLost(Logger);
+            lifetime.StopApplication();
         }
     }
 
-    private async Task WatchAsync(CancellationToken stop)
+    protected override async Task TurnAsync(CancellationToken stop)
     {
-        ReadinessState state = _readiness.Current;
+        ReadinessState state = readiness.Current;
         if (!state.Faults.ContainsKey(ReadinessPart.Storage))
         {
             await state.Changed.WaitAsync(stop);
             return;
         }
 
-        await Task.Delay(_interval, TimeProvider.System, stop);
+        await Task.Delay(interval, TimeProvider.System, stop);
         try
         {
-            await _probe(stop);
+            await probe(stop);
         }
         catch (StorageException)
         {
@@ -78,10 +57,10 @@ internal sealed partial class StorageLoop : IAsyncDisposable
             return;
         }
 
-        if (!_lost.IsCompleted)
+        if (!IsLost)
         {
-            LogBack(_logger);
-            _readiness.Holds(ReadinessPart.Storage);
+            LogBack(Logger);
+            readiness.Holds(ReadinessPart.Storage);
         }
     }
 

@@ -1,14 +1,40 @@
+using System.Diagnostics.Metrics;
+using Custodian.Server.Data;
 using Custodian.Server.Health;
 using Custodian.Server.Limits;
+using Custodian.Server.Log;
 using Custodian.Server.Metrics;
+using Custodian.Server.Restore;
 using Custodian.Server.Tls;
 using Custodian.Server.Tokens;
 
 namespace Custodian.Server.Host;
 
-/// <summary>Builds the web server that a service runs in: its log, its connections, the token check and the probes.</summary>
+/// <summary>Builds the web server that a service runs in: its log, its connections, the token check, the probes and the metrics.</summary>
 internal static class WebServer
 {
+    private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(5);
+
+    /// <summary>The whole server, not started yet.</summary>
+    /// <param name="further">Registers further services, or replaces some.</param>
+    internal static WebApplication Build(ServerRuntime runtime, ServerCertificate certificate, Action<IServiceCollection>? further = null)
+    {
+        WebApplicationBuilder builder = CreateBuilder(runtime.Settings, certificate);
+        builder.Services.AddSingleton(runtime.Readiness);
+        builder.Services.AddSingleton(runtime.Settings.Witnesses);
+        runtime.AddTo(builder.Services);
+        builder.Services.AddLoop<AcceptanceWatch>();
+        builder.Services.AddLoop(WatchStorage);
+        further?.Invoke(builder.Services);
+
+        WebApplication app = builder.Build();
+        runtime.Map(app);
+        app.MapLog();
+        app.MapProbes(runtime.Readiness, runtime.Settings.Name);
+        Measure(app, runtime);
+        return app;
+    }
+
     /// <summary>A builder with everything but the service itself.</summary>
     internal static WebApplicationBuilder CreateBuilder(ServerSettings settings, ServerCertificate certificate)
     {
@@ -41,6 +67,32 @@ internal static class WebServer
             response.Headers[Probes.NodeIdHeader] = name;
             return Ready(readiness.Current);
         });
+    }
+
+    private static StorageLoop WatchStorage(IServiceProvider services)
+    {
+        IWitnessedStore store = services.GetRequiredService<IWitnessedStore>();
+        return new StorageLoop(
+            store.ProbeAsync,
+            store.Failed,
+            services.GetRequiredService<Readiness>(),
+            services.GetRequiredService<ILogger<StorageLoop>>(),
+            ProbeInterval
+        );
+    }
+
+    private static void Measure(WebApplication app, ServerRuntime runtime)
+    {
+        IServiceProvider services = app.Services;
+        ServerMetrics.Measure(services);
+        app.MeasureLog();
+        DataMetrics.Measure(
+            services.GetRequiredService<IMeterFactory>().Create(services.GetRequiredService<ServiceProfile>().MeterName),
+            runtime.Settings.ProgramName,
+            runtime.Settings.DatabaseFile,
+            DateTimeOffset.FromUnixTimeMilliseconds(runtime.CreatedMs),
+            services.GetRequiredService<TimeProvider>()
+        );
     }
 
     private static IResult Ready(ReadinessState state) =>

@@ -14,7 +14,7 @@ internal sealed record SignedTree(AuditTree Tree, Checkpoint Checkpoint, SignedN
 /// Signs a checkpoint of the log once a second, if the log grew. No call waits for this, but if it fails for long, the server refuses
 /// those that the log must show. A crash loses at most the newest checkpoint; the next start signs another.
 /// </summary>
-internal sealed class CheckpointLoop : IAsyncDisposable
+internal sealed class CheckpointLoop : BackgroundLoop
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
@@ -25,18 +25,12 @@ internal sealed class CheckpointLoop : IAsyncDisposable
     private readonly OwnLog _log;
     private readonly ILogSigner _signer;
     private readonly TimeProvider _time;
-    private readonly ILogger _logger;
-    private readonly CancellationTokenSource _stop = new();
-    private readonly Task _ended;
     private SignedTree? _newest;
     private volatile string? _failure;
     private int _failures;
 
     public CheckpointLoop(IWitnessedStore store, OwnLog log, ILogSigner signer, TimeProvider time, ILogger<CheckpointLoop> logger)
-    {
-        (_store, _log, _signer, _time, _logger) = (store, log, signer, time, logger);
-        _ended = RunAsync();
-    }
+        : base(logger) => (_store, _log, _signer, _time) = (store, log, signer, time);
 
     /// <summary>The newest signed state; null until there is one.</summary>
     internal SignedTree? Newest => Volatile.Read(ref _newest);
@@ -47,21 +41,14 @@ internal sealed class CheckpointLoop : IAsyncDisposable
     /// </summary>
     internal bool Fails => _failure is not null;
 
-    public async ValueTask DisposeAsync()
-    {
-        await _stop.CancelAsync();
-        await _ended.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _stop.Dispose();
-    }
-
-    private async Task RunAsync()
+    protected override async Task TurnAsync(CancellationToken stop)
     {
         using var timer = new PeriodicTimer(Interval, _time);
         do
         {
             try
             {
-                await SignAsync(await _log.GrowAsync(_stop.Token));
+                await SignAsync(await _log.GrowAsync(stop), stop);
                 (_failure, _failures) = (null, 0);
             }
             catch (StorageException tampered) when (tampered.Fault == StorageFault.Tampered)
@@ -76,14 +63,14 @@ internal sealed class CheckpointLoop : IAsyncDisposable
             {
                 ReportIfLasting(failure.Message.TrimEnd('.'));
             }
-            catch (Exception unforeseen) when (!_stop.IsCancellationRequested)
+            catch (Exception unforeseen) when (!stop.IsCancellationRequested)
             {
                 Report($"{unforeseen.GetType().Name}: {unforeseen.Message.TrimEnd('.')}");
             }
-        } while (await timer.WaitForNextTickAsync(_stop.Token));
+        } while (await timer.WaitForNextTickAsync(stop));
     }
 
-    private async Task SignAsync(AuditTree tree)
+    private async Task SignAsync(AuditTree tree, CancellationToken stop)
     {
         Checkpoint now = tree.Checkpoint(_signer.Server);
         if (now.Size == 0 || now.Text == Newest?.Checkpoint.Text)
@@ -94,14 +81,14 @@ internal sealed class CheckpointLoop : IAsyncDisposable
         // While a loss awaits its acceptance, the newer database may still be put back. It must contain all that was ever signed: anybody
         // who gets a checkpoint can take it to the peers.
         bool maySign = _log.MayBeOffered && _log.Standing.MaySign(tree.Epoch);
-        if (await ReadKeptAsync(tree, now, maySign) is { } kept)
+        if (await ReadKeptAsync(tree, now, maySign, stop) is { } kept)
         {
             Volatile.Write(ref _newest, kept);
         }
         else if (maySign)
         {
-            SignedText signed = await _signer.SignAsync(now.Text, _stop.Token);
-            if (await _log.TryKeepAsync(tree, signed.Note.ToString(), _stop.Token))
+            SignedText signed = await _signer.SignAsync(now.Text, stop);
+            if (await _log.TryKeepAsync(tree, signed.Note.ToString(), stop))
             {
                 Volatile.Write(ref _newest, new SignedTree(tree, now, signed.Note, signed, _time.GetTimestamp()));
             }
@@ -112,13 +99,13 @@ internal sealed class CheckpointLoop : IAsyncDisposable
     /// After a start, the checkpoint that was signed before, if the log has not grown since. While no new one may be signed, users see the
     /// log as of that one.
     /// </summary>
-    private async Task<SignedTree?> ReadKeptAsync(AuditTree tree, Checkpoint now, bool maySign) =>
+    private async Task<SignedTree?> ReadKeptAsync(AuditTree tree, Checkpoint now, bool maySign, CancellationToken stop) =>
         (Newest is null || (!maySign && Newest.Tree != tree))
-        && await _store.ReadCheckpointAsync(_stop.Token) is { } kept
+        && await _store.ReadCheckpointAsync(stop) is { } kept
         && SignedNote.TryParse(Encoding.UTF8.GetBytes(kept), out SignedNote? note)
         && Checkpoint.TryParse(note.Text, out Checkpoint? signed)
-        && (note.Text == now.Text || (!maySign && await tree.ContainsAsync(signed, _stop.Token)))
-        && await _signer.HasSignedAsync(note, _stop.Token)
+        && (note.Text == now.Text || (!maySign && await tree.ContainsAsync(signed, stop)))
+        && await _signer.HasSignedAsync(note, stop)
             ? new SignedTree(tree, signed, note, null, _time.GetTimestamp())
             : null;
 
@@ -134,7 +121,7 @@ internal sealed class CheckpointLoop : IAsyncDisposable
     {
         if (failure != _failure)
         {
-            LogLines.NotSigned(_logger, failure);
+            LogLines.NotSigned(Logger, failure);
         }
 
         _failure = failure;

@@ -9,7 +9,7 @@ namespace Custodian.Server.Log;
 /// Asks all witnesses to cosign this server's log. Keeps the server unready while the log cannot be signed, and after a start until enough
 /// peers have told it which checkpoint they hold of the log.
 /// </summary>
-internal sealed class WitnessedLog : IAsyncDisposable
+internal sealed class WitnessedLog : BackgroundLoop
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
 
@@ -19,14 +19,13 @@ internal sealed class WitnessedLog : IAsyncDisposable
     private readonly WitnessSettings _settings;
     private readonly OwnLog _log;
     private readonly CheckpointLoop _checkpoints;
+    private readonly ILogSigner _signer;
     private readonly IWitnessedStore _store;
     private readonly Readiness _readiness;
     private readonly TimeProvider _time;
     private readonly Cosignatures _cosignatures;
     private readonly SelfProof _self;
     private readonly ImmutableArray<AskedWitness> _witnesses;
-    private readonly CancellationTokenSource _stop = new();
-    private readonly Task _ended;
 
     public WitnessedLog(
         WitnessSettings settings,
@@ -39,6 +38,7 @@ internal sealed class WitnessedLog : IAsyncDisposable
         TimeProvider time,
         ILogger<WitnessedLog> logger
     )
+        : base(logger)
     {
         (_settings, _log, _checkpoints, _store, _readiness, _time) = (settings, log, checkpoints, store, readiness, time);
         _cosignatures = new Cosignatures(settings.Majority, time);
@@ -47,14 +47,7 @@ internal sealed class WitnessedLog : IAsyncDisposable
             .. settings.Peers.Select(peer => OfPeer(peer, keys, time)),
             .. settings.Public.Select(witness => OfPublic(witness, settings.PublicInterval, time)),
         ];
-        _self = new SelfProof(log, signer);
-        _ended = Task.WhenAll([
-            ReadAgeAsync(),
-            WatchAsync(),
-            .. _witnesses.Select(w =>
-                new WitnessLoop(w, log, checkpoints, _cosignatures, _self, signer, time, logger).RunAsync(_stop.Token)
-            ),
-        ]);
+        (_signer, _self) = (signer, new SelfProof(log, signer));
     }
 
     /// <summary>
@@ -72,17 +65,21 @@ internal sealed class WitnessedLog : IAsyncDisposable
     /// <summary>The newest checkpoint that a public witness has cosigned since the start; null if there is none.</summary>
     internal SignedNote? CosignedBy(string witness) => _cosignatures.OfPublic(witness);
 
-    public async ValueTask DisposeAsync()
+    public override async ValueTask DisposeAsync()
     {
-        await _stop.CancelAsync();
-        await _ended.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await base.DisposeAsync();
         foreach (AskedWitness witness in _witnesses)
         {
             witness.Client.Dispose();
         }
-
-        _stop.Dispose();
     }
+
+    protected override Task TurnAsync(CancellationToken stop) =>
+        Task.WhenAll([
+            ReadAgeAsync(stop),
+            WatchAsync(stop),
+            .. _witnesses.Select(w => new WitnessLoop(w, _log, _checkpoints, _cosignatures, _self, _signer, _time, Logger).RunAsync(stop)),
+        ]);
 
     private static AskedWitness OfPeer(NodeDraft peer, PeerKeys keys, TimeProvider time)
     {
@@ -94,10 +91,10 @@ internal sealed class WitnessedLog : IAsyncDisposable
         new(witness.Key.Name, null, WitnessClient.Of(witness, time), () => [witness.Key]) { Interval = interval };
 
     /// <summary>Makes the server unready while its log takes no entries. Stores safe checkpoints for the operator.</summary>
-    private async Task WatchAsync()
+    private async Task WatchAsync(CancellationToken stop)
     {
         using var timer = new PeriodicTimer(Interval, _time);
-        for (long? kept = null; ; await timer.WaitForNextTickAsync(_stop.Token))
+        for (long? kept = null; ; await timer.WaitForNextTickAsync(stop))
         {
             if (FindFault() is { } fault)
             {
@@ -108,7 +105,7 @@ internal sealed class WitnessedLog : IAsyncDisposable
             _readiness.Holds(ReadinessPart.Log);
             if (_cosignatures.Safe is { } safe && (kept is not { } at || _time.GetElapsedTime(at) >= KeepInterval))
             {
-                kept = await TryKeepAsync(safe.Note) ? _time.GetTimestamp() : kept;
+                kept = await TryKeepAsync(safe.Note, stop) ? _time.GetTimestamp() : kept;
             }
         }
     }
@@ -129,12 +126,12 @@ internal sealed class WitnessedLog : IAsyncDisposable
     }
 
     /// <summary>Reads when a majority of the peers last confirmed the log before this start.</summary>
-    private async Task ReadAgeAsync()
+    private async Task ReadAgeAsync(CancellationToken stop)
     {
         DateTimeOffset start = _time.GetUtcNow();
         try
         {
-            var report = WitnessReport.Of(await _store.ReadSafeCheckpointAsync(_stop.Token), start);
+            var report = WitnessReport.Of(await _store.ReadSafeCheckpointAsync(stop), start);
             if (report.By.Count > 0 && report.At < start)
             {
                 _cosignatures.AgeAtStart = start - report.At.Value;
@@ -146,11 +143,11 @@ internal sealed class WitnessedLog : IAsyncDisposable
         }
     }
 
-    private async Task<bool> TryKeepAsync(SignedNote safe)
+    private async Task<bool> TryKeepAsync(SignedNote safe, CancellationToken stop)
     {
         try
         {
-            await _store.KeepSafeCheckpointAsync(safe.ToString(), _stop.Token);
+            await _store.KeepSafeCheckpointAsync(safe.ToString(), stop);
             return true;
         }
         catch (StorageException)

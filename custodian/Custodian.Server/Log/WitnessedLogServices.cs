@@ -17,9 +17,9 @@ internal static class WitnessedLogServices
             return new LogPeers(witnesses.Peers.Length, witnesses.Answers);
         });
         services.AddSingleton<OwnLog>();
-        services.AddSingleton<CheckpointLoop>();
+        services.AddLoop<CheckpointLoop>();
         services.AddSingleton<PeerKeys>();
-        services.AddSingleton<WitnessedLog>();
+        services.AddLoop<WitnessedLog>();
     }
 
     /// <summary>
@@ -40,7 +40,7 @@ internal static class WitnessedLogServices
         }
     }
 
-    /// <summary>Measures whether the log is witnessed. Also starts the witnessing.</summary>
+    /// <summary>Measures whether the log is witnessed.</summary>
     internal static void MeasureLog(this WebApplication app)
     {
         Meter meter = app.Services.GetRequiredService<IMeterFactory>().Create(app.Services.GetRequiredService<ServiceProfile>().MeterName);

@@ -9,44 +9,30 @@ namespace Custodian.Server.Restore;
 /// changes. Another process writes the acceptance into the database, so the server needs no restart. The database can also turn out to be a
 /// copy while the server runs, when peers show newer checkpoints.
 /// </summary>
-internal sealed class AcceptanceWatch : IAsyncDisposable
+internal sealed class AcceptanceWatch(IWitnessedStore store, Readiness readiness, ILogger<AcceptanceWatch> logger) : BackgroundLoop(logger)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
-    private readonly IWitnessedStore _store;
-    private readonly Readiness _readiness;
-    private readonly ILogger _logger;
-    private readonly BackgroundLoop _loop;
     private bool _isHeld;
 
-    private AcceptanceWatch(IWitnessedStore store, Readiness readiness, ILogger logger, Restoration? restoration)
+    /// <summary>Looks for the first time before the server listens.</summary>
+    public override async Task StartAsync(CancellationToken cancellationToken)
     {
-        (_store, _readiness, _logger) = (store, readiness, logger);
-        Follow(restoration);
-        _loop = new BackgroundLoop(WatchAsync, logger);
+        Follow(await store.ReadRestorationAsync(cancellationToken));
+        await base.StartAsync(cancellationToken);
     }
 
-    /// <summary>Checks whether the database awaits an acceptance, now and once a second.</summary>
-    internal static async Task<AcceptanceWatch> StartAsync(
-        IWitnessedStore store,
-        Readiness readiness,
-        ILogger logger,
-        CancellationToken cancellation
-    ) => new(store, readiness, logger, await store.ReadRestorationAsync(cancellation));
-
-    public ValueTask DisposeAsync() => _loop.DisposeAsync();
-
-    private async Task WatchAsync(CancellationToken stop)
+    protected override async Task TurnAsync(CancellationToken stop)
     {
         await Task.Delay(Interval, TimeProvider.System, stop);
-        if (!_isHeld && !_store.AwaitsAcceptance)
+        if (!_isHeld && !store.AwaitsAcceptance)
         {
             return;
         }
 
         try
         {
-            Follow(await _store.ReadRestorationAsync(stop));
+            Follow(await store.ReadRestorationAsync(stop));
         }
         catch (StorageException)
         {
@@ -59,14 +45,14 @@ internal sealed class AcceptanceWatch : IAsyncDisposable
         if (!_isHeld && restoration is { AwaitsAcceptance: true })
         {
             // Anyone may read this text. Only the log and the command 'status' tell the operator the time of the loss, and what to do.
-            _readiness.Fails(ReadinessPart.Restoration, "the database is a copy that lacks changes, which is not accepted yet");
-            LogLines.AwaitsAcceptance(_logger, restoration.Advice);
+            readiness.Fails(ReadinessPart.Restoration, "the database is a copy that lacks changes, which is not accepted yet");
+            LogLines.AwaitsAcceptance(Logger, restoration.Advice);
             _isHeld = true;
         }
-        else if (_isHeld && restoration is { AwaitsAcceptance: false } && !_store.AwaitsAcceptance)
+        else if (_isHeld && restoration is { AwaitsAcceptance: false } && !store.AwaitsAcceptance)
         {
-            LogLines.Accepted(_logger, restoration.Words, restoration.Texts.Server, restoration.Texts.Calls);
-            _readiness.Holds(ReadinessPart.Restoration);
+            LogLines.Accepted(Logger, restoration.Words, restoration.Texts.Server, restoration.Texts.Calls);
+            readiness.Holds(ReadinessPart.Restoration);
             _isHeld = false;
         }
     }

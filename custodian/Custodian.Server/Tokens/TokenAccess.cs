@@ -19,7 +19,7 @@ internal sealed record TrustedIssuer(string Name, IIssuerKeys Keys, TokenProfile
 /// everything else with <see cref="TokenRules"/>. In a bound login (login.md) the issuer has signed the ID token. That goes the same way,
 /// and then <see cref="LoginRules"/> checks the rest.
 /// </summary>
-internal sealed class TokenAccess(ImmutableArray<TrustedIssuer> issuers, TimeProvider time) : IAccessCheck, IDisposable
+internal sealed class TokenAccess(ImmutableArray<TrustedIssuer> issuers, TimeProvider time) : IDisposable
 {
     private const int LongestSignedByIssuer = LoginToken.LongestIdToken;
     private const int Remembered = 4096;
@@ -44,7 +44,7 @@ internal sealed class TokenAccess(ImmutableArray<TrustedIssuer> issuers, TimePro
 
     internal ImmutableArray<TrustedIssuer> Issuers { get; } = issuers;
 
-    public async ValueTask<AccessDecision> CheckAsync(HttpContext context)
+    internal async ValueTask<AccessDecision> CheckAsync(HttpContext context)
     {
         if (BearerOf(context) is not { } text)
         {
@@ -105,7 +105,7 @@ internal sealed class TokenAccess(ImmutableArray<TrustedIssuer> issuers, TimePro
                 time
             );
         });
-        services.AddSingleton<IAccessCheck>(provider => provider.GetRequiredService<TokenAccess>());
+        services.AddSingleton<AccessCheck>(provider => provider.GetRequiredService<TokenAccess>().CheckAsync);
     }
 
     private static IIssuerKeys KeysOf(IssuerSettings issuer, ILoggerFactory logs, TimeProvider time) =>

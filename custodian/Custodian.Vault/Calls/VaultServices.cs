@@ -11,7 +11,7 @@ internal static class VaultServices
     internal const string MeterName = "Custodian.Vault";
 
     /// <summary>
-    /// Registers the vault's service and <c>grpc.health.v1.Health</c>. The server must register IAccessCheck, VaultStore (also as
+    /// Registers the vault's service and <c>grpc.health.v1.Health</c>. The server must register AccessCheck, VaultStore (also as
     /// IWitnessedStore) and LogKey (also as ILogSigner).
     /// </summary>
     internal static void AddVaultService(this IServiceCollection services, VaultProfile profile, TimeSpan maxWait)

@@ -26,7 +26,7 @@ internal static class BackupCommand
             [to],
             async (parsed, configuration, cancellation) =>
             {
-                VaultRuntime.RequireDatabase(configuration);
+                configuration.RequireDatabase();
                 string folder = Path.GetFullPath(parsed.GetValue(to)!);
                 CopiedVault copied = await VaultBackup.WriteAsync(configuration.DataFolder, folder, TimeProvider.System, cancellation);
                 Terminal.Print(parsed.GetValue(options.Json), copied, text =>

@@ -47,7 +47,7 @@ internal static class LogCommand
 
     private static LogRegistration ReadRegistration(VaultConfiguration configuration)
     {
-        VaultRuntime.RequireDatabase(configuration);
+        configuration.RequireDatabase();
         using var key = LogKey.Load(configuration.DataFolder, configuration.VaultId);
         using SqliteConnection connection = SqliteConnections.OpenReader(VaultDatabase.Options(configuration.DataFolder));
         var origin = new LogOrigin(key.Server, VaultLogTable.ReadEpoch(connection, long.MaxValue));

@@ -57,7 +57,7 @@ internal static class RestoreCommand
     /// <summary>The vault may be serving meanwhile. It then answers all calls again without a restart.</summary>
     private static int Accept(VaultConfiguration configuration, string? words, bool json)
     {
-        VaultRuntime.RequireDatabase(configuration);
+        configuration.RequireDatabase();
         SqliteStoreOptions database = VaultDatabase.Options(configuration.DataFolder);
         using SqliteConnection connection = SqliteConnections.OpenWriter(database);
         VaultSchema.Upgrade(connection);

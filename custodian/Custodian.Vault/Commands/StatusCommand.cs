@@ -47,12 +47,7 @@ internal static class StatusCommand
             """,
             [],
             (parsed, configuration, cancellation) =>
-                RunAsync(
-                    configuration,
-                    options.FindStartProblems(parsed, ServeCommand.SectionsWithFiles),
-                    parsed.GetValue(options.Json),
-                    cancellation
-                )
+                RunAsync(configuration, options.FindStartProblems(parsed), parsed.GetValue(options.Json), cancellation)
         );
     }
 
@@ -63,8 +58,8 @@ internal static class StatusCommand
         CancellationToken cancellation
     )
     {
-        VaultRuntime.RequireDatabase(configuration);
-        ReadyAnswer serving = await ReadyProbe.AskAsync(configuration.Server, TimeProvider.System, cancellation);
+        configuration.RequireDatabase();
+        ReadyAnswer serving = await ReadyProbe.AskAsync(configuration, TimeProvider.System, cancellation);
         IssuerLook[] issuers = await Task.WhenAll(configuration.Issuers.Select(issuer => IssuerLook.TakeAsync(issuer, cancellation)));
         Status status = Read(configuration, serving, [.. startProblems.Prepend(serving.Warning).OfType<string>()], issuers);
         Terminal.Print(json, status, text => Write(status, text));

@@ -26,16 +26,11 @@ internal static class VaultCommand
         Exit status: 0 success, 1 failed, 2 wrong usage or configuration, 3 nothing to accept, 4 not ready, 5 there are findings.
         """;
 
-    /// <summary>The time for closing the database after the last call.</summary>
-    private static readonly TimeSpan CloseTime = TimeSpan.FromSeconds(20);
-
     /// <summary>Runs the command line and returns the exit status.</summary>
     internal static Task<int> RunAsync(string[] args)
     {
         Terminal.Program = "custodian-vault";
-        return CommandProgram.RunAsync(Build(), args, command =>
-            command == ServeCommand.Name ? VaultConfiguration.LongestStop + CloseTime : null
-        );
+        return CommandProgram.RunAsync(Build(), args, VaultConfiguration.LongestCallOfAny);
     }
 
     internal static RootCommand Build() =>

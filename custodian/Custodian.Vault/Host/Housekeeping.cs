@@ -7,7 +7,7 @@ namespace Custodian.Vault.Service.Host;
 /// year ago, and the grants of accounts that were deleted 90 days ago. Everything but the uploads waits until the clock is steady, because
 /// nobody could bring it back. It also tells readers of the resets that have taken effect.
 /// </summary>
-internal sealed partial class Housekeeping : IAsyncDisposable
+internal sealed partial class Housekeeping : BackgroundLoop
 {
     private static readonly TimeSpan Interval = TimeSpan.FromHours(1);
     private static readonly TimeSpan UploadTime = TimeSpan.FromDays(1);
@@ -19,9 +19,7 @@ internal sealed partial class Housekeeping : IAsyncDisposable
     private readonly AccountRemoval _accounts;
     private readonly FileRemoval _removal;
     private readonly TimeProvider _time;
-    private readonly ILogger _logger;
     private readonly SteadyClock _clock;
-    private readonly BackgroundLoop _loop;
 
     public Housekeeping(
         VaultStore store,
@@ -31,13 +29,11 @@ internal sealed partial class Housekeeping : IAsyncDisposable
         TimeProvider time,
         ILogger<Housekeeping> logger
     )
+        : base(logger)
     {
-        (_store, _active, _accounts, _removal, _time, _logger) = (store, active, accounts, removal, time, logger);
+        (_store, _active, _accounts, _removal, _time) = (store, active, accounts, removal, time);
         _clock = new SteadyClock(time);
-        _loop = new BackgroundLoop(TurnAsync, logger);
     }
-
-    public ValueTask DisposeAsync() => _loop.DisposeAsync();
 
     /// <summary>Runs every task once.</summary>
     internal async Task TidyAsync(CancellationToken stop = default)
@@ -67,15 +63,17 @@ internal sealed partial class Housekeeping : IAsyncDisposable
         }
     }
 
-    private async Task TurnAsync(CancellationToken stop)
+    protected override async Task TurnAsync(CancellationToken stop)
     {
+        // The start does not wait for a look at every file.
+        await Task.Yield();
         try
         {
             await TidyAsync(stop);
         }
         catch (Exception failure) when (failure is StorageException or IOException or UnauthorizedAccessException)
         {
-            LogFailed(_logger, failure.Message);
+            LogFailed(Logger, failure.Message);
         }
 
         await Task.Delay(Interval, _time, stop);
@@ -139,7 +137,7 @@ internal sealed partial class Housekeeping : IAsyncDisposable
 
         if (strays > 0)
         {
-            LogStrays(_logger, strays, _store.Contents.Aside, StrayTime.TotalDays);
+            LogStrays(Logger, strays, _store.Contents.Aside, StrayTime.TotalDays);
         }
     }
 

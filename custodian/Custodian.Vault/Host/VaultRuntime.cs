@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
 using Custodian.Server.Files;
 using Custodian.Server.Health;
+using Custodian.Server.Host;
 using Custodian.Server.Log;
 using Custodian.Server.Tokens;
 using Custodian.Vault.Service.Calls;
@@ -9,93 +10,66 @@ using Custodian.Vault.Service.Log;
 namespace Custodian.Vault.Service.Host;
 
 /// <summary>The resources of a serving vault: its data folder, locked against other processes, its database and the log's key.</summary>
-internal sealed partial class VaultRuntime : IAsyncDisposable
+internal sealed partial class VaultRuntime(VaultConfiguration configuration, VaultStore store, LogKey logKey, DisposalStack opened)
+    : ServerRuntime(configuration, new Readiness(), opened)
 {
     private static readonly Meter Meter = new(VaultServices.MeterName);
 
-    private readonly DataLock _alone;
+    internal VaultConfiguration Configuration { get; } = configuration;
 
-    private VaultRuntime(VaultConfiguration configuration, DataLock alone, VaultStore store, LogKey logKey) =>
-        (Configuration, _alone, Store, LogKey) = (configuration, alone, store, logKey);
+    internal VaultStore Store => store;
 
-    internal VaultConfiguration Configuration { get; }
+    internal LogKey LogKey => logKey;
 
-    internal VaultStore Store { get; }
-
-    internal LogKey LogKey { get; }
-
-    internal Readiness Readiness { get; } = new();
+    internal override long CreatedMs => store.Identity.CreatedMs;
 
     /// <exception cref="OperatorException">The data folder has no vault, or another one, or another process serves it. Or an issuer's
     /// subject claim was changed.</exception>
     /// <exception cref="StorageException">The database cannot be opened.</exception>
     internal static async Task<VaultRuntime> OpenAsync(VaultConfiguration configuration, ILogger logger, CancellationToken cancellation)
     {
-        RequireDatabase(configuration);
-        DataLock alone = await DataLock.TryTakeAloneAsync(configuration.DataFolder, TimeSpan.Zero, cancellation)
-            ?? throw new OperatorException($"another process serves or restores {configuration.DataFolder}; stop it first");
-        LogKey? key = null;
-        VaultStore? store = null;
-        try
+        configuration.RequireDatabase();
+        await using var opened = new DisposalStack();
+        opened.Add(
+            await DataLock.TryTakeAloneAsync(configuration.DataFolder, TimeSpan.Zero, cancellation)
+                ?? throw new OperatorException($"another process serves or restores {configuration.DataFolder}; stop it first")
+        );
+        LogKey key = opened.Add(LogKey.Load(configuration.DataFolder, configuration.VaultId));
+        SqliteStoreOptions options = VaultDatabase.Options(configuration.DataFolder) with { QueueLength = configuration.DatabaseQueue };
+        var store = VaultStore.Open(options, new StoreMetrics(Meter), TimeProvider.System, logger);
+        opened.Defer(store.DisposeAsync);
+        if (store.Vault != configuration.VaultId)
         {
-            key = LogKey.Load(configuration.DataFolder, configuration.VaultId);
-            SqliteStoreOptions options = VaultDatabase.Options(configuration.DataFolder);
-            store = VaultStore.Open(
-                options with
-                {
-                    QueueLength = configuration.DatabaseQueue,
-                },
-                new StoreMetrics(Meter),
-                TimeProvider.System,
-                logger
+            throw new OperatorException(
+                $"{configuration.DatabaseFile} is of vault {store.Vault}, not of {configuration.VaultId}; check vault_id and data"
             );
-            if (store.Vault != configuration.VaultId)
-            {
-                throw new OperatorException(
-                    $"{options.Path} is of vault {store.Vault}, not of {configuration.VaultId}; check vault_id and data"
-                );
-            }
+        }
 
-            KeepSubjectClaims(configuration, logger);
-            return new VaultRuntime(configuration, alone, store, key);
-        }
-        catch
-        {
-            await (store?.DisposeAsync() ?? ValueTask.CompletedTask);
-            key?.Dispose();
-            alone.Dispose();
-            throw;
-        }
+        KeepSubjectClaims(configuration, logger);
+        return new VaultRuntime(configuration, store, key, opened.Move());
     }
 
-    /// <exception cref="OperatorException">There is no database.</exception>
-    internal static void RequireDatabase(VaultConfiguration configuration)
-    {
-        string path = VaultDatabase.Options(configuration.DataFolder).Path;
-        if (!File.Exists(path))
-        {
-            throw new OperatorException($"there is no database {path}; run 'custodian-vault init' once, or restore a backup");
-        }
-    }
-
-    /// <summary>Registers the services that the calls need.</summary>
-    internal void AddTo(IServiceCollection services)
+    internal override void AddTo(IServiceCollection services)
     {
         services.AddSingleton(Store);
         services.AddSingleton<IWitnessedStore>(Store);
         services.AddSingleton(LogKey);
         services.AddSingleton<ILogSigner>(LogKey);
-        services.AddSingleton(Readiness);
-        services.AddSingleton(Configuration.Witnesses);
-        services.AddSingleton<Housekeeping>();
         services.AddVaultService(new VaultProfile(Configuration.VaultId, Configuration.Quotas), Configuration.Deadlines.CallWait);
+        services.AddLoop<Housekeeping>();
     }
 
-    public async ValueTask DisposeAsync()
+    internal override void Map(WebApplication app)
     {
-        await Store.DisposeAsync();
-        LogKey.Dispose();
-        _alone.Dispose();
+        app.MapVaultService();
+        Meter meter = app.Services.GetRequiredService<IMeterFactory>().Create(VaultServices.MeterName);
+        ReceivedFlow received = app.Services.GetRequiredService<ReceivedFlow>();
+        meter.CreateObservableGauge(
+            "custodian.received.waiting",
+            () => received.Waiting,
+            "{call}",
+            "Calls that wait for an event of a grant."
+        );
     }
 
     /// <summary>A full disk must not keep the vault from starting: people can still read.</summary>

@@ -270,7 +270,7 @@ public sealed class TokenAccessTests : IDisposable
         await using AsyncServiceScope call = services.CreateAsyncScope();
         var context = new DefaultHttpContext { RequestServices = call.ServiceProvider };
         context.Request.Headers.Authorization = $"Bearer {token}";
-        return await services.GetRequiredService<IAccessCheck>().CheckAsync(context);
+        return await services.GetRequiredService<AccessCheck>()(context);
     }
 
     /// <param name="issuer">The issuer that the token names.</param>

@@ -155,7 +155,7 @@ public sealed class HealthLoopTests : IDisposable
     private static HsmException Failure(HsmErrorClass kind) => new(kind, 5, "C_Test", "it does not work");
 
     private HealthLoop Start(Func<CancellationToken, ValueTask> probe, HealthPace pace) =>
-        new(probe, _readiness, _lifetime, _log.CreateLogger("health"), pace);
+        new HealthLoop(probe, _readiness, _lifetime, _log.CreateLogger("health"), pace).Started();
 
     private Task StoppedAsync()
     {

@@ -224,7 +224,7 @@ public sealed class ModeTests : IDisposable
                 new KeyMetrics(services.GetRequiredService<IMeterFactory>()),
                 NullLogger.Instance,
                 TimeSpan.FromMilliseconds(50)
-            )
+            ).Started()
         )
         {
             await Eventually.HoldsAsync(async () =>

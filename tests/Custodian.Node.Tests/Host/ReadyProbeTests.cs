@@ -123,7 +123,7 @@ public sealed class ReadyProbeTests : IDisposable
 
     private Task<ReadyAnswer> AskAsync(WebApplication node, params string[] settings) =>
         ReadyProbe.AskAsync(
-            Patient.Server(_settings.Load([.. settings, $"listen={new Uri(node.Urls.Single()).Authority}"]).Server),
+            Patient.Server(_settings.Load([.. settings, $"listen={new Uri(node.Urls.Single()).Authority}"])),
             new HurriedClock(),
             CancellationToken.None
         );

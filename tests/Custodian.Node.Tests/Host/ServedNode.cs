@@ -39,7 +39,7 @@ internal sealed class ServedNode : IAsyncDisposable
         OwnCertificate.Write(certificate, folder.Path);
         NodeConfiguration configuration = folder.Load([.. Patient.Settings, .. settings]);
         var log = new TestLog();
-        WebApplicationBuilder builder = WebServer.CreateBuilder(configuration.Server, ServerCertificate.Load(configuration.Tls));
+        WebApplicationBuilder builder = WebServer.CreateBuilder(configuration, ServerCertificate.Load(configuration.Tls));
         builder.Logging.ClearProviders().AddProvider(log);
         builder.Services.AddSingleton(new ServiceProfile("test", "test", "test"));
         WebApplication app = builder.Build();
@@ -81,7 +81,7 @@ internal sealed class ServedNode : IAsyncDisposable
 
     /// <summary>Asks the node whether it is ready, as <c>custodian status</c> does.</summary>
     internal Task<ReadyAnswer> ProbeAsync() =>
-        ReadyProbe.AskAsync(Patient.Server(Configuration.Server), TimeProvider.System, CancellationToken.None);
+        ReadyProbe.AskAsync(Patient.Server(Configuration), TimeProvider.System, CancellationToken.None);
 
     /// <summary>Makes a TLS handshake. Afterwards the node certainly counts the connection.</summary>
     internal async Task<SslStream> HoldAsync(TcpClient connected)

@@ -28,7 +28,13 @@ public sealed class StorageLoopTests : IDisposable
         StorageException full = await FillAsync(store, stored);
         Watch().Report(full);
         Assert.Equal("the database is full", _readiness.Current.Summary);
-        await using var loop = new StorageLoop(store.ProbeAsync, store.Failed, _readiness, _lifetime, _log.CreateLogger("storage"), Fast);
+        await using StorageLoop loop = new StorageLoop(
+            store.ProbeAsync,
+            store.Failed,
+            _readiness,
+            _log.CreateLogger("storage"),
+            Fast
+        ).Started();
 
         await Assert.ThrowsAsync<StorageException>(() => store.ProbeAsync(CancellationToken.None));
         Assert.False(_readiness.Current.IsReady);
@@ -44,7 +50,7 @@ public sealed class StorageLoopTests : IDisposable
         var probed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         int probes = 0;
         _readiness.Fails(ReadinessPart.Storage, "the database failed");
-        await using var loop = new StorageLoop(
+        await using StorageLoop loop = new StorageLoop(
             _ =>
             {
                 if (++probes == 3)
@@ -56,12 +62,12 @@ public sealed class StorageLoopTests : IDisposable
             },
             Task.CompletedTask,
             _readiness,
-            _lifetime,
             _log.CreateLogger("storage"),
             Fast
-        );
+        ).Started();
+        Task watching = loop.StopWhenLostAsync(_lifetime);
 
-        await probed.Task.WaitAsync(Patience.Limit);
+        await Task.WhenAll(watching, probed.Task).WaitAsync(Patience.Limit);
 
         Assert.False(_readiness.Current.IsReady);
         Assert.Single(_log.TakeWarnings());
@@ -74,7 +80,7 @@ public sealed class StorageLoopTests : IDisposable
         var lost = new TaskCompletionSource();
         var probed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         _readiness.Fails(ReadinessPart.Storage, "the database is full");
-        await using var loop = new StorageLoop(
+        await using StorageLoop loop = new StorageLoop(
             stop =>
             {
                 probed.TrySetResult();
@@ -82,17 +88,17 @@ public sealed class StorageLoopTests : IDisposable
             },
             lost.Task,
             _readiness,
-            _lifetime,
             _log.CreateLogger("storage"),
             Fast
-        );
+        ).Started();
+        Task watching = loop.StopWhenLostAsync(_lifetime);
         await probed.Task.WaitAsync(Patience.Limit);
         var stopped = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         _lifetime.ApplicationStopping.Register(stopped.SetResult);
 
         lost.SetResult();
 
-        await stopped.Task.WaitAsync(Patience.Limit);
+        await Task.WhenAll(watching, stopped.Task).WaitAsync(Patience.Limit);
         Assert.Equal("the database failed", _readiness.Current.Summary);
         Assert.Single(_log.TakeWarnings(), line => line.StartsWith("Critical: the database could not write", StringComparison.Ordinal));
     }

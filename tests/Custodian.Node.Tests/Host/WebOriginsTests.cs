@@ -8,7 +8,7 @@ public sealed class WebOriginsTests : IDisposable
     public void Dispose() => _settings.Dispose();
 
     [Fact]
-    public void Load_NothingSaid_ListsNoOrigin() => Assert.Empty(_settings.Load().Server.Origins.Origins);
+    public void Load_NothingSaid_ListsNoOrigin() => Assert.Empty(_settings.Load().Origins.Origins);
 
     [Theory]
     [InlineData("https://app.example", "https://app.example")]
@@ -19,8 +19,8 @@ public sealed class WebOriginsTests : IDisposable
     [InlineData("http://[::1]:5173", "http://[::1]:5173")]
     public void Load_Origin_IsKeptAsABrowserSendsIt(string text, string origin)
     {
-        Assert.Equal(origin, Assert.Single(_settings.Load($"web:origins:0={text}").Server.Origins.Origins));
-        Assert.Equal(origin, Assert.Single(_settings.Load($"web:origins={text}").Server.Origins.Origins));
+        Assert.Equal(origin, Assert.Single(_settings.Load($"web:origins:0={text}").Origins.Origins));
+        Assert.Equal(origin, Assert.Single(_settings.Load($"web:origins={text}").Origins.Origins));
     }
 
     [Theory]

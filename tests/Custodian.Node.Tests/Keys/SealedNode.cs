@@ -133,7 +133,7 @@ internal sealed class SealedNode : IAsyncDisposable
     }
 
     internal KeyWatch Watch(int rate = 100_000, TimeSpan? interval = null, TimeSpan? leftoverDelay = null) =>
-        new(
+        new KeyWatch(
             Hsm,
             Store,
             new ResealPace(rate)
@@ -145,7 +145,7 @@ internal sealed class SealedNode : IAsyncDisposable
             new KeyMetrics(Meters),
             new LoggerFactory([Log]).CreateLogger("keys"),
             interval
-        );
+        ).Started();
 
     /// <summary>Waits until a <see cref="Watch"/> has checked the keys so often that it would warn again.</summary>
     internal Task CheckedAgainAsync()

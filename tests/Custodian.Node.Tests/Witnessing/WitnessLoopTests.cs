@@ -212,7 +212,13 @@ public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
         var peers = new LogPeers(Count: 0, AnswersNeeded: 0);
         using var log = new OwnLog(_node.Store, peers, _clock);
         var signer = new CheckpointSigner(_node.Store, _node.Hsm, peers, _clock);
-        await using var loop = new CheckpointLoop(_node.Store, log, signer, _clock, _loggers.CreateLogger<CheckpointLoop>());
+        await using CheckpointLoop loop = new CheckpointLoop(
+            _node.Store,
+            log,
+            signer,
+            _clock,
+            _loggers.CreateLogger<CheckpointLoop>()
+        ).Started();
         await UntilAsync(() => Task.FromResult(loop.Newest is not null));
         return loop.Newest!.Checkpoint;
     }
@@ -240,7 +246,7 @@ public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
         _cosignatures = new Cosignatures(majority: count, _clock);
         var signer = new CheckpointSigner(_node.Store, _node.Hsm, peers, _clock);
         _log = new OwnLog(_node.Store, peers, _clock);
-        _checkpoints = new CheckpointLoop(_node.Store, _log, signer, _clock, _loggers.CreateLogger<CheckpointLoop>());
+        _checkpoints = new CheckpointLoop(_node.Store, _log, signer, _clock, _loggers.CreateLogger<CheckpointLoop>()).Started();
         _client = new WitnessClient(new Uri("https://node-b.example/witness/"), new Line(this), Patience.Limit);
         _loop = new WitnessLoop(
             new AskedWitness(Peer.Value, isPublic ? null : Peer, _client, () => [_peersStore.WitnessKey])

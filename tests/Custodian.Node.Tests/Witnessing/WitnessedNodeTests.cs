@@ -112,7 +112,7 @@ public sealed class WitnessedNodeTests : IDisposable
         TimeSpan age = TimeSpan.Zero;
         for (int minute = 1; minute <= 6; minute++)
         {
-            await using WitnessedLog started = ActivatorUtilities.CreateInstance<WitnessedLog>(node.Services);
+            await using WitnessedLog started = ActivatorUtilities.CreateInstance<WitnessedLog>(node.Services).Started();
             node.Clock.Advance(TimeSpan.FromMinutes(1));
             await Eventually.HoldsAsync(() => started.Age >= TimeSpan.FromMinutes(minute));
             age = started.Age;

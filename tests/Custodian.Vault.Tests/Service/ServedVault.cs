@@ -2,6 +2,7 @@ using System.Security.Cryptography.X509Certificates;
 using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Server;
 using Custodian.Server.Health;
+using Custodian.Server.Host;
 using Custodian.Server.Log;
 using Custodian.Server.Tls;
 using Custodian.Vault.Service.Host;
@@ -50,7 +51,9 @@ internal sealed class ServedVault : IAsyncDisposable
 
         VaultConfiguration configuration = folder.Load(settings);
         VaultRuntime runtime = await VaultRuntime.OpenAsync(configuration, NullLogger.Instance, CancellationToken.None);
-        WebApplication app = WebHost.Build(runtime, ServerCertificate.Load(configuration.Tls), clock ?? TimeProvider.System);
+        WebApplication app = WebServer.Build(runtime, ServerCertificate.Load(configuration.Tls), services =>
+            services.AddSingleton(clock ?? TimeProvider.System)
+        );
         var log = new TestLog();
         app.Services.GetRequiredService<ILoggerFactory>().AddProvider(log);
         await app.StartAsync();

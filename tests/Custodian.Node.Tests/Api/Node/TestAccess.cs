@@ -6,7 +6,7 @@ namespace Custodian.Node.Tests.Api.Node;
 /// <summary>
 /// Accepts any bearer token and uses its first word as the subject's name. Other tests check the rules for tokens.
 /// </summary>
-internal sealed class TestAccess : IAccessCheck
+internal sealed class TestAccess
 {
     internal const string WithoutScope = "without-scope";
 
@@ -19,7 +19,7 @@ internal sealed class TestAccess : IAccessCheck
     /// <summary>How many tokens were checked.</summary>
     internal int Checks => _checks;
 
-    public ValueTask<AccessDecision> CheckAsync(HttpContext context)
+    internal ValueTask<AccessDecision> CheckAsync(HttpContext context)
     {
         Interlocked.Increment(ref _checks);
         string header = context.Request.Headers.Authorization.ToString();

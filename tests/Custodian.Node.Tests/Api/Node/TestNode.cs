@@ -147,7 +147,7 @@ public sealed class TestNode : IAsyncLifetime, IDisposable
                     https.SslProtocols = SslProtocols.Tls13;
                 })));
         builder.Services.AddSingleton<TimeProvider>(Clock);
-        builder.Services.AddSingleton<IAccessCheck>(Access);
+        builder.Services.AddSingleton<AccessCheck>(Access.CheckAsync);
         builder.Services.AddSingleton<IHsm>(Hsm);
         builder.Services.AddSingleton<IAccountStore>(services =>
             SqliteAccountStore
