@@ -1,7 +1,6 @@
 using System.CommandLine;
 using Custodian.Server.Host;
 using Custodian.Vault.Service.Backup;
-using Custodian.Vault.Service.Host;
 
 namespace Custodian.Vault.Service.Commands;
 
