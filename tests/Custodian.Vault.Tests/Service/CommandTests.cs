@@ -180,7 +180,10 @@ public sealed class CommandTests : IDisposable
         var anna = new Device(served.ClientFor("anna"), person);
         Assert.Equal(passport.Ciphertext, (await anna.ReadAsync(passport.Attribute)).Content);
         await Assert.ThrowsAsync<StorageException>(() => served.Services.GetRequiredService<OwnLog>().GrowAsync(CancellationToken.None));
-        Assert.Null(served.Services.GetRequiredService<CheckpointLoop>().Newest);
+        CheckpointLoop checkpoints = served.Services.GetRequiredService<CheckpointLoop>();
+        await Eventually.HoldsAsync(() => checkpoints.Fails);
+        Assert.Null(checkpoints.Newest);
+        Assert.Contains("no new checkpoint", Assert.Single(served.TakeErrors()), StringComparison.Ordinal);
     }
 
     [Fact]

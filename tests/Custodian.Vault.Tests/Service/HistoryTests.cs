@@ -98,9 +98,7 @@ public sealed class HistoryTests
         anna = new Device(again.ClientFor("anna"), owner) { Counter = anna.Counter, Last = anna.Last };
         Assert.Equal(passport.Ciphertext, (await anna.ReadAsync(passport.Attribute)).Content);
         await anna.PutAsync(Encoding.UTF8.GetBytes("a second passport"));
-
-        // The vault may have found the damage before the test could read its log.
-        again.TakeErrors();
+        Assert.Contains(again.TakeErrors(), line => line.Contains("no new checkpoint", StringComparison.Ordinal));
     }
 
     /// <summary>The history once a checkpoint covers that many entries of the account. Fails after a minute.</summary>
