@@ -1,4 +1,4 @@
-import type { AttributeId, TransferOptions, VaultItem, VaultStage } from "@custodian/client/vault";
+import type { TransferOptions, VaultItem, VaultStage } from "@custodian/client/vault";
 import { type Problem, type ProblemKind, problemOf } from "../problem.js";
 import type { Session } from "../session.js";
 import { FreeNames, tidy } from "./names.js";

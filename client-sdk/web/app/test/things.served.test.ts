@@ -1,0 +1,206 @@
+import { randomBytes } from "node:crypto";
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { custody, realm } from "../../sdk/test/harness/user.js";
+import { drawRoot } from "../src/engine/root.js";
+import { useApp } from "./harness/app.js";
+import { Person } from "./harness/person.js";
+import { choose, contentsOf, downloaded, drop, file, open, PASSPORT, rowsOf } from "./harness/things.js";
+
+const app = useApp();
+
+test("Things_APassportAndFacts_AreStoredShownChangedFoundAndDeleted", async () => {
+  const [person, root] = [new Person(), drawRoot()];
+  const vault = await person.settleIn(root);
+  const tab = await (await app.newDevice()).enter(person);
+  await tab.sees("Your vault is ready");
+  await tab.inspect("things-empty");
+
+  await choose(tab, "Add files", file("IMG_0042.png", PASSPORT, "image/png"));
+  await tab.sees("The file is stored");
+  await tab.press("Add a fact");
+  await tab.press("Date of birth");
+  await tab.fill("Date", "1990-04-17");
+  await tab.inspect("add-fact");
+  await tab.press("Save");
+  await open(tab, "IMG_0042.png");
+  await expect.poll(() => tab.page.getByAltText("IMG_0042.png").evaluate((image: HTMLImageElement) => image.naturalWidth)).toBe(480);
+  await tab.press("Rename");
+  await tab.fill("Name", "Passport");
+  await tab.press("Save");
+  await tab.seesHeading("Passport");
+  await tab.inspect("thing-picture");
+  expect(await downloaded(tab, "Download")).toEqual({ name: "IMG_0042.png", content: PASSPORT });
+
+  const home = await person.home();
+  const command = (...words: string[]) => custody(home, ["vault", ...words, "--vault", join(realm.folder, "vault.json"), "--root", "root"]);
+  await writeFile(join(home, "root"), root);
+  await command("get", "Passport", "--out", "back.png");
+  expect(await readFile(join(home, "back.png"))).toEqual(PASSPORT);
+  await command("put", "--text", "Königstraße 1", "--name", "Büro");
+
+  await tab.page.goBack();
+  await tab.press("Add a fact");
+  expect(await tab.control("Date of birth").count()).toBe(0);
+  await tab.fill("What is it?", "Tax number");
+  await tab.fill("Details", "12 345");
+  await tab.press("Save");
+  await expect.poll(() => rowsOf(tab)).toEqual(["Büro", "Date of birth", "Tax number", "Passport"]);
+  await tab.inspect("things");
+  await tab.fill("Search", "nothing such");
+  await tab.sees("Nothing found");
+  await tab.fill("Search", " BURO");
+  await expect.poll(() => rowsOf(tab)).toEqual(["Büro"]);
+
+  await open(tab, "Büro");
+  await tab.sees("Königstraße 1");
+  await tab.press("Edit");
+  await tab.fill("Details", "Marktplatz 2");
+  await tab.press("Save");
+  await tab.seesHeading("Earlier versions");
+  await tab.sees("Marktplatz 2");
+  await tab.inspect("thing-fact");
+  await tab.press("Show version 1");
+  await tab.sees("Königstraße 1");
+  await tab.press("Close");
+  expect(await downloaded(tab, "Download version 1")).toEqual({ name: "Büro.txt", content: Buffer.from("Königstraße 1") });
+  await tab.press("Delete version 1");
+  await tab.press("Delete");
+  await tab.seesNoMore("Earlier versions");
+
+  await tab.page.goBack();
+  await tab.fill("Search", "img");
+  await open(tab, "Passport");
+  await tab.press("Delete");
+  await tab.sees("All 2 versions are deleted");
+  await tab.press("Delete");
+  await tab.sees("Nothing found");
+  expect(await contentsOf(vault)).toEqual({ Büro: "Marktplatz 2", "Date of birth": "1990-04-17", "Tax number": "12 345" });
+  expect(vault.listOldVersions()).toEqual([]);
+});
+
+test("Drop_HostileEmptyAndLikeNamedFiles_AreStoredAndNeverRun", async () => {
+  const person = new Person();
+  const vault = await person.settleIn();
+  const tab = await (await app.newDevice()).enter(person);
+  const name = `<img src=x onerror=alert(1)>\u202e${"w".repeat(200)}`;
+  const svg = `<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"><text>Displayed</text></svg>`;
+  await vault.put(svg, { name, type: "image/png", file: "x.png" });
+  await tab.sees("Your vault is ready");
+
+  await drop(tab, {
+    "page.html": "<h1>Displayed</h1>",
+    "logo.svg": svg,
+    trip: { "empty.txt": "", ".DS_Store": "x", day: { "notes.txt": "<b>bold</b>" } },
+  });
+  await tab.sees("4 files are stored");
+  await choose(tab, "Add files", file("page.html", "another"));
+  await tab.sees("page (2).html");
+  await drop(tab, { hollow: {} });
+  await tab.sees("That folder has no files");
+  await expect.poll(() => rowsOf(tab)).toEqual([name, "logo.svg", "page (2).html", "page.html", "trip/day/notes.txt", "trip/empty.txt"]);
+  await tab.inspect("things-hostile");
+
+  for (const [thing, shown] of [
+    ["page.html", "Only pictures and plain text"],
+    ["logo.svg", "Only pictures and plain text"],
+    ["trip/day/notes.txt", "<b>bold</b>"],
+    ["trip/empty.txt", "This is empty"],
+    [name, "This picture cannot be shown"],
+  ] as const) {
+    await open(tab, thing);
+    await tab.sees(shown);
+    expect(await tab.page.locator("main :is(img, iframe, object, embed, b), :text('Displayed')").count()).toBe(0);
+    await (thing === name ? tab.inspect("thing-hostile") : tab.page.goBack());
+  }
+});
+
+test("Upload_BrokenOffByTheNetworkAndAReload_GoesOnAndAsksAboutAnOutdatedOne", async () => {
+  const person = new Person();
+  const vault = await person.settleIn();
+  const scan = await vault.put("first", { name: "Scan", file: "scan.pdf" });
+  const tab = await (await app.newDevice()).enter(person);
+  const profile = tab.page.context();
+  const large = randomBytes(1_100_000);
+  const uploads = "**/*/Upload";
+
+  // The first piece arrives, and the second hangs.
+  let pieces = 0;
+  await profile.route(uploads, (route) => (pieces++ === 0 ? route.continue() : undefined));
+  await choose(tab, "Add files", file("film.mp4", large));
+  await expect.poll(() => pieces).toBe(2);
+  await choose(tab, "Add files", file("mistake.txt", "x"));
+  await tab.press("Shared");
+  await tab.sees("Uploading");
+  await tab.inspect("transfers");
+  await tab.press("Cancel mistake.txt");
+  await tab.page.reload();
+  await profile.unroute(uploads);
+  await tab.unlock();
+  await tab.sees("The file is stored");
+
+  await tab.press("My things");
+  await open(tab, "Scan");
+  await profile.route(uploads, (route) => route.abort());
+  await choose(tab, "New version", file("scan.pdf", large));
+  await tab.sees("Your vault does not answer");
+  await vault.putVersion(scan.id, "second", scan.card);
+  await profile.unroute(uploads);
+  await tab.page.evaluate("dispatchEvent(new Event('online'))");
+  await tab.sees("you have stored another version since");
+  await tab.inspect("transfer-outdated");
+  await tab.press("Store it");
+  await tab.sees("Version 2");
+
+  await tab.press("Shared");
+  await tab.press("My things");
+  pieces = 0;
+  await profile.route(uploads, () => void pieces++);
+  await choose(tab, "Add files", file("unwanted.mp4", large));
+  await expect.poll(() => pieces).toBe(1);
+  await tab.press("Cancel unwanted.mp4");
+  await expect.poll(() => tab.page.evaluate(countEncryptedCopies)).toBe(0);
+  expect(await contentsOf(vault)).toEqual({ "film.mp4": large.toString(), Scan: large.toString() });
+});
+
+test("Form_TheLoginEndsAndAnotherTabChangesTheThing_LosesNothing", async () => {
+  const person = new Person();
+  const vault = await person.settleIn();
+  const tab = await (await app.newDevice()).enter(person);
+  await tab.press("Add a fact");
+  await tab.press("Address");
+  await tab.fill("Details", "1 Mill Lane\nYork");
+  await tab.page.evaluate(forgetLogin);
+  await tab.press("Save");
+  await tab.sees("Your sign-in has ended");
+  const [signingIn] = await Promise.all([tab.page.context().waitForEvent("page"), tab.press("Sign in again")]);
+  await signingIn.waitForEvent("close");
+  await tab.press("Save");
+  await open(tab, "Address");
+  await tab.sees("1 Mill Lane");
+
+  const other = await app.beside(tab);
+  await other.page.goto(tab.page.url());
+  await other.unlock();
+  await tab.press("Delete");
+  await other.press("Edit");
+  await other.fill("Details", "2 High Street");
+  await other.press("Save");
+  await tab.sees("2 High Street");
+  await tab.press("Delete");
+  await tab.sees("Another device has changed this");
+  expect(await contentsOf(vault)).toEqual({ Address: "2 High Street" });
+});
+
+async function countEncryptedCopies(): Promise<number> {
+  const accounts = await Array.fromAsync((await navigator.storage.getDirectory()).values());
+  return (await Promise.all(accounts.map((account) => Array.fromAsync((account as FileSystemDirectoryHandle).keys())))).flat().length;
+}
+
+function forgetLogin(): Promise<unknown> {
+  return new Promise((resolve) => {
+    const opening = indexedDB.open("custodian-login");
+    opening.onsuccess = () => (opening.result.transaction("logins", "readwrite").objectStore("logins").clear().onsuccess = () => resolve(0));
+  });
+}
