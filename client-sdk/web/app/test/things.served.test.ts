@@ -6,7 +6,7 @@ import { custody, realm } from "../../sdk/test/harness/user.js";
 import { drawRoot } from "../src/engine/root.js";
 import { useApp } from "./harness/app.js";
 import { Person } from "./harness/person.js";
-import { choose, contentsOf, downloaded, drop, file, open, PASSPORT, rowsOf } from "./harness/things.js";
+import { choose, contentsOf, downloaded, drop, eventually, file, open, PASSPORT, rowsOf } from "./harness/things.js";
 
 const app = useApp();
 
@@ -25,7 +25,7 @@ test("Things_APassportAndFacts_AreStoredShownChangedFoundAndDeleted", async () =
   await tab.inspect("add-fact");
   await tab.press("Save");
   await open(tab, "IMG_0042.png");
-  await expect.poll(() => tab.page.getByAltText("IMG_0042.png").evaluate((image: HTMLImageElement) => image.naturalWidth)).toBe(480);
+  await eventually(() => tab.page.getByAltText("IMG_0042.png").evaluate((image: HTMLImageElement) => image.naturalWidth)).toBe(480);
   await tab.press("Rename");
   await tab.fill("Name", "Passport");
   await tab.press("Save");
@@ -46,12 +46,12 @@ test("Things_APassportAndFacts_AreStoredShownChangedFoundAndDeleted", async () =
   await tab.fill("What is it?", "Tax number");
   await tab.fill("Details", "12 345");
   await tab.press("Save");
-  await expect.poll(() => rowsOf(tab)).toEqual(["Büro", "Date of birth", "Tax number", "Passport"]);
+  await eventually(() => rowsOf(tab)).toEqual(["Büro", "Date of birth", "Tax number", "Passport"]);
   await tab.inspect("things");
   await tab.fill("Search", "nothing such");
   await tab.sees("Nothing found");
   await tab.fill("Search", " BURO");
-  await expect.poll(() => rowsOf(tab)).toEqual(["Büro"]);
+  await eventually(() => rowsOf(tab)).toEqual(["Büro"]);
 
   await open(tab, "Büro");
   await tab.sees("Königstraße 1");
@@ -61,6 +61,8 @@ test("Things_APassportAndFacts_AreStoredShownChangedFoundAndDeleted", async () =
   await tab.seesHeading("Earlier versions");
   await tab.sees("Marktplatz 2");
   await tab.inspect("thing-fact");
+  await tab.press("Share");
+  await tab.page.getByRole("dialog", { name: /Büro/ }).press("Escape");
   await tab.press("Show version 1");
   await tab.sees("Königstraße 1");
   await tab.press("Close");
@@ -99,7 +101,7 @@ test("Drop_HostileEmptyAndLikeNamedFiles_AreStoredAndNeverRun", async () => {
   await tab.sees("page (2).html");
   await drop(tab, { hollow: {} });
   await tab.sees("That folder has no files");
-  await expect.poll(() => rowsOf(tab)).toEqual([name, "logo.svg", "page (2).html", "page.html", "trip/day/notes.txt", "trip/empty.txt"]);
+  await eventually(() => rowsOf(tab)).toEqual([name, "logo.svg", "page (2).html", "page.html", "trip/day/notes.txt", "trip/empty.txt"]);
   await tab.inspect("things-hostile");
 
   for (const [thing, shown] of [
@@ -122,14 +124,15 @@ test("Upload_BrokenOffByTheNetworkAndAReload_GoesOnAndAsksAboutAnOutdatedOne", a
   const scan = await vault.put("first", { name: "Scan", file: "scan.pdf" });
   const tab = await (await app.newDevice()).enter(person);
   const profile = tab.page.context();
-  const large = randomBytes(1_100_000);
-  const uploads = "**/*/Upload";
+  const large = randomBytes(550_000).toString("hex");
+  const [uploads, answers] = ["**/*/Upload", "**/*/Open"];
+  const backOnline = () => tab.page.evaluate("dispatchEvent(new Event('online'))");
 
   // The first piece arrives, and the second hangs.
   let pieces = 0;
   await profile.route(uploads, (route) => (pieces++ === 0 ? route.continue() : undefined));
   await choose(tab, "Add files", file("film.mp4", large));
-  await expect.poll(() => pieces).toBe(2);
+  await eventually(() => pieces).toBe(2);
   await choose(tab, "Add files", file("mistake.txt", "x"));
   await tab.press("Shared");
   await tab.sees("Uploading");
@@ -147,21 +150,30 @@ test("Upload_BrokenOffByTheNetworkAndAReload_GoesOnAndAsksAboutAnOutdatedOne", a
   await tab.sees("Your vault does not answer");
   await vault.putVersion(scan.id, "second", scan.card);
   await profile.unroute(uploads);
-  await tab.page.evaluate("dispatchEvent(new Event('online'))");
+  await backOnline();
   await tab.sees("you have stored another version since");
   await tab.inspect("transfer-outdated");
   await tab.press("Store it");
   await tab.sees("Version 2");
 
-  await tab.press("Shared");
-  await tab.press("My things");
+  // The vault stores a small file, and the app does not learn that.
+  await tab.page.goBack();
+  await profile.route(answers, (route) => route.abort());
+  await choose(tab, "Add files", file("note.txt", "once"));
+  await tab.sees("It may have worked all the same");
+  await profile.unroute(answers);
+  await backOnline();
+  await tab.seesNoMore("Transfers");
+  await eventually(() => rowsOf(tab)).toEqual(["film.mp4", "note.txt", "Scan"]);
+
   pieces = 0;
   await profile.route(uploads, () => void pieces++);
   await choose(tab, "Add files", file("unwanted.mp4", large));
-  await expect.poll(() => pieces).toBe(1);
+  await eventually(() => pieces).toBe(1);
   await tab.press("Cancel unwanted.mp4");
-  await expect.poll(() => tab.page.evaluate(countEncryptedCopies)).toBe(0);
-  expect(await contentsOf(vault)).toEqual({ "film.mp4": large.toString(), Scan: large.toString() });
+  await eventually(() => tab.page.evaluate(countEncryptedCopies)).toBe(0);
+  expect(await contentsOf(vault)).toEqual({ "film.mp4": large, "note.txt": "once", Scan: large });
+  expect(vault.list()).toHaveLength(3);
 });
 
 test("Form_TheLoginEndsAndAnotherTabChangesTheThing_LosesNothing", async () => {
@@ -193,6 +205,47 @@ test("Form_TheLoginEndsAndAnotherTabChangesTheThing_LosesNothing", async () => {
   expect(await contentsOf(vault)).toEqual({ Address: "2 High Street" });
 });
 
+test("List_TenThousandThings_DrawsFewRowsAndReachesAll", async () => {
+  const person = new Person();
+  await (await person.settleIn()).put("x", { name: "Many" });
+  const tab = await app.newDevice();
+  await tab.page.addInitScript(multiplyTheList);
+  await tab.enter(person);
+  const focused = () => tab.page.locator("li:has(a:focus)").getAttribute("aria-posinset");
+
+  await tab.sees("10,000 things");
+  await tab.page.getByRole("searchbox").press("Tab");
+  await tab.page.keyboard.press("End");
+  await eventually(focused).toBe("10000");
+  await tab.sees("Thing 9995");
+  await tab.page.evaluate("scrollTo(0, document.body.scrollHeight / 2)");
+  await tab.sees("Thing 5000");
+  expect((await rowsOf(tab)).length).toBeLessThan(50);
+  await tab.page.keyboard.press("Shift+Tab");
+  await eventually(focused).toBe("9999");
+  await tab.page.keyboard.press("Enter");
+  await tab.sees("This is not in your vault");
+  await tab.page.goBack();
+  await eventually(focused).toBe("9999");
+  await tab.fill("Search", "7777 thing");
+  await eventually(() => rowsOf(tab)).toEqual(["Thing 7777"]);
+});
+
+/** Storing so many would take minutes. So the page gets copies of the one thing in the worker's list. */
+function multiplyTheList(): void {
+  window.Worker = class extends Worker {
+    constructor(address: string | URL, options?: WorkerOptions) {
+      super(address, options);
+      this.addEventListener("message", ({ data }) => {
+        const one = data.value?.[0];
+        if (one?.card?.name === "Many") {
+          data.value = Array.from({ length: 10_000 }, (_, at) => ({ ...one, id: `id${at}`, card: { ...one.card, name: `Thing ${at}` } }));
+        }
+      });
+    }
+  };
+}
+
 async function countEncryptedCopies(): Promise<number> {
   const accounts = await Array.fromAsync((await navigator.storage.getDirectory()).values());
   return (await Promise.all(accounts.map((account) => Array.fromAsync((account as FileSystemDirectoryHandle).keys())))).flat().length;
@@ -201,6 +254,7 @@ async function countEncryptedCopies(): Promise<number> {
 function forgetLogin(): Promise<unknown> {
   return new Promise((resolve) => {
     const opening = indexedDB.open("custodian-login");
-    opening.onsuccess = () => (opening.result.transaction("logins", "readwrite").objectStore("logins").clear().onsuccess = () => resolve(0));
+    opening.onsuccess = () =>
+      (opening.result.transaction("logins", "readwrite").objectStore("logins").clear().onsuccess = () => resolve(0));
   });
 }

@@ -2,6 +2,7 @@
 import { mkdir, mkdtemp, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { crc32, deflateSync } from "node:zlib";
+import { expect } from "vitest";
 import type { VaultClient } from "../../../sdk/src/vault/index.js";
 import { realm } from "../../../sdk/test/harness/user.js";
 import type { Tab } from "./tab.js";
@@ -23,6 +24,11 @@ function chunk(kind: string, content: Buffer): Buffer {
   whole.writeUInt32BE(content.length);
   whole.writeUInt32BE(crc32(whole.subarray(4, -4)), whole.length - 4);
   return whole;
+}
+
+/** Reads again and again, until the expectation holds. */
+export function eventually<T>(read: () => T) {
+  return expect.poll(read, { timeout: Number(process.env.TESTS_PATIENCE_S ?? 200) * 1000, interval: 100 });
 }
 
 export function file(name: string, content: string | Buffer, mimeType = "application/octet-stream") {

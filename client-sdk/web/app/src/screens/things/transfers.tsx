@@ -6,7 +6,7 @@ import { useFormats } from "../../page/formats.js";
 import { texts } from "../../page/language.js";
 import { useSite } from "../../page/site.js";
 import { Button, IconButton } from "../../ui/button.js";
-import { Notice } from "../../ui/notice.js";
+import { Badge, Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
 import { Progress } from "../../ui/progress.js";
 import { toast } from "../../ui/toast.js";
@@ -18,6 +18,7 @@ const useTexts = texts({
     count: (stored: number, total: number) => `${stored} of ${total} stored`,
     stored: (count: number) => (count === 1 ? "The file is stored" : `${count} files are stored`),
     more: (count: number) => `and ${count} more`,
+    stopped: "Stopped",
     hide: "Hide the transfers",
     show: "Show the transfers",
     cancel: (name: string) => `Cancel ${name}`,
@@ -37,6 +38,7 @@ const useTexts = texts({
     count: (stored: number, total: number) => `${stored} von ${total} gespeichert`,
     stored: (count: number) => (count === 1 ? "Die Datei ist gespeichert" : `${count} Dateien sind gespeichert`),
     more: (count: number) => `und ${count} weitere`,
+    stopped: "Angehalten",
     hide: "Übertragungen verbergen",
     show: "Übertragungen zeigen",
     cancel: (name: string) => `${name} abbrechen`,
@@ -74,6 +76,7 @@ function Panel({ open, stored, hold }: TransferList): ReactNode {
     <section className={`transfers ${isFolded ? "folded" : ""}`} aria-label={t.title}>
       <header>
         <h2>{total > 1 ? t.count(stored, total) : t.title}</h2>
+        {isFolded && (hold ?? open.some(needsPerson)) && <Badge tone="warning">{t.stopped}</Badge>}
         <IconButton icon={isFolded ? ChevronUp : ChevronDown} label={isFolded ? t.show : t.hide} onPress={() => setIsFolded(!isFolded)} />
       </header>
       <div className="stack tight" hidden={isFolded}>
@@ -129,8 +132,12 @@ function Line({ id, name, size, state, percent, problem, isUpload }: Transfer): 
 }
 
 /** The running ones come first, and then those that need the person. */
-function rankOf({ state }: Transfer): number {
-  return state === "queued" ? 2 : Number(state === "failed" || state === "superseded" || state === "removed");
+function rankOf(transfer: Transfer): number {
+  return transfer.state === "queued" ? 2 : Number(needsPerson(transfer));
+}
+
+function needsPerson({ state }: Transfer): boolean {
+  return state === "failed" || state === "superseded" || state === "removed";
 }
 
 function wake(): void {
