@@ -10,5 +10,6 @@ export default defineConfig({
     license: { fileName: "licenses.txt" },
     rolldownOptions: { checks: { pluginTimings: false, moduleLevelDirective: false } },
   },
-  worker: { format: "es" },
+  // No chunk may import a worker's first file, because Safari would run it a second time.
+  worker: { format: "es", rolldownOptions: { preserveEntrySignatures: "strict" } },
 });

@@ -1,7 +1,7 @@
 import { fromBinary, toBinary } from "@bufbuild/protobuf";
 import { expect, onTestFinished, test } from "vitest";
 import { concat, u32, u8 } from "../../sdk/src/base/bytes.js";
-import { EvaluateResponseSchema } from "../../sdk/src/generated/custodian/v1/custody_pb.js";
+import { EvaluateResponseSchema } from "../../sdk/src/generated/custodian/v1/messages_pb.js";
 import { VaultClient } from "../../sdk/src/vault/index.js";
 import { APP, startNode } from "../../sdk/test/harness/servers.js";
 import { realm } from "../../sdk/test/harness/user.js";
