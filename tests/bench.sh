@@ -26,6 +26,7 @@ runs. Nothing else should run at the same time.
                   vault       encrypt a large file against age, and open a long list, also on a new device
                   transfer    store a file in a vault and fetch it, against curl and nginx
                   news        a business's call for news with 100,000 stored answers against 1,000
+                  browser     the web app in Chromium; its rows are not in bench.json
   --help        this text
 
 The median decides whether a goal is met. Exit status 0 if everything was measured, even if goals were missed.
@@ -33,9 +34,16 @@ TXT
 }
 
 only=()
+is_narrowed=
+wants_browser=
 while [ $# -gt 0 ]; do
   case "$1" in
-    --only) [ $# -ge 2 ] || { usage >&2; exit 2; }; only+=(--only "$2"); shift 2 ;;
+    --only)
+      [ $# -ge 2 ] || { usage >&2; exit 2; }
+      is_narrowed=yes
+      if [ "$2" = browser ]; then wants_browser=yes; else only+=(--only "$2"); fi
+      shift 2
+      ;;
     --help | -h) usage; exit 0 ;;
     *) usage >&2; exit 2 ;;
   esac
@@ -44,28 +52,48 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(dirname "$here")
 # shellcheck source=../deploy/prerequisites.sh
 . "$root/deploy/prerequisites.sh"
+# shellcheck source=tools.sh
+. "$here/tools.sh"
 
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 install_prerequisites
-mapfile -t peers < <(lacking argon2:argon2 /usr/include/libgfshare.h:libgfshare-dev cc:gcc /usr/include/stdio.h:libc6-dev \
-  /usr/libexec/tangd:tang-common clevis:clevis socat:socat curl:curl age:age)
-
-# If need_packages cannot install them, it ends its shell. So it runs in a subshell.
-(need_packages "${peers[@]}") || echo "without ${peers[*]}: their rows are skipped" >&2
 
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 export TMPDIR="$folder"
 
-command -v nginx >/dev/null || take_file nginx /usr/sbin/nginx
-export PATH="$PATH:$folder"
+measure_programs() {
+  local peers gfshare=()
+  mapfile -t peers < <(lacking argon2:argon2 /usr/include/libgfshare.h:libgfshare-dev cc:gcc /usr/include/stdio.h:libc6-dev \
+    /usr/libexec/tangd:tang-common clevis:clevis socat:socat curl:curl age:age)
+  # If need_packages cannot install them, it ends its shell. So it runs in a subshell.
+  (need_packages "${peers[@]}") || echo "without ${peers[*]}: their rows are skipped" >&2
 
-gfshare=()
-if [ -e /usr/include/libgfshare.h ] && command -v cc >/dev/null 2>&1; then
-  cc -O2 -o "$folder/gfshare" "$here/Custodian.Benchmarks/peers/gfshare.c" -lgfshare
-  gfshare=(--gfshare "$folder/gfshare")
-fi
+  command -v nginx >/dev/null || take_file nginx /usr/sbin/nginx
+  export PATH="$PATH:$folder"
 
-echo "building" >&2
-quiet_build "$here/Custodian.Benchmarks"
-"$here/Custodian.Benchmarks/bin/Release/net10.0/Custodian.Benchmarks" compare "${only[@]}" "${gfshare[@]}" --json "$root/bench.json"
+  if [ -e /usr/include/libgfshare.h ] && command -v cc >/dev/null 2>&1; then
+    cc -O2 -o "$folder/gfshare" "$here/Custodian.Benchmarks/peers/gfshare.c" -lgfshare
+    gfshare=(--gfshare "$folder/gfshare")
+  fi
+
+  echo "building" >&2
+  quiet_build "$here/Custodian.Benchmarks"
+  "$here/Custodian.Benchmarks/bin/Release/net10.0/Custodian.Benchmarks" compare "${only[@]}" "${gfshare[@]}" --json "$root/bench.json"
+}
+
+measure_browser() {
+  local web="$root/client-sdk/web" missing
+  mapfile -t missing < <(lacking node:nodejs npm:npm chromium:chromium)
+  need_packages "${missing[@]}"
+  install_npm_packages "$here/oidc-provider"
+  install_npm_packages "$web"
+  echo "building the servers and the app" >&2
+  quiet_build "$root/deploy/vault.slnf"
+  (cd "$web" && npm run --silent build && BENCH_ROWS="$folder/rows" npx vitest run --config vitest.bench.config.ts --reporter dot) >&2
+  printf '\n| in Chromium | measured | goal |\n|---|---|---|\n'
+  cat "$folder/rows"
+}
+
+[ -n "$is_narrowed" ] && [ ${#only[@]} -eq 0 ] || measure_programs
+[ -n "$is_narrowed" ] && [ -z "$wants_browser" ] || measure_browser

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { useApp } from "./harness/app.js";
+import { firstScreens } from "./harness/first-screens.js";
 import { Person } from "./harness/person.js";
 
 const app = useApp();
@@ -33,4 +34,11 @@ test("FirstUse_WithTheSuggestedWords_OpensAVaultThatTheyBringBack", async () => 
   await tab.page.reload();
   await tab.sees("You have 10 attempts");
   await tab.inspect("unlock");
+});
+
+test("FirstScreen_AlsoThatForUnlocking_LoadsAtMost250kB", async () => {
+  const { signIn, unlock } = await firstScreens(app);
+  expect(signIn).toBeGreaterThan(0);
+  expect(unlock).toBeGreaterThan(signIn);
+  expect(unlock).toBeLessThanOrEqual(250_000);
 });

@@ -1,7 +1,7 @@
 /** Gives the tests of one file the built app and a Chromium. A test fails if a page throws, or breaks its Content-Security-Policy. */
 import { type Browser, type BrowserContext, type BrowserContextOptions, chromium } from "playwright-core";
-import { afterAll, afterEach, beforeAll, expect } from "vitest";
-import { launchOptions } from "../../../sdk/test/harness/browser.js";
+import { afterAll, afterEach, beforeAll, expect, onTestFinished } from "vitest";
+import { launchOptions, startBrowser } from "../../../sdk/test/harness/browser.js";
 import { APP } from "../../../sdk/test/harness/servers.js";
 import { DESKTOP } from "./inspection.js";
 import { serveApp, usualSettings } from "./site.js";
@@ -19,11 +19,22 @@ export function useApp() {
     /** A test may change them. The next one starts with the usual ones. */
     settings: usualSettings() as Record<string, any>,
 
+    /** The files that browsers have loaded, by their paths. */
+    served: new Map<string, string | Buffer>(),
+
     /** A tab in a browser that has never seen the app. */
     async newDevice(options: BrowserContextOptions = {}): Promise<Tab> {
       const profile = await browser.newContext({ viewport: DESKTOP, locale: "en-GB", ...options });
       watch(profile);
       return new Tab(await profile.newPage());
+    },
+
+    /** The same in a browser of its own, whose profile is on disk. */
+    async newDeviceOnDisk(): Promise<Tab> {
+      const profile = await startBrowser(site);
+      onTestFinished(() => profile.close());
+      watch(profile);
+      return new Tab(profile.pages()[0]!);
     },
 
     /** Another tab of the same browser. */
@@ -45,7 +56,7 @@ export function useApp() {
   }
 
   beforeAll(async () => {
-    site = await serveApp(() => app.settings);
+    site = await serveApp(() => app.settings, app.served);
     browser = await chromium.launch(launchOptions(site));
   });
 

@@ -30,12 +30,16 @@ export function usualSettings() {
   };
 }
 
-/** @param settings Gives the settings at each request, so that a test can change them. */
-export async function serveApp(settings: () => object) {
+/**
+ * @param settings Gives the settings at each request, so that a test can change them.
+ * @param served Gets each file that was sent, by its path.
+ */
+export async function serveApp(settings: () => object, served = new Map<string, string | Buffer>()) {
   const server = createServer(async (request, response) => {
     const path = new URL(request.url!, "http://localhost").pathname.replace(/\/$/, "/index.html");
     const body = path === "/settings.json" ? JSON.stringify(settings()) : await readFile(join(BUILT, path)).catch(() => undefined);
     const headers = { ...headersOf(path, parseSettings(settings())), "Content-Type": TYPES[extname(path)] ?? "text/plain" };
+    served.set(path, body ?? "");
     response.writeHead(body ? 200 : 404, headers).end(body);
   });
   await once(server.listen(0, "127.0.0.1"), "listening");

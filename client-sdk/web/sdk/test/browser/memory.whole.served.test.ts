@@ -1,13 +1,7 @@
-import { readFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
 import { startBrowser } from "../harness/browser.js";
+import { memoryOf } from "../harness/memory.js";
 import { LabUser, serveLab } from "./in-lab.js";
-
-/** The memory of these processes that no file backs, in MiB. */
-function memoryOf(processes: readonly { id: number }[]): number {
-  const kibOf = (id: number) => Number(/RssAnon:\s*(\d+)/.exec(readFileSync(`/proc/${id}/status`, "utf8"))?.[1] ?? 0);
-  return processes.reduce((sum, { id }) => sum + kibOf(id), 0) / 1024;
-}
 
 test("Transfer_TenTimesTheSize_TakesAboutTheSameMemory", async () => {
   const site = await serveLab();
