@@ -10,6 +10,5 @@ export default defineConfig({
     license: { fileName: "licenses.txt" },
     rolldownOptions: { checks: { pluginTimings: false, moduleLevelDirective: false } },
   },
-  // No chunk may import a worker's first file, because Safari would run it a second time.
-  worker: { format: "es", rolldownOptions: { preserveEntrySignatures: "strict" } },
+  worker: { format: "es" },
 });

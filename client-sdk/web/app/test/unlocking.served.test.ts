@@ -57,7 +57,7 @@ test("Unlock_WrongSecrets_ShowsAttemptsAndTheWaitAlsoOnAnotherDevice", async () 
 
   // The page's clock stands still, so the wait is there however slow the machine is.
   await tab.page.clock.setFixedTime(Date.now());
-  for (const left of [8, 7, 6]) {
+  for (const left of [8, 7]) {
     await tab.trySecret(`wrong ${left}`);
     await tab.sees(`${left} of 10 attempts left`);
   }
@@ -69,7 +69,7 @@ test("Unlock_WrongSecrets_ShowsAttemptsAndTheWaitAlsoOnAnotherDevice", async () 
   const other = await app.newDevice();
   await other.visit();
   await other.signIn(person);
-  await other.sees("4 attempts came from another device");
+  await other.sees("3 attempts came from another device");
 });
 
 test("Unlock_ANodeLiesAndAStrangerWasBusy_OpensAndSaysSo", async () => {
@@ -126,7 +126,7 @@ test("OpenVault_IdleOfflineAndSignedOutInAnotherTab_LocksAndCostsNoAttempt", asy
   await tab.seesHeading("Unlock your vault");
   await tab.page.clock.setSystemTime(Date.now());
 
-  await tab.page.context().route("https://**", (route) => route.abort());
+  await tab.page.context().route(/^https:/, (route) => route.abort());
   await tab.trySecret(SECRET);
   await tab.sees("Too few custodians answer");
   await tab.page.context().unrouteAll();

@@ -1,41 +1,9 @@
-/** The worker that has the keys. The page sees only what the features return, and ends the worker to lock the app. */
-import type { OpenIdUser } from "@custodian/client/login";
-import { expose } from "comlink";
-import type { Settings } from "../settings/settings.js";
-import { Account } from "./account.js";
-import { carryProblems } from "./bridge.js";
-import { Entrance, loadVaultClient } from "./entrance.js";
-import type { Features } from "./features.js";
-import { Rescue } from "./rescue.js";
-import type { Publish } from "./topics.js";
-
-export interface Engine extends Features {
-  readonly life: {
-    /** @param topics The worker posts `[name, value]` here. */
-    start(settings: Settings, user: OpenIdUser, topics: MessagePort): void;
-    /** Loads the code behind the secret, while the person types it. */
-    warmUp(): Promise<void>;
-  };
-  readonly entrance: Entrance;
-  readonly rescue: Rescue;
-}
-
-const engine: Partial<Engine> = {
-  life: {
-    start(settings, user, topics) {
-      const publish: Publish = (name, value) => topics.postMessage([name, value]);
-      const account = new Account(settings, user, publish);
-      const entrance = new Entrance(account, async (key, session) => {
-        const { featuresOfKey, featuresOfVault } = await import("./features.js");
-        Object.assign(engine, featuresOfKey(key), session && featuresOfVault(session));
-      });
-      Object.assign(engine, { entrance, rescue: new Rescue(account, entrance) });
-    },
-    async warmUp() {
-      await Promise.all([import("./features.js"), loadVaultClient()]);
-    },
-  },
+/**
+ * Starts the engine at the port that the page sends. The engine's code is in another file, because its later parts import it, and a
+ * browser may run a worker's first file again if something imports that.
+ */
+onmessage = ({ data: port }: MessageEvent<MessagePort>) => {
+  import("./engine.js").then(({ serve }) => serve(port), reportError);
 };
 
-carryProblems();
-expose(engine);
+export {};

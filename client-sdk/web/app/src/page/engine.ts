@@ -3,7 +3,7 @@ import type { OpenIdUser } from "@custodian/client/login";
 import { type Remote, transfer, wrap } from "comlink";
 import { useSyncExternalStore } from "react";
 import { carryProblems } from "../engine/bridge.js";
-import type { Engine } from "../engine/engine.worker.js";
+import type { Engine } from "../engine/engine.js";
 import { problemOf } from "../engine/problem.js";
 import { AT_FIRST, type Topics } from "../engine/topics.js";
 import type { Settings } from "../settings/settings.js";
@@ -27,7 +27,9 @@ export function engine(): RemoteEngine {
 export function startEngine(settings: Settings, user: OpenIdUser): void {
   running?.stop();
   const worker = new Worker(new URL("../engine/engine.worker.ts", import.meta.url), { type: "module" });
-  const remote = wrap(worker) as unknown as RemoteEngine;
+  const { port1: calling, port2: served } = new MessageChannel();
+  worker.postMessage(served, [served]);
+  const remote = wrap(calling) as unknown as RemoteEngine;
   const { port1: listening, port2: telling } = new MessageChannel();
   listening.onmessage = ({ data: [name, value] }: MessageEvent<[keyof Topics, unknown]>) => topics.set({ ...topics.get(), [name]: value });
   const fail = (thrown: unknown): void => topics.set({ ...AT_FIRST, stage: { name: "unknown", problem: problemOf(thrown) } });

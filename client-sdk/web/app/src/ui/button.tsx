@@ -11,10 +11,16 @@ interface Look {
 
 type Behaviour = Omit<ButtonProps, "children" | "className">;
 
-export function Button({ look = "plain", icon: Icon, children, ...behaviour }: Look & Behaviour): ReactNode {
+/** A pending button keeps the focus. The library's own `isPending` would leave an announcement that names a button which is gone. */
+export function Button({ look = "plain", icon: Icon, children, isPending, onPress, ...behaviour }: Look & Behaviour): ReactNode {
   return (
-    <AriaButton className={`button ${look}`} {...behaviour}>
-      {behaviour.isPending ? <LoaderCircle className="spinner" /> : Icon && <Icon />}
+    <AriaButton
+      className={`button ${look}`}
+      aria-disabled={isPending || undefined}
+      onPress={isPending ? undefined : onPress}
+      {...behaviour}
+    >
+      {isPending ? <LoaderCircle className="spinner" /> : Icon && <Icon />}
       {children}
     </AriaButton>
   );

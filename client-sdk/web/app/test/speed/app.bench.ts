@@ -117,7 +117,11 @@ test("from the secret to the list", { timeout: HOUR_MS }, async () => {
   }
   row("from the secret to the list of 20 things", spread(ours));
   row("Argon2id alone, in the same browser", spread(argon2id));
-  row("the difference, with the round trips on loopback", spread(ours.map((time, at) => time - argon2id[at]!)), "300 ms and the round trips");
+  row(
+    "the difference, with the round trips on loopback",
+    spread(ours.map((time, at) => time - argon2id[at]!)),
+    "300 ms and the round trips",
+  );
 });
 
 test("10,000 things", { timeout: HOUR_MS }, async () => {
@@ -145,7 +149,9 @@ test.each([25, 250])("a file of %i MiB", { timeout: HOUR_MS }, async (mib) => {
   }
   // A private window would keep its files in memory.
   const tab = await (await app.newDeviceOnDisk()).enter(person);
-  await tab.page.evaluate(`void (window.showSaveFilePicker = async () => (await navigator.storage.getDirectory()).getFileHandle("saved", { create: true }))`);
+  await tab.page.evaluate(
+    `void (window.showSaveFilePicker = async () => (await navigator.storage.getDirectory()).getFileHandle("saved", { create: true }))`,
+  );
   const { processInfo } = await (await tab.page.context().browser()!.newBrowserCDPSession()).send("SystemInfo.getProcessInfo");
   const samples = [memoryOf(processInfo)];
   const sampling = setInterval(() => samples.push(memoryOf(processInfo)), 50);
