@@ -1,0 +1,58 @@
+import { expect, test } from "vitest";
+import { entriesOf } from "../src/engine/sharing/entries.js";
+import { objectionToLink, objectionToName } from "../src/engine/sharing/naming.js";
+import { endAfter, endOfDay } from "../src/screens/shared/period.js";
+
+const contact = (name: string, subject: string, isConfirmed = true) => ({ name, issuer: "https://login.example", subject, isConfirmed });
+const [BEN, DOUBTED, STRANGER] = [contact("Ben Müller", "ben"), contact("Mum", "doubted", false), contact("", "stranger")];
+const CONTACTS = [BEN, DOUBTED];
+
+test.each([" ben  MÜLLER ", "Ben Mu\u0308ller", "Ben\u200b Müller", "mum"])("Naming_AnotherSpellingOfATakenName_IsRefused: %s", (name) => {
+  expect(objectionToName(name, STRANGER, CONTACTS)).toEqual({ kind: "nameTaken" });
+});
+
+test("Naming_TheLinkOfAKnownContact_RenamesOnlyOneThatIsUnconfirmed", () => {
+  expect(objectionToLink("ben müller", BEN, CONTACTS)).toBeUndefined();
+  expect(objectionToLink("Cleo", BEN, CONTACTS)).toEqual({ kind: "knownAs", name: "Ben Müller" });
+  expect(objectionToLink("Cleo", DOUBTED, CONTACTS)).toBeUndefined();
+  expect(objectionToLink("Mum", STRANGER, CONTACTS, DOUBTED)).toEqual({ kind: "otherPerson" });
+});
+
+test("Entries_OfAnswersAndEndedShares_GroupOnlyWhatBeganAndEndsTogether", () => {
+  const question = { domain: "bank.example", reference: "r" };
+  const share = (id: string, rest: object): any => ({
+    id,
+    attribute: "a",
+    version: 1,
+    reader: BEN,
+    from: new Date(1),
+    until: new Date(9),
+    ...rest,
+  });
+  const item = (version: number): any => ({ id: "a", version, card: { name: `Name ${version}` } });
+  const shares = [
+    share("again", { question, from: new Date(2), version: 2 }),
+    share("third", { question, attribute: "gone", withdrawn: new Date(3) }),
+    share("second", { question }),
+    share("first", { question }),
+    share("late", { until: new Date(4), withdrawn: new Date(5) }),
+    share("just", { until: new Date(5) }),
+  ];
+
+  const entries = entriesOf(shares, [item(2)], [item(1)], new Date(5));
+
+  expect(entries).toMatchObject([
+    { reader: "bank.example", state: "running", things: [{ name: "Name 2", isOld: false }] },
+    { state: "stopped", end: new Date(3), things: [{ name: undefined, isOld: false }] },
+    { state: "running", things: [{ share: "first", name: "Name 1", isOld: true }, { share: "second" }] },
+    { reader: "Ben Müller", state: "over", end: new Date(4) },
+    { state: "over" },
+  ]);
+});
+
+test("Period_OfDaysOrToADay_EndsAtLocalMidnight", () => {
+  const now = new Date(2027, 0, 31, 23, 59);
+  expect(endAfter(1, now)).toEqual(new Date(2027, 1, 2));
+  expect(endOfDay("2027-01-31", now)).toEqual(new Date(2027, 1, 1));
+  expect(["2027-01-30", "", "2027-13-01", "20270-01-01"].filter((day) => endOfDay(day, now))).toEqual([]);
+});

@@ -1,0 +1,240 @@
+import { execFileSync } from "node:child_process";
+import { mkdtemp, readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { VaultClient, VaultReceipt } from "../../sdk/src/vault/index.js";
+import { eventually, VAULT_KEYS } from "../../sdk/test/harness/logs.js";
+import { APP } from "../../sdk/test/harness/servers.js";
+import { realm } from "../../sdk/test/harness/user.js";
+import { opened } from "../../sdk/test/vault/opened.js";
+import { contactFileBy, linkBy, sharedText, tomorrow, WORDS } from "../../sdk/test/vault/people.js";
+import { drawRoot } from "../src/engine/root.js";
+import { useApp } from "./harness/app.js";
+import { Person, SECRET } from "./harness/person.js";
+import type { Tab } from "./harness/tab.js";
+
+const app = useApp();
+
+const MARKUP = `<img src=x onerror="throw 1">`;
+const HOSTILE = `${MARKUP}\u202e${"W".repeat(90)}`;
+
+/** Anna is the one in the browser. Ben needs only a vault. */
+async function annaAndBen() {
+  const person = new Person("anna");
+  const [anna, ben] = await Promise.all([person.settleIn(), new Person("ben").settleIn()]);
+  const address = await anna.put("1 Mill Lane", { name: "Address", type: "text/plain; charset=utf-8" });
+  return { person, anna, ben, address };
+}
+
+async function meet(one: VaultClient, name: string, other: VaultClient) {
+  return one.contacts.add(name, await other.contacts.invitation());
+}
+
+async function saved(tab: Tab) {
+  const [download] = await Promise.all([tab.page.waitForEvent("download"), tab.press("Download")]);
+  await tab.press("Close");
+  return { name: download.suggestedFilename(), text: await readFile(await download.path(), "utf8") };
+}
+
+async function scan(tab: Tab): Promise<string> {
+  const path = join(await mkdtemp(join(realm.folder, "code-")), "code.png");
+  await tab.page.emulateMedia({ colorScheme: "dark" });
+  await tab.page.getByRole("img", { name: "Your link as a QR code" }).screenshot({ path });
+  return execFileSync("zbarimg", ["--quiet", "--raw", "--nodbus", path], { encoding: "utf8" }).trim();
+}
+
+async function choose(tab: Tab, label: string, option: string): Promise<void> {
+  await tab.page.getByLabel(label, { exact: true }).selectOption({ label: option });
+}
+
+async function beginSharing(tab: Tab): Promise<void> {
+  await tab.press("My things");
+  await tab.page.getByText("Address", { exact: true }).click();
+  await tab.press("Share");
+}
+
+test("Sharing_FromALinkToItsEnd_LetsTheContactReadOnlyMeanwhile", async () => {
+  const { person, anna, ben } = await annaAndBen();
+  const tab = await app.newDevice({ permissions: ["clipboard-read", "clipboard-write"] });
+
+  // Ben's link survives the sign-in, and adds nobody by itself.
+  await tab.visit(`#/contacts/add/${await ben.contacts.invitation()}`);
+  await tab.signIn(person);
+  await tab.trySecret(SECRET);
+  await tab.sees("The link does not say whose it is");
+  await tab.inspect("contact-link");
+  await anna.refresh();
+  expect(await anna.contacts.list()).toEqual([]);
+  await tab.fill("Name", "Ben");
+  await tab.press("Add");
+  await tab.sees("Ben must add you too");
+  await tab.inspect("contacts");
+  expect(tab.page.url()).toBe(`${APP}/#/contacts`);
+
+  const link = await scan(tab);
+  expect(link).toBe(`${APP}/#/contacts/add/${await anna.contacts.invitation()}`);
+  await tab.control("Copy my link").last().click();
+  await tab.sees("Link copied");
+  expect(await tab.page.evaluate(() => navigator.clipboard.readText())).toBe(link);
+  await ben.contacts.add("Anna", link);
+
+  await tab.press("Shared");
+  await tab.sees("You share nothing right now");
+  await beginSharing(tab);
+  await choose(tab, "With whom", "Ben");
+  await tab.fill("What for", "to send a parcel");
+  await choose(tab, "How long", "Until a day that I choose");
+  await tab.fill("Last day", "2020-01-31");
+  await tab.sees("Choose today or a later day");
+  await tab.fill("Last day", "2099-01-31");
+  await tab.sees("Ben must add you too");
+  await tab.inspect("share-dialog");
+  const sentence = await tab.page.getByText("until the end of 31 January 2099").innerText();
+  await tab.press("Share");
+  await tab.sees("You can stop it under Shared");
+  await tab.press("Shared");
+  await tab.sees("Not read");
+
+  const [given] = await ben.shares.sharedWithMe();
+  expect(given).toMatchObject({ until: new Date(2099, 1, 1), consent: { purpose: "to send a parcel" } });
+  expect(given!.consent.text).toContain(sentence);
+  expect(await sharedText(ben)).toBe("1 Mill Lane");
+  await anna.refresh();
+  await eventually(
+    () => anna.history(),
+    ({ lastRead }) => lastRead.size > 0,
+  );
+  await tab.press("With me");
+  await tab.sees("Nothing is shared with you");
+  await tab.press("By me");
+  await tab.sees("Last read");
+  await tab.inspect("shared-by-me");
+
+  await tab.press("Stop sharing");
+  await tab.sees("Copies that they have already made stay with them");
+  await tab.press("Stop sharing");
+  await tab.seesHeading("Ended");
+  await expect(ben.shares.getShared(given!)).rejects.toMatchObject({ failure: "grantEnded" });
+
+  await tab.press("Receipt for Address");
+  const receipt = await VaultReceipt.verify((await saved(tab)).text, VAULT_KEYS);
+  expect(receipt).toMatchObject({ signed: { grant: given!.id }, confirmation: { withdrawn: expect.any(Date) } });
+});
+
+test("Receiving_HostileTextsAndAnHtmlFile_StayTextAndADownload_AndAsksAreSettled", async () => {
+  const { person, anna, ben } = await annaAndBen();
+  const [, toAnna] = await Promise.all([meet(anna, "Ben", ben), meet(ben, "Anna", anna)]);
+  const page = await ben.put(`<h1>Inside the file</h1>${MARKUP}`, { name: HOSTILE, type: "text/html", file: "page.html" });
+  const note = await ben.put(`The door code is ${MARKUP}`, { name: "Note", type: "text/plain" });
+  await ben.shares.share(page, toAnna, { purpose: HOSTILE, controller: HOSTILE, text: `${HOSTILE}\n`.repeat(30) }, tomorrow());
+  await ben.shares.share(note, toAnna, { ...WORDS, purpose: "to water the plants" }, tomorrow());
+  await ben.asks.ask(toAnna, "address", { ...WORDS, text: `Please!\nWhat for: ${MARKUP}` });
+  await ben.asks.ask(toAnna, HOSTILE, { ...WORDS, purpose: "out of curiosity" });
+
+  const tab = await (await app.newDevice()).enter(person, "#/shared/with-me");
+  const press = (button: string, card: string) =>
+    tab.page.getByRole("listitem").filter({ hasText: card }).getByRole("button", { name: button }).last().click();
+  await tab.sees("to water the plants");
+  await tab.sees("out of curiosity");
+  await tab.inspect("shared-with-me");
+  await press("Open", "to water the plants");
+  await tab.sees(`The door code is ${MARKUP}`);
+  expect((await saved(tab)).name).toBe("Note.txt");
+  await press("Open", MARKUP);
+  await tab.sees("Only pictures and plain text are shown here");
+  await tab.inspect("received-thing");
+  expect(await tab.page.locator("img, iframe, object, embed").count()).toBe(0);
+  expect(await tab.page.getByText("Inside the file").count()).toBe(0);
+  expect(await saved(tab)).toEqual({ name: "page.html", text: `<h1>Inside the file</h1>${MARKUP}` });
+
+  await press("Decline", "out of curiosity");
+  await tab.press("Decline");
+  await tab.seesNoMore("out of curiosity");
+  await tab.press("Answer");
+  await choose(tab, "Answer with", "Address");
+  await tab.inspect("answer-an-ask");
+  await tab.press("Share");
+  await tab.seesNoMore("Waiting for your answer");
+  expect(await sharedText(ben)).toBe("1 Mill Lane");
+  expect((await ben.shares.sharedWithMe()).map(({ consent }) => consent.text)).toEqual([expect.stringContaining("\n> What for: <img")]);
+  await anna.refresh();
+  expect(await anna.asks.list()).toEqual([]);
+});
+
+test("Contacts_AfterNewKeys_GetNothingUntilTheirOwnLinkConfirmsThem", async () => {
+  const { person, anna, ben } = await annaAndBen();
+  const cleo = await new Person("cleo").settleIn();
+  await meet(anna, "Ben", ben);
+  await anna.replaceKeys();
+  await ben.asks.ask(await meet(ben, "Anna", anna), "address", WORDS);
+
+  const tab = await (await app.newDevice()).enter(person, "#/shared");
+  await tab.sees("A thief may be asking");
+  expect(await tab.control("Answer").count()).toBe(0);
+  await beginSharing(tab);
+  await tab.sees("you have confirmed no contact since");
+  await tab.press("Go to Contacts");
+  await tab.sees("Not confirmed");
+
+  await tab.press("Add a contact");
+  await tab.fill("Name", " BEN");
+  for (const [link, objection] of [
+    [(await cleo.contacts.invitation()).slice(0, -20), "not one whole contact link"],
+    [await anna.contacts.invitation(), "your own link"],
+    [`Hello, add me: ${await cleo.contacts.invitation()} Love, Cleo`, "Another contact has this name"],
+  ] as const) {
+    await tab.fill("Their link", link);
+    await tab.press("Add");
+    await tab.sees(objection);
+  }
+  await tab.fill("Name", "Cleo");
+  await tab.press("Add");
+  await tab.press("Rename Ben");
+  await tab.fill("Name", "Ben Miller");
+  await tab.press("Rename");
+  await tab.control("Confirm Ben Miller").waitFor();
+  await tab.inspect("unconfirmed-contact");
+  await beginSharing(tab);
+  await choose(tab, "With whom", "Cleo");
+  expect(await tab.page.locator("option:disabled").allTextContents()).toEqual(["Ben Miller"]);
+  await tab.press("Cancel");
+
+  await tab.visit("#/contacts");
+  await tab.press("Confirm Ben Miller");
+  await tab.fill("Their link", await cleo.contacts.invitation());
+  await tab.press("Confirm");
+  await tab.sees("belongs to another account");
+  await tab.fill("Their link", await ben.contacts.invitation());
+  await tab.press("Confirm");
+  await tab.seesNoMore("Not confirmed");
+  await tab.press("Remove Cleo");
+  await tab.press("Remove");
+  await tab.sees("Contact removed");
+  await anna.refresh();
+  expect(await anna.contacts.list()).toMatchObject([{ name: "Ben Miller" }]);
+  expect(await anna.contacts.unconfirmed()).toEqual([]);
+});
+
+test("Shared_AnAnswerToABusiness_IsOneEntryWhoseReceiptWarnsOfTheCode", async () => {
+  const [person, root] = [new Person("anna"), drawRoot()];
+  const [bank] = await Promise.all([opened(), person.settleIn(root)]);
+  const fetchContactFile = async () => ({ status: 200, body: await contactFileBy(bank) });
+  const anna = await VaultClient.open(root, { ...(await person.vaultOptions()), fetchContactFile });
+  const things = [await anna.put("Anna Example", { name: "Full name" }), null, await anna.put("1 Mill Lane", { name: "Address" })];
+  await anna.requests.answer(await anna.requests.open(await linkBy(bank)), things, []);
+
+  const tab = await (await app.newDevice()).enter(person, "#/shared");
+  await tab.seesHeading("bank.example");
+  await tab.sees("Not read");
+  await tab.inspect("shared-business");
+  expect(await tab.page.getByRole("main").locator("strong").allTextContents()).toEqual(["Full name", "Address"]);
+  await tab.press("Receipt for Full name");
+  await tab.sees("contains your code");
+  await tab.inspect("receipt");
+  await tab.press("Close");
+  await tab.press("Stop sharing");
+  await tab.press("Stop sharing");
+  await tab.sees("You share nothing right now");
+  await anna.refresh();
+  expect((await anna.shares.list()).map(({ withdrawn }) => withdrawn)).toEqual([expect.any(Date), expect.any(Date)]);
+});
