@@ -2,13 +2,11 @@ import { execFileSync } from "node:child_process";
 import { mkdtemp, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { VaultClient, VaultReceipt } from "../../sdk/src/vault/index.js";
+import { type VaultClient, VaultReceipt } from "../../sdk/src/vault/index.js";
 import { eventually, VAULT_KEYS } from "../../sdk/test/harness/logs.js";
 import { APP } from "../../sdk/test/harness/servers.js";
 import { realm } from "../../sdk/test/harness/user.js";
-import { opened } from "../../sdk/test/vault/opened.js";
-import { contactFileBy, linkBy, sharedText, tomorrow, WORDS } from "../../sdk/test/vault/people.js";
-import { drawRoot } from "../src/engine/root.js";
+import { sharedText, tomorrow, WORDS } from "../../sdk/test/vault/people.js";
 import { useApp } from "./harness/app.js";
 import { Person, SECRET } from "./harness/person.js";
 import type { Tab } from "./harness/tab.js";
@@ -92,7 +90,15 @@ test("Sharing_FromALinkToItsEnd_LetsTheContactReadOnlyMeanwhile", async () => {
   const sentence = await tab.page.getByText("until the end of 31 January 2099").innerText();
   await tab.press("Share");
   await tab.sees("You can stop it under Shared");
+
+  // The list does not wait for the history.
+  let release = () => {};
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await tab.page.context().route(`${realm.vault.address}/*/History`, (route) => released.then(() => route.continue()));
   await tab.press("Shared");
+  await tab.sees("to send a parcel");
+  await tab.sees("Looking up when it was read");
+  release();
   await tab.sees("Not read");
 
   const [given] = await ben.shares.sharedWithMe();
@@ -213,28 +219,4 @@ test("Contacts_AfterNewKeys_GetNothingUntilTheirOwnLinkConfirmsThem", async () =
   await anna.refresh();
   expect(await anna.contacts.list()).toMatchObject([{ name: "Ben Miller" }]);
   expect(await anna.contacts.unconfirmed()).toEqual([]);
-});
-
-test("Shared_AnAnswerToABusiness_IsOneEntryWhoseReceiptWarnsOfTheCode", async () => {
-  const [person, root] = [new Person("anna"), drawRoot()];
-  const [bank] = await Promise.all([opened(), person.settleIn(root)]);
-  const fetchContactFile = async () => ({ status: 200, body: await contactFileBy(bank) });
-  const anna = await VaultClient.open(root, { ...(await person.vaultOptions()), fetchContactFile });
-  const things = [await anna.put("Anna Example", { name: "Full name" }), null, await anna.put("1 Mill Lane", { name: "Address" })];
-  await anna.requests.answer(await anna.requests.open(await linkBy(bank)), things, []);
-
-  const tab = await (await app.newDevice()).enter(person, "#/shared");
-  await tab.seesHeading("bank.example");
-  await tab.sees("Not read");
-  await tab.inspect("shared-business");
-  expect(await tab.page.getByRole("main").locator("strong").allTextContents()).toEqual(["Full name", "Address"]);
-  await tab.press("Receipt for Full name");
-  await tab.sees("contains your code");
-  await tab.inspect("receipt");
-  await tab.press("Close");
-  await tab.press("Stop sharing");
-  await tab.press("Stop sharing");
-  await tab.sees("You share nothing right now");
-  await anna.refresh();
-  expect((await anna.shares.list()).map(({ withdrawn }) => withdrawn)).toEqual([expect.any(Date), expect.any(Date)]);
 });

@@ -9,6 +9,7 @@ test("Share_WithAContact_IsReadUntilItIsWithdrawn", async () => {
   const { anna, ben, toBen, toAnna, address } = await friends();
   const [words, until] = [{ ...WORDS, keptUntil: tomorrow(), place: "Wales", withdraw: "by mail", language: "cy" }, tomorrow()];
   expect(await ben.vault.contacts.isKnownTo(toAnna)).toBe(false);
+  expect(await ben.vault.contacts.identify(await anna.vault.contacts.invitation())).toEqual(toAnna);
 
   const share = await anna.vault.shares.share(address, toBen, words, until);
   await anna.vault.putVersion(address.id, "2 New Road", { name: "Address" });

@@ -1,0 +1,33 @@
+import { expect, test } from "vitest";
+import { VaultClient } from "../../sdk/src/vault/index.js";
+import { opened } from "../../sdk/test/vault/opened.js";
+import { contactFileBy, linkBy } from "../../sdk/test/vault/people.js";
+import { drawRoot } from "../src/engine/root.js";
+import { useApp } from "./harness/app.js";
+import { Person } from "./harness/person.js";
+
+const app = useApp();
+
+test("Shared_AnAnswerToABusiness_IsOneEntryWhoseReceiptWarnsOfTheCode", async () => {
+  const [person, root] = [new Person("anna"), drawRoot()];
+  const [bank] = await Promise.all([opened(), person.settleIn(root)]);
+  const fetchContactFile = async () => ({ status: 200, body: await contactFileBy(bank) });
+  const anna = await VaultClient.open(root, { ...(await person.vaultOptions()), fetchContactFile });
+  const things = [await anna.put("Anna Example", { name: "Full name" }), null, await anna.put("1 Mill Lane", { name: "Address" })];
+  await anna.requests.answer(await anna.requests.open(await linkBy(bank)), things, []);
+
+  const tab = await (await app.newDevice()).enter(person, "#/shared");
+  await tab.seesHeading("bank.example");
+  await tab.sees("Not read");
+  await tab.inspect("shared-business");
+  expect(await tab.page.getByRole("main").locator("strong").allTextContents()).toEqual(["Full name", "Address"]);
+  await tab.press("Receipt for Full name");
+  await tab.sees("contains your code");
+  await tab.inspect("receipt");
+  await tab.press("Close");
+  await tab.press("Stop sharing");
+  await tab.press("Stop sharing");
+  await tab.sees("You share nothing right now");
+  await anna.refresh();
+  expect((await anna.shares.list()).map(({ withdrawn }) => withdrawn)).toEqual([expect.any(Date), expect.any(Date)]);
+});
