@@ -20,6 +20,7 @@ export class Account {
   /** Tells the page how far the custodians are. */
   readonly reporting: CallOptions = { progress: ({ stage, done, total }) => this.publish("step", { name: stage, done, total }) };
 
+  readonly #firstPatient: CustodianClient;
   readonly #person: string;
   #busy = 0;
   #restart: number | undefined;
@@ -43,13 +44,15 @@ export class Account {
     });
     const { stretching: cost, timeout_s: timeoutS, trial } = settings;
     const common = { logKeys, attemptTimeoutMs: timeoutS * 1000 };
-    this.firstCustody = new CustodianClient(custodians, {
+    const forNodes = {
       ...forUser(tokens.forNodes()),
       ...common,
       patienceMs: timeoutS * 500,
       attemptStore: this.device.attempts,
       stretching: cost && { memoryKib: cost.memory_kib, iterations: cost.iterations, parallelism: cost.parallelism },
-    });
+    };
+    this.firstCustody = new CustodianClient(custodians, forNodes);
+    this.#firstPatient = new CustodianClient(custodians, { ...forNodes, slowNodeGraceMs: timeoutS * 1000 });
     this.vaultOptions = vault && {
       ...forUser(tokens.forVault(vault)),
       ...common,
@@ -70,6 +73,12 @@ export class Account {
   async custody(): Promise<CustodianClient> {
     const restart = await this.restart();
     return restart ? this.firstCustody.forRestart(restart) : this.firstCustody;
+  }
+
+  /** The same, but its description waits for every custodian. So it tells a slow one from one that is down. */
+  async patientCustody(): Promise<CustodianClient> {
+    const restart = await this.restart();
+    return restart ? this.#firstPatient.forRestart(restart) : this.#firstPatient;
   }
 
   /** The number under which the person has started over, or 0. */

@@ -86,7 +86,7 @@ export class Entrance {
       this.#show({ name: "open" });
     } catch (thrown) {
       const problem = problemOf(thrown);
-      const isHeldBack = problem.kind === "vault.notFound" && !mayBeginVault(key.recovered);
+      const isHeldBack = ["vault.notFound", "vault.rootIsChanging"].includes(problem.kind) && !mayBeginVault(key.recovered);
       this.#show({ name: "troubled", problem: isHeldBack ? { ...problem, kind: "custody.severalKeys" } : problem });
     } finally {
       account.publish("step", undefined);
@@ -112,7 +112,7 @@ export class Entrance {
 
   async #recover(secret: string): Promise<void> {
     const { account } = this;
-    const custody = await account.custody();
+    const custody = await account.patientCustody();
     // The custodians give the attempt back only after `accept`, and a large vault opens slowly. So ask only if there is a choice.
     const choosing: RecoverOptions = this.#hasOtherKeys ? { accept: (key) => this.fitsVault(key) } : {};
     const recovered = await custody.recover(secret, { ...account.reporting, ...choosing });

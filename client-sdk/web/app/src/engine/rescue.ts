@@ -1,6 +1,7 @@
 import type { Account } from "./account.js";
 import { type Entrance, loadVaultClient } from "./entrance.js";
 import { ProblemError } from "./problem.js";
+import { isBeingReplaced } from "./protection/theft-mark.js";
 import { isInUse } from "./stage.js";
 
 const NUMBERS = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9];
@@ -86,7 +87,7 @@ export class Rescue {
       this.entrance.open(async (root, options) => {
         const client = await loadVaultClient();
         return way === "undoReset"
-          ? client.undoReset(root, options, true)
+          ? client.undoReset(root, options, !isBeingReplaced(this.entrance.key.recovered))
           : client.open(root, { ...options, discardStore: way === "believeVault" });
       }),
     );

@@ -27,7 +27,7 @@ export const useProblemTexts = texts<Record<ProblemKind, readonly [string, strin
     "custody.tooFew": ["Too few custodians answer", "Nothing is lost. Check your connection, and try again in a few minutes."],
     "custody.noKey": ["The custodians keep no key for you", "Check that you are signed in with the right account."],
     "custody.hasKey": ["You already have a key", "Unlock with the secret that you chose for it."],
-    "custody.notStored": ["Not every custodian took the key", "Nothing has changed. Try again in a few minutes."],
+    "custody.notStored": ["Not every custodian took the key", "Nothing is lost. Try again in a few minutes."],
     "custody.severalKeys": ["An earlier change did not finish", "Lock, and unlock with the newest secret that you chose. Then try again."],
     "custody.changed": ["Your key was changed on another device", "Lock, unlock with your present secret, and try again."],
     "custody.unreadable": ["Your secret is right, but this app is too old", "Reload the page. If that does not help, tell support."],
@@ -42,7 +42,10 @@ export const useProblemTexts = texts<Record<ProblemKind, readonly [string, strin
     "vault.unavailable": ["Your vault does not answer", "Check your connection, and try again in a moment."],
     "vault.refused": ["The vault refused this", "Try again later. If it keeps happening, tell support."],
     "vault.untrustworthy": ["The vault cannot be trusted right now", "It shows something that you did not store. Please tell support."],
-    "vault.wrongRoot": ["This key does not open your vault", "It may have been replaced on another device. Lock, and unlock again."],
+    "vault.wrongRoot": [
+      "This key does not open your vault",
+      "It may have been replaced on another device. Lock, and unlock with your newest secret.",
+    ],
     "vault.rootIsChanging": ["Your key is being replaced", "You can read your things. To change them, finish that under Protection."],
     "vault.accountGone": ["Your vault was deleted", "If you did not do that, tell support at once."],
     "vault.notFound": ["That is no longer there", "It may have been deleted on another device."],
@@ -105,7 +108,7 @@ export const useProblemTexts = texts<Record<ProblemKind, readonly [string, strin
     "custody.hasKey": ["Sie haben schon einen Schlüssel", "Entsperren Sie mit dem Geheimnis, das Sie dafür gewählt haben."],
     "custody.notStored": [
       "Nicht jeder Verwahrer hat den Schlüssel angenommen",
-      "Nichts hat sich geändert. Versuchen Sie es in einigen Minuten.",
+      "Nichts ist verloren. Versuchen Sie es in einigen Minuten.",
     ],
     "custody.severalKeys": [
       "Eine frühere Änderung wurde nicht beendet",
@@ -135,7 +138,7 @@ export const useProblemTexts = texts<Record<ProblemKind, readonly [string, strin
     ],
     "vault.wrongRoot": [
       "Dieser Schlüssel öffnet Ihren Tresor nicht",
-      "Vielleicht wurde er auf einem anderen Gerät ersetzt. Sperren und entsperren Sie.",
+      "Vielleicht wurde er auf einem anderen Gerät ersetzt. Sperren Sie, und entsperren Sie mit Ihrem neuesten Geheimnis.",
     ],
     "vault.rootIsChanging": ["Ihr Schlüssel wird gerade ersetzt", "Lesen können Sie. Um etwas zu ändern, beenden Sie das unter „Schutz“."],
     "vault.accountGone": ["Ihr Tresor wurde gelöscht", "Wenn Sie das nicht waren, sagen Sie es sofort dem Support."],

@@ -2,7 +2,7 @@
 import type { AccountDescription, CustodianSet, NodeCondition, RecordSummary } from "@custodian/client/custody";
 import { ProblemError } from "../problem.js";
 
-export type Health = "keeps" | "lacks" | "slow" | "silent" | "faulty";
+export type Health = "keeps" | "lacks" | "silent" | "faulty";
 
 export interface Holder {
   readonly id: string;
@@ -12,6 +12,8 @@ export interface Holder {
 }
 
 export interface Holders {
+  /** How many custodians got a part. */
+  readonly parts: number;
   /** How many of them give the key back. */
   readonly threshold: number;
   readonly custodians: readonly Holder[];
@@ -21,7 +23,7 @@ export interface Holders {
 
 const HEALTH: Record<NodeCondition, Health> = {
   answered: "keeps",
-  unanswered: "slow",
+  unanswered: "silent",
   refused: "silent",
   unreachable: "silent",
   timedOut: "silent",
@@ -37,6 +39,7 @@ export function holdersOf({ nodes }: CustodianSet, found: AccountDescription, kn
   }
   const { threshold, participants } = found.record ?? known;
   return {
+    parts: participants.length,
     threshold,
     custodians: nodes
       .filter(({ id, retired }) => !retired || participants.includes(id))
@@ -45,7 +48,7 @@ export function holdersOf({ nodes }: CustodianSet, found: AccountDescription, kn
   };
 }
 
-/** A change needs every custodian. Call this before a step that is hard to take back. A slow one may still answer. */
+/** A change needs every custodian. Call this before a step that is hard to take back. */
 export function requireAllUp({ participants }: CustodianSet, found: AccountDescription): void {
   if (!found.record || participants.some(({ id }) => ["silent", "faulty"].includes(healthOf(found, id)))) {
     throw found.absence ?? ProblemError.of("custody.tooFew");

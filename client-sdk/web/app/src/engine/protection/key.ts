@@ -17,7 +17,7 @@ export class Key {
 
   /** The attempts and the wait as they are now. */
   async attempts(): Promise<Locked> {
-    const found = await this.key.custody.describe();
+    const found = await (await this.key.account.custody()).describe();
     const stage = stageOf(found, undefined, Date.now());
     if (stage.name !== "locked") {
       throw found.absence ?? ProblemError.of("custody.noKey");

@@ -30,10 +30,12 @@ export function unfinishedMark(contentType: string, others: readonly LeftoverRec
   return others.some(({ record, nodes }) => record.id === mark?.former && nodes.length >= record.threshold) ? mark : undefined;
 }
 
-/**
- * Whether a new vault may begin under a key. A key with a newer one beside it may be stolen, and will be destroyed. And if a walk was
- * changing a vault that is now gone, an empty one would let it destroy the key of that vault's backups.
- */
+/** A key with a newer one beside it may be stolen, and is about to be destroyed. Only the walk may settle a vault on it. */
+export function isBeingReplaced({ leftovers }: Pick<RecoverResult, "leftovers">): boolean {
+  return leftovers.some(({ isNewer }) => isNewer);
+}
+
+/** If a walk was changing a vault that is now gone, an empty one would let it destroy the key of that vault's backups. */
 export function mayBeginVault({ contentType, leftovers }: Pick<RecoverResult, "contentType" | "leftovers">): boolean {
-  return !leftovers.some(({ isNewer }) => isNewer) && !unfinishedMark(contentType, leftovers)?.hasVault;
+  return !isBeingReplaced({ leftovers }) && !unfinishedMark(contentType, leftovers)?.hasVault;
 }

@@ -13,9 +13,9 @@ const useTexts = texts({
   en: {
     title: "Who holds my key",
     how: (needed: number, all: number) =>
-      `${all} custodians each keep a part of your key. Any ${needed} of them give it back, together with your sign-in and your secret. ` +
-      `If ${needed} of them conspired, they could guess at your secret without limit. So it must be hard to guess.`,
-    health: { keeps: "Keeps a part", lacks: "Has no part", slow: "Slow to answer", silent: "Does not answer", faulty: "Answers wrongly" },
+      `Your key is split among ${all} custodians. Any ${needed} of them give it back, together with your sign-in and your secret. ` +
+      `If ${needed} of them conspired, they could guess at your secret without limit. So it must be hard to guess. You also trust whoever runs this website, because you type the secret here.`,
+    health: { keeps: "Keeps a part", lacks: "Has no part", silent: "Does not answer", faulty: "Answers wrongly" },
     lacking: "Not every custodian has a part of your key",
     renewIt: "Renew it, so that you can get it back even if some of them fail.",
     renew: "Renew the key",
@@ -28,12 +28,11 @@ const useTexts = texts({
   de: {
     title: "Wer meinen Schlüssel hat",
     how: (needed: number, all: number) =>
-      `${all} Verwahrer hüten je einen Teil Ihres Schlüssels. Beliebige ${needed} geben ihn zurück, zusammen mit Ihrer Anmeldung und Ihrem Geheimnis. ` +
-      `Würden sich ${needed} verschwören, könnten sie Ihr Geheimnis unbegrenzt raten. Es muss also schwer zu erraten sein.`,
+      `Ihr Schlüssel ist auf ${all} Verwahrer verteilt. Beliebige ${needed} geben ihn zurück, zusammen mit Ihrer Anmeldung und Ihrem Geheimnis. ` +
+      `Würden sich ${needed} verschwören, könnten sie Ihr Geheimnis unbegrenzt raten. Es muss also schwer zu erraten sein. Sie vertrauen auch dem Betreiber dieser Website, denn Sie geben es hier ein.`,
     health: {
       keeps: "Hütet einen Teil",
       lacks: "Hat keinen Teil",
-      slow: "Antwortet langsam",
       silent: "Antwortet nicht",
       faulty: "Antwortet falsch",
     },
@@ -49,7 +48,7 @@ const useTexts = texts({
   },
 });
 
-const TONES: Record<Health, Tone | undefined> = { keeps: "good", lacks: "warning", slow: undefined, silent: "warning", faulty: "danger" };
+const TONES: Record<Health, Tone> = { keeps: "good", lacks: "warning", silent: "warning", faulty: "danger" };
 
 export function WhoHolds(): ReactNode {
   const t = useTexts();
@@ -59,7 +58,7 @@ export function WhoHolds(): ReactNode {
       <Loaded query={holders}>
         {(found) => (
           <div className="holders stack">
-            <p className="muted">{t.how(found.threshold, found.custodians.length)}</p>
+            <p className="muted">{t.how(found.threshold, found.parts)}</p>
             <Advice holders={found} onCheck={holders.retry} />
             <Rows>
               {found.custodians.map(({ id, operator, region, health }) => (

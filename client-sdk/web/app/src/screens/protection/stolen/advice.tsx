@@ -17,7 +17,7 @@ const useTexts = texts({
     first: "First secure your sign-in",
     provider: (host: string, time: string) =>
       `At ${host}, change your password and sign out everywhere. The thief may stay signed in here for up to ${time} all the same, so come back at once.`,
-    replaces: "You choose a new secret, and every key is replaced. Your things stay.",
+    replaces: "You choose a new secret. Your things stay.",
     ends: "All sharing ends. You can share again afterwards.",
     resumes: "If it is interrupted, you can finish on any device.",
     next: "Continue",
@@ -36,7 +36,7 @@ const useTexts = texts({
     first: "Sichern Sie zuerst Ihre Anmeldung",
     provider: (host: string, time: string) =>
       `Ändern Sie bei ${host} Ihr Passwort und melden Sie sich überall ab. Der Dieb kann hier trotzdem noch bis zu ${time} angemeldet bleiben. Kommen Sie also gleich zurück.`,
-    replaces: "Sie wählen ein neues Geheimnis, und alle Schlüssel werden ersetzt. Ihre Ablage bleibt.",
+    replaces: "Sie wählen ein neues Geheimnis. Ihre Ablage bleibt.",
     ends: "Alle Freigaben enden. Danach können Sie wieder teilen.",
     resumes: "Nach einer Unterbrechung können Sie auf jedem Gerät weitermachen.",
     next: "Weiter",

@@ -1,0 +1,24 @@
+import { expect, test } from "vitest";
+import { FileNames } from "../src/engine/protection/file-names.js";
+
+const DATA = "application/octet-stream";
+
+test.each([
+  [{ name: "Passport", type: "image/png", file: "scan.png" }, "Passport.png"],
+  [{ name: "scan.PNG", type: "image/png", file: "scan.png" }, "scan.png"],
+  [{ name: "Date of birth", type: "text/plain; charset=utf-8" }, "Date of birth.txt"],
+  [{ name: "../..\\etc/x", type: DATA, file: "a.b/../c" }, "_.._etc_x"],
+  [{ name: "..", type: DATA }, "_"],
+  [{ name: "", type: DATA }, "_"],
+  [{ name: "nul", type: "text/plain" }, "_nul.txt"],
+  [{ name: "C:bill\u202Efdp\n. ", type: DATA }, "C_bill_fdp_"],
+  [{ name: "😀".repeat(500), type: DATA }, "😀".repeat(48)],
+])("FileName_OfCard%#_IsSafe", (card, expected) => {
+  expect(new FileNames().take(card)).toBe(expected);
+});
+
+test("FileName_ThatAFileSystemTakesForAnother_GetsANumber", () => {
+  const names = new FileNames();
+  const taken = ["é", "É", "e\u0301", "é (2)", "é (4)", "é"].map((name) => names.take({ name, type: "text/plain" }));
+  expect(taken).toEqual(["é.txt", "É (2).txt", "é (3).txt", "é (2) (2).txt", "é (4).txt", "é (5).txt"]);
+});
