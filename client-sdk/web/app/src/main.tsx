@@ -1,7 +1,7 @@
 import { createRoot } from "react-dom/client";
 import { type Problem, problemOf } from "./engine/problem.js";
 import { accentsOf } from "./page/accent.js";
-import { startEngine } from "./page/engine.js";
+import { startEngine, stopEngine } from "./page/engine.js";
 import { startLanguage } from "./page/language.js";
 import { FOR_OTHER_TAB, Login } from "./page/login.js";
 import { SiteContext } from "./page/site.js";
@@ -51,6 +51,7 @@ async function loadSettings(): Promise<Settings> {
 /** Another tab has signed out, or has signed in somebody else. Nothing of this person may stay on the screen. */
 async function reloadIfAnother(login: Login, subject: string | undefined): Promise<void> {
   if ((await login.user())?.subject !== subject) {
+    stopEngine();
     location.reload();
   }
 }

@@ -1,6 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { VaultClient } from "../../sdk/src/vault/index.js";
+import { Line } from "../../sdk/test/harness/line.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { drawRoot } from "../src/engine/root.js";
 import { useApp } from "./harness/app.js";
@@ -107,4 +108,20 @@ test("KeepKey_InAnAppWithoutAVault_ComesBackByteForByte", async () => {
   const [download] = await Promise.all([tab.page.waitForEvent("download"), tab.press("Download my key")]);
   expect(new Uint8Array(await readFile(await download.path()))).toEqual(key);
   await tab.inspect("key-is-back");
+});
+
+test("FirstUse_AfterADeletionThatMissedANode_MakesAFreshStartBesideTheRemains", async () => {
+  const person = new Person();
+  const custody = await person.custody({ fetch: new Line().cut(["node-5"], "Delete").fetch });
+  await custody.enroll(drawRoot(), SECRET);
+  expect((await custody.delete(await custody.recover(SECRET))).remaining).toEqual(["node-5"]);
+
+  const tab = await arrive(person);
+  await tab.chooseSecret(NEW_SECRET, "Create my vault");
+  await tab.seesHeading("Remains of an earlier key are in the way");
+  await tab.press(/I have neither secret nor key file/);
+  await tab.press("Begin again");
+  await tab.chooseSecret(NEW_SECRET, "Create my vault");
+  await tab.press("Lock");
+  await tab.sees("Type the secret of fresh start 1");
 });

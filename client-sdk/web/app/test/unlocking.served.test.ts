@@ -8,6 +8,7 @@ import { realm } from "../../sdk/test/harness/user.js";
 import { drawRoot } from "../src/engine/root.js";
 import { useApp } from "./harness/app.js";
 import { Person, SECRET } from "./harness/person.js";
+import { choose, file } from "./harness/things.js";
 
 const app = useApp();
 
@@ -138,4 +139,46 @@ test("OpenVault_IdleOfflineAndSignedOutInAnotherTab_LocksAndCostsNoAttempt", asy
   await second.visit();
   await second.press("Sign out");
   await tab.sees("New here?");
+  await second.sees("On a shared computer, also sign out at");
+  await tab.press("Sign in");
+  await tab.page.locator("input[name=password]").waitFor();
+});
+
+test("Unlock_TheConfirmOfTheLastAttemptIsLost_KeepsTheKeyUntilTheCustodiansHaveItAgain", async () => {
+  const [person, root] = [new Person(), drawRoot()];
+  const custody = await person.custody({ maxAttempts: 2 });
+  await custody.enroll(root, SECRET);
+  const tab = await app.newDevice();
+  await tab.visit();
+  await tab.signIn(person);
+  await tab.sees("You have 2 attempts");
+  await expect(custody.recover("typed on another device")).rejects.toThrow("wrong");
+  await tab.page.context().route(/\/Confirm$/, (route) => route.abort());
+
+  await tab.fill("Your secret", SECRET);
+  await tab.sees("This is your last attempt");
+  await tab.press("Unlock");
+  await tab.seesHeading("Keep this page open");
+  expect((await custody.describe()).isExhausted).toBe(true);
+  await tab.inspect("endangered");
+  await tab.page.context().unrouteAll();
+  await tab.press("Try again");
+
+  await tab.seesHeading("My things");
+  expect((await custody.recover(SECRET)).privateKey).toEqual(root);
+});
+
+test("OpenVault_IdleWhileAnUploadHangs_LocksAtTheFirstInputAndSaysWhatWasNotStored", async () => {
+  const person = new Person();
+  await person.settleIn();
+  const tab = await (await app.newDevice()).enter(person);
+  await tab.page.context().route(/\/Upload$/, () => undefined);
+  await Promise.all([tab.page.waitForRequest(/\/Upload$/), choose(tab, "Add files", file("letter.txt", "Dear"))]);
+
+  await tab.page.clock.setSystemTime(Date.now() + 16 * 60_000);
+  await tab.page.keyboard.press("Shift");
+  await tab.seesHeading("Unlock your vault");
+
+  await tab.unlock();
+  await tab.sees("One file may not have been stored");
 });

@@ -1,4 +1,4 @@
-import { hintsAfterWrong, type RecoverOptions, throwIfWeak } from "@custodian/client/custody";
+import { type AccountDescription, hintsAfterWrong, type RecoverOptions, throwIfWeak } from "@custodian/client/custody";
 import type { VaultClient, VaultOptions } from "@custodian/client/vault";
 import type { Account } from "./account.js";
 import { ProblemError, problemOf } from "./problem.js";
@@ -19,7 +19,10 @@ export async function loadVaultClient(): Promise<typeof VaultClient> {
 export class Entrance {
   #key: HeldKey | undefined;
   #session: Session | undefined;
-  #hasOtherKeys = false;
+  /** What the custodians said last. */
+  #found: AccountDescription | undefined;
+  /** The secret, only while the key is endangered. */
+  #secret: string | undefined;
 
   /** @param onOpen It runs before the page hears that the key is back. The session is undefined if the app has no vault. */
   constructor(
@@ -38,7 +41,16 @@ export class Entrance {
   /** Forgets the key, and asks the servers where the person stands. It costs no attempt. */
   async look(): Promise<void> {
     this.forget();
+    this.#show({ name: "looking" });
     this.#show(await this.#findStage().catch((thrown: unknown) => ({ name: "unknown", problem: problemOf(thrown) }) as const));
+  }
+
+  /** Shows the attempts and the wait as they are now, unless the key has come back meanwhile. */
+  async recount(): Promise<void> {
+    const stage = await this.#findStage().catch(() => undefined);
+    if (stage?.name === "locked" && !this.#key) {
+      this.#show(stage);
+    }
   }
 
   /** Throws if the custodians would not take this as a new secret. */
@@ -69,6 +81,23 @@ export class Entrance {
     return this.#withCustodians(secret, () => this.#recover(secret));
   }
 
+  /** Gives an endangered key to the custodians anew, under the same secret. That needs no attempt, and brings all of them back. */
+  async renew(): Promise<void> {
+    const [{ custody, recovered }, secret = ""] = [this.key, this.#secret];
+    return this.account.inTurn(async () => {
+      // A Confirm may have arrived although its answer was lost, and so may an earlier renewal.
+      const { absence, isExhausted } = await custody.describe();
+      if (absence) {
+        throw absence;
+      }
+      if (isExhausted) {
+        await custody.renew(recovered, secret, this.account.reporting);
+      }
+      await this.#findStage();
+      await this.#recover(secret);
+    });
+  }
+
   /** Opens the vault with the key that is back. If that fails, the key stays, so the person need not type the secret again. */
   async open(opener: Opener = async (root, options) => (await loadVaultClient()).open(root, options)): Promise<void> {
     const { key, account } = this;
@@ -97,7 +126,7 @@ export class Entrance {
   forget(): void {
     this.#session?.dispose();
     this.#key?.dispose();
-    this.#key = this.#session = undefined;
+    this.#key = this.#session = this.#secret = undefined;
   }
 
   async #findStage(): Promise<Stage> {
@@ -106,20 +135,27 @@ export class Entrance {
     if (found.absence && found.absence.name !== "RecordNotFoundError") {
       throw found.absence;
     }
-    this.#hasOtherKeys = found.leftovers.length > 0;
-    return stageOf(found, !found.record && vaultOptions ? await (await loadVaultClient()).describe(vaultOptions) : undefined, Date.now());
+    this.#found = found;
+    const vault = !found.record && vaultOptions ? await (await loadVaultClient()).describe(vaultOptions) : undefined;
+    return stageOf(found, vault, Date.now(), await this.account.restart());
   }
 
   async #recover(secret: string): Promise<void> {
     const { account } = this;
     const custody = await account.patientCustody();
     // The custodians give the attempt back only after `accept`, and a large vault opens slowly. So ask only if there is a choice.
-    const choosing: RecoverOptions = this.#hasOtherKeys ? { accept: (key) => this.fitsVault(key) } : {};
+    const choosing: RecoverOptions = this.#found?.leftovers.length ? { accept: (key) => this.fitsVault(key) } : {};
+    const isLastAttempt = this.#found?.attemptsLeft === 1;
     const recovered = await custody.recover(secret, { ...account.reporting, ...choosing });
     this.forget();
     this.#key = new HeldKey(account, custody, recovered);
     void account.busy(() => recovered.settlement);
-    await Promise.all([account.rememberRestart(), this.open()]);
+    if (isLastAttempt && (await recovered.settlement).confirmed.length < recovered.record.threshold) {
+      this.#secret = secret;
+      this.#show({ name: "endangered" });
+    } else {
+      await Promise.all([account.rememberRestart(), this.open()]);
+    }
   }
 
   /** False if the person has a vault that this key does not open. */
@@ -149,10 +185,7 @@ export class Entrance {
     try {
       await this.account.inTurn(work);
     } catch (thrown) {
-      const stage = await this.#findStage().catch(() => undefined);
-      if (stage?.name === "locked") {
-        this.#show(stage);
-      }
+      await this.recount();
       const problem = problemOf(thrown);
       throw new ProblemError(problem.kind === "custody.wrongSecret" ? { ...problem, hints: hintsAfterWrong(secret) } : problem);
     }

@@ -34,18 +34,16 @@ export class Rescue {
   /** It costs no attempt. */
   async keys(): Promise<KeptKeys> {
     const { firstCustody } = this.account;
-    const [first, found] = await Promise.all([firstCustody.describe(), firstCustody.describeRestarts()]);
-    if (first.absence?.name !== "RecordNotFoundError") {
-      found.set(0, first);
-    }
-    const unknown = [...found.values()].find(({ absence }) => absence)?.absence;
+    const all = await Promise.all(NUMBERS.map((number) => (number ? firstCustody.forRestart(number) : firstCustody).describe()));
+    const unknown = all.find(({ absence }) => absence && absence.name !== "RecordNotFoundError")?.absence;
     if (unknown) {
       throw unknown;
     }
     return {
       present: await this.account.restart(),
-      kept: NUMBERS.filter((number) => found.has(number)).map((number) => ({ number, created: found.get(number)?.record?.created })),
-      free: NUMBERS.filter((number) => !found.has(number)),
+      kept: all.flatMap(({ record }, number) => (record ? [{ number, created: record.created }] : [])),
+      // The remains of a record open nothing, and still keep an enrolment out.
+      free: all.flatMap(({ record, leftovers }, number) => (record || leftovers.length > 0 ? [] : [number])),
     };
   }
 

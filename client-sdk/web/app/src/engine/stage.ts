@@ -12,6 +12,8 @@ export type Stage =
   /** The person has a vault, and these custodians keep no key for it. */
   | { readonly name: "keyless" }
   | Locked
+  /** The key is back by the last attempt, and the custodians have not given that back. This tab may have the only copy. */
+  | { readonly name: "endangered" }
   /** The key is back, and the vault does not open. */
   | { readonly name: "troubled"; readonly problem: Problem }
   | { readonly name: "open" };
@@ -25,10 +27,12 @@ export interface Locked {
   readonly waitUntil: number;
   /** Attempts that this browser did not make. */
   readonly foreignAttempts: number;
+  /** The number of the fresh start, or 0. */
+  readonly restart: number;
 }
 
 /** @param vault Undefined if the app has no vault. It counts only if the custodians keep no key. */
-export function stageOf(account: AccountDescription, vault: VaultDescription | undefined, now: number): Stage {
+export function stageOf(account: AccountDescription, vault: VaultDescription | undefined, now: number, restart = 0): Stage {
   const { record, attemptsLeft, isExhausted, delayMs } = account;
   if (!record) {
     return { name: vault && isInUse(vault, now) ? "keyless" : "new" };
@@ -41,6 +45,7 @@ export function stageOf(account: AccountDescription, vault: VaultDescription | u
     isExhausted,
     waitUntil: delayMs > 0 ? now + delayMs : 0,
     foreignAttempts,
+    restart,
   };
 }
 

@@ -11,6 +11,9 @@ import { Store } from "./store.js";
 
 export type RemoteEngine = { readonly [Feature in keyof Engine]: Remote<Engine[Feature]> };
 
+/** How many files were waiting when the app was locked. */
+export const notStored = new Store(0);
+
 const topics = new Store(AT_FIRST);
 let running: { readonly remote: RemoteEngine; stop(): void; restart(): void } | undefined;
 
@@ -33,7 +36,10 @@ export function startEngine(settings: Settings, user: OpenIdUser): void {
   const { port1: listening, port2: telling } = new MessageChannel();
   listening.onmessage = ({ data: [name, value] }: MessageEvent<[keyof Topics, unknown]>) => topics.set({ ...topics.get(), [name]: value });
   const fail = (thrown: unknown): void => topics.set({ ...AT_FIRST, stage: { name: "unknown", problem: problemOf(thrown) } });
-  worker.onerror = () => fail(new Error("the app's worker did not load"));
+  worker.onerror = () => {
+    stopEngine();
+    fail(new Error("the app's worker has failed"));
+  };
   running = {
     remote,
     restart: () => startEngine(settings, user),
@@ -55,7 +61,19 @@ export function startEngine(settings: Settings, user: OpenIdUser): void {
 
 /** Ends the worker with all its keys, and starts one that has none. */
 export function lock(): void {
+  notStored.set(notStored.get() + countUnkept(topics.get().transfers));
   running?.restart();
+}
+
+/** Ends the worker for good. Do this before a reload: a person can refuse that. */
+export function stopEngine(): void {
+  running?.stop();
+  topics.set(AT_FIRST);
+}
+
+/** The files to store that only the worker knows of. */
+export function countUnkept(transfers: Topics["transfers"]): number {
+  return transfers?.open.filter(({ isUpload, isKept }) => isUpload && !isKept).length ?? 0;
 }
 
 export function useTopic<Name extends keyof Topics>(name: Name): Topics[Name] {

@@ -1,27 +1,34 @@
 /** What the app does by itself while a person is signed in. */
-import { useEffect } from "react";
+import { useEffect, useEffectEvent } from "react";
 import { lock, useTopic } from "./engine.js";
 
 const IDLE_MS = 15 * 60_000;
 const SIGNS_OF_LIFE = ["pointerdown", "keydown", "wheel", "focusin"];
 
-/** Locks after 15 minutes without input, unless work is running. It goes by the clock, because timers stand still in a closed laptop. */
+/**
+ * Locks after 15 minutes without input. It goes by the clock, because timers stand still in a closed laptop. Work that is running may end
+ * first, but then any input locks: whoever comes may be somebody else.
+ */
 export function useIdleLock(hasKey: boolean): void {
   const isBusy = useTopic("busy") > 0;
+  const lockUnlessBusy = useEffectEvent(() => (isBusy ? undefined : lock()));
   useEffect(() => {
-    if (!hasKey || isBusy) {
+    if (!hasKey) {
       return undefined;
     }
     let lastInput = Date.now();
-    const check = (): void => {
-      if (Math.abs(Date.now() - lastInput) >= IDLE_MS) {
+    const isOverdue = (): boolean => Math.abs(Date.now() - lastInput) >= IDLE_MS;
+    function check(): void {
+      if (isOverdue()) {
+        lockUnlessBusy();
+      }
+    }
+    function noteInput(): void {
+      if (isOverdue()) {
         lock();
       }
-    };
-    const noteInput = (): void => {
-      check();
       lastInput = Date.now();
-    };
+    }
     const ended = new AbortController();
     SIGNS_OF_LIFE.forEach((name) => addEventListener(name, noteInput, { capture: true, passive: true, signal: ended.signal }));
     document.addEventListener("visibilitychange", check, { signal: ended.signal });
@@ -30,12 +37,13 @@ export function useIdleLock(hasKey: boolean): void {
       ended.abort();
       clearInterval(timer);
     };
-  }, [hasKey, isBusy]);
+  }, [hasKey]);
 }
 
-/** Makes the browser ask before it leaves the page while work is running. */
+/** Makes the browser ask before it leaves the page while work is running, or while it may have the only copy of the key. */
 export function useLeaveWarning(): void {
-  const isBusy = useTopic("busy") > 0;
+  const [busy, stage] = [useTopic("busy"), useTopic("stage")];
+  const isBusy = busy > 0 || stage.name === "endangered";
   useEffect(() => {
     const warn = (event: Event): void => event.preventDefault();
     if (isBusy) {

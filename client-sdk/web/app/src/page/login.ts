@@ -6,6 +6,7 @@ import { loginOf, type Settings } from "../settings/settings.js";
 export const FOR_OTHER_TAB = "#/sign-in-again";
 
 const RETURN_TO = "return-to";
+const SIGNED_OUT = "signed-out";
 
 export class Login {
   readonly #tokens: OpenIdTokens;
@@ -19,6 +20,11 @@ export class Login {
   /** Whether the provider has just sent the person back. */
   get isAnswered(): boolean {
     return this.#tokens.isAnswer(location.href);
+  }
+
+  /** Whether somebody has signed out in this tab. */
+  get isSignedOut(): boolean {
+    return sessionStorage.getItem(SIGNED_OUT) !== null;
   }
 
   /** Leaves the page for the provider's. The person comes back to the same place, also if that is a business's link. */
@@ -50,6 +56,7 @@ export class Login {
 
   async end(): Promise<void> {
     await this.#tokens.logOut();
+    sessionStorage.setItem(SIGNED_OUT, "yes");
     this.#otherTabs.postMessage(undefined);
   }
 

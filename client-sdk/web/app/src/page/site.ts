@@ -1,6 +1,7 @@
 import type { OpenIdUser } from "@custodian/client/login";
 import { createContext, use, useEffect, useState } from "react";
 import type { Settings } from "../settings/settings.js";
+import { stopEngine } from "./engine.js";
 import type { Login } from "./login.js";
 
 /** What every screen may know. It does not change while the page lives. */
@@ -38,8 +39,9 @@ export function useIsLoginTooOld(): boolean {
   return isTooOld;
 }
 
-/** Signs out in all tabs. The reload ends the worker with its keys. */
+/** Signs out in all tabs. */
 export async function signOut(login: Login): Promise<void> {
+  stopEngine();
   await login.end();
   location.reload();
 }

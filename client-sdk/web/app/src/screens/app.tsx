@@ -6,6 +6,7 @@ import { useIdleLock, useLeaveWarning } from "../page/guards.js";
 import { useLocale } from "../page/language.js";
 import { FOR_OTHER_TAB } from "../page/login.js";
 import { useSite } from "../page/site.js";
+import { Endangered } from "./entrance/endangered.js";
 import { FirstTime } from "./entrance/first-time.js";
 import { Looking, Unknown } from "./entrance/looking.js";
 import { SignIn, SignInForOtherTab } from "./entrance/sign-in.js";
@@ -60,6 +61,8 @@ function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
         return <Unlock stage={stage} />;
       case "keyless":
         return <CantGetIn reason="keyless" />;
+      case "endangered":
+        return <Endangered />;
       case "troubled":
         return <Troubled problem={stage.problem} />;
       case "open":

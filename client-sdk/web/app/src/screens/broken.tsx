@@ -1,6 +1,7 @@
 import { CircleAlert } from "lucide-react";
 import { Component, type ReactNode } from "react";
 import { problemOf } from "../engine/problem.js";
+import { stopEngine } from "../page/engine.js";
 import { texts } from "../page/language.js";
 import { Button } from "../ui/button.js";
 import { Gate } from "../ui/gate.js";
@@ -39,6 +40,10 @@ export class Safety extends Component<{ children: ReactNode }, { thrown?: unknow
 
   static getDerivedStateFromError(thrown: unknown): { thrown: unknown } {
     return { thrown };
+  }
+
+  override componentDidCatch(): void {
+    stopEngine();
   }
 
   override render(): ReactNode {

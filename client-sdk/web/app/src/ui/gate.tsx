@@ -1,5 +1,5 @@
 import type { LucideIcon } from "lucide-react";
-import { type ReactNode, use } from "react";
+import { createContext, type ReactNode, use } from "react";
 import { texts } from "../page/language.js";
 import { signOut, SiteContext } from "../page/site.js";
 import { Brand, LanguageChoice } from "./brand.js";
@@ -11,6 +11,9 @@ const useTexts = texts({
   en: { signedInAs: "Signed in as", signOut: "Sign out" },
   de: { signedInAs: "Angemeldet als", signOut: "Abmelden" },
 });
+
+/** Banners that every gate inside shows above its heading. */
+export const GateBanners = createContext<ReactNode>(null);
 
 interface GateProps {
   readonly icon?: LucideIcon;
@@ -35,6 +38,7 @@ export function Gate({ icon: Icon, tone, title, heading, lead, isWide = false, c
         <LanguageChoice />
       </header>
       <main className={`card stack ${isWide ? "wide" : ""}`}>
+        {use(GateBanners)}
         {Icon && (
           <span className={`tile large ${tone ?? ""}`}>
             <Icon />

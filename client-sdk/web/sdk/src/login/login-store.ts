@@ -29,6 +29,8 @@ export interface SavedLogins {
   /** Several tabs may each have begun one. */
   readonly begun: readonly BegunLogin[];
   readonly present?: FinishedLogin;
+  /** Whether the last user has logged out. */
+  readonly isLoggedOut?: boolean;
 }
 
 /** Keeps logins over a reload. The value has a `CryptoKey`, so it cannot be written as text. */

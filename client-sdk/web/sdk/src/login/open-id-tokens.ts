@@ -63,6 +63,9 @@ export class OpenIdTokens {
   async beginLogIn(): Promise<URL> {
     const begun = { state: toBase64Url(randomBytes(32)), verifier: toBase64Url(randomBytes(32)), key: await drawLoginKey() };
     const address = await this.#provider.addressFor(begun);
+    if ((await this.#store.load())?.isLoggedOut) {
+      address.searchParams.set("max_age", "0");
+    }
     await this.#store.update((saved) => ({ ...saved, begun: [...(saved?.begun ?? []), begun].slice(-MOST_BEGUN) }));
     return address;
   }
@@ -106,10 +109,13 @@ export class OpenIdTokens {
     return !present || Date.now() - present.since >= (life - Math.min(REACH_S, life / 2)) * 1000;
   }
 
-  /** Forgets the login's key in all tabs. The user stays logged in at the provider. */
+  /**
+   * Forgets the login's key in all tabs. The next login asks the provider to check the user anew. Their session there goes on, so tell them
+   * to end it on a shared computer.
+   */
   async logOut(): Promise<void> {
     this.#kept.clear();
-    await this.#store.update(() => ({ begun: [] }));
+    await this.#store.update(() => ({ begun: [], isLoggedOut: true }));
   }
 
   /** The options for a `CustodianClient`. */

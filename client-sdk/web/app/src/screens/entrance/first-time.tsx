@@ -4,6 +4,7 @@ import { engine } from "../../page/engine.js";
 import { texts } from "../../page/language.js";
 import { useAction } from "../../page/work.js";
 import { Gate } from "../../ui/gate.js";
+import { CantGetIn } from "../later.js";
 import { NewSecret } from "./new-secret.js";
 import { RequestWaits } from "./request-waits.js";
 
@@ -23,6 +24,9 @@ const useTexts = texts({
 export function FirstTime(): ReactNode {
   const t = useTexts();
   const action = useAction();
+  if (action.problem?.kind === "custody.severalKeys") {
+    return <CantGetIn reason="remains" />;
+  }
   return (
     <Gate icon={KeyRound} title={t.title} lead={t.lead}>
       <RequestWaits />

@@ -50,10 +50,12 @@ interface SecretFormProps {
   /** Its progress and its problem are shown. */
   readonly action: Action;
   readonly onSubmit: (secret: string) => void;
+  /** The person begins to type. Another device may have used attempts since the form appeared. */
+  readonly onTyping?: () => void;
 }
 
 /** Asks for the present secret. It shows the attempts and the wait before the person types. */
-export function SecretForm({ attempts, label, isDangerous, action, onSubmit }: SecretFormProps): ReactNode {
+export function SecretForm({ attempts, label, isDangerous, action, onSubmit, onTyping }: SecretFormProps): ReactNode {
   const t = useTexts();
   const { attemptsLeft, maxAttempts, waitUntil } = attempts;
   const [secret, setSecret] = useState("");
@@ -64,6 +66,9 @@ export function SecretForm({ attempts, label, isDangerous, action, onSubmit }: S
   const canTry = waitMs === 0 && action.problem?.kind !== "custody.wrongSecret";
 
   function change(typed: string): void {
+    if (secret === "") {
+      onTyping?.();
+    }
     action.clear();
     setSecret(typed);
   }

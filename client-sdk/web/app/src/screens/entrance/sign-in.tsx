@@ -6,6 +6,7 @@ import { useSite } from "../../page/site.js";
 import { useAction } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
 import { Gate, Points } from "../../ui/gate.js";
+import { Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
 import { RequestWaits } from "./request-waits.js";
 
@@ -18,6 +19,7 @@ const useTexts = texts({
     consent: "You decide who sees what, and for how long.",
     signIn: "Sign in",
     firstTime: "New here? The same button gets you started.",
+    signedOut: (host: string) => `You are signed out here. On a shared computer, also sign out at ${host}.`,
     again: "Sign in again",
     ended: "For your safety, a sign-in lasts only a short time.",
     renewed: "You are signed in again",
@@ -31,6 +33,7 @@ const useTexts = texts({
     consent: "Sie bestimmen, wer was sieht und wie lange.",
     signIn: "Anmelden",
     firstTime: "Neu hier? Mit demselben Knopf geht es los.",
+    signedOut: (host: string) => `Hier sind Sie abgemeldet. Melden Sie sich an einem fremden Computer auch bei ${host} ab.`,
     again: "Erneut anmelden",
     ended: "Zu Ihrer Sicherheit gilt eine Anmeldung nur kurze Zeit.",
     renewed: "Sie sind wieder angemeldet",
@@ -47,6 +50,7 @@ export function SignIn({ refusal }: { refusal?: Problem }): ReactNode {
   return (
     <Gate {...(user ? { icon: LogIn, title: t.again, lead: t.ended } : { title: settings.vault ? t.vault : t.key })}>
       {!user && <Points points={points} />}
+      {!user && login.isSignedOut && <Notice>{t.signedOut(new URL(String(settings.login.issuer)).host)}</Notice>}
       <RequestWaits />
       <ProblemNotice problem={problem ?? refusal} />
       <Button look="primary" isPending={isRunning} onPress={() => run(() => login.begin())}>

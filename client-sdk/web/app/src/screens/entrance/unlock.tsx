@@ -17,6 +17,7 @@ const useTexts = texts({
   en: {
     vault: "Unlock your vault",
     key: "Get your key back",
+    restart: (number: number) => `Type the secret of fresh start ${number}.`,
     unlock: "Unlock",
     getBack: "Get my key back",
     cantGetIn: "I can't get in",
@@ -26,6 +27,7 @@ const useTexts = texts({
   de: {
     vault: "Tresor entsperren",
     key: "Schlüssel zurückholen",
+    restart: (number: number) => `Geben Sie das Geheimnis von Neubeginn ${number} ein.`,
     unlock: "Entsperren",
     getBack: "Meinen Schlüssel zurückholen",
     cantGetIn: "Ich komme nicht hinein",
@@ -49,7 +51,7 @@ export function Unlock({ stage }: { stage: Locked }): ReactNode {
     return <CantGetIn reason="asked" onBack={() => setNeedsHelp(false)} />;
   }
   return (
-    <Gate icon={LockKeyhole} title={vault ? t.vault : t.key}>
+    <Gate icon={LockKeyhole} title={vault ? t.vault : t.key} lead={stage.restart > 0 && t.restart(stage.restart)}>
       <RequestWaits />
       {stage.foreignAttempts > 0 && (
         <Notice tone="warning" title={t.foreign(stage.foreignAttempts)}>
@@ -60,6 +62,7 @@ export function Unlock({ stage }: { stage: Locked }): ReactNode {
         attempts={stage}
         label={vault ? t.unlock : t.getBack}
         action={action}
+        onTyping={() => void engine().entrance.recount()}
         onSubmit={(secret) => action.run(() => engine().entrance.unlock(secret))}
       />
       <Button look="quiet" isDisabled={action.isRunning} onPress={() => setNeedsHelp(true)}>

@@ -1,5 +1,5 @@
-import { type ReactNode, useEffect, useState } from "react";
-import { engine } from "../../page/engine.js";
+import { type ReactNode, useEffect, useState, useSyncExternalStore } from "react";
+import { engine, notStored } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
 import { texts } from "../../page/language.js";
 import { useAction, useOnce, useQuery } from "../../page/work.js";
@@ -17,6 +17,8 @@ const useTexts = texts({
     itWasMe: "That was me",
     liars: (names: string) => `Wrong answers came from ${names}`,
     liarsAdvice: "Your key came back from the other custodians, and is safe. Please tell support.",
+    notStored: (count: number) => `${count === 1 ? "One file" : `${count} files`} may not have been stored`,
+    notStoredAdvice: "The app was locked first. Look at your things, and add what is missing.",
     understood: "Understood",
     reset: "Somebody has asked to reset your vault",
     resetAdvice: (date: string) =>
@@ -32,6 +34,8 @@ const useTexts = texts({
     itWasMe: "Das war ich",
     liars: (names: string) => `Falsche Antworten kamen von ${names}`,
     liarsAdvice: "Ihr Schlüssel kam von den anderen Verwahrern zurück und ist sicher. Bitte sagen Sie es dem Support.",
+    notStored: (count: number) => `${count === 1 ? "Eine Datei wurde" : `${count} Dateien wurden`} vielleicht nicht gespeichert`,
+    notStoredAdvice: "Die App wurde vorher gesperrt. Sehen Sie in Ihrer Ablage nach und ergänzen Sie, was fehlt.",
     understood: "Verstanden",
     reset: "Jemand will Ihren Tresor zurücksetzen",
     resetAdvice: (date: string) =>
@@ -48,6 +52,7 @@ export function Banners(): ReactNode {
   return (
     <>
       <Refreshing />
+      <NotStored />
       <OfCustody />
       <OfVault />
     </>
@@ -70,6 +75,18 @@ function Refreshing(): ReactNode {
     };
   }, []);
   return <ProblemNotice problem={problem} onRetry={retry} />;
+}
+
+function NotStored(): ReactNode {
+  const t = useTexts();
+  const count = useSyncExternalStore(notStored.subscribe, notStored.get);
+  return (
+    count > 0 && (
+      <Notice tone="warning" title={t.notStored(count)} actions={<Button onPress={() => notStored.set(0)}>{t.understood}</Button>}>
+        {t.notStoredAdvice}
+      </Notice>
+    )
+  );
 }
 
 function OfCustody(): ReactNode {

@@ -1,6 +1,6 @@
 import { Lock } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import { lock, useTopic } from "../../page/engine.js";
+import { countUnkept, lock, useTopic } from "../../page/engine.js";
 import { texts } from "../../page/language.js";
 import { signOut, useSite } from "../../page/site.js";
 import { Brand, LanguageChoice } from "../../ui/brand.js";
@@ -60,7 +60,7 @@ export function Frame({ place, children }: { place: Place; children: ReactNode }
 
 function LockButton(): ReactNode {
   const t = useTexts();
-  const isBusy = useTopic("busy") > 0;
+  const isBusy = useTopic("busy") + countUnkept(useTopic("transfers")) > 0;
   const [isAsking, setIsAsking] = useState(false);
   return (
     <>

@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import { isRequest, useFragment, useRoute } from "../../page/route.js";
+import { GateBanners } from "../../ui/gate.js";
 import { Toast } from "../../ui/toast.js";
 import { UnfinishedBanner } from "../protection/unfinished-banner.js";
 import { Request } from "../request/request.js";
@@ -13,14 +14,21 @@ export function Inside(): ReactNode {
   const fragment = useFragment();
   const place = placeOf(useRoute()[0]);
   const { screen: Shown } = PLACES[place];
+  const banners = (
+    <>
+      <Banners />
+      <UnfinishedBanner />
+    </>
+  );
   return (
     <>
       {isRequest(fragment) ? (
-        <Request key={fragment} />
+        <GateBanners value={banners}>
+          <Request key={fragment} />
+        </GateBanners>
       ) : (
         <Frame place={place}>
-          <Banners />
-          <UnfinishedBanner />
+          {banners}
           <Shown />
           <Transfers />
         </Frame>

@@ -17,6 +17,7 @@ const useTexts = texts<Texts>({
         "Your secret no longer works",
         "There were too many wrong attempts. If they were not yours, change the password of your sign-in.",
       ],
+      remains: ["Remains of an earlier key are in the way", "They open nothing any more. You can make a fresh start beside them."],
       keyless: ["The custodians keep no key for your vault", "You have a vault, and nothing in it is lost. But it needs its key."],
     },
     ways: {
@@ -38,6 +39,7 @@ const useTexts = texts<Texts>({
         "Ihr Geheimnis gilt nicht mehr",
         "Es gab zu viele falsche Versuche. Waren es nicht Ihre, ändern Sie das Passwort Ihrer Anmeldung.",
       ],
+      remains: ["Reste eines früheren Schlüssels sind im Weg", "Sie öffnen nichts mehr. Sie können daneben neu beginnen."],
       keyless: [
         "Die Verwahrer haben keinen Schlüssel für Ihren Tresor",
         "Sie haben einen Tresor, und nichts darin ist verloren. Aber er braucht seinen Schlüssel.",
@@ -57,7 +59,7 @@ const useTexts = texts<Texts>({
   },
 });
 
-type Reason = "asked" | "exhausted" | "keyless";
+type Reason = "asked" | "exhausted" | "keyless" | "remains";
 type Way = keyof typeof ICONS;
 type Pair = readonly [string, string];
 

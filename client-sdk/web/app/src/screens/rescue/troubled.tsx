@@ -26,7 +26,7 @@ const useTexts = texts<Texts>({
     retry: "Try again",
     reset: "Your vault was reset",
     resetAdvice:
-      "Another vault has taken its place, and yours can come back with everything in it. If this was not you, change the password of your sign-in.",
+      "Another vault has taken its place. Yours can come back with everything in it; the other one is then set aside, and deleted after a year. If this was not you, change the password of your sign-in.",
     undo: "Bring my vault back",
     download: "Download my key",
     otherWays: "Other ways in",
@@ -50,7 +50,7 @@ const useTexts = texts<Texts>({
     retry: "Erneut versuchen",
     reset: "Ihr Tresor wurde zurückgesetzt",
     resetAdvice:
-      "Ein anderer steht an seiner Stelle. Ihrer kann mit allem Inhalt zurückkommen. Waren das nicht Sie, ändern Sie das Passwort Ihrer Anmeldung.",
+      "Ein anderer steht an seiner Stelle. Ihrer kann mit allem Inhalt zurückkommen; der andere wird dann beiseitegelegt und nach einem Jahr gelöscht. Waren das nicht Sie, ändern Sie das Passwort Ihrer Anmeldung.",
     undo: "Meinen Tresor zurückholen",
     download: "Schlüssel herunterladen",
     otherWays: "Andere Wege hinein",
