@@ -72,6 +72,14 @@ test("BankLink_OfSomebodyWithoutAnAccount_OpensOneThereUntilTheyWithdraw", async
   expect(await vault.requests.answers()).toMatchObject([{ returnAddress: await tab.control(/^Continue at/).getAttribute("href") }]);
 
   await tab.press("See what I share");
+  await tab.press("Stop sharing");
+  await tab.press("Stop sharing");
+  await tab.sees("You share nothing right now");
+  expect(await readPassport()).not.toContain("the passport of Anna");
+  await staff.page.reload();
+  expect(await staff.page.getByText("The bank may no longer read this").count()).toBe(3);
+  await tab.page.goBack();
+  await tab.sees("You have stopped sharing it since");
 });
 
 test("Request_BadLinksHostileTextsAndALostReply_ShareOnlyWhatWasAgreedAndOnce", async () => {
@@ -167,6 +175,8 @@ test("Request_BadLinksHostileTextsAndALostReply_ShareOnlyWhatWasAgreedAndOnce", 
   await tab.press("Agree and share");
   await tab.sees("Confirm this, or decline");
   await tab.page.getByLabel("I want to answer a second time").check();
+  // This time only the replies to changes are lost, so the app finds the answer by itself.
+  await tab.page.context().route("**/custodian.vault.v1.Vault/Change", (route) => route.fetch().then(() => route.abort()));
   await tab.press("Agree and share");
   await tab.seesHeading("Your answer is shared");
   await tab.inspect("request-code");
