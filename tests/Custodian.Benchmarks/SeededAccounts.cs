@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
 using System.Text;
 using Custodian.Core;
+using Custodian.Node;
 using Custodian.Node.Store;
 using Custodian.Pkcs11;
 using Custodian.Protocol.Log;
@@ -31,7 +32,7 @@ internal static class SeededAccounts
 
     internal static async Task SeedAsync(Realm realm, NodeProcess node, int count)
     {
-        await using SqliteAccountStore store = await OpenAsync(node);
+        await using NodeStore store = await OpenAsync(node);
         using var bare = new BareHsm(node, Environment.ProcessorCount);
         using ECDsa key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         using SigningKey owner = SigningKey.Create(key.ExportParameters(includePrivateParameters: true).D);
@@ -56,7 +57,7 @@ internal static class SeededAccounts
                             );
                             writes.Enqueue(
                                 store.DecidePatientlyAsync(
-                                    account,
+                                    store.RowOf(account),
                                     a =>
                                         Decision<StateAnswer>.Write(
                                             new StateAnswer(stored.State, stored.AttemptsRemaining),
@@ -82,7 +83,7 @@ internal static class SeededAccounts
     /// Opens the store. The HSM is needed only to open the node's secrets. It is closed again, because only one process at a time can use a
     /// token.
     /// </summary>
-    internal static async Task<SqliteAccountStore> OpenAsync(NodeProcess node)
+    internal static async Task<NodeStore> OpenAsync(NodeProcess node)
     {
         BareHsm.UseToken(node);
         using var pin = new HsmPin(File.ReadAllBytes(Path.Combine(node.Folder, "pin")));
@@ -96,12 +97,15 @@ internal static class SeededAccounts
             CancellationToken.None
         );
         await using ServiceProvider metering = new ServiceCollection().AddMetrics().BuildServiceProvider();
-        return await SqliteAccountStore.OpenAsync(
-            new SqliteStoreOptions { Path = node.DatabaseFile, BatchSize = RowsPerCommit },
+        return await NodeStore.OpenAsync(
+            NodeDatabase.Options(node.DatabaseFile) with
+            {
+                BatchSize = RowsPerCommit,
+            },
             hsm,
-            new StoreMetrics(metering.GetRequiredService<IMeterFactory>()),
+            new StoreMetrics(metering.GetRequiredService<IMeterFactory>().Create(NodeMeter.Name)),
             TimeProvider.System,
-            NullLogger<SqliteAccountStore>.Instance
+            NullLogger<NodeStore>.Instance
         );
     }
 

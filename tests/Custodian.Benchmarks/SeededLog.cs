@@ -13,7 +13,7 @@ internal static class SeededLog
     internal static async Task SeedAsync(Realm realm, NodeProcess node, int accounts, int entries)
     {
         await SeededAccounts.SeedAsync(realm, node, accounts);
-        await using SqliteAccountStore store = await SeededAccounts.OpenAsync(node);
+        await using NodeStore store = await SeededAccounts.OpenAsync(node);
         AccountId[] all =
         [
             .. Enumerable.Range(0, accounts).Select(i => SeededAccounts.NamesOf(realm, SeededAccounts.SubjectOf(i)).Account),

@@ -11,6 +11,7 @@ public sealed class LayersTests
         Layers.AssertOrdered(
             typeof(ServiceProfile).Assembly,
             "Custodian.Server",
+            "Files",
             "Settings",
             "Tls",
             "Tokens",
@@ -19,6 +20,7 @@ public sealed class LayersTests
             "Health",
             "Metrics",
             "Data",
+            "Restore",
             "Log",
             "Host"
         );
@@ -43,11 +45,30 @@ public sealed class LayersTests
     public void Server_References_NeitherHsmNorCustodyRules() => Layers.AssertKnowsNoCustody(typeof(ServiceProfile).Assembly);
 
     [Fact]
+    public void Driver_InServerAndNode_IsNamedOnlyInItsFolder()
+    {
+        string[] driver = ["Microsoft.Data.Sqlite", "SQLitePCL"];
+        Layers.AssertUsedOnlyIn(typeof(ServiceProfile).Assembly, driver, "Custodian.Server.Data.Sqlite");
+        Layers.AssertUsedOnlyIn(typeof(CustodyService).Assembly, driver);
+    }
+
+    [Fact]
+    public void DatabaseFile_InTheNode_IsKnownOnlyToBackupAndVerify() =>
+        Layers.AssertUsedOnlyIn(
+            typeof(CustodyService).Assembly,
+            ["Custodian.Server.Data.Sqlite"],
+            "Custodian.Node.Backup",
+            "Custodian.Node.Verify"
+        );
+
+    [Fact]
     public void Node_Folders_UseLowerOnesOnly() =>
         Layers.AssertOrdered(
             typeof(CustodyService).Assembly,
             "Custodian.Node",
             "Store",
+            "Verify",
+            "Backup",
             "Log",
             "Witnessing",
             "Calls",

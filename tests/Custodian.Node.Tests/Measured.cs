@@ -9,7 +9,7 @@ internal sealed class Measured : IDisposable
     private readonly ConcurrentQueue<(string What, double Value)> _all = [];
     private readonly MeterListener _listener = new();
 
-    internal Measured(IMeterFactory meters, string name = StoreMetrics.MeterName)
+    internal Measured(IMeterFactory meters, string name = NodeMeter.Name)
     {
         Meter meter = meters.Create(name);
         _listener.InstrumentPublished = (instrument, listener) =>

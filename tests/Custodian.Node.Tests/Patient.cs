@@ -19,7 +19,7 @@ internal static class Patient
         from limit in (string[])["handshake", "headers", "keep_alive", "ping_answer"]
         select $"limits:{limit}_s={Seconds}";
 
-    internal static SqliteStoreOptions Store(string path) => new() { Path = path, BusyTimeout = Patience.Limit };
+    internal static DatabaseOptions Store(string path) => NodeDatabase.Options(path) with { BusyTimeout = Patience.Limit };
 
     /// <summary>Opens a connection to a database, as another program would.</summary>
     internal static SqliteConnection Connect(string path)

@@ -34,4 +34,10 @@ internal static class Layers
         Assert.DoesNotContain(assembly.GetReferencedAssemblies(), used =>
             used.Name is "Custodian.Core" or "Custodian.Pkcs11" or "custodian"
         );
+
+    /// <summary>Fails if a type outside the allowed folders of a project uses one of the namespaces.</summary>
+    internal static void AssertUsedOnlyIn(Assembly assembly, string[] used, params string[] allowed) =>
+        Assert.DoesNotContain(Types.InAssembly(assembly).That().HaveDependencyOnAny(used).GetTypes(), type =>
+            !allowed.Contains(type.Namespace)
+        );
 }

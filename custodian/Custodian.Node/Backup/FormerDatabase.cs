@@ -1,4 +1,5 @@
 using System.Globalization;
+using Custodian.Server.Data.Sqlite;
 using Custodian.Server.Files;
 
 namespace Custodian.Node.Backup;
@@ -14,14 +15,14 @@ internal sealed class FormerDatabase : IDisposable
     private readonly string _path;
 
     /// <summary>Null if there is no database, or it cannot be opened.</summary>
-    private readonly SqliteConnection? _connection;
+    private readonly SqliteFile? _sql;
     private readonly bool _isHeld;
 
     /// <summary>Whether the database had a write-ahead log and was not moved yet.</summary>
     private bool _lacksLog;
 
-    private FormerDatabase(string path, SqliteConnection? connection, string? unread) =>
-        (_path, _connection, _isHeld, Unread) = (path, connection, unread is null, unread);
+    private FormerDatabase(string path, SqliteFile? sql, string? unread) =>
+        (_path, _sql, _isHeld, Unread) = (path, sql, unread is null, unread);
 
     /// <summary>Why a part of it could not be read, for the operator. Null if all was read.</summary>
     internal string? Unread { get; private set; }
@@ -34,48 +35,44 @@ internal sealed class FormerDatabase : IDisposable
     /// <returns>Null if another process uses it.</returns>
     internal static FormerDatabase? TryHold(string path)
     {
-        SqliteConnection? connection = null;
+        SqliteFile? sql = null;
         try
         {
-            connection = File.Exists(path) ? SqliteConnections.Open(new SqliteStoreOptions { Path = path, BusyTimeout = Patience }) : null;
-            bool hadLog = connection?.LockExclusively() ?? false;
-            return new FormerDatabase(path, connection, null) { _lacksLog = hadLog };
+            sql = File.Exists(path) ? SqliteFile.Open(path, Patience) : null;
+            bool hadLog = sql?.LockExclusively() ?? false;
+            return new FormerDatabase(path, sql, null) { _lacksLog = hadLog };
         }
-        catch (SqliteException held) when (held.SqliteErrorCode is SQLitePCL.raw.SQLITE_BUSY or SQLitePCL.raw.SQLITE_LOCKED)
+        catch (StorageException held) when (held.Driver is { IsHeld: true })
         {
-            connection?.Dispose();
+            sql?.Dispose();
             return null;
-        }
-        catch (SqliteException damaged)
-        {
-            return new FormerDatabase(path, connection, SqliteFaults.Translate(damaged, path).Message);
         }
         catch (StorageException unreadable)
         {
-            return new FormerDatabase(path, null, unreadable.Message);
+            return new FormerDatabase(path, sql, unreadable.Message);
         }
     }
 
     /// <summary>Reads which node the database belongs to.</summary>
     /// <exception cref="StorageException">There is no database, or it cannot be read.</exception>
     internal NodeIdentity ReadIdentity() =>
-        _connection is null
+        _sql is null
             ? throw new StorageException(StorageFault.Unavailable, Unread ?? $"there is no database {_path}")
-            : NodeDatabase.ReadIdentity(_connection, _path);
+            : NodeDatabase.ReadIdentity(_sql);
 
     /// <summary>Reads the accounts with destroyed records, with their row names.</summary>
     /// <param name="secrets">The secrets of the database's node. The caller disposes them.</param>
     internal IEnumerable<(byte[] Row, Account Known)> ReadTombstones(NodeSecrets secrets)
     {
-        if (_connection is null)
+        if (_sql is null)
         {
             yield break;
         }
 
-        using AccountReader? reader = Try(() => new AccountReader(_connection, secrets, new BodyCache(0)));
-        foreach (byte[] row in reader is null ? [] : Rows(_connection))
+        var reader = new AccountReader(_sql, secrets, new BodyCache(0));
+        foreach (byte[] row in ReadRows(_sql))
         {
-            if (Try(() => reader!.Load(row).Account) is { } known)
+            if (Try(() => reader.Load(row).Account) is { } known)
             {
                 yield return (row, known);
             }
@@ -96,7 +93,7 @@ internal sealed class FormerDatabase : IDisposable
         if (!_isHeld)
         {
             // When SQLite closes the database, it removes the log by its name. After the renaming, that would be the new database's log.
-            _connection?.Dispose();
+            _sql?.Dispose();
         }
 
         string aside = string.Create(CultureInfo.InvariantCulture, $"{_path}.before-{time.GetUtcNow():yyyyMMdd'T'HHmmss'.'fff'Z'}");
@@ -106,7 +103,7 @@ internal sealed class FormerDatabase : IDisposable
             DurableFile.Link(_path, aside);
         }
 
-        string[] left = [.. SqliteConnections.Companions.Where(c => File.Exists(_path + c))];
+        string[] left = [.. DatabaseFiles.Companions.Where(c => File.Exists(_path + c))];
         Array.ForEach(left, c => DurableFile.Link(_path + c, aside + c));
         DurableFile.SyncFolderOf(_path);
         Array.ForEach(left, c => File.Delete(_path + c));
@@ -120,33 +117,31 @@ internal sealed class FormerDatabase : IDisposable
         if (_lacksLog)
         {
             _lacksLog = false;
-            RestoreLog(_connection!);
+            RestoreLog(_sql!);
         }
 
-        _connection?.Dispose();
+        _sql?.Dispose();
     }
 
-    private static void RestoreLog(SqliteConnection connection)
+    private static void RestoreLog(SqliteFile sql)
     {
         try
         {
-            connection.RollBackIfOpen();
-            connection.Run("PRAGMA journal_mode = WAL");
+            sql.RollBackIfOpen();
+            sql.UseWriteAheadLog();
         }
-        catch (SqliteException)
+        catch (StorageException)
         {
             // Another process has opened the database, or the disk is full. The node does the same when it starts.
         }
     }
 
-    private List<byte[]> Rows(SqliteConnection connection)
+    private List<byte[]> ReadRows(Sql sql)
     {
         List<byte[]> rows = [];
         Try(() =>
         {
-            connection.ForEach("SELECT row FROM accounts WHERE tombstones <> x'' OR forgotten_generation <> 0", found =>
-                rows.Add(found.Blob(0))
-            );
+            sql.ForEach("SELECT row FROM accounts WHERE tombstones <> x'' OR forgotten_generation <> 0", found => rows.Add(found.Blob(0)));
             return rows;
         });
         return rows;
@@ -158,10 +153,6 @@ internal sealed class FormerDatabase : IDisposable
         try
         {
             return read();
-        }
-        catch (SqliteException damaged)
-        {
-            Unread ??= SqliteFaults.Translate(damaged, _path).Message;
         }
         catch (StorageException refused)
         {

@@ -1,5 +1,5 @@
+using Custodian.Server.Data.Sqlite;
 using Custodian.Server.Files;
-using Custodian.Server.Log;
 
 namespace Custodian.Node.Backup;
 
@@ -15,11 +15,11 @@ internal sealed class StagedCopy : IDisposable
     private StagedCopy(string target)
     {
         _target = target;
-        Options = new SqliteStoreOptions { Path = target + Suffix };
+        Options = NodeDatabase.Options(target + Suffix);
     }
 
     /// <summary>The options to open the copy.</summary>
-    internal SqliteStoreOptions Options { get; }
+    internal DatabaseOptions Options { get; }
 
     /// <summary>Copies the backup to the folder of the database.</summary>
     /// <param name="target">The node's database, which may not exist.</param>
@@ -38,7 +38,7 @@ internal sealed class StagedCopy : IDisposable
         try
         {
             DurableFile.CopyPrivately(from, staged.Options.Path);
-            foreach (string part in SqliteConnections.Logs.Where(c => File.Exists(from + c)))
+            foreach (string part in DatabaseFiles.Logs.Where(c => File.Exists(from + c)))
             {
                 DurableFile.CopyPrivately(from + part, staged.Options.Path + part);
             }
@@ -56,42 +56,25 @@ internal sealed class StagedCopy : IDisposable
     /// <param name="secrets">The secrets of the copy's node. The caller disposes them.</param>
     /// <param name="first">The list of keys for a copy of an older schema without such a list.</param>
     /// <exception cref="StorageException">The copy has a newer schema, or cannot be written.</exception>
-    internal void UpgradeAndMark(NodeSecrets secrets, KeyList first) =>
-        Change(connection =>
-        {
-            SqliteAccountStore.Upgrade(connection, secrets, first, TimeProvider.System);
+    internal void UpgradeAndMark(NodeSecrets secrets, KeyList first)
+    {
+        using Sql sql = Options.OpenWriter();
+        NodeSchema.Upgrade(sql, secrets, first, TimeProvider.System);
 
-            // A copy that a store has opened before must be marked too, because its newer records are not limited yet.
-            RestoredCopy.Mark(connection, copiedMs: 0);
-        });
+        // A copy that a store has opened before must be marked too, because its newer records are not limited yet.
+        NodeRestore.MarkCopy(sql, copiedMs: 0);
+    }
 
     /// <summary>Lets the copy's audit log go on although entries are damaged or missing.</summary>
     /// <param name="secrets">The secrets of the copy's node. The caller disposes them.</param>
     /// <exception cref="StorageException">Too many entries are missing, or the copy cannot be read or written.</exception>
-    internal void TakeLogAsItStands(NodeSecrets secrets) =>
-        Change(connection =>
-        {
-            NodeId node = NodeDatabase.ReadIdentity(connection, Options.Path).Node;
-            using var audit = new AuditWriter(connection, node, secrets, TimeProvider.System);
-            var log = new DamagedLog(connection, "audit", "entry", "mac", "chain");
-            log.Tidy();
-            log.TakeAsItStands(
-                () => audit.Continue(LogTables.ReadCheckpoint(connection), awaitsAcceptance: true).Id,
-                blocks => LogTables.WriteBlocks(connection, secrets, first: 0, blocks)
-            );
-        });
-
-    private void Change(Action<SqliteConnection> change)
+    internal void TakeLogAsItStands(NodeSecrets secrets)
     {
-        try
-        {
-            using SqliteConnection connection = SqliteConnections.OpenWriter(Options);
-            change(connection);
-        }
-        catch (SqliteException failure)
-        {
-            throw SqliteFaults.Translate(failure, Options.Path);
-        }
+        using Sql sql = Options.OpenWriter();
+        var restore = new NodeRestore(NodeDatabase.ReadIdentity(sql).Node, secrets, TimeProvider.System);
+        var log = new AuditTable(secrets);
+        log.Tidy(sql);
+        log.TakeAsItStands(sql, () => restore.BeginEpoch(sql, lastEpoch: 0, awaitsAcceptance: true));
     }
 
     /// <summary>Replaces the database by the copy.</summary>
@@ -119,20 +102,13 @@ internal sealed class StagedCopy : IDisposable
     /// <summary>Moves the write-ahead log into the copy and removes it.</summary>
     private void MakeOneFile()
     {
-        try
-        {
-            using SqliteConnection connection = SqliteConnections.Open(Options);
-            connection.Run("PRAGMA journal_mode = DELETE");
-        }
-        catch (SqliteException failure)
-        {
-            throw SqliteFaults.Translate(failure, Options.Path);
-        }
+        using var copy = SqliteFile.Open(Options.Path);
+        copy.MakeOneFile();
     }
 
     private void Clear()
     {
         File.Delete(Options.Path);
-        Array.ForEach(SqliteConnections.Companions, c => File.Delete(Options.Path + c));
+        Array.ForEach(DatabaseFiles.Companions, c => File.Delete(Options.Path + c));
     }
 }

@@ -13,11 +13,11 @@ internal static class CustodyServices
 {
     /// <summary>
     /// Registers the custody service and <c>grpc.health.v1.Health</c>. The server must register IHsm, AccessCheck, and its store as
-    /// INodeStore, IAccountStore and IWitnessedStore itself. It can register CallLimits and a TimeProvider to replace the defaults.
+    /// NodeStore and ServerStore itself. It can register CallLimits and a TimeProvider to replace the defaults.
     /// </summary>
     internal static IServiceCollection AddCustodyService(this IServiceCollection services, NodeProfile profile, TimeSpan? maxWait = null)
     {
-        var service = new ServiceProfile(CustodyService.FullName, Refusals.Domain, StoreMetrics.MeterName);
+        var service = new ServiceProfile(CustodyService.FullName, Refusals.Domain, NodeMeter.Name);
         services.AddCalls(maxWait is { } wait ? service with { LongestWait = wait } : service);
         services.AddHealthService();
         services.TryAddSingleton<HsmLimits>();

@@ -14,7 +14,7 @@ internal sealed class DepositFlow(
     NodeProfile profile,
     IHsm hsm,
     HsmQueue queue,
-    IAccountStore store,
+    NodeStore store,
     WriteRate writes,
     HsmCallMetrics metrics,
     TimeProvider time

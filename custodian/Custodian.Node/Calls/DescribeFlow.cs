@@ -5,7 +5,7 @@ using Google.Protobuf;
 namespace Custodian.Node.Calls;
 
 /// <summary>Describe (protocol.md section 11): returns the account's records and tombstones.</summary>
-internal sealed class DescribeFlow(NodeProfile profile, IAccountStore store, TimeProvider time)
+internal sealed class DescribeFlow(NodeProfile profile, NodeStore store, TimeProvider time)
 {
     internal async Task<Outcome<DescribeResponse>> ExecuteAsync(DescribeRequest wire, Caller caller, CallScope scope)
     {

@@ -15,7 +15,7 @@ internal sealed class EvaluateFlow(
     NodeProfile profile,
     IHsm hsm,
     HsmQueue queue,
-    IAccountStore store,
+    NodeStore store,
     WitnessedLog auditLog,
     WriteRate writes,
     HsmCallMetrics metrics,
@@ -84,7 +84,7 @@ internal sealed class EvaluateFlow(
         try
         {
             Decision<StateAnswer> decision = await store.DecidePatientlyAsync(
-                account,
+                store.RowOf(account),
                 now => EvaluateRule.Refund(now, call.Record, call.Attempt, grant.Sequence),
                 CancellationToken.None
             );

@@ -10,7 +10,7 @@ namespace Custodian.Node.Calls;
 /// <summary>
 /// History (docs/spec/audit-log.md): a user's own entries of the audit log, with the proof that they are in it. Changes nothing.
 /// </summary>
-internal sealed class HistoryFlow(NodeProfile profile, IHsm hsm, HsmQueue queue, INodeStore store, WitnessedLog witnessed)
+internal sealed class HistoryFlow(NodeProfile profile, IHsm hsm, HsmQueue queue, NodeStore store, WitnessedLog witnessed)
 {
     private const int MostStatements = 10_000;
 
@@ -21,12 +21,7 @@ internal sealed class HistoryFlow(NodeProfile profile, IHsm hsm, HsmQueue queue,
         AccountId account = profile.AccountOf(caller, wire.SetId);
         long before = RequestParser.History(wire);
         ReadOnlyMemory<byte> row = store.RowOf(account);
-        HistoryPage page = await HistoryPage.ReadAsync(
-            witnessed.Best,
-            before,
-            (below, count) => store.ReadHistoryAsync(row, below, count, scope.Waiting),
-            scope.Waiting
-        );
+        HistoryPage page = await HistoryPage.ReadAsync(store, witnessed.Best, before, row, scope.Waiting);
         var response = new HistoryResponse
         {
             Checkpoint = page.Log.Note.ToString(),

@@ -8,14 +8,7 @@ namespace Custodian.Node.Calls;
 /// <summary>
 /// Prepare (protocol.md section 11): makes a key in the HSM and returns it sealed. The node stores nothing, so a crash leaves nothing.
 /// </summary>
-internal sealed class PrepareFlow(
-    NodeProfile profile,
-    IHsm hsm,
-    HsmQueue queue,
-    IAccountStore store,
-    HsmCallMetrics metrics,
-    TimeProvider time
-)
+internal sealed class PrepareFlow(NodeProfile profile, IHsm hsm, HsmQueue queue, NodeStore store, HsmCallMetrics metrics, TimeProvider time)
 {
     internal async Task<Outcome<PrepareResponse>> ExecuteAsync(PrepareRequest wire, Caller caller, CallScope scope)
     {

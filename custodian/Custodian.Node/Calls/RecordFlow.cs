@@ -9,7 +9,7 @@ namespace Custodian.Node.Calls;
 /// The calls that change a record without the HSM (protocol.md section 11). Each is one transaction, so a crash leaves all of it or
 /// nothing. Sending the same call again has no further effect.
 /// </summary>
-internal sealed class RecordFlow(NodeProfile profile, IAccountStore store)
+internal sealed class RecordFlow(NodeProfile profile, NodeStore store)
 {
     private delegate Decision<StateAnswer> Rule<TCall>(Account account, TCall call, AccountId id, NodeId node);
 

@@ -53,7 +53,8 @@ internal static class AuditCommand
         // A bare null would be converted to an empty row name.
         ReadOnlyMemory<byte>? row = account is { } known ? runtime.Store.RowOf(known) : default(ReadOnlyMemory<byte>?);
         bool authentic = true;
-        await foreach (AuditRow entry in runtime.Store.ReadAuditAsync(parsed.GetValue(from) ?? RowKeys.Lowest, row, cancellation))
+        long first = parsed.GetValue(from) ?? RowKeys.Lowest;
+        await foreach (AuditRow entry in runtime.Store.Log.ReadAsync(runtime.Store.Database, first, row, cancellation))
         {
             Line line = LineOf(entry);
             authentic &= line.Authentic;

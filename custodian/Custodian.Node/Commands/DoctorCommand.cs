@@ -145,7 +145,7 @@ internal static class DoctorCommand
 
         await using Pkcs11Hsm hsm = await Pkcs11Hsm.OpenAsync(options, cancellation);
         using NodeSecrets secrets = await NodeRuntime.OpenSecretsAsync(configuration, configuration.Database, hsm);
-        if (KeyListRow.Read(configuration.Database, secrets) is not { } list)
+        if (configuration.Database.Read(sql => KeyListRow.Read(sql, secrets)) is not { } list)
         {
             Terminal.Error(KeyStatus.NoList);
             return false;

@@ -42,7 +42,7 @@ internal static class KeysResealCommand
         }
 
         await runtime.Store.ChangeKeyListAsync(list => list!.With(new ListedKey(newest, MayReseal: true)), cancellation);
-        long records = (await runtime.Store.ReadKeyUseAsync(cancellation)).SealedBefore(newest.Version);
+        long records = (await runtime.Store.Database.ScanAsync(KeyTables.ReadUse, cancellation)).SealedBefore(newest.Version);
         Terminal.Print(json, new { Label = label, RecordsToReseal = records }, text =>
             text.WriteLine(
                 $"allowed   the serving node moves {records} records and its own secrets to {label}; 'custodian keys list' shows how many are left"

@@ -97,7 +97,12 @@ internal sealed class KeysRetireCommand(NodeConfiguration configuration, KeyPurp
         NodeId[] peers = [.. configuration.Witnesses.Peers.Select(peer => peer.Id!.Value)];
         if (
             purpose == KeyPurpose.Audit
-            && KeyRetirement.PeersObstacle(await runtime.Store.ReadAuditKeysAsync(cancellation), peers, version) is { } unknown
+            && KeyRetirement.PeersObstacle(
+                await runtime.Store.Database.ReadAsync(WitnessTables.ReadAuditKeys, cancellation),
+                peers,
+                version
+            )
+                is { } unknown
         )
         {
             obstacles.Add(unknown);

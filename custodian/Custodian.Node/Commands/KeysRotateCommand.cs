@@ -57,7 +57,7 @@ internal sealed class KeysRotateCommand(NodeConfiguration configuration, KeyPurp
         {
             KeysCommand.RefuseWrapKeyInMemory(runtime, purpose);
             status = await KeyStatus.ReadAsync(runtime.Store, runtime.Hsm, cancellation);
-            use = await runtime.Store.ReadKeyUseAsync(cancellation);
+            use = await runtime.Store.Database.ScanAsync(KeyTables.ReadUse, cancellation);
         }
 
         // With an older list, the next version could be one that was retired.

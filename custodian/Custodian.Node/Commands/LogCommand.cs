@@ -70,15 +70,18 @@ internal static class LogCommand
 
     private static async Task<int> PrintRegistrationAsync(NodeRuntime runtime, bool json, CancellationToken cancellation)
     {
-        var origin = new LogOrigin(runtime.Configuration.NodeId, await runtime.Store.ReadEpochAsync(long.MaxValue, cancellation));
-        var registration = LogRegistration.Of(runtime.Store.LogKey, origin, runtime.Configuration.Witnesses);
+        var origin = new LogOrigin(
+            runtime.Configuration.NodeId,
+            await runtime.Store.Database.ReadAsync(sql => runtime.Store.Log.ReadEpoch(sql), cancellation)
+        );
+        var registration = LogRegistration.Of(runtime.Store.Signing.LogKey, origin, runtime.Configuration.Witnesses);
         Terminal.Print(json, registration, registration.Write);
         return ExitCode.Done;
     }
 
     private static async Task<int> PrintForksAsync(NodeRuntime runtime, bool json, CancellationToken cancellation)
     {
-        IReadOnlyList<LogFork> forks = await runtime.Store.ReadForksAsync(cancellation);
+        List<LogFork> forks = await runtime.Store.Database.ReadAsync(WitnessTables.ReadForks, cancellation);
         var found = forks.Select(fork => new
         {
             NodeId = fork.Node.Value,
@@ -113,7 +116,7 @@ internal static class LogCommand
     private static async Task<int> PrintCheckpointAsync(NodeRuntime runtime, bool json, CancellationToken cancellation)
     {
         if (
-            await runtime.Store.ReadCheckpointAsync(cancellation) is not { } note
+            await runtime.Store.Database.ReadAsync(runtime.Store.Log.ReadCheckpoint, cancellation) is not { } note
             || !SignedNote.TryParse(System.Text.Encoding.UTF8.GetBytes(note), out SignedNote? signed)
             || !Checkpoint.TryParse(signed.Text, out Checkpoint? checkpoint)
         )

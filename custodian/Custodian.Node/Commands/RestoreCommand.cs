@@ -65,7 +65,7 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
     private async Task<int> AcceptAsync()
     {
         await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation, await IsAloneAsync());
-        if (await runtime.Store.ReadRestorationAsync(cancellation) is not { AwaitsAcceptance: true } restoration)
+        if (await runtime.Store.Restore.ReadAsync(cancellation) is not { AwaitsAcceptance: true } restoration)
         {
             throw new OperatorException(
                 "there is nothing to accept: the database is no copy, or you accepted it before; to restore a backup, name it with --from",
@@ -74,7 +74,7 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
         }
 
         RestoreAcceptanceQuestion.Require(arguments.Accept, restoration);
-        await runtime.Store.AcceptRestorationAsync(cancellation);
+        await runtime.Store.Restore.AcceptAsync(cancellation);
         Terminal.Print(
             arguments.Json,
             new
@@ -238,11 +238,11 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
     /// <summary>Has the operator accept what the copy has forgotten, and copies the tombstones of the former database to it.</summary>
     private async Task<Restored> AcceptStagedAsync(StagedCopy staged, FormerDatabase? former, Pkcs11Hsm hsm)
     {
-        await using INodeStore store = await NodeRuntime.OpenStoreAsync(staged.Options, hsm);
-        Restoration restoration = (await store.ReadRestorationAsync(cancellation))!;
+        await using NodeStore store = await NodeRuntime.OpenStoreAsync(staged.Options, hsm);
+        Restoration restoration = (await store.Restore.ReadAsync(cancellation))!;
         RestoreAcceptanceQuestion.Require(arguments.Accept, restoration);
         ReportTombstones(await TombstoneCopier.CopyAsync(configuration, former ?? throw DatabaseInUse(), store, hsm, cancellation));
-        await store.AcceptRestorationAsync(cancellation);
+        await store.Restore.AcceptAsync(cancellation);
         StoreStatus status = await store.ReadStatusAsync(cancellation);
         ReportKeys(await KeyStatus.ReadAsync(store, hsm, cancellation));
         return new Restored(

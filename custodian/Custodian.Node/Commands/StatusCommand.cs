@@ -98,11 +98,19 @@ internal static class StatusCommand
             store.AuditEntries,
             store.SchemaVersion,
             store.DatabaseBytes,
-            KeysOf(await KeyStatus.ReadAsync(runtime.Store, runtime.Hsm, cancellation), await runtime.Store.ReadKeyUseAsync(cancellation)),
+            KeysOf(
+                await KeyStatus.ReadAsync(runtime.Store, runtime.Hsm, cancellation),
+                await runtime.Store.Database.ScanAsync(KeyTables.ReadUse, cancellation)
+            ),
             TamperedOf(store),
-            WitnessReport.Of(await runtime.Store.ReadSafeCheckpointAsync(cancellation), TimeProvider.System.GetUtcNow()) with
+            WitnessReport.Of(await runtime.Store.Database.ReadAsync(LogTable.ReadSafe, cancellation), TimeProvider.System.GetUtcNow()) with
             {
-                Forked = [.. (await runtime.Store.ReadForksAsync(cancellation)).Select(fork => fork.Node.Value).Distinct()],
+                Forked =
+                [
+                    .. (await runtime.Store.Database.ReadAsync(WitnessTables.ReadForks, cancellation))
+                        .Select(fork => fork.Node.Value)
+                        .Distinct(),
+                ],
             },
             RestorationReport.Of(store.Restoration, store.LimitedRecords),
             ServerCertificate.FindEnd(configuration.Tls),

@@ -21,7 +21,7 @@ internal static class TombstoneCopier
     internal static async Task<CopiedTombstones> CopyAsync(
         NodeConfiguration configuration,
         FormerDatabase former,
-        INodeStore copy,
+        NodeStore copy,
         IHsm hsm,
         CancellationToken cancellationToken
     )
@@ -45,7 +45,7 @@ internal static class TombstoneCopier
     internal static async Task<CopiedTombstones> CopyAsync(
         FormerDatabase former,
         NodeSecrets secrets,
-        INodeStore copy,
+        NodeStore copy,
         CancellationToken cancellationToken
     )
     {
@@ -69,7 +69,7 @@ internal static class TombstoneCopier
     {
         try
         {
-            SqliteStoreOptions options = configuration.Database;
+            DatabaseOptions options = configuration.Database;
             return (await NodeRuntime.OpenSecretsAsync(configuration, options, former.ReadIdentity(), hsm).ConfigureAwait(false), null);
         }
         catch (Exception unreadable) when (unreadable is OperatorException or StorageException)
@@ -78,7 +78,7 @@ internal static class TombstoneCopier
         }
     }
 
-    private static async Task<int> DestroyAsync(INodeStore copy, byte[] row, Account known, CancellationToken cancellationToken)
+    private static async Task<int> DestroyAsync(NodeStore copy, byte[] row, Account known, CancellationToken cancellationToken)
     {
         int before = 0;
         try

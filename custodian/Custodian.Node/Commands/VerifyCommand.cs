@@ -37,7 +37,7 @@ internal static class VerifyCommand
     )
     {
         using DataLock? shared = file is null ? NodeRuntime.ShareDatabase(configuration) : null;
-        SqliteStoreOptions options = configuration.Database;
+        DatabaseOptions options = configuration.Database;
         options = file is null ? options : options with { Path = Path.GetFullPath(file) };
         using HsmPin pin = PinSource.Read(configuration.Hsm.PinFile);
         await using Pkcs11Hsm hsm = await Pkcs11Hsm.OpenAsync(configuration.Hsm.Options(pin, NodeMode.Claimed(options)), cancellation);

@@ -50,10 +50,9 @@ internal sealed record NodeConfiguration : ServerSettings
 
     internal override string DatabaseFile => Path.Combine(DataFolder, "custodian.db");
 
-    internal SqliteStoreOptions Database =>
-        new()
+    internal DatabaseOptions Database =>
+        NodeDatabase.Options(DatabaseFile) with
         {
-            Path = DatabaseFile,
             MaxPageCount = MaxDatabasePages,
             QueueLength = DatabaseQueue,
         };

@@ -18,7 +18,7 @@ internal sealed class NodeRuntime(NodeConfiguration configuration, Readiness rea
     private static readonly TimeSpan HsmPatience = TimeSpan.FromSeconds(10);
 
     /// <summary>For stores whose metrics nobody reads.</summary>
-    private static readonly Meter UnreadMeter = new(StoreMetrics.MeterName);
+    private static readonly Meter UnreadMeter = new(NodeMeter.Name);
 
     internal NodeConfiguration Configuration { get; } = configuration;
 
@@ -32,7 +32,7 @@ internal sealed class NodeRuntime(NodeConfiguration configuration, Readiness rea
     /// </summary>
     internal required EvaluationMode Evaluation { get; init; }
 
-    internal required INodeStore Store { get; init; }
+    internal required NodeStore Store { get; init; }
 
     /// <summary>The log until the web server has its own.</summary>
     internal required ILogger Logger { get; init; }
@@ -75,15 +75,15 @@ internal sealed class NodeRuntime(NodeConfiguration configuration, Readiness rea
         opened.Defer(() => LeaveAsync(hsm.Hsm, logger));
         watch.Logins = logins;
 
-        SqliteAccountStore store = await SqliteAccountStore.OpenAsync(
+        NodeStore store = await NodeStore.OpenAsync(
             configuration.Database with
             {
                 Migrate = migrate,
             },
             hsm.Hsm,
-            new StoreMetrics(meters),
+            new StoreMetrics(meters.Create(NodeMeter.Name)),
             TimeProvider.System,
-            metering.GetRequiredService<ILogger<SqliteAccountStore>>()
+            metering.GetRequiredService<ILogger<NodeStore>>()
         );
         opened.Defer(store.DisposeAsync);
         if (store.Node != configuration.NodeId)
@@ -117,19 +117,13 @@ internal sealed class NodeRuntime(NodeConfiguration configuration, Readiness rea
     /// </summary>
     /// <exception cref="HsmException">The HSM does not open its secrets.</exception>
     /// <exception cref="StorageException">It cannot be opened.</exception>
-    internal static async Task<INodeStore> OpenStoreAsync(SqliteStoreOptions options, Pkcs11Hsm hsm) =>
-        await SqliteAccountStore.OpenAsync(
-            options,
-            hsm,
-            new StoreMetrics(UnreadMeter),
-            TimeProvider.System,
-            NullLogger<SqliteAccountStore>.Instance
-        );
+    internal static async Task<NodeStore> OpenStoreAsync(DatabaseOptions options, Pkcs11Hsm hsm) =>
+        await NodeStore.OpenAsync(options, hsm, new StoreMetrics(UnreadMeter), TimeProvider.System, NullLogger<NodeStore>.Instance);
 
     /// <summary>Has the HSM open the secrets of a database that must be this node's.</summary>
     /// <exception cref="OperatorException">It is another node's.</exception>
     /// <exception cref="StorageException">It is no node's database, sealed by another HSM, or cannot be read.</exception>
-    internal static async Task<NodeSecrets> OpenSecretsAsync(NodeConfiguration configuration, SqliteStoreOptions options, IHsm hsm) =>
+    internal static async Task<NodeSecrets> OpenSecretsAsync(NodeConfiguration configuration, DatabaseOptions options, IHsm hsm) =>
         await OpenSecretsAsync(configuration, options, NodeDatabase.ReadIdentity(options), hsm);
 
     /// <summary>The same for a database whose identity was read already.</summary>
@@ -137,7 +131,7 @@ internal sealed class NodeRuntime(NodeConfiguration configuration, Readiness rea
     /// <exception cref="StorageException">It was sealed by another HSM.</exception>
     internal static async Task<NodeSecrets> OpenSecretsAsync(
         NodeConfiguration configuration,
-        SqliteStoreOptions options,
+        DatabaseOptions options,
         NodeIdentity identity,
         IHsm hsm
     )
@@ -155,9 +149,8 @@ internal sealed class NodeRuntime(NodeConfiguration configuration, Readiness rea
     internal override void AddTo(IServiceCollection services)
     {
         services.AddSingleton<IHsm>(Hsm);
-        services.AddSingleton<IAccountStore>(Store);
         services.AddSingleton(Store);
-        services.AddSingleton<IWitnessedStore>(Store);
+        services.AddSingleton<ServerStore>(Store);
         services.AddSingleton(Configuration.HsmLimits);
         services.AddCustodyService(
             new NodeProfile(Configuration.NodeId, Configuration.Sets.ToFrozenSet(), Configuration.Attempts),

@@ -15,7 +15,7 @@ internal sealed class HsmMetrics
 
     internal HsmMetrics(IMeterFactory meters)
     {
-        Meter meter = meters.Create(StoreMetrics.MeterName);
+        Meter meter = meters.Create(NodeMeter.Name);
         meter.CreateObservableCounter(
             "custodian.hsm.starts",
             () => Interlocked.Read(ref _starts),

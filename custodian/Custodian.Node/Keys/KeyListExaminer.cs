@@ -22,7 +22,7 @@ internal static class KeyListExaminer
 
         try
         {
-            SqliteStoreOptions database = configuration.Database;
+            DatabaseOptions database = configuration.Database;
             await using Pkcs11Hsm hsm = await Pkcs11Hsm.OpenAsync(options, cancellation);
             using NodeSecrets secrets = await NodeRuntime.OpenSecretsAsync(configuration, database, hsm);
             if (NodeDatabase.SchemaOf(database) < NodeSchema.WithKeyList)
@@ -39,7 +39,7 @@ internal static class KeyListExaminer
             }
 
             ReadOnlyMemory<byte> sealedSecrets = NodeDatabase.ReadIdentity(database).SealedSecrets;
-            return Compare(await KeyStatus.CompareAsync(KeyListRow.Read(database, secrets), sealedSecrets, hsm));
+            return Compare(await KeyStatus.CompareAsync(database.Read(sql => KeyListRow.Read(sql, secrets)), sealedSecrets, hsm));
         }
         catch (Exception failure) when (failure is HsmException or StorageException or OperatorException)
         {

@@ -11,7 +11,7 @@ internal sealed class KeyMetrics
 
     internal KeyMetrics(IMeterFactory meters)
     {
-        Meter meter = meters.Create(StoreMetrics.MeterName);
+        Meter meter = meters.Create(NodeMeter.Name);
         _resealed = meter.CreateCounter<long>("custodian.reseal.records", "{record}", "Records moved to the newest seal key.");
         _failures = meter.CreateCounter<long>(
             "custodian.reseal.failures",

@@ -18,8 +18,8 @@ internal sealed record KeyReport(KeyStatus Status, KeyUse Use, long? LastResealM
     /// <param name="callTime">Longer than any call takes.</param>
     /// <param name="checkFindings">Gets the findings, if there are any. Throws to end the reading.</param>
     internal static async Task<KeyReport> ReadVerifiedAsync(
-        SqliteStoreOptions options,
-        IKeyStore store,
+        DatabaseOptions options,
+        NodeStore store,
         IHsm hsm,
         TimeSpan callTime,
         TimeProvider time,
@@ -50,7 +50,7 @@ internal sealed record KeyReport(KeyStatus Status, KeyUse Use, long? LastResealM
     }
 
     private static async Task<KeyReport> ReadAsync(
-        IKeyStore store,
+        NodeStore store,
         IHsm hsm,
         TimeSpan callTime,
         DateTimeOffset asOf,
@@ -58,8 +58,11 @@ internal sealed record KeyReport(KeyStatus Status, KeyUse Use, long? LastResealM
     ) =>
         new(
             await KeyStatus.ReadAsync(store, hsm, cancellation),
-            await store.ReadKeyUseAsync(cancellation),
-            await store.ReadResealedAfterAsync((asOf - callTime).ToUnixTimeMilliseconds(), cancellation),
+            await store.Database.ScanAsync(KeyTables.ReadUse, cancellation),
+            await store.Database.ReadAsync(
+                sql => KeyTables.ReadResealedAfter(sql, store.Log, (asOf - callTime).ToUnixTimeMilliseconds(), store.Time),
+                cancellation
+            ),
             asOf.ToUnixTimeMilliseconds(),
             callTime
         );

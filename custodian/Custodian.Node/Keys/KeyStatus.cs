@@ -17,10 +17,10 @@ internal sealed record KeyStatus(KeyList? List, KeyInventory Keys, string? Refus
     /// <summary>Reads the list and the token's keys. From then on the HSM makes new data under the listed keys only.</summary>
     /// <exception cref="HsmException">The token cannot be read.</exception>
     /// <exception cref="StorageException">The database cannot be read.</exception>
-    internal static async Task<KeyStatus> ReadAsync(IKeyStore store, IHsm hsm, CancellationToken cancellation)
+    internal static async Task<KeyStatus> ReadAsync(NodeStore store, IHsm hsm, CancellationToken cancellation)
     {
         // The secrets first: if they move to a new key in between, the list that is read afterwards names that key.
-        byte[] secrets = await store.ReadSealedSecretsAsync(cancellation);
+        byte[] secrets = await store.Database.ReadAsync(KeyTables.ReadSealedSecrets, cancellation);
         return await CompareAsync(await store.ReadKeyListAsync(cancellation), secrets, hsm);
     }
 

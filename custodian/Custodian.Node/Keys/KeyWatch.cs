@@ -17,7 +17,7 @@ internal sealed class KeyWatch : BackgroundLoop
     private const int ChecksBeforeWarning = 12;
 
     private readonly IHsm _hsm;
-    private readonly IKeyStore _store;
+    private readonly NodeStore _store;
     private readonly Resealer _resealer;
     private readonly TimeSpan _interval;
 
@@ -31,7 +31,7 @@ internal sealed class KeyWatch : BackgroundLoop
 
     /// <param name="pace">How fast records are resealed.</param>
     /// <param name="interval">Between two checks of the token; null for five seconds.</param>
-    internal KeyWatch(IHsm hsm, IKeyStore store, ResealPace pace, KeyMetrics metrics, ILogger logger, TimeSpan? interval = null)
+    internal KeyWatch(IHsm hsm, NodeStore store, ResealPace pace, KeyMetrics metrics, ILogger logger, TimeSpan? interval = null)
         : base(logger)
     {
         (_hsm, _store, _interval) = (hsm, store, interval ?? TokenInterval);
@@ -81,7 +81,7 @@ internal sealed class KeyWatch : BackgroundLoop
     {
         try
         {
-            byte[] secrets = await _store.ReadSealedSecretsAsync(stop);
+            byte[] secrets = await _store.Database.ReadAsync(KeyTables.ReadSealedSecrets, stop);
             _list = await _store.ReadKeyListAsync(stop);
             if (_list is not null && _authorised.Except(_list.Authorised).Any())
             {
@@ -136,18 +136,23 @@ internal sealed class KeyWatch : BackgroundLoop
     /// </summary>
     private async Task RecordUseAsync(KeyInventory keys, CancellationToken stop)
     {
-        if (_recorded is { } recorded && recorded.InUse.SequenceEqual(keys.InUse) && !await _store.IsKeyUseAheadAsync(stop))
+        if (_recorded is { } recorded && recorded.InUse.SequenceEqual(keys.InUse) && !await IsUseAheadAsync(stop))
         {
             return;
         }
 
-        await _store.NoteKeyUseAsync(keys, stop);
+        await _store.Database.WriteApartAsync(sql => KeyTables.NoteUse(sql, keys.InUse, NowMs()), stop);
         KeyLog.KeysInUse(Logger, LabelOf(KeyPurpose.Seal), LabelOf(KeyPurpose.Wrap), LabelOf(KeyPurpose.Audit));
         _recorded = keys;
 
         string LabelOf(KeyPurpose purpose) =>
             keys.InUse.FirstOrDefault(key => key.Purpose == purpose) is { } key ? TokenKeys.LabelOf(key) : "none";
     }
+
+    private Task<bool> IsUseAheadAsync(CancellationToken stop) =>
+        _store.Database.ReadAsync(sql => KeyTables.IsUseAhead(sql, NowMs()), stop);
+
+    private long NowMs() => _store.Time.GetUtcNow().ToUnixTimeMilliseconds();
 
     /// <summary>Logs each warning once, after it has lasted for a minute.</summary>
     private void LogWarnings(KeyStatus status)

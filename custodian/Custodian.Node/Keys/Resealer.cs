@@ -10,7 +10,7 @@ namespace Custodian.Node.Keys;
 /// Progress is not stored: whatever names an older key is still to do. A crash leaves each record under its old or its new key, both of
 /// which open, and the next start continues. <see cref="ResealRule"/> keeps changes that users make meanwhile.
 /// </remarks>
-internal sealed class Resealer(IHsm hsm, IKeyStore store, ResealPace pace, KeyMetrics metrics, ILogger logger) : IAsyncDisposable
+internal sealed class Resealer(IHsm hsm, NodeStore store, ResealPace pace, KeyMetrics metrics, ILogger logger) : IAsyncDisposable
 {
     private CancellationTokenSource _cancellation = new();
     private Task _running = Task.CompletedTask;
@@ -100,7 +100,7 @@ internal sealed class Resealer(IHsm hsm, IKeyStore store, ResealPace pace, KeyMe
 
     private async Task ResealRecordsAsync(uint target, CancellationToken cancellation)
     {
-        long left = (await store.ReadKeyUseAsync(cancellation)).SealedBefore(target);
+        long left = (await store.Database.ScanAsync(KeyTables.ReadUse, cancellation)).SealedBefore(target);
         metrics.SetLeft(left);
         if (left == 0)
         {
@@ -112,7 +112,9 @@ internal sealed class Resealer(IHsm hsm, IKeyStore store, ResealPace pace, KeyMe
         KeyLog.ResealStarted(logger, left, label);
         (_resealed, _failed) = (0, 0);
         long? next = RowKeys.Lowest;
-        while (next is { } from && await store.ReadPartsAsync(from, cancellation) is { Count: > 0 } page)
+        while (
+            next is { } from && await store.Database.ReadAsync(sql => KeyTables.ReadParts(sql, from), cancellation) is { Count: > 0 } page
+        )
         {
             foreach (StoredPart[] batch in page.Where(p => p.SealVersion > 0 && p.SealVersion < target).Chunk(pace.AtOnce))
             {
@@ -160,7 +162,7 @@ internal sealed class Resealer(IHsm hsm, IKeyStore store, ResealPace pace, KeyMe
 
     private async Task ResealSecretsAsync(uint target, CancellationToken cancellation)
     {
-        byte[] former = await store.ReadSealedSecretsAsync(cancellation);
+        byte[] former = await store.Database.ReadAsync(KeyTables.ReadSealedSecrets, cancellation);
         if (!BlobVersions.TryRead(former, out BlobVersions versions) || versions.Seal >= target)
         {
             return;
@@ -168,7 +170,7 @@ internal sealed class Resealer(IHsm hsm, IKeyStore store, ResealPace pace, KeyMe
 
         byte[] resealed = await SealAsync(target, admission => NodeSecrets.ResealAsync(hsm, admission, store.Node, former), cancellation);
         _mustErase = true;
-        if (await store.ReplaceSealedSecretsAsync(former, resealed, cancellation))
+        if (await store.Database.WriteApartAsync(sql => KeyTables.ReplaceSecrets(sql, former, resealed), cancellation))
         {
             KeyLog.SecretsResealed(logger, TokenKeys.LabelOf(KeyPurpose.Seal, target));
         }
@@ -204,7 +206,7 @@ internal sealed class Resealer(IHsm hsm, IKeyStore store, ResealPace pace, KeyMe
     {
         while (_mustErase)
         {
-            _mustErase = !await store.TruncateLogAsync(cancellation);
+            _mustErase = !await store.Database.TryEraseAsync(cancellation);
             if (_mustErase)
             {
                 await Task.Delay(pace.RetryDelay, TimeProvider.System, cancellation);

@@ -10,7 +10,7 @@ namespace Custodian.Node.Log;
 /// </summary>
 /// <remarks>Several loops ask for signatures, each about once a second. If a signature fails, all of them get the same failure for some
 /// seconds. So they do not burden an HSM in trouble.</remarks>
-internal sealed class CheckpointSigner(INodeStore store, IHsm hsm, LogPeers peers, TimeProvider time) : ILogSigner
+internal sealed class CheckpointSigner(NodeStore store, IHsm hsm, LogPeers peers, TimeProvider time) : ILogSigner
 {
     /// <summary>How long the HSM is not asked again after a signature failed.</summary>
     internal static readonly TimeSpan FailurePause = TimeSpan.FromSeconds(5);
@@ -38,7 +38,7 @@ internal sealed class CheckpointSigner(INodeStore store, IHsm hsm, LogPeers peer
 
         return new SignedText(
             newest.KeyVersion,
-            new SignedNote(text, [signature, .. older, store.SignCheckpoint(text)]),
+            new SignedNote(text, [signature, .. older, store.Signing.SignCheckpoint(text)]),
             new SignedNote(text, [signature])
         );
     }
@@ -48,7 +48,7 @@ internal sealed class CheckpointSigner(INodeStore store, IHsm hsm, LogPeers peer
         && LogKeys.Of(store, keys).Any(key => key.Type == NoteKeyType.Ecdsa && key.HasSigned(note));
 
     public Task NoteAcceptedAsync(NodeId peer, uint version, CancellationToken cancellation) =>
-        store.NoteAuditKeyAsync(peer, version, cancellation);
+        store.Database.WriteAsync(sql => WitnessTables.WriteAuditKey(sql, peer, version), WriteTurn.Patient, cancellation);
 
     private async Task<HsmSignature> SignAsync(byte[] message, CancellationToken cancellation)
     {

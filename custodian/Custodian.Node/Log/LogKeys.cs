@@ -4,14 +4,14 @@ namespace Custodian.Node.Log;
 internal static class LogKeys
 {
     /// <summary>One for each audit key that the node ever had, the node's Ed25519 key, and its key as a witness of other logs.</summary>
-    internal static IReadOnlyList<NoteKey> Of(INodeStore store, KeyList keys) =>
+    internal static IReadOnlyList<NoteKey> Of(NodeStore store, KeyList keys) =>
         [
             .. keys
                 .Keys.Where(k => k.Key.Purpose == KeyPurpose.Audit)
                 .Select(k => OfAudit(store.Node, keys, k.Key.Version))
                 .OfType<NoteKey>(),
-            store.LogKey,
-            store.WitnessKey,
+            store.Signing.LogKey,
+            store.Signing.WitnessKey,
         ];
 
     /// <summary>The public half of an audit key; null if the list does not have it.</summary>

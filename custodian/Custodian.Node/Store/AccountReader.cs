@@ -1,6 +1,6 @@
-using System.Buffers.Binary;
 using System.Security.Cryptography;
 using Custodian.Protocol.Wire;
+using Custodian.Server.Log;
 
 namespace Custodian.Node.Store;
 
@@ -8,39 +8,17 @@ namespace Custodian.Node.Store;
 /// Loads accounts over one connection, and refuses rows that do not authenticate. The caller must have a transaction open, so that all rows
 /// are from one moment. Use one thread at a time.
 /// </summary>
-internal sealed class AccountReader : IDisposable
+internal sealed class AccountReader(Sql sql, NodeSecrets secrets, BodyCache cache)
 {
-    private readonly NodeSecrets _secrets;
-    private readonly BodyCache _cache;
-    private readonly BodyCipher _cipher;
-    private readonly Statement _account;
-    private readonly Statement _records;
-    private readonly Statement _body;
-    private readonly Statement _entries;
+    private const string FindAccount =
+        "SELECT id, highest_generation, forgotten_generation, tombstones, newest_audit, mac FROM accounts WHERE row = ?1";
 
-    internal AccountReader(SqliteConnection connection, NodeSecrets secrets, BodyCache cache)
-    {
-        _secrets = secrets;
-        _cache = cache;
-        _cipher = new BodyCipher(secrets);
-        _account = new Statement(
-            connection,
-            "SELECT id, highest_generation, forgotten_generation, tombstones, newest_audit, mac FROM accounts WHERE row = ?1"
-        );
-        _records = new Statement(
-            connection,
-            """
-            SELECT r.id, r.record_id, r.state, r.charges, r.last_sequence, r.confirmed_attempt, r.confirmed_sequence, r.stored_ms, r.slot,
-              r.body_tag, r.mac, s.part
-            FROM records r JOIN sealed_parts s ON s.slot = r.slot WHERE r.account = ?1 ORDER BY r.id
-            """
-        );
-        _body = new Statement(connection, "SELECT body FROM bodies WHERE id = ?1");
-        _entries = new Statement(connection, "SELECT id, entry, mac FROM audit WHERE account = ?1 ORDER BY id DESC");
-    }
-
-    /// <summary>The account's key in the index of the audit table: the first eight bytes of its row's name.</summary>
-    internal static long AuditKey(ReadOnlySpan<byte> row) => BinaryPrimitives.ReadInt64BigEndian(row);
+    private const string FindRecords = """
+        SELECT r.id, r.record_id, r.state, r.charges, r.last_sequence, r.confirmed_attempt, r.confirmed_sequence, r.stored_ms,
+               r.slot, r.body_tag, r.mac, s.part
+        FROM records r JOIN sealed_parts s ON s.slot = r.slot
+        WHERE r.account = ?1 ORDER BY r.id
+        """;
 
     /// <summary>Loads the account with this row name. An account that was never stored is empty.</summary>
     /// <exception cref="StorageException"><see cref="StorageFault.Tampered"/>: one of its rows does not authenticate.</exception>
@@ -66,7 +44,7 @@ internal sealed class AccountReader : IDisposable
         List<(string, string)> faults = [];
         if (TryReadId(row) is { } account)
         {
-            using Statement.Rows reader = _records.Query(account);
+            using Rows reader = sql.Query(FindRecords, account);
             while (reader.Read())
             {
                 if (FaultOf(reader, row) is { } what)
@@ -77,15 +55,6 @@ internal sealed class AccountReader : IDisposable
         }
 
         return faults;
-    }
-
-    public void Dispose()
-    {
-        _account.Dispose();
-        _records.Dispose();
-        _body.Dispose();
-        _entries.Dispose();
-        _cipher.Dispose();
     }
 
     private static StorageException Tampered(string what, Exception? inner = null) => new(StorageFault.Tampered, what, inner);
@@ -101,7 +70,7 @@ internal sealed class AccountReader : IDisposable
 
         (long id, AccountColumns columns, byte[] mac) = found;
         List<LoadedRecord> records = ReadRecords(id, row);
-        if (!RowMacs.AreEqual(RowMacs.OfAccount(_secrets, columns, [.. records.Select(r => (r.Record.Header.Generation, r.Mac))]), mac))
+        if (!RowMacs.AreEqual(RowMacs.OfAccount(secrets, columns, [.. records.Select(r => (r.Record.Header.Generation, r.Mac))]), mac))
         {
             throw Tampered("the account's row does not authenticate: it or one of its record rows was edited, put back, added or removed");
         }
@@ -119,7 +88,7 @@ internal sealed class AccountReader : IDisposable
                 or InvalidOperationException
                 or CryptographicException;
 
-    private static string NameIn(Statement.Rows reader)
+    private static string NameIn(Rows reader)
     {
         try
         {
@@ -131,14 +100,14 @@ internal sealed class AccountReader : IDisposable
         }
     }
 
-    private string? FaultOf(Statement.Rows reader, byte[] row)
+    private string? FaultOf(Rows reader, byte[] row)
     {
         try
         {
             ReadRecord(reader, row);
             return null;
         }
-        catch (StorageException tampered)
+        catch (StorageException tampered) when (tampered.Fault == StorageFault.Tampered)
         {
             return tampered.Message;
         }
@@ -152,7 +121,7 @@ internal sealed class AccountReader : IDisposable
 
     private long? TryReadId(byte[] row)
     {
-        using Statement.Rows reader = _account.Query(row);
+        using Rows reader = sql.Query(FindAccount, row);
         return reader.Read() ? reader.Number(0) : null;
     }
 
@@ -167,7 +136,7 @@ internal sealed class AccountReader : IDisposable
 
     private (long Id, AccountColumns Columns, byte[] Mac)? ReadAccount(byte[] row)
     {
-        using Statement.Rows reader = _account.Query(row);
+        using Rows reader = sql.Query(FindAccount, row);
         if (!reader.Read())
         {
             return null;
@@ -179,7 +148,7 @@ internal sealed class AccountReader : IDisposable
 
     private List<LoadedRecord> ReadRecords(long account, byte[] row)
     {
-        using Statement.Rows reader = _records.Query(account);
+        using Rows reader = sql.Query(FindRecords, account);
         List<LoadedRecord> records = [];
         while (reader.Read())
         {
@@ -189,7 +158,7 @@ internal sealed class AccountReader : IDisposable
         return records;
     }
 
-    private LoadedRecord ReadRecord(Statement.Rows reader, byte[] row)
+    private LoadedRecord ReadRecord(Rows reader, byte[] row)
     {
         var columns = new RecordColumns(
             reader.Blob(1),
@@ -203,7 +172,7 @@ internal sealed class AccountReader : IDisposable
             reader.Blob(9)
         );
         byte[] mac = reader.Blob(10);
-        if (!RowMacs.AreEqual(RowMacs.OfRecord(_secrets, row, columns), mac))
+        if (!RowMacs.AreEqual(RowMacs.OfRecord(secrets, row, columns), mac))
         {
             throw Tampered("a record's row does not authenticate: it was edited or exchanged");
         }
@@ -231,15 +200,15 @@ internal sealed class AccountReader : IDisposable
 
     private RecordBody ReadBody(long id, byte[] row, RecordColumns columns)
     {
-        if (_cache.TryGet(id, columns.BodyTag, out RecordBody? cached))
+        if (cache.TryGet(id, columns.BodyTag, out RecordBody? cached))
         {
             return cached;
         }
 
-        using Statement.Rows reader = _body.Query(id);
+        using Rows reader = sql.Query("SELECT body FROM bodies WHERE id = ?1", id);
         byte[] ciphertext = reader.Read() ? reader.Blob(0) : throw Tampered("a record's body is gone");
-        RecordBody body = RecordBody.Decode(_cipher.Open(row, columns.RecordId, columns.BodyTag, ciphertext));
-        _cache.Put(id, columns.BodyTag, body);
+        RecordBody body = RecordBody.Decode(BodyCipher.Open(secrets, row, columns.RecordId, columns.BodyTag, ciphertext));
+        cache.Put(id, columns.BodyTag, body);
         return body;
     }
 
@@ -259,12 +228,12 @@ internal sealed class AccountReader : IDisposable
     private (long Id, AuditEntry Entry)? FindNewestEntry(byte[] row)
     {
         // Two accounts may share the first eight bytes of their names. The entries themselves distinguish them.
-        using Statement.Rows reader = _entries.Query(AuditKey(row));
+        using Rows reader = sql.Query("SELECT id, entry, mac FROM audit WHERE account = ?1 ORDER BY id DESC", LogTable.KeyOf(row));
         while (reader.Read())
         {
             long id = reader.Number(0);
             byte[] bytes = reader.Blob(1);
-            bool isAuthentic = RowMacs.IsOwnEntry(_secrets, id, AuditKey(row), bytes, reader.Blob(2));
+            bool isAuthentic = RowMacs.IsOwnEntry(secrets, id, LogTable.KeyOf(row), bytes, reader.Blob(2));
             if (!isAuthentic || !AuditEntry.TryParse(bytes, out AuditEntry? entry))
             {
                 throw Tampered("an audit entry of the account was edited or copied");
@@ -279,5 +248,5 @@ internal sealed class AccountReader : IDisposable
         return null;
     }
 
-    private static ulong Unsigned(Statement.Rows reader, int column) => unchecked((ulong)reader.Number(column));
+    private static ulong Unsigned(Rows reader, int column) => unchecked((ulong)reader.Number(column));
 }

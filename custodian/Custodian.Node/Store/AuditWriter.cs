@@ -1,17 +1,14 @@
 using System.Security.Cryptography;
 using System.Text;
+using Custodian.Server.Log;
 
 namespace Custodian.Node.Store;
 
 /// <summary>Appends audit entries, each in the transaction of the change it tells of. One thread at a time.</summary>
-internal sealed class AuditWriter(SqliteConnection connection, NodeId node, NodeSecrets secrets, TimeProvider time) : IDisposable
+internal sealed class AuditWriter(Sql sql, NodeId node, NodeSecrets secrets, TimeProvider time)
 {
-    private readonly Statement _newest = new(
-        connection,
-        $"SELECT id, account, entry, mac, chain, {RowKeys.HasRoomAbove("top.id", ("audit", "id"))} FROM audit top WHERE id > 0 ORDER BY id DESC"
-    );
-    private readonly Statement _chain = new(connection, "SELECT chain FROM audit WHERE id = ?1");
-    private readonly Statement _insert = new(connection, "INSERT INTO audit (id, account, entry, mac, chain) VALUES (?1, ?2, ?3, ?4, ?5)");
+    private static readonly string FromNewest =
+        $"SELECT id, account, entry, mac, chain, {RowKeys.HasRoomAbove("top.id", ("audit", "id"))} FROM audit top WHERE id > 0 ORDER BY id DESC";
 
     /// <summary>Appends the entry of a change.</summary>
     /// <param name="previous">The account's entry before this one.</param>
@@ -41,7 +38,7 @@ internal sealed class AuditWriter(SqliteConnection connection, NodeId node, Node
         byte[] random = RandomNumberGenerator.GetBytes(AuditEntry.RandomSize);
 
         // An epoch is never repeated, not even if the clock was set back.
-        long epoch = Math.Max(NowMs(), Math.Max(NewestEpoch(), lostEpoch) + 1);
+        long epoch = Math.Max(NowMs(), Math.Max(new AuditTable(secrets).ReadEpoch(sql), lostEpoch) + 1);
         return Append(AuditEntry.Continuation(node, epoch, random, before, awaitsAcceptance));
     }
 
@@ -50,28 +47,11 @@ internal sealed class AuditWriter(SqliteConnection connection, NodeId node, Node
         byte[] entry = appended.Encode();
         (long id, byte[] previous) = Last();
         id++;
-        long key = AccountReader.AuditKey(appended.AccountRow.Span);
+        long key = LogTable.KeyOf(appended.AccountRow.Span);
         byte[] mac = RowMacs.OfAudit(secrets, id, key, entry)[..RowMacs.KeptSize];
         byte[] chain = RowMacs.OfChain(secrets, previous, mac)[..RowMacs.KeptSize];
-        _insert.Write(id, key, entry, mac, chain);
+        sql.Write("INSERT INTO audit (id, account, entry, mac, chain) VALUES (?1, ?2, ?3, ?4, ?5)", id, key, entry, mac, chain);
         return new AuditTail(id, chain);
-    }
-
-    /// <summary>The epoch that the log is in; 0 if none was begun.</summary>
-    internal long NewestEpoch() => LogTables.ReadEpochStart(connection, secrets)?.Ms ?? 0;
-
-    /// <summary>Whether the log still has the place where it once ended.</summary>
-    internal bool Contains(AuditTail tail)
-    {
-        using Statement.Rows reader = _chain.Query(tail.Id);
-        return reader.Read() && RowMacs.AreEqual(tail.Chain, reader.Blob(0));
-    }
-
-    public void Dispose()
-    {
-        _newest.Dispose();
-        _chain.Dispose();
-        _insert.Dispose();
     }
 
     private long NowMs() => time.GetUtcNow().ToUnixTimeMilliseconds();
@@ -84,7 +64,7 @@ internal sealed class AuditWriter(SqliteConnection connection, NodeId node, Node
     {
         long lowest = 0;
         (long Id, byte[] Chain) last = (0, []);
-        using Statement.Rows reader = _newest.Query();
+        using Rows reader = sql.Query(FromNewest);
         while (reader.Read())
         {
             lowest = reader.Number(0);

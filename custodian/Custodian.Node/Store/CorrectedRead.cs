@@ -6,7 +6,7 @@ internal static class CorrectedRead
     /// <summary>Reads the account. First stores times in the future as now (<see cref="ClockRule"/>), so that the wait can end.</summary>
     /// <exception cref="StorageException">The account cannot be read, or its rows do not authenticate.</exception>
     internal static async Task<Account> ReadCorrectedAsync(
-        this IAccountStore store,
+        this NodeStore store,
         AccountId account,
         TimeProvider time,
         CancellationToken cancellationToken

@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using SQLitePCL;
+using Custodian.Server.Log;
 
 namespace Custodian.Node.Store;
 
@@ -9,26 +9,22 @@ namespace Custodian.Node.Store;
 /// </summary>
 /// <remarks>This is one transaction, so a crash leaves the account unchanged or destroyed. Afterwards the write-ahead log is truncated, or
 /// at the node's next start.</remarks>
-internal sealed class ForcedDestruction(SqliteConnection connection, NodeId node, NodeSecrets secrets, TimeProvider time)
+internal sealed class ForcedDestruction(Sql sql, NodeId node, NodeSecrets secrets, TimeProvider time)
 {
-    /// <summary>Destroys the account.</summary>
+    /// <summary>Destroys the account. Needs an open transaction.</summary>
     /// <param name="suspects">The rows and parts that may belong to the account.</param>
     /// <param name="own">The sealed parts that belong to it.</param>
-    /// <exception cref="SqliteException">Nothing was changed.</exception>
-    /// <exception cref="StorageException">Somebody changed the tables. Nothing was changed.</exception>
-    internal Destruction Destroy(Suspects suspects, IReadOnlyList<SuspectPart> own)
+    /// <returns>How many record rows were removed, and how many sealed parts were erased.</returns>
+    /// <exception cref="StorageException">Somebody changed the tables, or the database failed.</exception>
+    internal (int Records, int Erased) Destroy(Suspects suspects, IReadOnlyList<SuspectPart> own)
     {
-        (int removed, int erased) = connection.InTransaction(() =>
-        {
-            // Somebody could have added a trigger that undoes these writes.
-            Schema.RefuseChanged(connection, NodeSchema.Migrations);
-            int removed = suspects.Rows.Count(Remove);
-            int erased = own.Count(Erase);
-            WriteAccount(suspects.Account);
-            connection.Run("DELETE FROM refused_accounts WHERE row = ?1", suspects.Account);
-            return (removed, erased);
-        });
-        return new Destruction(removed, erased, TruncateLog());
+        // Somebody could have added a trigger that undoes these writes.
+        NodeSchema.Current.RefuseChanged(sql);
+        int removed = suspects.Rows.Count(Remove);
+        int erased = own.Count(Erase);
+        WriteAccount(suspects.Account);
+        sql.Run("DELETE FROM refused_accounts WHERE row = ?1", suspects.Account);
+        return (removed, erased);
     }
 
     /// <summary>
@@ -38,35 +34,33 @@ internal sealed class ForcedDestruction(SqliteConnection connection, NodeId node
     private bool Erase(SuspectPart part)
     {
         string unlessClaimed = part.IsOpened ? "" : "AND NOT EXISTS (SELECT 1 FROM records WHERE slot = ?1)";
-        if (!connection.Finds($"SELECT 1 FROM sealed_parts WHERE slot = ?1 AND part = ?2 {unlessClaimed}", part.Slot, part.Stored))
+        if (!sql.Finds($"SELECT 1 FROM sealed_parts WHERE slot = ?1 AND part = ?2 {unlessClaimed}", part.Slot, part.Stored))
         {
             return false;
         }
 
-        using var slots = new SlotWriter(connection);
-        slots.Clear(part.Slot, part.Stored.Length);
+        SlotTable.Clear(sql, part.Slot, part.Stored.Length);
         return true;
     }
 
     /// <summary>Removes a row if it is unchanged since the search. Its key may belong to another record by now.</summary>
     private bool Remove(SuspectRow row)
     {
-        connection.Run("DELETE FROM bodies WHERE id = (SELECT id FROM records WHERE id = ?1 AND mac = ?2)", row.Id, row.Mac);
-        connection.Run("DELETE FROM records WHERE id = ?1 AND mac = ?2", row.Id, row.Mac);
-        return raw.sqlite3_changes(connection.Handle) > 0;
+        sql.Run("DELETE FROM bodies WHERE id = (SELECT id FROM records WHERE id = ?1 AND mac = ?2)", row.Id, row.Mac);
+        return sql.TryWrite("DELETE FROM records WHERE id = ?1 AND mac = ?2", row.Id, row.Mac);
     }
 
     private void WriteAccount(byte[] row)
     {
-        var logged = LoggedAccount.Read(connection, secrets, row);
+        var logged = LoggedAccount.Read(sql, secrets, row);
         Account next = BuildFromLog(logged);
         AccountColumns columns = AccountColumns.Of(row, next, RandomNumberGenerator.GetBytes(AuditEntry.RandomSize));
         byte[] mac = RowMacs.OfAccount(secrets, columns, []);
-        using var audit = new AuditWriter(connection, node, secrets, time);
+        var audit = new AuditWriter(sql, node, secrets, time);
         var destroyed = new AuditEvent(AuditKind.DestroyedByOperator, default, next.HighestGeneration, null, 0);
         AuditTail entry = audit.Append(new Change(next, destroyed), logged.Newest, columns, mac);
         RemoveEntriesAbove(row, entry.Id);
-        connection.Write(
+        sql.Write(
             $"""
             INSERT INTO accounts ({AccountWriter.AccountColumnNames}) VALUES ({AccountWriter.NewAccountId}, ?1, ?2, ?3, ?4, ?5, ?6)
             ON CONFLICT (row) DO UPDATE SET highest_generation = ?2, forgotten_generation = ?3, tombstones = ?4, newest_audit = ?5, mac = ?6
@@ -85,7 +79,7 @@ internal sealed class ForcedDestruction(SqliteConnection connection, NodeId node
     /// refuse the account.
     /// </summary>
     private void RemoveEntriesAbove(byte[] row, long newest) =>
-        connection.Run("DELETE FROM audit WHERE account = ?1 AND id > ?2", AccountReader.AuditKey(row), newest);
+        sql.Run("DELETE FROM audit WHERE account = ?1 AND id > ?2", LogTable.KeyOf(row), newest);
 
     /// <summary>
     /// Builds the new account from tombstones for all records that the log names. The edited rows are ignored: a false generation in them
@@ -103,11 +97,5 @@ internal sealed class ForcedDestruction(SqliteConnection connection, NodeId node
             HighestGeneration = all.Length == 0 ? 0 : all[^1].Generation,
             ForgottenGeneration = all.Length <= Account.TombstonesKept ? 0 : all[^(Account.TombstonesKept + 1)].Generation,
         };
-    }
-
-    private bool TruncateLog()
-    {
-        SqliteConnections.SetBusyTimeout(connection, WriteAheadLogErasure.Patience);
-        return connection.Number("PRAGMA wal_checkpoint(TRUNCATE)") == raw.SQLITE_OK;
     }
 }

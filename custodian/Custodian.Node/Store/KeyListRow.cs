@@ -4,39 +4,24 @@ namespace Custodian.Node.Store;
 internal static class KeyListRow
 {
     /// <summary>Returns null if the list is missing or does not authenticate.</summary>
-    internal static KeyList? Read(SqliteConnection connection, NodeSecrets secrets)
+    internal static KeyList? Read(Sql sql, NodeSecrets secrets)
     {
-        if (Schema.VersionOf(connection) < NodeSchema.WithKeyList)
+        if (sql.SchemaVersion < NodeSchema.WithKeyList)
         {
             return null;
         }
 
-        return connection.ReadFirst("SELECT list, mac FROM key_list WHERE id = 1", found =>
+        return sql.ReadFirst("SELECT list, mac FROM key_list WHERE id = 1", found =>
         {
             byte[] list = found.Blob(0);
             return RowMacs.AreEqual(RowMacs.OfKeyList(secrets, list), found.Blob(1)) ? KeyList.Decode(list) : null;
         });
     }
 
-    /// <inheritdoc cref="Read(SqliteConnection, NodeSecrets)"/>
-    /// <exception cref="StorageException">The database cannot be read.</exception>
-    internal static KeyList? Read(SqliteStoreOptions options, NodeSecrets secrets)
-    {
-        try
-        {
-            using SqliteConnection connection = SqliteConnections.OpenReader(options);
-            return Read(connection, secrets);
-        }
-        catch (SqliteException failure)
-        {
-            throw SqliteFaults.Translate(failure, options.Path);
-        }
-    }
-
-    internal static void Write(SqliteConnection connection, NodeSecrets secrets, KeyList keys)
+    internal static void Write(Sql sql, NodeSecrets secrets, KeyList keys)
     {
         byte[] list = keys.Encode();
-        connection.Write("INSERT OR REPLACE INTO key_list (id, list, mac) VALUES (1, ?1, ?2)", list, RowMacs.OfKeyList(secrets, list));
+        sql.Write("INSERT OR REPLACE INTO key_list (id, list, mac) VALUES (1, ?1, ?2)", list, RowMacs.OfKeyList(secrets, list));
     }
 
     /// <summary>
@@ -45,29 +30,24 @@ internal static class KeyListRow
     /// deleted a list and set the schema number back. In these cases the operator must run 'custodian keys adopt'.
     /// </summary>
     /// <exception cref="StorageException">The database cannot be read.</exception>
-    internal static KeyList MakeFirst(KeyInventory keys, SqliteStoreOptions options) =>
+    internal static KeyList MakeFirst(KeyInventory keys, DatabaseOptions options) =>
         keys.Fit.Any(k => k.Version > 1) || HoldsLater(options)
             ? KeyList.Empty
             : KeyList.Of(
                 keys.Fit.Where(k => k.Version == 1).GroupBy(k => k.Purpose).Where(same => same.Count() == 1).Select(same => same.Single())
             );
 
-    private static bool HoldsLater(SqliteStoreOptions options)
+    private static bool HoldsLater(DatabaseOptions options)
     {
         try
         {
-            using SqliteConnection connection = SqliteConnections.OpenReader(options);
-            KeyUse use = KeyQueries.Use(connection);
+            KeyUse use = options.Read(KeyTables.ReadUse);
             return use.Holding(KeyPurpose.Seal).Concat(use.Holding(KeyPurpose.Wrap)).Any(version => version > 1);
         }
-        catch (SqliteException damaged) when (damaged.SqliteErrorCode is SQLitePCL.raw.SQLITE_CORRUPT)
+        catch (StorageException damaged) when (damaged.Driver is { IsDamage: true })
         {
             // The damaged part may be under a later version.
             return true;
-        }
-        catch (SqliteException failure)
-        {
-            throw SqliteFaults.Translate(failure, options.Path);
         }
     }
 }

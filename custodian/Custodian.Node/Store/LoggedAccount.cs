@@ -1,4 +1,5 @@
 using Custodian.Protocol.Wire;
+using Custodian.Server.Log;
 
 namespace Custodian.Node.Store;
 
@@ -41,12 +42,11 @@ internal sealed class LoggedAccount
     /// <summary>The newest entry.</summary>
     internal NewestEntry Newest { get; private set; }
 
-    internal static LoggedAccount Read(SqliteConnection connection, NodeSecrets secrets, byte[] row)
+    internal static LoggedAccount Read(Sql sql, NodeSecrets secrets, byte[] row)
     {
         var account = new LoggedAccount();
-        long key = AccountReader.AuditKey(row);
-        using var entries = new Statement(connection, "SELECT id, entry, mac FROM audit WHERE account = ?1 ORDER BY id");
-        using Statement.Rows reader = entries.Query(key);
+        long key = LogTable.KeyOf(row);
+        using Rows reader = sql.Query("SELECT id, entry, mac FROM audit WHERE account = ?1 ORDER BY id", key);
         while (reader.Read())
         {
             byte[] bytes = reader.Blob(1);

@@ -1,5 +1,3 @@
-using Custodian.Server.Files;
-
 namespace Custodian.Node.Store;
 
 /// <summary>The node that a database belongs to.</summary>
@@ -10,6 +8,8 @@ internal sealed record NodeIdentity(NodeId Node, ReadOnlyMemory<byte> SealedSecr
 /// <summary>Creates a node's database, and reads which node a database belongs to.</summary>
 internal static class NodeDatabase
 {
+    internal static DatabaseOptions Options(string path) => new() { Path = path, Schema = NodeSchema.Current };
+
     /// <summary>
     /// Makes a new node's secrets, has the HSM seal them, and creates the database. The file appears complete or not at all. After a crash,
     /// the next call replaces the <c>.new</c> file.
@@ -18,7 +18,7 @@ internal static class NodeDatabase
     /// <exception cref="HsmException">The HSM did not seal the secrets.</exception>
     /// <param name="keys">The keys to list. Null for those that the HSM uses.</param>
     internal static async Task CreateAsync(
-        SqliteStoreOptions options,
+        DatabaseOptions options,
         NodeId node,
         IHsm hsm,
         TimeProvider time,
@@ -28,10 +28,10 @@ internal static class NodeDatabase
         using NodeSecrets secrets = NodeSecrets.Draw();
         byte[] sealedSecrets = await secrets.SealAsync(hsm, node).ConfigureAwait(false);
         KeyList list = KeyList.Of(keys ?? (await hsm.RefreshKeysAsync().ConfigureAwait(false)).InUse);
-        Create(options, new NodeIdentity(node, sealedSecrets, time.GetUtcNow().ToUnixTimeMilliseconds()), connection =>
+        Create(options, new NodeIdentity(node, sealedSecrets, time.GetUtcNow().ToUnixTimeMilliseconds()), sql =>
         {
-            KeyListRow.Write(connection, secrets, list);
-            using var audit = new AuditWriter(connection, node, secrets, time);
+            KeyListRow.Write(sql, secrets, list);
+            var audit = new AuditWriter(sql, node, secrets, time);
             audit.Continue(checkpoint: null, awaitsAcceptance: false);
         });
     }
@@ -40,64 +40,48 @@ internal static class NodeDatabase
     /// <param name="identity">The node, with its sealed secrets.</param>
     /// <param name="further">Writes further data, in the same step.</param>
     /// <exception cref="IOException">The file exists or cannot be written.</exception>
-    internal static void Create(SqliteStoreOptions options, NodeIdentity identity, Action<SqliteConnection>? further = null) =>
-        DurableFile.WriteNew(options.Path, ".new", unfinished => Fill(unfinished, identity, further));
+    internal static void Create(DatabaseOptions options, NodeIdentity identity, Action<Sql>? further = null) =>
+        options.Create(sql =>
+        {
+            NodeSchema.Current.Upgrade(sql);
+            sql.Write(
+                "INSERT INTO node (id, node_id, secrets, created_ms) VALUES (1, ?1, ?2, ?3)",
+                identity.Node.Value,
+                identity.SealedSecrets.ToArray(),
+                identity.CreatedMs
+            );
+            further?.Invoke(sql);
+        });
 
     /// <summary>Reads which node the database belongs to. Changes nothing.</summary>
     /// <exception cref="StorageException">There is no database, or it is of another program or a newer schema.</exception>
-    internal static NodeIdentity ReadIdentity(SqliteStoreOptions options)
-    {
-        try
-        {
-            using SqliteConnection connection = SqliteConnections.OpenReader(options);
-            return ReadIdentity(connection, options.Path);
-        }
-        catch (SqliteException failure)
-        {
-            throw SqliteFaults.Translate(failure, options.Path);
-        }
-    }
+    internal static NodeIdentity ReadIdentity(DatabaseOptions options) => options.Read(ReadIdentity);
 
     /// <summary>As above, with an open connection.</summary>
     /// <exception cref="StorageException">The database is of another program or a newer schema.</exception>
-    internal static NodeIdentity ReadIdentity(SqliteConnection connection, string path)
+    internal static NodeIdentity ReadIdentity(Sql sql)
     {
         try
         {
-            Schema.RefuseNewer(connection, NodeSchema.Migrations);
-            return connection.ReadFirst("SELECT node_id, secrets, created_ms FROM node WHERE id = 1", found =>
+            NodeSchema.Current.RefuseNewer(sql);
+            return sql.ReadFirst("SELECT node_id, secrets, created_ms FROM node WHERE id = 1", found =>
                 NodeId.TryParse(found.Text(0), out NodeId node) ? new NodeIdentity(node, found.Blob(1), found.Number(2)) : null
-            ) ?? throw Nameless(path);
-        }
-        catch (SqliteException failure)
-        {
-            throw SqliteFaults.Translate(failure, path);
+            ) ?? throw Nameless(sql.Name);
         }
         catch (InvalidCastException)
         {
-            throw Nameless(path);
+            throw Nameless(sql.Name);
         }
     }
 
     /// <summary>Reads the database's schema version.</summary>
     /// <exception cref="StorageException">It cannot be read.</exception>
-    internal static int SchemaOf(SqliteStoreOptions options)
-    {
-        try
-        {
-            using SqliteConnection connection = SqliteConnections.OpenReader(options);
-            return Schema.VersionOf(connection);
-        }
-        catch (SqliteException failure)
-        {
-            throw SqliteFaults.Translate(failure, options.Path);
-        }
-    }
+    internal static int SchemaOf(DatabaseOptions options) => options.Read(sql => sql.SchemaVersion);
 
     /// <summary>Has the HSM open the secrets of a database.</summary>
     /// <exception cref="StorageException">They are under another token's keys, or damaged.</exception>
     /// <exception cref="HsmException">The HSM failed.</exception>
-    internal static async Task<NodeSecrets> OpenSecretsAsync(SqliteStoreOptions options, NodeIdentity identity, IHsm hsm)
+    internal static async Task<NodeSecrets> OpenSecretsAsync(DatabaseOptions options, NodeIdentity identity, IHsm hsm)
     {
         try
         {
@@ -137,19 +121,4 @@ internal static class NodeDatabase
             StorageFault.Tampered,
             $"the database {path} does not say which node it belongs to; put a backup in place with 'custodian restore --from FILE --replace'"
         );
-
-    private static void Fill(string path, NodeIdentity identity, Action<SqliteConnection>? further)
-    {
-        using SqliteConnection connection = SqliteConnections.Open(new SqliteStoreOptions { Path = path });
-        connection.Run("PRAGMA synchronous = FULL");
-        connection.Run($"PRAGMA application_id = {NodeSchema.ApplicationId}");
-        Schema.Upgrade(connection, NodeSchema.Migrations);
-        connection.Write(
-            "INSERT INTO node (id, node_id, secrets, created_ms) VALUES (1, ?1, ?2, ?3)",
-            identity.Node.Value,
-            identity.SealedSecrets.ToArray(),
-            identity.CreatedMs
-        );
-        further?.Invoke(connection);
-    }
 }

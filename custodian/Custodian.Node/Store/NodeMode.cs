@@ -10,13 +10,13 @@ internal static class NodeMode
     /// Reads the value before the HSM has authenticated it, because the HSM must be opened in the right mode. Returns <see
     /// cref="EvaluationMode.Hsm"/> if the file has no readable value; opening the database then reports what is wrong.
     /// </summary>
-    internal static EvaluationMode Claimed(SqliteStoreOptions options)
+    internal static EvaluationMode Claimed(DatabaseOptions options)
     {
         try
         {
             return File.Exists(options.Path) ? Claimed(NodeDatabase.ReadIdentity(options)) : EvaluationMode.Hsm;
         }
-        catch (Exception unread) when (unread is StorageException or SqliteException)
+        catch (StorageException)
         {
             return EvaluationMode.Hsm;
         }

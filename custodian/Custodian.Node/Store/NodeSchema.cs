@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Custodian.Server.Restore;
 
 namespace Custodian.Node.Store;
 
@@ -13,7 +14,7 @@ namespace Custodian.Node.Store;
 /// slot is overwritten with zeros and listed in <c>free_slots</c> for the next record of its size.</para>
 /// <para><c>audit.account</c> is the first eight bytes of the account row's name. So an account's entries can be found even if somebody
 /// removed its row.</para>
-/// <para><c>restoration</c> is a single row about the restore that a database comes from (see <see cref="RestoredCopy"/>).
+/// <para><c>restoration</c> is a single row about the restore that a database comes from (see <see cref="NodeRestore"/>).
 /// <c>refused_accounts</c> lists for the operator the accounts that a running node refused as tampered. No rule uses these two.
 /// <c>key_uses</c> says since when new data is made under each key. It shows whether a client may still hold data under an older key.
 /// <c>key_list</c> is a single row with the keys that the node makes new data under (<see cref="KeyList"/>).</para>
@@ -25,9 +26,6 @@ namespace Custodian.Node.Store;
 /// </remarks>
 internal static class NodeSchema
 {
-    /// <summary>SQLite's application_id of a node's database: "CUST".</summary>
-    internal const int ApplicationId = SqliteStoreOptions.NodeApplicationId;
-
     /// <summary>The first schema with a list of the node's keys.</summary>
     internal const int WithKeyList = 3;
 
@@ -166,4 +164,46 @@ internal static class NodeSchema
             """
         ),
     ];
+
+    /// <summary>The schema of this program. Its application_id is "CUST".</summary>
+    internal static Schema Current { get; } =
+        new(
+            0x43555354,
+            Migrations,
+            "is not the database of a node, or is damaged; check that it is the right file, or put a backup in place "
+                + "with 'custodian restore --from FILE --replace'"
+        );
+
+    /// <summary>Upgrades a database to the newest schema.</summary>
+    /// <param name="first">The list of keys for a database that has none yet. It is written in the same step as its table.</param>
+    /// <exception cref="StorageException">The database has a newer schema than this program.</exception>
+    internal static void Upgrade(Sql sql, NodeSecrets secrets, KeyList first, TimeProvider time) => Current.Upgrade(sql, step =>
+        {
+            if (step == WithKeyList)
+            {
+                KeyListRow.Write(sql, secrets, first);
+            }
+
+            if (step == WithLogTree)
+            {
+                // A database that went back to the older schema may have signed other entries before.
+                bool isAwaited = RestoreSteps.ReadRow(sql, NodeRestore.Words) is { AwaitsAcceptance: true };
+                new AuditWriter(sql, NodeDatabase.ReadIdentity(sql).Node, secrets, time).Continue(checkpoint: null, isAwaited);
+            }
+        });
+
+    /// <summary>Refuses a database that no call could use: one of an older schema, or without a table or column of the accounts.</summary>
+    /// <exception cref="StorageException"><see cref="StorageFault.Unavailable"/>.</exception>
+    internal static void RequireUsable(Sql sql)
+    {
+        Current.RefuseOlder(sql, "custodian serve");
+        sql.Run(
+            """
+            SELECT a.id, a.row, highest_generation, forgotten_generation, tombstones, newest_audit, a.mac,
+                   r.id, r.account, record_id, state, charges, last_sequence, confirmed_attempt, confirmed_sequence, stored_ms, r.slot,
+                   body_tag, r.mac, b.id, body, s.slot, part, f.slot, size, e.id, e.account, entry, e.mac, chain
+            FROM accounts a, records r, bodies b, sealed_parts s, free_slots f, audit e LIMIT 0
+            """
+        );
+    }
 }

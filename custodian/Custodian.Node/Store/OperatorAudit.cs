@@ -12,7 +12,7 @@ internal static class OperatorAudit
     /// <returns>The account at the moment of the entry.</returns>
     /// <exception cref="StorageException">Nothing was written. The account must not be shown.</exception>
     internal static async Task<Account> AppendAuditAsync(
-        this IAccountStore store,
+        this NodeStore store,
         AccountId account,
         AuditKind kind,
         CancellationToken cancellationToken

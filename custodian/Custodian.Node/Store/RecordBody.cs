@@ -75,9 +75,9 @@ internal sealed record RecordBody(
 
 /// <summary>
 /// Encrypts bodies under the storage key with AES-256-GCM, bound to the account's row and the record_id. The record row has the nonce and
-/// the tag, which its MAC covers. The ciphertext is in a separate table. Use one thread at a time.
+/// the tag, which its MAC covers. The ciphertext is in a separate table.
 /// </summary>
-internal sealed class BodyCipher(NodeSecrets secrets) : IDisposable
+internal static class BodyCipher
 {
     private const int NonceSize = 12;
     private const int GcmTagSize = 16;
@@ -85,26 +85,35 @@ internal sealed class BodyCipher(NodeSecrets secrets) : IDisposable
     /// <summary>The length of <c>nonce || GCM tag</c>.</summary>
     internal const int TagSize = NonceSize + GcmTagSize;
 
-    private readonly AesGcm _gcm = new(secrets.StorageKey, GcmTagSize);
-
-    internal (byte[] Tag, byte[] Ciphertext) Seal(ReadOnlySpan<byte> row, ReadOnlySpan<byte> recordId, ReadOnlySpan<byte> plaintext)
+    internal static (byte[] Tag, byte[] Ciphertext) Seal(
+        NodeSecrets secrets,
+        ReadOnlySpan<byte> row,
+        ReadOnlySpan<byte> recordId,
+        ReadOnlySpan<byte> plaintext
+    )
     {
         byte[] tag = new byte[TagSize];
         byte[] ciphertext = new byte[plaintext.Length];
         RandomNumberGenerator.Fill(tag.AsSpan(0, NonceSize));
-        _gcm.Encrypt(tag.AsSpan(0, NonceSize), plaintext, ciphertext, tag.AsSpan(NonceSize), Context(row, recordId));
+        using var gcm = new AesGcm(secrets.StorageKey, GcmTagSize);
+        gcm.Encrypt(tag.AsSpan(0, NonceSize), plaintext, ciphertext, tag.AsSpan(NonceSize), Context(row, recordId));
         return (tag, ciphertext);
     }
 
     /// <exception cref="CryptographicException">The ciphertext or its context was changed.</exception>
-    internal byte[] Open(ReadOnlySpan<byte> row, ReadOnlySpan<byte> recordId, ReadOnlySpan<byte> tag, ReadOnlySpan<byte> ciphertext)
+    internal static byte[] Open(
+        NodeSecrets secrets,
+        ReadOnlySpan<byte> row,
+        ReadOnlySpan<byte> recordId,
+        ReadOnlySpan<byte> tag,
+        ReadOnlySpan<byte> ciphertext
+    )
     {
         byte[] plaintext = new byte[ciphertext.Length];
-        _gcm.Decrypt(tag[..NonceSize], ciphertext, tag[NonceSize..], plaintext, Context(row, recordId));
+        using var gcm = new AesGcm(secrets.StorageKey, GcmTagSize);
+        gcm.Decrypt(tag[..NonceSize], ciphertext, tag[NonceSize..], plaintext, Context(row, recordId));
         return plaintext;
     }
-
-    public void Dispose() => _gcm.Dispose();
 
     private static byte[] Context(ReadOnlySpan<byte> row, ReadOnlySpan<byte> recordId) =>
         new LengthPrefixed("custodian/store/1 bodies").Lp(row).Lp(recordId).ToArray();

@@ -1,10 +1,10 @@
 namespace Custodian.Node.Store;
 
 /// <summary>
-/// Keeps in the database which accounts were refused as tampered, so that the operator sees them after the process has ended. Uses its own
-/// connection, because the writer's transactions are for calls.
+/// Keeps in the database which accounts were refused as tampered, so that the operator sees them after the process has ended. It writes
+/// apart, because the writer's checks may be what refused the account.
 /// </summary>
-internal sealed class RefusedAccounts(SqliteStoreOptions options, TimeProvider time, ILogger logger) : IAsyncDisposable
+internal sealed class RefusedAccounts(Database database, TimeProvider time, ILogger logger)
 {
     private const int Remembered = 65_536;
 
@@ -25,8 +25,8 @@ internal sealed class RefusedAccounts(SqliteStoreOptions options, TimeProvider t
     }
 
     /// <summary>The recorded accounts, the oldest first.</summary>
-    internal static List<RefusedAccount> Read(SqliteConnection connection, long limit) =>
-        connection.ReadAll(
+    internal static List<RefusedAccount> Read(Sql sql, long limit) =>
+        sql.ReadAll(
             "SELECT row, first_ms, what FROM refused_accounts ORDER BY id LIMIT ?1",
             found => new RefusedAccount(found.Blob(0), found.Number(1), found.Text(2)),
             limit
@@ -41,26 +41,25 @@ internal sealed class RefusedAccounts(SqliteStoreOptions options, TimeProvider t
         }
     }
 
-    public async ValueTask DisposeAsync() => await WhenWrittenAsync().ConfigureAwait(false);
-
     private async Task WriteAfterAsync(Task before, byte[] row, string what)
     {
         await before.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         try
         {
-            using SqliteConnection connection = SqliteConnections.OpenWriter(options);
-            connection.InTransaction(() =>
-                connection.Run(
-                    "INSERT OR IGNORE INTO refused_accounts (row, first_ms, what) VALUES (?1, ?2, ?3)",
-                    row,
-                    time.GetUtcNow().ToUnixTimeMilliseconds(),
-                    what
-                )
+            await database.WriteApartAsync(
+                sql =>
+                    sql.Run(
+                        "INSERT OR IGNORE INTO refused_accounts (row, first_ms, what) VALUES (?1, ?2, ?3)",
+                        row,
+                        time.GetUtcNow().ToUnixTimeMilliseconds(),
+                        what
+                    ),
+                CancellationToken.None
             );
         }
-        catch (Exception failure) when (failure is SqliteException or StorageException)
+        catch (StorageException failure)
         {
-            StorageLog.NoticeLost(logger, failure);
+            StoreLog.NoticeLost(logger, failure);
         }
     }
 }

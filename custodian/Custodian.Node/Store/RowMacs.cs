@@ -81,7 +81,7 @@ internal static class RowMacs
         IsKept(OfAudit(secrets, id, account, entry), mac);
 
     /// <summary>Whether the node wrote an audit row. The row's first columns must be id, account, entry and mac.</summary>
-    internal static bool IsOwnEntry(NodeSecrets secrets, Statement.Rows audit) =>
+    internal static bool IsOwnEntry(NodeSecrets secrets, Rows audit) =>
         IsOwnEntry(secrets, audit.Number(0), audit.Number(1), audit.Blob(2), audit.Blob(3));
 
     /// <summary>The MAC that chains an audit row to the rows before it.</summary>

@@ -4,7 +4,7 @@ namespace Custodian.Node.Store;
 /// Searches the whole database for data that may belong to an account whose rows do not authenticate. Somebody may have moved the data
 /// anywhere, so the search does not trust links between rows.
 /// </summary>
-internal sealed class SuspectSearch(SqliteConnection connection, NodeSecrets secrets, byte[] account)
+internal sealed class SuspectSearch(Sql sql, NodeSecrets secrets, byte[] account)
 {
     private const long PageSize = 256;
 
@@ -16,7 +16,7 @@ internal sealed class SuspectSearch(SqliteConnection connection, NodeSecrets sec
     internal Suspects Run()
     {
         FindAuthenticAccounts();
-        HashSet<RecordId> logged = [.. LoggedAccount.Read(connection, secrets, account).Generations.Keys];
+        HashSet<RecordId> logged = [.. LoggedAccount.Read(sql, secrets, account).Generations.Keys];
         Walk(
             """
             SELECT r.id, r.account, r.record_id, r.slot, r.mac, a.row FROM records r LEFT JOIN accounts a ON a.id = r.account
@@ -30,18 +30,10 @@ internal sealed class SuspectSearch(SqliteConnection connection, NodeSecrets sec
 
     private void FindAuthenticAccounts()
     {
-        using var reader = new AccountReader(connection, secrets, new BodyCache(0));
-        foreach (IReadOnlyList<(long Id, byte[] Row)> page in AccountPages.Read(connection, PageSize))
+        var reader = new AccountReader(sql, secrets, new BodyCache(0));
+        foreach (List<(long Id, byte[] Row)> page in AccountPages.Read(sql, PageSize))
         {
-            connection.Run("BEGIN");
-            try
-            {
-                _authentic.UnionWith(page.Where(a => IsAuthentic(reader, a.Row)).Select(a => a.Id));
-            }
-            finally
-            {
-                connection.RollBackIfOpen();
-            }
+            _authentic.UnionWith(sql.InSnapshot(_ => page.FindAll(a => IsAuthentic(reader, a.Row))).Select(a => a.Id));
         }
     }
 
@@ -59,13 +51,12 @@ internal sealed class SuspectSearch(SqliteConnection connection, NodeSecrets sec
     }
 
     /// <summary>The search reads single pages. A long read would delay the truncation of a serving node's log.</summary>
-    private void Walk(string sql, Action<Statement.Rows> visit)
+    private void Walk(string text, Action<Rows> visit)
     {
-        using var statement = new Statement(connection, sql);
         for (long? next = RowKeys.Lowest; next is { } from; )
         {
             next = null;
-            using Statement.Rows reader = statement.Query(from, PageSize);
+            using Rows reader = sql.Query(text, from, PageSize);
             while (reader.Read())
             {
                 next = RowKeys.After(reader.Number(0));
@@ -74,7 +65,7 @@ internal sealed class SuspectSearch(SqliteConnection connection, NodeSecrets sec
         }
     }
 
-    private void SortRecord(Statement.Rows reader, HashSet<RecordId> logged)
+    private void SortRecord(Rows reader, HashSet<RecordId> logged)
     {
         RecordId? record = RecordId.TryRead(reader.Blob(2), out RecordId id) ? id : null;
         long slot = reader.Number(3);
@@ -92,7 +83,7 @@ internal sealed class SuspectSearch(SqliteConnection connection, NodeSecrets sec
         }
     }
 
-    private void AddPart(Statement.Rows reader)
+    private void AddPart(Rows reader)
     {
         long slot = reader.Number(0);
         if (!_heldSlots.Contains(slot) && reader.Blob(1) is var stored && stored.AsSpan().ContainsAnyExcept((byte)0))

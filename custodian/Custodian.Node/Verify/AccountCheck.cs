@@ -1,4 +1,5 @@
 using Custodian.Protocol.Wire;
+using Custodian.Server.Log;
 
 namespace Custodian.Node.Verify;
 
@@ -6,20 +7,15 @@ namespace Custodian.Node.Verify;
 /// Loads every account as a call would: its row, its record rows with sealed parts and bodies, and its newest audit entry. If an account
 /// does not load, compares it with the audit log.
 /// </summary>
-internal sealed class AccountCheck(
-    SqliteConnection connection,
-    NodeSecrets secrets,
-    Dictionary<long, byte[]> logged,
-    VerificationReport report
-)
+internal sealed class AccountCheck(Sql sql, NodeSecrets secrets, Dictionary<long, byte[]> logged, VerificationReport report)
 {
     private const long PageSize = 256;
 
     internal void Run(VerificationProgress progress, CancellationToken cancellationToken)
     {
-        long all = connection.Number("SELECT count(*) FROM accounts");
-        using var reader = new AccountReader(connection, secrets, new BodyCache(0));
-        foreach (IReadOnlyList<(long Id, byte[] Row)> page in AccountPages.Read(connection, PageSize))
+        long all = sql.Number("SELECT count(*) FROM accounts");
+        var reader = new AccountReader(sql, secrets, new BodyCache(0));
+        foreach (IReadOnlyList<(long Id, byte[] Row)> page in AccountPages.Read(sql, PageSize))
         {
             cancellationToken.ThrowIfCancellationRequested();
             CheckPage(reader, page);
@@ -35,7 +31,7 @@ internal sealed class AccountCheck(
 
     private void CheckPage(AccountReader reader, IReadOnlyList<(long Id, byte[] Row)> page)
     {
-        connection.Run("BEGIN");
+        sql.Run("BEGIN");
         try
         {
             foreach ((long id, byte[] row) in page)
@@ -45,7 +41,7 @@ internal sealed class AccountCheck(
         }
         finally
         {
-            connection.RollBackIfOpen();
+            sql.RollBackIfOpen();
         }
     }
 
@@ -58,7 +54,7 @@ internal sealed class AccountCheck(
             return;
         }
 
-        logged.Remove(AccountReader.AuditKey(row));
+        logged.Remove(LogTable.KeyOf(row));
         try
         {
             LoadedAccount loaded = reader.Load(row);
@@ -102,11 +98,11 @@ internal sealed class AccountCheck(
     /// <summary>Names missing records, and records that should not exist.</summary>
     private void CompareWithLog(byte[] row, long? id)
     {
-        IReadOnlyDictionary<RecordId, RecordState> live = LoggedAccount.Read(connection, secrets, row).Live;
+        IReadOnlyDictionary<RecordId, RecordState> live = LoggedAccount.Read(sql, secrets, row).Live;
         HashSet<string> present =
         [
             .. id is { } account
-                ? connection.ReadAll("SELECT lower(hex(record_id)) FROM records WHERE account = ?1", found => found.Text(0), account)
+                ? sql.ReadAll("SELECT lower(hex(record_id)) FROM records WHERE account = ?1", found => found.Text(0), account)
                 : [],
         ];
         foreach ((RecordId record, RecordState state) in live.Where(r => !present.Contains(r.Key.ToString())))

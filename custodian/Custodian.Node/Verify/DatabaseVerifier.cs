@@ -8,7 +8,7 @@ namespace Custodian.Node.Verify;
 /// <remarks>Can run beside a serving node. Accounts and the log are read in pages, and each page shows one moment, so checkpoints do not
 /// wait for long. SQLite's own check and the search for stray rows read whole tables at once. Meanwhile calls that destroy a record wait
 /// for the truncation of the log. Data that the node writes during the check is never a finding.</remarks>
-internal sealed class DatabaseVerifier(SqliteStoreOptions options, NodeSecrets secrets, VerificationProgress progress)
+internal sealed class DatabaseVerifier(DatabaseOptions options, NodeSecrets secrets, VerificationProgress progress)
 {
     private readonly VerificationReport _report = new();
 
@@ -16,33 +16,19 @@ internal sealed class DatabaseVerifier(SqliteStoreOptions options, NodeSecrets s
     /// <exception cref="StorageException">The database cannot be opened at all.</exception>
     internal VerificationReport Run(CancellationToken cancellationToken)
     {
-        using SqliteConnection connection = Open();
-        Guarded("file", () => new FileCheck(connection, _report).Run(progress));
+        using Sql sql = options.OpenReader();
+        Guarded("file", () => new FileCheck(sql, _report).Run(progress));
         TreeCheck? tree = null;
-        Guarded("audit", () => tree = ReadTree(connection));
-        var log = new LogCheck(connection, secrets, tree, _report);
+        Guarded("audit", () => tree = ReadTree(sql));
+        var log = new LogCheck(sql, secrets, tree, _report);
         Guarded("audit", () => log.Run(progress, cancellationToken));
-        Guarded("account", () => new AccountCheck(connection, secrets, log.AccountKeys, _report).Run(progress, cancellationToken));
-        Guarded("slot", () => new StrayCheck(connection, _report).Run());
+        Guarded("account", () => new AccountCheck(sql, secrets, log.AccountKeys, _report).Run(progress, cancellationToken));
+        Guarded("slot", () => new StrayCheck(sql, _report).Run());
         return _report;
     }
 
-    private TreeCheck ReadTree(SqliteConnection connection) =>
-        new(LogTables.ReadBlocks(connection, secrets), LogTables.ReadCheckpoint(connection), (where, what) =>
-            _report.Add(new Finding("audit", null, where, what, FindingAdvice.Audit))
-        );
-
-    private SqliteConnection Open()
-    {
-        try
-        {
-            return SqliteConnections.OpenReader(options);
-        }
-        catch (SqliteException failure)
-        {
-            throw SqliteFaults.Translate(failure, options.Path);
-        }
-    }
+    private TreeCheck ReadTree(Sql sql) =>
+        new AuditTable(secrets).BeginCheck(sql, (where, what) => _report.Add(new Finding("audit", null, where, what, FindingAdvice.Audit)));
 
     /// <summary>A damaged page ends only the check that meets it.</summary>
     private void Guarded(string part, Action check)
@@ -51,14 +37,14 @@ internal sealed class DatabaseVerifier(SqliteStoreOptions options, NodeSecrets s
         {
             check();
         }
-        catch (SqliteException failure)
+        catch (StorageException failure) when (failure.Driver is { } driver)
         {
             _report.Add(
                 new Finding(
                     part,
                     null,
                     null,
-                    $"SQLite stopped the check here with result {failure.SqliteExtendedErrorCode}; the rest of this part is not checked",
+                    $"SQLite stopped the check here with result {driver.Code}; the rest of this part is not checked",
                     FindingAdvice.File
                 )
             );

@@ -1,13 +1,14 @@
+using Custodian.Server.Data.Sqlite;
+
 namespace Custodian.Node.Verify;
 
 /// <summary>Checks that the tables are those of the schema, and runs SQLite's own check of the file.</summary>
-internal sealed class FileCheck(SqliteConnection connection, VerificationReport report)
+internal sealed class FileCheck(Sql sql, VerificationReport report)
 {
     internal void Run(VerificationProgress progress)
     {
-        Schema.RefuseNewer(connection, NodeSchema.Migrations);
-        int version = Schema.VersionOf(connection);
-        if (!Schema.HasExpectedTables(connection, [.. NodeSchema.Migrations.Where(m => m.To <= version)]))
+        NodeSchema.Current.RefuseNewer(sql);
+        if (!NodeSchema.Current.Describes(sql))
         {
             report.Add(
                 new Finding(
@@ -22,7 +23,7 @@ internal sealed class FileCheck(SqliteConnection connection, VerificationReport 
 
         progress.Report("SQLite checks its own structures");
         StructureCheck.Run(
-            connection,
+            sql,
             damaged => report.Add(new Finding("file", null, null, damaged, FindingAdvice.File)),
             unused => report.Add(new Finding("file", null, null, unused, FindingAdvice.Unused))
         );

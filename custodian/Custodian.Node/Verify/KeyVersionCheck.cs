@@ -13,7 +13,7 @@ internal static class KeyVersionCheck
     /// <param name="readToken">Reads the token's keys.</param>
     /// <exception cref="HsmException">The token cannot be read.</exception>
     internal static async Task RunAsync(
-        SqliteStoreOptions options,
+        DatabaseOptions options,
         NodeSecrets secrets,
         Func<ValueTask<KeyInventory>> readToken,
         VerificationReport report
@@ -30,7 +30,7 @@ internal static class KeyVersionCheck
 
             findings.ForEach(report.Add);
         }
-        catch (Exception damaged) when (damaged is SqliteException or InvalidCastException && !report.IsSound)
+        catch (Exception damaged) when (damaged is StorageException { Driver: not null } or InvalidCastException && !report.IsSound)
         {
             // Another check has reported the damage.
         }
@@ -41,15 +41,15 @@ internal static class KeyVersionCheck
     /// use was listed before the list is read, and made before the token is read.
     /// </summary>
     private static async Task<List<Finding>> FindAsync(
-        SqliteStoreOptions options,
+        DatabaseOptions options,
         NodeSecrets secrets,
         Func<ValueTask<KeyInventory>> readToken
     )
     {
-        using SqliteConnection connection = SqliteConnections.OpenReader(options);
-        bool hasList = Schema.VersionOf(connection) >= NodeSchema.WithKeyList;
-        KeyUse use = KeyQueries.Use(connection);
-        KeyList? list = hasList ? KeyListRow.Read(connection, secrets) : null;
+        using Sql sql = options.OpenReader();
+        bool hasList = sql.SchemaVersion >= NodeSchema.WithKeyList;
+        KeyUse use = KeyTables.ReadUse(sql);
+        KeyList? list = hasList ? KeyListRow.Read(sql, secrets) : null;
         KeyInventory keys = await readToken();
         return [.. hasList ? CheckList(list, use) : [], .. CheckToken(keys, use)];
     }

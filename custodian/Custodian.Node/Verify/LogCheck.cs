@@ -4,7 +4,7 @@ using Custodian.Server.Log;
 namespace Custodian.Node.Verify;
 
 /// <summary>Checks each entry of the audit log, and the chain between them.</summary>
-internal sealed class LogCheck(SqliteConnection connection, NodeSecrets secrets, TreeCheck? tree, VerificationReport report)
+internal sealed class LogCheck(Sql sql, NodeSecrets secrets, TreeCheck? tree, VerificationReport report)
 {
     private const long PageSize = 512;
 
@@ -20,9 +20,9 @@ internal sealed class LogCheck(SqliteConnection connection, NodeSecrets secrets,
 
     internal void Run(VerificationProgress progress, CancellationToken cancellationToken)
     {
-        long all = connection.Number("SELECT count(*) FROM audit");
-        using var page = new Statement(connection, "SELECT id, account, entry, mac, chain FROM audit WHERE id >= ?1 ORDER BY id LIMIT ?2");
-        while (_next is { } from && CheckPage(page, from) == PageSize)
+        long all = sql.Number("SELECT count(*) FROM audit");
+
+        while (_next is { } from && CheckPage(from) == PageSize)
         {
             cancellationToken.ThrowIfCancellationRequested();
             progress.Count("audit entries", report.AuditEntries, all);
@@ -31,9 +31,13 @@ internal sealed class LogCheck(SqliteConnection connection, NodeSecrets secrets,
         tree?.Finish();
     }
 
-    private long CheckPage(Statement page, long from)
+    private long CheckPage(long from)
     {
-        using Statement.Rows reader = page.Query(from, PageSize);
+        using Rows reader = sql.Query(
+            "SELECT id, account, entry, mac, chain FROM audit WHERE id >= ?1 ORDER BY id LIMIT ?2",
+            from,
+            PageSize
+        );
         long count = 0;
         while (reader.Read())
         {
@@ -45,7 +49,7 @@ internal sealed class LogCheck(SqliteConnection connection, NodeSecrets secrets,
         return count;
     }
 
-    private void Check(Statement.Rows reader)
+    private void Check(Rows reader)
     {
         (long id, long account, byte[] bytes) = (reader.Number(0), reader.Number(1), reader.Blob(2));
         (byte[] mac, byte[] chain) = (reader.Blob(3), reader.Blob(4));

@@ -36,15 +36,15 @@ internal sealed class SealedPartCheck(NodeId node, IHsm hsm)
     /// <summary>Opens the sealed parts of all records.</summary>
     /// <exception cref="HsmException">The HSM failed for another reason than a part.</exception>
     internal async Task RunAsync(
-        SqliteStoreOptions options,
+        DatabaseOptions options,
         VerificationReport report,
         VerificationProgress progress,
         CancellationToken cancellationToken
     )
     {
-        using SqliteConnection connection = SqliteConnections.OpenReader(options);
-        long all = connection.Number("SELECT count(*) FROM records");
-        for (long? next = RowKeys.Lowest; next is { } from && KeyQueries.Parts(connection, from, AtOnce) is { Count: > 0 } page; )
+        using Sql sql = options.OpenReader();
+        long all = sql.Number("SELECT count(*) FROM records");
+        for (long? next = RowKeys.Lowest; next is { } from && KeyTables.ReadParts(sql, from, AtOnce) is { Count: > 0 } page; )
         {
             bool[] opened = await Task.WhenAll(page.Select(p => OpensAsync(p.Row, p.Record, p.Part, cancellationToken)));
             report.SealedParts += opened.LongCount(o => o);

@@ -1,11 +1,11 @@
 namespace Custodian.Node.Verify;
 
 /// <summary>Finds rows that belong to nothing, and free slots that are not empty.</summary>
-internal sealed class StrayCheck(SqliteConnection connection, VerificationReport report)
+internal sealed class StrayCheck(Sql sql, VerificationReport report)
 {
     internal void Run()
     {
-        report.FreeSlots = connection.Number("SELECT count(*) FROM free_slots");
+        report.FreeSlots = sql.Number("SELECT count(*) FROM free_slots");
         Each(
             "record",
             "SELECT lower(hex(record_id)) FROM records WHERE account NOT IN (SELECT id FROM accounts)",
@@ -43,6 +43,6 @@ internal sealed class StrayCheck(SqliteConnection connection, VerificationReport
         );
     }
 
-    private void Each(string part, string sql, string what) =>
-        connection.ForEach(sql, found => report.Add(new Finding(part, null, found.Text(0), what, FindingAdvice.Stray)));
+    private void Each(string part, string text, string what) =>
+        sql.ForEach(text, found => report.Add(new Finding(part, null, found.Text(0), what, FindingAdvice.Stray)));
 }

@@ -15,14 +15,14 @@ internal sealed class Witness : IDisposable
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
 
     private readonly PeerKeys _keys;
-    private readonly INodeStore _store;
+    private readonly NodeStore _store;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
     private readonly FrozenDictionary<NodeId, WitnessedPeer> _peers;
     private readonly ITimer _unproven;
     private long _forks;
 
-    public Witness(WitnessSettings settings, PeerKeys keys, INodeStore store, TimeProvider time, ILogger<Witness> logger)
+    public Witness(WitnessSettings settings, PeerKeys keys, NodeStore store, TimeProvider time, ILogger<Witness> logger)
     {
         (_keys, _store, _time, _logger) = (keys, store, time, logger);
         _peers = settings.Witnessed.ToFrozenDictionary(server => server, _ => new WitnessedPeer());
@@ -118,7 +118,8 @@ internal sealed class Witness : IDisposable
         WitnessDecision decision = WitnessRule.Decide(peer.Held, request.Checkpoint, request.Old, request.Proof, nowMs);
         if (decision.IsFork && peer.ForkedOrigin != request.Checkpoint.Origin)
         {
-            await _store.KeepForkAsync(new LogFork(node, nowMs, peer.Note!, request.Note.ToString()), CancellationToken.None);
+            var fork = new LogFork(node, nowMs, peer.Note!, request.Note.ToString());
+            await _store.Database.WriteAsync(sql => WitnessTables.AddFork(sql, fork), WriteTurn.Patient, CancellationToken.None);
             peer.ForkedOrigin = request.Checkpoint.Origin;
             Interlocked.Increment(ref _forks);
             WitnessLog.Forked(_logger, node);
@@ -128,7 +129,11 @@ internal sealed class Witness : IDisposable
         {
             // Durable before the answer. A crash here leaves a checkpoint that the peer sends again.
             string note = request.Note.ToString();
-            await _store.KeepWitnessedAsync(node, note, CancellationToken.None);
+            await _store.Database.WriteAsync(
+                sql => WitnessTables.WriteCheckpoint(sql, node, note),
+                WriteTurn.Patient,
+                CancellationToken.None
+            );
             peer.Hold(request.Checkpoint, note);
         }
 
@@ -150,7 +155,7 @@ internal sealed class Witness : IDisposable
         }
 
         if (
-            await _store.ReadWitnessedAsync(node, CancellationToken.None) is { } kept
+            await _store.Database.ReadAsync(sql => WitnessTables.ReadCheckpoint(sql, node), CancellationToken.None) is { } kept
             && SignedNote.TryParse(Encoding.UTF8.GetBytes(kept), out SignedNote? note)
             && Checkpoint.TryParse(note.Text, out Checkpoint? held)
         )
@@ -177,7 +182,7 @@ internal sealed class Witness : IDisposable
         {
             WitnessAnswer.Cosign => new WitnessReply(
                 StatusCodes.Status200OK,
-                _store.Cosign(text, _time.GetUtcNow().ToUnixTimeSeconds()).Line
+                _store.Signing.Cosign(text, _time.GetUtcNow().ToUnixTimeSeconds()).Line
             ),
             WitnessAnswer.Conflict => new WitnessReply(
                 StatusCodes.Status409Conflict,

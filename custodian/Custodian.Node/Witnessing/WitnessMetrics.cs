@@ -7,7 +7,7 @@ internal static class WitnessMetrics
 {
     internal static void Measure(IServiceProvider services)
     {
-        Meter meter = services.GetRequiredService<IMeterFactory>().Create(StoreMetrics.MeterName);
+        Meter meter = services.GetRequiredService<IMeterFactory>().Create(NodeMeter.Name);
         Witness witness = services.GetRequiredService<Witness>();
         meter.CreateObservableCounter(
             "custodian.log.forks",

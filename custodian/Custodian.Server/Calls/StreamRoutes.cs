@@ -1,5 +1,4 @@
 using System.Buffers;
-using Custodian.Server.Data.Sqlite;
 using Google.Protobuf;
 using Grpc.Core;
 

@@ -1,97 +1,43 @@
-using System.Collections.Immutable;
-using Custodian.Server.Data.Sqlite;
-
 namespace Custodian.Server.Data;
 
 /// <summary>The result of a batch.</summary>
-/// <param name="Decided">The calls to complete. Their decisions are durable.</param>
-/// <param name="Destroyers">Calls that destroyed key material. They are durable too, but complete only when the write-ahead log no longer
-/// has it.</param>
-/// <param name="Commits">How many transactions were committed: 0 if there was nothing to write, several if SQLite rolled one back.</param>
-internal sealed record BatchResult(IReadOnlyList<WriteCall> Decided, IReadOnlyList<WriteCall> Destroyers, int Commits)
-{
-    internal static BatchResult Nothing { get; } = new([], [], Commits: 0);
-}
+/// <param name="Durable">The calls to complete.</param>
+/// <param name="Commits">How many transactions were committed: 0 if there was nothing to write, several if one was rolled back.</param>
+internal sealed record BatchResult(IReadOnlyList<WriteCall> Durable, int Commits);
 
-/// <summary>What a call about an account wrote.</summary>
-/// <param name="Destroyed">Whether key material was destroyed.</param>
-/// <param name="Note">Remembers it once it is durable.</param>
-internal sealed record WrittenCall(bool Destroyed, Action Note);
-
-/// <summary>Runs the calls about a node's accounts in the writer's transaction.</summary>
-internal interface IAccountCalls : IDisposable
-{
-    void CheckTail();
-
-    WrittenCall? Run(WriteCall call);
-
-    void Forget();
-}
-
-/// <summary>The COMMIT failed, and nobody knows whether the data is on the disk. The store must stop.</summary>
-internal sealed class CommitLostException(SqliteException inner) : Exception("the outcome of a COMMIT is unknown", inner);
+/// <summary>The COMMIT failed, and nobody knows whether the data is on the disk. The server must stop.</summary>
+internal sealed class CommitLostException(Exception? inner) : Exception("the outcome of a COMMIT is unknown", inner);
 
 /// <summary>
 /// Runs waiting calls in one transaction on the writer's connection. Each has its own savepoint, so that one failure does not affect the
 /// others. Answers the failed calls; the caller must answer the others once they are durable. Use one thread at a time.
 /// </summary>
-internal sealed class BatchTransaction : IDisposable
+internal sealed class BatchTransaction(Sql sql, Schema schema, WriteChecks? checks)
 {
-    private readonly SqliteConnection _connection;
-    private readonly TimeSpan _patience;
-    private readonly ImmutableArray<Migration> _migrations;
-    private readonly IAccountCalls? _accounts;
-    private readonly Statement _savepoint;
-    private readonly Statement _release;
-    private readonly Statement _undo;
-    private readonly Statement _rollback;
-    private readonly Statement _commit;
-    private readonly Statement _schemaCookie;
-    private long _knownCookie = -1;
-
-    /// <param name="connection">The writer's connection.</param>
-    /// <param name="patience">How long to wait for other processes that write.</param>
-    /// <param name="migrations">The steps to the schema that the database must have.</param>
-    /// <param name="accounts">Runs the calls about a node's accounts. Without it, every call must be a <see cref="TableWrite"/>.</param>
-    internal BatchTransaction(
-        SqliteConnection connection,
-        TimeSpan patience,
-        ImmutableArray<Migration> migrations,
-        IAccountCalls? accounts = null
-    )
-    {
-        (_connection, _patience, _migrations, _accounts) = (connection, patience, migrations, accounts);
-        _savepoint = new Statement(connection, "SAVEPOINT one_call");
-        _release = new Statement(connection, "RELEASE one_call");
-        _undo = new Statement(connection, "ROLLBACK TO one_call");
-        _rollback = new Statement(connection, "ROLLBACK");
-        _commit = new Statement(connection, "COMMIT");
-        _schemaCookie = new Statement(connection, "PRAGMA schema_version");
-    }
+    private long _checkedTables = -1;
 
     /// <summary>Runs the calls and commits their changes.</summary>
     /// <exception cref="CommitLostException">Nobody has answered the calls that did not fail by themselves.</exception>
-    internal BatchResult Run(IReadOnlyList<WriteCall> calls)
+    internal BatchResult Run(List<WriteCall> calls)
     {
-        if (calls.Any(c => c is TableWrite { FollowsOlderLog: true }))
+        bool isAfterLoss = calls.Exists(call => call.Turn == WriteTurn.AfterLoss);
+        if (isAfterLoss && calls.Count > 1)
         {
-            if (calls.Count > 1)
-            {
-                return RunEach(calls);
-            }
-
-            _accounts?.Forget();
+            return RunEach(calls);
         }
 
         try
         {
-            _connection.BeginWhenFree(_patience);
-            CheckSchema();
-            _accounts?.CheckTail();
+            sql.BeginWrite();
+            CheckTables();
+            if (!isAfterLoss)
+            {
+                checks?.EachBatch(sql);
+            }
         }
-        catch (Exception failure) when (failure is SqliteException or StorageException)
+        catch (StorageException failure)
         {
-            _connection.RollBackIfOpen();
+            sql.RollBackIfOpen();
             return FailAll(calls, failure);
         }
 
@@ -99,78 +45,64 @@ internal sealed class BatchTransaction : IDisposable
         {
             return Attempt(calls);
         }
-        catch (SqliteException failure)
+        catch (StorageException failure) when (failure.Driver is not null)
         {
-            // SQLite has rolled back the whole transaction, as it may when the disk is full. Nothing of any call was written.
-            _connection.RollBackIfOpen();
-            return Split(calls, failure);
+            // The database has rolled back the whole transaction, as it may when the disk is full. Nothing of any call was written.
+            sql.RollBackIfOpen();
+            List<WriteCall> open = calls.FindAll(call => !call.IsAnswered);
+            return open.Count > 1 ? RunEach(open) : FailAll(open, failure);
         }
     }
 
-    public void Dispose()
+    private static BatchResult FailAll(List<WriteCall> calls, StorageException failure)
     {
-        _savepoint.Dispose();
-        _release.Dispose();
-        _undo.Dispose();
-        _rollback.Dispose();
-        _commit.Dispose();
-        _schemaCookie.Dispose();
-        _accounts?.Dispose();
+        calls.ForEach(call => call.Fail(failure));
+        return new BatchResult([], Commits: 0);
     }
 
-    private BatchResult Attempt(IReadOnlyList<WriteCall> calls)
+    private BatchResult Attempt(List<WriteCall> calls)
     {
-        List<WriteCall> decided = [];
-        List<WriteCall> destroyers = [];
-        List<WrittenCall> written = [];
-        bool wrote = false;
-        foreach (WriteCall call in calls.Where(c => !c.IsAnswered))
+        List<WriteCall> done = [];
+        foreach (WriteCall call in calls)
         {
-            if (RunOne(call) is { } step)
+            if (!call.IsAnswered && TryRun(call))
             {
-                (step.Change is { Destroyed: true } ? destroyers : decided).Add(call);
-                wrote |= step.Wrote;
-                if (step.Change is { } change)
-                {
-                    written.Add(change);
-                }
+                done.Add(call);
             }
         }
 
-        End(wrote);
-        written.ForEach(w => w.Note());
-        return new BatchResult(decided, destroyers, wrote ? 1 : 0);
+        if (!done.Exists(call => call.Effect is WriteEffect.Changed or WriteEffect.Destroyed))
+        {
+            sql.Run("ROLLBACK");
+            return new BatchResult(done, Commits: 0);
+        }
+
+        Commit();
+        done.ForEach(call => call.NoteCommit());
+        return new BatchResult(done, Commits: 1);
     }
 
-    /// <summary>Returns null if the call failed. Then its writes are undone, and its caller has the failure.</summary>
-    private Step? RunOne(WriteCall call)
+    /// <summary>Returns false if the call failed. Then its writes are undone, and its caller has the failure.</summary>
+    private bool TryRun(WriteCall call)
     {
-        _savepoint.Run();
+        sql.Run("SAVEPOINT one_call");
         try
         {
-            if (call is TableWrite table)
-            {
-                table.Run(_connection);
-                _release.Run();
-                return new Step(null, Wrote: true);
-            }
-
-            WrittenCall? written = _accounts!.Run(call);
-            _release.Run();
-            return new Step(written, Wrote: written is not null);
+            call.Run(sql);
+            sql.Run("RELEASE one_call");
+            return true;
         }
         catch (Exception failure)
         {
-            if (!_connection.IsInTransaction())
+            if (!sql.IsInTransaction)
             {
                 throw;
             }
 
-            // The caller gets the exception of its rule.
-            _undo.Run();
-            _release.Run();
-            call.Fail(SqliteFaults.ForCaller(failure, _connection.DataSource));
-            return null;
+            sql.Run("ROLLBACK TO one_call");
+            sql.Run("RELEASE one_call");
+            call.Fail(StorageException.ForCaller(failure, sql.Name));
+            return false;
         }
     }
 
@@ -178,78 +110,34 @@ internal sealed class BatchTransaction : IDisposable
     /// A crash before the COMMIT leaves nothing of the batch, and no caller got an answer. A crash after it leaves the whole batch. In both
     /// cases clients can send every call again.
     /// </summary>
-    private void End(bool wrote)
+    private void Commit()
     {
-        if (!wrote)
-        {
-            _rollback.Run();
-            return;
-        }
-
         try
         {
-            _commit.Run();
+            sql.Run("COMMIT");
         }
-        catch (SqliteException failure) when (failure.SqliteErrorCode != SQLitePCL.raw.SQLITE_FULL)
+        catch (StorageException failure) when (failure.Fault != StorageFault.Full)
         {
-            throw new CommitLostException(failure);
+            throw new CommitLostException(failure.InnerException);
         }
-    }
-
-    private BatchResult Split(IReadOnlyList<WriteCall> calls, Exception failure)
-    {
-        List<WriteCall> open = [.. calls.Where(c => !c.IsAnswered)];
-        if (open.Count <= 1)
-        {
-            return FailAll(open, failure);
-        }
-
-        return RunEach(open);
     }
 
     /// <summary>Runs each call in a transaction of its own.</summary>
-    private BatchResult RunEach(IReadOnlyList<WriteCall> calls)
+    private BatchResult RunEach(List<WriteCall> calls)
     {
-        List<BatchResult> alone = [.. calls.Select(c => Run([c]))];
-        return new BatchResult([.. alone.SelectMany(r => r.Decided)], [.. alone.SelectMany(r => r.Destroyers)], alone.Sum(r => r.Commits));
-    }
-
-    private BatchResult FailAll(IReadOnlyList<WriteCall> calls, Exception failure)
-    {
-        foreach (WriteCall call in calls)
-        {
-            call.Fail(SqliteFaults.ForCaller(failure, _connection.DataSource));
-        }
-
-        return BatchResult.Nothing;
+        List<BatchResult> alone = calls.ConvertAll(call => Run([call]));
+        return new BatchResult([.. alone.SelectMany(result => result.Durable)], alone.Sum(result => result.Commits));
     }
 
     /// <summary>Checks the tables against the schema whenever somebody has changed them.</summary>
-    private void CheckSchema()
+    private void CheckTables()
     {
-        long cookie;
-        using (Statement.Rows reader = _schemaCookie.Query())
+        long stamp = sql.TablesStamp;
+        if (stamp != _checkedTables)
         {
-            reader.Read();
-            cookie = reader.Number(0);
+            schema.RefuseNewer(sql);
+            checks?.ChangedTables(sql);
+            _checkedTables = stamp;
         }
-
-        if (cookie == _knownCookie)
-        {
-            return;
-        }
-
-        Schema.RefuseNewer(_connection, _migrations);
-
-        // A node's rows have MACs, so a trigger would be the only way to undo a charge. In a vault, it can do no more than an edited row.
-        if (_accounts is not null)
-        {
-            Schema.RefuseChanged(_connection, _migrations);
-        }
-
-        _knownCookie = cookie;
     }
-
-    /// <summary>A decided call. <c>Change</c> is null if it changed no account.</summary>
-    private readonly record struct Step(WrittenCall? Change, bool Wrote);
 }

@@ -1,5 +1,4 @@
 using System.Threading.Channels;
-using Custodian.Server.Data.Sqlite;
 
 namespace Custodian.Server.Data;
 
@@ -11,7 +10,7 @@ internal sealed class GroupCommitLoop : IAsyncDisposable
 {
     private readonly Channel<WriteCall> _waiting;
     private readonly BatchTransaction _transaction;
-    private readonly WriteAheadLogErasure _erasure;
+    private readonly Erasure _erasure;
     private readonly StoreMetrics _metrics;
     private readonly ILogger _logger;
     private readonly int _batchSize;
@@ -22,15 +21,8 @@ internal sealed class GroupCommitLoop : IAsyncDisposable
     private readonly TaskCompletionSource<StorageException> _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <param name="options">Length of the queue, and how many calls share a transaction.</param>
-    /// <param name="connection">The writer's connection.</param>
-    /// <param name="transaction">Writes on this connection. It is disposed with the loop.</param>
-    internal GroupCommitLoop(
-        SqliteStoreOptions options,
-        SqliteConnection connection,
-        BatchTransaction transaction,
-        StoreMetrics metrics,
-        ILogger logger
-    )
+    /// <param name="sql">The writer's sql.</param>
+    internal GroupCommitLoop(DatabaseOptions options, Sql sql, WriteChecks? checks, StoreMetrics metrics, ILogger logger)
     {
         _waiting = Channel.CreateBounded<WriteCall>(
             new BoundedChannelOptions(options.QueueLength)
@@ -41,8 +33,8 @@ internal sealed class GroupCommitLoop : IAsyncDisposable
                 AllowSynchronousContinuations = true,
             }
         );
-        (_transaction, _metrics, _logger) = (transaction, metrics, logger);
-        _erasure = new WriteAheadLogErasure(connection, options, metrics, logger);
+        (_transaction, _metrics, _logger) = (new BatchTransaction(sql, options.Schema, checks), metrics, logger);
+        _erasure = new Erasure(sql, metrics, logger);
         (_batchSize, _path) = (options.BatchSize, options.Path);
         new Thread(Run) { IsBackground = true, Name = "custodian store" }.Start();
     }
@@ -50,23 +42,23 @@ internal sealed class GroupCommitLoop : IAsyncDisposable
     /// <summary>Completes if the store can no longer write reliably. The store does not recover from that.</summary>
     internal Task<StorageException> Failed => _failed.Task;
 
-    /// <summary>Adds a call to the queue if there is room.</summary>
-    /// <exception cref="StorageException">The queue is full (<see cref="StorageFault.Busy"/>), or the store has failed.</exception>
-    internal void Enqueue(WriteCall call)
-    {
-        if (!_waiting.Writer.TryWrite(call))
-        {
-            throw _closed || _failed.Task.IsCompletedSuccessfully
-                ? Ended()
-                : new StorageException(StorageFault.Busy, "too many calls wait for the database");
-        }
-    }
-
-    /// <summary>Adds a call to the queue, and waits for room.</summary>
-    /// <exception cref="StorageException">The store has failed.</exception>
+    /// <summary>Adds a call to the queue. If that is full, the call's <see cref="WriteTurn"/> says whether it waits for room.</summary>
+    /// <exception cref="StorageException">The queue is full (<see cref="StorageFault.Busy"/>), or the database has failed.</exception>
     /// <exception cref="OperationCanceledException">Cancelled while the queue was full.</exception>
     internal async ValueTask EnqueueAsync(WriteCall call, CancellationToken cancellationToken)
     {
+        if (call.Turn == WriteTurn.IfRoom)
+        {
+            if (!_waiting.Writer.TryWrite(call))
+            {
+                throw _closed || _failed.Task.IsCompletedSuccessfully
+                    ? Ended()
+                    : new StorageException(StorageFault.Busy, "too many calls wait for the database");
+            }
+
+            return;
+        }
+
         try
         {
             await _waiting.Writer.WriteAsync(call, cancellationToken).ConfigureAwait(false);
@@ -83,8 +75,6 @@ internal sealed class GroupCommitLoop : IAsyncDisposable
         _closed = true;
         _waiting.Writer.TryComplete();
         await _ended.Task.ConfigureAwait(false);
-        _erasure.Dispose();
-        _transaction.Dispose();
     }
 
     private void Run()
@@ -167,16 +157,16 @@ internal sealed class GroupCommitLoop : IAsyncDisposable
     private void Answer(int calls, BatchResult result)
     {
         _metrics.Decided(calls, result.Commits);
-        foreach (WriteCall call in result.Destroyers)
+        if (result.Durable.Any(call => call.Effect == WriteEffect.Destroyed))
         {
             _erasure.Begin();
-            call.Complete(_erasure.WaitAsync());
         }
 
-        foreach (WriteCall call in result.Decided)
+        foreach (WriteCall call in result.Durable)
         {
             // A client that sends its Delete again must not get the answer that the first call still waits for.
-            call.Complete(_erasure.IsPending && call.SaysDestroyed ? _erasure.WaitAsync() : null);
+            bool waits = _erasure.IsPending && call.Effect is WriteEffect.Destroyed or WriteEffect.DestroyedBefore;
+            call.Complete(waits ? _erasure.WaitAsync() : null);
         }
     }
 

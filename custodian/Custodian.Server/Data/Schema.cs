@@ -1,59 +1,51 @@
 using System.Collections.Immutable;
-using System.Globalization;
-using Custodian.Server.Data.Sqlite;
 
 namespace Custodian.Server.Data;
 
 /// <summary>The statements that change schema <c>To - 1</c> to schema <c>To</c>.</summary>
-internal sealed record Migration(int To, string Sql);
+/// <param name="Script">Never edit or reformat it once it is released: existing databases would count as tampered.</param>
+internal sealed record Migration(int To, string Script);
 
-/// <summary>Upgrades and checks the tables of a database.</summary>
-internal static class Schema
+/// <summary>The tables of a server's database. Upgrades and checks them.</summary>
+/// <param name="ApplicationId">The number that marks such a database. Any other file is refused.</param>
+/// <param name="Migrations">The steps from an empty database to the newest schema. There is no way back.</param>
+/// <param name="ForeignText">The message for any other file, behind the file's name.</param>
+internal sealed record Schema(int ApplicationId, ImmutableArray<Migration> Migrations, string ForeignText)
 {
-    /// <summary>
-    /// Upgrades the database to the last of <paramref name="migrations"/>. Each step and its version number are one transaction. After a
-    /// crash, the next opening continues.
-    /// </summary>
+    /// <summary>The same schema as an earlier program knew it.</summary>
+    internal Schema UpTo(int version) => this with { Migrations = [.. Migrations.Where(step => step.To <= version)] };
+
+    /// <summary>Upgrades a database. Each step and its number are one transaction. After a crash, the next opening continues.</summary>
     /// <param name="taken">Gets the number of each step, and can write further data in its transaction.</param>
     /// <exception cref="StorageException"><see cref="StorageFault.NewerSchema"/>: the database has a newer schema than this
     /// program.</exception>
-    internal static void Upgrade(SqliteConnection connection, ImmutableArray<Migration> migrations, Action<int>? taken = null)
+    internal void Upgrade(Sql sql, Action<int>? taken = null)
     {
-        RefuseNewer(connection, migrations);
-        foreach (Migration step in migrations)
+        RefuseNewer(sql);
+        foreach (Migration step in Migrations)
         {
-            connection.Run("BEGIN IMMEDIATE");
-            try
+            sql.InTransaction(() =>
             {
                 // The version is read inside the transaction, because another process may have upgraded the database meanwhile.
-                if (VersionOf(connection) < step.To)
+                if (sql.SchemaVersion < step.To)
                 {
-                    connection.Run(step.Sql);
-                    connection.Run(string.Create(CultureInfo.InvariantCulture, $"PRAGMA user_version = {step.To}"));
+                    sql.Migrate(step);
                     taken?.Invoke(step.To);
                 }
-
-                connection.Run("COMMIT");
-            }
-            catch
-            {
-                connection.RollBackIfOpen();
-                throw;
-            }
+            });
         }
     }
 
     /// <summary>Refuses a database with a newer schema.</summary>
     /// <exception cref="StorageException"><see cref="StorageFault.NewerSchema"/>.</exception>
-    internal static void RefuseNewer(SqliteConnection connection, ImmutableArray<Migration> migrations)
+    internal void RefuseNewer(Sql sql)
     {
-        int found = VersionOf(connection);
-        int known = migrations[^1].To;
+        (int found, int known) = (sql.SchemaVersion, Migrations[^1].To);
         if (found > known)
         {
             throw new StorageException(
                 StorageFault.NewerSchema,
-                $"the database {connection.DataSource} has schema {found}, but this program knows only schemas up to {known}; "
+                $"the database {sql.Name} has schema {found}, but this program knows only schemas up to {known}; "
                     + "run the newer program again, or restore the backup that was made before it was installed"
             );
         }
@@ -62,66 +54,29 @@ internal static class Schema
     /// <summary>
     /// Refuses a database with an older schema. Most commands do not upgrade it, because an older server may be running beside them.
     /// </summary>
-    /// <param name="migrations">The steps to the present schema.</param>
     /// <param name="upgrade">The command that upgrades it.</param>
     /// <exception cref="StorageException"><see cref="StorageFault.Unavailable"/>.</exception>
-    internal static void RefuseOlder(SqliteConnection connection, ImmutableArray<Migration> migrations, string upgrade)
+    internal void RefuseOlder(Sql sql, string upgrade)
     {
-        int found = VersionOf(connection);
-        if (found < migrations[^1].To)
+        if (sql.SchemaVersion is var found && found < Migrations[^1].To)
         {
             throw new StorageException(
                 StorageFault.Unavailable,
-                $"the database {connection.DataSource} has the older schema {found}; start '{upgrade}' once to upgrade it"
+                $"the database {sql.Name} has the older schema {found}; start '{upgrade}' once to upgrade it"
             );
         }
-    }
-
-    /// <summary>
-    /// Whether the tables, indexes, triggers and views are exactly those of the migrations. For example, an added trigger could undo every
-    /// charge inside the node's own transaction.
-    /// </summary>
-    internal static bool HasExpectedTables(SqliteConnection connection, ImmutableArray<Migration> migrations)
-    {
-        using var model = new SqliteConnection("Data Source=:memory:;Pooling=False");
-        model.Open();
-        foreach (Migration step in migrations)
-        {
-            model.Run(step.Sql);
-        }
-
-        return Statements(model).SequenceEqual(Statements(connection), StringComparer.Ordinal);
     }
 
     /// <summary>Refuses a database whose tables somebody changed.</summary>
     /// <exception cref="StorageException"><see cref="StorageFault.Tampered"/>.</exception>
-    internal static void RefuseChanged(SqliteConnection connection, ImmutableArray<Migration> migrations)
+    internal void RefuseChanged(Sql sql)
     {
-        if (!HasExpectedTables(connection, migrations))
+        if (!sql.HasTablesOf(Migrations))
         {
-            throw new StorageException(
-                StorageFault.Tampered,
-                $"the tables of {connection.DataSource} are not those that this program makes"
-            );
+            throw new StorageException(StorageFault.Tampered, $"the tables of {sql.Name} are not those that this program makes");
         }
     }
 
-    internal static int VersionOf(SqliteConnection connection) => checked((int)connection.Number("PRAGMA user_version"));
-
-    private static List<string> Statements(SqliteConnection connection)
-    {
-        using SqliteCommand command = connection.CreateCommand();
-
-        // ANALYZE makes tables of statistics, and changes nothing else.
-        command.CommandText =
-            "SELECT type || ' ' || name || ' ' || ifnull(sql, '') FROM sqlite_schema WHERE name NOT LIKE 'sqlite_stat%' ORDER BY 1";
-        using SqliteDataReader reader = command.ExecuteReader();
-        List<string> statements = [];
-        while (reader.Read())
-        {
-            statements.Add(reader.GetString(0));
-        }
-
-        return statements;
-    }
+    /// <summary>Whether the tables are those of the version that the database claims, which may be an older one.</summary>
+    internal bool Describes(Sql sql) => sql.HasTablesOf(UpTo(sql.SchemaVersion).Migrations);
 }

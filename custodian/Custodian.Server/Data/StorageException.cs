@@ -19,6 +19,18 @@ internal enum StorageFault
     Unavailable,
 }
 
+/// <summary>A failure as the database's driver reported it.</summary>
+/// <param name="Code">Its result code.</param>
+/// <param name="Message">Its own words.</param>
+internal sealed record DriverFailure(int Code, string Message)
+{
+    /// <summary>Whether a page of the database is damaged. The other pages may still be read.</summary>
+    internal bool IsDamage { get; init; }
+
+    /// <summary>Whether another process holds a lock.</summary>
+    internal bool IsHeld { get; init; }
+}
+
 /// <summary>
 /// A failure of the database. The message may have a path or an SQLite result code, but never an account, a key or a share.
 /// </summary>
@@ -28,4 +40,20 @@ internal sealed class StorageException(StorageFault fault, string message, Excep
 
     /// <summary>Whether the same call may succeed later without any repair.</summary>
     internal bool IsTransient => Fault is StorageFault.Unavailable or StorageFault.Busy;
+
+    /// <summary>Null if the database worked, and the server itself found the fault.</summary>
+    internal DriverFailure? Driver { get; init; }
+
+    /// <summary>A failure's text for a finding: the driver's own words, without advice for the operator.</summary>
+    internal static string WordsOf(Exception failure) => (failure as StorageException)?.Driver?.Message ?? failure.Message;
+
+    /// <summary>Translates a write's failure that comes from a value of another type, and returns any other unchanged.</summary>
+    internal static Exception ForCaller(Exception failure, string database) =>
+        failure is InvalidCastException
+            ? new StorageException(
+                StorageFault.Unavailable,
+                $"the database {database} is damaged: {failure.Message}; the command 'verify' shows where",
+                failure
+            )
+            : failure;
 }

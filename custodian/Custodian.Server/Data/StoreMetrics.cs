@@ -5,18 +5,12 @@ namespace Custodian.Server.Data;
 /// <summary>A store's metrics. No tag names an account or a record.</summary>
 internal sealed class StoreMetrics
 {
-    /// <summary>The name of the node's meter.</summary>
-    internal const string MeterName = "Custodian.Node";
-
     private readonly Counter<long> _commits;
     private readonly Counter<long> _decisions;
     private readonly Counter<long> _erasures;
 
     private long _commitCount;
     private long _tamperedCount;
-
-    internal StoreMetrics(IMeterFactory meters)
-        : this(meters.Create(MeterName)) { }
 
     internal StoreMetrics(Meter meter)
     {

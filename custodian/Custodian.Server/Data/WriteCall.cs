@@ -1,10 +1,10 @@
 namespace Custodian.Server.Data;
 
 /// <summary>
-/// A call in the writer's queue. It is either taken into a transaction or cancelled, never both. Once it is taken, its decision is written
-/// even if nobody waits for it any more.
+/// A call in the writer's queue. It is either taken into a transaction or cancelled, never both. Once it is taken, it is written even if
+/// nobody waits for it any more.
 /// </summary>
-internal abstract class WriteCall(byte[] row)
+internal abstract class WriteCall(WriteTurn turn)
 {
     private const int Waiting = 0;
     private const int Taken = 1;
@@ -12,21 +12,26 @@ internal abstract class WriteCall(byte[] row)
 
     private int _state = Waiting;
 
-    /// <summary>The name of the account's row.</summary>
-    internal byte[] Row { get; } = row;
+    internal WriteTurn Turn => turn;
 
     /// <summary>Whether the call has an outcome or was cancelled.</summary>
     internal abstract bool IsAnswered { get; }
 
-    /// <summary>Whether the last decision tells the caller that a record is destroyed.</summary>
-    internal abstract bool SaysDestroyed { get; }
+    /// <summary>What the last run did.</summary>
+    internal abstract WriteEffect Effect { get; }
 
     /// <summary>Takes the call into a transaction. Returns false if it was cancelled before.</summary>
     internal bool TryTake() => Interlocked.CompareExchange(ref _state, Taken, Waiting) != Cancelled;
 
-    /// <summary>Returns the last decision to the caller. It must be durable.</summary>
+    /// <summary>Writes, and keeps the result for <see cref="Complete"/>.</summary>
+    internal abstract void Run(Sql sql);
+
+    /// <summary>Tells the write that its last run is durable.</summary>
+    internal abstract void NoteCommit();
+
+    /// <summary>Returns the last result to the caller. It must be durable.</summary>
     /// <param name="erasure">An erasure that the caller also waits for, unless it cancels; null if there is none.</param>
-    internal abstract void Complete(Task? erasure = null);
+    internal abstract void Complete(Task? erasure);
 
     /// <summary>Returns a failure to the caller. Nothing of the call was written.</summary>
     internal abstract void Fail(Exception failure);
@@ -44,30 +49,37 @@ internal abstract class WriteCall(byte[] row)
     }
 }
 
-/// <summary>A write that is about no account, in the same transaction as the calls around it.</summary>
-internal sealed class TableWrite(Action<SqliteConnection> write) : WriteCall([])
+/// <inheritdoc cref="WriteCall"/>
+internal sealed class WriteCall<T>(Func<Sql, Written<T>> write, WriteTurn turn) : WriteCall(turn)
 {
+    // The writer's thread must not run the caller's next steps.
+    private readonly TaskCompletionSource<Task?> _durable = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private Written<T> _written;
+
+    internal override bool IsAnswered => _durable.Task.IsCompleted;
+
+    internal override WriteEffect Effect => _written.Effect;
+
     /// <summary>
-    /// Whether this write accepts that the database was put back to an older state while the node ran. No other write follows such a log.
+    /// The result. The wait can be cancelled while the call is in the queue, and while an erasure waits for readers. A change is durable
+    /// by then, and the same call may be sent again.
     /// </summary>
-    internal bool FollowsOlderLog { get; init; }
-
-    private readonly TaskCompletionSource _written = new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-    /// <summary>Completes when it is durable. The wait can be cancelled while the write is in the queue.</summary>
-    internal async Task WaitAsync(CancellationToken cancellationToken)
+    internal async Task<T> WaitAsync(CancellationToken cancellationToken)
     {
         using CancellationTokenRegistration registration = CancelWith(cancellationToken);
-        await _written.Task.ConfigureAwait(false);
+        if (await _durable.Task.ConfigureAwait(false) is { } erasure)
+        {
+            await erasure.WaitAsync(cancellationToken).ConfigureAwait(false);
+        }
+
+        return _written.Result;
     }
 
-    internal override bool IsAnswered => _written.Task.IsCompleted;
+    internal override void Run(Sql sql) => _written = write(sql);
 
-    internal override bool SaysDestroyed => false;
+    internal override void NoteCommit() => _written.Committed?.Invoke();
 
-    internal void Run(SqliteConnection connection) => write(connection);
+    internal override void Complete(Task? erasure) => _durable.TrySetResult(erasure);
 
-    internal override void Complete(Task? erasure = null) => _written.TrySetResult();
-
-    internal override void Fail(Exception failure) => _written.TrySetException(failure);
+    internal override void Fail(Exception failure) => _durable.TrySetException(failure);
 }

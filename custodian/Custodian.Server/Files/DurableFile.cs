@@ -1,7 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Runtime.Versioning;
 using System.Text;
-using Custodian.Server.Data.Sqlite;
 
 namespace Custodian.Server.Files;
 
@@ -26,7 +25,7 @@ internal static class DurableFile
         RefuseExisting(whole);
 
         // SQLite would write them into the new file.
-        Array.ForEach(SqliteConnections.Companions, suffix => File.Delete(unfinished + suffix));
+        Array.ForEach(DatabaseFiles.Companions, suffix => File.Delete(unfinished + suffix));
         MakeEmpty(unfinished);
         try
         {
@@ -66,7 +65,7 @@ internal static class DurableFile
             throw new IOException($"{path} is there already and is not overwritten");
         }
 
-        if (SqliteConnections.Logs.Select(suffix => path + suffix).FirstOrDefault(File.Exists) is { } log)
+        if (DatabaseFiles.Logs.Select(suffix => path + suffix).FirstOrDefault(File.Exists) is { } log)
         {
             throw new IOException(
                 $"{log} is the log of a former database, and SQLite would write it into the new one; move it away, or put the former {path} back"

@@ -71,10 +71,10 @@ internal static class WebServer
 
     private static StorageLoop WatchStorage(IServiceProvider services)
     {
-        IWitnessedStore store = services.GetRequiredService<IWitnessedStore>();
+        ServerStore store = services.GetRequiredService<ServerStore>();
         return new StorageLoop(
-            store.ProbeAsync,
-            store.Failed,
+            store.Database.ProbeAsync,
+            store.Database.Failed,
             services.GetRequiredService<Readiness>(),
             services.GetRequiredService<ILogger<StorageLoop>>(),
             ProbeInterval

@@ -10,7 +10,8 @@ internal sealed class AuditTree
 {
     private const long MostAtOnce = 1_000_000;
 
-    private readonly ITreeStore _store;
+    private readonly Database _database;
+    private readonly LogTable _log;
     private readonly Lock _lock = new();
     private readonly TreeHashes _hashes = new();
     private long _epoch;
@@ -21,14 +22,14 @@ internal sealed class AuditTree
     /// <summary>How many blocks the store has kept.</summary>
     private long _kept;
 
-    private AuditTree(ITreeStore store) => _store = store;
+    private AuditTree(Database database, LogTable log) => (_database, _log) = (database, log);
 
     /// <summary>Starts with the blocks that the store has kept.</summary>
     /// <exception cref="StorageException">The store cannot be read, or its log is not the one that the blocks were made from.</exception>
-    internal static async Task<AuditTree> LoadAsync(ITreeStore store, CancellationToken cancellation)
+    internal static async Task<AuditTree> LoadAsync(Database database, LogTable log, CancellationToken cancellation)
     {
-        var tree = new AuditTree(store);
-        foreach (byte[] block in await store.ReadLogBlocksAsync(cancellation).ConfigureAwait(false))
+        var tree = new AuditTree(database, log);
+        foreach (byte[] block in await database.ReadAsync(log.ReadBlocks, cancellation))
         {
             tree._hashes.AddBlock(block);
         }
@@ -37,7 +38,7 @@ internal sealed class AuditTree
         if (tree._kept > 0)
         {
             // If entries were removed from the end, the next ones would take their places, and the log would fork.
-            List<byte[]> last = await tree.ReadLeavesAsync(tree._kept - 1, cancellation).ConfigureAwait(false);
+            List<byte[]> last = await tree.ReadLeavesAsync(tree._kept - 1, cancellation);
             if (last.Count < TreeHashes.BlockSize || !TreeHashes.Fold(last).AsSpan().SequenceEqual(tree._hashes.Block(tree._kept - 1)))
             {
                 throw Tampered($"entries up to {tree._hashes.Size} were removed or exchanged");
@@ -46,7 +47,7 @@ internal sealed class AuditTree
             tree._newest = last[^1];
         }
 
-        tree._epoch = await store.ReadEpochAsync(tree._hashes.Size, cancellation).ConfigureAwait(false);
+        tree._epoch = await database.ReadAsync(sql => log.ReadEpoch(sql, tree._hashes.Size), cancellation);
         return tree;
     }
 
@@ -55,13 +56,19 @@ internal sealed class AuditTree
     internal async Task GrowAsync(CancellationToken cancellation)
     {
         long size = _hashes.Size;
-        long newest = Math.Min(await _store.ReadNewestEntryAsync(cancellation).ConfigureAwait(false), size + MostAtOnce);
+        long newest = Math.Min(await _database.ReadAsync(_log.ReadNewest, cancellation), size + MostAtOnce);
         if (newest <= size)
         {
             return;
         }
 
-        await foreach (TreeEntry entry in _store.ReadTreeEntriesAsync(size + 1, cancellation).ConfigureAwait(false))
+        await foreach (
+            TreeEntry entry in RowKeys.WalkAsync(
+                size + 1,
+                from => _database.ReadAsync(sql => _log.ReadPage(sql, from), cancellation),
+                each => each.Id
+            )
+        )
         {
             if (entry.Id != size + 1)
             {
@@ -91,11 +98,11 @@ internal sealed class AuditTree
     /// <exception cref="StorageException">The log cannot be read, or its next entry is not the node's own.</exception>
     internal async Task CatchUpAsync(CancellationToken cancellation)
     {
-        long newest = await _store.ReadNewestEntryAsync(cancellation).ConfigureAwait(false);
+        long newest = await _database.ReadAsync(_log.ReadNewest, cancellation);
         for (long before = -1; before < _hashes.Size && _hashes.Size < newest; )
         {
             before = _hashes.Size;
-            await GrowAsync(cancellation).ConfigureAwait(false);
+            await GrowAsync(cancellation);
         }
     }
 
@@ -134,7 +141,7 @@ internal sealed class AuditTree
             (size, newest) = (_hashes.Size, _newest);
         }
 
-        List<byte[]> last = size == 0 ? [] : await _store.ReadEntriesAsync(size, 1, cancellation).ConfigureAwait(false);
+        List<byte[]> last = size == 0 ? [] : await _database.ReadAsync(sql => _log.ReadEntries(sql, size, 1), cancellation);
         return size == 0 || (last.Count == 1 && LogTree.Leaf(last[0]).AsSpan().SequenceEqual(newest));
     }
 
@@ -148,7 +155,7 @@ internal sealed class AuditTree
             return false;
         }
 
-        Func<long, List<byte[]>> leaves = size == 0 ? _ => [] : await ReadBlocksAsync([size - 1], cancellation).ConfigureAwait(false);
+        Func<long, List<byte[]>> leaves = size == 0 ? _ => [] : await ReadBlocksAsync([size - 1], cancellation);
         lock (_lock)
         {
             return LogTree.Root(size, (level, i) => _hashes.Subtree(level, i, leaves)).AsSpan().SequenceEqual(checkpoint.Root.Span);
@@ -164,7 +171,7 @@ internal sealed class AuditTree
             return [];
         }
 
-        Func<long, List<byte[]>> leaves = await ReadBlocksAsync([older - 1, size - 1], cancellation).ConfigureAwait(false);
+        Func<long, List<byte[]>> leaves = await ReadBlocksAsync([older - 1, size - 1], cancellation);
         lock (_lock)
         {
             return LogTree.ProveConsistency(older, size, (level, i) => _hashes.Subtree(level, i, leaves));
@@ -184,7 +191,7 @@ internal sealed class AuditTree
             }
         }
 
-        await _store.KeepCheckpointAsync(checkpoint, _kept, blocks, cancellation).ConfigureAwait(false);
+        await _database.WriteAsync(sql => _log.Keep(sql, checkpoint, _kept, blocks), WriteTurn.Patient, cancellation);
         _kept += blocks.Count;
     }
 
@@ -199,7 +206,7 @@ internal sealed class AuditTree
     )
     {
         long size = checkpoint.Size;
-        Func<long, List<byte[]>> leaves = await ReadBlocksAsync([index, size - 1], cancellation).ConfigureAwait(false);
+        Func<long, List<byte[]>> leaves = await ReadBlocksAsync([index, size - 1], cancellation);
         IReadOnlyList<byte[]> proof;
         lock (_lock)
         {
@@ -237,7 +244,7 @@ internal sealed class AuditTree
         Dictionary<long, List<byte[]>> leaves = [];
         foreach (long block in entries.Select(entry => entry / TreeHashes.BlockSize))
         {
-            leaves[block] = await ReadLeavesAsync(block, cancellation).ConfigureAwait(false);
+            leaves[block] = await ReadLeavesAsync(block, cancellation);
             if (leaves[block].Count < Math.Min(TreeHashes.BlockSize, size - (block * TreeHashes.BlockSize)))
             {
                 throw Tampered($"entries after {block * TreeHashes.BlockSize} were removed");
@@ -250,7 +257,7 @@ internal sealed class AuditTree
     private async Task<List<byte[]>> ReadLeavesAsync(long block, CancellationToken cancellation)
     {
         long first = (block * TreeHashes.BlockSize) + 1;
-        List<byte[]> entries = await _store.ReadEntriesAsync(first, TreeHashes.BlockSize, cancellation).ConfigureAwait(false);
+        List<byte[]> entries = await _database.ReadAsync(sql => _log.ReadEntries(sql, first, TreeHashes.BlockSize), cancellation);
         return entries.ConvertAll(bytes => LogTree.Leaf(bytes));
     }
 }

@@ -21,7 +21,7 @@ internal sealed class CheckpointLoop : BackgroundLoop
     /// <summary>About a minute. The HSM or the disk may fail for a moment, and entries that wait are signed afterwards.</summary>
     private const int FailuresBeforeReport = 60;
 
-    private readonly IWitnessedStore _store;
+    private readonly ServerStore _store;
     private readonly OwnLog _log;
     private readonly ILogSigner _signer;
     private readonly TimeProvider _time;
@@ -29,7 +29,7 @@ internal sealed class CheckpointLoop : BackgroundLoop
     private volatile string? _failure;
     private int _failures;
 
-    public CheckpointLoop(IWitnessedStore store, OwnLog log, ILogSigner signer, TimeProvider time, ILogger<CheckpointLoop> logger)
+    public CheckpointLoop(ServerStore store, OwnLog log, ILogSigner signer, TimeProvider time, ILogger<CheckpointLoop> logger)
         : base(logger) => (_store, _log, _signer, _time) = (store, log, signer, time);
 
     /// <summary>The newest signed state; null until there is one.</summary>
@@ -101,7 +101,7 @@ internal sealed class CheckpointLoop : BackgroundLoop
     /// </summary>
     private async Task<SignedTree?> ReadKeptAsync(AuditTree tree, Checkpoint now, bool maySign, CancellationToken stop) =>
         (Newest is null || (!maySign && Newest.Tree != tree))
-        && await _store.ReadCheckpointAsync(stop) is { } kept
+        && await _store.Database.ReadAsync(_store.Log.ReadCheckpoint, stop) is { } kept
         && SignedNote.TryParse(Encoding.UTF8.GetBytes(kept), out SignedNote? note)
         && Checkpoint.TryParse(note.Text, out Checkpoint? signed)
         && (note.Text == now.Text || (!maySign && await tree.ContainsAsync(signed, stop)))

@@ -1,6 +1,5 @@
 using Custodian.Server.Data;
 using Custodian.Server.Data.Sqlite;
-using SQLitePCL;
 
 namespace Custodian.Server.Log;
 
@@ -11,7 +10,7 @@ namespace Custodian.Server.Log;
 /// <remarks>Only for a copy that is not in place yet. The damage may hide that entries were lost, so it must cost as much as that, and the
 /// operator must accept it.</remarks>
 /// <param name="table">The table of the log. Its first columns are <c>id</c> and <c>account</c>.</param>
-internal sealed class DamagedLog(SqliteConnection connection, string table, params string[] blobs)
+internal sealed class DamagedLog(Sql sql, string table, params string[] blobs)
 {
     /// <summary>Somebody may have given an entry any key. No real log has this many entries.</summary>
     private const long MostMissing = 100_000_000;
@@ -19,20 +18,20 @@ internal sealed class DamagedLog(SqliteConnection connection, string table, para
     /// <summary>
     /// Makes room for new entries, and lets a server read those that are there. Comes before anything is appended.
     /// </summary>
-    /// <exception cref="SqliteException">The copy cannot be written.</exception>
+    /// <exception cref="StorageException">The copy cannot be written.</exception>
     internal void Tidy()
     {
         string readable = "typeof(account) = 'integer'" + string.Concat(blobs.Select(column => $" AND typeof({column}) = 'blob'"));
         try
         {
-            connection.InTransaction(() => RemoveOthers(readable));
+            sql.InTransaction(() => RemoveOthers(readable));
         }
-        catch (SqliteException lost) when (lost.SqliteErrorCode == raw.SQLITE_CORRUPT)
+        catch (StorageException lost) when (lost.Driver is { IsDamage: true })
         {
-            new LogRescue(connection, table, readable).Run();
+            new LogRescue(sql, table, readable).Run();
         }
 
-        connection.InTransaction(LowerFarKeys);
+        sql.InTransaction(LowerFarKeys);
         Array.ForEach(["log_blocks", "log_checkpoint"], ClearIfDamaged);
     }
 
@@ -41,7 +40,7 @@ internal sealed class DamagedLog(SqliteConnection connection, string table, para
     /// <param name="keep">Writes the hashes of all blocks.</param>
     /// <exception cref="StorageException">Too many entries are missing. Nothing was changed.</exception>
     internal void TakeAsItStands(Func<long> append, Action<IReadOnlyList<byte[]>> keep) =>
-        connection.InTransaction(() =>
+        sql.InTransaction(() =>
         {
             long size;
             do
@@ -51,7 +50,7 @@ internal sealed class DamagedLog(SqliteConnection connection, string table, para
             } while (size % TreeHashes.BlockSize != 0);
 
             FillGaps(size);
-            connection.Run("DELETE FROM log_blocks");
+            sql.Run("DELETE FROM log_blocks");
             keep(ReadBlocks(size));
         });
 
@@ -61,9 +60,9 @@ internal sealed class DamagedLog(SqliteConnection connection, string table, para
     /// </summary>
     private void ClearIfDamaged(string kept)
     {
-        if (connection.ReadFirst($"PRAGMA integrity_check({kept})", found => found.Text(0)) != "ok")
+        if (sql.ReadFirst($"PRAGMA integrity_check({kept})", found => found.Text(0)) != "ok")
         {
-            new LogRescue(connection, kept, condition: "true").Clear();
+            new LogRescue(sql, kept, condition: "true").Clear();
         }
     }
 
@@ -71,8 +70,8 @@ internal sealed class DamagedLog(SqliteConnection connection, string table, para
     private void RemoveOthers(string readable)
     {
         // If the disk changed such a value, the index has the former one. SQLite deletes only what the index has, too.
-        connection.Run($"REINDEX {table}");
-        connection.Run($"DELETE FROM {table} WHERE NOT ({readable})");
+        sql.Execute($"REINDEX {table}");
+        sql.Run($"DELETE FROM {table} WHERE NOT ({readable})");
     }
 
     /// <summary>
@@ -80,13 +79,13 @@ internal sealed class DamagedLog(SqliteConnection connection, string table, para
     /// </summary>
     private void LowerFarKeys()
     {
-        long last = connection.Number(
+        long last = sql.Number(
             $"""
             SELECT min(id) FROM (SELECT 0 AS id UNION ALL SELECT id FROM {table} WHERE id > 0) AS entry
             WHERE NOT EXISTS (SELECT 1 FROM {table} WHERE id > entry.id AND id <= entry.id + {MostMissing})
             """
         );
-        connection.Run(
+        sql.Run(
             $"""
             UPDATE {table} SET id = ?1 + place
             FROM (SELECT id AS former, row_number() OVER (ORDER BY id) AS place FROM {table} WHERE id > ?1)
@@ -99,14 +98,14 @@ internal sealed class DamagedLog(SqliteConnection connection, string table, para
     /// <summary>Puts an empty entry in each free place, because an entry's key says its place in the tree.</summary>
     private void FillGaps(long size)
     {
-        long missing = size - connection.Number($"SELECT count(*) FROM {table} WHERE id BETWEEN 1 AND {size}");
+        long missing = size - sql.Number($"SELECT count(*) FROM {table} WHERE id BETWEEN 1 AND ?1", size);
         if (missing > MostMissing)
         {
             throw new StorageException(StorageFault.Tampered, $"the log lacks {missing} entries; use another backup");
         }
 
         string empty = string.Concat(blobs.Select(_ => ", x''"));
-        connection.Run(
+        sql.Run(
             $"""
             WITH RECURSIVE places (id) AS (SELECT 1 UNION ALL SELECT id + 1 FROM places WHERE id < ?1)
             INSERT OR IGNORE INTO {table} SELECT id, 0{empty} FROM places
@@ -117,8 +116,7 @@ internal sealed class DamagedLog(SqliteConnection connection, string table, para
 
     private List<byte[]> ReadBlocks(long size)
     {
-        using var entries = new Statement(connection, $"SELECT entry FROM {table} WHERE id >= 1 ORDER BY id LIMIT ?1");
-        using Statement.Rows found = entries.Query(size);
+        using Rows found = sql.Query($"SELECT entry FROM {table} WHERE id >= 1 ORDER BY id LIMIT ?1", size);
         var hashes = new TreeHashes();
         while (found.Read())
         {

@@ -12,19 +12,24 @@ internal sealed record HistoryPage(SignedTree Log, IReadOnlyList<(long Id, byte[
 
     /// <param name="log">The signed log; null if there is none yet.</param>
     /// <param name="before">The key that all entries must be below; 0 for the newest page.</param>
-    /// <param name="read">Reads the account's newest entries below a key, and not more than a number.</param>
+    /// <param name="row">The name of the account's row.</param>
     /// <param name="waiting">Ends the wait for the database.</param>
     /// <exception cref="RefusedException">There is no signed log, or the database lacks some of its entries.</exception>
     /// <exception cref="StorageException">The log cannot be read, or it is damaged.</exception>
     internal static async Task<HistoryPage> ReadAsync(
+        ServerStore store,
         SignedTree? log,
         long before,
-        Func<long, int, Task<List<(long Id, byte[] Entry)>>> read,
+        ReadOnlyMemory<byte> row,
         CancellationToken waiting
     )
     {
         long end = (log ?? throw new RefusedException(RefusalReason.StorageUnavailable)).Checkpoint.Size + 1;
-        List<(long Id, byte[] Entry)> entries = await read(before == 0 ? end : Math.Min(before, end), Size);
+        long below = before == 0 ? end : Math.Min(before, end);
+        List<(long Id, byte[] Entry)> entries = await store.Database.ReadAsync(
+            sql => store.Log.ReadHistory(sql, row, below, Size),
+            waiting
+        );
         if (!await log.Tree.IsInPlaceAsync(waiting))
         {
             // The database is older than the checkpoint: the page may lack entries that the checkpoint has.

@@ -3,12 +3,6 @@ namespace Custodian.Server.Log;
 /// <summary>The log lines about a server's own signed log, and about its witnesses.</summary>
 internal static partial class LogLines
 {
-    [LoggerMessage(5, LogLevel.Warning, "{Advice}")]
-    internal static partial void AwaitsAcceptance(ILogger logger, string advice);
-
-    [LoggerMessage(6, LogLevel.Information, "the operator accepted that {Loss}; the {Server} answers {Calls} again")]
-    internal static partial void Accepted(ILogger logger, string loss, string server, string calls);
-
     [LoggerMessage(60, LogLevel.Error, "the audit log has no new checkpoint: {Why}; the server goes on trying")]
     internal static partial void NotSigned(ILogger logger, string why);
 

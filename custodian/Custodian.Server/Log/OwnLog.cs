@@ -9,7 +9,7 @@ internal sealed record LogPeers(int Count, int AnswersNeeded);
 /// Holds the tree over this server's own log, and compares the log with the checkpoints that the peers hold of it. If the database is older
 /// than it was, marks it as a restored copy. Thread-safe.
 /// </summary>
-internal sealed class OwnLog(IWitnessedStore store, LogPeers peers, TimeProvider time) : IDisposable
+internal sealed class OwnLog(ServerStore store, LogPeers peers, TimeProvider time) : IDisposable
 {
     /// <summary>
     /// How long a damaged log is not read again. Several loops ask for it each second, and a long one takes time. An older database that
@@ -21,7 +21,7 @@ internal sealed class OwnLog(IWitnessedStore store, LogPeers peers, TimeProvider
     private AuditTree? _tree;
     private volatile LogStanding _standing = LogStanding.AtStart(peers.AnswersNeeded);
 
-    /// <summary>Whether <see cref="IWitnessedStore.MarkBehindAsync"/> was begun but not completed.</summary>
+    /// <summary>Whether <see cref="Restore.RestoreSequence.MarkBehindAsync"/> was begun but not completed.</summary>
     private bool _isMarking;
 
     /// <summary>The damage that the last failed reading of the log found, and when that was, as a timestamp of the clock.</summary>
@@ -34,13 +34,13 @@ internal sealed class OwnLog(IWitnessedStore store, LogPeers peers, TimeProvider
     /// Whether the server may answer the calls that need a complete database. False after a start until enough peers have answered, and
     /// while the operator must accept that the database lacks changes.
     /// </summary>
-    internal bool IsWhole => _standing.IsChecked && !store.AwaitsAcceptance;
+    internal bool IsWhole => _standing.IsChecked && !store.Restore.AwaitsAcceptance;
 
     /// <summary>
     /// Whether new checkpoints may be signed and offered to witnesses. Not while the operator must accept a loss: if the newer database is
     /// put back instead, it must contain all that they hold.
     /// </summary>
-    internal bool MayBeOffered => !store.AwaitsAcceptance;
+    internal bool MayBeOffered => !store.Restore.AwaitsAcceptance;
 
     /// <summary>Adds newly committed entries to the tree, and returns it.</summary>
     /// <exception cref="StorageException">The log cannot be read, or it is not the server's own.</exception>
@@ -136,7 +136,7 @@ internal sealed class OwnLog(IWitnessedStore store, LogPeers peers, TimeProvider
 
         try
         {
-            return await AuditTree.LoadAsync(store, cancellation);
+            return await AuditTree.LoadAsync(store.Database, store.Log, cancellation);
         }
         catch (StorageException failure) when (failure.Fault == StorageFault.Tampered)
         {
@@ -148,15 +148,15 @@ internal sealed class OwnLog(IWitnessedStore store, LogPeers peers, TimeProvider
     /// <summary>Marks the database if it is behind.</summary>
     private async Task<AuditTree> FollowAsync(AuditTree tree, CancellationToken cancellation)
     {
-        if (!_isMarking && !_standing.MustMark(tree.Epoch, store.AwaitsAcceptance))
+        if (!_isMarking && !_standing.MustMark(tree.Epoch, store.Restore.AwaitsAcceptance))
         {
             return tree;
         }
 
         _isMarking = true;
-        await store.MarkBehindAsync(_standing.LostEpoch, cancellation);
+        await store.Restore.MarkBehindAsync(_standing.LostEpoch, cancellation);
         _isMarking = false;
-        _tree = await AuditTree.LoadAsync(store, cancellation);
+        _tree = await AuditTree.LoadAsync(store.Database, store.Log, cancellation);
         await _tree.GrowAsync(cancellation);
         return _tree;
     }

@@ -1,5 +1,4 @@
 using System.Buffers;
-using Custodian.Server.Data.Sqlite;
 
 namespace Custodian.Server.Log;
 

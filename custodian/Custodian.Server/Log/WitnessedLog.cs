@@ -20,7 +20,7 @@ internal sealed class WitnessedLog : BackgroundLoop
     private readonly OwnLog _log;
     private readonly CheckpointLoop _checkpoints;
     private readonly ILogSigner _signer;
-    private readonly IWitnessedStore _store;
+    private readonly ServerStore _store;
     private readonly Readiness _readiness;
     private readonly TimeProvider _time;
     private readonly Cosignatures _cosignatures;
@@ -33,7 +33,7 @@ internal sealed class WitnessedLog : BackgroundLoop
         OwnLog log,
         CheckpointLoop checkpoints,
         ILogSigner signer,
-        IWitnessedStore store,
+        ServerStore store,
         Readiness readiness,
         TimeProvider time,
         ILogger<WitnessedLog> logger
@@ -131,7 +131,7 @@ internal sealed class WitnessedLog : BackgroundLoop
         DateTimeOffset start = _time.GetUtcNow();
         try
         {
-            var report = WitnessReport.Of(await _store.ReadSafeCheckpointAsync(stop), start);
+            var report = WitnessReport.Of(await _store.Database.ReadAsync(LogTable.ReadSafe, stop), start);
             if (report.By.Count > 0 && report.At < start)
             {
                 _cosignatures.AgeAtStart = start - report.At.Value;
@@ -147,7 +147,7 @@ internal sealed class WitnessedLog : BackgroundLoop
     {
         try
         {
-            await _store.KeepSafeCheckpointAsync(safe.ToString(), stop);
+            await _store.Database.WriteAsync(sql => LogTable.WriteSafe(sql, safe.ToString()), WriteTurn.Patient, stop);
             return true;
         }
         catch (StorageException)

@@ -7,7 +7,7 @@ namespace Custodian.Server.Log;
 /// <summary>Adds a witnessed log to a server.</summary>
 internal static class WitnessedLogServices
 {
-    /// <summary>Registers the log. The server must register IWitnessedStore and ILogSigner, and WitnessSettings if it has any.</summary>
+    /// <summary>Registers the log. The server must register ServerStore and ILogSigner, and WitnessSettings if it has any.</summary>
     internal static void AddWitnessedLog(this IServiceCollection services)
     {
         services.TryAddSingleton(WitnessSettings.None);
@@ -16,6 +16,7 @@ internal static class WitnessedLogServices
             WitnessSettings witnesses = provider.GetRequiredService<WitnessSettings>();
             return new LogPeers(witnesses.Peers.Length, witnesses.Answers);
         });
+        services.AddSingleton(provider => provider.GetRequiredService<ServerStore>().Restore);
         services.AddSingleton<OwnLog>();
         services.AddLoop<CheckpointLoop>();
         services.AddSingleton<PeerKeys>();

@@ -1,6 +1,5 @@
 using Custodian.Server.Data;
 using Custodian.Server.Health;
-using Custodian.Server.Log;
 
 namespace Custodian.Server.Restore;
 
@@ -9,7 +8,8 @@ namespace Custodian.Server.Restore;
 /// changes. Another process writes the acceptance into the database, so the server needs no restart. The database can also turn out to be a
 /// copy while the server runs, when peers show newer checkpoints.
 /// </summary>
-internal sealed class AcceptanceWatch(IWitnessedStore store, Readiness readiness, ILogger<AcceptanceWatch> logger) : BackgroundLoop(logger)
+internal sealed partial class AcceptanceWatch(RestoreSequence restore, Readiness readiness, ILogger<AcceptanceWatch> logger)
+    : BackgroundLoop(logger)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
@@ -18,21 +18,21 @@ internal sealed class AcceptanceWatch(IWitnessedStore store, Readiness readiness
     /// <summary>Looks for the first time before the server listens.</summary>
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
-        Follow(await store.ReadRestorationAsync(cancellationToken));
+        Follow(await restore.ReadAsync(cancellationToken));
         await base.StartAsync(cancellationToken);
     }
 
     protected override async Task TurnAsync(CancellationToken stop)
     {
         await Task.Delay(Interval, TimeProvider.System, stop);
-        if (!_isHeld && !store.AwaitsAcceptance)
+        if (!_isHeld && !restore.AwaitsAcceptance)
         {
             return;
         }
 
         try
         {
-            Follow(await store.ReadRestorationAsync(stop));
+            Follow(await restore.ReadAsync(stop));
         }
         catch (StorageException)
         {
@@ -46,14 +46,20 @@ internal sealed class AcceptanceWatch(IWitnessedStore store, Readiness readiness
         {
             // Anyone may read this text. Only the log and the command 'status' tell the operator the time of the loss, and what to do.
             readiness.Fails(ReadinessPart.Restoration, "the database is a copy that lacks changes, which is not accepted yet");
-            LogLines.AwaitsAcceptance(Logger, restoration.Advice);
+            LogAwaited(Logger, restoration.Advice);
             _isHeld = true;
         }
-        else if (_isHeld && restoration is { AwaitsAcceptance: false } && !store.AwaitsAcceptance)
+        else if (_isHeld && restoration is { AwaitsAcceptance: false } && !restore.AwaitsAcceptance)
         {
-            LogLines.Accepted(Logger, restoration.Words, restoration.Texts.Server, restoration.Texts.Calls);
+            LogAccepted(Logger, restoration.Words, restoration.Texts.Server, restoration.Texts.Calls);
             readiness.Holds(ReadinessPart.Restoration);
             _isHeld = false;
         }
     }
+
+    [LoggerMessage(5, LogLevel.Warning, "{Advice}")]
+    private static partial void LogAwaited(ILogger logger, string advice);
+
+    [LoggerMessage(6, LogLevel.Information, "the operator accepted that {Loss}; the {Server} answers {Calls} again")]
+    private static partial void LogAccepted(ILogger logger, string loss, string server, string calls);
 }

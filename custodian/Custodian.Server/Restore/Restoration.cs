@@ -7,11 +7,9 @@ namespace Custodian.Server.Restore;
 /// <param name="BehindMs">The time of the copy's newest log entry. The server has forgotten what happened after it.</param>
 /// <param name="AcceptedMs">When the operator accepted that. While it is 0, the server refuses the calls that rely on what was
 /// forgotten.</param>
-internal sealed record Restoration(long CopiedMs, long BehindMs, long AcceptedMs)
+/// <param name="Texts">How this is said for the server that the database belongs to.</param>
+internal sealed record Restoration(long CopiedMs, long BehindMs, long AcceptedMs, RestorationWords Texts)
 {
-    /// <summary>How this is said for the server that the database belongs to.</summary>
-    internal RestorationWords Texts { get; init; } = RestorationWords.OfNode;
-
     /// <summary>Whether the operator has not yet accepted what was forgotten.</summary>
     internal bool AwaitsAcceptance => AcceptedMs == 0;
 

@@ -7,16 +7,4 @@ namespace Custodian.Server.Restore;
 /// <param name="Server">The server: "node" or "vault".</param>
 /// <param name="Calls">The calls that it refuses until the operator has accepted the loss.</param>
 /// <param name="Command">The command that takes <c>--accept</c>.</param>
-internal sealed record RestorationWords(string Forgotten, string Consequence, string Limit, string Server, string Calls, string Command)
-{
-    /// <summary>Those of a node.</summary>
-    internal static RestorationWords OfNode { get; } =
-        new(
-            "attempts made",
-            "anybody who tried to guess a secret since then can try once more at this node",
-            "every record has at most one attempt until its next Confirm",
-            "node",
-            "Evaluate",
-            "custodian restore"
-        );
-}
+internal sealed record RestorationWords(string Forgotten, string Consequence, string Limit, string Server, string Calls, string Command);

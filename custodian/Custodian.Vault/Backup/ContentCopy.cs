@@ -26,11 +26,9 @@ internal static class ContentCopy
     /// <exception cref="IOException">The target cannot be written.</exception>
     internal static CopiedVault Run(string database, ContentFolder source, ContentFolder target, CancellationToken cancellation)
     {
-        List<(string File, long Size, ObjectHash Hash)> contents;
-        using (SqliteConnection connection = SqliteConnections.OpenReader(VaultDatabase.Options("") with { Path = database }))
-        {
-            contents = VaultBackup.ReadContents(connection);
-        }
+        List<(string File, long Size, ObjectHash Hash)> contents = (VaultDatabase.Options("") with { Path = database }).Read(
+            VaultBackup.ReadContents
+        );
 
         long copied = 0;
         List<string> unreadable = [];

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Custodian.Server.Data.Sqlite;
 using Custodian.Server.Files;
 using Custodian.Vault.Service.Contents;
 
@@ -18,7 +19,7 @@ internal static class VaultBackup
     /// <exception cref="StorageException">The database cannot be read.</exception>
     internal static async Task<CopiedVault> WriteAsync(string data, string to, TimeProvider time, CancellationToken cancellation)
     {
-        SqliteStoreOptions options = VaultDatabase.Options(data);
+        DatabaseOptions options = VaultDatabase.Options(data);
         RequireEarlierBackup(options, VaultDatabase.Options(to));
         DateTimeOffset started = time.GetUtcNow();
         var source = new ContentFolder(data);
@@ -28,24 +29,19 @@ internal static class VaultBackup
         using DataLock keepsFiles = await WaitForRemovalsAsync(source.Aside, cancellation);
         string staged = VaultDatabase.Options(to).Path + ".new";
         File.Delete(staged);
-        try
+        using (var file = SqliteFile.OpenReader(options))
         {
-            using (SqliteConnection connection = SqliteConnections.OpenReader(options))
-            {
-                DurableFile.WriteNew(staged, ".partial", path => VaultDatabase.Copy(connection, path, started.ToUnixTimeMilliseconds()));
-            }
+            DurableFile.WriteNew(staged, ".partial", path =>
+                file.CopyTo(path, copy => VaultRestore.MarkBackup(copy, started.ToUnixTimeMilliseconds()))
+            );
+        }
 
-            CopiedVault copied = ContentCopy.Run(staged, source, target, cancellation);
-            File.Move(staged, VaultDatabase.Options(to).Path, overwrite: true);
-            DurableFile.SyncFolderOf(staged);
-            DeleteStrays(VaultDatabase.Options(to), target);
-            DataHistory.NoteBackup(options.Path, started);
-            return copied;
-        }
-        catch (SqliteException failure)
-        {
-            throw SqliteFaults.Translate(failure, options.Path);
-        }
+        CopiedVault copied = ContentCopy.Run(staged, source, target, cancellation);
+        File.Move(staged, VaultDatabase.Options(to).Path, overwrite: true);
+        DurableFile.SyncFolderOf(staged);
+        DeleteStrays(VaultDatabase.Options(to), target);
+        DataHistory.NoteBackup(options.Path, started);
+        return copied;
     }
 
     /// <summary>Copies a backup's contents into a data folder.</summary>
@@ -70,26 +66,19 @@ internal static class VaultBackup
     {
         string backup = VaultDatabase.Options(from).Path;
         string? logDamage = null;
-        try
+        DurableFile.WriteNew(VaultDatabase.Options(data).Path, ".new", unfinished =>
         {
-            DurableFile.WriteNew(VaultDatabase.Options(data).Path, ".new", unfinished =>
-            {
-                DurableFile.CopyPrivately(backup, unfinished);
-                logDamage = VaultRestoration.AcceptBackup(unfinished, isLogDamaged, time.GetUtcNow().ToUnixTimeMilliseconds());
-            });
-            return logDamage;
-        }
-        catch (SqliteException failure)
-        {
-            throw SqliteFaults.Translate(failure, backup);
-        }
+            DurableFile.CopyPrivately(backup, unfinished);
+            using var copy = SqliteFile.Open(unfinished, name: backup);
+            logDamage = StagedBackup.Accept(copy, isLogDamaged, time);
+        });
+        return logDamage;
     }
 
     /// <summary>Every content that a database names, with its hash.</summary>
-    internal static List<(string File, long Size, ObjectHash Hash)> ReadContents(SqliteConnection connection) =>
-        connection.ReadAll(
-            "SELECT file, size, content FROM versions UNION ALL SELECT file, size, hash FROM uploads WHERE is_whole = 1",
-            found => (found.Text(0), found.Number(1), ObjectHash.TryRead(found.Blob(2), out ObjectHash hash) ? hash : default)
+    internal static List<(string File, long Size, ObjectHash Hash)> ReadContents(Sql sql) =>
+        sql.ReadAll("SELECT file, size, content FROM versions UNION ALL SELECT file, size, hash FROM uploads WHERE is_whole = 1", found =>
+            (found.Text(0), found.Number(1), ObjectHash.TryRead(found.Blob(2), out ObjectHash hash) ? hash : default)
         );
 
     /// <summary>The hash of a file.</summary>
@@ -105,20 +94,20 @@ internal static class VaultBackup
     /// the deleted file. If somebody made the vault anew, the folder can have the only copy of the former one. And if an older state of the
     /// vault was put in place, the backup has the changes that this vault forgot.
     /// </summary>
-    private static void RequireEarlierBackup(SqliteStoreOptions database, SqliteStoreOptions there)
+    private static void RequireEarlierBackup(DatabaseOptions database, DatabaseOptions there)
     {
         if (!File.Exists(there.Path))
         {
             return;
         }
 
-        VaultIdentity held = Read(there, VaultDatabase.ReadIdentity);
-        if (held.CopiedMs == 0 || !held.RowKey.AsSpan().SequenceEqual(Read(database, VaultDatabase.ReadIdentity).RowKey))
+        VaultIdentity held = there.Read(VaultDatabase.ReadIdentity);
+        if (held.CopiedMs == 0 || !held.RowKey.AsSpan().SequenceEqual(database.Read(VaultDatabase.ReadIdentity).RowKey))
         {
             throw new IOException($"{there.Path} is not a backup of this vault; choose another folder");
         }
 
-        long newest = Read(there, VaultLogTable.ReadNewest);
+        long newest = there.Read(VaultLogTable.Instance.ReadNewest);
         if (!ReadEntry(there, newest).AsSpan().SequenceEqual(ReadEntry(database, newest)))
         {
             throw new IOException(
@@ -127,28 +116,15 @@ internal static class VaultBackup
         }
     }
 
-    private static byte[]? ReadEntry(SqliteStoreOptions database, long id)
+    private static byte[]? ReadEntry(DatabaseOptions database, long id)
     {
         try
         {
-            return Read(database, connection => VaultLogTable.ReadEntries(connection, id, 1).FirstOrDefault());
+            return database.Read(sql => VaultLogTable.Instance.ReadEntries(sql, id, 1).FirstOrDefault());
         }
         catch (StorageException)
         {
             return null;
-        }
-    }
-
-    private static T Read<T>(SqliteStoreOptions database, Func<SqliteConnection, T> read)
-    {
-        try
-        {
-            using SqliteConnection connection = SqliteConnections.OpenReader(database);
-            return read(connection);
-        }
-        catch (SqliteException failure)
-        {
-            throw SqliteFaults.Translate(failure, database.Path);
         }
     }
 
@@ -164,12 +140,12 @@ internal static class VaultBackup
     }
 
     /// <summary>Deletes contents that no row names, also those that a crash left half copied.</summary>
-    private static void DeleteStrays(SqliteStoreOptions database, ContentFolder folder)
+    private static void DeleteStrays(DatabaseOptions database, ContentFolder folder)
     {
-        using SqliteConnection connection = SqliteConnections.OpenReader(database);
+        using Sql sql = database.OpenReader();
         foreach (string file in Directory.EnumerateFiles(folder.Content).Concat(Directory.EnumerateFiles(folder.Uploads)))
         {
-            if (ContentFolder.IsName(Path.GetFileName(file)) && !UploadTable.IsNamed(connection, Path.GetFileName(file)))
+            if (ContentFolder.IsName(Path.GetFileName(file)) && !UploadTable.IsNamed(sql, Path.GetFileName(file)))
             {
                 File.Delete(file);
             }

@@ -43,7 +43,7 @@ internal sealed class AccountFlow(VaultProfile profile, VaultStore store, CallRa
 
         store.Contents.RequireReserve(profile.Quotas.ReserveBytes);
         byte[] id = RandomNumberGenerator.GetBytes(Identifier16.Size);
-        await store.WriteAsync(connection => AddAsk(connection, owner.Row, asker, id, wire.Ask), scope.Waiting);
+        await store.Database.WriteAsync(sql => AddAsk(sql, owner.Row, asker, id, wire.Ask), scope.Waiting);
         return new AskResponse { AskId = UnsafeByteOperations.UnsafeWrap(id) };
     }
 
@@ -53,7 +53,7 @@ internal sealed class AccountFlow(VaultProfile profile, VaultStore store, CallRa
         VaultAccount account = profile.AccountOf(caller, wire.VaultId);
         AccountHead owner = await FindAsync(account.Issuer, account.Subject, scope.Waiting);
         var dismissal = Dismissal.Verify(wire.Dismissal, account, owner.Signing!);
-        return await store.WriteAsync(connection => RemoveAsks(connection, owner, dismissal), scope.Waiting);
+        return await store.Database.WriteAsync(sql => RemoveAsks(sql, owner, dismissal), scope.Waiting);
     }
 
     /// <summary>
@@ -63,10 +63,7 @@ internal sealed class AccountFlow(VaultProfile profile, VaultStore store, CallRa
     internal async Task<Outcome<ResetResponse>> ResetAsync(ResetRequest wire, Caller caller, CallScope scope)
     {
         byte[] row = store.Rows.Of(profile.AccountOf(caller, wire.VaultId));
-        return new ResetResponse
-        {
-            ResetMs = await store.WriteAsync(connection => BeginReset(connection, row, scope.Login), scope.Waiting),
-        };
+        return new ResetResponse { ResetMs = await store.Database.WriteAsync(sql => BeginReset(sql, row, scope.Login), scope.Waiting) };
     }
 
     private async Task<AccountHead> FindAsync(string issuer, string subject, CancellationToken waiting)
@@ -77,7 +74,7 @@ internal sealed class AccountFlow(VaultProfile profile, VaultStore store, CallRa
         }
 
         byte[] row = store.Rows.Of(new VaultAccount(profile.Vault, issuer, subject));
-        AccountHead head = await store.ReadAsync(connection => AccountTable.Find(connection, row), waiting);
+        AccountHead head = await store.Database.ReadAsync(sql => AccountTable.Find(sql, row), waiting);
         return head.Keys.Length == 0 ? throw new RefusedException(RefusalReason.RecordNotFound) : head;
     }
 
@@ -85,19 +82,12 @@ internal sealed class AccountFlow(VaultProfile profile, VaultStore store, CallRa
     /// Keeps an ask. One that is sent again replaces the first. When there are too many, old ones go: everybody's newest ask stays before
     /// anybody's second one, so no asker can push out the others.
     /// </summary>
-    private bool AddAsk(SqliteConnection connection, byte[] owner, byte[] asker, byte[] id, string ask)
+    private bool AddAsk(Sql sql, byte[] owner, byte[] asker, byte[] id, string ask)
     {
         byte[] bytes = Encoding.UTF8.GetBytes(ask);
-        connection.Run("DELETE FROM asks WHERE owner = ?1 AND asker = ?2 AND ask = ?3", owner, asker, bytes);
-        connection.Write(
-            "INSERT INTO asks (ask_id, owner, asker, asked_ms, ask) VALUES (?1, ?2, ?3, ?4, ?5)",
-            id,
-            owner,
-            asker,
-            NowMs(),
-            bytes
-        );
-        connection.Run(
+        sql.Run("DELETE FROM asks WHERE owner = ?1 AND asker = ?2 AND ask = ?3", owner, asker, bytes);
+        sql.Write("INSERT INTO asks (ask_id, owner, asker, asked_ms, ask) VALUES (?1, ?2, ?3, ?4, ?5)", id, owner, asker, NowMs(), bytes);
+        sql.Run(
             """
             WITH numbered AS (
               SELECT id, length(ask) AS bytes, row_number() OVER (PARTITION BY asker ORDER BY id DESC) AS number FROM asks WHERE owner = ?1
@@ -113,26 +103,25 @@ internal sealed class AccountFlow(VaultProfile profile, VaultStore store, CallRa
         return true;
     }
 
-    private static DismissResponse RemoveAsks(SqliteConnection connection, AccountHead owner, Dismissal dismissal)
+    private static DismissResponse RemoveAsks(Sql sql, AccountHead owner, Dismissal dismissal)
     {
         // The owner may have replaced a stolen key since the signature was checked.
-        if (AccountTable.Find(connection, owner.Row).KeysChange != owner.KeysChange)
+        if (AccountTable.Find(sql, owner.Row).KeysChange != owner.KeysChange)
         {
             throw new RefusedException(RefusalReason.Changed);
         }
 
-        using var remove = new Statement(connection, "DELETE FROM asks INDEXED BY asks_of_id WHERE owner = ?1 AND ask_id = ?2");
         foreach (UInt128 ask in dismissal.Asks)
         {
-            remove.Run(owner.Row, Identifier16.ToArray(ask));
+            sql.Run("DELETE FROM asks INDEXED BY asks_of_id WHERE owner = ?1 AND ask_id = ?2", owner.Row, Identifier16.ToArray(ask));
         }
 
         return new DismissResponse();
     }
 
-    private long BeginReset(SqliteConnection connection, byte[] row, ReadOnlyMemory<byte> login)
+    private long BeginReset(Sql sql, byte[] row, ReadOnlyMemory<byte> login)
     {
-        AccountHead head = AccountTable.Find(connection, row);
+        AccountHead head = AccountTable.Find(sql, row);
         if (head.Keys.Length == 0)
         {
             throw new RefusedException(RefusalReason.RecordNotFound);
@@ -145,8 +134,8 @@ internal sealed class AccountFlow(VaultProfile profile, VaultStore store, CallRa
 
         long now = NowMs();
         head = head with { ResetMs = now + (long)AccountHead.ResetTime.TotalMilliseconds };
-        AccountTable.Write(connection, head);
-        using var log = new VaultLogWriter(connection, store.Vault, now);
+        AccountTable.Write(sql, head);
+        var log = new VaultLogWriter(sql, store.Vault, now);
         log.Append(row, new LoggedEvent(VaultEvent.ResetAsked, Signed: null), login);
         return head.ResetMs;
     }

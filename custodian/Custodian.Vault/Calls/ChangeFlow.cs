@@ -81,7 +81,7 @@ internal sealed class ChangeFlow(
         if (await AcceptAsync(caller, wire.Change, claimed, account, brought, end) is { } ready)
         {
             keepPlace();
-            await store.WriteAsync((connection, events) => Apply(connection, events, ready, scope), end);
+            await store.WriteAsync((sql, events) => Apply(sql, events, ready, scope), end);
             if (ready.Change.DeleteAccount)
             {
                 await accounts.TryRunAsync(row, CancellationToken.None);
@@ -106,22 +106,22 @@ internal sealed class ChangeFlow(
     ) =>
         reads.ReadAsync(
             caller,
-            connection =>
+            sql =>
             {
-                AccountHead present = AccountTable.Find(connection, store.Rows.Of(account));
+                AccountHead present = AccountTable.Find(sql, store.Rows.Of(account));
                 byte[] bytes = Encoding.UTF8.GetBytes(signed);
-                if (AccountTable.HasApplied(connection, present, claimed.Counter, bytes))
+                if (AccountTable.HasApplied(sql, present, claimed.Counter, bytes))
                 {
                     return null;
                 }
 
-                AccountHead head = AccountTable.FindFor(connection, present, claimed.Previous, NowMs());
-                return Accept(connection, claimed, account, new PendingChange(signed, bytes, head, brought));
+                AccountHead head = AccountTable.FindFor(sql, present, claimed.Previous, NowMs());
+                return Accept(sql, claimed, account, new PendingChange(signed, bytes, head, brought));
             },
             waiting
         );
 
-    private ReadyChange Accept(SqliteConnection connection, VaultChange claimed, VaultAccount account, PendingChange pending)
+    private ReadyChange Accept(Sql sql, VaultChange claimed, VaultAccount account, PendingChange pending)
     {
         AccountHead head = pending.Head;
         PublicJwk? present = head.Signing;
@@ -139,14 +139,14 @@ internal sealed class ChangeFlow(
 
         ReadyChange Check(AccountHead holder, PublicJwk? signing)
         {
-            var contents = new StoredContents(connection, holder, signing, claimed, pending.Brought);
+            var contents = new StoredContents(sql, holder, signing, claimed, pending.Brought);
             AcceptedChange accepted = ChangeRule.Check(pending.Text, account, contents)
                 ?? throw new RefusedException(RefusalReason.Changed);
             return new ReadyChange(accepted, pending.Signed, head, Begins: signing is null, pending.Brought);
         }
     }
 
-    private bool Apply(SqliteConnection connection, GrantEventWriter events, ReadyChange ready, CallScope scope)
+    private bool Apply(Sql sql, GrantEventWriter events, ReadyChange ready, CallScope scope)
     {
         UInt128 user = CallRates.KeyOf(scope.Caller);
         if (rates.ByWrites(user) is { } often)
@@ -154,7 +154,7 @@ internal sealed class ChangeFlow(
             throw new RefusedException(often);
         }
 
-        using var writer = new ChangeWriter(connection, store, events, profile.Quotas, scope.Login, NowMs());
+        var writer = new ChangeWriter(sql, store, events, profile.Quotas, scope.Login, NowMs());
         try
         {
             writer.Apply(ready);
@@ -166,7 +166,7 @@ internal sealed class ChangeFlow(
 
         if (ready.Begins || ready.Change.ForgetKeyrings)
         {
-            ForgetUnfinished(connection, ready.Head.Row);
+            ForgetUnfinished(sql, ready.Head.Row);
         }
 
         return true;
@@ -176,11 +176,11 @@ internal sealed class ChangeFlow(
     /// Deletes the uploads that broke off before the root changed. Devices have encrypted under the former one what they need to go
     /// on.
     /// </summary>
-    private void ForgetUnfinished(SqliteConnection connection, byte[] row)
+    private void ForgetUnfinished(Sql sql, byte[] row)
     {
-        foreach (StoredUpload upload in UploadTable.Read(connection, row).Where(each => !each.IsWhole && !active.Contains(each.File)))
+        foreach (StoredUpload upload in UploadTable.Read(sql, row).Where(each => !each.IsWhole && !active.Contains(each.File)))
         {
-            UploadTable.Forget(connection, upload);
+            UploadTable.Forget(sql, upload);
         }
     }
 
@@ -197,7 +197,7 @@ internal sealed class ChangeFlow(
         long room = MaxUploadedBytes;
         foreach (ObjectHash hash in claimed.Objects.Where(hash => !objects.ContainsKey(hash)).ToList())
         {
-            StoredUpload? upload = await store.ReadAsync(connection => UploadTable.Find(connection, row, hash), waiting);
+            StoredUpload? upload = await store.Database.ReadAsync(sql => UploadTable.Find(sql, row, hash), waiting);
             if (upload is { IsWhole: true, Size: <= ReceivedChangeObjects.MaxBytes })
             {
                 room -= upload.Size;

@@ -25,7 +25,7 @@ internal sealed class GetGrantFlow(
     {
         byte[] row = store.Rows.Of(profile.AccountOf(caller, wire.VaultId));
         database.Require();
-        (KeptGrant grant, GetGrantResponse response) = await store.ReadAsync(connection => Find(connection, row, wire), scope.Waiting);
+        (KeptGrant grant, GetGrantResponse response) = await store.Database.ReadAsync(sql => Find(sql, row, wire), scope.Waiting);
         if (wire.WithLog)
         {
             SignedTree log = await WaitForAsync(Math.Max(grant.GrantedEntry, grant.WithdrawnEntry), scope.Waiting);
@@ -41,10 +41,9 @@ internal sealed class GetGrantFlow(
     }
 
     /// <exception cref="RefusedException">There is no such grant, or the caller is neither side of it. Both look the same.</exception>
-    private static (KeptGrant, GetGrantResponse) Find(SqliteConnection connection, byte[] caller, GetGrantRequest wire)
+    private static (KeptGrant, GetGrantResponse) Find(Sql sql, byte[] caller, GetGrantRequest wire)
     {
-        using var grants = new KeptGrants(connection);
-        if (HashOf(connection, caller, wire) is not { } hash || grants.Find(hash) is not { } grant)
+        if (HashOf(sql, caller, wire) is not { } hash || KeptGrants.Find(sql, hash) is not { } grant)
         {
             throw new RefusedException(RefusalReason.NotGranted);
         }
@@ -52,7 +51,7 @@ internal sealed class GetGrantFlow(
         var response = new GetGrantResponse { Grant = grant.State };
         if (!grant.Reader.AsSpan().SequenceEqual(caller))
         {
-            OwnCopies own = GrantTable.FindOwn(connection, AccountTable.Find(connection, caller).Holder, hash)
+            OwnCopies own = GrantTable.FindOwn(sql, AccountTable.Find(sql, caller).Holder, hash)
                 ?? throw new RefusedException(RefusalReason.NotGranted);
             (response.OwnConsent, response.OwnAnswer) = (Wrap(own.Consent), Encoding.UTF8.GetString(own.Answer));
             response.Grant.Consent = ByteString.Empty;
@@ -61,9 +60,9 @@ internal sealed class GetGrantFlow(
         return (grant, response);
     }
 
-    private static ObjectHash? HashOf(SqliteConnection connection, byte[] caller, GetGrantRequest wire) =>
+    private static ObjectHash? HashOf(Sql sql, byte[] caller, GetGrantRequest wire) =>
         ObjectHash.TryRead(wire.Hash.Span, out ObjectHash hash) ? hash
-        : GrantId.TryRead(wire.Id.Span, out GrantId id) ? KeptGrants.FindHash(connection, caller, id)
+        : GrantId.TryRead(wire.Id.Span, out GrantId id) ? KeptGrants.FindHash(sql, caller, id)
         : throw RefusedException.Invalid("hash", "32 bytes, or else an id of 16 bytes");
 
     /// <summary>Waits for a signed log that has the entry with this key.</summary>
@@ -87,7 +86,7 @@ internal sealed class GetGrantFlow(
     private async Task<ProvenEntry> ProveAsync(SignedTree log, long key, ObjectHash signed, CancellationToken waiting)
     {
         if (
-            await store.ReadEntriesAsync(key, 1, waiting) is not [var bytes]
+            await store.Database.ReadAsync(sql => store.Log.ReadEntries(sql, key, 1), waiting) is not [var bytes]
             || key == 0
             || !VaultLogEntry.TryParse(bytes, out VaultLogEntry? entry)
             || !entry.Signed.Span.SequenceEqual(signed.ToArray())

@@ -20,12 +20,7 @@ internal sealed class HistoryFlow(VaultProfile profile, VaultStore store, Witnes
         }
 
         byte[] row = store.Rows.Of(account);
-        HistoryPage page = await HistoryPage.ReadAsync(
-            witnessed.Best,
-            (long)wire.Before,
-            (below, count) => store.ReadAsync(connection => VaultLogTable.ReadHistory(connection, row, below, count), scope.Waiting),
-            scope.Waiting
-        );
+        HistoryPage page = await HistoryPage.ReadAsync(store, witnessed.Best, (long)wire.Before, row, scope.Waiting);
         var response = new HistoryResponse
         {
             Checkpoint = page.Log.Note.ToString(),

@@ -17,8 +17,8 @@ internal sealed class LongReads(VaultStore store) : IDisposable
     private readonly AccountLines<UInt128> _callers = new(OfCaller, here: 0);
     private readonly SemaphoreSlim _free = new(VaultDatabase.Readers - ForShortReads);
 
-    /// <inheritdoc cref="VaultStore.ReadAsync"/>
-    internal async Task<T> ReadAsync<T>(Caller caller, Func<SqliteConnection, T> read, CancellationToken waiting)
+    /// <inheritdoc cref="Database.ReadAsync"/>
+    internal async Task<T> ReadAsync<T>(Caller caller, Func<Sql, T> read, CancellationToken waiting)
     {
         UInt128 key = CallRates.KeyOf(caller);
         await _callers.EnterAsync(key, waiting);
@@ -27,7 +27,7 @@ internal sealed class LongReads(VaultStore store) : IDisposable
             await _free.WaitAsync(waiting);
             try
             {
-                return await store.ReadAsync(read, waiting);
+                return await store.Database.ReadAsync(read, waiting);
             }
             finally
             {

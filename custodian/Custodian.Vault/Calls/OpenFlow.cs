@@ -44,9 +44,9 @@ internal sealed class OpenFlow(VaultProfile profile, VaultStore store, LongReads
         using var waiting = CancellationTokenSource.CreateLinkedTokenSource(scope.Waiting, end);
         await reads.ReadAsync(
             caller,
-            connection =>
+            sql =>
             {
-                Write(connection, row, wire, spool);
+                Write(sql, row, wire, spool);
                 return true;
             },
             waiting.Token
@@ -59,12 +59,9 @@ internal sealed class OpenFlow(VaultProfile profile, VaultStore store, LongReads
         return Sent.All;
     }
 
-    private void Write(SqliteConnection connection, byte[] row, OpenRequest wire, Spool spool)
+    private void Write(Sql sql, byte[] row, OpenRequest wire, Spool spool)
     {
-        var open = new OpenAnswer(connection, AccountTable.Find(connection, row), profile.Quotas, spool.Add)
-        {
-            HasGrants = !wire.WithoutGrants,
-        };
+        var open = new OpenAnswer(sql, AccountTable.Find(sql, row), profile.Quotas, spool.Add) { HasGrants = !wire.WithoutGrants };
         if (wire.GrantsAfter == 0)
         {
             open.Write((long)wire.Since, time.GetUtcNow().ToUnixTimeMilliseconds());

@@ -70,8 +70,8 @@ internal sealed class ReadFlow(
 
     private async Task<ReadableVersion> FindOwnAsync(byte[] row, AttributeId attribute, uint version, CancellationToken waiting)
     {
-        StoredVersion? stored = await store.ReadAsync(
-            connection => VersionTable.Find(connection, AccountTable.Find(connection, row).Holder, attribute, version),
+        StoredVersion? stored = await store.Database.ReadAsync(
+            sql => VersionTable.Find(sql, AccountTable.Find(sql, row).Holder, attribute, version),
             waiting
         );
         return stored is null ? throw new RefusedException(RefusalReason.RecordNotFound) : new ReadableVersion(stored, stored.Key);
@@ -80,14 +80,14 @@ internal sealed class ReadFlow(
     private async Task<ReadableVersion> FindGrantedAsync(byte[] row, string signed, AttributeId attribute, uint version, CallScope scope)
     {
         database.RequireLog();
-        AccountHead reader = await store.ReadAsync(connection => AccountTable.Find(connection, row), scope.Waiting);
+        AccountHead reader = await store.Database.ReadAsync(sql => AccountTable.Find(sql, row), scope.Waiting);
         GrantedRead read = Verify(signed, reader);
         long nowMs = time.GetUtcNow().ToUnixTimeMilliseconds();
-        return await store.WriteAsync(
-            connection =>
+        return await store.Database.WriteAsync(
+            sql =>
             {
-                using var log = new VaultLogWriter(connection, store.Vault, nowMs);
-                var reading = new GrantedReading(connection, log, nowMs);
+                var log = new VaultLogWriter(sql, store.Vault, nowMs);
+                var reading = new GrantedReading(sql, log, nowMs);
                 ReadableVersion found = reading.Find(row, read, attribute, version);
                 reading.Note(found, row, read, ObjectHash.Of(signed), scope.Login, () => rates.ByWrites(CallRates.KeyOf(scope.Caller)));
                 return found;

@@ -46,7 +46,7 @@ internal sealed class ReceivedFlow(
         {
             var wait = TimeSpan.FromMilliseconds(Math.Min(wire.WaitMs, ReceivedCursor.LongestWait.TotalMilliseconds));
             using ReaderSignals.Watch watch = store.Signals.Begin(row);
-            if (!await store.ReadAsync(connection => new ReceivedAnswer(connection, row, cursor).HasNews, scope.Waiting))
+            if (!await store.Database.ReadAsync(sql => new ReceivedAnswer(sql, row, cursor).HasNews, scope.Waiting))
             {
                 scope.Place?.Dispose();
                 await _waiting.RunAsync(scope, end => WaitAsync(watch, wait, end), answer.Gone);
@@ -78,9 +78,9 @@ internal sealed class ReceivedFlow(
         using var spool = new Spool(store.Contents, profile.Quotas.ReserveBytes / 2);
         ReceivedStart start = await reads.ReadAsync(
             caller,
-            connection =>
+            sql =>
             {
-                var events = new ReceivedAnswer(connection, row, cursor);
+                var events = new ReceivedAnswer(sql, row, cursor);
                 return new ReceivedStart { Restored = events.IsRestored, More = events.Write(spool.Add) };
             },
             end

@@ -84,12 +84,12 @@ internal sealed partial class UploadFlow(
         }
 
         await accounts.RunAsync(row, waiting);
-        StoredUpload? upload = await store.ReadAsync(connection => UploadTable.Find(connection, row, hash), waiting);
+        StoredUpload? upload = await store.Database.ReadAsync(sql => UploadTable.Find(sql, row, hash), waiting);
         if (upload is not { IsWhole: true })
         {
             // An account can have 80,000 uploads, and everybody shares the writer. So the writer does not look through them.
-            List<StoredUpload> surplus = await reads.ReadAsync(caller, connection => FindSurplus(connection, row, hash), waiting);
-            upload = await store.WriteAsync(connection => Begin(connection, row, hash, (long)size, surplus), waiting);
+            List<StoredUpload> surplus = await reads.ReadAsync(caller, sql => FindSurplus(sql, row, hash), waiting);
+            upload = await store.Database.WriteAsync(sql => Begin(sql, row, hash, (long)size, surplus), waiting);
             if (surplus.Count > 0)
             {
                 removal.Start();
@@ -99,20 +99,20 @@ internal sealed partial class UploadFlow(
         return upload.Size == (long)size ? upload : throw RefusedException.Invalid("start.size", "the size that this upload began with");
     }
 
-    private StoredUpload Begin(SqliteConnection connection, byte[] row, ObjectHash hash, long size, List<StoredUpload> surplus)
+    private StoredUpload Begin(Sql sql, byte[] row, ObjectHash hash, long size, List<StoredUpload> surplus)
     {
         foreach (StoredUpload upload in surplus.Where(upload => !active.Contains(upload.File)))
         {
-            UploadTable.Forget(connection, upload);
+            UploadTable.Forget(sql, upload);
         }
 
-        if (UploadTable.Find(connection, row, hash) is { } begun)
+        if (UploadTable.Find(sql, row, hash) is { } begun)
         {
             return begun;
         }
 
         RequireRoom(size);
-        return UploadTable.Insert(connection, row, hash, size, time.GetUtcNow().ToUnixTimeMilliseconds());
+        return UploadTable.Insert(sql, row, hash, size, time.GetUtcNow().ToUnixTimeMilliseconds());
     }
 
     /// <summary>
@@ -120,10 +120,10 @@ internal sealed partial class UploadFlow(
     /// from the oldest on. If the vault refused the new upload instead, the thief of a token could keep the owner from storing anything for
     /// a day.
     /// </summary>
-    private List<StoredUpload> FindSurplus(SqliteConnection connection, byte[] row, ObjectHash hash)
+    private List<StoredUpload> FindSurplus(Sql sql, byte[] row, ObjectHash hash)
     {
-        StoredUpload? begun = UploadTable.Find(connection, row, hash);
-        List<StoredUpload> others = [.. UploadTable.Read(connection, row).Where(upload => upload.File != begun?.File)];
+        StoredUpload? begun = UploadTable.Find(sql, row, hash);
+        List<StoredUpload> others = [.. UploadTable.Read(sql, row).Where(upload => upload.File != begun?.File)];
         long counted = others.Sum(Counted) + LeastCounted;
         List<StoredUpload> surplus = [];
         foreach (StoredUpload upload in others.OrderBy(upload => upload.IsWhole).Where(upload => !active.Contains(upload.File)))
@@ -185,7 +185,7 @@ internal sealed partial class UploadFlow(
         }
 
         store.Contents.Keep(upload.File);
-        if (!await store.WriteAsync(connection => UploadTable.Complete(connection, upload), CancellationToken.None))
+        if (!await store.Database.WriteAsync(sql => UploadTable.Complete(sql, upload), CancellationToken.None))
         {
             // Before this call had its turn, the upload was deleted, or another call finished it and a Change used it.
             removal.Start();

@@ -12,7 +12,7 @@ internal static class VaultServices
 
     /// <summary>
     /// Registers the vault's service and <c>grpc.health.v1.Health</c>. The server must register AccessCheck, VaultStore (also as
-    /// IWitnessedStore) and LogKey (also as ILogSigner).
+    /// ServerStore) and LogKey (also as ILogSigner).
     /// </summary>
     internal static void AddVaultService(this IServiceCollection services, VaultProfile profile, TimeSpan maxWait)
     {

@@ -31,7 +31,7 @@ internal static class InitCommand
         DurableFile.MakeFolder(data);
         NetworkFolder.Refuse(data);
         using DataLock? alone = await DataLock.TryTakeAloneAsync(data, TimeSpan.Zero, cancellation);
-        SqliteStoreOptions database = VaultDatabase.Options(data);
+        DatabaseOptions database = VaultDatabase.Options(data);
         if (alone is null || File.Exists(database.Path))
         {
             throw new OperatorException(

@@ -49,8 +49,8 @@ internal static class LogCommand
     {
         configuration.RequireDatabase();
         using var key = LogKey.Load(configuration.DataFolder, configuration.VaultId);
-        using SqliteConnection connection = SqliteConnections.OpenReader(VaultDatabase.Options(configuration.DataFolder));
-        var origin = new LogOrigin(key.Server, VaultLogTable.ReadEpoch(connection, long.MaxValue));
+        using Sql sql = VaultDatabase.Options(configuration.DataFolder).OpenReader();
+        var origin = new LogOrigin(key.Server, VaultLogTable.Instance.ReadEpoch(sql));
         return LogRegistration.Of(key.Ed25519, origin, configuration.Witnesses);
     }
 }

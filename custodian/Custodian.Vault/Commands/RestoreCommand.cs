@@ -58,12 +58,11 @@ internal static class RestoreCommand
     private static int Accept(VaultConfiguration configuration, string? words, bool json)
     {
         configuration.RequireDatabase();
-        SqliteStoreOptions database = VaultDatabase.Options(configuration.DataFolder);
-        using SqliteConnection connection = SqliteConnections.OpenWriter(database);
-        VaultSchema.Upgrade(connection);
-        VaultIdentity identity = VaultDatabase.ReadIdentity(connection);
-        VaultRestoration.BeginWithCopy(connection, identity, TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds());
-        if (VaultRestoration.Read(connection) is not { AwaitsAcceptance: true } restoration)
+        DatabaseOptions database = VaultDatabase.Options(configuration.DataFolder);
+        using Sql sql = database.OpenWriter();
+        VaultSchema.Upgrade(sql);
+        var restore = VaultRestore.Open(sql, TimeProvider.System);
+        if (restore.Read(sql) is not { AwaitsAcceptance: true } restoration)
         {
             throw new OperatorException(
                 "there is nothing to accept: the database lacks no changes, or you accepted that; to restore a backup, add --from",
@@ -72,11 +71,10 @@ internal static class RestoreCommand
         }
 
         RestoreAcceptanceQuestion.Require(words, restoration);
-        long now = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds();
-        connection.InTransaction(() => VaultRestoration.Accept(connection, identity.Vault, now));
+        sql.InTransaction(() => restore.Accept(sql));
         var accepted = new
         {
-            VaultId = identity.Vault.Value,
+            VaultId = restore.Identity.Vault.Value,
             Database = database.Path,
             BehindSince = Restoration.FormatTime(restoration.BehindMs),
         };
@@ -149,15 +147,15 @@ internal static class RestoreCommand
     /// <returns>What is wrong with its log.</returns>
     private static List<string> Check(string from, VaultId expected)
     {
-        using SqliteConnection connection = SqliteConnections.OpenReader(VaultDatabase.Options(from));
-        VaultId vault = VaultDatabase.ReadIdentity(connection).Vault;
+        using Sql sql = VaultDatabase.Options(from).OpenReader();
+        VaultId vault = VaultDatabase.ReadIdentity(sql).Vault;
         if (vault != expected)
         {
             throw new OperatorException($"{from} is a backup of vault {vault}, not of {expected}");
         }
 
         List<string> findings = [];
-        VaultLogCheck.Run(connection, findings);
+        VaultLogCheck.Run(sql, findings);
         return findings;
     }
 }

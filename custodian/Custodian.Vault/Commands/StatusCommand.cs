@@ -73,29 +73,29 @@ internal static class StatusCommand
         IReadOnlyList<IssuerLook> issuers
     )
     {
-        SqliteStoreOptions database = VaultDatabase.Options(configuration.DataFolder);
+        DatabaseOptions database = VaultDatabase.Options(configuration.DataFolder);
         using var key = LogKey.Load(configuration.DataFolder, configuration.VaultId);
-        using SqliteConnection connection = SqliteConnections.OpenReader(database);
-        VaultIdentity identity = VaultDatabase.ReadIdentity(connection);
-        Schema.RefuseOlder(connection, VaultSchema.Migrations[..VaultSchema.WithRestoration], "custodian-vault serve");
+        using Sql sql = database.OpenReader();
+        VaultIdentity identity = VaultDatabase.ReadIdentity(sql);
+        VaultSchema.Current.UpTo(VaultSchema.WithRestoration).RefuseOlder(sql, "custodian-vault serve");
         return new Status(
             identity.Vault.Value,
             serving.Text,
             serving.Warning,
             warnings,
-            connection.Number("SELECT count(*) FROM accounts WHERE length(keys) > 0"),
-            connection.Number("SELECT count(*) FROM versions"),
-            connection.Number("SELECT ifnull(sum(size), 0) FROM versions"),
-            connection.Number("SELECT count(*) FROM uploads"),
-            connection.Number("SELECT count(*) FROM grants WHERE withdrawn_counter = 0"),
-            connection.Number("SELECT count(*) FROM log"),
-            checked(connection.Number("PRAGMA page_count") * connection.Number("PRAGMA page_size")),
+            sql.Number("SELECT count(*) FROM accounts WHERE length(keys) > 0"),
+            sql.Number("SELECT count(*) FROM versions"),
+            sql.Number("SELECT ifnull(sum(size), 0) FROM versions"),
+            sql.Number("SELECT count(*) FROM uploads"),
+            sql.Number("SELECT count(*) FROM grants WHERE withdrawn_counter = 0"),
+            sql.Number("SELECT count(*) FROM log"),
+            sql.Size,
             new ContentFolder(configuration.DataFolder).FreeBytes,
             DataHistory.LastBackup(database.Path)?.UtcDateTime,
             ServerCertificate.FindEnd(configuration.Tls),
             [.. key.Public],
-            WitnessReport.Of(SafeCheckpoint.Read(connection), TimeProvider.System.GetUtcNow()),
-            RestorationReport.Of(VaultRestoration.Read(connection)),
+            WitnessReport.Of(LogTable.ReadSafe(sql), TimeProvider.System.GetUtcNow()),
+            RestorationReport.Of(new VaultRestore(identity, TimeProvider.System).Read(sql)),
             issuers
         );
     }

@@ -40,7 +40,7 @@ internal sealed partial class Housekeeping : BackgroundLoop
     {
         DateTimeOffset now = _time.GetUtcNow();
         bool isSteady = _clock.IsSteady();
-        await _store.WriteAsync(connection => Forget(connection, now, isSteady), stop);
+        await _store.Database.WriteAsync(sql => Forget(sql, now, isSteady), stop);
         await _removal.RunAsync();
         await SetStraysAsideAsync(now, stop);
         if (isSteady)
@@ -50,16 +50,15 @@ internal sealed partial class Housekeeping : BackgroundLoop
                 File.Delete(file);
             }
 
-            while (await _store.WriteAsync(connection => EndedGrantTable.ForgetSome(connection, Ms(now - EndedGrantTable.KeepTime)), stop))
-            { }
+            while (await _store.Database.WriteAsync(sql => EndedGrantTable.ForgetSome(sql, Ms(now - EndedGrantTable.KeepTime)), stop)) { }
         }
 
         // This needs the most room in the database, so everything else is deleted before it.
         await _accounts.RunAsync(stop);
         await _removal.RunAsync();
-        foreach (long account in await _store.ReadAsync(connection => GrantEventWriter.ReadUntoldAside(connection, Ms(now)), stop))
+        foreach (long account in await _store.Database.ReadAsync(sql => GrantEventWriter.ReadUntoldAside(sql, Ms(now)), stop))
         {
-            await _store.WriteAsync((connection, events) => TellAside(AccountTable.Find(connection, account), events, now), stop);
+            await _store.WriteAsync((sql, events) => TellAside(AccountTable.Find(sql, account), events, now), stop);
         }
     }
 
@@ -79,18 +78,18 @@ internal sealed partial class Housekeeping : BackgroundLoop
         await Task.Delay(Interval, _time, stop);
     }
 
-    private bool Forget(SqliteConnection connection, DateTimeOffset now, bool isSteady)
+    private bool Forget(Sql sql, DateTimeOffset now, bool isSteady)
     {
-        foreach (StoredUpload upload in UploadTable.ReadOlder(connection, Ms(now - UploadTime)).Where(u => !_active.Contains(u.File)))
+        foreach (StoredUpload upload in UploadTable.ReadOlder(sql, Ms(now - UploadTime)).Where(u => !_active.Contains(u.File)))
         {
-            UploadTable.Forget(connection, upload);
+            UploadTable.Forget(sql, upload);
         }
 
-        connection.Run("DELETE FROM reads WHERE logged_ms < ?1", Ms(now - (3 * GrantedReading.Freshness)));
+        sql.Run("DELETE FROM reads WHERE logged_ms < ?1", Ms(now - (3 * GrantedReading.Freshness)));
         if (isSteady)
         {
-            connection.Run("DELETE FROM asks WHERE asked_ms < ?1", Ms(now - AskTime));
-            ForgetAccounts(connection, now);
+            sql.Run("DELETE FROM asks WHERE asked_ms < ?1", Ms(now - AskTime));
+            ForgetAccounts(sql, now);
         }
 
         return true;
@@ -108,13 +107,13 @@ internal sealed partial class Housekeeping : BackgroundLoop
     }
 
     /// <summary>Deletes the contents of accounts that were set aside a year ago.</summary>
-    private void ForgetAccounts(SqliteConnection connection, DateTimeOffset now)
+    private void ForgetAccounts(Sql sql, DateTimeOffset now)
     {
-        using var log = new VaultLogWriter(connection, _store.Vault, Ms(now));
-        foreach (AccountHead head in AccountTable.ReadAside(connection, Ms(now - AccountHead.AsideTime)))
+        var log = new VaultLogWriter(sql, _store.Vault, Ms(now));
+        foreach (AccountHead head in AccountTable.ReadAside(sql, Ms(now - AccountHead.AsideTime)))
         {
-            AccountTable.Write(connection, head with { Keys = [], ResetMs = 0 });
-            AccountTable.Remove(connection, head);
+            AccountTable.Write(sql, head with { Keys = [], ResetMs = 0 });
+            AccountTable.Remove(sql, head);
             log.Append(head.Row[..AccountRows.Size], new LoggedEvent(VaultEvent.Deleted, Signed: null), login: default);
         }
     }
@@ -128,7 +127,7 @@ internal sealed partial class Housekeeping : BackgroundLoop
         int strays = 0;
         foreach (string file in Files().Where(file => IsOlder(file, now - UploadTime)))
         {
-            if (!await _store.ReadAsync(connection => UploadTable.IsNamed(connection, Path.GetFileName(file)), stop))
+            if (!await _store.Database.ReadAsync(sql => UploadTable.IsNamed(sql, Path.GetFileName(file)), stop))
             {
                 _store.Contents.SetAside(file, now);
                 strays++;

@@ -35,8 +35,8 @@ internal sealed partial class VaultRuntime(VaultConfiguration configuration, Vau
                 ?? throw new OperatorException($"another process serves or restores {configuration.DataFolder}; stop it first")
         );
         LogKey key = opened.Add(LogKey.Load(configuration.DataFolder, configuration.VaultId));
-        SqliteStoreOptions options = VaultDatabase.Options(configuration.DataFolder) with { QueueLength = configuration.DatabaseQueue };
-        var store = VaultStore.Open(options, new StoreMetrics(Meter), TimeProvider.System, logger);
+        DatabaseOptions options = VaultDatabase.Options(configuration.DataFolder) with { QueueLength = configuration.DatabaseQueue };
+        var store = new VaultStore(options, new StoreMetrics(Meter), TimeProvider.System, logger);
         opened.Defer(store.DisposeAsync);
         if (store.Vault != configuration.VaultId)
         {
@@ -52,7 +52,7 @@ internal sealed partial class VaultRuntime(VaultConfiguration configuration, Vau
     internal override void AddTo(IServiceCollection services)
     {
         services.AddSingleton(Store);
-        services.AddSingleton<IWitnessedStore>(Store);
+        services.AddSingleton<ServerStore>(Store);
         services.AddSingleton(LogKey);
         services.AddSingleton<ILogSigner>(LogKey);
         services.AddVaultService(new VaultProfile(Configuration.VaultId, Configuration.Quotas), Configuration.Deadlines.CallWait);

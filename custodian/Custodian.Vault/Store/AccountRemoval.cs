@@ -35,7 +35,7 @@ internal sealed class AccountRemoval(VaultStore store, TimeProvider time)
     internal async Task RunAsync(CancellationToken stop)
     {
         StorageException? failed = null;
-        foreach (long account in await store.ReadAsync(ReadListed, stop))
+        foreach (long account in await store.Database.ReadAsync(ReadListed, stop))
         {
             try
             {
@@ -59,7 +59,7 @@ internal sealed class AccountRemoval(VaultStore store, TimeProvider time)
     internal async Task RunAsync(byte[] row, CancellationToken stop)
     {
         const string Find = "SELECT id FROM accounts JOIN removed_accounts USING (id) WHERE row = ?1";
-        foreach (long account in await store.ReadAsync(c => c.ReadAll(Find, found => found.Number(0), row), stop))
+        foreach (long account in await store.Database.ReadAsync(c => c.ReadAll(Find, found => found.Number(0), row), stop))
         {
             await RunAsync(account, stop);
         }
@@ -81,29 +81,27 @@ internal sealed class AccountRemoval(VaultStore store, TimeProvider time)
     }
 
     /// <summary>Whether a deleted account still has rows.</summary>
-    internal static bool IsGoingOn(SqliteConnection connection, long account) =>
-        connection.Finds("SELECT 1 FROM removed_accounts WHERE id = ?1", account);
+    internal static bool IsGoingOn(Sql sql, long account) => sql.Finds("SELECT 1 FROM removed_accounts WHERE id = ?1", account);
 
-    private static List<long> ReadListed(SqliteConnection connection) =>
-        connection.ReadAll("SELECT id FROM removed_accounts", found => found.Number(0));
+    private static List<long> ReadListed(Sql sql) => sql.ReadAll("SELECT id FROM removed_accounts", found => found.Number(0));
 
     private async Task RunAsync(long account, CancellationToken stop)
     {
-        while (await store.WriteAsync((connection, events) => DeleteSome(connection, events, account), stop)) { }
+        while (await store.WriteAsync((sql, events) => DeleteSome(sql, events, account), stop)) { }
     }
 
     /// <summary>One step. Returns false if it was the last one.</summary>
-    private bool DeleteSome(SqliteConnection connection, GrantEventWriter events, long account)
+    private bool DeleteSome(Sql sql, GrantEventWriter events, long account)
     {
         // Somebody else may have finished it. Then the person may have begun anew under the same key.
-        if (!IsGoingOn(connection, account))
+        if (!IsGoingOn(sql, account))
         {
             return false;
         }
 
-        if (!Parts.Any(part => DeleteSome(connection, events, part.Table, part.Rows, account)))
+        if (!Parts.Any(part => DeleteSome(sql, events, part.Table, part.Rows, account)))
         {
-            connection.Run("DELETE FROM removed_accounts WHERE id = ?1", account);
+            sql.Run("DELETE FROM removed_accounts WHERE id = ?1", account);
             return false;
         }
 
@@ -111,33 +109,31 @@ internal sealed class AccountRemoval(VaultStore store, TimeProvider time)
     }
 
     /// <summary>Deletes the next rows of one table. Returns false if there are none.</summary>
-    private bool DeleteSome(SqliteConnection connection, GrantEventWriter events, string table, string rows, long account)
+    private bool DeleteSome(Sql sql, GrantEventWriter events, string table, string rows, long account)
     {
-        List<(long Id, string File)> next = ReadSome(connection, rows, account);
+        List<(long Id, string File)> next = ReadSome(sql, rows, account);
         long nowMs = time.GetUtcNow().ToUnixTimeMilliseconds();
-        using var delete = new Statement(connection, $"DELETE FROM {table} WHERE id = ?1");
         foreach ((long id, string file) in next)
         {
             if (table == Grants)
             {
-                EndedGrantTable.Keep(connection, events, id, nowMs);
+                EndedGrantTable.Keep(sql, events, id, nowMs);
             }
 
-            delete.Run(id);
+            sql.Run($"DELETE FROM {table} WHERE id = ?1", id);
             if (file.Length > 0)
             {
-                UploadTable.Remove(connection, file);
+                UploadTable.Remove(sql, file);
             }
         }
 
         return next.Count > 0;
     }
 
-    private static List<(long Id, string File)> ReadSome(SqliteConnection connection, string rows, long account)
+    private static List<(long Id, string File)> ReadSome(Sql sql, string rows, long account)
     {
         List<(long Id, string File)> next = [];
-        using var find = new Statement(connection, rows);
-        using Statement.Rows found = find.Query(account);
+        using Rows found = sql.Query(rows, account);
         for (long bytes = 0; bytes < StepBytes && found.Read(); bytes += RowBytes + found.Number(1))
         {
             next.Add((found.Number(0), found.Text(2)));

@@ -4,31 +4,30 @@ namespace Custodian.Vault.Service.Store;
 internal static class AccountTable
 {
     /// <summary>The head of an account; an empty one if it has no row.</summary>
-    internal static AccountHead Find(SqliteConnection connection, byte[] row) =>
-        Read(connection, "row = ?1", row) is [var head] ? head : AccountHead.Empty(row);
+    internal static AccountHead Find(Sql sql, byte[] row) => Read(sql, "row = ?1", row) is [var head] ? head : AccountHead.Empty(row);
 
     /// <summary>The head of the account whose row has this key.</summary>
-    internal static AccountHead Find(SqliteConnection connection, long account) => Read(connection, "id = ?1", account)[0];
+    internal static AccountHead Find(Sql sql, long account) => Read(sql, "id = ?1", account)[0];
 
     /// <summary>
     /// Finds the account that a Change continues: the person's present account, or an older one. A Change brings an older account back by
     /// naming that account's last Change.
     /// </summary>
-    internal static AccountHead FindFor(SqliteConnection connection, AccountHead present, ObjectHash? previous, long nowMs) =>
+    internal static AccountHead FindFor(Sql sql, AccountHead present, ObjectHash? previous, long nowMs) =>
         previous is null || previous == present.Newest
             ? present
-            : ReadOlder(connection, present, nowMs).Find(older => older.Newest == previous) ?? present;
+            : ReadOlder(sql, present, nowMs).Find(older => older.Newest == previous) ?? present;
 
     /// <summary>
     /// Finds a person's replaced accounts that can still come back. Only accounts that are older than the present one can, unless the
     /// present one is deleted or set aside. Otherwise, a thief who once began an account could take the owner's place again and again.
     /// </summary>
-    internal static List<AccountHead> ReadOlder(SqliteConnection connection, AccountHead present, long nowMs)
+    internal static List<AccountHead> ReadOlder(Sql sql, AccountHead present, long nowMs)
     {
         byte[] end = [.. present.Row, .. Enumerable.Repeat(byte.MaxValue, ObjectHash.Size + 1)];
         long before = present.Keys.Length == 0 || present.IsAside(nowMs) ? long.MaxValue : present.Id;
         List<AccountHead> replaced = Read(
-            connection,
+            sql,
             "row > ?1 AND row < ?2 AND id < ?3 AND length(keys) > 0 ORDER BY id",
             present.Row,
             end,
@@ -38,48 +37,51 @@ internal static class AccountTable
     }
 
     /// <summary>The accounts that a reset set aside before a time.</summary>
-    internal static List<AccountHead> ReadAside(SqliteConnection connection, long beforeMs) =>
-        Read(connection, "reset_ms <> 0 AND reset_ms < ?1", beforeMs);
+    internal static List<AccountHead> ReadAside(Sql sql, long beforeMs) => Read(sql, "reset_ms <> 0 AND reset_ms < ?1", beforeMs);
 
-    internal static List<AccountHead> ReadAll(SqliteConnection connection) => Read(connection, "id >= ?1", 0L);
+    internal static List<AccountHead> ReadAll(Sql sql) => Read(sql, "id >= ?1", 0L);
 
     /// <summary>Stores a head, and makes the row if there is none.</summary>
     /// <returns>The head with the key of its row.</returns>
-    internal static AccountHead Write(SqliteConnection connection, AccountHead head)
+    internal static AccountHead Write(Sql sql, AccountHead head)
     {
-        using var write = new Statement(
-            connection,
-            head.Id == 0
-                ? "INSERT INTO accounts (row, counter, newest, keys, keys_change, reset_ms) VALUES (?1, ?2, ?3, ?4, ?5, ?6)"
-                : "UPDATE accounts SET row = ?1, counter = ?2, newest = ?3, keys = ?4, keys_change = ?5, reset_ms = ?6 WHERE id = ?7"
-        );
+        const string Insert = "INSERT INTO accounts (row, counter, newest, keys, keys_change, reset_ms) VALUES (?1, ?2, ?3, ?4, ?5, ?6)";
         byte[] newest = head.Newest?.ToArray() ?? [];
         if (head.Id == 0)
         {
-            return head with { Id = write.Write(head.Row, head.Counter, newest, head.Keys, head.KeysChange, head.ResetMs) };
+            return head with { Id = sql.Write(Insert, head.Row, head.Counter, newest, head.Keys, head.KeysChange, head.ResetMs) };
         }
 
-        write.Write(head.Row, head.Counter, newest, head.Keys, head.KeysChange, head.ResetMs, head.Id);
+        sql.Write(
+            "UPDATE accounts SET row = ?1, counter = ?2, newest = ?3, keys = ?4, keys_change = ?5, reset_ms = ?6 WHERE id = ?7",
+            head.Row,
+            head.Counter,
+            newest,
+            head.Keys,
+            head.KeysChange,
+            head.ResetMs,
+            head.Id
+        );
         return head;
     }
 
     /// <summary>Whether the account's Change with this counter is exactly this one.</summary>
-    internal static bool HasApplied(SqliteConnection connection, AccountHead head, long counter, byte[] signed)
+    internal static bool HasApplied(Sql sql, AccountHead head, long counter, byte[] signed)
     {
         if (counter == head.Counter)
         {
             return ObjectHash.Of(signed) == head.Newest;
         }
 
-        return FindChange(connection, head.Id, counter) is { } applied && applied.AsSpan().SequenceEqual(signed);
+        return FindChange(sql, head.Id, counter) is { } applied && applied.AsSpan().SequenceEqual(signed);
     }
 
     /// <summary>The account's Change with this counter, as it was sent; null if there is none.</summary>
-    internal static byte[]? FindChange(SqliteConnection connection, long account, long counter) =>
-        connection.ReadFirst("SELECT change FROM changes WHERE account = ?1 AND counter = ?2", found => found.Blob(0), account, counter);
+    internal static byte[]? FindChange(Sql sql, long account, long counter) =>
+        sql.ReadFirst("SELECT change FROM changes WHERE account = ?1 AND counter = ?2", found => found.Blob(0), account, counter);
 
-    internal static void AddChange(SqliteConnection connection, long account, long counter, byte[] signed) =>
-        connection.Write(
+    internal static void AddChange(Sql sql, long account, long counter, byte[] signed) =>
+        sql.Write(
             "INSERT INTO changes (account, counter, bytes, change) VALUES (?1, ?2, ?3, ?4)",
             account,
             counter,
@@ -88,32 +90,30 @@ internal static class AccountTable
         );
 
     /// <summary>The size of everything that the account has, in bytes: contents, objects and Changes.</summary>
-    internal static long BytesOf(SqliteConnection connection, long account) =>
-        Sum(connection, "versions", account) + Sum(connection, "grants", account) + Sum(connection, "changes", account);
+    internal static long BytesOf(Sql sql, long account) =>
+        Sum(sql, "versions", account) + Sum(sql, "grants", account) + Sum(sql, "changes", account);
 
     /// <summary>The same, and what the vault still keeps of the person's deleted accounts. The quota limits this.</summary>
-    internal static long UsedBytesOf(SqliteConnection connection, AccountHead head) =>
-        BytesOf(connection, head.Holder) + EndedGrantTable.BytesOf(connection, head.Row);
+    internal static long UsedBytesOf(Sql sql, AccountHead head) => BytesOf(sql, head.Holder) + EndedGrantTable.BytesOf(sql, head.Row);
 
     /// <summary>
     /// The size of the objects of all versions, or that of all grants that are not withdrawn, in bytes: the larger one. One Change can
     /// replace them.
     /// </summary>
-    internal static long ReplaceableBytesOf(SqliteConnection connection, long account) =>
+    internal static long ReplaceableBytesOf(Sql sql, long account) =>
         Math.Max(
-            connection.Number("SELECT ifnull(sum(bytes - size), 0) FROM versions WHERE account = ?1", account),
-            connection.Number("SELECT ifnull(sum(bytes), 0) FROM grants WHERE account = ?1 AND withdrawn_counter = 0", account)
+            sql.Number("SELECT ifnull(sum(bytes - size), 0) FROM versions WHERE account = ?1", account),
+            sql.Number("SELECT ifnull(sum(bytes), 0) FROM grants WHERE account = ?1 AND withdrawn_counter = 0", account)
         );
 
     /// <summary>
     /// Lists an account without keys for removal. From then on nobody reads what it had, and <see cref="AccountRemoval"/> deletes all except
     /// the account's own row.
     /// </summary>
-    internal static void Remove(SqliteConnection connection, AccountHead head) =>
-        connection.Run("INSERT OR IGNORE INTO removed_accounts (id) VALUES (?1)", head.Id);
+    internal static void Remove(Sql sql, AccountHead head) => sql.Run("INSERT OR IGNORE INTO removed_accounts (id) VALUES (?1)", head.Id);
 
-    private static List<AccountHead> Read(SqliteConnection connection, string which, params ReadOnlySpan<object> values) =>
-        connection.ReadAll(
+    private static List<AccountHead> Read(Sql sql, string which, params ReadOnlySpan<object> values) =>
+        sql.ReadAll(
             $"SELECT id, row, counter, newest, keys, keys_change, reset_ms FROM accounts WHERE {which}",
             found => new AccountHead(
                 found.Number(0),
@@ -127,6 +127,6 @@ internal static class AccountTable
             values
         );
 
-    private static long Sum(SqliteConnection connection, string table, long account) =>
-        connection.Number($"SELECT ifnull(sum(bytes), 0) FROM {table} WHERE account = ?1", account);
+    private static long Sum(Sql sql, string table, long account) =>
+        sql.Number($"SELECT ifnull(sum(bytes), 0) FROM {table} WHERE account = ?1", account);
 }

@@ -15,18 +15,18 @@ internal sealed record ReadyChange(AcceptedChange Accepted, byte[] Signed, Accou
 /// <param name="quotas">How much an account may have.</param>
 /// <param name="login">The access token's digest.</param>
 internal sealed class ChangeWriter(
-    SqliteConnection connection,
+    Sql sql,
     VaultStore store,
     GrantEventWriter events,
     Quotas quotas,
     ReadOnlyMemory<byte> login,
     long nowMs
-) : IDisposable
+)
 {
     /// <summary>A row and its entry in the log change at least one page of the database.</summary>
     private const long ItemBytes = 4096;
 
-    private readonly VaultLogWriter _log = new(connection, store.Vault, nowMs);
+    private readonly VaultLogWriter _log = new(sql, store.Vault, nowMs);
     private bool _adds;
 
     /// <summary>About how many bytes it has written to the database until now, also if it fails in the end.</summary>
@@ -37,14 +37,14 @@ internal sealed class ChangeWriter(
     /// <exception cref="IOException">It adds something, and the disk has less free space than the reserve.</exception>
     internal void Apply(ReadyChange ready)
     {
-        AccountHead present = AccountTable.Find(connection, ready.Head.Row);
-        if (AccountTable.HasApplied(connection, present, ready.Change.Counter, ready.Signed))
+        AccountHead present = AccountTable.Find(sql, ready.Head.Row);
+        if (AccountTable.HasApplied(sql, present, ready.Change.Counter, ready.Signed))
         {
             // The same call arrived twice at once, and the other one has applied the Change.
             return;
         }
 
-        AccountHead head = AccountTable.FindFor(connection, present, ready.Change.Previous, nowMs);
+        AccountHead head = AccountTable.FindFor(sql, present, ready.Change.Previous, nowMs);
         if (
             (head.Id, head.Counter, head.ResetMs) != (ready.Head.Id, ready.Head.Counter, ready.Head.ResetMs)
             || head.Newest != ready.Head.Newest
@@ -54,31 +54,29 @@ internal sealed class ChangeWriter(
         }
 
         // A new account would have the same key as the deleted one, and lose its rows with those that are still to be deleted.
-        if (AccountRemoval.IsGoingOn(connection, head.Id))
+        if (AccountRemoval.IsGoingOn(sql, head.Id))
         {
             throw new RefusedException(RefusalReason.Changed);
         }
 
-        head = AccountTable.Write(connection, Follow(EndReset(head, ready), ready));
+        head = AccountTable.Write(sql, Follow(EndReset(head, ready), ready));
         foreach (StoredUpload upload in ready.Brought.Uploads)
         {
-            UploadTable.Forget(connection, upload);
+            UploadTable.Forget(sql, upload);
         }
 
         if (ready.Change.DeleteAccount)
         {
-            AccountTable.Remove(connection, head);
+            AccountTable.Remove(sql, head);
             Log(head, new LoggedEvent(VaultEvent.Deleted, ready.Accepted.Hash));
             return;
         }
 
-        AccountTable.AddChange(connection, head.Id, ready.Change.Counter, ready.Signed);
+        AccountTable.AddChange(sql, head.Id, ready.Change.Counter, ready.Signed);
         WriteKeyrings(head, ready);
         WriteItems(head, ready);
         CheckQuota(head);
     }
-
-    public void Dispose() => _log.Dispose();
 
     private static AccountHead Follow(AccountHead head, ReadyChange ready)
     {
@@ -114,7 +112,7 @@ internal sealed class ChangeWriter(
 
         if (head.IsReplaced)
         {
-            Replace(AccountTable.Find(connection, head.Row) with { ResetMs = nowMs }, ready.Accepted.Hash);
+            Replace(AccountTable.Find(sql, head.Row) with { ResetMs = nowMs }, ready.Accepted.Hash);
         }
 
         events.TellBack(head, nowMs);
@@ -127,7 +125,7 @@ internal sealed class ChangeWriter(
     /// </summary>
     private void Replace(AccountHead head, ObjectHash by)
     {
-        AccountTable.Write(connection, head with { Row = [.. head.Row, .. by.ToArray()] });
+        AccountTable.Write(sql, head with { Row = [.. head.Row, .. by.ToArray()] });
         events.TellAside(head);
         Log(head, new LoggedEvent(VaultEvent.SetAside, by));
     }
@@ -135,14 +133,14 @@ internal sealed class ChangeWriter(
     private void WriteKeyrings(AccountHead head, ReadyChange ready)
     {
         VaultChange change = ready.Change;
-        byte[] keyring = ready.Brought.Resolve(change.Keyring, KeyringTable.Newest(connection, head.Id, isFormer: false));
+        byte[] keyring = ready.Brought.Resolve(change.Keyring, KeyringTable.Newest(sql, head.Id, isFormer: false));
         byte[]? former = change.FormerKeyring is { } hash
-            ? ready.Brought.Resolve(hash, KeyringTable.Newest(connection, head.Id, isFormer: true))
+            ? ready.Brought.Resolve(hash, KeyringTable.Newest(sql, head.Id, isFormer: true))
             : null;
-        KeyringTable.Write(connection, head.Id, change.Counter, keyring, former, change.ForgetKeyrings);
+        KeyringTable.Write(sql, head.Id, change.Counter, keyring, former, change.ForgetKeyrings);
         if (ready.Brought.Confirmations is { Length: > 0 } confirmations)
         {
-            ConfirmationTable.Write(connection, head.Id, confirmations);
+            ConfirmationTable.Write(sql, head.Id, confirmations);
             Written += confirmations.Length;
         }
     }
@@ -167,14 +165,14 @@ internal sealed class ChangeWriter(
         WriteGrants(head, ready);
         foreach (RemoveItem item in change.Remove)
         {
-            VersionTable.Delete(connection, VersionTable.Find(connection, head.Id, item.Attribute, item.Version)!);
+            VersionTable.Delete(sql, VersionTable.Find(sql, head.Id, item.Attribute, item.Version)!);
             Log(head, About(VaultEvent.Removed, ready.Accepted.Hash, item.Attribute, item.Version));
         }
     }
 
     private void Put(AccountHead head, ReadyChange ready, PutItem item)
     {
-        if (VersionTable.Find(connection, head.Id, item.Attribute, item.Version) is { } stored)
+        if (VersionTable.Find(sql, head.Id, item.Attribute, item.Version) is { } stored)
         {
             StoredVersion replaced = stored with
             {
@@ -187,7 +185,7 @@ internal sealed class ChangeWriter(
             _adds |=
                 replaced.Bytes - replaced.Key.Length > stored.Bytes - stored.Key.Length
                 || (ready.Change.Keys is null && replaced.Bytes > stored.Bytes);
-            VersionTable.Update(connection, ready.Change.Counter, replaced);
+            VersionTable.Update(sql, ready.Change.Counter, replaced);
             Written += replaced.ObjectBytes;
         }
         else
@@ -200,13 +198,13 @@ internal sealed class ChangeWriter(
 
     private void AddVersion(AccountHead head, ReadyChange ready, PutItem item)
     {
-        if (UploadTable.Find(connection, head.Row, item.Content) is not { IsWhole: true } upload)
+        if (UploadTable.Find(sql, head.Row, item.Content) is not { IsWhole: true } upload)
         {
             throw RefusedException.Invalid("change.put.content", $"{item.Content}, a complete upload that no other version uses");
         }
 
         _adds = true;
-        UploadTable.Delete(connection, upload);
+        UploadTable.Delete(sql, upload);
         var row = new StoredVersion(
             Id: 0,
             upload.Size,
@@ -216,13 +214,13 @@ internal sealed class ChangeWriter(
             ready.Brought.Resolve(item.Card),
             ready.Brought.Resolve(item.Key)
         );
-        VersionTable.Insert(connection, head.Id, item.Attribute, item.Version, ready.Change.Counter, row);
+        VersionTable.Insert(sql, head.Id, item.Attribute, item.Version, ready.Change.Counter, row);
         Written += row.ObjectBytes;
     }
 
     private void WriteGrants(AccountHead head, ReadyChange ready)
     {
-        var grants = new GrantWriter(connection, store.Rows, events, head, about => Log(head, about), nowMs);
+        var grants = new GrantWriter(sql, store.Rows, events, head, about => Log(head, about), nowMs);
         foreach ((GrantItem item, Grant grant) in ready.Change.Grant.Zip(ready.Accepted.Grants))
         {
             long bytes = grants.Add(item, grant, ready.Brought);
@@ -246,13 +244,13 @@ internal sealed class ChangeWriter(
             return;
         }
 
-        long bytes = AccountTable.UsedBytesOf(connection, head);
+        long bytes = AccountTable.UsedBytesOf(sql, head);
         if (
             bytes > quotas.AccountBytes
-            || (bytes > Quotas.ReplaceableBytes && AccountTable.ReplaceableBytesOf(connection, head.Id) > Quotas.ReplaceableBytes)
-            || VersionTable.CountAttributes(connection, head.Id) > quotas.Attributes
-            || VersionTable.Count(connection, head.Id) > ChangeLength.MostVersions
-            || GrantTable.CountHeld(connection, head.Id) > ChangeLength.MostGrants
+            || (bytes > Quotas.ReplaceableBytes && AccountTable.ReplaceableBytesOf(sql, head.Id) > Quotas.ReplaceableBytes)
+            || VersionTable.CountAttributes(sql, head.Id) > quotas.Attributes
+            || VersionTable.Count(sql, head.Id) > ChangeLength.MostVersions
+            || GrantTable.CountHeld(sql, head.Id) > ChangeLength.MostGrants
         )
         {
             throw new RefusedException(RefusalReason.QuotaExceeded);

@@ -11,10 +11,10 @@ internal static class ConfirmationTable
     internal const int MaxBytes = 1 << 20;
 
     /// <summary>The list of an account; null if it has none.</summary>
-    internal static string? Find(SqliteConnection connection, long account) =>
-        connection.ReadFirst("SELECT list FROM confirmations WHERE id = ?1", found => Encoding.UTF8.GetString(found.Blob(0)), account);
+    internal static string? Find(Sql sql, long account) =>
+        sql.ReadFirst("SELECT list FROM confirmations WHERE id = ?1", found => Encoding.UTF8.GetString(found.Blob(0)), account);
 
     /// <summary>Replaces the list of an account.</summary>
-    internal static void Write(SqliteConnection connection, long account, byte[] list) =>
-        connection.Write("INSERT INTO confirmations (id, list) VALUES (?1, ?2) ON CONFLICT (id) DO UPDATE SET list = ?2", account, list);
+    internal static void Write(Sql sql, long account, byte[] list) =>
+        sql.Write("INSERT INTO confirmations (id, list) VALUES (?1, ?2) ON CONFLICT (id) DO UPDATE SET list = ?2", account, list);
 }

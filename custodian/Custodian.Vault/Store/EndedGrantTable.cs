@@ -19,9 +19,9 @@ internal static class EndedGrantTable
 
     /// <summary>Keeps a grant whose row is about to be deleted with its account, and tells its reader.</summary>
     /// <param name="id">The key of that row.</param>
-    internal static void Keep(SqliteConnection connection, GrantEventWriter events, long id, long nowMs)
+    internal static void Keep(Sql sql, GrantEventWriter events, long id, long nowMs)
     {
-        (byte[] reader, byte[] hash) = connection.ReadAll(
+        (byte[] reader, byte[] hash) = sql.ReadAll(
             """
             INSERT OR REPLACE INTO ended_grants (hash, owner, reader, bytes, deleted_ms, signed, consent, withdrawal)
             SELECT hash, substr(row, 1, ?3), reader, bytes, ?2, signed, consent, withdrawal
@@ -36,36 +36,34 @@ internal static class EndedGrantTable
         events.Tell(reader, new NewGrantEvent(GrantEventKind.OwnerDeleted, GrantTable.HashOf(hash), nowMs));
     }
 
-    internal static bool Has(SqliteConnection connection, ObjectHash hash) =>
-        connection.Finds("SELECT 1 FROM ended_grants WHERE hash = ?1", hash.ToArray());
+    internal static bool Has(Sql sql, ObjectHash hash) => sql.Finds("SELECT 1 FROM ended_grants WHERE hash = ?1", hash.ToArray());
 
     /// <summary>How much the deleted accounts of a login had granted, in bytes.</summary>
-    internal static long BytesOf(SqliteConnection connection, byte[] owner) =>
-        connection.Number("SELECT ifnull(sum(bytes), 0) FROM ended_grants WHERE owner = ?1", owner);
+    internal static long BytesOf(Sql sql, byte[] owner) =>
+        sql.Number("SELECT ifnull(sum(bytes), 0) FROM ended_grants WHERE owner = ?1", owner);
 
     /// <summary>The same, to one reader.</summary>
-    internal static long BytesFor(SqliteConnection connection, byte[] owner, byte[] reader) =>
-        connection.Number("SELECT ifnull(sum(bytes), 0) FROM ended_grants WHERE owner = ?1 AND reader = ?2", owner, reader);
+    internal static long BytesFor(Sql sql, byte[] owner, byte[] reader) =>
+        sql.Number("SELECT ifnull(sum(bytes), 0) FROM ended_grants WHERE owner = ?1 AND reader = ?2", owner, reader);
 
     /// <summary>Deletes some of the grants that ended before a time, with their events.</summary>
     /// <returns>False if there are none.</returns>
-    internal static bool ForgetSome(SqliteConnection connection, long beforeMs)
+    internal static bool ForgetSome(Sql sql, long beforeMs)
     {
-        List<byte[]> hashes = ReadSome(connection, beforeMs);
+        List<byte[]> hashes = ReadSome(sql, beforeMs);
         foreach (byte[] hash in hashes)
         {
-            connection.Run("DELETE FROM grant_events WHERE hash = ?1", hash);
-            connection.Run("DELETE FROM ended_grants WHERE hash = ?1", hash);
+            sql.Run("DELETE FROM grant_events WHERE hash = ?1", hash);
+            sql.Run("DELETE FROM ended_grants WHERE hash = ?1", hash);
         }
 
         return hashes.Count > 0;
     }
 
-    private static List<byte[]> ReadSome(SqliteConnection connection, long beforeMs)
+    private static List<byte[]> ReadSome(Sql sql, long beforeMs)
     {
         List<byte[]> hashes = [];
-        using var find = new Statement(connection, "SELECT hash, bytes FROM ended_grants WHERE deleted_ms < ?1 ORDER BY deleted_ms");
-        using Statement.Rows found = find.Query(beforeMs);
+        using Rows found = sql.Query("SELECT hash, bytes FROM ended_grants WHERE deleted_ms < ?1 ORDER BY deleted_ms", beforeMs);
         for (long bytes = 0; bytes < StepBytes && found.Read(); bytes += RowBytes + found.Number(1))
         {
             hashes.Add(found.Blob(0));

@@ -42,10 +42,10 @@ internal sealed class FileRemoval(VaultStore store) : IDisposable
     private async Task DeleteAsync()
     {
         // A deleted account can have thousands of files, which are listed little by little. So nobody waits for files that are listed later.
-        long listed = await store.ReadAsync(connection => connection.Number("SELECT count(*) FROM removals"), CancellationToken.None);
+        long listed = await store.Database.ReadAsync(sql => sql.Number("SELECT count(*) FROM removals"), CancellationToken.None);
         for (; listed > 0; listed -= AtOnce)
         {
-            List<string> files = await store.ReadAsync(Read, CancellationToken.None);
+            List<string> files = await store.Database.ReadAsync(Read, CancellationToken.None);
             using DataLock? alone = await DataLock.TryTakeAloneAsync(store.Contents.Aside, TimeSpan.Zero, CancellationToken.None);
             if (alone is null)
             {
@@ -53,17 +53,16 @@ internal sealed class FileRemoval(VaultStore store) : IDisposable
             }
 
             files.ForEach(file => store.Contents.Delete(file));
-            await store.WriteAsync(connection => Forget(connection, files), CancellationToken.None);
+            await store.Database.WriteAsync(sql => Forget(sql, files), CancellationToken.None);
         }
     }
 
-    private static List<string> Read(SqliteConnection connection) =>
-        connection.ReadAll("SELECT file FROM removals ORDER BY id LIMIT ?1", found => found.Text(0), AtOnce);
+    private static List<string> Read(Sql sql) =>
+        sql.ReadAll("SELECT file FROM removals ORDER BY id LIMIT ?1", found => found.Text(0), AtOnce);
 
-    private static bool Forget(SqliteConnection connection, List<string> files)
+    private static bool Forget(Sql sql, List<string> files)
     {
-        using var delete = new Statement(connection, "DELETE FROM removals WHERE file = ?1");
-        files.ForEach(file => delete.Run(file));
+        files.ForEach(file => sql.Run("DELETE FROM removals WHERE file = ?1", file));
         return true;
     }
 }

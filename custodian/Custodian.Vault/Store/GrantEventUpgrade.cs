@@ -1,6 +1,5 @@
 using System.Text;
 using Custodian.Vault.Protocol.Wire;
-using SQLitePCL;
 
 namespace Custodian.Vault.Service.Store;
 
@@ -12,14 +11,14 @@ internal sealed class GrantEventUpgrade
 
     /// <summary>Reads the log as far as it can be read. A backup with a damaged log must still be restored.</summary>
     /// <remarks>Call this outside a transaction: after a damaged page, SQLite refuses further writes in the same one.</remarks>
-    internal static GrantEventUpgrade ReadLog(SqliteConnection connection)
+    internal static GrantEventUpgrade ReadLog(Sql sql)
     {
-        var upgrade = new GrantEventUpgrade { _newestMs = connection.Number("SELECT ifnull(max(created_ms), 0) FROM vault") };
+        var upgrade = new GrantEventUpgrade { _newestMs = sql.Number("SELECT ifnull(max(created_ms), 0) FROM vault") };
         try
         {
-            connection.ForEach("SELECT id, entry FROM log WHERE typeof(entry) = 'blob' ORDER BY id", upgrade.Note);
+            sql.ForEach("SELECT id, entry FROM log WHERE typeof(entry) = 'blob' ORDER BY id", upgrade.Note);
         }
-        catch (SqliteException lost) when (lost.SqliteErrorCode == raw.SQLITE_CORRUPT)
+        catch (StorageException lost) when (lost.Driver is { IsDamage: true })
         {
             // The remaining grants get events without entries.
         }
@@ -28,13 +27,13 @@ internal sealed class GrantEventUpgrade
     }
 
     /// <summary>Writes the events account by account, one group for each Change. Needs an open transaction.</summary>
-    internal void Write(SqliteConnection connection)
+    internal void Write(Sql sql)
     {
-        foreach (AccountHead owner in AccountTable.ReadAll(connection))
+        foreach (AccountHead owner in AccountTable.ReadAll(sql))
         {
-            foreach (IGrouping<long, Past> change in ReadPast(connection, owner).GroupBy(past => past.Counter).OrderBy(each => each.Key))
+            foreach (IGrouping<long, Past> change in ReadPast(sql, owner).GroupBy(past => past.Counter).OrderBy(each => each.Key))
             {
-                var events = new GrantEventWriter(connection, new HashSet<UInt128>());
+                var events = new GrantEventWriter(sql, new HashSet<UInt128>());
                 foreach (Past past in change.OrderBy(each => each.Event.Kind))
                 {
                     events.Tell(past.Reader, past.Event);
@@ -56,7 +55,7 @@ internal sealed class GrantEventUpgrade
         }
     }
 
-    private void Note(Statement.Rows found)
+    private void Note(Rows found)
     {
         if (!VaultLogEntry.TryParse(found.Blob(1), out VaultLogEntry? entry))
         {
@@ -70,10 +69,10 @@ internal sealed class GrantEventUpgrade
         }
     }
 
-    private List<Past> ReadPast(SqliteConnection connection, AccountHead owner)
+    private List<Past> ReadPast(Sql sql, AccountHead owner)
     {
         List<Past> past = [];
-        connection.ForEach(
+        sql.ForEach(
             "SELECT hash, reader, counter, withdrawn_counter, signed, withdrawal FROM grants WHERE account = ?1 ORDER BY counter, id",
             found =>
             {

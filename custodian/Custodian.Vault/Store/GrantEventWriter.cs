@@ -22,7 +22,7 @@ internal sealed record NewGrantEvent(GrantEventKind Kind, ObjectHash Grant, long
 /// Appends to the events of readers, in the transaction that makes them happen. All that one writer tells one reader is one group.
 /// </summary>
 /// <param name="told">Gets the keys of these readers (see <see cref="ReaderSignals"/>).</param>
-internal sealed class GrantEventWriter(SqliteConnection connection, ISet<UInt128> told)
+internal sealed class GrantEventWriter(Sql sql, ISet<UInt128> told)
 {
     /// <summary>SQL's condition that the last word to the reader of a grant in force was that the owner's account is set aside.</summary>
     private static readonly string IsToldAside =
@@ -31,8 +31,8 @@ internal sealed class GrantEventWriter(SqliteConnection connection, ISet<UInt128
     private readonly Dictionary<long, long> _groups = [];
 
     /// <summary>The keys of the accounts that are set aside, and have a reader who does not know that yet.</summary>
-    internal static List<long> ReadUntoldAside(SqliteConnection connection, long nowMs) =>
-        connection.ReadAll(
+    internal static List<long> ReadUntoldAside(Sql sql, long nowMs) =>
+        sql.ReadAll(
             $"""
             SELECT id FROM accounts WHERE reset_ms BETWEEN 1 AND ?1 AND length(keys) > 0
             AND EXISTS (SELECT 1 FROM grants WHERE account = accounts.id AND withdrawn_counter = 0 AND NOT {IsToldAside})
@@ -44,13 +44,13 @@ internal sealed class GrantEventWriter(SqliteConnection connection, ISet<UInt128
     /// <param name="reader">The name of the reader's row.</param>
     internal void Tell(byte[] reader, NewGrantEvent about)
     {
-        (long key, long number) = connection.ReadAll(
+        (long key, long number) = sql.ReadAll(
             "INSERT INTO readers (row, newest) VALUES (?1, 1) ON CONFLICT (row) DO UPDATE SET newest = newest + 1 RETURNING id, newest",
             found => (found.Number(0), found.Number(1)),
             reader
         )[0];
         _groups.TryAdd(key, number);
-        connection.Write(
+        sql.Write(
             """
             INSERT INTO grant_events (reader, number, first, kind, hash, time_ms, entry, grant_id, new_signing)
             VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)
@@ -76,7 +76,7 @@ internal sealed class GrantEventWriter(SqliteConnection connection, ISet<UInt128
 
     private void TellEach(AccountHead owner, string which, GrantEventKind kind, long timeMs)
     {
-        List<(byte[] Reader, ObjectHash Hash)> grants = connection.ReadAll(
+        List<(byte[] Reader, ObjectHash Hash)> grants = sql.ReadAll(
             $"SELECT reader, hash FROM grants WHERE account = ?1 AND withdrawn_counter = 0 AND {which} ORDER BY counter",
             found => (found.Blob(0), GrantTable.HashOf(found.Blob(1))),
             owner.Holder

@@ -35,8 +35,8 @@ internal static class GrantTable
     /// </summary>
     internal const string IsKept = "(NOT EXISTS (SELECT 1 FROM removed_accounts) OR account NOT IN (SELECT id FROM removed_accounts))";
 
-    internal static StoredGrant? Find(SqliteConnection connection, ObjectHash hash) =>
-        connection.ReadFirst(
+    internal static StoredGrant? Find(Sql sql, ObjectHash hash) =>
+        sql.ReadFirst(
             "SELECT id, account, counter, reader, signed, key, withdrawal FROM grants WHERE hash = ?1",
             found => new StoredGrant(
                 found.Number(0),
@@ -51,8 +51,8 @@ internal static class GrantTable
         );
 
     /// <summary>Null if the account did not give this grant.</summary>
-    internal static OwnCopies? FindOwn(SqliteConnection connection, long account, ObjectHash hash) =>
-        connection.ReadFirst(
+    internal static OwnCopies? FindOwn(Sql sql, long account, ObjectHash hash) =>
+        sql.ReadFirst(
             "SELECT own_consent, ifnull(answer, x'') FROM grants LEFT JOIN own_answers USING (id) WHERE hash = ?1 AND account = ?2",
             found => new OwnCopies(found.Blob(0), found.Blob(1)),
             hash.ToArray(),
@@ -63,8 +63,8 @@ internal static class GrantTable
     internal static ObjectHash HashOf(byte[] column) => ObjectHash.TryRead(column, out ObjectHash hash) ? hash : default;
 
     /// <summary>The grants of a version that are not withdrawn.</summary>
-    internal static List<ObjectHash> ReadHeld(SqliteConnection connection, long account, AttributeId attribute, uint version) =>
-        connection.ReadAll(
+    internal static List<ObjectHash> ReadHeld(Sql sql, long account, AttributeId attribute, uint version) =>
+        sql.ReadAll(
             "SELECT hash FROM grants WHERE account = ?1 AND attribute = ?2 AND version = ?3 AND withdrawn_counter = 0",
             found => HashOf(found.Blob(0)),
             account,
@@ -72,17 +72,9 @@ internal static class GrantTable
             (long)version
         );
 
-    internal static void Insert(
-        SqliteConnection connection,
-        long account,
-        long counter,
-        byte[] reader,
-        Grant grant,
-        ObjectHash hash,
-        GrantObjects objects
-    )
+    internal static void Insert(Sql sql, long account, long counter, byte[] reader, Grant grant, ObjectHash hash, GrantObjects objects)
     {
-        long id = connection.Write(
+        long id = sql.Write(
             """
             INSERT INTO grants
               (account, hash, reader, attribute, version, counter, withdrawn_counter, bytes, signed, consent, own_consent, key, withdrawal)
@@ -102,25 +94,25 @@ internal static class GrantTable
         );
         if (objects.OwnAnswer.Length > 0)
         {
-            connection.Write("INSERT INTO own_answers (id, answer) VALUES (?1, ?2)", id, objects.OwnAnswer);
+            sql.Write("INSERT INTO own_answers (id, answer) VALUES (?1, ?2)", id, objects.OwnAnswer);
         }
     }
 
     /// <summary>How many grants of an account are not withdrawn.</summary>
-    internal static long CountHeld(SqliteConnection connection, long account) =>
-        connection.Number("SELECT count(*) FROM grants WHERE account = ?1 AND withdrawn_counter = 0", account);
+    internal static long CountHeld(Sql sql, long account) =>
+        sql.Number("SELECT count(*) FROM grants WHERE account = ?1 AND withdrawn_counter = 0", account);
 
     /// <summary>How many grants a reader has received, withdrawn ones included.</summary>
-    internal static long CountFor(SqliteConnection connection, byte[] reader) =>
-        connection.Number($"SELECT count(*) FROM grants WHERE reader = ?1 AND {IsKept}", reader);
+    internal static long CountFor(Sql sql, byte[] reader) =>
+        sql.Number($"SELECT count(*) FROM grants WHERE reader = ?1 AND {IsKept}", reader);
 
     /// <summary>How much an account has ever granted to one reader, in bytes.</summary>
-    internal static long BytesFor(SqliteConnection connection, long account, byte[] reader) =>
-        connection.Number("SELECT ifnull(sum(bytes), 0) FROM grants WHERE account = ?1 AND reader = ?2", account, reader);
+    internal static long BytesFor(Sql sql, long account, byte[] reader) =>
+        sql.Number("SELECT ifnull(sum(bytes), 0) FROM grants WHERE account = ?1 AND reader = ?2", account, reader);
 
     /// <summary>Ends a grant: deletes the reader's key, and keeps both consents as proof.</summary>
-    internal static void Withdraw(SqliteConnection connection, long id, long counter, byte[] withdrawal) =>
-        connection.Write(
+    internal static void Withdraw(Sql sql, long id, long counter, byte[] withdrawal) =>
+        sql.Write(
             "UPDATE grants SET bytes = bytes - length(key) + length(?2), key = x'', withdrawal = ?2, withdrawn_counter = ?3 WHERE id = ?1",
             id,
             withdrawal,

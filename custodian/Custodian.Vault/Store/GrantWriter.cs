@@ -7,7 +7,7 @@ namespace Custodian.Vault.Service.Store;
 /// <param name="head">The owner's account after the Change.</param>
 /// <param name="log">Appends an entry to the owner's chain, and returns its key.</param>
 internal sealed class GrantWriter(
-    SqliteConnection connection,
+    Sql sql,
     AccountRows rows,
     GrantEventWriter events,
     AccountHead head,
@@ -21,7 +21,7 @@ internal sealed class GrantWriter(
     /// <exception cref="RefusedException">The vault has this grant already.</exception>
     internal long Add(GrantItem item, Grant grant, ReceivedChangeObjects brought)
     {
-        if (GrantTable.Find(connection, item.Grant) is not null || EndedGrantTable.Has(connection, item.Grant))
+        if (GrantTable.Find(sql, item.Grant) is not null || EndedGrantTable.Has(sql, item.Grant))
         {
             throw RefusedException.Invalid("change.grant", "a new grant");
         }
@@ -34,7 +34,7 @@ internal sealed class GrantWriter(
             brought.Resolve(item.OwnConsent),
             Encoding.UTF8.GetBytes(brought.Answers.GetValueOrDefault(item.Grant, ""))
         );
-        GrantTable.Insert(connection, head.Id, head.Counter, reader, grant, item.Grant, objects);
+        GrantTable.Insert(sql, head.Id, head.Counter, reader, grant, item.Grant, objects);
         long entry = Log(VaultEvent.Granted, item.Grant, grant, reader);
         events.Tell(reader, new NewGrantEvent(GrantEventKind.Granted, item.Grant, nowMs) { Entry = entry, Id = grant.Id });
         return objects.Bytes;
@@ -42,8 +42,8 @@ internal sealed class GrantWriter(
 
     internal void Withdraw(WithdrawItem item, ReceivedChangeObjects brought)
     {
-        StoredGrant stored = GrantTable.Find(connection, item.Grant)!;
-        GrantTable.Withdraw(connection, stored.Id, head.Counter, brought.Resolve(item.Withdrawal));
+        StoredGrant stored = GrantTable.Find(sql, item.Grant)!;
+        GrantTable.Withdraw(sql, stored.Id, head.Counter, brought.Resolve(item.Withdrawal));
         var withdrawn = new NewGrantEvent(GrantEventKind.Withdrawn, item.Grant, nowMs)
         {
             Entry = Log(VaultEvent.Withdrawn, item.Withdrawal, stored.Read(), stored.Reader),
@@ -58,10 +58,7 @@ internal sealed class GrantWriter(
     {
         foreach (byte[] reader in added.Select(grant => grant.Reader).Distinct().Select(rows.Of))
         {
-            if (
-                GrantTable.BytesFor(connection, head.Id, reader) + EndedGrantTable.BytesFor(connection, head.Row, reader)
-                > Quotas.ReaderBytes
-            )
+            if (GrantTable.BytesFor(sql, head.Id, reader) + EndedGrantTable.BytesFor(sql, head.Row, reader) > Quotas.ReaderBytes)
             {
                 throw new RefusedException(RefusalReason.QuotaExceeded);
             }

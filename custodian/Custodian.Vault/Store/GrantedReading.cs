@@ -9,7 +9,7 @@ internal sealed record ReadableVersion(StoredVersion Stored, byte[] Key)
 }
 
 /// <summary>Checks a reader's request against its grant, and logs it, inside one transaction of the writer.</summary>
-internal sealed class GrantedReading(SqliteConnection connection, VaultLogWriter log, long nowMs)
+internal sealed class GrantedReading(Sql sql, VaultLogWriter log, long nowMs)
 {
     /// <summary>
     /// The largest difference between the time in a request and the vault's clock. The vault remembers requests for longer than this, so it
@@ -31,7 +31,7 @@ internal sealed class GrantedReading(SqliteConnection connection, VaultLogWriter
             throw RefusedException.Invalid("read.time", "within a day of the vault's clock");
         }
 
-        StoredGrant? stored = GrantTable.Find(connection, read.Grant);
+        StoredGrant? stored = GrantTable.Find(sql, read.Grant);
         if (stored is null || !stored.Reader.AsSpan().SequenceEqual(reader))
         {
             throw new RefusedException(RefusalReason.NotGranted);
@@ -44,7 +44,7 @@ internal sealed class GrantedReading(SqliteConnection connection, VaultLogWriter
         }
 
         (byte[] owner, bool grantsCount) = FindOwner(stored.Account);
-        StoredVersion? found = VersionTable.Find(connection, stored.Account, attribute, version);
+        StoredVersion? found = VersionTable.Find(sql, stored.Account, attribute, version);
         bool isInForce = !stored.IsWithdrawn && grant.HoldsAt(nowMs);
         return grantsCount && isInForce && found is not null && ObjectHash.Of(found.Manifest) == grant.Manifest
             ? new ReadableVersion(found, stored.Key) { Owner = owner }
@@ -67,7 +67,7 @@ internal sealed class GrantedReading(SqliteConnection connection, VaultLogWriter
     )
     {
         byte[] name = [.. Identifier16.ToArray(read.Read), .. read.Grant.ToArray()];
-        bool isNew = connection.Finds(
+        bool isNew = sql.Finds(
             """
             INSERT INTO reads (reader, read, logged_ms) VALUES (?1, ?2, ?3)
             ON CONFLICT (reader, read) DO UPDATE SET logged_ms = ?3 WHERE logged_ms < ?3 - ?4 RETURNING id
@@ -87,7 +87,7 @@ internal sealed class GrantedReading(SqliteConnection connection, VaultLogWriter
             throw new RefusedException(often);
         }
 
-        Grant grant = GrantTable.Find(connection, read.Grant)!.Read();
+        Grant grant = GrantTable.Find(sql, read.Grant)!.Read();
         var about = new LoggedEvent(VaultEvent.Read, signed) { Attribute = grant.Attribute, Version = grant.Version };
         log.Append(version.Owner!, about with { Other = reader }, login);
         log.Append(reader, about with { Other = version.Owner! }, login);
@@ -99,11 +99,11 @@ internal sealed class GrantedReading(SqliteConnection connection, VaultLogWriter
     /// </summary>
     private (byte[] Row, bool GrantsCount) FindOwner(long account)
     {
-        using var find = new Statement(
-            connection,
-            "SELECT row, length(keys) > 0 AND counter > restored_counter AND (reset_ms = 0 OR reset_ms > ?2) FROM accounts WHERE id = ?1"
+        using Rows found = sql.Query(
+            "SELECT row, length(keys) > 0 AND counter > restored_counter AND (reset_ms = 0 OR reset_ms > ?2) FROM accounts WHERE id = ?1",
+            account,
+            nowMs
         );
-        using Statement.Rows found = find.Query(account, nowMs);
         found.Read();
         return (found.Blob(0), found.Number(1) != 0);
     }

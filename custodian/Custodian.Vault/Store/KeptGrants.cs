@@ -16,35 +16,27 @@ internal sealed record KeptGrant(ObjectHash Hash, byte[] Reader, ReceivedGrant S
     internal long WithdrawnEntry { get; set; }
 }
 
-/// <summary>
-/// Finds grants by their hashes, also those of deleted accounts. One instance serves a whole answer, so that its statements are prepared only
-/// once.
-/// </summary>
-internal sealed class KeptGrants(SqliteConnection connection) : IDisposable
+/// <summary>Finds grants by their hashes, also those of deleted accounts.</summary>
+internal static class KeptGrants
 {
-    private readonly Statement _grant = new(
-        connection,
-        """
+    private const string FindBoth = """
         SELECT reader, signed, consent, withdrawal FROM grants WHERE hash = ?1
         UNION ALL SELECT reader, signed, consent, withdrawal FROM ended_grants WHERE hash = ?1
-        """
-    );
-
-    private readonly Statement _events = new(connection, "SELECT kind, time_ms, entry, new_signing FROM grant_events WHERE hash = ?1");
+        """;
 
     /// <summary>The hash of the oldest grant with this id that a reader got; null if there is none.</summary>
-    internal static ObjectHash? FindHash(SqliteConnection connection, byte[] reader, GrantId id)
+    internal static ObjectHash? FindHash(Sql sql, byte[] reader, GrantId id)
     {
         const string Find = """
             SELECT hash FROM grant_events INDEXED BY grant_events_of_id
             WHERE reader = (SELECT id FROM readers WHERE row = ?1) AND grant_id = ?2 AND grant_id <> x'' ORDER BY id LIMIT 1
             """;
-        return connection.ReadFirst(Find, found => found.Blob(0), reader, id.ToArray()) is { } hash ? GrantTable.HashOf(hash) : null;
+        return sql.ReadFirst(Find, found => found.Blob(0), reader, id.ToArray()) is { } hash ? GrantTable.HashOf(hash) : null;
     }
 
-    internal KeptGrant? Find(ObjectHash hash)
+    internal static KeptGrant? Find(Sql sql, ObjectHash hash)
     {
-        using Statement.Rows found = _grant.Query(hash.ToArray());
+        using Rows found = sql.Query(FindBoth, hash.ToArray());
         if (!found.Read())
         {
             return null;
@@ -57,19 +49,13 @@ internal sealed class KeptGrants(SqliteConnection connection) : IDisposable
             Withdrawal = Encoding.UTF8.GetString(found.Blob(3)),
         };
         var grant = new KeptGrant(hash, found.Blob(0), state);
-        AddEvents(grant);
+        AddEvents(sql, grant);
         return grant;
     }
 
-    public void Dispose()
+    private static void AddEvents(Sql sql, KeptGrant grant)
     {
-        _grant.Dispose();
-        _events.Dispose();
-    }
-
-    private void AddEvents(KeptGrant grant)
-    {
-        using Statement.Rows found = _events.Query(grant.Hash.ToArray());
+        using Rows found = sql.Query("SELECT kind, time_ms, entry, new_signing FROM grant_events WHERE hash = ?1", grant.Hash.ToArray());
         while (found.Read())
         {
             switch ((GrantEventKind)found.Number(0))

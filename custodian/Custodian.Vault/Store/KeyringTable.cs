@@ -7,8 +7,8 @@ internal static class KeyringTable
 
     /// <summary>The newest keyring; null if there is none.</summary>
     /// <param name="isFormer">Whether it is the copy under the former root.</param>
-    internal static byte[]? Newest(SqliteConnection connection, long account, bool isFormer) =>
-        connection.ReadFirst(
+    internal static byte[]? Newest(Sql sql, long account, bool isFormer) =>
+        sql.ReadFirst(
             "SELECT keyring FROM keyrings WHERE account = ?1 AND is_former = ?2 ORDER BY counter DESC LIMIT 1",
             found => found.Blob(0),
             account,
@@ -19,19 +19,19 @@ internal static class KeyringTable
     /// <param name="counter">The counter of the Change.</param>
     /// <param name="former">Its copy under the former root; null if the Change names none.</param>
     /// <param name="forget">Whether all older ones are deleted.</param>
-    internal static void Write(SqliteConnection connection, long account, long counter, byte[] keyring, byte[]? former, bool forget)
+    internal static void Write(Sql sql, long account, long counter, byte[] keyring, byte[]? former, bool forget)
     {
         long last = forget ? counter : counter - Kept;
-        connection.Run("DELETE FROM keyrings WHERE account = ?1 AND (counter <= ?2 OR is_former = 1)", account, last);
-        Insert(connection, account, counter, isFormer: 0, keyring);
+        sql.Run("DELETE FROM keyrings WHERE account = ?1 AND (counter <= ?2 OR is_former = 1)", account, last);
+        Insert(sql, account, counter, isFormer: 0, keyring);
         if (former is not null)
         {
-            Insert(connection, account, counter, isFormer: 1, former);
+            Insert(sql, account, counter, isFormer: 1, former);
         }
     }
 
-    private static void Insert(SqliteConnection connection, long account, long counter, long isFormer, byte[] keyring) =>
-        connection.Write(
+    private static void Insert(Sql sql, long account, long counter, long isFormer, byte[] keyring) =>
+        sql.Write(
             "INSERT INTO keyrings (account, counter, is_former, keyring) VALUES (?1, ?2, ?3, ?4)",
             account,
             counter,

@@ -8,8 +8,8 @@ namespace Custodian.Vault.Service.Store;
 /// Writes the answer to an Open. All parts show the same moment: the account's state, the Changes since a counter with their objects, older
 /// accounts, confirmations, the newest grants, and questions.
 /// </summary>
-/// <param name="connection">A reader's, in a transaction.</param>
-internal sealed class OpenAnswer(SqliteConnection connection, AccountHead head, Quotas quotas, Action<OpenResponse> send)
+/// <param name="sql">A reader's, in a transaction.</param>
+internal sealed class OpenAnswer(Sql sql, AccountHead head, Quotas quotas, Action<OpenResponse> send)
 {
     /// <summary>Objects are gathered into messages of about this size.</summary>
     private const int MessageBytes = 1 << 20;
@@ -29,28 +29,26 @@ internal sealed class OpenAnswer(SqliteConnection connection, AccountHead head, 
         Protocol.Wire.AccountState state = State();
         state.TimeMs = nowMs;
         send(new OpenResponse { State = state });
-        using (var objects = new ChangeObjects(connection))
-        {
-            connection.ForEach(
-                "SELECT counter, change FROM changes WHERE account = ?1 AND counter > ?2 ORDER BY counter",
-                found => WriteChange(found.Number(0), found.Blob(1), objects),
-                head.Holder,
-                since
-            );
-        }
 
-        foreach (AccountHead older in AccountTable.ReadOlder(connection, head, nowMs))
+        sql.ForEach(
+            "SELECT counter, change FROM changes WHERE account = ?1 AND counter > ?2 ORDER BY counter",
+            found => WriteChange(found.Number(0), found.Blob(1)),
+            head.Holder,
+            since
+        );
+
+        foreach (AccountHead older in AccountTable.ReadOlder(sql, head, nowMs))
         {
             send(new OpenResponse { Older = Describe(older) });
         }
 
-        if (ConfirmationTable.Find(connection, head.Holder) is { } confirmations)
+        if (ConfirmationTable.Find(sql, head.Holder) is { } confirmations)
         {
             send(new OpenResponse { Confirmations = confirmations });
         }
 
         WriteGrants(after: 0);
-        connection.ForEach(
+        sql.ForEach(
             "SELECT ask_id, ask, asked_ms FROM asks WHERE owner = ?1 AND ?2 <> 0 ORDER BY id",
             found => send(new OpenResponse { Ask = ReadAsk(found) }),
             head.Row,
@@ -73,11 +71,12 @@ internal sealed class OpenAnswer(SqliteConnection connection, AccountHead head, 
             return;
         }
 
-        using var find = new Statement(
-            connection,
-            $"SELECT signed, consent, withdrawal FROM grants WHERE reader = ?1 AND {GrantTable.IsKept} ORDER BY id DESC LIMIT ?2 OFFSET ?3"
+        using Rows found = sql.Query(
+            $"SELECT signed, consent, withdrawal FROM grants WHERE reader = ?1 AND {GrantTable.IsKept} ORDER BY id DESC LIMIT ?2 OFFSET ?3",
+            head.Row,
+            (long)MostGrants,
+            after
         );
-        using Statement.Rows found = find.Query(head.Row, (long)MostGrants, after);
         for (int sent = 0; sent < GrantBytes && found.Read(); )
         {
             ReceivedGrant grant = ReadGrant(found);
@@ -93,11 +92,11 @@ internal sealed class OpenAnswer(SqliteConnection connection, AccountHead head, 
             Counter = (ulong)head.Counter,
             Change = ByteString.CopyFrom(head.Newest?.ToArray() ?? []),
             ResetMs = head.ResetMs,
-            Grants = HasGrants ? (ulong)GrantTable.CountFor(connection, head.Row) : 0,
-            Paused = connection.Number("SELECT count(*) FROM accounts WHERE id = ?1 AND counter <= restored_counter", head.Id) > 0,
+            Grants = HasGrants ? (ulong)GrantTable.CountFor(sql, head.Row) : 0,
+            Paused = sql.Number("SELECT count(*) FROM accounts WHERE id = ?1 AND counter <= restored_counter", head.Id) > 0,
             Quota = new Quota
             {
-                UsedBytes = (ulong)AccountTable.UsedBytesOf(connection, head),
+                UsedBytes = (ulong)AccountTable.UsedBytesOf(sql, head),
                 AccountBytes = (ulong)quotas.AccountBytes,
                 VersionBytes = (ulong)quotas.VersionBytes,
             },
@@ -110,18 +109,18 @@ internal sealed class OpenAnswer(SqliteConnection connection, AccountHead head, 
         new()
         {
             Counter = (ulong)older.Counter,
-            Change = Encoding.UTF8.GetString(AccountTable.FindChange(connection, older.Id, older.Counter) ?? []),
+            Change = Encoding.UTF8.GetString(AccountTable.FindChange(sql, older.Id, older.Counter) ?? []),
             Keyrings = { KeyringsOf(older).Select(keyring => UnsafeByteOperations.UnsafeWrap(keyring)) },
         };
 
     private IEnumerable<byte[]> KeyringsOf(AccountHead account)
     {
-        byte[]? present = KeyringTable.Newest(connection, account.Holder, isFormer: false);
-        byte[]? former = KeyringTable.Newest(connection, account.Holder, isFormer: true);
+        byte[]? present = KeyringTable.Newest(sql, account.Holder, isFormer: false);
+        byte[]? former = KeyringTable.Newest(sql, account.Holder, isFormer: true);
         return new[] { present, former }.OfType<byte[]>();
     }
 
-    private void WriteChange(long counter, byte[] signed, ChangeObjects objects)
+    private void WriteChange(long counter, byte[] signed)
     {
         var gathered = new AppliedChange { Change = Encoding.UTF8.GetString(signed) };
         int size = signed.Length;
@@ -130,8 +129,8 @@ internal sealed class OpenAnswer(SqliteConnection connection, AccountHead head, 
             Take(head.Keys);
         }
 
-        objects.Read(head.Id, counter, Take);
-        objects.ReadAnswers(head.Id, counter, answer => WithRoomFor(answer.CalculateSize()).Answers.Add(answer));
+        ChangeObjects.Read(sql, head.Id, counter, Take);
+        ChangeObjects.ReadAnswers(sql, head.Id, counter, answer => WithRoomFor(answer.CalculateSize()).Answers.Add(answer));
         send(new OpenResponse { Change = gathered });
 
         void Take(byte[] bytes) => WithRoomFor(bytes.Length).Objects.Add(UnsafeByteOperations.UnsafeWrap(bytes));
@@ -149,7 +148,7 @@ internal sealed class OpenAnswer(SqliteConnection connection, AccountHead head, 
         }
     }
 
-    private static ReceivedGrant ReadGrant(Statement.Rows found) =>
+    private static ReceivedGrant ReadGrant(Rows found) =>
         new()
         {
             Grant = Encoding.UTF8.GetString(found.Blob(0)),
@@ -157,7 +156,7 @@ internal sealed class OpenAnswer(SqliteConnection connection, AccountHead head, 
             Withdrawal = Encoding.UTF8.GetString(found.Blob(2)),
         };
 
-    private static ReceivedAsk ReadAsk(Statement.Rows found) =>
+    private static ReceivedAsk ReadAsk(Rows found) =>
         new()
         {
             AskId = UnsafeByteOperations.UnsafeWrap(found.Blob(0)),

@@ -6,13 +6,8 @@ namespace Custodian.Vault.Service.Store;
 /// <param name="signing">The key that must sign the Change; null if the Change brings it.</param>
 /// <param name="change">The Change. Its signature is not checked yet.</param>
 /// <param name="brought">The objects that came with the Change.</param>
-internal sealed class StoredContents(
-    SqliteConnection connection,
-    AccountHead head,
-    PublicJwk? signing,
-    VaultChange change,
-    ReceivedChangeObjects brought
-) : IAccountContents
+internal sealed class StoredContents(Sql sql, AccountHead head, PublicJwk? signing, VaultChange change, ReceivedChangeObjects brought)
+    : IAccountContents
 {
     /// <summary>
     /// Reads the objects of the versions that the Change puts again, and the present keyrings. A Change can name no others. They are read
@@ -30,22 +25,20 @@ internal sealed class StoredContents(
         (brought.Find(hash) ?? FindStored(hash)) is { } bytes ? Encoding.UTF8.GetString(bytes) : null;
 
     public bool HasContent(ObjectHash hash) =>
-        UploadTable.Find(connection, head.Row, hash) is { IsWhole: true } || VersionTable.HasContent(connection, head.Id, hash);
+        UploadTable.Find(sql, head.Row, hash) is { IsWhole: true } || VersionTable.HasContent(sql, head.Id, hash);
 
     public HeldVersion? FindVersion(AttributeId attribute, uint version) =>
-        VersionTable.Find(connection, head.Id, attribute, version) is { } found
+        VersionTable.Find(sql, head.Id, attribute, version) is { } found
             ? new HeldVersion(ObjectHash.Of(found.Manifest), found.Content)
             : null;
 
-    public uint NewestVersion(AttributeId attribute) => VersionTable.Newest(connection, head.Id, attribute);
+    public uint NewestVersion(AttributeId attribute) => VersionTable.Newest(sql, head.Id, attribute);
 
-    public bool HasGrant(ObjectHash grant) =>
-        GrantTable.Find(connection, grant) is { IsWithdrawn: false } found && found.Account == head.Id;
+    public bool HasGrant(ObjectHash grant) => GrantTable.Find(sql, grant) is { IsWithdrawn: false } found && found.Account == head.Id;
 
-    public IEnumerable<ObjectHash> GrantsOf(AttributeId attribute, uint version) =>
-        GrantTable.ReadHeld(connection, head.Id, attribute, version);
+    public IEnumerable<ObjectHash> GrantsOf(AttributeId attribute, uint version) => GrantTable.ReadHeld(sql, head.Id, attribute, version);
 
-    private StoredVersion? Find(PutItem item) => VersionTable.Find(connection, head.Id, item.Attribute, item.Version);
+    private StoredVersion? Find(PutItem item) => VersionTable.Find(sql, head.Id, item.Attribute, item.Version);
 
     /// <summary>
     /// Finds an object that the account has. New keys are always brought, so they are not searched for: <see cref="ChangeRule"/> needs them
@@ -58,7 +51,7 @@ internal sealed class StoredContents(
         Dictionary<ObjectHash, Func<byte[]?>> stored = [];
         foreach (bool isFormer in (bool[])[false, true])
         {
-            Add(KeyringTable.Newest(connection, head.Id, isFormer), () => KeyringTable.Newest(connection, head.Id, isFormer));
+            Add(KeyringTable.Newest(sql, head.Id, isFormer), () => KeyringTable.Newest(sql, head.Id, isFormer));
         }
 
         foreach (PutItem item in change.Put)

@@ -13,14 +13,14 @@ internal static class UploadTable
 {
     private const string Columns = "size, file, is_whole";
 
-    internal static StoredUpload? Find(SqliteConnection connection, byte[] row, ObjectHash hash) =>
-        connection.ReadFirst($"SELECT {Columns} FROM uploads WHERE row = ?1 AND hash = ?2", ReadOne, row, hash.ToArray());
+    internal static StoredUpload? Find(Sql sql, byte[] row, ObjectHash hash) =>
+        sql.ReadFirst($"SELECT {Columns} FROM uploads WHERE row = ?1 AND hash = ?2", ReadOne, row, hash.ToArray());
 
     /// <summary>Adds the row of an upload before its file is made, so that every file has a row.</summary>
-    internal static StoredUpload Insert(SqliteConnection connection, byte[] row, ObjectHash hash, long size, long nowMs)
+    internal static StoredUpload Insert(Sql sql, byte[] row, ObjectHash hash, long size, long nowMs)
     {
         string file = ContentFolder.DrawName();
-        connection.Write(
+        sql.Write(
             "INSERT INTO uploads (row, hash, size, file, started_ms, is_whole) VALUES (?1, ?2, ?3, ?4, ?5, 0)",
             row,
             hash.ToArray(),
@@ -33,12 +33,12 @@ internal static class UploadTable
 
     /// <summary>Marks an upload as whole. If its row is gone, lists its file for removal, unless a version has the file by now.</summary>
     /// <returns>False if the row is gone.</returns>
-    internal static bool Complete(SqliteConnection connection, StoredUpload upload)
+    internal static bool Complete(Sql sql, StoredUpload upload)
     {
-        bool isThere = connection.Finds("UPDATE uploads SET is_whole = 1 WHERE file = ?1 RETURNING id", upload.File);
-        if (!IsNamed(connection, upload.File))
+        bool isThere = sql.Finds("UPDATE uploads SET is_whole = 1 WHERE file = ?1 RETURNING id", upload.File);
+        if (!IsNamed(sql, upload.File))
         {
-            Remove(connection, upload.File);
+            Remove(sql, upload.File);
         }
 
         return isThere;
@@ -46,31 +46,30 @@ internal static class UploadTable
 
     /// <summary>Deletes the row of an upload. Its file stays.</summary>
     /// <returns>False if the row was gone.</returns>
-    internal static bool Delete(SqliteConnection connection, StoredUpload upload) =>
-        connection.Finds("DELETE FROM uploads WHERE file = ?1 RETURNING id", upload.File);
+    internal static bool Delete(Sql sql, StoredUpload upload) => sql.Finds("DELETE FROM uploads WHERE file = ?1 RETURNING id", upload.File);
 
     /// <summary>
     /// Deletes the row of an upload, and lists its file for removal. Does nothing if the row is gone: a version may have the file by now.
     /// </summary>
-    internal static void Forget(SqliteConnection connection, StoredUpload upload)
+    internal static void Forget(Sql sql, StoredUpload upload)
     {
-        if (Delete(connection, upload))
+        if (Delete(sql, upload))
         {
-            Remove(connection, upload.File);
+            Remove(sql, upload.File);
         }
     }
 
     /// <summary>The uploads of an account, the oldest first.</summary>
-    internal static List<StoredUpload> Read(SqliteConnection connection, byte[] row) =>
-        connection.ReadAll($"SELECT {Columns} FROM uploads WHERE row = ?1 ORDER BY started_ms, id", ReadOne, row);
+    internal static List<StoredUpload> Read(Sql sql, byte[] row) =>
+        sql.ReadAll($"SELECT {Columns} FROM uploads WHERE row = ?1 ORDER BY started_ms, id", ReadOne, row);
 
     /// <summary>The uploads that began before a time.</summary>
-    internal static List<StoredUpload> ReadOlder(SqliteConnection connection, long beforeMs) =>
-        connection.ReadAll($"SELECT {Columns} FROM uploads WHERE started_ms < ?1", ReadOne, beforeMs);
+    internal static List<StoredUpload> ReadOlder(Sql sql, long beforeMs) =>
+        sql.ReadAll($"SELECT {Columns} FROM uploads WHERE started_ms < ?1", ReadOne, beforeMs);
 
     /// <summary>Whether a row names a file.</summary>
-    internal static bool IsNamed(SqliteConnection connection, string file) =>
-        connection.Finds(
+    internal static bool IsNamed(Sql sql, string file) =>
+        sql.Finds(
             """
             SELECT 1 FROM versions WHERE file = ?1 UNION ALL SELECT 1 FROM uploads WHERE file = ?1
             UNION ALL SELECT 1 FROM removals WHERE file = ?1
@@ -79,8 +78,7 @@ internal static class UploadTable
         );
 
     /// <summary>Lists a file for removal. It may be listed already: an upload can be deleted while a Change uses it.</summary>
-    internal static void Remove(SqliteConnection connection, string file) =>
-        connection.Run("INSERT OR IGNORE INTO removals (file) VALUES (?1)", file);
+    internal static void Remove(Sql sql, string file) => sql.Run("INSERT OR IGNORE INTO removals (file) VALUES (?1)", file);
 
-    private static StoredUpload ReadOne(Statement.Rows found) => new(found.Number(0), found.Text(1), found.Number(2) != 0);
+    private static StoredUpload ReadOne(Rows found) => new(found.Number(0), found.Text(1), found.Number(2) != 0);
 }

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Custodian.Server.Files;
 
 namespace Custodian.Vault.Service.Store;
 
@@ -9,53 +8,45 @@ namespace Custodian.Vault.Service.Store;
 /// <param name="CopiedMs">When this copy was made, in Unix ms. 0 if the database is no copy, or if a vault has used the copy since.</param>
 internal sealed record VaultIdentity(VaultId Vault, byte[] RowKey, long CreatedMs, long CopiedMs);
 
-/// <summary>Makes a vault's database, copies it, and reads which vault it belongs to.</summary>
+/// <summary>Makes a vault's database, and reads which vault it belongs to.</summary>
 internal static class VaultDatabase
 {
     /// <summary>How many connections serve reads. <see cref="Calls.LongReads"/> shares them out.</summary>
     internal const int Readers = 8;
 
-    internal static SqliteStoreOptions Options(string dataFolder) =>
+    internal static DatabaseOptions Options(string dataFolder) =>
         new()
         {
             Path = Path.Combine(dataFolder, "vault.db"),
-            ApplicationId = VaultSchema.ApplicationId,
+            Schema = VaultSchema.Current,
             Readers = Readers,
         };
 
     /// <summary>Makes the database. The file appears whole or not at all.</summary>
     /// <exception cref="IOException">The file exists or cannot be written.</exception>
-    internal static void Create(SqliteStoreOptions options, VaultId vault, TimeProvider time) =>
-        DurableFile.WriteNew(options.Path, ".new", unfinished =>
+    internal static void Create(DatabaseOptions options, VaultId vault, TimeProvider time) =>
+        options.Create(sql =>
         {
             long now = time.GetUtcNow().ToUnixTimeMilliseconds();
-            using SqliteConnection connection = SqliteConnections.Open(options with { Path = unfinished });
-            connection.Run($"PRAGMA application_id = {VaultSchema.ApplicationId}");
-            VaultSchema.Upgrade(connection);
-            connection.Write(
+
+            VaultSchema.Upgrade(sql);
+            sql.Write(
                 "INSERT INTO vault (id, vault_id, row_key, created_ms, copied_ms) VALUES (1, ?1, ?2, ?3, 0)",
                 vault.Value,
                 RandomNumberGenerator.GetBytes(AccountRows.Size),
                 now
             );
-            using var log = new VaultLogWriter(connection, vault, now);
-            log.Continue(lastEpoch: 0);
+            new VaultLogWriter(sql, vault, now).Continue(lastEpoch: 0);
         });
 
     /// <exception cref="StorageException">It is not a vault's database, or it has a newer schema.</exception>
-    internal static VaultIdentity ReadIdentity(SqliteConnection connection)
+    internal static VaultIdentity ReadIdentity(Sql sql)
     {
-        Schema.RefuseNewer(connection, VaultSchema.Migrations);
-        return connection.ReadFirst("SELECT vault_id, row_key, created_ms, copied_ms FROM vault WHERE id = 1", found =>
+        VaultSchema.Current.RefuseNewer(sql);
+        return sql.ReadFirst("SELECT vault_id, row_key, created_ms, copied_ms FROM vault WHERE id = 1", found =>
             VaultId.TryParse(found.Text(0), out VaultId vault)
                 ? new VaultIdentity(vault, found.Blob(1), found.Number(2), found.Number(3))
                 : null
-        ) ?? throw new StorageException(StorageFault.Unavailable, $"{connection.DataSource} does not say which vault it belongs to");
+        ) ?? throw new StorageException(StorageFault.Unavailable, $"{sql.Name} does not say which vault it belongs to");
     }
-
-    /// <summary>Writes a copy that shows one moment, also while the vault serves.</summary>
-    /// <param name="path">The empty file to fill.</param>
-    /// <param name="nowMs">The time before the copy began.</param>
-    internal static void Copy(SqliteConnection source, string path, long nowMs) =>
-        source.CopyTo(path, copy => copy.Write("UPDATE vault SET copied_ms = ?1", nowMs));
 }

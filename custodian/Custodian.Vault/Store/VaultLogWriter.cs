@@ -1,6 +1,6 @@
-using System.Buffers.Binary;
 using System.Security.Cryptography;
 using Custodian.Protocol.Log;
+using Custodian.Server.Log;
 
 namespace Custodian.Vault.Service.Store;
 
@@ -18,14 +18,8 @@ internal sealed record LoggedEvent(VaultEvent Event, ObjectHash? Signed)
 }
 
 /// <summary>Appends entries to the log. An entry is written in the same transaction as the event that it reports.</summary>
-internal sealed class VaultLogWriter(SqliteConnection connection, VaultId vault, long nowMs) : IDisposable
+internal sealed class VaultLogWriter(Sql sql, VaultId vault, long nowMs)
 {
-    private readonly Statement _newest = new(connection, "SELECT id, entry FROM log WHERE account = ?1 ORDER BY id DESC LIMIT 1");
-    private readonly Statement _insert = new(connection, "INSERT INTO log (account, entry) VALUES (?1, ?2)");
-
-    /// <summary>The key under which an account's entries are found.</summary>
-    internal static long KeyOf(ReadOnlySpan<byte> row) => BinaryPrimitives.ReadInt64BigEndian(row);
-
     /// <summary>Appends an entry to an account's chain.</summary>
     /// <param name="login">The access token's digest; empty if the vault itself acted.</param>
     /// <returns>The key of the entry.</returns>
@@ -71,17 +65,12 @@ internal sealed class VaultLogWriter(SqliteConnection connection, VaultId vault,
             )
         );
 
-    public void Dispose()
-    {
-        _newest.Dispose();
-        _insert.Dispose();
-    }
-
-    private long Insert(VaultLogEntry entry) => _insert.Write(KeyOf(entry.AccountRow.Span), entry.Encode());
+    private long Insert(VaultLogEntry entry) =>
+        sql.Write("INSERT INTO log (account, entry) VALUES (?1, ?2)", LogTable.KeyOf(entry.AccountRow.Span), entry.Encode());
 
     private (long Id, byte[] Leaf) Newest(byte[] row)
     {
-        using Statement.Rows found = _newest.Query(KeyOf(row));
+        using Rows found = sql.Query("SELECT id, entry FROM log WHERE account = ?1 ORDER BY id DESC LIMIT 1", LogTable.KeyOf(row));
         return found.Read() ? (found.Number(0), LogTree.Leaf(found.Blob(1))) : (0, []);
     }
 }

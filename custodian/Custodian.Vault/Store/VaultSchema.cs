@@ -24,9 +24,6 @@ namespace Custodian.Vault.Service.Store;
 /// </remarks>
 internal static class VaultSchema
 {
-    /// <summary>SQLite's application_id of a vault's database: "CUSV".</summary>
-    internal const int ApplicationId = 0x43555356;
-
     /// <summary>The first schema with the tables <c>restoration</c> and <c>safe_checkpoint</c>.</summary>
     internal const int WithRestoration = 2;
 
@@ -232,18 +229,24 @@ internal static class VaultSchema
         ),
     ];
 
+    /// <summary>The schema of this program. Its application_id is "CUSV".</summary>
+    internal static Schema Current { get; } =
+        new(
+            0x43555356,
+            Migrations,
+            "is a database of another program, or is damaged; check that it is the right file, or put a backup in place"
+        );
+
     /// <summary>Upgrades a database to the newest schema. The grants that it has get their events in the same transaction.</summary>
     /// <exception cref="StorageException">The database has a newer schema than this program.</exception>
-    internal static void Upgrade(SqliteConnection connection)
+    internal static void Upgrade(Sql sql)
     {
-        GrantEventUpgrade? events = Schema.VersionOf(connection) is > 0 and < WithGrantEvents
-            ? GrantEventUpgrade.ReadLog(connection)
-            : null;
-        Schema.Upgrade(connection, Migrations, step =>
+        GrantEventUpgrade? events = sql.SchemaVersion is > 0 and < WithGrantEvents ? GrantEventUpgrade.ReadLog(sql) : null;
+        Current.Upgrade(sql, step =>
         {
             if (step == WithGrantEvents)
             {
-                events?.Write(connection);
+                events?.Write(sql);
             }
         });
     }

@@ -19,8 +19,8 @@ internal sealed record StoredVersion(long Id, long Size, ObjectHash Content, str
 /// <summary>The rows of attributes' versions.</summary>
 internal static class VersionTable
 {
-    internal static StoredVersion? Find(SqliteConnection connection, long account, AttributeId attribute, uint version) =>
-        connection.ReadFirst(
+    internal static StoredVersion? Find(Sql sql, long account, AttributeId attribute, uint version) =>
+        sql.ReadFirst(
             "SELECT id, size, content, file, manifest, card, key FROM versions WHERE account = ?1 AND attribute = ?2 AND version = ?3",
             found =>
                 ObjectHash.TryRead(found.Blob(2), out ObjectHash content)
@@ -40,27 +40,16 @@ internal static class VersionTable
         );
 
     /// <summary>Whether a version of the account has this content.</summary>
-    internal static bool HasContent(SqliteConnection connection, long account, ObjectHash content) =>
-        connection.Finds("SELECT 1 FROM versions WHERE account = ?1 AND content = ?2", account, content.ToArray());
+    internal static bool HasContent(Sql sql, long account, ObjectHash content) =>
+        sql.Finds("SELECT 1 FROM versions WHERE account = ?1 AND content = ?2", account, content.ToArray());
 
     /// <summary>The newest version of an attribute; 0 if there is none.</summary>
-    internal static uint Newest(SqliteConnection connection, long account, AttributeId attribute) =>
+    internal static uint Newest(Sql sql, long account, AttributeId attribute) =>
         (uint)
-            connection.Number(
-                "SELECT ifnull(max(version), 0) FROM versions WHERE account = ?1 AND attribute = ?2",
-                account,
-                attribute.ToArray()
-            );
+            sql.Number("SELECT ifnull(max(version), 0) FROM versions WHERE account = ?1 AND attribute = ?2", account, attribute.ToArray());
 
-    internal static void Insert(
-        SqliteConnection connection,
-        long account,
-        AttributeId attribute,
-        uint version,
-        long counter,
-        StoredVersion row
-    ) =>
-        connection.Write(
+    internal static void Insert(Sql sql, long account, AttributeId attribute, uint version, long counter, StoredVersion row) =>
+        sql.Write(
             """
             INSERT INTO versions (account, attribute, version, counter, bytes, size, content, file, manifest, card, key)
             VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11)
@@ -79,8 +68,8 @@ internal static class VersionTable
         );
 
     /// <summary>Replaces manifest, card and key.</summary>
-    internal static void Update(SqliteConnection connection, long counter, StoredVersion row) =>
-        connection.Write(
+    internal static void Update(Sql sql, long counter, StoredVersion row) =>
+        sql.Write(
             "UPDATE versions SET counter = ?2, bytes = ?3, manifest = ?4, card = ?5, key = ?6 WHERE id = ?1",
             row.Id,
             counter,
@@ -91,17 +80,16 @@ internal static class VersionTable
         );
 
     /// <summary>Deletes a version, and lists its file for removal.</summary>
-    internal static void Delete(SqliteConnection connection, StoredVersion row)
+    internal static void Delete(Sql sql, StoredVersion row)
     {
-        UploadTable.Remove(connection, row.File);
-        connection.Write("DELETE FROM versions WHERE id = ?1", row.Id);
+        UploadTable.Remove(sql, row.File);
+        sql.Write("DELETE FROM versions WHERE id = ?1", row.Id);
     }
 
     /// <summary>How many attributes an account has.</summary>
-    internal static long CountAttributes(SqliteConnection connection, long account) =>
-        connection.Number("SELECT count(DISTINCT attribute) FROM versions WHERE account = ?1", account);
+    internal static long CountAttributes(Sql sql, long account) =>
+        sql.Number("SELECT count(DISTINCT attribute) FROM versions WHERE account = ?1", account);
 
     /// <summary>How many versions the attributes of an account have together.</summary>
-    internal static long Count(SqliteConnection connection, long account) =>
-        connection.Number("SELECT count(*) FROM versions WHERE account = ?1", account);
+    internal static long Count(Sql sql, long account) => sql.Number("SELECT count(*) FROM versions WHERE account = ?1", account);
 }

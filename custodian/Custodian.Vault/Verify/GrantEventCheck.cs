@@ -22,9 +22,9 @@ internal static class GrantEventCheck
     ];
 
     /// <summary>Adds what is wrong to the findings. Tables that cannot be read are a finding, too.</summary>
-    internal static void Run(SqliteConnection connection, List<string> findings)
+    internal static void Run(Sql sql, List<string> findings)
     {
-        if (Schema.VersionOf(connection) < VaultSchema.WithGrantEvents)
+        if (sql.SchemaVersion < VaultSchema.WithGrantEvents)
         {
             return;
         }
@@ -33,15 +33,15 @@ internal static class GrantEventCheck
         {
             foreach ((string rows, string name) in Faults)
             {
-                if (connection.Number($"SELECT count(*) FROM {rows}") is > 0 and var count)
+                if (sql.Number($"SELECT count(*) FROM {rows}") is > 0 and var count)
                 {
                     findings.Add($"{name}: {count}");
                 }
             }
         }
-        catch (SqliteException unreadable)
+        catch (StorageException unreadable)
         {
-            findings.Add($"the events of grants cannot be read: {unreadable.Message}");
+            findings.Add($"the events of grants cannot be read: {StorageException.WordsOf(unreadable)}");
         }
     }
 

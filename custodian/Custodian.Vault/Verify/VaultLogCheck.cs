@@ -7,30 +7,28 @@ internal static class VaultLogCheck
 {
     /// <summary>Adds what is wrong to the findings. A log that cannot be read is a finding, too.</summary>
     /// <returns>How many entries the log has.</returns>
-    internal static long Run(SqliteConnection connection, List<string> findings)
+    internal static long Run(Sql sql, List<string> findings)
     {
         long size = 0;
         try
         {
-            size = VaultLogTable.ReadNewest(connection);
-            Compare(connection, size, findings);
+            size = VaultLogTable.Instance.ReadNewest(sql);
+            Compare(sql, size, findings);
         }
-        catch (Exception unreadable) when (unreadable is SqliteException or InvalidCastException)
+        catch (Exception unreadable) when (unreadable is StorageException or InvalidCastException)
         {
-            findings.Add($"the log cannot be read to its end: {unreadable.Message}");
+            findings.Add($"the log cannot be read to its end: {StorageException.WordsOf(unreadable)}");
         }
 
         return size;
     }
 
-    private static void Compare(SqliteConnection connection, long size, List<string> findings)
+    private static void Compare(Sql sql, long size, List<string> findings)
     {
-        var tree = new TreeCheck(VaultLogTable.ReadBlocks(connection), VaultLogTable.ReadCheckpoint(connection), (where, what) =>
-            findings.Add($"the log, {where}: {what}")
-        );
+        TreeCheck tree = VaultLogTable.Instance.BeginCheck(sql, (where, what) => findings.Add($"the log, {where}: {what}"));
         for (long id = 1; id <= size; )
         {
-            foreach (TreeEntry entry in VaultLogTable.ReadPage(connection, id))
+            foreach (TreeEntry entry in VaultLogTable.Instance.ReadPage(sql, id))
             {
                 if (entry.Id != id++ || !entry.IsAuthentic)
                 {

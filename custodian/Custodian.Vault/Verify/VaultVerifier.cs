@@ -1,4 +1,5 @@
 using System.Text;
+using Custodian.Server.Data.Sqlite;
 using Custodian.Vault.Service.Backup;
 using Custodian.Vault.Service.Contents;
 
@@ -20,59 +21,50 @@ internal sealed class VaultVerifier(string data, VaultId vault)
     /// <exception cref="StorageException">The database cannot be read.</exception>
     internal async Task<VerifiedVault> RunAsync(CancellationToken cancellation)
     {
-        SqliteStoreOptions options = VaultDatabase.Options(data);
-        try
+        DatabaseOptions options = VaultDatabase.Options(data);
+        using Sql sql = options.OpenReader();
+        sql.Run("BEGIN");
+        if (VaultDatabase.ReadIdentity(sql).Vault is var found && found != vault)
         {
-            using SqliteConnection connection = SqliteConnections.OpenReader(options);
-            connection.Run("BEGIN");
-            if (VaultDatabase.ReadIdentity(connection).Vault is var found && found != vault)
-            {
-                _findings.Add($"the database is of vault {found}");
-            }
+            _findings.Add($"the database is of vault {found}");
+        }
 
-            CheckFile(connection);
-            (long accounts, long changes) = CheckChains(connection);
-            GrantEventCheck.Run(connection, _findings);
-            long entries = VaultLogCheck.Run(connection, _findings);
-            List<(string File, long Size, ObjectHash Hash)> contents = VaultBackup.ReadContents(connection);
-            await CheckContentsAsync(contents, cancellation);
-            return new VerifiedVault(accounts, changes, contents.Count, entries, [.. _findings.Take(MostFindings)]);
-        }
-        catch (SqliteException failure)
-        {
-            throw SqliteFaults.Translate(failure, options.Path);
-        }
+        CheckFile(sql);
+        (long accounts, long changes) = CheckChains(sql);
+        GrantEventCheck.Run(sql, _findings);
+        long entries = VaultLogCheck.Run(sql, _findings);
+        List<(string File, long Size, ObjectHash Hash)> contents = VaultBackup.ReadContents(sql);
+        await CheckContentsAsync(contents, cancellation);
+        return new VerifiedVault(accounts, changes, contents.Count, entries, [.. _findings.Take(MostFindings)]);
     }
 
-    private void CheckFile(SqliteConnection connection)
+    private void CheckFile(Sql sql)
     {
-        int version = Schema.VersionOf(connection);
-        if (!Schema.HasExpectedTables(connection, [.. VaultSchema.Migrations.Where(step => step.To <= version)]))
+        if (!VaultSchema.Current.Describes(sql))
         {
             _findings.Add("the tables are not those that this program makes");
         }
 
         try
         {
-            StructureCheck.Run(connection, AddDamage, _findings.Add);
+            StructureCheck.Run(sql, AddDamage, _findings.Add);
         }
-        catch (SqliteException damaged)
+        catch (StorageException damaged)
         {
-            AddDamage(damaged.Message);
+            AddDamage(StorageException.WordsOf(damaged));
         }
 
         void AddDamage(string what) => _findings.Add($"the database's file is damaged: {what}");
     }
 
     /// <summary>Each account's Changes must follow one another up to its head.</summary>
-    private (long Accounts, long Changes) CheckChains(SqliteConnection connection)
+    private (long Accounts, long Changes) CheckChains(Sql sql)
     {
         long changes = 0;
-        List<AccountHead> heads = AccountTable.ReadAll(connection);
+        List<AccountHead> heads = AccountTable.ReadAll(sql);
         foreach (AccountHead head in heads)
         {
-            using var find = new Statement(connection, "SELECT counter, change FROM changes WHERE account = ?1 ORDER BY counter");
-            using Statement.Rows found = find.Query(head.Id);
+            using Rows found = sql.Query("SELECT counter, change FROM changes WHERE account = ?1 ORDER BY counter", head.Id);
             (long Counter, ObjectHash Hash)? last = null;
             while (found.Read())
             {

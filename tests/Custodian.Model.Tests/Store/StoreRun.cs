@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Custodian.Node.Tests;
 using Custodian.Node.Tests.Storage;
 
 namespace Custodian.Model.Tests.Store;
@@ -20,7 +21,7 @@ internal sealed class StoreRun : IDisposable
     private readonly StoreFolder _folder = new(Directory.Exists(InMemory) ? InMemory : null);
     private readonly PlainNode _plain;
     private readonly Action<string> _answered;
-    private SqliteAccountStore _store;
+    private NodeStore _store;
     private string? _backup;
     private int _copies;
 
@@ -85,13 +86,13 @@ internal sealed class StoreRun : IDisposable
                 ContinueFrom(_folder.CopyAsAfterACrash());
                 break;
             case CrashIn crash:
-                SqliteStoreOptions? left = null;
+                DatabaseOptions? left = null;
                 Call(crash.Call, () => left ??= _folder.CopyAsAfterACrash());
                 ContinueFrom(left ?? _folder.CopyAsAfterACrash());
                 break;
             case Backup:
                 _backup = _folder.PathOf($"backup-{_copies++}");
-                _store.BackupAsync(_backup, CancellationToken.None).GetAwaiter().GetResult();
+                _store.BackupAsync(_backup).GetAwaiter().GetResult();
                 _plain.Backup();
                 break;
             case Restore:
@@ -116,7 +117,7 @@ internal sealed class StoreRun : IDisposable
     /// Closes the old store and opens the copy. The copy was made earlier, so nothing that the old store writes while it closes can reach
     /// it.
     /// </summary>
-    private void ContinueFrom(SqliteStoreOptions left)
+    private void ContinueFrom(DatabaseOptions left)
     {
         Close();
         _folder.Options = left;
@@ -248,7 +249,7 @@ internal sealed class StoreRun : IDisposable
 
     private string? LogDiffers()
     {
-        List<AuditRow> rows = _store.ReadAuditAsync(0, null, CancellationToken.None).ToBlockingEnumerable().ToList();
+        List<AuditRow> rows = _store.Log.ReadAsync(_store.Database, 0, null, CancellationToken.None).ToBlockingEnumerable().ToList();
 
         // The reference has no epochs. AuditTreeTests check that a restore begins one.
         string[] told = [.. rows.Where(r => r.Entry?.Event.Kind != AuditKind.LogContinued).Select(r => Told(r.Entry!))];

@@ -116,7 +116,7 @@ public sealed class CheckpointFailureTests
         long page;
         using (SqliteConnection connection = Patient.Connect(database))
         {
-            page = connection.Number("SELECT rootpage FROM sqlite_schema WHERE name = ?1", table);
+            page = connection.Number($"SELECT rootpage FROM sqlite_schema WHERE name = '{table}'");
         }
 
         using SafeFileHandle file = File.OpenHandle(database, access: FileAccess.Write, share: FileShare.ReadWrite);

@@ -11,7 +11,7 @@ public sealed class AuditCommandTests : IDisposable
     public async Task Audit_EntryUnderANegativeKey_IsShownAsAltered()
     {
         Assert.Equal(ExitCode.Done, (await _node.RunAsync("init")).Status);
-        using (SqliteConnection connection = SqliteConnections.OpenWriter(new SqliteStoreOptions { Path = _node["data/custodian.db"] }))
+        using (SqliteConnection connection = Patient.Connect(_node["data/custodian.db"]))
         {
             connection.Run("INSERT INTO audit (id, account, entry, mac, chain) VALUES (-5, 0, x'00', x'00', x'00')");
         }
@@ -27,7 +27,7 @@ public sealed class AuditCommandTests : IDisposable
     public async Task Audit_EntryWithAFalseTime_IsShownAsAltered()
     {
         Assert.Equal(ExitCode.Done, (await _node.RunAsync("init")).Status);
-        using (SqliteConnection connection = SqliteConnections.OpenWriter(new SqliteStoreOptions { Path = _node["data/custodian.db"] }))
+        using (SqliteConnection connection = Patient.Connect(_node["data/custodian.db"]))
         {
             using SqliteCommand read = connection.CreateCommand();
             read.CommandText = "SELECT entry FROM audit WHERE id = 1";

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 using Custodian.Node.Keys;
 using Custodian.Node.Tests.Storage;
 using Custodian.Server;
-using Microsoft.Data.Sqlite;
+using Custodian.Server.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -21,7 +21,7 @@ public sealed class ModeTests : IDisposable
 
     private SoftHsmToken Token => _node.Token;
 
-    private SqliteStoreOptions Database => _node.Database;
+    private DatabaseOptions Database => _node.Database;
 
     [Fact]
     public async Task Init_ModuleWithoutRawEcdh_IsRefusedWithTheOptionAndItsCostAndServesWithIt()
@@ -157,7 +157,7 @@ public sealed class ModeTests : IDisposable
         Assert.Contains("hsm:reseal_rate is 0", said, StringComparison.Ordinal);
         Assert.DoesNotContain("reseal_rate", (await RunAsync("keys", "reseal")).Said, StringComparison.Ordinal);
         await ServeUntilResealedAsync();
-        using (SqliteConnection stray = SqliteConnections.OpenWriter(Database))
+        using (SqliteFile stray = SqliteFile.OpenWriter(Database))
         {
             stray.Run("INSERT INTO sealed_parts (slot, part) VALUES (9, x'01')");
             (held, said) = await RunAsync("keys", "retire", "--purpose", "seal", "--version", "1", "--yes");
@@ -215,7 +215,7 @@ public sealed class ModeTests : IDisposable
     {
         await using ServiceProvider services = new ServiceCollection().AddMetrics().BuildServiceProvider();
         await using Pkcs11Hsm hsm = await OpenAsync(EvaluationMode.Memory);
-        await using SqliteAccountStore store = await StoreFolder.OpenAsync(Database, hsm);
+        await using NodeStore store = await StoreFolder.OpenAsync(Database, hsm);
         await using (
             new KeyWatch(
                 hsm,
@@ -228,13 +228,13 @@ public sealed class ModeTests : IDisposable
         )
         {
             await Eventually.HoldsAsync(async () =>
-                await store.ReadKeyUseAsync(CancellationToken.None) is var use
+                await store.Database.ScanAsync(KeyTables.ReadUse, CancellationToken.None) is var use
                 && use.HoldsSecrets(KeyPurpose.Seal, 2)
                 && use.FirstUseMs.ContainsKey((KeyPurpose.Seal, 2))
             );
         }
 
-        using SqliteConnection connection = SqliteConnections.OpenWriter(Database);
+        using SqliteFile connection = SqliteFile.OpenWriter(Database);
         connection.Run("UPDATE key_uses SET first_ms = 1");
     }
 
@@ -247,10 +247,9 @@ public sealed class ModeTests : IDisposable
 
     private void EditMode(byte mechanism)
     {
-        using SqliteConnection connection = SqliteConnections.OpenWriter(Database);
+        using SqliteFile connection = SqliteFile.OpenWriter(Database);
         byte[] secrets = NodeDatabase.ReadIdentity(Database).SealedSecrets.ToArray();
         secrets[3] = mechanism;
-        using var edit = new Statement(connection, "UPDATE node SET secrets = ?1");
-        edit.Write(secrets);
+        connection.Write("UPDATE node SET secrets = ?1", secrets);
     }
 }

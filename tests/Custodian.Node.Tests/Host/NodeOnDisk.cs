@@ -24,7 +24,7 @@ internal sealed class NodeOnDisk : IDisposable
 
     internal SoftHsmToken Token { get; } = new();
 
-    internal SqliteStoreOptions Database => Patient.Store(this["data/custodian.db"]);
+    internal DatabaseOptions Database => Patient.Store(this["data/custodian.db"]);
 
     /// <summary>The path of a file in the settings folder.</summary>
     internal string this[string name] => Path.Combine(_settings.Path, name);

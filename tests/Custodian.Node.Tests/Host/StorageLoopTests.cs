@@ -22,21 +22,21 @@ public sealed class StorageLoopTests : IDisposable
     [Fact]
     public async Task Database_FullAndThenNot_MakesTheNodeUnreadyAndReadyAgain()
     {
-        await using SqliteAccountStore store = _folder.Open(_folder.Options with { MaxPageCount = 70 });
-        await store.ProbeAsync(CancellationToken.None);
+        await using NodeStore store = _folder.Open(_folder.Options with { MaxPageCount = 70 });
+        await store.Database.ProbeAsync(CancellationToken.None);
         var stored = new Dictionary<AccountId, RecordId>();
         StorageException full = await FillAsync(store, stored);
         Watch().Report(full);
         Assert.Equal("the database is full", _readiness.Current.Summary);
         await using StorageLoop loop = new StorageLoop(
-            store.ProbeAsync,
-            store.Failed,
+            store.Database.ProbeAsync,
+            store.Database.Failed,
             _readiness,
             _log.CreateLogger("storage"),
             Fast
         ).Started();
 
-        await Assert.ThrowsAsync<StorageException>(() => store.ProbeAsync(CancellationToken.None));
+        await Assert.ThrowsAsync<StorageException>(() => store.Database.ProbeAsync(CancellationToken.None));
         Assert.False(_readiness.Current.IsReady);
         await Task.WhenAll(stored.Select(s => store.DestroyAsync(s.Key, s.Value)));
 
@@ -106,12 +106,12 @@ public sealed class StorageLoopTests : IDisposable
     [Fact]
     public async Task Probe_DatabaseInUse_ChangesNothingThatACallSees()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         AccountId account = Samples.NewAccount();
         StoredRecord record = Samples.Record(account);
         await store.AddAsync(account, record);
 
-        await Task.WhenAll(Enumerable.Range(0, 10).Select(_ => store.ProbeAsync(CancellationToken.None)));
+        await Task.WhenAll(Enumerable.Range(0, 10).Select(_ => store.Database.ProbeAsync(CancellationToken.None)));
 
         Assert.NotNull((await store.EvaluateAsync(account, record.Id)).Answer);
         Assert.Equal(1u, (await store.ReadAsync(account)).Records[0].AttemptsUsed);
@@ -134,7 +134,7 @@ public sealed class StorageLoopTests : IDisposable
 
     private StorageWatch Watch() => new(_readiness, NullLogger<StorageWatch>.Instance);
 
-    private static async Task<StorageException> FillAsync(SqliteAccountStore store, Dictionary<AccountId, RecordId> stored)
+    private static async Task<StorageException> FillAsync(NodeStore store, Dictionary<AccountId, RecordId> stored)
     {
         return await Assert.ThrowsAsync<StorageException>(async () =>
         {

@@ -169,7 +169,12 @@ public sealed class KeyListWatchTests : SealedNodeTests
 
         _node.Tamper("UPDATE key_uses SET first_ms = first_ms + 31536000000");
 
-        await Eventually.HoldsAsync(async () => !await _node.Store.IsKeyUseAheadAsync(CancellationToken.None));
+        await Eventually.HoldsAsync(async () =>
+            !await _node.Store.Database.ReadAsync(
+                sql => KeyTables.IsUseAhead(sql, _node.Store.Time.GetUtcNow().ToUnixTimeMilliseconds()),
+                CancellationToken.None
+            )
+        );
         KeyUse use = await _node.UseAsync();
         Assert.Equal(use.FirstUseMs[(KeyPurpose.Seal, 1)], use.FirstUseMs[(KeyPurpose.Wrap, 1)]);
     }

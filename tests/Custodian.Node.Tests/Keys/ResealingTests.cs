@@ -279,7 +279,12 @@ public sealed class ResealingTests : SealedNodeTests
     {
         await _node.AddAsync(3);
         uint version = await _node.RotateSealAsync();
-        byte[][] former = [.. (await _node.Store.ReadPartsAsync(long.MinValue, CancellationToken.None)).Select(p => p.Part)];
+        byte[][] former =
+        [
+            .. (await _node.Store.Database.ReadAsync(sql => KeyTables.ReadParts(sql, long.MinValue), CancellationToken.None)).Select(p =>
+                p.Part
+            ),
+        ];
         using SqliteConnection reader = Patient.Connect(_node.Options.Path);
         reader.Run("BEGIN");
         reader.Number("SELECT count(*) FROM sealed_parts");

@@ -28,11 +28,11 @@ internal sealed class SealedNode : IAsyncDisposable
 
     private SealedNode() => Options = Patient.Store(Path.Combine(_folder, "custodian.db"));
 
-    internal SqliteStoreOptions Options { get; }
+    internal DatabaseOptions Options { get; }
 
     internal CuedHsm Hsm { get; private set; } = null!;
 
-    internal SqliteAccountStore Store { get; private set; } = null!;
+    internal NodeStore Store { get; private set; } = null!;
 
     internal TestLog Log { get; } = new();
 
@@ -168,7 +168,7 @@ internal sealed class SealedNode : IAsyncDisposable
 
     internal Task<KeyStatus> StatusAsync() => KeyStatus.ReadAsync(Store, Hsm, CancellationToken.None);
 
-    internal Task<KeyUse> UseAsync() => Store.ReadKeyUseAsync(CancellationToken.None);
+    internal Task<KeyUse> UseAsync() => Store.Database.ScanAsync(KeyTables.ReadUse, CancellationToken.None);
 
     /// <summary>Waits until only this many records are under an older seal key.</summary>
     internal Task ResealedAsync(uint version, long but = 0) =>

@@ -34,7 +34,7 @@ public sealed class AnyEditTests : StoreTests
     [Fact]
     public async Task DestroyTampered_AnyOneEdit_LeavesNoKeyMaterialAndNobodyElseSuffers()
     {
-        SqliteStoreOptions original = await FillAsync();
+        DatabaseOptions original = await FillAsync();
         foreach (string edit in Edits())
         {
             _folder.Options = original with { Path = _folder.PathOf($"edited-{_copies++}.db") };
@@ -51,7 +51,7 @@ public sealed class AnyEditTests : StoreTests
 
     private async Task AssertDestroyedAsync()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await _parts.DestroyAsync(store, _victim);
 
         string piece = Convert.ToHexString(_record.SealedPart.Span.Slice(100, 24));
@@ -117,9 +117,9 @@ public sealed class AnyEditTests : StoreTests
     /// <summary>
     /// Stores the victim's account 1 with record 1 in slot 1, and another account. Entries 1 and 3 of the audit log belong to the victim.
     /// </summary>
-    private async Task<SqliteStoreOptions> FillAsync()
+    private async Task<DatabaseOptions> FillAsync()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await _parts.AddAsync(store, _victim, _record);
         await _parts.AddAsync(store, _other, _otherRecord);
         await store.EvaluateAsync(_victim, _record.Id);

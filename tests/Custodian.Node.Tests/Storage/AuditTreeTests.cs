@@ -10,8 +10,8 @@ public sealed class AuditTreeTests : StoreTests
     [Fact]
     public async Task Grow_MoreThanTwoBlocks_IsTheTreeOfTheEntries()
     {
-        await using SqliteAccountStore store = await FilledAsync(Entries);
-        AuditTree tree = await AuditTree.LoadAsync(store, CancellationToken.None);
+        await using NodeStore store = await FilledAsync(Entries);
+        AuditTree tree = await AuditTree.LoadAsync(store.Database, store.Log, CancellationToken.None);
         await tree.GrowAsync(CancellationToken.None);
 
         Checkpoint checkpoint = tree.Checkpoint(StoreFolder.Node);
@@ -29,8 +29,8 @@ public sealed class AuditTreeTests : StoreTests
     [Fact]
     public async Task ProveConsistency_BetweenAnySizes_Verifies()
     {
-        await using SqliteAccountStore store = await FilledAsync(Entries);
-        AuditTree tree = await AuditTree.LoadAsync(store, CancellationToken.None);
+        await using NodeStore store = await FilledAsync(Entries);
+        AuditTree tree = await AuditTree.LoadAsync(store.Database, store.Log, CancellationToken.None);
         await tree.GrowAsync(CancellationToken.None);
         byte[][] leaves = await LeavesAsync(store);
         int[] sizes = [1, 2, 100, 255, 256, 257, 300, 512, 600, Entries];
@@ -57,8 +57,8 @@ public sealed class AuditTreeTests : StoreTests
     [Fact]
     public async Task Prove_EntriesWereCutOff_IsRefused()
     {
-        await using SqliteAccountStore store = await FilledAsync(20);
-        AuditTree tree = await AuditTree.LoadAsync(store, CancellationToken.None);
+        await using NodeStore store = await FilledAsync(20);
+        AuditTree tree = await AuditTree.LoadAsync(store.Database, store.Log, CancellationToken.None);
         await tree.GrowAsync(CancellationToken.None);
         Assert.Equal(5, _folder.Tamper("DELETE FROM audit WHERE id > 15"));
 
@@ -76,8 +76,8 @@ public sealed class AuditTreeTests : StoreTests
     [InlineData("UPDATE audit SET entry = zeroblob(9) WHERE id = 599")]
     public async Task ProveInclusion_AnotherEntryIsDamaged_IsRefusedWhereTheProofWouldBeWrong(string edit)
     {
-        await using SqliteAccountStore store = await FilledAsync(600);
-        AuditTree tree = await AuditTree.LoadAsync(store, CancellationToken.None);
+        await using NodeStore store = await FilledAsync(600);
+        AuditTree tree = await AuditTree.LoadAsync(store.Database, store.Log, CancellationToken.None);
         await tree.GrowAsync(CancellationToken.None);
         Checkpoint checkpoint = tree.Checkpoint(StoreFolder.Node);
         ReadOnlyMemory<byte> entry = (await store.ReadAuditAsync())[4].Bytes;
@@ -94,7 +94,8 @@ public sealed class AuditTreeTests : StoreTests
     [Fact]
     public async Task CatchUp_LogThatGrowsAllTheTime_EndsWithWhatWasThereBefore()
     {
-        AuditTree tree = await AuditTree.LoadAsync(new GrowingLog(), CancellationToken.None);
+        await using NodeStore store = _folder.Open();
+        AuditTree tree = await AuditTree.LoadAsync(store.Database, new GrowingLog(), CancellationToken.None);
 
         await tree.CatchUpAsync(CancellationToken.None);
 
@@ -104,15 +105,15 @@ public sealed class AuditTreeTests : StoreTests
     [Fact]
     public async Task Load_AfterBlocksWereKept_GoesOnFromThem()
     {
-        await using SqliteAccountStore store = await FilledAsync(Entries);
-        AuditTree tree = await AuditTree.LoadAsync(store, CancellationToken.None);
+        await using NodeStore store = await FilledAsync(Entries);
+        AuditTree tree = await AuditTree.LoadAsync(store.Database, store.Log, CancellationToken.None);
         await tree.GrowAsync(CancellationToken.None);
         await tree.KeepAsync("a note", CancellationToken.None);
-        Assert.Equal("a note", await store.ReadCheckpointAsync(CancellationToken.None));
-        Assert.Equal(2, (await store.ReadLogBlocksAsync(CancellationToken.None)).Count);
+        Assert.Equal("a note", await store.Database.ReadAsync(store.Log.ReadCheckpoint, CancellationToken.None));
+        Assert.Equal(2, (await store.Database.ReadAsync(store.Log.ReadBlocks, CancellationToken.None)).Count);
         await store.FillLogAsync(_account, 100);
 
-        AuditTree again = await AuditTree.LoadAsync(store, CancellationToken.None);
+        AuditTree again = await AuditTree.LoadAsync(store.Database, store.Log, CancellationToken.None);
         await again.GrowAsync(CancellationToken.None);
         await tree.GrowAsync(CancellationToken.None);
 
@@ -125,13 +126,13 @@ public sealed class AuditTreeTests : StoreTests
     [InlineData("DELETE FROM log_blocks WHERE id = 0")]
     public async Task Load_KeptBlocksWereEdited_MakesThemAgainFromTheEntries(string edit)
     {
-        await using SqliteAccountStore store = await FilledAsync(Entries);
-        AuditTree tree = await AuditTree.LoadAsync(store, CancellationToken.None);
+        await using NodeStore store = await FilledAsync(Entries);
+        AuditTree tree = await AuditTree.LoadAsync(store.Database, store.Log, CancellationToken.None);
         await tree.GrowAsync(CancellationToken.None);
         await tree.KeepAsync("a note", CancellationToken.None);
         Assert.Equal(1, _folder.Tamper(edit));
 
-        AuditTree again = await AuditTree.LoadAsync(store, CancellationToken.None);
+        AuditTree again = await AuditTree.LoadAsync(store.Database, store.Log, CancellationToken.None);
         await again.GrowAsync(CancellationToken.None);
 
         Assert.Equal(tree.Checkpoint(StoreFolder.Node).Text, again.Checkpoint(StoreFolder.Node).Text);
@@ -140,13 +141,15 @@ public sealed class AuditTreeTests : StoreTests
     [Fact]
     public async Task Load_EntriesWereCutOff_IsRefused()
     {
-        await using SqliteAccountStore store = await FilledAsync(Entries);
-        AuditTree tree = await AuditTree.LoadAsync(store, CancellationToken.None);
+        await using NodeStore store = await FilledAsync(Entries);
+        AuditTree tree = await AuditTree.LoadAsync(store.Database, store.Log, CancellationToken.None);
         await tree.GrowAsync(CancellationToken.None);
         await tree.KeepAsync("a note", CancellationToken.None);
         Assert.Equal(300, _folder.Tamper($"DELETE FROM audit WHERE id > {Entries - 300}"));
 
-        StorageException refused = await Assert.ThrowsAsync<StorageException>(() => AuditTree.LoadAsync(store, CancellationToken.None));
+        StorageException refused = await Assert.ThrowsAsync<StorageException>(() =>
+            AuditTree.LoadAsync(store.Database, store.Log, CancellationToken.None)
+        );
 
         Assert.Equal(StorageFault.Tampered, refused.Fault);
     }
@@ -154,9 +157,9 @@ public sealed class AuditTreeTests : StoreTests
     [Fact]
     public async Task Grow_AnEntryWasEdited_IsRefused()
     {
-        await using SqliteAccountStore store = await FilledAsync(20);
+        await using NodeStore store = await FilledAsync(20);
         Assert.Equal(1, _folder.Tamper("UPDATE audit SET entry = (SELECT entry FROM audit WHERE id = 3) WHERE id = 7"));
-        AuditTree tree = await AuditTree.LoadAsync(store, CancellationToken.None);
+        AuditTree tree = await AuditTree.LoadAsync(store.Database, store.Log, CancellationToken.None);
 
         StorageException refused = await Assert.ThrowsAsync<StorageException>(() => tree.GrowAsync(CancellationToken.None));
 
@@ -168,9 +171,9 @@ public sealed class AuditTreeTests : StoreTests
     [InlineData(19)]
     public async Task Grow_AnEntryIsMissing_IsRefused(int missing)
     {
-        await using SqliteAccountStore store = await FilledAsync(20);
+        await using NodeStore store = await FilledAsync(20);
         Assert.Equal(1, _folder.Tamper($"DELETE FROM audit WHERE id = {missing}"));
-        AuditTree tree = await AuditTree.LoadAsync(store, CancellationToken.None);
+        AuditTree tree = await AuditTree.LoadAsync(store.Database, store.Log, CancellationToken.None);
 
         StorageException refused = await Assert.ThrowsAsync<StorageException>(() => tree.GrowAsync(CancellationToken.None));
 
@@ -180,14 +183,14 @@ public sealed class AuditTreeTests : StoreTests
     [Fact]
     public async Task Grow_TheNewestEntryWasMovedFarUp_GoesOnBelowIt()
     {
-        await using (SqliteAccountStore store = await FilledAsync(20))
+        await using (NodeStore store = await FilledAsync(20))
         {
             Assert.Equal(1, _folder.Tamper("UPDATE audit SET id = 5000 WHERE id = 20"));
         }
 
-        await using SqliteAccountStore again = _folder.Open();
+        await using NodeStore again = _folder.Open();
         await again.AddNewAsync();
-        AuditTree tree = await AuditTree.LoadAsync(again, CancellationToken.None);
+        AuditTree tree = await AuditTree.LoadAsync(again.Database, again.Log, CancellationToken.None);
         await tree.GrowAsync(CancellationToken.None);
 
         Assert.Equal(20, tree.Size);
@@ -197,17 +200,17 @@ public sealed class AuditTreeTests : StoreTests
     public async Task Accept_OfARestoredCopy_BeginsAnEpochThatNamesTheLastCheckpoint()
     {
         string copy = _folder.PathOf("copy.db");
-        await using (SqliteAccountStore store = await FilledAsync(3))
+        await using (NodeStore store = await FilledAsync(3))
         {
-            AuditTree before = await AuditTree.LoadAsync(store, CancellationToken.None);
+            AuditTree before = await AuditTree.LoadAsync(store.Database, store.Log, CancellationToken.None);
             await before.KeepAsync("the last note", CancellationToken.None);
-            await store.BackupAsync(copy, CancellationToken.None);
+            await store.BackupAsync(copy);
         }
 
         _folder.Time.Ms += 1000;
-        await using SqliteAccountStore restored = _folder.Open(_folder.Options with { Path = copy });
-        await restored.AcceptRestorationAsync(CancellationToken.None);
-        AuditTree tree = await AuditTree.LoadAsync(restored, CancellationToken.None);
+        await using NodeStore restored = _folder.Open(_folder.Options with { Path = copy });
+        await restored.Restore.AcceptAsync(CancellationToken.None);
+        AuditTree tree = await AuditTree.LoadAsync(restored.Database, restored.Log, CancellationToken.None);
         await tree.GrowAsync(CancellationToken.None);
 
         AuditEntry start = (await restored.ReadAuditAsync())[^1].Entry!;
@@ -221,7 +224,7 @@ public sealed class AuditTreeTests : StoreTests
     [Fact]
     public async Task Entries_OfOneAccount_AreChained()
     {
-        await using SqliteAccountStore store = await FilledAsync(5);
+        await using NodeStore store = await FilledAsync(5);
         await store.AddNewAsync();
         await store.FillLogAsync(_account, 5);
 
@@ -239,29 +242,25 @@ public sealed class AuditTreeTests : StoreTests
         }
     }
 
-    private static async Task<byte[][]> LeavesAsync(SqliteAccountStore store) =>
+    private static async Task<byte[][]> LeavesAsync(NodeStore store) =>
         [.. (await store.ReadAuditAsync()).Select(row => LogTree.Leaf(row.Bytes.Span))];
 
-    /// <summary>A log that grows by one entry each time it is read.</summary>
-    private sealed class GrowingLog : ITreeStore
+    /// <summary>A log that grows by one entry each time it is asked for its newest.</summary>
+    private sealed class GrowingLog() : LogTable("audit")
     {
         private long _newest;
 
-        public Task<long> ReadNewestEntryAsync(CancellationToken cancellationToken) => Task.FromResult(++_newest);
+        internal override long ReadNewest(Sql sql) => ++_newest;
 
-        public IAsyncEnumerable<TreeEntry> ReadTreeEntriesAsync(long from, CancellationToken cancellationToken) =>
-            AsyncEnumerable.Range((int)from, int.MaxValue - (int)from).Select(id => new TreeEntry(id, new byte[1], true, true, null));
+        internal override List<TreeEntry> ReadPage(Sql sql, long from) => [new TreeEntry(from, new byte[1], true, true, null)];
 
-        public Task<long> ReadEpochAsync(long size, CancellationToken cancellationToken) => Task.FromResult(0L);
+        internal override long ReadEpoch(Sql sql, long size = long.MaxValue) => 0;
 
-        public Task<List<byte[]>> ReadEntriesAsync(long from, int count, CancellationToken cancellationToken) =>
-            Task.FromResult(new List<byte[]>());
+        internal override List<(long Id, byte[] Entry)> ReadHistory(Sql sql, ReadOnlyMemory<byte> row, long before, int count) => [];
 
-        public Task<IReadOnlyList<byte[]>> ReadLogBlocksAsync(CancellationToken cancellationToken) =>
-            Task.FromResult<IReadOnlyList<byte[]>>([]);
+        internal override List<byte[]> ReadBlocks(Sql sql) => [];
 
-        public Task KeepCheckpointAsync(string checkpoint, long first, IReadOnlyList<byte[]> blocks, CancellationToken cancellationToken) =>
-            Task.CompletedTask;
+        protected override void WriteBlock(Sql sql, long block, byte[] hash) { }
     }
 
     private static byte[] RootOf(byte[][] leaves) =>

@@ -5,7 +5,7 @@ namespace Custodian.Node.Tests.Storage;
 /// <summary>A server looks every second whether its operator has accepted a loss. Meanwhile a witness may show that there is one.</summary>
 public sealed class AwaitedAcceptanceTests
 {
-    private static readonly Restoration Behind = new(0, 1, 0);
+    private static readonly Restoration Behind = new(0, 1, 0, NodeRestore.Words);
 
     [Fact]
     public async Task Read_AnswerFromBeforeTheMark_DoesNotEndTheWait()

@@ -9,7 +9,7 @@ public sealed class BackupTests : StoreTests
     [Fact]
     public async Task Backup_WhileServing_IsOneFileOfOneInstantThatOpens()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await store.AddAsync(_account, _record);
         using var stop = new CancellationTokenSource();
         Task writing = ChargeUntilAsync(store, stop.Token);
@@ -19,7 +19,7 @@ public sealed class BackupTests : StoreTests
         ];
         foreach (string copy in copies)
         {
-            await store.BackupAsync(copy, CancellationToken.None);
+            await store.BackupAsync(copy);
         }
 
         await stop.CancelAsync();
@@ -29,7 +29,7 @@ public sealed class BackupTests : StoreTests
             Assert.Equal([copy], Directory.GetFiles(Path.GetDirectoryName(copy)!));
             Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(copy));
             Assert.Equal(StoreFolder.Node, NodeDatabase.ReadIdentity(_folder.Options with { Path = copy }).Node);
-            await using SqliteAccountStore opened = _folder.Open(_folder.Options with { Path = copy });
+            await using NodeStore opened = _folder.Open(_folder.Options with { Path = copy });
             StoredRecord found = Assert.Single((await opened.ReadAsync(_account)).Records);
             List<AuditRow> log = await opened.ReadAuditAsync();
             Assert.All(log, r => Assert.True(r.IsAuthentic));
@@ -44,14 +44,14 @@ public sealed class BackupTests : StoreTests
     public async Task Backup_WhenItIsWhole_IsNotedBesideTheDatabase()
     {
         string database = _folder.Options.Path;
-        await using SqliteAccountStore store = _folder.Open();
-        await Assert.ThrowsAnyAsync<IOException>(() => store.BackupAsync(_folder.PathOf("nowhere/copy.db"), CancellationToken.None));
+        await using NodeStore store = _folder.Open();
+        await Assert.ThrowsAnyAsync<IOException>(() => store.BackupAsync(_folder.PathOf("nowhere/copy.db")));
         Assert.Null(DataHistory.LastBackup(database));
 
         foreach (string name in (string[])["first.db", "second.db"])
         {
             _folder.Time.Ms += 5000;
-            await store.BackupAsync(_folder.PathOf(name), CancellationToken.None);
+            await store.BackupAsync(_folder.PathOf(name));
             Assert.Equal(_folder.Time.GetUtcNow(), DataHistory.LastBackup(database));
         }
     }
@@ -62,18 +62,18 @@ public sealed class BackupTests : StoreTests
         AccountId[] others = [.. Enumerable.Range(0, 100).Select(_ => Samples.NewAccount())];
         StoredRecord[] records = [.. others.Select(o => Samples.Record(o))];
         string copy = _folder.PathOf("copy.db");
-        await using (SqliteAccountStore store = _folder.Open())
+        await using (NodeStore store = _folder.Open())
         {
             await store.AddAsync(_account, _record);
             await Task.WhenAll(others.Zip(records, store.AddAsync));
-            await store.BackupAsync(copy, CancellationToken.None);
+            await store.BackupAsync(copy);
             Assert.Equal(100u, (await store.ReadAsync(_account)).Records[0].AttemptsRemaining);
         }
 
-        SqliteStoreOptions restored = _folder.Options with { Path = copy };
+        DatabaseOptions restored = _folder.Options with { Path = copy };
         for (int opening = 0; opening < 2; opening++)
         {
-            await using SqliteAccountStore store = _folder.Open(restored);
+            await using NodeStore store = _folder.Open(restored);
             Assert.Equal(1u, (await store.ReadAsync(_account)).Records[0].AttemptsRemaining);
             Account[] found = await Task.WhenAll(others.Select(store.ReadAsync));
             Assert.All(found, a => Assert.Equal(1u, a.Records[0].AttemptsRemaining));
@@ -84,26 +84,26 @@ public sealed class BackupTests : StoreTests
     [Fact]
     public async Task Backup_NameTaken_IsRefusedAndLeftAsItIs()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         string taken = _folder.PathOf("taken");
         await File.WriteAllTextAsync(taken, "something else");
-        await Assert.ThrowsAsync<IOException>(() => store.BackupAsync(taken, CancellationToken.None));
-        await Assert.ThrowsAsync<IOException>(() => store.BackupAsync(_folder.Options.Path, CancellationToken.None));
+        await Assert.ThrowsAsync<IOException>(() => store.BackupAsync(taken));
+        await Assert.ThrowsAsync<IOException>(() => store.BackupAsync(_folder.Options.Path));
         Assert.Equal("something else", await File.ReadAllTextAsync(taken));
     }
 
     [Fact]
     public async Task Backup_FolderMissing_IsRefusedAndLeavesNothing()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         string nowhere = Path.Combine(_folder.PathOf("nowhere"), "copy.db");
-        await Assert.ThrowsAnyAsync<IOException>(() => store.BackupAsync(nowhere, CancellationToken.None));
+        await Assert.ThrowsAnyAsync<IOException>(() => store.BackupAsync(nowhere));
     }
 
     [Fact]
     public async Task ReadStatus_FilledDatabase_CountsWhatIsThere()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await store.AddAsync(_account, _record with { State = RecordState.Superseded });
         await store.AddAsync(_account, Samples.Record(_account, 2));
         await store.AddAsync(_account, Samples.Record(_account, 3) with { State = RecordState.Pending });
@@ -119,7 +119,7 @@ public sealed class BackupTests : StoreTests
         Assert.InRange(status.DatabaseBytes, 40_000, 1_000_000);
     }
 
-    private async Task ChargeUntilAsync(SqliteAccountStore store, CancellationToken stop)
+    private async Task ChargeUntilAsync(NodeStore store, CancellationToken stop)
     {
         while (!stop.IsCancellationRequested)
         {

@@ -14,19 +14,19 @@ public sealed class BehindTests : StoreTests
     [Fact]
     public async Task MarkBehind_WhileServing_LimitsRecordsAndWaitsForTheOperator()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await store.AddAsync(_account, _record);
         long lost = _folder.Time.Ms + 5000;
 
-        await store.MarkBehindAsync(lost, CancellationToken.None);
+        await store.Restore.MarkBehindAsync(lost, CancellationToken.None);
 
-        Assert.True(store.AwaitsAcceptance);
+        Assert.True(store.Restore.AwaitsAcceptance);
         Assert.Equal(1u, (await store.ReadAsync(_account)).Records[0].AttemptsRemaining);
-        Restoration restoration = (await store.ReadRestorationAsync(CancellationToken.None))!;
+        Restoration restoration = (await store.Restore.ReadAsync(CancellationToken.None))!;
         Assert.Equal((_folder.Time.Ms, 0L), (restoration.BehindMs, restoration.AcceptedMs));
         Assert.Equal([lost + 1], await EpochsAsync(store));
-        await store.AcceptRestorationAsync(CancellationToken.None);
-        Assert.False(store.AwaitsAcceptance);
+        await store.Restore.AcceptAsync(CancellationToken.None);
+        Assert.False(store.Restore.AwaitsAcceptance);
         Assert.Equal([lost + 1, lost + 2], await EpochsAsync(store));
     }
 
@@ -35,14 +35,14 @@ public sealed class BehindTests : StoreTests
     public async Task MarkBehind_OlderDatabaseWasPutBackMeanwhile_LetsTheNodeGoOn()
     {
         string older = _folder.PathOf("older.db");
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await store.AddAsync(_account, _record);
         StoreFolder.Copy(_folder.Options.Path, older);
         await store.EvaluateAsync(_account, _record.Id);
         StoreFolder.Copy(older, _folder.Options.Path);
         await Assert.ThrowsAsync<StorageException>(() => store.EvaluateAsync(_account, _record.Id));
 
-        await store.MarkBehindAsync(0, CancellationToken.None);
+        await store.Restore.MarkBehindAsync(0, CancellationToken.None);
 
         await store.EvaluateAsync(_account, _record.Id);
         Assert.Equal(0u, (await store.ReadAsync(_account)).Records[0].AttemptsRemaining);
@@ -52,14 +52,14 @@ public sealed class BehindTests : StoreTests
     [Fact]
     public async Task MarkBehind_DestroyedKeysWaitForAReader_DoesNotWaitForIt()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await store.AddAsync(_account, _record);
         Task destroyed;
         using (SqliteConnection reader = _folder.Reading())
         {
             destroyed = store.DestroyAsync(_account, _record.Id);
 
-            await store.MarkBehindAsync(0, CancellationToken.None).WaitAsync(Patience.Limit);
+            await store.Restore.MarkBehindAsync(0, CancellationToken.None).WaitAsync(Patience.Limit);
 
             Assert.False(destroyed.IsCompleted);
         }
@@ -73,15 +73,15 @@ public sealed class BehindTests : StoreTests
     [Fact]
     public async Task MarkBehind_AgainAfterTheAcceptance_LetsTheNodeServe()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await store.AddAsync(_account, _record);
         long lost = _folder.Time.Ms + 5000;
-        await store.MarkBehindAsync(lost, CancellationToken.None);
-        await store.AcceptRestorationAsync(CancellationToken.None);
+        await store.Restore.MarkBehindAsync(lost, CancellationToken.None);
+        await store.Restore.AcceptAsync(CancellationToken.None);
 
-        await store.MarkBehindAsync(lost, CancellationToken.None);
+        await store.Restore.MarkBehindAsync(lost, CancellationToken.None);
 
-        Assert.False(store.AwaitsAcceptance);
+        Assert.False(store.Restore.AwaitsAcceptance);
         Assert.Equal([lost + 1, lost + 2], await EpochsAsync(store));
         Assert.Equal(0, _folder.Number("SELECT is_copy FROM node"));
     }
@@ -89,15 +89,15 @@ public sealed class BehindTests : StoreTests
     [Fact]
     public async Task MarkBehind_AnotherLossAfterAnAcceptance_WaitsForTheOperatorAnew()
     {
-        await using SqliteAccountStore store = _folder.Open();
-        await store.MarkBehindAsync(0, CancellationToken.None);
-        await store.AcceptRestorationAsync(CancellationToken.None);
+        await using NodeStore store = _folder.Open();
+        await store.Restore.MarkBehindAsync(0, CancellationToken.None);
+        await store.Restore.AcceptAsync(CancellationToken.None);
 
         // A node leaves this state if its operator accepted the loss before all records were limited.
         _folder.Tamper("UPDATE node SET is_copy = 2");
-        await store.MarkBehindAsync(_folder.Time.Ms + 5000, CancellationToken.None);
+        await store.Restore.MarkBehindAsync(_folder.Time.Ms + 5000, CancellationToken.None);
 
-        Assert.True(store.AwaitsAcceptance);
+        Assert.True(store.Restore.AwaitsAcceptance);
     }
 
     /// <summary>If hashes of the lost log were kept, every later start would report tampering.</summary>
@@ -105,14 +105,14 @@ public sealed class BehindTests : StoreTests
     public async Task TryKeep_OlderDatabaseWasPutBackMeanwhile_KeepsNothingOfTheLostLog()
     {
         string older = _folder.PathOf("older.db");
-        await using (SqliteAccountStore before = _folder.Open())
+        await using (NodeStore before = _folder.Open())
         {
             await before.AddAsync(_account, _record);
             StoreFolder.Copy(_folder.Options.Path, older);
             await before.FillLogAsync(_account, 300);
         }
 
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         using var log = new OwnLog(store, new LogPeers(Count: 1, AnswersNeeded: 0), TimeProvider.System);
         AuditTree tree = await log.GrowAsync(CancellationToken.None);
         StoreFolder.Copy(older, _folder.Options.Path);
@@ -121,14 +121,14 @@ public sealed class BehindTests : StoreTests
 
         Assert.Equal(0, _folder.Number("SELECT count(*) FROM log_blocks"));
         await log.GrowAsync(CancellationToken.None);
-        Assert.True(store.AwaitsAcceptance);
+        Assert.True(store.Restore.AwaitsAcceptance);
     }
 
     /// <summary>An acceptance would not help: the tree never reaches the entry that begins the next epoch.</summary>
     [Fact]
     public async Task Hear_AnEntryIsMissing_IsDamageAndNotAnOlderDatabase()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await store.AddAsync(_account, _record);
         await store.EvaluateAsync(_account, _record.Id);
         Checkpoint whole;
@@ -146,7 +146,7 @@ public sealed class BehindTests : StoreTests
 
         Assert.Equal(StorageFault.Tampered, damaged.Fault);
         Assert.False(log.IsWhole);
-        Assert.False(store.AwaitsAcceptance);
+        Assert.False(store.Restore.AwaitsAcceptance);
         Assert.Empty(await EpochsAsync(store));
     }
 
@@ -159,10 +159,10 @@ public sealed class BehindTests : StoreTests
     [InlineData("DELETE FROM audit WHERE id = (SELECT max(id) FROM audit WHERE account = 0) - 1", false)]
     public async Task Hear_EntryThatBeganTheEpochOrTheOneBeforeIsDamaged_BeginsALaterEpochOnlyIfItMust(string edit, bool isLost)
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await store.AddAsync(_account, _record);
-        await store.MarkBehindAsync(0, CancellationToken.None);
-        await store.AcceptRestorationAsync(CancellationToken.None);
+        await store.Restore.MarkBehindAsync(0, CancellationToken.None);
+        await store.Restore.AcceptAsync(CancellationToken.None);
         await store.FillLogAsync(_account, 600);
         Checkpoint signed;
         using (var before = new OwnLog(store, new LogPeers(Count: 1, AnswersNeeded: 1), TimeProvider.System))
@@ -176,7 +176,7 @@ public sealed class BehindTests : StoreTests
         using var log = new OwnLog(store, new LogPeers(Count: 1, AnswersNeeded: 1), TimeProvider.System);
         await log.HearAsync(NodeId.Parse("node-b.example"), signed, CancellationToken.None);
 
-        Assert.Equal(isLost, store.AwaitsAcceptance);
+        Assert.Equal(isLost, store.Restore.AwaitsAcceptance);
         long epoch = (await log.GrowAsync(CancellationToken.None)).Epoch;
         long shown = LogOrigin.Parse(signed.Origin)!.Value.Epoch;
         Assert.True(isLost ? epoch > shown : epoch == shown, $"{epoch} after {shown}");
@@ -186,7 +186,7 @@ public sealed class BehindTests : StoreTests
     public async Task Grow_DatabasePutBackAgainBeforeTheAcceptance_IsMarkedAsWell()
     {
         string older = _folder.PathOf("older.db");
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await store.AddAsync(_account, _record);
         StoreFolder.Copy(_folder.Options.Path, older);
         await store.EvaluateAsync(_account, _record.Id);
@@ -196,23 +196,23 @@ public sealed class BehindTests : StoreTests
         for (int times = 0; times < 2; times++)
         {
             StoreFolder.Copy(older, _folder.Options.Path);
-            await store.ReadRestorationAsync(CancellationToken.None);
+            await store.Restore.ReadAsync(CancellationToken.None);
             await log.GrowAsync(CancellationToken.None);
 
-            Assert.True(store.AwaitsAcceptance);
+            Assert.True(store.Restore.AwaitsAcceptance);
             Assert.Equal(1u, (await store.ReadAsync(_account)).Records[0].AttemptsRemaining);
         }
 
-        await using (SqliteAccountStore command = _folder.Open())
+        await using (NodeStore command = _folder.Open())
         {
-            Assert.True(command.AwaitsAcceptance);
-            await command.AcceptRestorationAsync(CancellationToken.None);
+            Assert.True(command.Restore.AwaitsAcceptance);
+            await command.Restore.AcceptAsync(CancellationToken.None);
         }
 
-        await store.ReadRestorationAsync(CancellationToken.None);
-        Assert.False(store.AwaitsAcceptance);
+        await store.Restore.ReadAsync(CancellationToken.None);
+        Assert.False(store.Restore.AwaitsAcceptance);
     }
 
-    private static async Task<IEnumerable<long>> EpochsAsync(SqliteAccountStore store) =>
+    private static async Task<IEnumerable<long>> EpochsAsync(NodeStore store) =>
         (await store.ReadAuditAsync()).Where(row => row.Entry!.Event.Kind == AuditKind.LogContinued).Select(row => row.Entry!.Ms);
 }

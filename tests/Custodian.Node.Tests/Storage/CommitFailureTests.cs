@@ -17,7 +17,7 @@ public sealed partial class CommitFailureTests : StoreTests
     [Fact]
     public async Task Decide_CommitFails_EveryCallerIsRefusedAndTheStoreIsLost()
     {
-        await using (SqliteAccountStore store = _folder.Open())
+        await using (NodeStore store = _folder.Open())
         {
             await store.AddAsync(_account, _record);
             // The file is not open for writing, so every write to it is an I/O error.
@@ -28,13 +28,13 @@ public sealed partial class CommitFailureTests : StoreTests
                 Assert.Equal(StorageFault.Unavailable, (await Assert.ThrowsAsync<StorageException>(() => call)).Fault);
             }
 
-            Assert.Equal(StorageFault.Unavailable, (await store.Failed).Fault);
+            Assert.Equal(StorageFault.Unavailable, (await store.Database.Failed).Fault);
             await Assert.ThrowsAsync<StorageException>(() => store.EvaluateAsync(_account, _record.Id));
             await Assert.ThrowsAsync<StorageException>(() => store.ReadAsync(_account));
         }
 
         Assert.Equal(1, DataHistory.FailedCommits(_folder.Options.Path));
-        await using SqliteAccountStore restarted = _folder.Open();
+        await using NodeStore restarted = _folder.Open();
         Samples.AssertSame(Account.Empty.Add(_record), await restarted.ReadAsync(_account));
         Assert.NotNull((await restarted.EvaluateAsync(_account, _record.Id)).Answer);
     }
@@ -42,7 +42,7 @@ public sealed partial class CommitFailureTests : StoreTests
     [Fact]
     public async Task Decide_DiskFullAtTheCommit_IsRefusedAndTheStoreGoesOn()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await store.AddAsync(_account, _record);
         (AccountId gone, StoredRecord destroyed) = await store.AddNewAsync();
         // This empties the log, so that nothing needs to be read from it.
@@ -56,7 +56,7 @@ public sealed partial class CommitFailureTests : StoreTests
             }
         }
 
-        Assert.False(store.Failed.IsCompleted);
+        Assert.False(store.Database.Failed.IsCompleted);
         Assert.Equal(0, DataHistory.FailedCommits(_folder.Options.Path));
         Samples.AssertSame(_record, (await store.ReadAsync(_account)).Records[0]);
         Assert.NotNull((await store.EvaluateAsync(_account, _record.Id)).Answer);

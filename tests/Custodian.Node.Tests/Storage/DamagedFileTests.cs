@@ -1,3 +1,4 @@
+using Custodian.Server.Data.Sqlite;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;
@@ -71,12 +72,14 @@ public sealed class DamagedFileTests : StoreTests
     public async Task ReadEntries_ValueOfAnotherType_IsTampered()
     {
         using var folder = new StoreFolder();
-        await using SqliteAccountStore store = folder.Open();
+        await using NodeStore store = folder.Open();
         await store.AddNewAsync();
         folder.Tamper("PRAGMA writable_schema = ON; UPDATE sqlite_schema SET sql = replace(sql, 'STRICT', '') WHERE name = 'audit'");
         folder.Tamper("UPDATE audit SET entry = 5");
 
-        StorageException failure = await Assert.ThrowsAsync<StorageException>(() => store.ReadEntriesAsync(1, 10, CancellationToken.None));
+        StorageException failure = await Assert.ThrowsAsync<StorageException>(() =>
+            store.Database.ReadAsync(sql => store.Log.ReadEntries(sql, 1, 10), CancellationToken.None)
+        );
 
         Assert.Equal(StorageFault.Tampered, failure.Fault);
     }
@@ -88,7 +91,7 @@ public sealed class DamagedFileTests : StoreTests
         await File.WriteAllBytesAsync(_folder.Options.Path, file);
         try
         {
-            await using SqliteAccountStore store = _folder.Open();
+            await using NodeStore store = _folder.Open();
             foreach (AccountId account in _accounts)
             {
                 await AssertRightOrRefusedAsync(store, account, what);
@@ -103,7 +106,7 @@ public sealed class DamagedFileTests : StoreTests
         }
     }
 
-    private async Task AssertRightOrRefusedAsync(SqliteAccountStore store, AccountId account, string what)
+    private async Task AssertRightOrRefusedAsync(NodeStore store, AccountId account, string what)
     {
         try
         {
@@ -122,7 +125,7 @@ public sealed class DamagedFileTests : StoreTests
 
     private async Task FillAsync()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         foreach ((AccountId account, StoredRecord record) in _records)
         {
             await store.AddAsync(account, record);

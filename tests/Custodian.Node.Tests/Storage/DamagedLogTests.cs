@@ -1,5 +1,5 @@
+using Custodian.Server.Data.Sqlite;
 using Custodian.Server.Log;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;
 
@@ -18,7 +18,7 @@ public sealed class DamagedLogTests : IDisposable
     public void Tidy_HeaderOfOneEntryDamaged_KeepsAllOthers(int damaged)
     {
         string path = _folder["log.db"];
-        using (SqliteConnection connection = Open(path))
+        using (SqliteFile connection = Open(path))
         {
             MakeTables(connection);
             for (long id = 1; id <= Entries; id++)
@@ -32,7 +32,7 @@ public sealed class DamagedLogTests : IDisposable
         file[file.AsSpan().IndexOf(Entry(damaged)) - 5] = 0x7f;
         File.WriteAllBytes(path, file);
 
-        using SqliteConnection copy = Open(path);
+        using SqliteFile copy = Open(path);
         new DamagedLog(copy, "log", "entry").Tidy();
 
         List<long> kept = copy.ReadAll("SELECT id FROM log ORDER BY id", row => row.Number(0));
@@ -47,7 +47,7 @@ public sealed class DamagedLogTests : IDisposable
     {
         string path = _folder["log.db"];
         long page;
-        using (SqliteConnection connection = Open(path))
+        using (SqliteFile connection = Open(path))
         {
             MakeTables(connection);
             connection.Run("INSERT INTO log VALUES (1, 9, x'01')");
@@ -58,7 +58,7 @@ public sealed class DamagedLogTests : IDisposable
         file.AsSpan((int)(page - 1) * 4096, 4096).Clear();
         File.WriteAllBytes(path, file);
 
-        using SqliteConnection copy = Open(path);
+        using SqliteFile copy = Open(path);
         new DamagedLog(copy, "log", "entry").Tidy();
 
         copy.Run("INSERT INTO log_blocks VALUES (0, x'01')");
@@ -69,7 +69,7 @@ public sealed class DamagedLogTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    private static void MakeTables(SqliteConnection connection)
+    private static void MakeTables(SqliteFile connection)
     {
         connection.Run("CREATE TABLE log (id INTEGER PRIMARY KEY, account INTEGER NOT NULL, entry BLOB NOT NULL) STRICT");
         connection.Run("CREATE INDEX log_of_account ON log (account, id)");
@@ -77,10 +77,10 @@ public sealed class DamagedLogTests : IDisposable
         connection.Run("CREATE TABLE log_checkpoint (id INTEGER PRIMARY KEY CHECK (id = 1), note TEXT NOT NULL) STRICT");
     }
 
-    private static SqliteConnection Open(string path)
+    private static SqliteFile Open(string path)
     {
-        SqliteConnection connection = Patient.Connect(path);
-        return connection;
+        File.AppendAllBytes(path, []);
+        return SqliteFile.Open(path);
     }
 
     private static byte[] Entry(int id) => Encoding.UTF8.GetBytes($"entry {id:0000} of the log");

@@ -1,5 +1,5 @@
 using System.Runtime.InteropServices;
-using Microsoft.Data.Sqlite;
+using Custodian.Server.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;
 
@@ -33,17 +33,19 @@ public sealed class EntrySizeTests
     /// <summary>The bytes of disk for each entry of a long log.</summary>
     private static double SizeOf(byte[] entry, int macSize, int schema)
     {
-        using var database = new SqliteConnection("Data Source=:memory:");
-        database.Open();
-        Schema.Upgrade(database, [.. NodeSchema.Migrations.Where(step => step.To <= schema)]);
+        using var database = SqliteFile.Open(":memory:");
+        NodeSchema.Current.UpTo(schema).Upgrade(database);
         long empty = database.Number("PRAGMA page_count");
         database.Run("BEGIN");
-        using (var insert = new Statement(database, "INSERT INTO audit (account, entry, mac, chain) VALUES (?1, ?2, ?3, ?4)"))
+        foreach (long account in Accounts)
         {
-            foreach (long account in Accounts)
-            {
-                insert.Write(account, entry, new byte[macSize], new byte[macSize]);
-            }
+            database.Write(
+                "INSERT INTO audit (account, entry, mac, chain) VALUES (?1, ?2, ?3, ?4)",
+                account,
+                entry,
+                new byte[macSize],
+                new byte[macSize]
+            );
         }
 
         database.Run("COMMIT");

@@ -13,7 +13,7 @@ public sealed class ErasureTests : StoreTests
     [InlineData(20_000)]
     public async Task Destroy_Answered_NoPieceOfTheSealedPartIsOnTheDisk(int sealedSize)
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         AccountId id = Samples.NewAccount();
         StoredRecord record = Samples.Record(id, sealedSize: sealedSize + Window);
         await store.AddAsync(id, record);
@@ -33,7 +33,7 @@ public sealed class ErasureTests : StoreTests
     [Fact]
     public async Task Destroy_AfterAThousandChanges_TheLivingHaveOneCopyAndTheDestroyedNone()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         Dictionary<AccountId, StoredRecord> live = [];
         List<StoredRecord> gone = [];
         var draws = new Draws("erased records");
@@ -74,7 +74,7 @@ public sealed class ErasureTests : StoreTests
     [Fact]
     public async Task Destroy_SlotGivenBack_IsFilledByTheNextRecordOfItsSize()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         AccountId id = Samples.NewAccount();
         for (ulong generation = 1; generation <= 5; generation++)
         {
@@ -90,7 +90,7 @@ public sealed class ErasureTests : StoreTests
     [Fact]
     public async Task Destroy_AnotherProcessReads_WaitsWhileOthersAreServedAndThenErases()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         (AccountId id, StoredRecord record) = await store.AddNewAsync();
         Task<Decision<StateAnswer>> destroyed;
         using (SqliteConnection reader = _folder.Reading())
@@ -127,8 +127,8 @@ public sealed class ErasureTests : StoreTests
     {
         AccountId id = Samples.NewAccount();
         StoredRecord record = Samples.Record(id);
-        SqliteStoreOptions crashed;
-        await using (SqliteAccountStore store = _folder.Open())
+        DatabaseOptions crashed;
+        await using (NodeStore store = _folder.Open())
         {
             await store.AddAsync(id, record);
             using SqliteConnection reader = _folder.Reading();
@@ -142,7 +142,7 @@ public sealed class ErasureTests : StoreTests
 
         _folder.Options = crashed;
         AssertIsOnDisk(record.SealedPart);
-        await using SqliteAccountStore reopened = _folder.Open();
+        await using NodeStore reopened = _folder.Open();
         Assert.Single((await reopened.ReadAsync(id)).Tombstones);
         await reopened.DecideAsync(id, _ => Decision<StateAnswer>.Refuse(RefusalReason.RecordNotFound), CancellationToken.None);
         AssertNoPieceOf(record.SealedPart, _folder.BytesOnDisk());
@@ -152,7 +152,7 @@ public sealed class ErasureTests : StoreTests
     [Fact]
     public async Task Destroy_SentAgainWhileTheLogCannotBeErased_WaitsToo()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         (AccountId id, StoredRecord record) = await store.AddNewAsync();
         Task destroyed;
         Task<Decision<StateAnswer>> repeated;
@@ -180,7 +180,7 @@ public sealed class ErasureTests : StoreTests
     [Fact]
     public async Task Destroy_CallerGoesWhileTheLogCannotBeErased_EndsTheCallAndKeepsTheChange()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         (AccountId id, StoredRecord record) = await store.AddNewAsync();
         using var gone = new CancellationTokenSource();
         using (SqliteConnection reader = _folder.Reading())
@@ -209,8 +209,8 @@ public sealed class ErasureTests : StoreTests
     [Fact]
     public async Task Destroy_WaitsForAReader_LeavesOtherProcessesTimeToWrite()
     {
-        await using SqliteAccountStore command = _folder.Open();
-        await using SqliteAccountStore node = _folder.Open();
+        await using NodeStore command = _folder.Open();
+        await using NodeStore node = _folder.Open();
         (AccountId id, StoredRecord record) = await command.AddNewAsync();
         Task destroyed;
         using (SqliteConnection reader = _folder.Reading())
@@ -234,7 +234,7 @@ public sealed class ErasureTests : StoreTests
     {
         AccountId id = Samples.NewAccount();
         StoredRecord record = Samples.Record(id);
-        await using (SqliteAccountStore store = _folder.Open())
+        await using (NodeStore store = _folder.Open())
         {
             await store.AddAsync(id, record);
             using SqliteConnection reader = _folder.Reading();
@@ -246,7 +246,7 @@ public sealed class ErasureTests : StoreTests
         }
 
         using SqliteConnection backup = _folder.Reading();
-        await using SqliteAccountStore reopened = _folder.Open();
+        await using NodeStore reopened = _folder.Open();
         await reopened.AddNewAsync();
         AssertIsOnDisk(record.SealedPart);
         backup.Run("ROLLBACK");

@@ -14,7 +14,7 @@ public sealed class ExchangedPartTests : StoreTests
     public async Task Decide_PartExchanged_IsReadAsWrittenOverRestartsAndVerifies()
     {
         byte[] next = RandomNumberGenerator.GetBytes(_record.SealedPart.Length);
-        await using (SqliteAccountStore store = _folder.Open())
+        await using (NodeStore store = _folder.Open())
         {
             await store.AddAsync(_account, _record);
             await store.EvaluateAsync(_account, _record.Id);
@@ -23,7 +23,7 @@ public sealed class ExchangedPartTests : StoreTests
             Samples.AssertSame(before with { SealedPart = next }, (await store.ReadAsync(_account)).Records[0]);
         }
 
-        await using (SqliteAccountStore store = _folder.Open())
+        await using (NodeStore store = _folder.Open())
         {
             Assert.Equal(next, (await store.ReadAsync(_account)).Records[0].SealedPart.ToArray());
             await store.EvaluateAsync(_account, _record.Id);
@@ -36,13 +36,13 @@ public sealed class ExchangedPartTests : StoreTests
     [Fact]
     public async Task TruncateLog_AfterAnExchange_LeavesNoPieceOfTheOldPartOnTheDisk()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await store.AddAsync(_account, _record);
         byte[] piece = _record.SealedPart.Span.Slice(100, 24).ToArray();
         Assert.NotEqual(-1, _folder.BytesOnDisk().AsSpan().IndexOf(piece));
 
         await ExchangeAsync(store, RandomNumberGenerator.GetBytes(_record.SealedPart.Length));
-        Assert.True(await store.TruncateLogAsync(CancellationToken.None));
+        Assert.True(await store.Database.TryEraseAsync(CancellationToken.None));
 
         Assert.Equal(-1, _folder.BytesOnDisk().AsSpan().IndexOf(piece));
     }
@@ -50,7 +50,7 @@ public sealed class ExchangedPartTests : StoreTests
     [Fact]
     public async Task Decide_PartOfAnotherSize_ThrowsAndChangesNothing()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await store.AddAsync(_account, _record);
 
         await Assert.ThrowsAsync<InvalidOperationException>(() => ExchangeAsync(store, new byte[900]));
@@ -61,7 +61,7 @@ public sealed class ExchangedPartTests : StoreTests
     [Fact]
     public async Task AnyCall_OldPartPutBackBehindTheNode_IsRefused()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await store.AddAsync(_account, _record);
         byte[] old = SealedSlot.Pad(_record.SealedPart.Span);
         await ExchangeAsync(store, RandomNumberGenerator.GetBytes(_record.SealedPart.Length));
@@ -76,15 +76,15 @@ public sealed class ExchangedPartTests : StoreTests
     public async Task Exchange_CrashAtAnyInstant_LeavesTheOldPartOrTheNewOne()
     {
         byte[] next = RandomNumberGenerator.GetBytes(_record.SealedPart.Length);
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await store.AddAsync(_account, _record);
-        SqliteStoreOptions before = _folder.CopyAsAfterACrash();
+        DatabaseOptions before = _folder.CopyAsAfterACrash();
         await ExchangeAsync(store, next);
-        SqliteStoreOptions after = _folder.CopyAsAfterACrash();
+        DatabaseOptions after = _folder.CopyAsAfterACrash();
 
-        foreach ((SqliteStoreOptions copy, byte[] part) in new[] { (before, _record.SealedPart.ToArray()), (after, next) })
+        foreach ((DatabaseOptions copy, byte[] part) in new[] { (before, _record.SealedPart.ToArray()), (after, next) })
         {
-            await using SqliteAccountStore crashed = _folder.Open(copy);
+            await using NodeStore crashed = _folder.Open(copy);
             Assert.Equal(part, (await crashed.ReadAsync(_account)).Records[0].SealedPart.ToArray());
         }
     }
@@ -92,15 +92,15 @@ public sealed class ExchangedPartTests : StoreTests
     [Fact]
     public async Task ReplaceSealedSecrets_OthersThanThoseThereAre_ChangesNothing()
     {
-        await using SqliteAccountStore store = _folder.Open();
-        byte[] now = await store.ReadSealedSecretsAsync(CancellationToken.None);
+        await using NodeStore store = _folder.Open();
+        byte[] now = await store.Database.ReadAsync(KeyTables.ReadSealedSecrets, CancellationToken.None);
 
-        Assert.False(await store.ReplaceSealedSecretsAsync([9], [8], CancellationToken.None));
-        Assert.Equal(now, await store.ReadSealedSecretsAsync(CancellationToken.None));
-        Assert.True(await store.ReplaceSealedSecretsAsync(now, [8], CancellationToken.None));
-        Assert.Equal([8], await store.ReadSealedSecretsAsync(CancellationToken.None));
+        Assert.False(await store.Database.WriteApartAsync(sql => KeyTables.ReplaceSecrets(sql, [9], [8]), CancellationToken.None));
+        Assert.Equal(now, await store.Database.ReadAsync(KeyTables.ReadSealedSecrets, CancellationToken.None));
+        Assert.True(await store.Database.WriteApartAsync(sql => KeyTables.ReplaceSecrets(sql, now, [8]), CancellationToken.None));
+        Assert.Equal([8], await store.Database.ReadAsync(KeyTables.ReadSealedSecrets, CancellationToken.None));
     }
 
-    private Task<Decision<StateAnswer>> ExchangeAsync(SqliteAccountStore store, byte[] next) =>
+    private Task<Decision<StateAnswer>> ExchangeAsync(NodeStore store, byte[] next) =>
         store.DecideAsync(_account, a => ResealRule.Decide(a, _record.Id, _record.SealedPart, next), CancellationToken.None);
 }

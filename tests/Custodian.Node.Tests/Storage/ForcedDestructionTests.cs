@@ -25,7 +25,7 @@ public sealed class ForcedDestructionTests : StoreTests
     {
         await FillAsync();
         _folder.Tamper(edit);
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await Assert.ThrowsAsync<StorageException>(() => store.ReadAsync(_victim));
 
         Destruction? done = await _parts.DestroyAsync(store, _victim);
@@ -52,7 +52,7 @@ public sealed class ForcedDestructionTests : StoreTests
     {
         await FillAsync();
         _folder.Tamper("UPDATE records SET charges = x'' WHERE id = 1");
-        await using SqliteAccountStore store = _folder.Open(_folder.Options with { BusyTimeout = TimeSpan.FromHours(1) });
+        await using NodeStore store = _folder.Open(_folder.Options with { BusyTimeout = TimeSpan.FromHours(1) });
         using SqliteConnection reader = _folder.Reading();
 
         Destruction? done = await Task.Run(() => _parts.DestroyAsync(store, _victim)).WaitAsync(Patience.Limit);
@@ -68,7 +68,7 @@ public sealed class ForcedDestructionTests : StoreTests
     {
         await FillAsync();
         _folder.Tamper(edit);
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
 
         await _parts.DestroyAsync(store, _victim);
 
@@ -81,7 +81,7 @@ public sealed class ForcedDestructionTests : StoreTests
     {
         await FillAsync();
         _folder.Tamper("UPDATE records SET slot = 2 WHERE id = 1");
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
 
         Destruction? done = await _parts.DestroyAsync(store, _victim);
 
@@ -98,7 +98,7 @@ public sealed class ForcedDestructionTests : StoreTests
         _folder.Tamper(
             "UPDATE sealed_parts SET part = zeroblob(length(part)) WHERE slot = 1; INSERT INTO free_slots SELECT slot, length(part) FROM sealed_parts WHERE slot = 1"
         );
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         (AccountId next, StoredRecord record) = await store.AddNewAsync();
         Assert.Equal(2, _folder.Number("SELECT count(*) FROM records WHERE slot = 1"));
 
@@ -127,7 +127,7 @@ public sealed class ForcedDestructionTests : StoreTests
     {
         await FillAsync();
         _folder.Tamper("UPDATE records SET charges = x'', slot = 2 WHERE id IN (1, 2); DELETE FROM sealed_parts WHERE slot = 1");
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
 
         Destruction? done = await _parts.DestroyAsync(store, _victim);
 
@@ -142,7 +142,7 @@ public sealed class ForcedDestructionTests : StoreTests
         _folder.Tamper(
             "CREATE TRIGGER keep AFTER UPDATE ON sealed_parts BEGIN UPDATE sealed_parts SET part = old.part WHERE slot = old.slot; END"
         );
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
 
         StorageException refused = await Assert.ThrowsAsync<StorageException>(() => _parts.DestroyAsync(store, _victim));
 
@@ -156,7 +156,7 @@ public sealed class ForcedDestructionTests : StoreTests
     {
         await FillAsync();
         _folder.Tamper(edit);
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
 
         await _parts.DestroyAsync(store, _victim);
 
@@ -169,13 +169,13 @@ public sealed class ForcedDestructionTests : StoreTests
     {
         await FillAsync();
         _folder.Tamper("UPDATE records SET charges = x'' WHERE id = 1");
-        await using (SqliteAccountStore store = _folder.Open())
+        await using (NodeStore store = _folder.Open())
         {
             await Assert.ThrowsAsync<StorageException>(() => store.ReadAsync(_victim));
             await Assert.ThrowsAsync<StorageException>(() => store.EvaluateAsync(_victim, _record.Id));
         }
 
-        await using SqliteAccountStore restarted = _folder.Open();
+        await using NodeStore restarted = _folder.Open();
         StoreStatus status = await restarted.ReadStatusAsync(CancellationToken.None);
         Assert.Equal((0L, 1, 1), (status.TamperedSeen, status.Refused.Count, status.StillRefused));
         Assert.Equal(restarted.RowOf(_victim).ToArray(), status.Refused[0].Row);
@@ -189,13 +189,13 @@ public sealed class ForcedDestructionTests : StoreTests
     {
         await FillAsync();
         _folder.Tamper("UPDATE records SET stored_ms = stored_ms + 1 WHERE id = 1");
-        await using (SqliteAccountStore store = _folder.Open())
+        await using (NodeStore store = _folder.Open())
         {
             await Assert.ThrowsAsync<StorageException>(() => store.ReadAsync(_victim));
         }
 
         _folder.Tamper("UPDATE records SET stored_ms = stored_ms - 1 WHERE id = 1");
-        await using SqliteAccountStore again = _folder.Open();
+        await using NodeStore again = _folder.Open();
         StoreStatus status = await again.ReadStatusAsync(CancellationToken.None);
         Assert.Equal((1, 0), (status.Refused.Count, status.StillRefused));
     }
@@ -206,7 +206,7 @@ public sealed class ForcedDestructionTests : StoreTests
     private async Task FillAsync()
     {
         AccountId third = Samples.NewAccount();
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await _parts.AddAsync(store, _victim, _record);
         await _parts.AddAsync(store, _other, _otherRecord);
         await _parts.AddAsync(store, third, Samples.Record(third));

@@ -10,14 +10,14 @@ public sealed class ForeignVerifierTests : StoreTests
     [GoFact]
     public async Task Go_ChecksCheckpointAndEveryProof()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         (AccountId account, _) = await store.AddNewAsync();
         await store.FillLogAsync(account, 299);
-        AuditTree tree = await AuditTree.LoadAsync(store, CancellationToken.None);
+        AuditTree tree = await AuditTree.LoadAsync(store.Database, store.Log, CancellationToken.None);
         await tree.GrowAsync(CancellationToken.None);
         Checkpoint checkpoint = tree.Checkpoint(store.Node);
         string text = checkpoint.Text;
-        StringBuilder input = new StringBuilder(new SignedNote(text, [store.SignCheckpoint(text)]).ToString()).Append("entries\n");
+        StringBuilder input = new StringBuilder(new SignedNote(text, [store.Signing.SignCheckpoint(text)]).ToString()).Append("entries\n");
         foreach (AuditRow row in await store.ReadAuditAsync())
         {
             IReadOnlyList<byte[]> proof = await tree.ProveInclusionAsync(row.Id - 1, row.Bytes, checkpoint, CancellationToken.None);
@@ -29,7 +29,7 @@ public sealed class ForeignVerifierTests : StoreTests
 
         string checker = await RunAsync("go", $"build -o {_folder.PathOf("checklog")} {GoFactAttribute.Source}", "");
         Assert.Equal("", checker);
-        string key = store.LogKey.ToString();
+        string key = store.Signing.LogKey.ToString();
         Assert.Equal(
             "node-a.example/log/0: 300 of 300 entries checked\n",
             await RunAsync(_folder.PathOf("checklog"), key, input.ToString())

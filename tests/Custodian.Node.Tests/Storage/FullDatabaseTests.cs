@@ -11,7 +11,7 @@ public sealed class FullDatabaseTests : StoreTests
         StoredRecord record = Samples.Record(_account);
         AccountId late = Samples.NewAccount();
         StoredRecord large = Samples.Record(late, envelopeSize: 65536);
-        await using (SqliteAccountStore store = _folder.Open(_folder.Options with { MaxPageCount = 20 }))
+        await using (NodeStore store = _folder.Open(_folder.Options with { MaxPageCount = 20 }))
         {
             await store.AddAsync(_account, record);
             StorageException refused = await Assert.ThrowsAsync<StorageException>(() => store.AddAsync(late, large));
@@ -19,10 +19,10 @@ public sealed class FullDatabaseTests : StoreTests
             Samples.AssertSame(Account.Empty, await store.ReadAsync(late));
             Samples.AssertSame(record, (await store.ReadAsync(_account)).Records[0]);
             Assert.NotNull((await store.EvaluateAsync(_account, record.Id)).Answer);
-            Assert.False(store.Failed.IsCompleted);
+            Assert.False(store.Database.Failed.IsCompleted);
         }
 
-        await using SqliteAccountStore roomy = _folder.Open();
+        await using NodeStore roomy = _folder.Open();
         await roomy.AddAsync(late, large);
         Samples.AssertSame(large, (await roomy.ReadAsync(late)).Records[0]);
         Assert.Equal(1u, (await roomy.ReadAsync(_account)).Records[0].AttemptsUsed);
@@ -33,7 +33,7 @@ public sealed class FullDatabaseTests : StoreTests
     [Fact]
     public async Task Decide_OneOfABatchFindsNoRoom_ItsNeighboursAreWritten()
     {
-        await using SqliteAccountStore store = _folder.Open(_folder.Options with { MaxPageCount = 20 });
+        await using NodeStore store = _folder.Open(_folder.Options with { MaxPageCount = 20 });
         StoredRecord record = Samples.Record(_account, maxAttempts: 20);
         await store.AddAsync(_account, record);
         AccountId late = Samples.NewAccount();

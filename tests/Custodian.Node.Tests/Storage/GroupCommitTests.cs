@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Custodian.Node.Tests.Api.Node;
+using Custodian.Server.Data.Sqlite;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;
@@ -11,7 +12,7 @@ public sealed class GroupCommitTests : StoreTests
     [InlineData(64)]
     public async Task Decide_SixtyFourWaiting_ShareOneCommit(int accounts)
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         AccountId[] ids = [.. Enumerable.Range(0, accounts).Select(_ => Samples.NewAccount())];
         StoredRecord[] records = [.. ids.Select(id => Samples.Record(id, maxAttempts: 64))];
         await Task.WhenAll(ids.Zip(records, store.AddAsync));
@@ -31,7 +32,7 @@ public sealed class GroupCommitTests : StoreTests
     [Fact]
     public void Begin_AWriterLetsGoForOneAttemptOnly_TakesItsTurn()
     {
-        using SqliteConnection waiting = SqliteConnections.OpenWriter(_folder.Options);
+        using SqliteFile waiting = SqliteFile.OpenWriter(_folder.Options);
         using SqliteConnection writer = _folder.Connect();
         writer.Run("BEGIN IMMEDIATE");
         int attempts = 0;
@@ -47,9 +48,9 @@ public sealed class GroupCommitTests : StoreTests
             null
         );
 
-        waiting.BeginWhenFree(Patience.Limit);
+        waiting.BeginWrite();
 
-        Assert.Equal((5, true), (attempts, waiting.IsInTransaction()));
+        Assert.Equal((5, true), (attempts, waiting.IsInTransaction));
     }
 
     /// <summary>Each probe must find its moment within the five seconds that a node waits. That needs an idle machine.</summary>
@@ -57,7 +58,7 @@ public sealed class GroupCommitTests : StoreTests
     [Trait("Effort", "Long")]
     public async Task Probe_AWriterLetsGoForMomentsOnly_FindsOne()
     {
-        await using SqliteAccountStore store = _folder.Open(new SqliteStoreOptions { Path = _folder.Options.Path });
+        await using NodeStore store = _folder.Open(NodeDatabase.Options(_folder.Options.Path));
         using var stop = new CancellationTokenSource();
         int holds = 0;
         var writer = new Thread(() =>
@@ -70,7 +71,7 @@ public sealed class GroupCommitTests : StoreTests
             {
                 int before = Volatile.Read(ref holds);
                 await Eventually.HoldsAsync(() => Volatile.Read(ref holds) > before);
-                await store.ProbeAsync(CancellationToken.None);
+                await store.Database.ProbeAsync(CancellationToken.None);
             }
         }
         finally
@@ -83,7 +84,7 @@ public sealed class GroupCommitTests : StoreTests
     [Fact]
     public async Task Decide_AsManyWaitAsMay_IsBusyAtOnceAndWhoIsPatientWaits()
     {
-        await using SqliteAccountStore store = _folder.Open(_folder.Options with { QueueLength = 2 });
+        await using NodeStore store = _folder.Open(_folder.Options with { QueueLength = 2 });
         using var gate = new ManualResetEventSlim();
         var taken = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         Task first = store.DecideAsync(
@@ -103,7 +104,11 @@ public sealed class GroupCommitTests : StoreTests
         ];
 
         Task<Decision<StateAnswer>> refused = store.DecideAsync(Samples.NewAccount(), _ => Keep(), CancellationToken.None);
-        Task<Decision<StateAnswer>> patient = store.DecidePatientlyAsync(Samples.NewAccount(), _ => Keep(), CancellationToken.None);
+        Task<Decision<StateAnswer>> patient = store.DecidePatientlyAsync(
+            store.RowOf(Samples.NewAccount()),
+            _ => Keep(),
+            CancellationToken.None
+        );
 
         Assert.True(refused.IsFaulted);
         StorageException busy = await Assert.ThrowsAsync<StorageException>(() => refused);
@@ -118,7 +123,7 @@ public sealed class GroupCommitTests : StoreTests
     [Fact]
     public async Task Decide_NothingToWrite_CommitsNothing()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         (AccountId id, StoredRecord record) = await store.AddNewAsync();
         long before = _folder.Metrics.CommitCount;
         await store.DecideAsync(id, _ => Keep(), CancellationToken.None);
@@ -131,13 +136,13 @@ public sealed class GroupCommitTests : StoreTests
     {
         AccountId id = Samples.NewAccount();
         StoredRecord record = Samples.Record(id, maxAttempts: 100);
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await store.AddAsync(id, record);
         for (uint used = 1; used <= 20; used++)
         {
             await store.EvaluateAsync(id, record.Id);
-            SqliteStoreOptions crashed = _folder.CopyAsAfterACrash();
-            await using SqliteAccountStore recovered = _folder.Open(crashed);
+            DatabaseOptions crashed = _folder.CopyAsAfterACrash();
+            await using NodeStore recovered = _folder.Open(crashed);
             Assert.Equal(used, (await recovered.ReadAsync(id)).Records[0].AttemptsUsed);
             Assert.Equal((int)used + 1, (await recovered.ReadAuditAsync()).Count);
         }
@@ -148,8 +153,8 @@ public sealed class GroupCommitTests : StoreTests
     {
         AccountId id = Samples.NewAccount();
         StoredRecord record = Samples.Record(id, maxAttempts: 40);
-        await using SqliteAccountStore one = _folder.Open();
-        await using SqliteAccountStore other = _folder.Open();
+        await using NodeStore one = _folder.Open();
+        await using NodeStore other = _folder.Open();
         await one.AddAsync(id, record);
         Decision<EvaluateGrant>[] outcomes = await Task.WhenAll(
             Enumerable.Range(0, 60).Select(i => (i % 2 == 0 ? one : other).EvaluateAsync(id, record.Id))

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;
 
@@ -72,7 +71,7 @@ public sealed class KeyListTests : StoreTests
     {
         using var other = new StoreFolder();
         using NodeSecrets others = other.Secrets();
-        using (SqliteConnection connection = _folder.Connect())
+        using (Sql connection = _folder.Options.OpenWriter())
         {
             KeyListRow.Write(connection, others, KeyList.Of([Seal, Wrap, Audit]));
         }
@@ -84,7 +83,7 @@ public sealed class KeyListTests : StoreTests
     public async Task Change_StopsInTheMidst_LeavesTheListOfBefore()
     {
         Write(KeyList.Of([Seal]));
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
 
         await Assert.ThrowsAsync<InvalidOperationException>(() =>
             store.ChangeKeyListAsync(_ => throw new InvalidOperationException("stop"), CancellationToken.None)
@@ -111,11 +110,11 @@ public sealed class KeyListTests : StoreTests
     [Fact]
     public async Task Use_MoreRecordsThanAPageHas_CountsEach()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         const int Count = 2001;
         await Task.WhenAll(Enumerable.Range(0, Count).Select(_ => store.AddNewAsync()));
 
-        KeyUse use = await store.ReadKeyUseAsync(CancellationToken.None);
+        KeyUse use = await store.Database.ScanAsync(KeyTables.ReadUse, CancellationToken.None);
 
         Assert.Equal(Count, use.Unreadable + use.Records.Sum(r => r.Value));
     }
@@ -128,9 +127,9 @@ public sealed class KeyListTests : StoreTests
 
     private void Write(KeyList list)
     {
-        using SqliteConnection connection = _folder.Connect();
+        using Sql connection = _folder.Options.OpenWriter();
         KeyListRow.Write(connection, _secrets, list);
     }
 
-    private KeyList? Read() => KeyListRow.Read(_folder.Options, _secrets);
+    private KeyList? Read() => _folder.Options.Read(sql => KeyListRow.Read(sql, _secrets));
 }

@@ -8,14 +8,14 @@ internal sealed class KnownParts
 {
     private readonly Dictionary<string, byte[]> _parts = [];
 
-    internal async Task AddAsync(SqliteAccountStore store, AccountId account, StoredRecord record)
+    internal async Task AddAsync(NodeStore store, AccountId account, StoredRecord record)
     {
         await store.AddAsync(account, record);
         _parts[NameOf(store.RowOf(account).Span, record.Id)] = record.SealedPart.ToArray();
     }
 
     /// <summary>Does what <c>custodian account destroy --tampered</c> does. Null if the account authenticated.</summary>
-    internal async Task<Destruction?> DestroyAsync(SqliteAccountStore store, AccountId account)
+    internal async Task<Destruction?> DestroyAsync(NodeStore store, AccountId account)
     {
         try
         {

@@ -64,13 +64,13 @@ public sealed class NodeSecretsTests : IDisposable
         try
         {
             await using Pkcs11Hsm hsm = await OpenAsync();
-            var options = new SqliteStoreOptions { Path = Path.Combine(folder, "custodian.db") };
+            DatabaseOptions options = NodeDatabase.Options(Path.Combine(folder, "custodian.db"));
             await NodeDatabase.CreateAsync(options, Node, hsm, TimeProvider.System);
             AccountId id = Samples.NewAccount();
             Custodian.Core.StoredRecord record = Samples.Record(id);
             for (int run = 0; run < 2; run++)
             {
-                await using SqliteAccountStore store = await StoreFolder.OpenAsync(options, hsm);
+                await using NodeStore store = await StoreFolder.OpenAsync(options, hsm);
                 Assert.Equal(Node, store.Node);
                 Assert.Equal(run, (await store.ReadAsync(id)).Records.Length);
                 await store.DecideAsync(id, a => run == 0 ? Samples.Add(a, record) : Samples.Destroy(a, record.Id), CancellationToken.None);

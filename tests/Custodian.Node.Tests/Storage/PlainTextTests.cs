@@ -8,7 +8,7 @@ public sealed class PlainTextTests : StoreTests
     {
         AccountId account = Samples.NewAccount();
         StoredRecord record = Samples.Record(account);
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await store.AddAsync(account, record);
 
         byte[] files = [.. FileInUse.Read(_folder.Options.Path), .. FileInUse.Read(_folder.Options.Path + "-wal")];

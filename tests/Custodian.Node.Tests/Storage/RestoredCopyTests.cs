@@ -1,3 +1,4 @@
+using Custodian.Server.Data.Sqlite;
 using Custodian.Server.Restore;
 using Microsoft.Data.Sqlite;
 
@@ -15,21 +16,21 @@ public sealed class RestoredCopyTests : StoreTests
     [Fact]
     public async Task Open_OwnDatabase_AwaitsNothing()
     {
-        await using SqliteAccountStore store = _folder.Open();
-        Assert.False(store.AwaitsAcceptance);
-        Assert.Null(await store.ReadRestorationAsync(CancellationToken.None));
+        await using NodeStore store = _folder.Open();
+        Assert.False(store.Restore.AwaitsAcceptance);
+        Assert.Null(await store.Restore.ReadAsync(CancellationToken.None));
     }
 
     [Fact]
     public async Task Open_Copy_AwaitsAcceptanceOverRestartsAndSaysSinceWhenItIsBehind()
     {
-        SqliteStoreOptions copy = await BackUpAsync();
+        DatabaseOptions copy = await BackUpAsync();
         for (int start = 0; start < 3; start++)
         {
             _folder.Time.Ms += 60_000;
-            await using SqliteAccountStore store = _folder.Open(copy);
-            Restoration restoration = (await store.ReadRestorationAsync(CancellationToken.None))!;
-            Assert.True(store.AwaitsAcceptance);
+            await using NodeStore store = _folder.Open(copy);
+            Restoration restoration = (await store.Restore.ReadAsync(CancellationToken.None))!;
+            Assert.True(store.Restore.AwaitsAcceptance);
             Assert.Equal((1_790_000_005_000, 1_790_000_001_000, 0), (restoration.CopiedMs, restoration.BehindMs, restoration.AcceptedMs));
             Assert.Equal("attempts made since 2026-09-21T14:13:21Z are forgotten", restoration.Words);
             Assert.Equal(1u, (await store.ReadAsync(_account)).Records[0].AttemptsRemaining);
@@ -39,15 +40,15 @@ public sealed class RestoredCopyTests : StoreTests
     [Fact]
     public async Task Accept_Copy_EndsTheWaitOnceAndForAllAndGivesNoAttempt()
     {
-        SqliteStoreOptions copy = await BackUpAsync();
-        await using (SqliteAccountStore store = _folder.Open(copy))
+        DatabaseOptions copy = await BackUpAsync();
+        await using (NodeStore store = _folder.Open(copy))
         {
-            await store.AcceptRestorationAsync(CancellationToken.None);
-            Assert.False(store.AwaitsAcceptance);
+            await store.Restore.AcceptAsync(CancellationToken.None);
+            Assert.False(store.Restore.AwaitsAcceptance);
         }
 
-        await using SqliteAccountStore again = _folder.Open(copy);
-        Assert.False(again.AwaitsAcceptance);
+        await using NodeStore again = _folder.Open(copy);
+        Assert.False(again.Restore.AwaitsAcceptance);
         Assert.Equal(1u, (await again.ReadAsync(_account)).Records[0].AttemptsRemaining);
         StoreStatus status = await again.ReadStatusAsync(CancellationToken.None);
         Assert.Equal((1L, false), (status.LimitedRecords, status.Restoration!.AwaitsAcceptance));
@@ -59,7 +60,7 @@ public sealed class RestoredCopyTests : StoreTests
         _folder.Options = await BackUpAsync();
         _folder.Tamper("UPDATE records SET account = -1; UPDATE accounts SET id = -1");
 
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
 
         Assert.Equal(1u, (await store.ReadAsync(_account)).Records[0].AttemptsRemaining);
     }
@@ -74,23 +75,23 @@ public sealed class RestoredCopyTests : StoreTests
         Assert.Equal(StorageFault.Tampered, Assert.Throws<StorageException>(() => _folder.Open()).Fault);
 
         _folder.Tamper("DROP TABLE foreign_one");
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         Assert.Equal(1u, (await store.ReadAsync(_account)).Records[0].AttemptsRemaining);
     }
 
     [Fact]
     public async Task ReadRestoration_AcceptedByAnotherProcess_EndsTheWaitWithoutARestart()
     {
-        SqliteStoreOptions copy = await BackUpAsync();
-        await using SqliteAccountStore serving = _folder.Open(copy);
-        await using (SqliteAccountStore command = _folder.Open(copy))
+        DatabaseOptions copy = await BackUpAsync();
+        await using NodeStore serving = _folder.Open(copy);
+        await using (NodeStore command = _folder.Open(copy))
         {
-            await command.AcceptRestorationAsync(CancellationToken.None);
+            await command.Restore.AcceptAsync(CancellationToken.None);
         }
 
-        Assert.True(serving.AwaitsAcceptance);
-        await serving.ReadRestorationAsync(CancellationToken.None);
-        Assert.False(serving.AwaitsAcceptance);
+        Assert.True(serving.Restore.AwaitsAcceptance);
+        await serving.Restore.ReadAsync(CancellationToken.None);
+        Assert.False(serving.Restore.AwaitsAcceptance);
     }
 
     /// <summary>No MAC covers the row and the mark. Only the operator's command may end the wait.</summary>
@@ -99,20 +100,20 @@ public sealed class RestoredCopyTests : StoreTests
     [InlineData("DELETE FROM restoration; UPDATE node SET is_copy = 0")]
     public async Task ReadRestoration_AcceptanceWrittenIntoTheFile_StillAwaitsTheOperator(string edit)
     {
-        SqliteStoreOptions copy = await BackUpAsync();
-        await using (SqliteAccountStore serving = _folder.Open(copy))
+        DatabaseOptions copy = await BackUpAsync();
+        await using (NodeStore serving = _folder.Open(copy))
         {
             Run(copy, edit);
 
-            Assert.True((await serving.ReadRestorationAsync(CancellationToken.None))!.AwaitsAcceptance);
+            Assert.True((await serving.Restore.ReadAsync(CancellationToken.None))!.AwaitsAcceptance);
             Assert.True((await serving.ReadStatusAsync(CancellationToken.None)).Restoration!.AwaitsAcceptance);
-            Assert.True(serving.AwaitsAcceptance);
+            Assert.True(serving.Restore.AwaitsAcceptance);
         }
 
-        await using SqliteAccountStore again = _folder.Open(copy);
-        Assert.True(again.AwaitsAcceptance);
-        await again.AcceptRestorationAsync(CancellationToken.None);
-        Assert.False(again.AwaitsAcceptance);
+        await using NodeStore again = _folder.Open(copy);
+        Assert.True(again.Restore.AwaitsAcceptance);
+        await again.Restore.AcceptAsync(CancellationToken.None);
+        Assert.False(again.Restore.AwaitsAcceptance);
     }
 
     [Theory]
@@ -120,62 +121,62 @@ public sealed class RestoredCopyTests : StoreTests
     [InlineData("DELETE FROM audit WHERE account = 0")]
     public async Task ReadRestoration_EntryThatAwaitsTheAcceptanceIsRemovedToo_RunningNodeStillAwaitsIt(string edit)
     {
-        SqliteStoreOptions copy = await BackUpAsync();
-        await using SqliteAccountStore serving = _folder.Open(copy);
+        DatabaseOptions copy = await BackUpAsync();
+        await using NodeStore serving = _folder.Open(copy);
         Run(copy, "UPDATE restoration SET accepted_ms = 1");
         Run(copy, edit);
 
-        await serving.ReadRestorationAsync(CancellationToken.None);
+        await serving.Restore.ReadAsync(CancellationToken.None);
 
-        Assert.True(serving.AwaitsAcceptance);
+        Assert.True(serving.Restore.AwaitsAcceptance);
     }
 
     [Fact]
     public async Task Open_CopyOfTheSchemaWithoutATree_AwaitsTheOperatorWhateverItsRowSaysLater()
     {
-        SqliteStoreOptions copy = await BackUpAsync();
+        DatabaseOptions copy = await BackUpAsync();
         await using (_folder.Open(copy))
         {
             // Its first opening limits the records.
         }
 
         Run(copy, $"DELETE FROM audit WHERE account = 0; {StoreFolder.BackTo(3)}");
-        await using (SqliteAccountStore upgraded = _folder.Open(copy with { Migrate = true }))
+        await using (NodeStore upgraded = _folder.Open(copy with { Migrate = true }))
         {
-            Assert.True(upgraded.AwaitsAcceptance);
+            Assert.True(upgraded.Restore.AwaitsAcceptance);
         }
 
         Run(copy, "UPDATE restoration SET accepted_ms = 1");
-        await using SqliteAccountStore again = _folder.Open(copy);
-        Assert.True(again.AwaitsAcceptance);
+        await using NodeStore again = _folder.Open(copy);
+        Assert.True(again.Restore.AwaitsAcceptance);
     }
 
     /// <summary>The upgrade begins an epoch. The operator must accept the same words each time that the command runs.</summary>
     [Fact]
     public async Task Open_CopyOfTheSchemaWithoutATree_IsBehindSinceItsNewestEventAndNotSinceTheUpgrade()
     {
-        SqliteStoreOptions copy = await BackUpAsync();
+        DatabaseOptions copy = await BackUpAsync();
         Run(copy, StoreFolder.BackTo(3));
         _folder.Time.Ms += 60_000;
 
-        await using SqliteAccountStore upgraded = _folder.Open(copy with { Migrate = true });
+        await using NodeStore upgraded = _folder.Open(copy with { Migrate = true });
 
-        Assert.Equal(1_790_000_001_000, (await upgraded.ReadRestorationAsync(CancellationToken.None))!.BehindMs);
+        Assert.Equal(1_790_000_001_000, (await upgraded.Restore.ReadAsync(CancellationToken.None))!.BehindMs);
     }
 
     [Fact]
     public async Task Backup_OfACopyThatWasNeverAccepted_StaysAsFarBehindAsThatOne()
     {
-        SqliteStoreOptions first = await BackUpAsync();
-        SqliteStoreOptions second = _folder.Options with { Path = _folder.PathOf("second.db") };
-        await using (SqliteAccountStore store = _folder.Open(first))
+        DatabaseOptions first = await BackUpAsync();
+        DatabaseOptions second = _folder.Options with { Path = _folder.PathOf("second.db") };
+        await using (NodeStore store = _folder.Open(first))
         {
             _folder.Time.Ms += 3_600_000;
-            await store.BackupAsync(second.Path, CancellationToken.None);
+            await store.BackupAsync(second.Path);
         }
 
-        await using SqliteAccountStore opened = _folder.Open(second);
-        Restoration restoration = (await opened.ReadRestorationAsync(CancellationToken.None))!;
+        await using NodeStore opened = _folder.Open(second);
+        Restoration restoration = (await opened.Restore.ReadAsync(CancellationToken.None))!;
         Assert.Equal((1_790_000_005_000, 1_790_000_001_000), (restoration.CopiedMs, restoration.BehindMs));
         Assert.Equal(1u, (await opened.ReadAsync(_account)).Records[0].AttemptsRemaining);
     }
@@ -188,51 +189,50 @@ public sealed class RestoredCopyTests : StoreTests
     [InlineData("UPDATE node SET is_copy = 1")]
     public async Task Open_CrashedBetweenTheStepsOfTheFirstOpening_GivesNoRecordMore(string undone)
     {
-        SqliteStoreOptions copy = await BackUpAsync();
-        await using (SqliteAccountStore store = _folder.Open(copy))
+        DatabaseOptions copy = await BackUpAsync();
+        await using (NodeStore store = _folder.Open(copy))
         {
             await store.EvaluateAsync(_account, _record.Id);
         }
 
         Run(copy, "UPDATE node SET is_copy = 1");
         Run(copy, undone);
-        await using SqliteAccountStore again = _folder.Open(copy);
+        await using NodeStore again = _folder.Open(copy);
         Assert.Equal(0u, (await again.ReadAsync(_account)).Records[0].AttemptsRemaining);
-        Assert.True(again.AwaitsAcceptance);
+        Assert.True(again.Restore.AwaitsAcceptance);
     }
 
     [Fact]
     public async Task Accept_CopyThatNoStoreHasOpened_DoesNothing()
     {
-        SqliteStoreOptions copy = await BackUpAsync();
-        using (SqliteConnection connection = SqliteConnections.OpenWriter(copy))
+        DatabaseOptions copy = await BackUpAsync();
+        using (SqliteFile connection = SqliteFile.OpenWriter(copy))
         {
             using NodeSecrets secrets = _folder.Secrets();
-            using var audit = new AuditWriter(connection, StoreFolder.Node, secrets, _folder.Time);
-            RestoredCopy.Accept(connection, new RestorationReader(secrets), 5, audit);
+            connection.InTransaction(() => new NodeRestore(StoreFolder.Node, secrets, _folder.Time).Accept(connection));
         }
 
-        await using SqliteAccountStore store = _folder.Open(copy);
-        Assert.True(store.AwaitsAcceptance);
+        await using NodeStore store = _folder.Open(copy);
+        Assert.True(store.Restore.AwaitsAcceptance);
         Assert.Equal(1u, (await store.ReadAsync(_account)).Records[0].AttemptsRemaining);
     }
 
-    private static void Run(SqliteStoreOptions options, string sql)
+    private static void Run(DatabaseOptions options, string sql)
     {
-        using SqliteConnection connection = SqliteConnections.Open(options);
+        using SqliteConnection connection = Patient.Connect(options.Path);
         connection.Run(sql);
     }
 
     /// <summary>A backup made four seconds after the last entry.</summary>
-    private async Task<SqliteStoreOptions> BackUpAsync()
+    private async Task<DatabaseOptions> BackUpAsync()
     {
-        SqliteStoreOptions copy = _folder.Options with { Path = _folder.PathOf("copy.db") };
-        await using SqliteAccountStore store = _folder.Open();
+        DatabaseOptions copy = _folder.Options with { Path = _folder.PathOf("copy.db") };
+        await using NodeStore store = _folder.Open();
         await store.AddAsync(_account, _record);
         _folder.Time.Ms = 1_790_000_001_000;
         await store.EvaluateAsync(_account, _record.Id);
         _folder.Time.Ms = 1_790_000_005_000;
-        await store.BackupAsync(copy.Path, CancellationToken.None);
+        await store.BackupAsync(copy.Path);
         return copy;
     }
 }

@@ -14,7 +14,7 @@ public sealed class RowKeyTests : StoreTests
     public async Task AnyCall_AccountAndRecordUnderAnOddKey_AreServedAndOthersEnrol(long key)
     {
         await FillAsync(key);
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
 
         Assert.NotNull((await store.EvaluateAsync(_account, _record.Id)).Answer);
         for (int i = 0; i < 3; i++)
@@ -43,7 +43,7 @@ public sealed class RowKeyTests : StoreTests
     {
         await FillAsync(1);
         _folder.Tamper($"UPDATE {edit} = {long.MaxValue - 1}");
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         for (int i = 0; i < 3; i++)
         {
             (AccountId next, _) = await store.AddNewAsync();
@@ -58,13 +58,13 @@ public sealed class RowKeyTests : StoreTests
     public async Task Open_CopyWithAnAccountUnderAnOddKey_LeavesItOneAttempt(long key)
     {
         await FillAsync(key);
-        SqliteStoreOptions copy = _folder.Options with { Path = _folder.PathOf("copy.db") };
-        await using (SqliteAccountStore store = _folder.Open())
+        DatabaseOptions copy = _folder.Options with { Path = _folder.PathOf("copy.db") };
+        await using (NodeStore store = _folder.Open())
         {
-            await store.BackupAsync(copy.Path, CancellationToken.None);
+            await store.BackupAsync(copy.Path);
         }
 
-        await using SqliteAccountStore restored = _folder.Open(copy);
+        await using NodeStore restored = _folder.Open(copy);
 
         Assert.Equal(1U, (await restored.ReadAsync(_account)).Records[0].AttemptsRemaining);
     }
@@ -85,7 +85,7 @@ public sealed class RowKeyTests : StoreTests
     {
         await FillAsync(1);
         _folder.Tamper($"UPDATE audit SET id = {key} WHERE id = 1");
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         AccountId next = Samples.NewAccount();
 
         await store.AddAsync(next, Samples.Record(next));
@@ -108,24 +108,30 @@ public sealed class RowKeyTests : StoreTests
         await FillAsync(1);
         _folder.Tamper($"UPDATE audit SET id = {key} WHERE id = 1");
         long later = _folder.Time.Ms += 5000;
-        SqliteStoreOptions copy = _folder.Options with { Path = _folder.PathOf("copy.db") };
-        await using (SqliteAccountStore store = _folder.Open())
+        DatabaseOptions copy = _folder.Options with { Path = _folder.PathOf("copy.db") };
+        await using (NodeStore store = _folder.Open())
         {
             (AccountId next, _) = await store.AddNewAsync();
             await store.AppendAuditAsync(next, AuditKind.Resealed, CancellationToken.None);
-            Assert.Equal(later, await store.ReadResealedAfterAsync(later - 1, CancellationToken.None));
-            await store.BackupAsync(copy.Path, CancellationToken.None);
+            Assert.Equal(
+                later,
+                await store.Database.ReadAsync(
+                    sql => KeyTables.ReadResealedAfter(sql, store.Log, later - 1, store.Time),
+                    CancellationToken.None
+                )
+            );
+            await store.BackupAsync(copy.Path);
         }
 
-        await using SqliteAccountStore restored = _folder.Open(copy);
+        await using NodeStore restored = _folder.Open(copy);
 
-        Assert.Equal(later, (await restored.ReadRestorationAsync(CancellationToken.None))!.BehindMs);
+        Assert.Equal(later, (await restored.Restore.ReadAsync(CancellationToken.None))!.BehindMs);
     }
 
     /// <summary>Stores one record of one account. Both rows get this key.</summary>
     private async Task FillAsync(long key)
     {
-        await using (SqliteAccountStore store = _folder.Open())
+        await using (NodeStore store = _folder.Open())
         {
             await store.AddAsync(_account, _record);
         }

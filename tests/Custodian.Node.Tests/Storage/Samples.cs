@@ -54,11 +54,11 @@ internal static class Samples
             1_790_000_001_000
         );
 
-    internal static Task<Decision<StateAnswer>> AddAsync(this IAccountStore store, AccountId account, StoredRecord record) =>
-        store.DecidePatientlyAsync(account, a => Add(a, record), CancellationToken.None);
+    internal static Task<Decision<StateAnswer>> AddAsync(this NodeStore store, AccountId account, StoredRecord record) =>
+        store.DecidePatientlyAsync(store.RowOf(account), a => Add(a, record), CancellationToken.None);
 
     /// <summary>Stores a record of a new account.</summary>
-    internal static async Task<(AccountId Account, StoredRecord Record)> AddNewAsync(this IAccountStore store)
+    internal static async Task<(AccountId Account, StoredRecord Record)> AddNewAsync(this NodeStore store)
     {
         AccountId account = NewAccount();
         StoredRecord record = Record(account);
@@ -67,26 +67,25 @@ internal static class Samples
     }
 
     /// <summary>Adds entries of an account to the audit log.</summary>
-    internal static Task FillLogAsync(this IAccountStore store, AccountId account, int entries) =>
+    internal static Task FillLogAsync(this NodeStore store, AccountId account, int entries) =>
         Task.WhenAll(
             Enumerable.Range(0, entries).Select(_ => store.AppendAuditAsync(account, AuditKind.ShownToOperator, CancellationToken.None))
         );
 
-    internal static Task<Decision<StateAnswer>> DestroyAsync(this IAccountStore store, AccountId account, RecordId id) =>
+    internal static Task<Decision<StateAnswer>> DestroyAsync(this NodeStore store, AccountId account, RecordId id) =>
         store.DecideAsync(account, a => Destroy(a, id), CancellationToken.None);
 
-    internal static Task<Decision<EvaluateGrant>> EvaluateAsync(this IAccountStore store, AccountId account, RecordId id) =>
+    internal static Task<Decision<EvaluateGrant>> EvaluateAsync(this NodeStore store, AccountId account, RecordId id) =>
         store.DecideAsync(account, a => Evaluate(a, id), CancellationToken.None);
 
-    internal static Task<Account> ReadAsync(this IAccountStore store, AccountId account) =>
-        store.ReadAsync(account, CancellationToken.None);
+    internal static Task<Account> ReadAsync(this NodeStore store, AccountId account) => store.ReadAsync(account, CancellationToken.None);
 
-    internal static async Task<List<AuditRow>> ReadAuditAsync(this IAccountStore store, AccountId? account = null, long from = 0)
+    internal static async Task<List<AuditRow>> ReadAuditAsync(this NodeStore store, AccountId? account = null, long from = 0)
     {
         // The type is explicit, because the conversion from arrays would turn a plain null into an empty row.
         ReadOnlyMemory<byte>? row = account is { } id ? store.RowOf(id) : default(ReadOnlyMemory<byte>?);
         List<AuditRow> rows = [];
-        await foreach (AuditRow entry in store.ReadAuditAsync(from, row, CancellationToken.None))
+        await foreach (AuditRow entry in store.Log.ReadAsync(store.Database, from, row, CancellationToken.None))
         {
             rows.Add(entry);
         }

@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using Custodian.Server.Data.Sqlite;
+using Custodian.Server.Log;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Storage;
@@ -27,7 +29,7 @@ public sealed class SchemaTests : StoreTests
     [Fact]
     public async Task Decide_BroughtForwardByANewerProgramWhileServing_WritesNothingMore()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         (AccountId id, _) = await store.AddNewAsync();
         _folder.Tamper($"ALTER TABLE node ADD COLUMN later INTEGER; PRAGMA user_version = {Newest + 1}");
         StorageException refused = await Assert.ThrowsAsync<StorageException>(() => store.AddAsync(id, Samples.Record(id, 2)));
@@ -39,7 +41,7 @@ public sealed class SchemaTests : StoreTests
     public async Task BringForward_OlderDatabase_TakesTheMissingStepsAndKeepsWhatIsThere()
     {
         AccountId id = Samples.NewAccount();
-        await using (SqliteAccountStore store = _folder.Open())
+        await using (NodeStore store = _folder.Open())
         {
             await store.AddAsync(id, Samples.Record(id));
         }
@@ -50,11 +52,11 @@ public sealed class SchemaTests : StoreTests
             new Migration(Newest + 1, "ALTER TABLE node ADD COLUMN later INTEGER"),
             new Migration(Newest + 2, "CREATE TABLE more (id INTEGER PRIMARY KEY) STRICT"),
         ];
-        using SqliteConnection connection = _folder.Connect();
-        Schema.Upgrade(connection, longer);
-        Schema.Upgrade(connection, longer);
-        Assert.Equal(Newest + 2, Schema.VersionOf(connection));
-        Assert.True(Schema.HasExpectedTables(connection, longer));
+        using Sql connection = _folder.Options.OpenWriter();
+        (NodeSchema.Current with { Migrations = longer }).Upgrade(connection);
+        (NodeSchema.Current with { Migrations = longer }).Upgrade(connection);
+        Assert.Equal(Newest + 2, connection.SchemaVersion);
+        Assert.True(connection.HasTablesOf(longer));
         Assert.Equal(1, connection.Number("SELECT count(*) FROM records"));
     }
 
@@ -67,11 +69,11 @@ public sealed class SchemaTests : StoreTests
         _folder.Tamper(StoreFolder.BackTo(schema));
         AccountId id = Samples.NewAccount();
 
-        await using SqliteAccountStore store = _folder.Open(_folder.Options with { Migrate = true });
+        await using NodeStore store = _folder.Open(_folder.Options with { Migrate = true });
 
         await store.AddAsync(id, Samples.Record(id));
-        await store.KeepSafeCheckpointAsync("a note", CancellationToken.None);
-        Assert.Equal("a note", await store.ReadSafeCheckpointAsync(CancellationToken.None));
+        await store.Database.WriteAsync(sql => LogTable.WriteSafe(sql, "a note"), WriteTurn.Patient, CancellationToken.None);
+        Assert.Equal("a note", await store.Database.ReadAsync(LogTable.ReadSafe, CancellationToken.None));
     }
 
     [Fact]
@@ -83,18 +85,18 @@ public sealed class SchemaTests : StoreTests
             new Migration(Newest + 1, "CREATE TABLE good (id INTEGER PRIMARY KEY) STRICT"),
             new Migration(Newest + 2, "CREATE TABLE half (id INTEGER PRIMARY KEY) STRICT; INSERT INTO nowhere VALUES (1)"),
         ];
-        using SqliteConnection connection = _folder.Connect();
-        Assert.Throws<SqliteException>(() => Schema.Upgrade(connection, broken));
-        Assert.Equal(Newest + 1, Schema.VersionOf(connection));
+        using Sql connection = _folder.Options.OpenWriter();
+        Assert.Throws<StorageException>(() => (NodeSchema.Current with { Migrations = broken }).Upgrade(connection));
+        Assert.Equal(Newest + 1, connection.SchemaVersion);
         Assert.Equal(1, connection.Number("SELECT count(*) FROM sqlite_schema WHERE name = 'good'"));
         Assert.Equal(0, connection.Number("SELECT count(*) FROM sqlite_schema WHERE name = 'half'"));
-        Assert.False(connection.IsInTransaction());
+        Assert.False(connection.IsInTransaction);
     }
 
     [Fact]
     public void Open_NotADatabaseOfANode_SaysSo()
     {
-        SqliteStoreOptions missing = _folder.Options with { Path = _folder.PathOf("missing.db") };
+        DatabaseOptions missing = _folder.Options with { Path = _folder.PathOf("missing.db") };
         Assert.Contains(
             "cannot be opened",
             Assert.Throws<StorageException>(() => NodeDatabase.ReadIdentity(missing)).Message,
@@ -102,7 +104,7 @@ public sealed class SchemaTests : StoreTests
         );
         Assert.False(File.Exists(missing.Path));
 
-        SqliteStoreOptions text = _folder.Options with { Path = _folder.PathOf("text.db") };
+        DatabaseOptions text = _folder.Options with { Path = _folder.PathOf("text.db") };
         File.WriteAllText(text.Path, new string('x', 5000));
         Assert.Contains(
             "is not the database of a node",
@@ -110,7 +112,7 @@ public sealed class SchemaTests : StoreTests
             StringComparison.Ordinal
         );
 
-        SqliteStoreOptions foreign = _folder.Options with { Path = _folder.PathOf("foreign.db") };
+        DatabaseOptions foreign = _folder.Options with { Path = _folder.PathOf("foreign.db") };
         using (var other = new SqliteConnection($"Data Source={foreign.Path};Pooling=False"))
         {
             other.Open();
@@ -124,12 +126,22 @@ public sealed class SchemaTests : StoreTests
         );
     }
 
+    [Theory]
+    [InlineData("DROP TABLE free_slots")]
+    [InlineData("ALTER TABLE audit DROP COLUMN chain")]
+    public void Open_TableOrColumnOfTheAccountsIsGone_IsRefused(string edit)
+    {
+        _folder.Tamper(edit);
+
+        Assert.Equal(StorageFault.Unavailable, Assert.Throws<StorageException>(() => _folder.Open()).Fault);
+    }
+
     /// <summary>Operators run it on any SQLite database. It makes tables of statistics.</summary>
     [Fact]
     public async Task Write_AfterAnalyze_IsTaken()
     {
         _folder.Tamper("ANALYZE");
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         AccountId account = Samples.NewAccount();
 
         await store.AddAsync(account, Samples.Record(account));
@@ -150,7 +162,7 @@ public sealed class SchemaTests : StoreTests
     [Fact]
     public void Create_NewDatabase_IsItsOwnersAloneAndLeavesNothingBeside()
     {
-        SqliteStoreOptions fresh = _folder.Options with
+        DatabaseOptions fresh = _folder.Options with
         {
             Path = Path.Combine(Directory.CreateDirectory(_folder.PathOf("fresh")).FullName, "n.db"),
         };
@@ -173,9 +185,7 @@ public sealed class SchemaTests : StoreTests
     [InlineData("trusted_schema", "0")]
     public void OpenWriter_Connection_IsDurableAndLeavesNoTraces(string pragma, string expected)
     {
-        using SqliteConnection connection = SqliteConnections.OpenWriter(_folder.Options);
-        using SqliteCommand command = connection.CreateCommand();
-        command.CommandText = $"PRAGMA {pragma}";
-        Assert.Equal(expected, Convert.ToString(command.ExecuteScalar(), System.Globalization.CultureInfo.InvariantCulture));
+        using SqliteFile connection = SqliteFile.OpenWriter(_folder.Options);
+        Assert.Equal(expected, connection.ReadFirst($"SELECT CAST({pragma} AS TEXT) FROM pragma_{pragma}", found => found.Text(0)));
     }
 }

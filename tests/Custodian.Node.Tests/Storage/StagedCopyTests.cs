@@ -27,8 +27,8 @@ public sealed class StagedCopyTests : StoreTests
             aside = staged.Place(former, _folder.Time)!;
         }
 
-        await using SqliteAccountStore placed = _folder.Open();
-        await using SqliteAccountStore kept = _folder.Open(_folder.Options with { Path = aside });
+        await using NodeStore placed = _folder.Open();
+        await using NodeStore kept = _folder.Open(_folder.Options with { Path = aside });
         Assert.Empty((await placed.ReadAsync(_later)).Records);
         Assert.Single((await placed.ReadAsync(_account)).Records);
         Assert.Single((await kept.ReadAsync(_later)).Records);
@@ -40,7 +40,7 @@ public sealed class StagedCopyTests : StoreTests
         await FillAsync();
         byte[] backup = await File.ReadAllBytesAsync(_backup);
         StagedCopy.Take(_backup, _folder.Options.Path).UpgradeAndMark(_secrets, KeyList.Empty);
-        await using (SqliteAccountStore store = _folder.Open())
+        await using (NodeStore store = _folder.Open())
         {
             Assert.Single((await store.ReadAsync(_later)).Records);
         }
@@ -48,7 +48,7 @@ public sealed class StagedCopyTests : StoreTests
         using StagedCopy again = StagedCopy.Take(_backup, _folder.Options.Path);
         again.UpgradeAndMark(_secrets, KeyList.Empty);
         Place(again, _folder.Options.Path);
-        await using SqliteAccountStore placed = _folder.Open();
+        await using NodeStore placed = _folder.Open();
         Assert.Empty((await placed.ReadAsync(_later)).Records);
         Assert.Equal(backup, await File.ReadAllBytesAsync(_backup));
     }
@@ -58,7 +58,7 @@ public sealed class StagedCopyTests : StoreTests
     public async Task Hold_NodeServes_IsRefusedAndChangesNothing()
     {
         await FillAsync();
-        await using SqliteAccountStore serving = _folder.Open();
+        await using NodeStore serving = _folder.Open();
 
         Assert.Null(FormerDatabase.TryHold(_folder.Options.Path));
 
@@ -71,7 +71,7 @@ public sealed class StagedCopyTests : StoreTests
     public async Task Hold_NodeStartsMeanwhile_DoesNotOpenTheDatabaseUntilTheBackupIsInItsPlace()
     {
         await FillAsync();
-        SqliteStoreOptions impatient = _folder.Options with { BusyTimeout = TimeSpan.Zero };
+        DatabaseOptions impatient = _folder.Options with { BusyTimeout = TimeSpan.Zero };
         using StagedCopy staged = StagedCopy.Take(_backup, _folder.Options.Path);
         staged.UpgradeAndMark(_secrets, KeyList.Empty);
         using FormerDatabase former = FormerDatabase.TryHold(_folder.Options.Path)!;
@@ -80,7 +80,7 @@ public sealed class StagedCopyTests : StoreTests
         Assert.Contains("held by another process", refused.Message, StringComparison.Ordinal);
 
         staged.Place(former, _folder.Time);
-        await using SqliteAccountStore placed = _folder.Open(impatient);
+        await using NodeStore placed = _folder.Open(impatient);
         await placed.AddAsync(_account, Samples.Record(_account, 2));
         former.Dispose();
         Assert.Equal(2, (await placed.ReadAsync(_account)).Records.Length);
@@ -105,7 +105,7 @@ public sealed class StagedCopyTests : StoreTests
     {
         await FillAsync();
         byte[] log;
-        await using (SqliteAccountStore store = _folder.Open())
+        await using (NodeStore store = _folder.Open())
         {
             await store.AddAsync(_later, Samples.Record(_later, 2));
             log = await File.ReadAllBytesAsync(_folder.CopyAsAfterACrash().Path + "-wal");
@@ -135,19 +135,19 @@ public sealed class StagedCopyTests : StoreTests
     public async Task Take_CopyMadeWithoutTheBackupCommand_IsMarkedAllTheSame()
     {
         await FillAsync();
-        SqliteStoreOptions raw;
-        await using (SqliteAccountStore store = _folder.Open())
+        DatabaseOptions raw;
+        await using (NodeStore store = _folder.Open())
         {
             await store.AddAsync(_later, Samples.Record(_later, 2));
             raw = _folder.CopyAsAfterACrash();
         }
 
-        SqliteStoreOptions fresh = _folder.Options with { Path = _folder.PathOf("fresh.db") };
+        DatabaseOptions fresh = _folder.Options with { Path = _folder.PathOf("fresh.db") };
         using StagedCopy staged = StagedCopy.Take(raw.Path, fresh.Path);
         staged.UpgradeAndMark(_secrets, KeyList.Empty);
         Assert.Null(Place(staged, fresh.Path));
-        await using SqliteAccountStore placed = _folder.Open(fresh);
-        Assert.True(placed.AwaitsAcceptance);
+        await using NodeStore placed = _folder.Open(fresh);
+        Assert.True(placed.Restore.AwaitsAcceptance);
         Assert.Equal(2, (await placed.ReadAsync(_later)).Records.Length);
     }
 
@@ -176,7 +176,7 @@ public sealed class StagedCopyTests : StoreTests
         NodeId peer = NodeId.Parse("node-b.example");
         var peers = new LogPeers(Count: 1, AnswersNeeded: 1);
         Checkpoint held;
-        await using (SqliteAccountStore store = _folder.Open())
+        await using (NodeStore store = _folder.Open())
         {
             AccountId other = Samples.NewAccount();
             await store.AddAsync(_account, Samples.Record(_account, maxAttempts: 10));
@@ -189,7 +189,7 @@ public sealed class StagedCopyTests : StoreTests
         }
 
         _folder.Tamper(edit);
-        await using (SqliteAccountStore damaged = _folder.Open())
+        await using (NodeStore damaged = _folder.Open())
         {
             using var log = new OwnLog(damaged, peers, TimeProvider.System);
             await Assert.ThrowsAsync<StorageException>(() => log.HearAsync(peer, held, CancellationToken.None));
@@ -202,23 +202,23 @@ public sealed class StagedCopyTests : StoreTests
         _folder.Options = _folder.Options with { Path = _folder.PathOf("restored.db") };
         for (int start = 0; start < 2; start++)
         {
-            await using SqliteAccountStore store = _folder.Open();
-            Assert.Equal(start == 0, store.AwaitsAcceptance);
-            await store.AcceptRestorationAsync(CancellationToken.None);
+            await using NodeStore store = _folder.Open();
+            Assert.Equal(start == 0, store.Restore.AwaitsAcceptance);
+            await store.Restore.AcceptAsync(CancellationToken.None);
             using var log = new OwnLog(store, peers, TimeProvider.System);
             Assert.False(await log.HearAsync(peer, held, CancellationToken.None));
             Assert.True(log.IsWhole);
             Assert.Equal(1u, (await store.ReadAsync(_account)).Records[0].AttemptsRemaining);
             await store.AddAsync(_later, Samples.Record(_later, (ulong)start + 1));
             AuditTree tree = await log.GrowAsync(CancellationToken.None);
-            Assert.Equal(await store.ReadNewestEntryAsync(CancellationToken.None), tree.Size);
+            Assert.Equal(await store.Database.ReadAsync(store.Log.ReadNewest, CancellationToken.None), tree.Size);
         }
     }
 
     [Fact]
     public async Task TakeLogAsItStands_MostEntriesMissing_HidesNoLaterFinding()
     {
-        await using (SqliteAccountStore store = _folder.Open())
+        await using (NodeStore store = _folder.Open())
         {
             await store.AddAsync(_account, Samples.Record(_account));
             await store.AddAsync(_later, Samples.Record(_later));
@@ -243,18 +243,18 @@ public sealed class StagedCopyTests : StoreTests
     public async Task Take_CopyOfANodeThatAwaitsAcceptance_LeavesWhatWasStoredMeanwhileOneAttempt()
     {
         await FillAsync();
-        SqliteStoreOptions waiting = _folder.Options with { Path = _backup };
-        await using (SqliteAccountStore store = _folder.Open(waiting))
+        DatabaseOptions waiting = _folder.Options with { Path = _backup };
+        await using (NodeStore store = _folder.Open(waiting))
         {
-            Assert.True(store.AwaitsAcceptance);
+            Assert.True(store.Restore.AwaitsAcceptance);
             await store.AddAsync(_later, Samples.Record(_later));
         }
 
         using StagedCopy staged = StagedCopy.Take(waiting.Path, _folder.Options.Path);
         staged.UpgradeAndMark(_secrets, KeyList.Empty);
         Place(staged, _folder.Options.Path);
-        await using SqliteAccountStore placed = _folder.Open();
-        Assert.True(placed.AwaitsAcceptance);
+        await using NodeStore placed = _folder.Open();
+        Assert.True(placed.Restore.AwaitsAcceptance);
         Assert.Equal(1u, (await placed.ReadAsync(_later)).Records[0].AttemptsRemaining);
     }
 
@@ -285,7 +285,7 @@ public sealed class StagedCopyTests : StoreTests
 
     private async Task AssertHoldsTheBackupAsync()
     {
-        await using SqliteAccountStore placed = _folder.Open();
+        await using NodeStore placed = _folder.Open();
         Assert.Empty((await placed.ReadAsync(_later)).Records);
         Assert.Single((await placed.ReadAsync(_account)).Records);
     }
@@ -293,9 +293,9 @@ public sealed class StagedCopyTests : StoreTests
     /// <summary>Stores one account before the backup and one after it.</summary>
     private async Task FillAsync()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await store.AddAsync(_account, Samples.Record(_account));
-        await store.BackupAsync(_backup, CancellationToken.None);
+        await store.BackupAsync(_backup);
         await store.AddAsync(_later, Samples.Record(_later));
     }
 }

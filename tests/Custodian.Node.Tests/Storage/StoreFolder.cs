@@ -36,7 +36,7 @@ internal sealed class StoreFolder : IDisposable
         NodeDatabase.Create(Options, new NodeIdentity(Node, new byte[] { 1, 2, 3 }, 1_790_000_000_000));
     }
 
-    internal SqliteStoreOptions Options { get; set; }
+    internal DatabaseOptions Options { get; set; }
 
     internal SteppedTime Time { get; } = new();
 
@@ -47,26 +47,23 @@ internal sealed class StoreFolder : IDisposable
 
     internal NodeSecrets Secrets() => NodeSecrets.Adopt(Pinned.Copy(_keys));
 
-    internal SqliteAccountStore Open(SqliteStoreOptions? options = null, ILogger? logger = null)
+    internal NodeStore Open(DatabaseOptions? options = null, ILogger? logger = null)
     {
-        Metrics = new StoreMetrics(_metering.GetRequiredService<IMeterFactory>());
+        Metrics = new StoreMetrics(_metering.GetRequiredService<IMeterFactory>().Create(NodeMeter.Name));
         options ??= Options;
-        return SqliteAccountStore.Open(
-            options,
-            NodeDatabase.ReadIdentity(options),
-            Secrets(),
-            Metrics,
-            Time,
-            logger ?? NullLogger.Instance
-        );
+        NodeId node = NodeDatabase.ReadIdentity(options).Node;
+        return NodeStore
+            .OpenAsync(options, node, Secrets(), KeyList.Empty, Metrics, Time, logger ?? NullLogger.Instance)
+            .GetAwaiter()
+            .GetResult();
     }
 
     /// <summary>Opens a node's database as the node does. The HSM opens the node's secrets.</summary>
-    internal static Task<SqliteAccountStore> OpenAsync(SqliteStoreOptions options, IHsm hsm)
+    internal static Task<NodeStore> OpenAsync(DatabaseOptions options, IHsm hsm)
     {
         using ServiceProvider metering = new ServiceCollection().AddMetrics().BuildServiceProvider();
-        var metrics = new StoreMetrics(metering.GetRequiredService<IMeterFactory>());
-        return SqliteAccountStore.OpenAsync(options, hsm, metrics, TimeProvider.System, NullLogger<SqliteAccountStore>.Instance);
+        var metrics = new StoreMetrics(metering.GetRequiredService<IMeterFactory>().Create(NodeMeter.Name));
+        return NodeStore.OpenAsync(options, hsm, metrics, TimeProvider.System, NullLogger<NodeStore>.Instance);
     }
 
     /// <summary>Opens another connection to the database, as another program would.</summary>
@@ -121,7 +118,7 @@ internal sealed class StoreFolder : IDisposable
     }
 
     /// <summary>Copies the files to a new folder, as a crash at this moment would leave them. The shared memory is left out.</summary>
-    internal SqliteStoreOptions CopyAsAfterACrash()
+    internal DatabaseOptions CopyAsAfterACrash()
     {
         string copy = Directory.CreateDirectory(Path.Combine(_root, Path.GetRandomFileName())).FullName;
         string path = Path.Combine(copy, "custodian.db");

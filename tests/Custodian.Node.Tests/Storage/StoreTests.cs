@@ -7,9 +7,9 @@ public abstract class StoreTests : IDisposable
     private protected readonly AccountId _account = Samples.NewAccount();
 
     /// <summary>Opens the store and fills its audit log with this many entries.</summary>
-    private protected async Task<SqliteAccountStore> FilledAsync(int entries)
+    private protected async Task<NodeStore> FilledAsync(int entries)
     {
-        SqliteAccountStore store = _folder.Open();
+        NodeStore store = _folder.Open();
         await store.AddAsync(_account, Samples.Record(_account));
         await store.FillLogAsync(_account, entries - 1);
         return store;

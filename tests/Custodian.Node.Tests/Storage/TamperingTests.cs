@@ -71,7 +71,7 @@ public sealed class TamperingTests : StoreTests
     {
         await FillAsync();
         Assert.InRange(_folder.Tamper(edit), 1, 9);
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await AssertTamperedAsync(store, _victim);
         await AssertServedAsync(store, _bystander, _records.Bystander);
         Assert.Equal(2, _folder.Metrics.TamperedCount);
@@ -90,7 +90,7 @@ public sealed class TamperingTests : StoreTests
     {
         await FillAsync();
         Assert.All(edits, edit => Assert.Equal(2, _folder.Tamper(edit)));
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await AssertTamperedAsync(store, _victim);
         await AssertTamperedAsync(store, _other);
         await AssertServedAsync(store, _bystander, _records.Bystander);
@@ -107,7 +107,7 @@ public sealed class TamperingTests : StoreTests
         await ChargeAsync(_victim, _records.Victim.Id);
         Array.ForEach(tables, PutVictimBack);
 
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await AssertTamperedAsync(store, _victim);
         await AssertServedAsync(store, _bystander, _records.Bystander);
         string named = Convert.ToHexStringLower(store.RowOf(_victim).Span[..8]);
@@ -125,7 +125,7 @@ public sealed class TamperingTests : StoreTests
     public async Task Decide_PutBackUnderARunningStoreWithItsEntryHidden_GivesNoAttemptBack(string hide)
     {
         await FillAsync();
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         KeepVictim("records");
         KeepVictim("accounts");
         await store.EvaluateAsync(_victim, _records.Victim.Id);
@@ -150,7 +150,7 @@ public sealed class TamperingTests : StoreTests
         PutVictimBack("records");
         PutVictimBack("accounts");
 
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await store.ReadAsync(_victim);
         List<AuditRow> log = await store.ReadAuditAsync();
         Assert.False(log[^1].IsAuthentic);
@@ -170,7 +170,7 @@ public sealed class TamperingTests : StoreTests
     {
         await FillAsync();
         Assert.Equal(1, _folder.Tamper(edit));
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         List<AuditRow> log = await store.ReadAuditAsync();
         Assert.Equal(expected, log.Where(r => !r.IsAuthentic).Select(r => (int)r.Id));
     }
@@ -186,7 +186,7 @@ public sealed class TamperingTests : StoreTests
     public async Task Decide_TablesChangedWhileServing_WritesNothingUntilTheyAreAsMade(string edit, string undo)
     {
         await FillAsync();
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await store.EvaluateAsync(_victim, _records.Victim.Id);
         _folder.Tamper(edit);
         StorageException refused = await Assert.ThrowsAsync<StorageException>(() => store.EvaluateAsync(_victim, _records.Victim.Id));
@@ -199,10 +199,11 @@ public sealed class TamperingTests : StoreTests
     public async Task AnyCall_OpenedWithOtherSecrets_FindsNoAccount()
     {
         await FillAsync();
-        await using SqliteAccountStore store = SqliteAccountStore.Open(
+        await using NodeStore store = await NodeStore.OpenAsync(
             _folder.Options,
-            NodeDatabase.ReadIdentity(_folder.Options),
+            StoreFolder.Node,
             NodeSecrets.Draw(),
+            KeyList.Empty,
             _folder.Metrics,
             _folder.Time,
             NullLogger.Instance
@@ -222,7 +223,7 @@ public sealed class TamperingTests : StoreTests
     {
         await FillAsync();
         Assert.Equal(1, _folder.Tamper(edit));
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         for (int i = 0; i < 3; i++)
         {
             (AccountId next, StoredRecord record) = await store.AddNewAsync();
@@ -237,7 +238,7 @@ public sealed class TamperingTests : StoreTests
     /// <summary>Stores accounts 1, 2 and 3 with records 1, 2 and 3 in slots 1, 2 and 3, and charges each once.</summary>
     private async Task FillAsync()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await store.AddAsync(_victim, _records.Victim);
         await store.AddAsync(_other, _records.Other);
         await store.AddAsync(_bystander, _records.Bystander);
@@ -254,11 +255,11 @@ public sealed class TamperingTests : StoreTests
 
     private async Task ChargeAsync(AccountId account, RecordId record)
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await store.EvaluateAsync(account, record);
     }
 
-    private static async Task AssertTamperedAsync(SqliteAccountStore store, AccountId account)
+    private static async Task AssertTamperedAsync(NodeStore store, AccountId account)
     {
         StorageException read = await Assert.ThrowsAsync<StorageException>(() => store.ReadAsync(account));
         StorageException decided = await Assert.ThrowsAsync<StorageException>(() =>
@@ -268,7 +269,7 @@ public sealed class TamperingTests : StoreTests
         Assert.False(read.IsTransient);
     }
 
-    private static async Task AssertServedAsync(SqliteAccountStore store, AccountId account, StoredRecord record)
+    private static async Task AssertServedAsync(NodeStore store, AccountId account, StoredRecord record)
     {
         Assert.NotNull((await store.EvaluateAsync(account, record.Id)).Answer);
         Assert.Equal(2u, Assert.Single((await store.ReadAsync(account)).Records).AttemptsUsed);

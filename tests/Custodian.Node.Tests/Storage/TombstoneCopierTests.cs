@@ -9,7 +9,7 @@ namespace Custodian.Node.Tests.Storage;
 public sealed class TombstoneCopierTests : StoreTests
 {
     private readonly AccountId[] _accounts = [.. Enumerable.Range(0, 4).Select(_ => Samples.NewAccount())];
-    private readonly SqliteStoreOptions _backup;
+    private readonly DatabaseOptions _backup;
 
     public TombstoneCopierTests() => _backup = _folder.Options with { Path = _folder.PathOf("backup.db") };
 
@@ -28,7 +28,7 @@ public sealed class TombstoneCopierTests : StoreTests
     public async Task Copy_OneAccountOfTheCopyIsTampered_DestroysTheOthers()
     {
         await DestroyAfterABackupAsync();
-        SqliteStoreOptions former = _folder.Options;
+        DatabaseOptions former = _folder.Options;
         _folder.Options = _backup;
         _folder.Tamper("UPDATE accounts SET mac = zeroblob(32) WHERE id = 1");
         _folder.Options = former;
@@ -65,13 +65,13 @@ public sealed class TombstoneCopierTests : StoreTests
 
     private async Task DestroyAfterABackupAsync()
     {
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         foreach (AccountId account in _accounts)
         {
             await store.AddAsync(account, Samples.Record(account));
         }
 
-        await store.BackupAsync(_backup.Path, CancellationToken.None);
+        await store.BackupAsync(_backup.Path);
         foreach (AccountId account in _accounts)
         {
             await store.DecideAsync(account, DeleteRule.DecideForOperator, CancellationToken.None);
@@ -82,14 +82,14 @@ public sealed class TombstoneCopierTests : StoreTests
     {
         using NodeSecrets secrets = _folder.Secrets();
         using FormerDatabase former = FormerDatabase.TryHold(_folder.Options.Path)!;
-        await using SqliteAccountStore copy = _folder.Open(_backup);
+        await using NodeStore copy = _folder.Open(_backup);
         return await TombstoneCopier.CopyAsync(former, secrets, copy, CancellationToken.None);
     }
 
     private async Task<int> LiveInBackupAsync(IEnumerable<AccountId> accounts)
     {
         int live = 0;
-        await using SqliteAccountStore copy = _folder.Open(_backup);
+        await using NodeStore copy = _folder.Open(_backup);
         foreach (AccountId account in accounts)
         {
             live += (await copy.ReadAsync(account)).Records.Length;

@@ -128,7 +128,7 @@ public sealed class VerificationTests : StoreTests
         _folder.Tamper(
             $"ATTACH '{kept}' AS kept; CREATE TABLE kept.records AS SELECT * FROM main.records; CREATE TABLE kept.accounts AS SELECT * FROM main.accounts"
         );
-        await using (SqliteAccountStore store = _folder.Open())
+        await using (NodeStore store = _folder.Open())
         {
             await store.EvaluateAsync(_victim, _record.Id);
             await store.EvaluateAsync(_other, _otherRecord.Id);
@@ -148,7 +148,7 @@ public sealed class VerificationTests : StoreTests
     public async Task Verify_WhileTheNodeWrites_FindsNothing()
     {
         await FillAsync();
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         using var stop = new CancellationTokenSource();
         Task writing = WriteUntilAsync(store, stop.Token);
         for (int i = 0; i < 5; i++)
@@ -208,7 +208,7 @@ public sealed class VerificationTests : StoreTests
         AccountId third = Samples.NewAccount();
         StoredRecord destroyed = Samples.Record(third, sealedSize: 700);
         StoredRecord bystander = Samples.Record(third, 2);
-        await using SqliteAccountStore store = _folder.Open();
+        await using NodeStore store = _folder.Open();
         await store.AddAsync(_victim, _record);
         await store.AddAsync(_other, _otherRecord);
         await store.AddAsync(third, bystander);
@@ -220,7 +220,7 @@ public sealed class VerificationTests : StoreTests
         await store.AppendAuditAsync(_other, AuditKind.ShownToOperator, CancellationToken.None);
     }
 
-    private static async Task WriteUntilAsync(SqliteAccountStore store, CancellationToken stop)
+    private static async Task WriteUntilAsync(NodeStore store, CancellationToken stop)
     {
         while (!stop.IsCancellationRequested)
         {

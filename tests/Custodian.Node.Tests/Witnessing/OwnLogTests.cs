@@ -12,7 +12,7 @@ public sealed class OwnLogTests : StoreTests
     public async Task Grow_DamagedLog_IsReadAgainOnlyAfterAPause()
     {
         var peers = new LogPeers(Count: 0, AnswersNeeded: 0);
-        await using SqliteAccountStore store = await FilledAsync(300);
+        await using NodeStore store = await FilledAsync(300);
         using (var before = new OwnLog(store, peers, _clock))
         {
             Assert.True(await before.TryKeepAsync(await before.GrowAsync(CancellationToken.None), "a note", CancellationToken.None));

@@ -22,7 +22,7 @@ public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
     private readonly CancellationTokenSource _stop = new();
     private LoggerFactory _loggers = null!;
     private SealedNode _node = null!;
-    private SqliteAccountStore _peersStore = null!;
+    private NodeStore _peersStore = null!;
     private Witness _witness = null!;
     private OwnLog _log = null!;
     private CheckpointLoop _checkpoints = null!;
@@ -67,10 +67,12 @@ public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
         await _node.RotateAuditAsync();
         await StartAsync();
 
-        await UntilAsync(async () => (await _node.Store.ReadAuditKeysAsync(CancellationToken.None)).GetValueOrDefault(Peer) == 2);
+        await UntilAsync(async () =>
+            (await _node.Store.Database.ReadAsync(WitnessTables.ReadAuditKeys, CancellationToken.None)).GetValueOrDefault(Peer) == 2
+        );
         AssertSignedByBoth(await HeldAsync());
         await _node.AddAsync();
-        long size = await _node.Store.ReadNewestEntryAsync(CancellationToken.None);
+        long size = await _node.Store.Database.ReadAsync(_node.Store.Log.ReadNewest, CancellationToken.None);
         await UntilAsync(async () => (await HeldAsync()).Text.Contains($"\n{size}\n", StringComparison.Ordinal));
         AssertSignedByBoth(await HeldAsync());
     }
@@ -127,9 +129,9 @@ public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
     {
         await _node.AddAsync();
         Checkpoint before = await SignOneAsync();
-        long epoch = await _node.Store.ReadEpochAsync(long.MaxValue, CancellationToken.None);
-        await _node.Store.MarkBehindAsync(epoch, CancellationToken.None);
-        Assert.True(_node.Store.AwaitsAcceptance);
+        long epoch = await _node.Store.Database.ReadAsync(sql => _node.Store.Log.ReadEpoch(sql, long.MaxValue), CancellationToken.None);
+        await _node.Store.Restore.MarkBehindAsync(epoch, CancellationToken.None);
+        Assert.True(_node.Store.Restore.AwaitsAcceptance);
         int offers = 0;
         _lie = name =>
         {
@@ -144,7 +146,7 @@ public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
         Assert.Equal(0, offers);
         Assert.Equal(before.Text, _checkpoints.Newest!.Checkpoint.Text);
 
-        await _node.Store.AcceptRestorationAsync(CancellationToken.None);
+        await _node.Store.Restore.AcceptAsync(CancellationToken.None);
         await UntilAsync(() => Task.FromResult(offers > 0));
         await UntilAsync(() => Task.FromResult(_checkpoints.Newest.Checkpoint.Origin != before.Origin));
     }
@@ -203,7 +205,7 @@ public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
         SignedTree newest = _checkpoints.Newest! with { SignedAt = cosigned.SignedAt };
 
         Assert.Same(newest, _cosignatures.Best(newest));
-        Assert.Equal(cosigned.Note.ToString(), _cosignatures.OfPublic(_peersStore.WitnessKey.Name)?.ToString());
+        Assert.Equal(cosigned.Note.ToString(), _cosignatures.OfPublic(_peersStore.Signing.WitnessKey.Name)?.ToString());
     }
 
     /// <summary>Has the node sign its log, and stops it.</summary>
@@ -249,7 +251,7 @@ public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
         _checkpoints = new CheckpointLoop(_node.Store, _log, signer, _clock, _loggers.CreateLogger<CheckpointLoop>()).Started();
         _client = new WitnessClient(new Uri("https://node-b.example/witness/"), new Line(this), Patience.Limit);
         _loop = new WitnessLoop(
-            new AskedWitness(Peer.Value, isPublic ? null : Peer, _client, () => [_peersStore.WitnessKey])
+            new AskedWitness(Peer.Value, isPublic ? null : Peer, _client, () => [_peersStore.Signing.WitnessKey])
             {
                 Interval = isPublic ? settings.PublicInterval : TimeSpan.Zero,
             },
@@ -272,7 +274,9 @@ public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
 
     private async Task<SignedNote> HeldAsync()
     {
-        string held = (await _peersStore.ReadWitnessedAsync(SealedNode.Node, CancellationToken.None))!;
+        string held = (
+            await _peersStore.Database.ReadAsync(sql => WitnessTables.ReadCheckpoint(sql, SealedNode.Node), CancellationToken.None)
+        )!;
         Assert.True(SignedNote.TryParse(Encoding.UTF8.GetBytes(held), out SignedNote? note));
         return note;
     }

@@ -14,7 +14,7 @@ public sealed class WitnessTests : StoreTests
     private readonly TestClock _clock = new();
     private readonly TestLog _lines = new();
     private readonly LoggerFactory _loggers;
-    private readonly SqliteAccountStore _store;
+    private readonly NodeStore _store;
     private readonly Witness _witness;
 
     public WitnessTests()
@@ -39,7 +39,7 @@ public sealed class WitnessTests : StoreTests
             NoteSignature line = NoteSignature.Parse(reply.Text.TrimEnd('\n'))!;
             Assert.Equal(
                 _clock.GetUtcNow().ToUnixTimeSeconds(),
-                _store.WitnessKey.CosignedAt(new SignedNote(_log.Checkpoint().Text, [line]))
+                _store.Signing.WitnessKey.CosignedAt(new SignedNote(_log.Checkpoint().Text, [line]))
             );
             Assert.Equal(_log.Checkpoint().Text, await HeldAsync());
             old = size;
@@ -97,7 +97,7 @@ public sealed class WitnessTests : StoreTests
 
         Assert.Equal(held, await HeldAsync());
         Assert.Equal(1, _folder.Number("SELECT count(*) FROM witnessed_logs"));
-        Assert.Empty(await _store.ReadForksAsync(CancellationToken.None));
+        Assert.Empty(await _store.Database.ReadAsync(WitnessTables.ReadForks, CancellationToken.None));
     }
 
     [Fact]
@@ -110,7 +110,7 @@ public sealed class WitnessTests : StoreTests
         Assert.Equal((409, "9\n"), StatusOf(await AddAsync(_log.Request(9))));
         Assert.Equal((409, "9\n"), StatusOf(await AddAsync(_log.Request(0))));
 
-        LogFork fork = Assert.Single(await _store.ReadForksAsync(CancellationToken.None));
+        LogFork fork = Assert.Single(await _store.Database.ReadAsync(WitnessTables.ReadForks, CancellationToken.None));
         Assert.Equal((_log.Node, Text(one.ToString()), _log.Checkpoint().Text), (fork.Node, Text(fork.One), Text(fork.Other)));
         Assert.Contains("forked its audit log or was restored", Assert.Single(_lines.TakeWarnings()), StringComparison.Ordinal);
         Assert.Equal(one.Text, await HeldAsync());
@@ -273,5 +273,6 @@ public sealed class WitnessTests : StoreTests
 
     private Task<WitnessReply> NewestAsync(byte[] body) => _witness.NewestAsync(body, CancellationToken.None);
 
-    private async Task<string> HeldAsync() => Text((await _store.ReadWitnessedAsync(_log.Node, CancellationToken.None))!);
+    private async Task<string> HeldAsync() =>
+        Text((await _store.Database.ReadAsync(sql => WitnessTables.ReadCheckpoint(sql, _log.Node), CancellationToken.None))!);
 }

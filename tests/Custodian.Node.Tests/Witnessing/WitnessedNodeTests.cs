@@ -108,7 +108,11 @@ public sealed class WitnessedNodeTests : IDisposable
     {
         using var node = new TestNode { Witnesses = Of(answers: 1) };
         await node.InitializeAsync();
-        await node.Store.KeepSafeCheckpointAsync(CosignedAt(node.Clock.GetUtcNow()), CancellationToken.None);
+        await node.Store.Database.WriteAsync(
+            sql => LogTable.WriteSafe(sql, CosignedAt(node.Clock.GetUtcNow())),
+            WriteTurn.Patient,
+            CancellationToken.None
+        );
         TimeSpan age = TimeSpan.Zero;
         for (int minute = 1; minute <= 6; minute++)
         {

@@ -1,10 +1,10 @@
+using Custodian.Server.Data;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Service.Host;
 using Custodian.Vault.Service.Rules;
 using Custodian.Vault.Service.Store;
 using Custodian.Vault.Tests.Service;
 using Custodian.Vault.Transport;
-using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using static Custodian.Vault.Protocol.Wire.GrantEventKind;
 
@@ -112,9 +112,9 @@ public sealed class EndedGrantTests() : ServedVaultTests("quota:account_mib=20")
         await _anna.DeleteAsync();
         await TidyAfterAsync(2 * EndedGrantTable.KeepTime);
 
-        using SqliteConnection connection = _folder.OpenDatabase();
+        using Sql connection = _folder.OpenSql();
         IEnumerable<int> events = VaultLogTable
-            .ReadEntries(connection, from: 1, count: 100)
+            .Instance.ReadEntries(connection, from: 1, count: 100)
             .Select(bytes => VaultLogEntry.TryParse(bytes, out VaultLogEntry? entry) ? (int)entry.Event : 0);
         Assert.Equal([13, 6, 6, 1, 3, 4, 8], events);
         Assert.Equal(Enumerable.Range(1, 13), Enum.GetValues<VaultEvent>().Select(each => (int)each));

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Custodian.EndToEnd.Tests.Harness;
-using Custodian.Server.Data.Sqlite;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Service.Rules;
 using Custodian.Vault.Service.Store;
@@ -140,7 +139,7 @@ public sealed class AccountRemovalTests : ServedVaultTests
     private async Task BeginRemovalAsync()
     {
         VaultStore store = _vault.Runtime.Store;
-        await store.WriteAsync(
+        await store.Database.WriteAsync(
             connection =>
             {
                 AccountHead head = AccountTable.Find(connection, store.Rows.Of(_anna.Person.Account));
@@ -152,17 +151,17 @@ public sealed class AccountRemovalTests : ServedVaultTests
     }
 
     private Task<bool> EditAsync(string sql) =>
-        _vault.Runtime.Store.WriteAsync(
+        _vault.Runtime.Store.Database.WriteAsync(
             connection =>
             {
-                connection.Run(sql);
+                connection.Execute(sql);
                 return true;
             },
             CancellationToken.None
         );
 
     private Task<long> CountAsync() =>
-        _vault.Runtime.Store.ReadAsync(
+        _vault.Runtime.Store.Database.ReadAsync(
             connection => Tables.Sum(table => connection.Number($"SELECT count(*) FROM {table}")),
             CancellationToken.None
         );

@@ -120,7 +120,7 @@ public sealed class BusyWriterTests() : ServedVaultTests("limits:account_writes_
     }
 
     private async Task EditAsync(string sql, long number = Many) =>
-        await _vault.Runtime.Store.WriteAsync(
+        await _vault.Runtime.Store.Database.WriteAsync(
             connection =>
             {
                 connection.Run(sql, number);
@@ -153,11 +153,11 @@ public sealed class BusyWriterTests() : ServedVaultTests("limits:account_writes_
         }
 
         Task WatchAsync(delegate_progress? count) =>
-            _vault.Runtime.Store.WriteAsync(
+            _vault.Runtime.Store.Database.WriteAsync(
                 connection =>
                 {
-                    raw.sqlite3_progress_handler(connection.Handle, instructions: 1, count, v: null);
-                    raw.sqlite3_commit_hook(connection.Handle, count is null ? null : Commit, v: null);
+                    raw.sqlite3_progress_handler(((SqliteFile)connection).Handle, instructions: 1, count, v: null);
+                    raw.sqlite3_commit_hook(((SqliteFile)connection).Handle, count is null ? null : Commit, v: null);
                     return true;
                 },
                 CancellationToken.None

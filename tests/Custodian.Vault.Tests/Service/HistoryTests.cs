@@ -66,7 +66,7 @@ public sealed class HistoryTests
         }
 
         Task ReadAsync() => bank.ReadAsync(passport.Attribute, signed: bank.SignRead(grant, 7, clock.GetUtcNow()));
-        Task<long> CountAsync() => vault.Runtime.Store.ReadNewestEntryAsync(CancellationToken.None);
+        Task<long> CountAsync() => vault.Runtime.Store.Database.ReadAsync(vault.Runtime.Store.Log.ReadNewest, CancellationToken.None);
     }
 
     /// <summary>Without a log that the owner can check, the vault refuses reads by others. Owners still read their own data.</summary>

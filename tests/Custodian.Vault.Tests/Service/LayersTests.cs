@@ -23,4 +23,17 @@ public sealed class LayersTests
 
     [Fact]
     public void Vault_References_NeitherHsmNorCustodyRules() => Layers.AssertKnowsNoCustody(typeof(VaultRuntime).Assembly);
+
+    [Fact]
+    public void Driver_InTheVault_IsNotNamed() =>
+        Layers.AssertUsedOnlyIn(typeof(VaultRuntime).Assembly, ["Microsoft.Data.Sqlite", "SQLitePCL"]);
+
+    [Fact]
+    public void DatabaseFile_InTheVault_IsKnownOnlyToBackupAndVerify() =>
+        Layers.AssertUsedOnlyIn(
+            typeof(VaultRuntime).Assembly,
+            ["Custodian.Server.Data.Sqlite"],
+            "Custodian.Vault.Service.Backup",
+            "Custodian.Vault.Service.Verify"
+        );
 }

@@ -1,9 +1,8 @@
-using Custodian.Server.Data.Sqlite;
+using Custodian.Server.Data;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Service.Calls;
 using Custodian.Vault.Service.Rules;
 using Custodian.Vault.Service.Store;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Vault.Tests.Service;
 
@@ -98,18 +97,17 @@ public sealed class QuotaTests() : ServedVaultTests("quota:account_mib=20")
     public async Task Versions_MoreThanOneChangeCanName_AreRefused()
     {
         Stored passport = await _anna.PutAsync(RandomNumberGenerator.GetBytes(100));
-        await _vault.Runtime.Store.WriteAsync(
+        await _vault.Runtime.Store.Database.WriteAsync(
             connection =>
             {
-                using var copy = new Statement(
-                    connection,
+                connection.Run(
                     """
                     WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?1)
                     INSERT INTO versions (account, attribute, version, counter, bytes, size, content, file, manifest, card, key)
                     SELECT account, attribute, version + i, counter, 1, 1, content, 'copy ' || i, manifest, card, key FROM versions, n
-                    """
+                    """,
+                    ChangeLength.MostVersions - 2L
                 );
-                copy.Run(ChangeLength.MostVersions - 2L);
                 return true;
             },
             CancellationToken.None
@@ -129,7 +127,7 @@ public sealed class QuotaTests() : ServedVaultTests("quota:account_mib=20")
         var item = new PutItem(passport.Attribute, 1, manifest, passport.Manifest.Card, default, passport.Manifest.Content);
         VaultChange change = _anna.Next() with { Put = [item] };
         VaultStore store = _vault.Runtime.Store;
-        await store.WriteAsync(
+        await store.Database.WriteAsync(
             connection =>
             {
                 AccountHead head = AccountTable.Find(connection, store.Rows.Of(_anna.Person.Account));
@@ -165,7 +163,7 @@ public sealed class QuotaTests() : ServedVaultTests("quota:account_mib=20")
         VaultStore store = _vault.Runtime.Store;
         string file = store.Contents.PathOf("forgotten");
         await File.WriteAllTextAsync(file, "a content");
-        long listed = await store.WriteAsync(
+        long listed = await store.Database.WriteAsync(
             connection =>
             {
                 UploadTable.Remove(connection, "forgotten");
@@ -179,9 +177,9 @@ public sealed class QuotaTests() : ServedVaultTests("quota:account_mib=20")
 
         Assert.Equal(1, listed);
         Assert.False(File.Exists(file));
-        Assert.Equal(0, await store.ReadAsync(Listed, CancellationToken.None));
+        Assert.Equal(0, await store.Database.ReadAsync(Listed, CancellationToken.None));
 
-        static long Listed(SqliteConnection connection) => connection.Number("SELECT count(*) FROM removals");
+        static long Listed(Sql connection) => connection.Number("SELECT count(*) FROM removals");
     }
 
     [Fact]

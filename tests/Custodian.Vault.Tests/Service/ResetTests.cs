@@ -135,7 +135,7 @@ public sealed class ResetTests : ServedVaultTests
     {
         VaultStore store = _vault.Runtime.Store;
         byte[] row = store.Rows.Of(_anna.Person.Account);
-        AccountHead head = await store.ReadAsync(connection => AccountTable.Find(connection, row), CancellationToken.None);
+        AccountHead head = await store.Database.ReadAsync(connection => AccountTable.Find(connection, row), CancellationToken.None);
         string keys = _anew.Person.Keys.Sign(_anew.Person.Signing);
         VaultChange change = _anew.Next() with { Keys = ObjectHash.Of(keys) };
         string signed = change.Sign(_anew.Person.Signing);
@@ -151,10 +151,10 @@ public sealed class ResetTests : ServedVaultTests
         await _anna.ApplyAsync(_anna.Next());
 
         Task ApplyAsync(long nowMs) =>
-            store.WriteAsync(
+            store.Database.WriteAsync(
                 connection =>
                 {
-                    using var writer = new ChangeWriter(
+                    var writer = new ChangeWriter(
                         connection,
                         store,
                         new GrantEventWriter(connection, new HashSet<UInt128>()),

@@ -67,7 +67,7 @@ internal sealed class ServedVault : IAsyncDisposable
     /// <summary>Waits until a checkpoint covers all entries that the log has now.</summary>
     internal async Task WaitForCheckpointAsync()
     {
-        long newest = await _runtime.Store.ReadNewestEntryAsync(CancellationToken.None);
+        long newest = await _runtime.Store.Database.ReadAsync(_runtime.Store.Log.ReadNewest, CancellationToken.None);
         await Eventually.HoldsAsync(() => Services.GetRequiredService<CheckpointLoop>().Newest?.Checkpoint.Size >= newest);
     }
 

@@ -208,7 +208,7 @@ public sealed class SilentCallerTests() : ServedVaultTests("limits:account_calls
 
             held.AddRange(Hold("trudy"));
             await Eventually.HoldsAsync(() => Volatile.Read(ref running) >= 6);
-            Assert.True(await store.ReadAsync(_ => true, CancellationToken.None).WaitAsync(Patience.Limit));
+            Assert.True(await store.Database.ReadAsync(_ => true, CancellationToken.None).WaitAsync(Patience.Limit));
         }
         finally
         {

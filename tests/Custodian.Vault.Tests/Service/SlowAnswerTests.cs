@@ -65,7 +65,7 @@ public sealed class SlowAnswerTests() : ServedVaultTests("limits:account_calls=1
             Task.Factory.StartNew(Block, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default).Unwrap();
 
         Task<bool> Block() =>
-            _vault.Runtime.Store.ReadAsync(
+            _vault.Runtime.Store.Database.ReadAsync(
                 _ =>
                 {
                     Interlocked.Increment(ref busy);

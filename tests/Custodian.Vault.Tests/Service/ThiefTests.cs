@@ -1,7 +1,7 @@
+using Custodian.Server.Data.Sqlite;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Service.Rules;
 using Custodian.Vault.Service.Store;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Vault.Tests.Service;
 
@@ -91,7 +91,7 @@ public sealed class ThiefTests : ServedVaultTests
     {
         VaultStore store = _vault.Runtime.Store;
         byte[] row = store.Rows.Of(_anna.Person.Account);
-        AccountHead head = await store.ReadAsync(connection => AccountTable.Find(connection, row), CancellationToken.None);
+        AccountHead head = await store.Database.ReadAsync(connection => AccountTable.Find(connection, row), CancellationToken.None);
         ObjectHash missing = Person.Hash("not sent");
         var item = new PutItem(_passport.Attribute, 1, missing, missing, missing, missing);
         VaultChange change = _thief.Next() with { Put = [item] };
@@ -100,9 +100,10 @@ public sealed class ThiefTests : ServedVaultTests
 
         VaultFormatException Refused(VaultChange forged)
         {
-            using var closed = new SqliteConnection();
+            // It has no tables, so reading anything would fail.
+            using var empty = SqliteFile.Open(":memory:");
             var nothing = new ReceivedChangeObjects(new Dictionary<ObjectHash, byte[]>(), []);
-            var contents = new StoredContents(closed, head, head.Signing, forged, nothing);
+            var contents = new StoredContents(empty, head, head.Signing, forged, nothing);
             string signed = forged.Sign(_thief.Person.Signing);
             return Assert.Throws<VaultFormatException>(() => ChangeRule.Check(signed, _anna.Person.Account, contents));
         }

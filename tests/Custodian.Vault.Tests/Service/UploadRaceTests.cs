@@ -1,4 +1,3 @@
-using Custodian.Server.Data.Sqlite;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Service.Calls;
 using Custodian.Vault.Service.Store;
@@ -78,7 +77,7 @@ public sealed class UploadRaceTests : ServedVaultTests
     }
 
     private Task<StoredUpload?> FindAsync(Device device, byte[] content) =>
-        Store.ReadAsync(
+        Store.Database.ReadAsync(
             connection => UploadTable.Find(connection, Store.Rows.Of(device.Person.Account), ObjectHash.Of(content)),
             CancellationToken.None
         );
@@ -100,7 +99,7 @@ public sealed class UploadRaceTests : ServedVaultTests
         private async Task<ulong> ArriveAsync(long sent)
         {
             await test._folder.WaitForUploadAsync(sent);
-            UploadStart? start = await test.Store.ReadAsync(
+            UploadStart? start = await test.Store.Database.ReadAsync(
                 connection => connection.ReadFirst("SELECT hash, size FROM uploads", found => new UploadStart
                     {
                         VaultId = Person.Vault.Value,

@@ -1,4 +1,3 @@
-using Custodian.Server.Data.Sqlite;
 using Custodian.Vault.Protocol.Wire;
 using Grpc.Core;
 
@@ -137,7 +136,7 @@ public sealed class UploadTests() : ServedVaultTests("quota:version_mib=4", "quo
             await call.RequestStream.WriteAsync(Device.StartOf(_content));
             string uploads = Path.Combine(_folder.Data, "uploads");
             await Eventually.HoldsAsync(() => Directory.GetFiles(uploads).Length == 1);
-            await _vault.Runtime.Store.WriteAsync(
+            await _vault.Runtime.Store.Database.WriteAsync(
                 connection =>
                 {
                     connection.Run("DELETE FROM uploads");

@@ -2,6 +2,7 @@ using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Custodian.EndToEnd.Tests.Harness;
+using Custodian.Server.Data;
 using Custodian.Server.Data.Sqlite;
 using Custodian.Server.Settings;
 using Custodian.Vault.Service.Commands;
@@ -56,20 +57,23 @@ internal sealed class VaultFolder : IDisposable
     /// <summary>Edits the database, also while the vault serves.</summary>
     internal void Edit(string sql)
     {
-        using SqliteConnection connection = OpenDatabase();
-        connection.Run(sql);
+        using Sql connection = OpenSql();
+        connection.Execute(sql);
     }
 
     /// <summary>Drops what later schemas have added to the database. The vault must not be serving.</summary>
     internal void GoBackTo(int schema)
     {
-        IEnumerable<string> added = VaultSchema.Migrations[schema..].SelectMany(step => step.Sql.Split('\n'));
+        IEnumerable<string> added = VaultSchema.Migrations[schema..].SelectMany(step => step.Script.Split('\n'));
         IEnumerable<string[]> made = added.Select(line => line.Split(' ')).Where(words => words is ["CREATE", "TABLE" or "INDEX", ..]);
         Edit(string.Concat(made.Reverse().Select(words => $"DROP {words[1]} {words[2]};")) + $"PRAGMA user_version = {schema}");
     }
 
     /// <summary>Opens the database from outside. The connection waits patiently for the vault's locks.</summary>
-    internal SqliteConnection OpenDatabase() => Database.Open(System.IO.Path.Combine(Data, "vault.db"));
+    internal SqliteConnection OpenDatabase() => EndToEnd.Tests.Harness.Database.Open(System.IO.Path.Combine(Data, "vault.db"));
+
+    /// <summary>The same, for the vault's own table functions.</summary>
+    internal Sql OpenSql() => SqliteFile.Open(System.IO.Path.Combine(Data, "vault.db"), Patience.Limit);
 
     /// <summary>Deletes the database, and restores a backup. The vault must not be serving.</summary>
     internal async Task RestoreAsync(string backup)

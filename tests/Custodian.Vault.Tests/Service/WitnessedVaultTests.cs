@@ -51,7 +51,7 @@ public sealed class WitnessedVaultTests : IDisposable
         await Eventually.HoldsAsync(() => Volatile.Read(ref asked) >= 4);
 
         await anna.PutAsync(Encoding.UTF8.GetBytes("two"));
-        Assert.False(vault.Runtime.Store.AwaitsAcceptance);
+        Assert.False(vault.Runtime.Store.Restore.AwaitsAcceptance);
     }
 
     /// <summary>A backup is marked as one. So the vault notices a backup that somebody copied into place without the command.</summary>
@@ -74,12 +74,12 @@ public sealed class WitnessedVaultTests : IDisposable
         var laptop = new Device(again.ClientFor("anna"), new Person("anna"));
         Assert.Equal("STORAGE_UNAVAILABLE", await Device.RefusalOf(() => laptop.ReadAsync(passport.Attribute)));
         Assert.Equal(2, await _folder.RunAsync("restore", "--accept", "yes"));
-        string words = (await again.Runtime.Store.ReadRestorationAsync(CancellationToken.None))!.Words;
+        string words = (await again.Runtime.Store.Restore.ReadAsync(CancellationToken.None))!.Words;
         Assert.Equal(0, await _folder.RunAsync("restore", "--accept", words));
         Assert.Equal(3, await _folder.RunAsync("restore", "--accept", words));
 
         // The server reads this regularly. The test reads it at once instead of waiting.
-        Restoration? accepted = await again.Runtime.Store.ReadRestorationAsync(CancellationToken.None);
+        Restoration? accepted = await again.Runtime.Store.Restore.ReadAsync(CancellationToken.None);
         Assert.False(accepted!.AwaitsAcceptance);
         Assert.Equal(passport.Ciphertext, (await laptop.ReadAsync(passport.Attribute)).Content);
     }

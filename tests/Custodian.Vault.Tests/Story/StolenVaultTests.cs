@@ -1,9 +1,8 @@
 using System.Buffers.Text;
 using System.Text.RegularExpressions;
-using Custodian.Server.Data.Sqlite;
+using Custodian.Server.Data;
 using Custodian.Vault.Tests.Client;
 using Custodian.Vault.Tests.Service;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Vault.Tests.Story;
 
@@ -57,7 +56,7 @@ public sealed partial class StolenVaultTests : IDisposable
     /// <summary>Every value of every table.</summary>
     private List<byte[]> ReadDatabase()
     {
-        using SqliteConnection connection = _folder.OpenDatabase();
+        using Sql connection = _folder.OpenSql();
         List<(string Table, string Column)> columns = connection.ReadAll(
             "SELECT t.name, c.name FROM sqlite_master AS t JOIN pragma_table_info(t.name) AS c WHERE t.type = 'table'",
             found => (found.Text(0), found.Text(1))

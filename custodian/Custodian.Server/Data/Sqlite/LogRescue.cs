@@ -1,16 +1,14 @@
-using SQLitePCL;
-
 namespace Custodian.Server.Data.Sqlite;
 
 /// <summary>
 /// Copies the readable entries of a log to a new table. SQLite cannot write to a table whose last page is lost, nor delete such a table.
 /// The backup still has everything as it was.
 /// </summary>
-/// <param name="connection">A copy that nobody else uses.</param>
+/// <param name="sql">A copy that nobody else uses.</param>
 /// <param name="table">The table of the log. Its key is <c>id</c>.</param>
 /// <param name="condition">Selects entries whose values have the right types. It looks at every column, so SQLite checks whole
 /// entries.</param>
-internal sealed class LogRescue(SqliteConnection connection, string table, string condition)
+internal sealed class LogRescue(Sql sql, string table, string condition)
 {
     /// <summary>So many keys are tried one by one. After them, the steps grow.</summary>
     private const long SingleSteps = 1 << 16;
@@ -19,11 +17,11 @@ internal sealed class LogRescue(SqliteConnection connection, string table, strin
     private const long LongestStretch = 1L << 27;
 
     /// <summary>Replaces the table.</summary>
-    /// <exception cref="SqliteException">The copy cannot be written. Nothing was changed.</exception>
+    /// <exception cref="StorageException">The copy cannot be written. Nothing was changed.</exception>
     internal void Run() => Replace(FindReadable());
 
     /// <summary>Replaces the table by an empty one.</summary>
-    /// <exception cref="SqliteException">The copy cannot be written. Nothing was changed.</exception>
+    /// <exception cref="StorageException">The copy cannot be written. Nothing was changed.</exception>
     internal void Clear() => Replace([]);
 
     /// <param name="ranges">The entries to keep. They were found before, because SQLite refuses to write in a transaction that has met a
@@ -32,11 +30,11 @@ internal sealed class LogRescue(SqliteConnection connection, string table, strin
     {
         try
         {
-            connection.InTransaction(() => Copy(ranges));
+            sql.InTransaction(() => Copy(ranges));
         }
         finally
         {
-            connection.Run("PRAGMA writable_schema = RESET");
+            sql.Execute("PRAGMA writable_schema = RESET");
         }
 
         FreePages();
@@ -57,24 +55,24 @@ internal sealed class LogRescue(SqliteConnection connection, string table, strin
 
     private void Copy(List<(long From, long Count)> ranges)
     {
-        List<string> definitions = connection.ReadAll(
+        List<string> definitions = sql.ReadAll(
             "SELECT sql FROM sqlite_schema WHERE tbl_name = ?1 AND type IN ('table', 'index') ORDER BY type DESC",
             row => row.Text(0),
             table
         );
-        connection.Run($"CREATE TABLE rescued {definitions[0][definitions[0].IndexOf('(', StringComparison.Ordinal)..]}");
+        sql.Execute($"CREATE TABLE rescued {definitions[0][definitions[0].IndexOf('(', StringComparison.Ordinal)..]}");
         foreach ((long from, long count) in ranges)
         {
             // The limit keeps SQLite from looking at the damage behind the range.
             string readable = $"SELECT * FROM {table} NOT INDEXED WHERE id >= ?1 ORDER BY id LIMIT ?2";
-            connection.Run($"INSERT INTO rescued SELECT * FROM ({readable}) WHERE {condition}", from, count);
+            sql.Run($"INSERT INTO rescued SELECT * FROM ({readable}) WHERE {condition}", from, count);
         }
 
-        connection.Run("PRAGMA writable_schema = ON");
-        connection.Run("DELETE FROM sqlite_schema WHERE tbl_name = ?1", table);
-        connection.Run("UPDATE sqlite_schema SET name = ?1, tbl_name = ?1, sql = ?2 WHERE name = 'rescued'", table, definitions[0]);
-        connection.Run("PRAGMA writable_schema = RESET");
-        definitions[1..].ForEach(index => connection.Run(index));
+        sql.Execute("PRAGMA writable_schema = ON");
+        sql.Run("DELETE FROM sqlite_schema WHERE tbl_name = ?1", table);
+        sql.Run("UPDATE sqlite_schema SET name = ?1, tbl_name = ?1, sql = ?2 WHERE name = 'rescued'", table, definitions[0]);
+        sql.Execute("PRAGMA writable_schema = RESET");
+        definitions[1..].ForEach(index => sql.Execute(index));
     }
 
     /// <summary>The first readable entry with this key or a higher one; null if there is none.</summary>
@@ -98,7 +96,7 @@ internal sealed class LogRescue(SqliteConnection connection, string table, strin
     {
         long? next = null;
         bool isReadable = IsReadable(() =>
-            connection.ForEach(
+            sql.ForEach(
                 $"SELECT id, {condition} FROM {table} NOT INDEXED WHERE id >= ?1 ORDER BY id LIMIT 1",
                 row => next = row.Number(0),
                 from
@@ -112,10 +110,10 @@ internal sealed class LogRescue(SqliteConnection connection, string table, strin
     private (long Last, long Count) CountUntilDamage(long from)
     {
         (long last, long count) = (from, 0);
-        using var entries = new Statement(connection, $"SELECT id, {condition} FROM {table} NOT INDEXED WHERE id >= ?1 ORDER BY id");
+
         IsReadable(() =>
         {
-            using Statement.Rows found = entries.Query(from);
+            using Rows found = sql.Query($"SELECT id, {condition} FROM {table} NOT INDEXED WHERE id >= ?1 ORDER BY id", from);
             while (found.Read() && (count == 0 || found.Number(0) > last))
             {
                 (last, count) = (found.Number(0), count + 1);
@@ -132,10 +130,10 @@ internal sealed class LogRescue(SqliteConnection connection, string table, strin
     {
         try
         {
-            connection.Run("PRAGMA temp_store = FILE");
-            connection.Run("VACUUM");
+            sql.Execute("PRAGMA temp_store = FILE");
+            sql.Execute("VACUUM");
         }
-        catch (SqliteException)
+        catch (StorageException)
         {
             // The log is mended all the same.
         }
@@ -148,7 +146,7 @@ internal sealed class LogRescue(SqliteConnection connection, string table, strin
             read();
             return true;
         }
-        catch (SqliteException lost) when (lost.SqliteErrorCode == raw.SQLITE_CORRUPT)
+        catch (StorageException lost) when (lost.Driver is { IsDamage: true })
         {
             return false;
         }

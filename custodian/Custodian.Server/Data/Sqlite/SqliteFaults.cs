@@ -1,3 +1,4 @@
+using Microsoft.Data.Sqlite;
 using SQLitePCL;
 
 namespace Custodian.Server.Data.Sqlite;
@@ -7,19 +8,13 @@ internal static class SqliteFaults
 {
     /// <summary>Translates the failure. The message has the result code and the path, but no data of a row.</summary>
     internal static StorageException Translate(SqliteException failure, string path) =>
-        new(failure.SqliteErrorCode == raw.SQLITE_FULL ? StorageFault.Full : StorageFault.Unavailable, Describe(failure, path), failure);
-
-    /// <summary>Translates the failures of a damaged file, and returns any other unchanged.</summary>
-    internal static Exception ForCaller(Exception failure, string path) =>
-        failure switch
+        new(failure.SqliteErrorCode == raw.SQLITE_FULL ? StorageFault.Full : StorageFault.Unavailable, Describe(failure, path), failure)
         {
-            SqliteException sqlite => Translate(sqlite, path),
-            InvalidCastException => new StorageException(
-                StorageFault.Unavailable,
-                $"the database {path} is damaged: {failure.Message}; the command 'verify' shows where",
-                failure
-            ),
-            _ => failure,
+            Driver = new DriverFailure(failure.SqliteExtendedErrorCode, failure.Message)
+            {
+                IsDamage = failure.SqliteErrorCode == raw.SQLITE_CORRUPT,
+                IsHeld = failure.SqliteErrorCode is raw.SQLITE_BUSY or raw.SQLITE_LOCKED,
+            },
         };
 
     private static string Describe(SqliteException failure, string path) =>

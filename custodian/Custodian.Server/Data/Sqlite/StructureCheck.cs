@@ -9,13 +9,12 @@ internal static class StructureCheck
 
     /// <param name="damaged">Gets each kind of damage that SQLite describes, 100 at most.</param>
     /// <param name="unused">Gets a text about pages that hold nothing, if there are any.</param>
-    /// <exception cref="SqliteException">SQLite cannot go on. The damage up to there was reported.</exception>
-    internal static void Run(SqliteConnection connection, Action<string> damaged, Action<string> unused)
+    /// <exception cref="StorageException">SQLite cannot go on. The damage up to there was reported.</exception>
+    internal static void Run(Sql sql, Action<string> damaged, Action<string> unused)
     {
         // SQLite reports each unused page before it checks the rows. The limit leaves room for damage behind all of them.
-        long limit = connection.Number("PRAGMA page_count") + MostDamage;
-        using var check = new Statement(connection, string.Create(CultureInfo.InvariantCulture, $"PRAGMA integrity_check({limit})"));
-        using Statement.Rows found = check.Query();
+        long limit = sql.Number("PRAGMA page_count") + MostDamage;
+        using Rows found = sql.Query(string.Create(CultureInfo.InvariantCulture, $"PRAGMA integrity_check({limit})"));
         (int damages, long pages) = (0, 0);
         while (damages < MostDamage && found.Read())
         {

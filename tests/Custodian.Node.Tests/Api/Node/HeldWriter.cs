@@ -8,14 +8,14 @@ internal sealed class HeldWriter : IDisposable
     private readonly ManualResetEventSlim _gate = new();
 
     /// <summary>Also puts one call into the queue.</summary>
-    internal static async Task<HeldWriter> FillAsync(SqliteAccountStore store)
+    internal static async Task<HeldWriter> FillAsync(NodeStore store)
     {
         HeldWriter held = await HoldAsync(store);
         _ = store.DecideAsync(Samples.NewAccount(), _ => Keep(), CancellationToken.None);
         return held;
     }
 
-    internal static async Task<HeldWriter> HoldAsync(SqliteAccountStore store)
+    internal static async Task<HeldWriter> HoldAsync(NodeStore store)
     {
         var held = new HeldWriter();
         var taken = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

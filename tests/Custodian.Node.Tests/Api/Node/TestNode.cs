@@ -1,4 +1,5 @@
 using System.Collections.Frozen;
+using System.Diagnostics.Metrics;
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Authentication;
@@ -62,7 +63,7 @@ public sealed class TestNode : IAsyncLifetime, IDisposable
 
     internal CuedHsm Hsm { get; private set; } = null!;
 
-    internal SqliteAccountStore Store { get; private set; } = null!;
+    internal NodeStore Store { get; private set; } = null!;
 
     /// <summary>How its users call it, unless a test says otherwise.</summary>
     internal Carrier Carrier { get; init; }
@@ -97,11 +98,11 @@ public sealed class TestNode : IAsyncLifetime, IDisposable
     {
         await _token.CreateKeysAsync();
         Hsm = new CuedHsm(await Pkcs11Hsm.OpenAsync(_token.Options(sessions: 4), CancellationToken.None));
-        SqliteStoreOptions options = Patient.Store(DatabaseFile) with { MaxPageCount = MaxPages, QueueLength = StoreQueue };
+        DatabaseOptions options = Patient.Store(DatabaseFile) with { MaxPageCount = MaxPages, QueueLength = StoreQueue };
         await NodeDatabase.CreateAsync(options, ClientRecord.Node, Hsm, Clock);
         Hsm.SignFailure = SignFailure;
         _app = Build(options);
-        Store = (SqliteAccountStore)_app.Services.GetRequiredService<IAccountStore>();
+        Store = _app.Services.GetRequiredService<NodeStore>();
         await _app.StartAsync();
         foreach (Carrier carrier in Enum.GetValues<Carrier>())
         {
@@ -135,7 +136,7 @@ public sealed class TestNode : IAsyncLifetime, IDisposable
         Directory.Delete(_folder, recursive: true);
     }
 
-    private WebApplication Build(SqliteStoreOptions options)
+    private WebApplication Build(DatabaseOptions options)
     {
         WebApplicationBuilder builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders().AddProvider(Log).SetMinimumLevel(LogLevel.Debug);
@@ -149,20 +150,20 @@ public sealed class TestNode : IAsyncLifetime, IDisposable
         builder.Services.AddSingleton<TimeProvider>(Clock);
         builder.Services.AddSingleton<AccessCheck>(Access.CheckAsync);
         builder.Services.AddSingleton<IHsm>(Hsm);
-        builder.Services.AddSingleton<IAccountStore>(services =>
-            SqliteAccountStore
+        builder.Services.AddSingleton<NodeStore>(services =>
+            NodeStore
                 .OpenAsync(
                     options,
                     Hsm,
-                    new StoreMetrics(services.GetRequiredService<System.Diagnostics.Metrics.IMeterFactory>()),
+                    new StoreMetrics(services.GetRequiredService<IMeterFactory>().Create(NodeMeter.Name)),
                     Clock,
-                    NullLogger<SqliteAccountStore>.Instance
+                    NullLogger<NodeStore>.Instance
                 )
                 .GetAwaiter()
                 .GetResult()
         );
-        builder.Services.AddSingleton(services => (INodeStore)services.GetRequiredService<IAccountStore>());
-        builder.Services.AddSingleton<IWitnessedStore>(services => services.GetRequiredService<INodeStore>());
+
+        builder.Services.AddSingleton<ServerStore>(services => services.GetRequiredService<NodeStore>());
         SetId[] sets = [ClientRecord.Set, SetId.Parse("acme-test")];
         builder.Services.AddSingleton(Limits);
         builder.Services.AddSingleton(new WebOrigins([Origin]));

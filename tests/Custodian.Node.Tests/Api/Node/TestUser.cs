@@ -98,7 +98,7 @@ internal sealed class TestUser(TestNode node, GrpcChannel channel, string subjec
     internal async Task<IReadOnlyList<AuditKind>> AuditedAsync()
     {
         List<AuditKind> kinds = [];
-        await foreach (AuditRow row in node.Store.ReadAuditAsync(0, node.Store.RowOf(Account), CancellationToken.None))
+        await foreach (AuditRow row in node.Store.Log.ReadAsync(node.Store.Database, 0, node.Store.RowOf(Account), CancellationToken.None))
         {
             kinds.Add(row.Entry!.Event.Kind);
         }

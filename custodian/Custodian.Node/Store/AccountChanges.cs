@@ -1,0 +1,58 @@
+namespace Custodian.Node.Store;
+
+/// <summary>
+/// Runs rules on accounts, in the writer's transaction. Notices rows and entries that were put back while this process ran. Only the
+/// writer's thread may use it, except for <see cref="Load"/>.
+/// </summary>
+internal sealed class AccountChanges(NodeId node, NodeSecrets secrets, TimeProvider time)
+{
+    private const int BodyCacheBytes = 16 * 1024 * 1024;
+    private const int RememberedAccounts = 65_536;
+
+    private readonly BodyCache _bodies = new(BodyCacheBytes);
+    private readonly AuditMemory _memory = new(RememberedAccounts);
+
+    /// <inheritdoc cref="AccountReader.Load"/>
+    internal LoadedAccount Load(Sql sql, byte[] row) => new AccountReader(sql, secrets, _bodies).Load(row);
+
+    /// <summary>Checks that the audit log still ends where this process last committed.</summary>
+    /// <exception cref="StorageException"><see cref="StorageFault.Tampered"/>.</exception>
+    internal void CheckTail(Sql sql)
+    {
+        if (_memory.Tail is { } tail && !AuditTable.Contains(sql, tail))
+        {
+            throw new StorageException(StorageFault.Tampered, "the end of the audit log was cut off or put back while the node ran");
+        }
+    }
+
+    /// <summary>Has the rule decide, and writes its change.</summary>
+    internal Written<Decision<T>> Decide<T>(Sql sql, byte[] row, Func<Account, Decision<T>> rule)
+        where T : class
+    {
+        LoadedAccount loaded = Load(sql, row);
+        if (_memory.IsPutBack(row, loaded.Newest.Id))
+        {
+            throw new StorageException(
+                StorageFault.Tampered,
+                "the account is older than this process left it: its rows and entries were put back"
+            );
+        }
+
+        Decision<T> decision = rule(loaded.Account);
+        if (decision.Change is not { } change)
+        {
+            return new(decision, decision.SaysDestroyed ? WriteEffect.DestroyedBefore : WriteEffect.None);
+        }
+
+        WrittenChange written = new AccountWriter(sql, node, secrets, time).Write(loaded, change);
+
+        // A rule can say that a record is destroyed and still change something else. Its answer must wait for an erasure, too.
+        return new(decision, written.Destroyed || decision.SaysDestroyed ? WriteEffect.Destroyed : WriteEffect.Changed)
+        {
+            Committed = () => _memory.Note(row, written.Entry),
+        };
+    }
+
+    /// <summary>Forgets all entries, because the node goes on from an older database.</summary>
+    internal void Forget() => _memory.Clear();
+}

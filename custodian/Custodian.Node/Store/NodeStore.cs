@@ -1,0 +1,250 @@
+using Custodian.Core.Rules;
+using Custodian.Server.Log;
+using Custodian.Server.Restore;
+
+namespace Custodian.Node.Store;
+
+/// <summary>
+/// A node's open database, with the secrets that authenticate it. A rule runs inside the transaction that writes its result, and the result
+/// is durable before the call returns. Thread-safe.
+/// </summary>
+/// <remarks>The MACs show if a row was edited, exchanged, removed or put back, alone or with others of its account, as long as a newer
+/// audit entry of the account exists. They cannot show that a whole older database was put back.</remarks>
+internal sealed class NodeStore : ServerStore
+{
+    private readonly NodeSecrets _secrets;
+    private readonly AccountChanges _accounts;
+    private readonly NodeRestore _steps;
+    private readonly RefusedAccounts _refused;
+    private readonly StoreMetrics _metrics;
+    private readonly ILogger _logger;
+    private bool _wasMarked;
+
+    private NodeStore(
+        DatabaseOptions options,
+        NodeId node,
+        NodeSecrets secrets,
+        KeyList first,
+        StoreMetrics metrics,
+        TimeProvider time,
+        ILogger logger
+    )
+    {
+        (Node, _secrets, _metrics, Time, _logger) = (node, secrets, metrics, time, logger);
+        (Log, Signing) = (new AuditTable(secrets), new SigningKeys(node, secrets));
+        _accounts = new AccountChanges(node, secrets, time);
+        _steps = new NodeRestore(node, secrets, time) { Forget = _accounts.Forget };
+        bool isAwaited = false;
+
+        // A node's rows have MACs, so a trigger would be the only way to undo a charge.
+        var checks = new WriteChecks(NodeSchema.Current.RefuseChanged, _accounts.CheckTail);
+        Database = new Database(options, Prepare, checks, metrics, logger);
+        Restore = new RestoreSequence(Database, _steps, isAwaited, LimitWhileServingAsync);
+        _refused = new RefusedAccounts(Database, time, logger);
+
+        void Prepare(Sql sql)
+        {
+            if (options.Migrate)
+            {
+                NodeSchema.Upgrade(sql, secrets, first, time);
+            }
+
+            NodeSchema.RequireUsable(sql);
+            _wasMarked = _steps.Resume(sql);
+            isAwaited = _steps.Read(sql) is { AwaitsAcceptance: true };
+        }
+    }
+
+    internal NodeId Node { get; }
+
+    internal override Database Database { get; }
+
+    internal override AuditTable Log { get; }
+
+    internal override RestoreSequence Restore { get; }
+
+    internal SigningKeys Signing { get; }
+
+    /// <summary>The clock of all times that the database records.</summary>
+    internal TimeProvider Time { get; }
+
+    /// <summary>
+    /// Opens a node's database, and has the HSM open its secrets. Upgrades the schema if <see cref="DatabaseOptions.Migrate"/> allows it.
+    /// Limits the records of a restored copy to one attempt.
+    /// </summary>
+    /// <exception cref="StorageException">There is no such database, it has a newer schema, its secrets are not this HSM's, or it cannot be
+    /// opened.</exception>
+    /// <exception cref="HsmException">The HSM failed.</exception>
+    internal static async Task<NodeStore> OpenAsync(
+        DatabaseOptions options,
+        IHsm hsm,
+        StoreMetrics metrics,
+        TimeProvider time,
+        ILogger<NodeStore> logger
+    )
+    {
+        NodeIdentity identity = NodeDatabase.ReadIdentity(options);
+
+        // This comes before the secrets are opened, so that an exception leaves none in memory.
+        KeyList first =
+            options.Migrate && NodeDatabase.SchemaOf(options) < NodeSchema.WithKeyList
+                ? KeyListRow.MakeFirst(await hsm.RefreshKeysAsync(), options)
+                : KeyList.Empty;
+        NodeSecrets secrets = await NodeDatabase.OpenSecretsAsync(options, identity, hsm);
+        return await OpenAsync(options, identity.Node, secrets, first, metrics, time, logger);
+    }
+
+    /// <summary>Opens the database with open secrets. The store disposes them, also if this fails.</summary>
+    /// <param name="first">The list of keys for a database of an older schema without such a list.</param>
+    /// <exception cref="StorageException">The database cannot be opened, or is of a newer schema.</exception>
+    internal static async Task<NodeStore> OpenAsync(
+        DatabaseOptions options,
+        NodeId node,
+        NodeSecrets secrets,
+        KeyList first,
+        StoreMetrics metrics,
+        TimeProvider time,
+        ILogger logger
+    )
+    {
+        NodeStore? store = null;
+        try
+        {
+            store = new NodeStore(options, node, secrets, first, metrics, time, logger);
+            if (store._wasMarked)
+            {
+                await store.LimitAtOpeningAsync().ConfigureAwait(false);
+            }
+
+            return store;
+        }
+        catch
+        {
+            if (store is not null)
+            {
+                await store.DisposeAsync().ConfigureAwait(false);
+            }
+
+            secrets.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>
+    /// The name of an account's row: HMAC(lookup key, account_id), 32 bytes. No other name of the account is stored, and the HSM binds
+    /// sealed parts to it.
+    /// </summary>
+    internal ReadOnlyMemory<byte> RowOf(AccountId account) => RowMacs.NameOf(_secrets, account);
+
+    /// <exception cref="StorageException">The account cannot be read, or its rows do not authenticate.</exception>
+    internal Task<Account> ReadAsync(AccountId account, CancellationToken waiting)
+    {
+        byte[] row = RowMacs.NameOf(_secrets, account);
+        return NoteIfTamperedAsync(row, Database.ReadAsync(sql => _accounts.Load(sql, row).Account, waiting));
+    }
+
+    /// <summary>
+    /// Loads the account inside the write transaction, calls <paramref name="decide"/>, and writes its change and audit entry. Returns when
+    /// that is durable. <paramref name="decide"/> may be called again. If the caller cancels after the transaction has begun, the decision
+    /// is still written.
+    /// </summary>
+    /// <exception cref="StorageException">Nothing was written. The fault is <see cref="StorageFault.Busy"/> if too many calls wait for the
+    /// writer.</exception>
+    internal Task<Decision<T>> DecideAsync<T>(AccountId account, Func<Account, Decision<T>> decide, CancellationToken waiting)
+        where T : class => DecideAsync(RowMacs.NameOf(_secrets, account), decide, WriteTurn.IfRoom, waiting);
+
+    /// <summary>The same for an account with this row name. It waits even if many calls wait already.</summary>
+    /// <exception cref="StorageException">Nothing was written.</exception>
+    internal Task<Decision<T>> DecidePatientlyAsync<T>(
+        ReadOnlyMemory<byte> row,
+        Func<Account, Decision<T>> decide,
+        CancellationToken waiting
+    )
+        where T : class => DecideAsync(row.ToArray(), decide, WriteTurn.Patient, waiting);
+
+    /// <summary>The keys that the node makes new data under. Null if the list is missing or does not authenticate.</summary>
+    /// <exception cref="StorageException">The database cannot be read.</exception>
+    internal Task<KeyList?> ReadKeyListAsync(CancellationToken waiting) =>
+        Database.ReadAsync(sql => KeyListRow.Read(sql, _secrets), waiting);
+
+    /// <summary>Changes the list of the node's keys. A crash leaves the former list or the new one.</summary>
+    /// <param name="change">Takes the present list, null as in <see cref="ReadKeyListAsync"/>, and returns the new one.</param>
+    /// <exception cref="StorageException">The list could not be written.</exception>
+    internal Task ChangeKeyListAsync(Func<KeyList?, KeyList> change, CancellationToken cancellation) =>
+        Database.WriteApartAsync(sql => KeyListRow.Write(sql, _secrets, change(KeyListRow.Read(sql, _secrets))), cancellation);
+
+    /// <summary>Counts what the database holds.</summary>
+    /// <exception cref="StorageException">The database cannot be read.</exception>
+    internal Task<StoreStatus> ReadStatusAsync(CancellationToken waiting) =>
+        Database.ScanAsync(sql => StatusQuery.Read(sql, _accounts, _steps, _metrics.TamperedCount), waiting);
+
+    /// <summary>Destroys an account whose rows do not authenticate: its key material and its records.</summary>
+    /// <param name="opens">Asks the HSM whether a sealed part belongs to the account.</param>
+    /// <param name="cancellation">Ends the search for its parts.</param>
+    /// <exception cref="StorageException">Nothing was changed, or the write-ahead log could not be erased.</exception>
+    internal async Task<Destruction> DestroyTamperedAsync(AccountId account, OpensPart opens, CancellationToken cancellation)
+    {
+        byte[] row = RowMacs.NameOf(_secrets, account);
+        Suspects suspects = await Database.ScanAsync(sql => new SuspectSearch(sql, _secrets, row).Run(), cancellation);
+        IReadOnlyList<SuspectPart> own = await suspects.FindOwnPartsAsync(opens, cancellation);
+
+        // The destruction deletes the record of a refusal, which may still be on its way into the database.
+        await _refused.WhenWrittenAsync();
+        (int records, int erased) = await Database.WriteApartAsync(
+            sql => new ForcedDestruction(sql, Node, _secrets, Time).Destroy(suspects, own),
+            CancellationToken.None
+        );
+        return new Destruction(records, erased, await Database.TryEraseAsync(CancellationToken.None));
+    }
+
+    /// <summary>Refuses new calls, answers the waiting ones, closes the database, and zeroes the node's secrets.</summary>
+    public override async ValueTask DisposeAsync()
+    {
+        await _refused.WhenWrittenAsync().ConfigureAwait(false);
+        await Database.DisposeAsync().ConfigureAwait(false);
+
+        // The last calls may have been refused, too.
+        await _refused.WhenWrittenAsync().ConfigureAwait(false);
+        _secrets.Dispose();
+    }
+
+    private Task<Decision<T>> DecideAsync<T>(byte[] row, Func<Account, Decision<T>> decide, WriteTurn turn, CancellationToken waiting)
+        where T : class => NoteIfTamperedAsync(row, Database.WriteAsync(sql => _accounts.Decide(sql, row, decide), turn, waiting));
+
+    /// <summary>Nobody else writes yet, so large pages may fill the writer's queue. A refused account was not asked for, and is not noted.</summary>
+    private async Task LimitAtOpeningAsync()
+    {
+        const long Page = 512;
+        (int accounts, int refused) = await NodeRestore.LimitAsync(Database, Page, Limit, CancellationToken.None).ConfigureAwait(false);
+        StoreLog.Restored(_logger, accounts, refused);
+
+        Task Limit(byte[] row) =>
+            Database.WriteAsync(sql => _accounts.Decide(sql, row, RestoreRule.Decide), WriteTurn.Patient, CancellationToken.None);
+    }
+
+    private async Task LimitWhileServingAsync(CancellationToken cancellation)
+    {
+        const long Page = 64;
+        (int accounts, _) = await NodeRestore.LimitAsync(
+            Database,
+            Page,
+            row => DecidePatientlyAsync(row, RestoreRule.Decide, cancellation),
+            cancellation
+        );
+        StoreLog.Behind(_logger, accounts);
+    }
+
+    private async Task<T> NoteIfTamperedAsync<T>(byte[] row, Task<T> outcome)
+    {
+        try
+        {
+            return await outcome.ConfigureAwait(false);
+        }
+        catch (StorageException failure) when (failure.Fault == StorageFault.Tampered)
+        {
+            _metrics.Tampered();
+            _refused.Note(row, failure.Message);
+            throw;
+        }
+    }
+}

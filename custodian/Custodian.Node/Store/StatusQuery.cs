@@ -1,0 +1,61 @@
+using Custodian.Protocol.Wire;
+using Custodian.Server.Restore;
+
+namespace Custodian.Node.Store;
+
+/// <summary>Counts what a node's database holds.</summary>
+internal static class StatusQuery
+{
+    /// <summary>How many refused accounts are checked again.</summary>
+    private const int MostRefused = 1000;
+
+    /// <summary>Needs a connection without a transaction. All counts show the same moment.</summary>
+    internal static StoreStatus Read(Sql sql, AccountChanges accounts, NodeRestore restore, long tamperedSeen)
+    {
+        List<RefusedAccount> refused = RefusedAccounts.Read(sql, MostRefused);
+        int still = refused.Count(account => IsRefused(sql, accounts, account.Row));
+        return sql.InSnapshot(_ =>
+        {
+            Restoration? restoration = restore.Read(sql);
+            return new StoreStatus(
+                sql.SchemaVersion,
+                sql.Number("SELECT count(*) FROM accounts"),
+                CountRecords(sql),
+                sql.Number("SELECT count(*) FROM audit"),
+                tamperedSeen,
+                refused,
+                still,
+                restoration,
+                restoration is null ? 0 : NodeRestore.CountLimited(sql),
+                sql.Size
+            );
+        });
+    }
+
+    private static bool IsRefused(Sql sql, AccountChanges accounts, byte[] row)
+    {
+        try
+        {
+            sql.InSnapshot(_ => accounts.Load(sql, row));
+            return false;
+        }
+        catch (StorageException failure) when (failure.Fault == StorageFault.Tampered)
+        {
+            return true;
+        }
+    }
+
+    private static Dictionary<RecordState, long> CountRecords(Sql sql)
+    {
+        Dictionary<RecordState, long> byState = new()
+        {
+            [RecordState.Pending] = 0,
+            [RecordState.Active] = 0,
+            [RecordState.Superseded] = 0,
+        };
+        sql.ForEach("SELECT state, count(*) FROM records WHERE state IN (1, 2, 3) GROUP BY state", found =>
+            byState[(RecordState)found.Number(0)] = found.Number(1)
+        );
+        return byState;
+    }
+}

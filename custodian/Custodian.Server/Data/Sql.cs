@@ -1,0 +1,177 @@
+using System.Collections.Immutable;
+
+namespace Custodian.Server.Data;
+
+/// <summary>
+/// A connection to a database, as table functions see it. A driver implements the abstract members. Use one thread at a time.
+/// </summary>
+/// <remarks>
+/// <para>Parameters are <c>?1</c>, <c>?2</c> and so on; each value is a <see cref="long"/>, a <see cref="string"/> or a byte array. The
+/// connection keeps each statement prepared under its text, so a value that varies belongs in a parameter.</para>
+/// <para>Every failure of the database is a <see cref="StorageException"/> with a <see cref="StorageException.Driver"/>.</para>
+/// </remarks>
+internal abstract class Sql : IDisposable
+{
+    /// <summary>The database's name in messages.</summary>
+    internal abstract string Name { get; }
+
+    /// <summary>The number of the last migration that the database has taken.</summary>
+    internal abstract int SchemaVersion { get; }
+
+    /// <summary>A number that changes whenever anybody changes a table's definition.</summary>
+    internal abstract long TablesStamp { get; }
+
+    /// <summary>The size of the database in bytes, without its write-ahead log.</summary>
+    internal abstract long Size { get; }
+
+    /// <summary>Whether a transaction is open. After some failures the database has rolled it back already.</summary>
+    internal abstract bool IsInTransaction { get; }
+
+    /// <summary>How many rows the last statement changed, and the key of the last row inserted.</summary>
+    protected abstract (long Count, long Key) Changes { get; }
+
+    /// <summary>Runs one statement and returns its rows.</summary>
+    internal abstract Rows Query(string text, params ReadOnlySpan<object> values);
+
+    /// <summary>Runs one or more statements without parameters, and does not keep them prepared.</summary>
+    internal abstract void Execute(string script);
+
+    /// <summary>Begins a transaction that writes. Waits for other processes that write.</summary>
+    internal abstract void BeginWrite();
+
+    /// <summary>Takes a migration and notes its number. Needs an open transaction.</summary>
+    internal abstract void Migrate(Migration step);
+
+    /// <summary>
+    /// Whether the tables, indexes, triggers and views are exactly those of the migrations. For example, an added trigger could undo every
+    /// charge inside the node's own transaction.
+    /// </summary>
+    internal abstract bool HasTablesOf(ImmutableArray<Migration> migrations);
+
+    /// <summary>Erases overwritten data from the write-ahead log. Returns false if a reader still needs it.</summary>
+    /// <param name="patience">How long to wait for readers. Meanwhile nobody can write.</param>
+    internal abstract bool TryErase(TimeSpan patience);
+
+    /// <summary>Tests whether the largest call could be written. A crash leaves the database unchanged, and so does a success.</summary>
+    internal abstract void Probe();
+
+    public abstract void Dispose();
+
+    /// <summary>Visits the rows one by one. If a damaged row ends this, the rows before it were visited.</summary>
+    internal void ForEach(string text, Action<Rows> visit, params ReadOnlySpan<object> values)
+    {
+        using Rows found = Query(text, values);
+        while (found.Read())
+        {
+            visit(found);
+        }
+    }
+
+    internal List<T> ReadAll<T>(string text, Func<Rows, T> read, params ReadOnlySpan<object> values)
+    {
+        List<T> all = [];
+        ForEach(text, found => all.Add(read(found)), values);
+        return all;
+    }
+
+    /// <summary>Reads the first row. Returns null if there is none.</summary>
+    internal T? ReadFirst<T>(string text, Func<Rows, T?> read, params ReadOnlySpan<object> values)
+        where T : class
+    {
+        using Rows found = Query(text, values);
+        return found.Read() ? read(found) : null;
+    }
+
+    /// <summary>Reads the number that a statement returns in its only row.</summary>
+    internal long Number(string text, params ReadOnlySpan<object> values)
+    {
+        using Rows found = Query(text, values);
+        found.Read();
+        return found.Number(0);
+    }
+
+    /// <summary>Whether the statement returns a row.</summary>
+    internal bool Finds(string text, params ReadOnlySpan<object> values)
+    {
+        using Rows found = Query(text, values);
+        return found.Read();
+    }
+
+    /// <summary>Runs a statement to its end.</summary>
+    internal void Run(string text, params ReadOnlySpan<object> values)
+    {
+        using Rows found = Query(text, values);
+        while (found.Read()) { }
+    }
+
+    /// <summary>Runs an INSERT, UPDATE or DELETE. Returns whether it changed a row.</summary>
+    internal bool TryWrite(string text, params ReadOnlySpan<object> values)
+    {
+        Run(text, values);
+        return Changes.Count > 0;
+    }
+
+    /// <summary>Runs a statement that must change exactly one row.</summary>
+    /// <returns>The key of the last row inserted.</returns>
+    /// <exception cref="StorageException">It changed no row or several. Then somebody has changed the tables.</exception>
+    internal long Write(string text, params ReadOnlySpan<object> values)
+    {
+        Run(text, values);
+        return Changes is (1, var key)
+            ? key
+            : throw new StorageException(StorageFault.Tampered, "a row is gone, or a trigger undoes writes");
+    }
+
+    /// <summary>Reads in one transaction, so that all data shows the same moment.</summary>
+    internal T InSnapshot<T>(Func<Sql, T> read)
+    {
+        Run("BEGIN");
+        try
+        {
+            return read(this);
+        }
+        finally
+        {
+            RollBackIfOpen();
+        }
+    }
+
+    /// <summary>Writes in one transaction. If <paramref name="write"/> throws, all of it is undone.</summary>
+    /// <exception cref="InvalidOperationException">A transaction is open already. It stays open.</exception>
+    internal T InTransaction<T>(Func<T> write)
+    {
+        if (IsInTransaction)
+        {
+            throw new InvalidOperationException("a transaction is open on this connection already");
+        }
+
+        try
+        {
+            BeginWrite();
+            T result = write();
+            Execute("COMMIT");
+            return result;
+        }
+        catch
+        {
+            RollBackIfOpen();
+            throw;
+        }
+    }
+
+    /// <inheritdoc cref="InTransaction{T}"/>
+    internal void InTransaction(Action write) =>
+        InTransaction(() =>
+        {
+            write();
+            return true;
+        });
+
+    internal void RollBackIfOpen()
+    {
+        if (IsInTransaction)
+        {
+            Run("ROLLBACK");
+        }
+    }
+}
