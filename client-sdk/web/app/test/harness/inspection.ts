@@ -55,9 +55,7 @@ async function violations(page: Page): Promise<string[]> {
   if (!(await page.evaluate("'axe' in window"))) {
     await page.evaluate(axe.source);
   }
-  // React Aria keeps each announcement for seven seconds, also that of a button which has left the screen.
-  const scope = "{ exclude: '[data-live-announcer]' }";
   // Otherwise axe would fetch the style sheets again.
-  const { violations } = await page.evaluate<axe.AxeResults>(`axe.run(${scope}, { preload: false, resultTypes: ['violations'] })`);
+  const { violations } = await page.evaluate<axe.AxeResults>("axe.run({ preload: false, resultTypes: ['violations'] })");
   return violations.flatMap(({ id, nodes }) => nodes.map(({ html, failureSummary }) => `${id}: ${html}: ${failureSummary}`));
 }
