@@ -3,6 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { VaultClient } from "../../sdk/src/vault/index.js";
 import { custody, realm } from "../../sdk/test/harness/user.js";
 import { type Person, SECRET } from "./harness/person.js";
 import { NEW_SECRET, Victim } from "./harness/theft.js";
@@ -42,7 +43,8 @@ async function untilDeposit(person: Person): Promise<string> {
 test("Walk_ThatTheCommandBegan_IsFinishedByTheApp", async () => {
   const victim = await Victim.make();
   const address = await untilDeposit(victim.person);
-  await expect(runStolen(victim.person, { ...realm.vault, address })).rejects.toThrow("not fully replaced");
+  await expect(runStolen(victim.person, { ...realm.vault, address })).rejects.toThrow("Command failed");
+  expect(await VaultClient.describe(await victim.person.vaultOptions())).toMatchObject({ isRootChanging: true });
 
   await finish(victim, "new");
 });

@@ -1,4 +1,6 @@
+import { setTimeout } from "node:timers/promises";
 import { expect, test } from "vitest";
+import type { EnrollmentRefusedError } from "../../sdk/src/custody/index.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { SECRET } from "./harness/person.js";
@@ -28,19 +30,32 @@ test.each(CHANGING)("Walk_InABrowserBrokenOffAt %s_EndsAfterAReload", async (poi
 test.each([
   ["Change 1", 1, "former"],
   ["Change 2", 1, "former"],
-  ["Deposit", threshold - 1, "former"],
-  ["Deposit", threshold, "former"],
-  ["Activate", 0, "former"],
   ["Activate", 0, "new"],
-  ["Activate", 1, "former"],
   ["Activate", 1, "new"],
-  ["Activate", threshold, "former"],
   ["Evaluate", threshold, "new"],
   ["Change 3", 0, "former"],
   ["Change 3", 1, "new"],
   ["Change 4", 1, "new"],
 ] as const)("Walk_BrokenOffAt %s, which reached %i_EndsWithThe %s secret", async (point, reached, secret) => {
   await finish(await brokenOff(point, reached), secret);
+});
+
+// A node protects a fresh PENDING record for a minute, and says how long is left. The cases share that wait.
+test.concurrent.each([
+  ["Deposit", threshold - 1],
+  ["Deposit", threshold],
+  ["Activate", 0],
+  ["Activate", 1],
+  ["Activate", threshold],
+])("Walk_LeftPendingAt %s, which reached %i_BeginsAgainAfterTheNodesWait", async (point, reached) => {
+  const victim = await brokenOff(point, reached);
+  const walk = await look(victim.person, SECRET);
+  await walk.begin(THIRD_SECRET, unwatched).catch(async (refusal: EnrollmentRefusedError) => {
+    expect(refusal).toMatchObject({ name: "EnrollmentRefusedError", retryAfterMs: expect.any(Number) });
+    await setTimeout(refusal.retryAfterMs);
+    await (await look(victim.person, SECRET)).begin(THIRD_SECRET, unwatched);
+  });
+  await victim.expectSafe(THIRD_SECRET);
 });
 
 test("Walk_BrokenOffWhenTooFewKeepTheFormerRecord_IsEndedByTheNextUnlocking", async () => {
