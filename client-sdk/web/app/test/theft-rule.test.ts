@@ -21,11 +21,11 @@ test.each<[string, Partial<TheftFindings>, steps: string, mustKeepFormer: boolea
   ["TheFormerSecretAfterTheDeposit", { hasTwoRoots: true, others: [OTHER] }, `settleOnPresent ${WHOLE}`, false, true],
   ["AMarkThatIsNotBelieved", { others: [FORMER] }, WHOLE, false, true],
   ["BeforeTheSettling", { believed: MARK, hasTwoRoots: true, others: [FORMER] }, "settle replaceKeys retire", false, false],
-  ["AfterTheSettling", { believed: MARK, others: [FORMER] }, "replaceKeys retire", false, false],
-  ["TheNewKeyIsFromElsewhere", { believed: MARK, isMadeByApp: false, others: [FORMER] }, "replaceKeys retire", false, false],
-  ["TheStolenKeyWasBrought", { believed: { ...MARK, wasMade: false }, others: [FORMER] }, "replaceKeys retire", true, false],
-  ["TheStolenKeyOpenedNoVault", { believed: { ...MARK, hasVault: false }, others: [FORMER] }, "replaceKeys retire", true, false],
-  ["AThirdRecord", { believed: MARK, others: [FORMER, OTHER] }, "replaceKeys retire", false, true],
+  ["AfterTheSettling", { believed: MARK, others: [FORMER] }, "settle replaceKeys retire", false, false],
+  ["TheNewKeyIsFromElsewhere", { believed: MARK, isMadeByApp: false, others: [FORMER] }, "settle replaceKeys retire", false, false],
+  ["TheStolenKeyWasBrought", { believed: { ...MARK, wasMade: false }, others: [FORMER] }, "settle replaceKeys retire", true, false],
+  ["TheStolenKeyOpenedNoVault", { believed: { ...MARK, hasVault: false }, others: [FORMER] }, "settle replaceKeys retire", true, false],
+  ["AThirdRecord", { believed: MARK, others: [FORMER, OTHER] }, "settle replaceKeys retire", false, true],
 ])("Plan_%s_HasTheseStepsAndQuestions", (_, found, steps, mustKeepFormer, destroysUnseen) => {
   const plan = planOf({ believed: undefined, hasTwoRoots: false, isMadeByApp: true, others: [], ...found });
   expect(plan).toEqual({ steps: steps.split(" "), mustKeepFormer, destroysUnseen });

@@ -20,17 +20,18 @@ export function featuresOfKey(key: HeldKey) {
 }
 
 export function featuresOfVault(session: Session) {
+  const transfers = new Transfers(session);
   return {
     activity: new Activity(session),
     alerts: new Alerts(session),
     contacts: new Contacts(session),
-    deletion: new Deletion(session),
+    deletion: new Deletion(session, transfers),
     export: new Export(session),
     requests: new Requests(session),
     shares: new Shares(session),
     theft: new Theft(session),
     things: new Things(session),
-    transfers: new Transfers(session),
+    transfers,
   };
 }
 

@@ -1,11 +1,15 @@
 import { VaultClient } from "@custodian/client/vault";
 import { ProblemError } from "../problem.js";
 import type { Session } from "../session.js";
+import type { Transfers } from "../things/transfers.js";
 import { requireAllUp } from "./holders.js";
 
 /** Deletes the vault, and then the key. The other order could leave a vault that nobody can open or delete. */
 export class Deletion {
-  constructor(private readonly session: Session) {}
+  constructor(
+    private readonly session: Session,
+    private readonly transfers: Transfers,
+  ) {}
 
   /** Call `key.confirm` first. After a failure, call this again: the secret may no longer open what is left of the key. */
   async run(): Promise<void> {
@@ -15,7 +19,10 @@ export class Deletion {
         await this.#requireDeletableKey();
         // A browser that remembered the vault after a crash would take its absence for an attack.
         await account.vaultStore.clear();
+        // An upload after the deletion would begin another vault, under the key that is about to go.
+        await this.transfers.cancelAll();
         await vault.deleteAccount();
+        vault.dispose();
       }
       // After a crash here, the secret unlocks an empty vault, which the person deletes in the same way.
       await account.vaultStore.clear();

@@ -33,9 +33,10 @@ export function planOf({ believed, hasTwoRoots, isMadeByApp, others }: TheftFind
     // The vault takes no third root, and the second one may be lost.
     return { steps: hasTwoRoots ? ["settleOnPresent", ...WHOLE] : WHOLE, mustKeepFormer: !isMadeByApp, destroysUnseen };
   }
+  // Settling checks the root against the last Change that this device has seen. Without it, a vault could pass off a root that opens nothing.
   // Nothing shows whether the keys were replaced already, so they are replaced again. That also ends all grants.
   return {
-    steps: WHOLE.slice(WHOLE.indexOf(hasTwoRoots ? "settle" : "replaceKeys")),
+    steps: WHOLE.slice(WHOLE.indexOf("settle")),
     mustKeepFormer: !(believed.hasVault && believed.wasMade),
     destroysUnseen,
   };

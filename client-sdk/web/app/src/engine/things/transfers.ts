@@ -96,6 +96,10 @@ export class Transfers {
     }
   }
 
+  async cancelAll(): Promise<void> {
+    return this.cancel([...this.#jobs.keys()]);
+  }
+
   /**
    * @param target The file that the person has chosen. It takes the content piece by piece.
    * @returns The content, which is empty with a target. Undefined if the download was cancelled, or the list shows its failure.

@@ -2,7 +2,7 @@ import { type ReactNode, useState } from "react";
 import { engine } from "../../page/engine.js";
 import { texts } from "../../page/language.js";
 import { signOut, useSite } from "../../page/site.js";
-import { useAction } from "../../page/work.js";
+import { useAction, useOnce } from "../../page/work.js";
 import { Button, LinkButton } from "../../ui/button.js";
 import { Dialog } from "../../ui/dialog.js";
 import { Checkbox } from "../../ui/fields.js";
@@ -26,6 +26,7 @@ const useTexts = texts({
     stay: "Your things may be gone already. Keep this page open, and try again until your key is destroyed too.",
     done: "Your vault is deleted",
     gone: "Your things and your key are gone, also from this browser.",
+    otherKeys: "The custodians still keep a key of yours from before or after a fresh start. Only its own secret can delete it.",
     signOut: "Close and sign out",
   },
   de: {
@@ -42,6 +43,7 @@ const useTexts = texts({
     stay: "Ihre Ablage ist vielleicht schon weg. Lassen Sie diese Seite offen und versuchen Sie es erneut, bis auch Ihr Schlüssel vernichtet ist.",
     done: "Ihr Tresor ist gelöscht",
     gone: "Ihre Ablage und Ihr Schlüssel sind weg, auch aus diesem Browser.",
+    otherKeys: "Die Verwahrer haben noch einen Schlüssel von vor oder nach einem Neubeginn. Nur dessen eigenes Geheimnis kann ihn löschen.",
     signOut: "Schließen und abmelden",
   },
 });
@@ -104,6 +106,7 @@ function LastStep(): ReactNode {
       {isDone && (
         <Dialog title={t.done} onClose={leave}>
           <p>{t.gone}</p>
+          <OtherKeys />
           <Button look="primary" onPress={leave}>
             {t.signOut}
           </Button>
@@ -111,4 +114,11 @@ function LastStep(): ReactNode {
       )}
     </>
   );
+}
+
+/** A fresh start with a key file leaves the same key under another number. */
+function OtherKeys(): ReactNode {
+  const t = useTexts();
+  const { kept = [] } = useOnce(() => engine().rescue.keys()).data ?? {};
+  return kept.length > 0 && <Notice tone="warning">{t.otherKeys}</Notice>;
 }

@@ -1,5 +1,5 @@
 /** What only the person can do, before the walk and after it. */
-import { FileLock, Handshake, KeyRound, LogOut, MonitorSmartphone, Undo2, UserCheck } from "lucide-react";
+import { FileLock, Handshake, History, KeyRound, LogOut, MonitorSmartphone, Undo2, UserCheck } from "lucide-react";
 import type { ReactNode } from "react";
 import { useFormats } from "../../../page/formats.js";
 import { texts } from "../../../page/language.js";
@@ -24,6 +24,7 @@ const useTexts = texts({
     done: "The stolen key no longer works",
     left: "This cannot take back what the thief has read. A few things are left for you to do.",
     signOut: (host: string) => `If you have not yet: at ${host}, change your password and sign out everywhere.`,
+    changes: "Look under Activity whether the thief has changed or added things.",
     contacts: "Confirm each contact anew, because the thief may have changed them. Until then you cannot share with them.",
     share: "Send your contacts your new link, and share again what they should still read.",
     devices: "On your other devices, unlock with the new secret. A spare key from before no longer works: download a new one.",
@@ -43,6 +44,7 @@ const useTexts = texts({
     done: "Der gestohlene Schlüssel gilt nicht mehr",
     left: "Was der Dieb gelesen hat, lässt sich nicht zurückholen. Ein paar Dinge bleiben für Sie zu tun.",
     signOut: (host: string) => `Falls noch nicht geschehen: Ändern Sie bei ${host} Ihr Passwort und melden Sie sich überall ab.`,
+    changes: "Sehen Sie unter „Verlauf“ nach, ob der Dieb Einträge geändert oder hinzugefügt hat.",
     contacts: "Bestätigen Sie jeden Kontakt neu, denn der Dieb könnte sie verändert haben. Bis dahin können Sie nichts mit ihnen teilen.",
     share: "Senden Sie Ihren Kontakten Ihren neuen Link, und teilen Sie erneut, was sie weiter lesen sollen.",
     devices:
@@ -83,6 +85,7 @@ export function Afterwards(): ReactNode {
       <Points
         points={[
           [LogOut, t.signOut(new URL(issuer).host)],
+          [History, t.changes],
           [UserCheck, t.contacts],
           [Handshake, t.share],
           [MonitorSmartphone, t.devices],

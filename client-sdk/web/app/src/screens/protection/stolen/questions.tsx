@@ -31,6 +31,7 @@ const useTexts = texts({
     saved: "I have the file in a safe place.",
     again: "It was offered as a file when this began. If you no longer have that, type your secret from before the theft.",
     former: "Your secret from before the theft",
+    attemptsLeft: (left: number) => `Attempts left for the former secret: ${left}`,
     limited: "You have only a few attempts. They do not count against your new secret.",
     next: "Continue",
   },
@@ -55,6 +56,7 @@ const useTexts = texts({
     saved: "Ich habe die Datei an einem sicheren Ort.",
     again: "Er wurde zu Beginn als Datei angeboten. Haben Sie sie nicht mehr, geben Sie Ihr Geheimnis von vor dem Diebstahl ein.",
     former: "Ihr Geheimnis von vor dem Diebstahl",
+    attemptsLeft: (left: number) => `Verbleibende Versuche für das frühere Geheimnis: ${left}`,
     limited: "Sie haben nur wenige Versuche. Für Ihr neues Geheimnis zählen sie nicht.",
     next: "Weiter",
   },
@@ -139,12 +141,20 @@ export function KeepFormerKey({ onKept }: { onKept: () => void }): ReactNode {
 /** The custodians describe only the attempts of the new secret, and this costs none of those. */
 function FormerSecret({ onSecret }: { onSecret: (secret: string) => Promise<void> }): ReactNode {
   const t = useTexts();
-  const { run, isRunning, problem } = useAction();
+  const { run, isRunning, problem, clear } = useAction();
   const [secret, setSecret] = useState("");
+  // The same wrong secret again would only cost another attempt.
+  const isWrong = problem?.kind === "custody.wrongSecret";
+
+  function change(typed: string): void {
+    clear();
+    setSecret(typed);
+  }
   return (
-    <Form onSubmit={() => run(() => onSecret(secret))}>
-      <SecretField autoFocus label={t.former} hint={t.limited} value={secret} onChange={setSecret} isReadOnly={isRunning} />
+    <Form onSubmit={() => (isWrong ? undefined : run(() => onSecret(secret)))}>
+      <SecretField autoFocus label={t.former} hint={t.limited} value={secret} onChange={change} isReadOnly={isRunning} />
       <ProblemNotice problem={problem} />
+      {problem?.attemptsLeft !== undefined && <p>{t.attemptsLeft(problem.attemptsLeft)}</p>}
       {isRunning && <CustodyProgress />}
       <Button type="submit" icon={Download} isPending={isRunning}>
         {t.download}
