@@ -69,7 +69,7 @@ public sealed class RestoreTests
 
         Expect.Says("is there already and stays as it is", Expect.ExitCode(1, await node.RunAsync("restore", "--from", backup)));
         ProcessOutcome serving = await node.RunAsync("restore", "--from", backup, "--replace");
-        Expect.Says("stop the node", Expect.ExitCode(1, serving));
+        Expect.Says("stop the node", Expect.ExitCode(2, serving));
         Assert.Equal(RecordState.Active, (await stays.Record.StatusAsync()).State);
         Expect.Success(await node.StopAsync());
         ProcessOutcome outcome = Expect.Success(await node.RestoreAsync(backup, "--replace"));
