@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { entriesOf } from "../src/engine/activity/entries.js";
 import { drawRoot, isMadeByApp } from "../src/engine/root.js";
 import { stageOf } from "../src/engine/stage.js";
 import { accentsOf, contrastOf } from "../src/page/accent.js";
@@ -46,4 +47,17 @@ test("Formats_OfSizesWaitsAndImpossibleDates_AreReadable", () => {
   expect([0, 999, 1500, 262_144_000].map(size)).toEqual(["0 bytes", "999 bytes", "1.5 kB", "262.1 MB"]);
   expect([1, 90_000, 121_000, 86_400_000].map(duration)).toEqual(["1 second", "90 seconds", "3 minutes", "24 hours"]);
   expect(date(9e15)).toBe("?");
+});
+
+test("Entries_AfterNewKeysPutEveryVersionAgain_ShowOnlyWhatThePersonStored", () => {
+  const event = (time: number, event: string, version = 0): any => ({ time: new Date(time), event, attribute: "a", version, grants: [] });
+  const newestFirst = [
+    event(5, "put", 3),
+    event(4, "put", 2),
+    event(4, "put", 1),
+    event(3, "keysChanged"),
+    event(2, "put", 2),
+    event(1, "put", 1),
+  ];
+  expect(entriesOf([], newestFirst, new Map()).map(({ time }) => time.getTime())).toEqual([5, 3, 2, 1]);
 });

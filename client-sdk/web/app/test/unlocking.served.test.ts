@@ -38,6 +38,7 @@ test("Unlock_TwoNodesHaveDied_GivesAFreshProfileEverythingBack", async () => {
   await tab.press("Activity");
   await tab.sees("Not all of this is verified");
   await tab.sees("3 of 5 custodians");
+  await tab.sees("No answer came from north and south");
 });
 
 test("Unlock_WrongSecrets_ShowsAttemptsAndTheWaitAlsoOnAnotherDevice", async () => {
@@ -50,8 +51,9 @@ test("Unlock_WrongSecrets_ShowsAttemptsAndTheWaitAlsoOnAnotherDevice", async () 
   await tab.trySecret(SECRET.toUpperCase());
   await tab.sees("Is Caps Lock on?");
   await tab.sees("9 of 10 attempts left");
-  await tab.page.getByLabel("Your secret", { exact: true }).press("Enter");
-  await tab.inspect("wrong-secret");
+  await tab.page.keyboard.press("Enter");
+  await tab.page.keyboard.type("anew");
+  expect(await tab.page.getByLabel("Your secret", { exact: true }).inputValue()).toBe("anew");
   await tab.page.reload();
   await tab.sees("9 of 10 attempts left");
   expect(await tab.page.getByText("another device").count()).toBe(0);

@@ -8,6 +8,7 @@ export type ProblemKind =
   | "unexpected"
   | "offline"
   | "clockWrong"
+  | "custody.tooFewForChange"
   | "fileUnreadable"
   | `login.${LoginFailure}`
   | `secret.${SecretProblem}`

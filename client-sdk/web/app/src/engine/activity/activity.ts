@@ -1,3 +1,4 @@
+import type { NodeCondition } from "@custodian/client/custody";
 import { type Problem, problemOf } from "../problem.js";
 import type { Session } from "../session.js";
 import { entriesOf, type Entry } from "./entries.js";
@@ -5,7 +6,8 @@ import { entriesOf, type Entry } from "./entries.js";
 export interface Story {
   readonly entries: readonly Entry[];
   /** Undefined if no custodian's history could be read. */
-  readonly custodians: { readonly all: number; readonly signed: number; readonly faulty: readonly string[] } | undefined;
+  readonly custodians:
+    { readonly all: number; readonly signed: number; readonly faulty: readonly string[]; readonly silent: readonly string[] } | undefined;
   /** Undefined if the vault's history could not be read. */
   readonly isVaultSigned: boolean | undefined;
   readonly isCutOff: boolean;
@@ -26,12 +28,15 @@ export class Activity {
     const [ofKey, ofVault] = await Promise.all([orNothing(key.custody.history()), orNothing(vault.refresh().then(() => vault.history()))]);
     const domains = (await vault.shares.list()).flatMap(({ id, question }) => (question ? [[id, question.domain] as const] : []));
     const { nodes, participants } = key.custody.custodians;
+    const operatorsThatAre = (...conditions: (NodeCondition | undefined)[]): string[] =>
+      nodes.filter(({ id }) => conditions.includes(ofKey?.nodes.get(id)?.condition)).map(({ operator }) => operator);
     return {
       entries: entriesOf(ofKey?.events ?? [], ofVault?.events ?? [], new Map(domains)),
       custodians: ofKey && {
         all: participants.length,
         signed: participants.filter(({ id }) => ofKey.signedBy.includes(id)).length,
-        faulty: nodes.filter(({ id }) => ofKey.nodes.get(id)?.condition === "faulty").map(({ operator }) => operator),
+        faulty: operatorsThatAre("faulty"),
+        silent: operatorsThatAre("unreachable", "timedOut"),
       },
       isVaultSigned: ofVault?.isSigned,
       isCutOff: (ofVault?.isCutOff ?? false) || (ofKey?.cutOff.length ?? 0) > 0,

@@ -31,7 +31,16 @@ export function entriesOf(
   vault: readonly VaultHistoryEvent[],
   domains: ReadonlyMap<string, string>,
 ): Entry[] {
-  return [...key.flatMap(ofKey), ...vault.flatMap((event) => ofVault(event, domains))].sort((a, b) => b.time.getTime() - a.time.getTime());
+  return [...key.flatMap(ofKey), ...withoutWrapping(vault).flatMap((event) => ofVault(event, domains))].sort(
+    (a, b) => b.time.getTime() - a.time.getTime(),
+  );
+}
+
+/** When an account gets new keys, each version is put again with its former content. The person has stored nothing then. */
+function withoutWrapping(newestFirst: readonly VaultHistoryEvent[]): VaultHistoryEvent[] {
+  const nameOf = ({ attribute = "", version }: VaultHistoryEvent): string => `${attribute} ${version}`;
+  const firstPuts = new Map(newestFirst.filter(({ event }) => event === "put").map((put) => [nameOf(put), put]));
+  return newestFirst.filter((one) => one.event !== "put" || firstPuts.get(nameOf(one)) === one);
 }
 
 function ofKey({ time, kind, isFromThisDevice, nodes }: HistoryEvent): Entry[] {

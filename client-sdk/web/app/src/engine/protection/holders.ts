@@ -51,7 +51,7 @@ export function holdersOf({ nodes }: CustodianSet, found: AccountDescription, kn
 /** A change needs every custodian. Call this before a step that is hard to take back. */
 export function requireAllUp({ participants }: CustodianSet, found: AccountDescription): void {
   if (!found.record || participants.some(({ id }) => ["silent", "faulty"].includes(healthOf(found, id)))) {
-    throw found.absence ?? ProblemError.of("custody.tooFew");
+    throw found.absence ?? ProblemError.of("custody.tooFewForChange");
   }
 }
 

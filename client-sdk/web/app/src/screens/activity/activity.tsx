@@ -44,6 +44,7 @@ const useTexts = texts({
     signed: (count: number, all: number) => `This device has checked the signatures of ${count} of ${all} custodians.`,
     vaultSigned: "It has checked those of the vault.",
     vaultUnsigned: "It could not check the vault's word.",
+    silent: (names: string) => `No answer came from ${names}, so their part is missing for now.`,
     faulty: (names: string) => `The list of ${names} is not in order, and is left out.`,
   },
   de: {
@@ -62,6 +63,7 @@ const useTexts = texts({
     signed: (count: number, all: number) => `Dieses Gerät hat die Signaturen von ${count} der ${all} Verwahrer geprüft.`,
     vaultSigned: "Die des Tresors hat es geprüft.",
     vaultUnsigned: "Die Angaben des Tresors konnte es nicht prüfen.",
+    silent: (names: string) => `Von ${names} kam keine Antwort. Dieser Teil fehlt vorerst.`,
     faulty: (names: string) => `Die Liste von ${names} ist fehlerhaft und fehlt hier.`,
   },
 });
@@ -111,6 +113,7 @@ function Verification({ story: { custodians, isVaultSigned } }: { story: Story }
   return (
     <Notice tone={isWhole ? "good" : "warning"} title={isWhole ? t.verified : t.partly}>
       {custodians && t.signed(custodians.signed, custodians.all)} {isVaultSigned ? t.vaultSigned : t.vaultUnsigned}{" "}
+      {custodians && custodians.silent.length > 0 && t.silent(list(custodians.silent))}{" "}
       {custodians && custodians.faulty.length > 0 && t.faulty(list(custodians.faulty))}
     </Notice>
   );

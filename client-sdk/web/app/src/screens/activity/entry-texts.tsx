@@ -41,7 +41,7 @@ export const useEntryTexts = texts<EntryTexts>({
         </>
       ),
       "vault.readByMe": "You read something that was shared with you",
-      "vault.keysChanged": "Your vault got new keys",
+      "vault.keysChanged": "Your vault got its keys: at its start, or after a theft",
       "vault.deleted": "Your vault was deleted",
       "vault.resetAsked": "Somebody asked to reset your vault",
       "vault.resetCancelled": "The reset was cancelled",
@@ -79,7 +79,7 @@ export const useEntryTexts = texts<EntryTexts>({
         </>
       ),
       "vault.readByMe": "Sie haben etwas gelesen, das mit Ihnen geteilt wurde",
-      "vault.keysChanged": "Ihr Tresor hat neue Schlüssel bekommen",
+      "vault.keysChanged": "Ihr Tresor bekam seine Schlüssel: zu Beginn oder nach einem Diebstahl",
       "vault.deleted": "Ihr Tresor wurde gelöscht",
       "vault.resetAsked": "Jemand wollte Ihren Tresor zurücksetzen",
       "vault.resetCancelled": "Das Zurücksetzen wurde abgebrochen",

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, useEffect, useId, useState } from "react";
 import type { Problem } from "../../engine/problem.js";
 import type { Locked } from "../../engine/stage.js";
 import { useFormats } from "../../page/formats.js";
@@ -63,7 +63,17 @@ export function SecretForm({ attempts, label, isDangerous, action, onSubmit, onT
   const { duration } = useFormats();
   const mistake = useMistake(action.problem);
   // The same wrong secret again would only cost another attempt.
-  const canTry = waitMs === 0 && action.problem?.kind !== "custody.wrongSecret";
+  const isWrong = action.problem?.kind === "custody.wrongSecret";
+  const canTry = waitMs === 0 && !isWrong;
+  const id = useId();
+  // The person can still look at the wrong secret. Typing replaces it, because adding to it would cost another attempt.
+  useEffect(() => {
+    const field = document.getElementById(id);
+    if (isWrong && field instanceof HTMLInputElement) {
+      field.focus();
+      field.select();
+    }
+  }, [isWrong, id]);
 
   function change(typed: string): void {
     if (secret === "") {
@@ -76,6 +86,7 @@ export function SecretForm({ attempts, label, isDangerous, action, onSubmit, onT
     <Form onSubmit={() => canTry && onSubmit(secret)}>
       <SecretField
         autoFocus
+        id={id}
         label={t.secret}
         value={secret}
         onChange={change}

@@ -23,7 +23,7 @@ const useTexts = texts({
   en: {
     title: "A request",
     asks: "asks for your details",
-    checked: "This website confirms that the request is its own. Read its address closely: only the address says who asks.",
+    checked: "The website at this address confirms that the request is its own. Read the address closely: only it says who asks.",
     what: "What you share",
     staysInVault: "What you add here also stays in your vault, for the next time.",
     readFor: (domain: string, time: string) => `${domain} can read this for ${time}.`,
@@ -39,7 +39,8 @@ const useTexts = texts({
   de: {
     title: "Eine Anfrage",
     asks: "bittet um Ihre Angaben",
-    checked: "Diese Website bestätigt, dass die Anfrage von ihr stammt. Lesen Sie die Adresse genau: Nur sie sagt, wer fragt.",
+    checked:
+      "Die Website unter dieser Adresse bestätigt, dass die Anfrage von ihr stammt. Lesen Sie die Adresse genau: Nur sie sagt, wer fragt.",
     what: "Was Sie teilen",
     staysInVault: "Was Sie hier ergänzen, bleibt für das nächste Mal auch in Ihrem Tresor.",
     readFor: (domain: string, time: string) => `${domain} kann dies ${time} lang lesen.`,

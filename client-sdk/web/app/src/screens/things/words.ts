@@ -7,14 +7,14 @@ import { isFact } from "./search.js";
 import { usualFact } from "./usual-facts.js";
 
 const useTexts = texts({
-  en: { title: "My things", unnamed: "Without a name", fact: "Fact" },
-  de: { title: "Ablage", unnamed: "Ohne Namen", fact: "Angabe" },
+  en: { title: "My things", unnamed: "Without a name", saved: "Saved on" },
+  de: { title: "Ablage", unnamed: "Ohne Namen", saved: "Gespeichert am" },
 });
 
 interface Words {
   readonly title: string;
   readonly nameOf: (item: VaultItem) => string;
-  /** Such as `1.2 MB · 26 December 2026`. */
+  /** Such as `1.2 MB · Saved on 26 December 2026`. */
   readonly detailOf: (item: VaultItem) => string;
 }
 
@@ -24,7 +24,7 @@ export function useWords(): Words {
   return {
     title: t.title,
     nameOf: ({ card }) => card.name || t.unnamed,
-    detailOf: (item) => `${isFact(item) ? t.fact : formats.size(item.size)} · ${formats.date(item.changed)}`,
+    detailOf: (item) => `${isFact(item) ? "" : `${formats.size(item.size)} · `}${t.saved} ${formats.date(item.changed)}`,
   };
 }
 

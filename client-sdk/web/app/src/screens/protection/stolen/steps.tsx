@@ -13,7 +13,8 @@ const useTexts = texts({
     running: "Replacing your key",
     stay: "Keep this page open.",
     broken: "Your key is not fully replaced yet",
-    goOn: (isNew: boolean) => `Nothing of yours is lost. Go on with your ${isNew ? "new" : "former"} secret, here or on another device.`,
+    goOn: (isNew: boolean) =>
+      `Nothing of yours is lost, but the stolen key may still work. Go on with your ${isNew ? "new" : "former"} secret, here or on another device.`,
     again: "Go on",
     count: (number: number, all: number) => `Step ${number} of ${all}`,
     steps: {
@@ -32,7 +33,7 @@ const useTexts = texts({
     stay: "Lassen Sie diese Seite offen.",
     broken: "Ihr Schlüssel ist noch nicht ganz ersetzt",
     goOn: (isNew: boolean) =>
-      `Nichts ist verloren. Machen Sie mit Ihrem ${isNew ? "neuen" : "früheren"} Geheimnis weiter, hier oder auf einem anderen Gerät.`,
+      `Nichts ist verloren, aber der gestohlene Schlüssel gilt vielleicht noch. Machen Sie mit Ihrem ${isNew ? "neuen" : "früheren"} Geheimnis weiter, hier oder auf einem anderen Gerät.`,
     again: "Weitermachen",
     count: (number: number, all: number) => `Schritt ${number} von ${all}`,
     steps: {

@@ -18,10 +18,10 @@ import { Steps } from "./steps.js";
 const useTexts = texts({
   en: {
     present: "Type your secret",
-    either: "If you already chose a new secret after the theft, type that one. If it does not work, type the former one.",
+    either: "Type the secret that the app named when it stopped. If you do not know which, try the new one first, and then the former one.",
     next: "Continue",
     choose: "Choose a new secret",
-    why: "The thief may have found the present one on your device. Keep both until this is finished.",
+    why: "The thief may have found the present one on your device. Keep both secrets until this is finished.",
     same: "The thief may know this secret. Choose another one.",
     replace: "Replace my key",
     ready: "Only the last steps are left",
@@ -30,7 +30,8 @@ const useTexts = texts({
   },
   de: {
     present: "Geben Sie Ihr Geheimnis ein",
-    either: "Haben Sie nach dem Diebstahl schon ein neues Geheimnis gewählt, geben Sie dieses ein. Gilt es nicht, nehmen Sie das frühere.",
+    either:
+      "Geben Sie das Geheimnis ein, das die App beim Abbruch genannt hat. Wissen Sie nicht, welches, versuchen Sie erst das neue, dann das frühere.",
     next: "Weiter",
     choose: "Wählen Sie ein neues Geheimnis",
     why: "Der Dieb könnte das jetzige auf Ihrem Gerät gefunden haben. Behalten Sie beide, bis alles abgeschlossen ist.",
