@@ -45,9 +45,7 @@ internal sealed class AccountChanges(NodeId node, NodeSecrets secrets, TimeProvi
         }
 
         WrittenChange written = new AccountWriter(sql, node, secrets, time).Write(loaded, change);
-
-        // A rule can say that a record is destroyed and still change something else. Its answer must wait for an erasure, too.
-        return new(decision, written.Destroyed || decision.SaysDestroyed ? WriteEffect.Destroyed : WriteEffect.Changed)
+        return new(decision, written.Destroyed ? WriteEffect.Destroyed : WriteEffect.Changed)
         {
             Committed = () => _memory.Note(row, written.Entry),
         };

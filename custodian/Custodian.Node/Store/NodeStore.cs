@@ -19,6 +19,7 @@ internal sealed class NodeStore : ServerStore
     private readonly StoreMetrics _metrics;
     private readonly ILogger _logger;
     private bool _wasMarked;
+    private int _disposed;
 
     private NodeStore(
         DatabaseOptions options,
@@ -200,6 +201,12 @@ internal sealed class NodeStore : ServerStore
     /// <summary>Refuses new calls, answers the waiting ones, closes the database, and zeroes the node's secrets.</summary>
     public override async ValueTask DisposeAsync()
     {
+        // A second call must not zero the secrets while the first still waits for the writer.
+        if (Interlocked.Exchange(ref _disposed, 1) != 0)
+        {
+            return;
+        }
+
         await _refused.WhenWrittenAsync().ConfigureAwait(false);
         await Database.DisposeAsync().ConfigureAwait(false);
 
