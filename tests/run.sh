@@ -194,10 +194,11 @@ run() {
   flock "$results" cat "$TMPDIR/$part.told"
 }
 
-# Each lane goes through all parts. Those that run one test at a time come early, so that none of them is left for the end.
+# Each process that uses TLS reads the system's root certificates, which takes a quarter of a node's start. No test needs them.
+rootless=(SSL_CERT_FILE=/dev/null SSL_CERT_DIR=/dev/null)
+
+# Each lane goes through these parts. Those that run one test at a time come early, so that none of them is left for the end.
 lane() {
-  # Each process that uses TLS reads the system's root certificates, which takes a quarter of a node's start. No test needs them.
-  local rootless=(SSL_CERT_FILE=/dev/null SSL_CERT_DIR=/dev/null)
   local usual=("${rootless[@]}" TMPDIR="$memory")
   run Web "${usual[@]}" NO_COLOR=1
   run Node "${usual[@]}"
@@ -208,8 +209,6 @@ lane() {
   run Vault "${usual[@]}"
   # The models compute for long, so .NET compiles their methods again after 0x1E calls, as usual.
   run Model "${usual[@]}" DOTNET_TC_CallCountThreshold=1E
-  # The tests with real servers have no long computations, so .NET need not compile any method again.
-  run EndToEnd "${rootless[@]}" DOTNET_TC_CallCounting=0
 }
 
 install_tools
@@ -237,6 +236,11 @@ for _ in 1 2 3; do
   lane &
   lanes+=($!)
 done
+wait
+# The tests with real servers run alone, because `custodian status` waits only seconds for its node. They have no long computations, so
+# .NET need not compile any method again.
+run EndToEnd "${rootless[@]}" DOTNET_TC_CallCounting=0 &
+lanes=($!)
 wait
 lanes=()
 
