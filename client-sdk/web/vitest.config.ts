@@ -13,6 +13,8 @@ export default defineConfig({
     teardownTimeout: PATIENCE_MS,
     // Loading the modules takes longer than most tests. So the files share processes, and must leave no global state behind.
     isolate: false,
+    // A browser waits for its servers half of the time.
+    maxWorkers: 2,
     projects: [
       { extends: true, test: { name: "alone", include: ["*/test/**/*.test.ts"], exclude: ["**/*.served.test.ts"] } },
       {

@@ -5,6 +5,7 @@ import { run } from "../../sdk/test/harness/servers.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { drawRoot } from "../src/engine/root.js";
 import { useApp } from "./harness/app.js";
+import { longTest } from "./harness/long.js";
 import { Person, SECRET } from "./harness/person.js";
 import type { Tab } from "./harness/tab.js";
 import { beginAgain, breakWalk, NEW_SECRET, THIRD_SECRET, typeSecret, Victim } from "./harness/theft.js";
@@ -24,7 +25,7 @@ async function unzip(path: string): Promise<Record<string, string>> {
   return JSON.parse((await run("python3", ["-c", script, path], { maxBuffer: 1 << 24 })).stdout);
 }
 
-test("Protection_RenewalSecretAndSpareKey_KeepTheSameKey", async () => {
+longTest("Protection_RenewalSecretAndSpareKey_KeepTheSameKey", async () => {
   const person = new Person();
   const root = drawRoot();
   const nodes = realm.set.nodes.map((node, at) => ({ ...node, operator: `Trust company ${at + 1}`, region: `Region ${at + 1}` }));
@@ -147,7 +148,7 @@ test("Walk_WhoseNewRootIsLost_BeginsAgainAfterAReload", async () => {
   expect(await tab.control("Finish now").count()).toBe(0);
 });
 
-test("Walk_OfAKeyFromElsewhere_SavesItFirstAndGoesOnInAFreshProfile", async () => {
+longTest("Walk_OfAKeyFromElsewhere_SavesItFirstAndGoesOnInAFreshProfile", async () => {
   const victim = await Victim.make(crypto.getRandomValues(new Uint8Array(32)));
   const first = await (await app.newDevice()).enter(victim.person, "#/protection/stolen");
   await typeSecret(first, SECRET);
@@ -181,7 +182,7 @@ test("Walk_OfAKeyFromElsewhere_SavesItFirstAndGoesOnInAFreshProfile", async () =
   await victim.expectSafe(NEW_SECRET);
 });
 
-test("Unlock_WithAStolenKeyThatIsBeingReplaced_BeginsNoVault", async () => {
+longTest("Unlock_WithAStolenKeyThatIsBeingReplaced_BeginsNoVault", async () => {
   const person = new Person();
   const client = await person.custody();
   await client.enroll(drawRoot(), SECRET);

@@ -7,6 +7,7 @@ import { opened } from "../../sdk/test/vault/opened.js";
 import { contactFileBy, linkBy } from "../../sdk/test/vault/people.js";
 import { useApp } from "./harness/app.js";
 import { STAFF_PASSWORD, startBank } from "./harness/bank.js";
+import { longTest } from "./harness/long.js";
 import { Person, SECRET } from "./harness/person.js";
 import type { Tab } from "./harness/tab.js";
 
@@ -82,7 +83,7 @@ test("BankLink_OfSomebodyWithoutAnAccount_OpensOneThereUntilTheyWithdraw", async
   await tab.sees("You have stopped sharing it since");
 });
 
-test("Request_BadLinksHostileTextsAndALostReply_ShareOnlyWhatWasAgreedAndOnce", async () => {
+longTest("Request_BadLinksHostileTextsAndALostReply_ShareOnlyWhatWasAgreedAndOnce", async () => {
   const person = new Person();
   const [shop, stranger, vault, tab] = await Promise.all([startShop(), opened(), person.settleIn(), app.newDevice()]);
   const type = "text/plain; charset=utf-8";

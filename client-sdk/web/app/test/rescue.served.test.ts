@@ -5,6 +5,7 @@ import { Line } from "../../sdk/test/harness/line.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { drawRoot } from "../src/engine/root.js";
 import { useApp } from "./harness/app.js";
+import { longTest } from "./harness/long.js";
 import { Person, SECRET } from "./harness/person.js";
 import type { Tab } from "./harness/tab.js";
 
@@ -72,7 +73,7 @@ test("SignIn_AVaultWithoutAKeptKey_MakesNoRootAndOffersAReset", async () => {
   expect((await (await person.custody()).describe()).record).toBeUndefined();
 });
 
-test("Unlock_TheVaultHidesTheAccount_AsksBeforeAnEmptyOneBegins", async () => {
+longTest("Unlock_TheVaultHidesTheAccount_AsksBeforeAnEmptyOneBegins", async () => {
   const person = new Person();
   const vault = await person.settleIn();
   const tab = await (await app.newDevice()).enter(person);
@@ -93,7 +94,7 @@ test("Unlock_TheVaultHidesTheAccount_AsksBeforeAnEmptyOneBegins", async () => {
   await tab.seesHeading("My things");
 });
 
-test("KeepKey_InAnAppWithoutAVault_ComesBackByteForByte", async () => {
+longTest("KeepKey_InAnAppWithoutAVault_ComesBackByteForByte", async () => {
   delete app.settings.vault;
   const [person, key] = [new Person(), crypto.getRandomValues(new Uint8Array(20))];
   const tab = await arrive(person);
@@ -110,7 +111,7 @@ test("KeepKey_InAnAppWithoutAVault_ComesBackByteForByte", async () => {
   await tab.inspect("key-is-back");
 });
 
-test("FirstUse_AfterADeletionThatMissedANode_MakesAFreshStartBesideTheRemains", async () => {
+longTest("FirstUse_AfterADeletionThatMissedANode_MakesAFreshStartBesideTheRemains", async () => {
   const person = new Person();
   const custody = await person.custody({ fetch: new Line().cut(["node-5"], "Delete").fetch });
   await custody.enroll(drawRoot(), SECRET);

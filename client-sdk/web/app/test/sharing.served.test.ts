@@ -8,6 +8,7 @@ import { APP } from "../../sdk/test/harness/servers.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { sharedText, tomorrow, WORDS } from "../../sdk/test/vault/people.js";
 import { useApp } from "./harness/app.js";
+import { longTest } from "./harness/long.js";
 import { Person, SECRET } from "./harness/person.js";
 import type { Tab } from "./harness/tab.js";
 
@@ -127,7 +128,7 @@ test("Sharing_FromALinkToItsEnd_LetsTheContactReadOnlyMeanwhile", async () => {
   expect(receipt).toMatchObject({ signed: { grant: given!.id }, confirmation: { withdrawn: expect.any(Date) } });
 });
 
-test("Receiving_HostileTextsAndAnHtmlFile_StayTextAndADownload_AndAsksAreSettled", async () => {
+longTest("Receiving_HostileTextsAndAnHtmlFile_StayTextAndADownload_AndAsksAreSettled", async () => {
   const { person, anna, ben } = await annaAndBen();
   const [, toAnna] = await Promise.all([meet(anna, "Ben", ben), meet(ben, "Anna", anna)]);
   const page = await ben.put(`<h1>Inside the file</h1>${MARKUP}`, { name: HOSTILE, type: "text/html", file: "page.html" });
@@ -167,7 +168,7 @@ test("Receiving_HostileTextsAndAnHtmlFile_StayTextAndADownload_AndAsksAreSettled
   expect(await anna.asks.list()).toEqual([]);
 });
 
-test("Contacts_AfterNewKeys_GetNothingUntilTheirOwnLinkConfirmsThem", async () => {
+longTest("Contacts_AfterNewKeys_GetNothingUntilTheirOwnLinkConfirmsThem", async () => {
   const { person, anna, ben } = await annaAndBen();
   const cleo = await new Person("cleo").settleIn();
   await meet(anna, "Ben", ben);

@@ -5,6 +5,7 @@ import { expect, test } from "vitest";
 import { custody, realm } from "../../sdk/test/harness/user.js";
 import { drawRoot } from "../src/engine/root.js";
 import { useApp } from "./harness/app.js";
+import { longTest } from "./harness/long.js";
 import { Person } from "./harness/person.js";
 import { choose, contentsOf, downloaded, drop, eventually, file, open, PASSPORT, rowsOf } from "./harness/things.js";
 
@@ -118,7 +119,7 @@ test("Drop_HostileEmptyAndLikeNamedFiles_AreStoredAndNeverRun", async () => {
   }
 });
 
-test("Upload_BrokenOffByTheNetworkAndAReload_GoesOnAndAsksAboutAnOutdatedOne", async () => {
+longTest("Upload_BrokenOffByTheNetworkAndAReload_GoesOnAndAsksAboutAnOutdatedOne", async () => {
   const person = new Person();
   const vault = await person.settleIn();
   const scan = await vault.put("first", { name: "Scan", file: "scan.pdf" });
@@ -176,7 +177,7 @@ test("Upload_BrokenOffByTheNetworkAndAReload_GoesOnAndAsksAboutAnOutdatedOne", a
   expect(vault.list()).toHaveLength(3);
 });
 
-test("Form_TheLoginEndsAndAnotherTabChangesTheThing_LosesNothing", async () => {
+longTest("Form_TheLoginEndsAndAnotherTabChangesTheThing_LosesNothing", async () => {
   const person = new Person();
   const vault = await person.settleIn();
   const tab = await (await app.newDevice()).enter(person);
@@ -205,7 +206,7 @@ test("Form_TheLoginEndsAndAnotherTabChangesTheThing_LosesNothing", async () => {
   expect(await contentsOf(vault)).toEqual({ Address: "2 High Street" });
 });
 
-test("List_TenThousandThings_DrawsFewRowsAndReachesAll", async () => {
+longTest("List_TenThousandThings_DrawsFewRowsAndReachesAll", async () => {
   const person = new Person();
   await (await person.settleIn()).put("x", { name: "Many" });
   const tab = await app.newDevice();
@@ -233,11 +234,11 @@ test("List_TenThousandThings_DrawsFewRowsAndReachesAll", async () => {
 
 /** Storing so many would take minutes. So the page gets copies of the one thing in the worker's list. */
 function multiplyTheList(): void {
-  window.Worker = class extends Worker {
-    constructor(address: string | URL, options?: WorkerOptions) {
-      super(address, options);
-      this.addEventListener("message", ({ data }) => {
-        const one = data.value?.[0];
+  window.MessageChannel = class extends MessageChannel {
+    constructor() {
+      super();
+      this.port1.addEventListener("message", ({ data }) => {
+        const one = data?.value?.[0];
         if (one?.card?.name === "Many") {
           data.value = Array.from({ length: 10_000 }, (_, at) => ({ ...one, id: `id${at}`, card: { ...one.card, name: `Thing ${at}` } }));
         }

@@ -7,6 +7,7 @@ import { APP, startNode } from "../../sdk/test/harness/servers.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { drawRoot } from "../src/engine/root.js";
 import { useApp } from "./harness/app.js";
+import { longTest } from "./harness/long.js";
 import { Person, SECRET } from "./harness/person.js";
 import { choose, file } from "./harness/things.js";
 
@@ -170,7 +171,7 @@ test("Unlock_TheConfirmOfTheLastAttemptIsLost_KeepsTheKeyUntilTheCustodiansHaveI
   expect((await custody.recover(SECRET)).privateKey).toEqual(root);
 });
 
-test("OpenVault_IdleWhileAnUploadHangs_LocksAtTheFirstInputAndSaysWhatWasNotStored", async () => {
+longTest("OpenVault_IdleWhileAnUploadHangs_LocksAtTheFirstInputAndSaysWhatWasNotStored", async () => {
   const person = new Person();
   await person.settleIn();
   const tab = await (await app.newDevice()).enter(person);
