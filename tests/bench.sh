@@ -8,7 +8,7 @@ tests/bench.sh [--only NAME]...
 
 Measures Custodian and comparable programs on this machine, alternately in each round. Prints a Markdown table of medians, spreads and
 ratios. Writes them to bench.json beside README.md, with the machine and the versions. If it runs as root, it installs the other programs
-from Debian packages. If a program is missing, its rows say that they were skipped. It takes about twenty minutes, and 3 GB of disk while it
+from Debian packages. If a program is missing, its rows say that they were skipped. It takes about twenty-five minutes, and 3 GB of disk while it
 runs. Nothing else should run at the same time.
 
   --only NAME   run only this benchmark; can be repeated:

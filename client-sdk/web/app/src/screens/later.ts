@@ -1,9 +1,21 @@
 /** The screens that load only when they are needed, so that the first one comes quickly. */
-import { lazy } from "react";
+import { createElement, type FunctionComponent, lazy, type ReactNode, useState } from "react";
 
-export const loadInside = (): Promise<typeof import("./frame/inside.js")> => import("./frame/inside.js");
+let loaded: FunctionComponent | undefined;
 
-export const Inside = lazy(async () => ({ default: (await loadInside()).Inside }));
+export async function loadInside(): Promise<{ default: FunctionComponent }> {
+  loaded = (await import("./frame/inside.js")).Inside;
+  return { default: loaded };
+}
+
+const LazyInside = lazy(loadInside);
+
+/** A lazy component waits once even if its code is there, and React then keeps the fallback for 300 ms. */
+export function Inside(): ReactNode {
+  const [screen] = useState(() => loaded ?? LazyInside);
+  return createElement(screen);
+}
+
 export const CantGetIn = lazy(async () => ({ default: (await import("./rescue/cant-get-in.js")).CantGetIn }));
 export const Troubled = lazy(async () => ({ default: (await import("./rescue/troubled.js")).Troubled }));
 export const KeepKey = lazy(async () => ({ default: (await import("./key-only/keep-key.js")).KeepKey }));
