@@ -70,6 +70,25 @@ take_file() {
   ) >/dev/null 2>&1 || echo "$(basename "$file") is missing, so some parts are skipped" >&2
 }
 
+# Puts a program that Debian lacks on the PATH. If it is missing, installs this package of conda-forge into the folder. Without micromamba,
+# says where the program's makers offer it, and ends the script.
+need_conda_program() {
+  local program=$1 package=$2 folder=$3 releases=$4 log
+  export PATH="$PATH:$folder/bin"
+  ! command -v "$program" >/dev/null || return 0
+  command -v micromamba >/dev/null || {
+    echo "the program $program is missing, and Debian does not have it. Put it on the PATH ($releases)," >&2
+    echo "or install micromamba, which then gets $package from conda-forge; and start again" >&2
+    exit 1
+  }
+  echo "installing from conda-forge: $package"
+  log=$(micromamba create --yes --prefix "$folder" --override-channels --channel conda-forge "$package" 2>&1) || {
+    echo "$log" | tail -n 20 >&2
+    echo "could not install $package from conda-forge" >&2
+    exit 1
+  }
+}
+
 # Installs the npm packages of a folder exactly as its lock file says, unless they were installed from this very file.
 install_npm_packages() {
   local folder=$1 log

@@ -61,21 +61,10 @@ install_glewlwyd() {
 
 # Only tests/long.sh runs the app in Firefox. Debian has no geckodriver, so that comes from conda-forge.
 install_firefox() {
-  local folder=$1 missing log
+  local folder=$1 missing
   mapfile -t missing < <(lacking firefox-esr:firefox-esr)
   need_packages "${missing[@]}"
-  export PATH="$PATH:$folder/bin"
-  ! command -v geckodriver >/dev/null || return 0
-  command -v micromamba >/dev/null || {
-    echo "a whole run needs geckodriver. Put it on the PATH (https://github.com/mozilla/geckodriver/releases)," >&2
-    echo "or install micromamba, which then gets it from conda-forge; and start again" >&2
-    exit 1
-  }
-  log=$(micromamba create --yes --prefix "$folder" --override-channels --channel conda-forge geckodriver 2>&1) || {
-    echo "$log" | tail -n 20 >&2
-    echo "could not install geckodriver from conda-forge" >&2
-    exit 1
-  }
+  need_conda_program geckodriver geckodriver "$folder" https://github.com/mozilla/geckodriver/releases
 }
 
 install_tools() {
