@@ -31,16 +31,19 @@ install_postgres_package() {
 
 # A user who cannot install the packages gets their programs in artifacts/.
 unpack_postgres_packages() {
-  local folder="$artifacts/postgresql" packages=("postgresql-$1" "postgresql-client-$1") package missing=()
+  local folder="$artifacts/postgresql" packages=("postgresql-$1" "postgresql-client-$1") package needed= missing=()
   rm -rf "$folder.new"
   mkdir -p "$folder.new"
   (cd "$folder.new" && apt-get download "${packages[@]}") >/dev/null 2>&1 || {
     echo "could not download ${packages[*]}; run sudo apt-get update, and start again" >&2
     exit 1
   }
-  for package in "$folder.new"/*.deb; do dpkg-deb --extract "$package" "$folder.new"; done
+  for package in "$folder.new"/*.deb; do
+    dpkg-deb --extract "$package" "$folder.new"
+    needed+=" $(dpkg-deb --field "$package" Depends)"
+  done
   # LLVM and XSLT serve only features that Custodian does not use.
-  for package in $(for deb in "$folder.new"/*.deb; do dpkg-deb --field "$deb" Depends; done | grep -oP '\blib(?!llvm|xslt)[a-z0-9.-]+' | sort -u); do
+  for package in $(grep -oP ' \Klib(?!llvm|xslt)[a-z0-9.+-]+' <<<"$needed" | sort -u); do
     [[ $(dpkg -s "$package" 2>/dev/null) == *'ok installed'* ]] || missing+=("$package")
   done
   need_packages "${missing[@]}"
@@ -65,6 +68,10 @@ as_postgres=(env --chdir=/ --ignore-environment LC_ALL=C)
 hand_to_postgres() {
   chmod 700 "$1"
   [ "$(id -u)" -ne 0 ] || chown -R nobody:nogroup "$1"
+  "${as_postgres[@]}" /usr/bin/test -w "$1" || {
+    echo "PostgreSQL runs as the user nobody, who cannot reach $1; set TMPDIR to a folder such as /tmp" >&2
+    exit 1
+  }
 }
 
 # Makes a primary in an empty folder. Further arguments are lines for postgresql.conf.

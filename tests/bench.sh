@@ -8,8 +8,8 @@ tests/bench.sh [--only NAME]...
 
 Measures Custodian and comparable programs on this machine, alternately in each round. Prints a Markdown table of medians, spreads and
 ratios. Writes them to bench.json beside README.md, with the machine and the versions. If it runs as root, it installs the other programs
-from Debian packages. If a program is missing, its rows say that they were skipped. It takes about twenty-five minutes, and 3 GB of disk while it
-runs. Nothing else should run at the same time.
+from Debian packages, and SeaweedFS from conda-forge. If a program is missing, its rows say that they were skipped. It takes about
+twenty-five minutes, and 3 GB of disk while it runs. Nothing else should run at the same time.
 
   --only NAME   run only this benchmark; can be repeated:
                   saturated   Evaluate with 64 callers against the bare module, and whole recoveries against tang
@@ -26,6 +26,8 @@ runs. Nothing else should run at the same time.
                   vault       encrypt a large file against age, and open a long list, also on a new device
                   transfer    store a file in a vault and fetch it, against curl and nginx
                   news        a business's call for news with 100,000 stored answers against 1,000
+                  replicas    Evaluate over PostgreSQL against SQLite: idle, with 64 callers, and with two replicas
+                  s3          a vault's upload and download through S3, against the S3 client alone
                   browser     the web app in Chromium; its rows are not in bench.json
   --help        this text
 
@@ -59,8 +61,23 @@ export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 install_prerequisites
 
 folder=$(mktemp -d)
-trap 'rm -rf "$folder"' EXIT
+# Root runs PostgreSQL as another user, who must reach its folder.
+chmod 711 "$folder"
+trap 'stop_shared_servers; rm -rf "$folder"' EXIT
+trap 'exit 130' INT
+trap 'exit 143' TERM
 export TMPDIR="$folder"
+
+wants() { [ -z "$is_narrowed" ] || [[ " ${only[*]} " == *" $1 "* ]]; }
+
+# The servers lie on the same disk as the SQLite databases. PostgreSQL syncs each commit. SeaweedFS syncs no object, neither for the vault
+# nor for the client that it is compared with. If a server cannot be installed, that ends only the subshell.
+start_servers() {
+  unset TESTS_POSTGRES TESTS_S3
+  if { wants replicas || wants s3; } && (install_postgres); then start_shared_server postgres "$folder/postgres" 'max_connections = 300'; fi
+  if wants s3 && (install_s3); then start_shared_server s3 "$folder/s3"; fi
+  await_shared_servers
+}
 
 measure_programs() {
   local peers gfshare=()
@@ -79,6 +96,7 @@ measure_programs() {
 
   echo "building" >&2
   quiet_build "$here/Custodian.Benchmarks"
+  start_servers >&2
   "$here/Custodian.Benchmarks/bin/Release/net10.0/Custodian.Benchmarks" compare "${only[@]}" "${gfshare[@]}" --json "$root/bench.json"
 }
 

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Sums up the results of tests/run.sh. Exit status 0 only if every part ended well, and every test passed or may be skipped.
 
-Arguments: the folder, the filter's text or "", and the parts that were to run. The folder has PART.trx or PART.xml for each part, and
-PART.status with the exit status and the seconds of each part that has ended.
+Arguments: the folder, the filter's text or "", and the parts that were to run. The folder has PART/PART.trx or PART.xml for each part,
+and PART.status with the exit status and the seconds of each part that has ended. The part Node.Postgres is the second pass of Node.
 """
 import glob
 import os
@@ -26,7 +26,7 @@ def seconds(duration):
 
 def tests_of(folder, part):
     """Yields the name, outcome, seconds and message of each test of a project."""
-    for file in glob.glob(f"{glob.escape(folder)}/{part}.trx"):
+    for file in glob.glob(f"{glob.escape(folder)}/{part}/{part}.trx"):
         for result in xml.parse(file).iterfind(".//t:UnitTestResult", NAMESPACE):
             message = " ".join(text.strip() for text in result.itertext() if text.strip())
             name = result.get("testName").removeprefix("Custodian.")
@@ -47,9 +47,9 @@ def unfinished(folder, part):
     """The tests that were running when a project's process hung or crashed."""
     names = {
         test.get("DisplayName")
-        for file in glob.glob(f"{glob.escape(folder)}/**/Sequence*.xml", recursive=True)
+        for file in glob.glob(f"{glob.escape(folder)}/{part}/**/Sequence*.xml", recursive=True)
         for test in xml.parse(file).iter("Test")
-        if test.get("Completed") == "False" and test.get("Source").endswith(f".{part}.Tests.dll")
+        if test.get("Completed") == "False"
     }
     return sorted(name.removeprefix("Custodian.") for name in names)
 
@@ -64,6 +64,8 @@ def results_of(folder, part, is_filtered):
         return [("tests/packages.sh", "Passed" if status == 0 else "Failed", took, "")]
     tests = [*tests_of(folder, part), *web_tests_of(folder, part, is_filtered)]
     tests += [(f"{name} (it hung, or its process crashed)", "Failed", 0, "") for name in unfinished(folder, part)]
+    if part.endswith(".Postgres"):
+        tests = [(f"{name} (over PostgreSQL)", *rest) for name, *rest in tests]
     if status != 0 and all(outcome != "Failed" for _, outcome, _, _ in tests):
         tests.append((f"{part} (it ended with status {status}; see {part}.log)", "Failed", 0, ""))
     if not tests and not is_filtered:

@@ -10,7 +10,8 @@ tests/long.sh [PART...] [--filter TEXT]    complete searches with a new seed, an
 Installs what is missing, builds once, and runs the tests. Ends with "N passed, N failed, N skipped". Exit status 0 only if none failed.
 A run that fails keeps its logs and results, and says where.
 
-  PART             builds and tests only this: client, vault, node, model, pkcs11, endtoend, web or packages
+  PART             builds and tests only this: client, vault, node, model, pkcs11, endtoend, web or packages.
+                   Node and vault each run the tests of store, log and calls twice: over SQLite and over PostgreSQL
   --filter TEXT    runs only the tests with this text in their namespace, class or name
   --help           this text
 
@@ -61,6 +62,10 @@ is_everything=
 
 has() { [[ " ${parts[*]} " == *" $1 "* ]]; }
 
+# The second pass of a project is a part of its own.
+! has Node || parts+=(Node.Postgres)
+! has Vault || parts+=(Vault.Postgres)
+
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(dirname "$here")
 # shellcheck source=../deploy/prerequisites.sh
@@ -70,6 +75,7 @@ root=$(dirname "$here")
 
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 TZ=UTC LC_ALL=C.UTF-8
 export TESTS_SEED=${TESTS_SEED:-1} TESTS_EFFORT=${TESTS_EFFORT:-part}
+unset TESTS_DATABASE
 echo "seed $TESTS_SEED, $TESTS_EFFORT"
 
 # A test counts as hung if no test of its project has begun or ended for this long. This is more than Patience.Limit, because a test that
@@ -89,11 +95,14 @@ if [ "$(df --output=avail /dev/shm 2>/dev/null | tail -n 1)" -gt 1000000 ] 2>/de
 else
   memory=$(mktemp -d)
 fi
+# Root runs PostgreSQL as another user, who must reach its folder.
+chmod 711 "$TMPDIR" "$memory"
 
 lanes=()
 end() {
   local status=$?
   [ ${#lanes[@]} -eq 0 ] || kill "${lanes[@]}" 2>/dev/null || true
+  stop_shared_servers
   wait
   rm -rf "$TMPDIR" "$memory"
   if [ "$status" -eq 0 ]; then rm -rf "$results"; else rmdir "$results" 2>/dev/null || echo "logs and results are in $results"; fi
@@ -141,7 +150,7 @@ build_parts() {
   local part
   for part in "${parts[@]}"; do
     case $part in
-      Packages) ;;
+      Packages | *.Postgres) ;;
       Web) build_web; quiet_build "$root/deploy/vault.slnf" ;;
       *) quiet_build "$root/tests/Custodian.$part.Tests" ;;
     esac
@@ -166,14 +175,15 @@ take_compiled_libraries() {
 # Runs the tests of a part with these variables, unless another lane has taken it. Then prints its results in one piece, with the messages
 # of failures.
 run() {
-  local part=$1 started=$SECONDS log="$results/$1.log" command running
+  local part=$1 started=$SECONDS log="$results/$1.log" project=${1%.Postgres} chosen=$filter command running
   shift
   has "$part" || return 0
   mkdir "$TMPDIR/$part.taken" 2>/dev/null || return 0
+  [ "$part" = "$project" ] || chosen+='&Database=Both&Database!=Sqlite'
   command=(
-    dotnet test "$(output_of "$part")/Custodian.$part.Tests.dll" --filter "$filter"
+    dotnet test "$(output_of "$project")/Custodian.$project.Tests.dll" --filter "$chosen"
     --blame-hang-timeout "$hung_after" --blame-hang-dump-type none
-    --logger "console;verbosity=minimal" --logger "trx;LogFileName=$part.trx" --results-directory "$results"
+    --logger "console;verbosity=minimal" --logger "trx;LogFileName=$part.trx" --results-directory "$results/$part"
   )
   [ "$part" != Packages ] || command=(timeout --verbose 15m "$here/packages.sh")
   [ "$part" != Web ] || command=(
@@ -207,11 +217,18 @@ lane() {
   run Pkcs11 "${usual[@]}"
   run Packages
   run Vault "${usual[@]}"
+  run Node.Postgres "${usual[@]}" TESTS_DATABASE=postgres
+  run Vault.Postgres "${usual[@]}" TESTS_DATABASE=postgres
   # The models compute for long, so .NET compiles their methods again after 0x1E calls, as usual.
   run Model "${usual[@]}" DOTNET_TC_CallCountThreshold=1E
 }
 
 install_tools
+# Each test has a schema of its own, and connections of its own.
+if has Node || has Vault || has EndToEnd; then
+  start_shared_server postgres "$memory/postgres" 'max_connections = 800' 'max_locks_per_transaction = 256' 'max_wal_size = 128MB'
+fi
+if has Vault || has EndToEnd; then start_shared_server s3 "$memory/s3"; fi
 
 echo "building"
 started=$SECONDS
@@ -222,6 +239,7 @@ take_compiled_libraries Node custodian/Custodian.Node
 take_compiled_libraries Pkcs11 custodian/Custodian.Node
 take_compiled_libraries EndToEnd client-sdk/Custodian.Cli custodian/Custodian.Node
 echo "built in $((SECONDS - started)) s"
+await_shared_servers
 
 # Some features of .NET make a server faster over hours, but only slow down processes that live for seconds. .NET compiles a method again
 # after 30 calls (here after 0x300), adds counters to methods, maps compiled code twice, collects garbage in a background thread, and lets
@@ -236,13 +254,14 @@ for _ in 1 2 3; do
   lane &
   lanes+=($!)
 done
-wait
+wait "${lanes[@]}" || true
 # The tests with real servers run alone, because `custodian status` waits only seconds for its node. They have no long computations, so
 # .NET need not compile any method again.
 run EndToEnd "${rootless[@]}" DOTNET_TC_CallCounting=0 &
 lanes=($!)
-wait
+wait "${lanes[@]}" || true
 lanes=()
+for server in "${!shared_servers[@]}"; do cp "$server/log" "$results/${server##*/}-server.log"; done
 
 echo "tested in $((SECONDS - started)) s; all took $((SECONDS / 60)) min $((SECONDS % 60)) s"
 python3 "$here/results.py" "$results" "$text" "${parts[@]}"

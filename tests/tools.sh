@@ -2,6 +2,14 @@
 # test waits for a registry, and the build sees the same machine on every run.
 # shellcheck shell=bash
 
+tests=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+# shellcheck source=../deploy/balancer.sh
+. "$tests/../deploy/balancer.sh"
+# shellcheck source=../deploy/postgres.sh
+. "$tests/../deploy/postgres.sh"
+# shellcheck source=../deploy/s3.sh
+. "$tests/../deploy/s3.sh"
+
 # Root gets every Debian package. Another user is told which ones are missing.
 install_debian_packages() {
   local missing
@@ -21,15 +29,9 @@ install_debian_packages() {
 
 # Installing these packages would start a server. So their programs are unpacked into a folder, which joins the PATH.
 unpack_servers() {
-  local folder=$1
-  mkdir -p "$folder"
-  export PATH="$PATH:$folder"
-  command -v promtool >/dev/null || TMPDIR=$folder take_file prometheus /usr/bin/promtool
-  [ -e /usr/lib/nginx/modules/ngx_stream_module.so ] || [ -e "$folder/ngx_stream_module.so" ] || {
-    TMPDIR=$folder take_file nginx /usr/sbin/nginx
-    TMPDIR=$folder take_file libnginx-mod-stream /usr/lib/nginx/modules/ngx_stream_module.so
-  }
-  rm -f "$folder"/*.deb
+  unpack_nginx
+  command -v promtool >/dev/null || TMPDIR="$artifacts/tools" take_file prometheus /usr/bin/promtool
+  rm -f "$artifacts/tools"/*.deb
 }
 
 # Installing Glewlwyd would start a server. So it is unpacked into a folder, together with the scripts and fonts of its pages.
@@ -67,11 +69,40 @@ install_firefox() {
   need_conda_program geckodriver geckodriver "$folder" https://github.com/mozilla/geckodriver/releases
 }
 
+# The folders of the servers that all tests share, each with the id of the tests/server.sh that runs it.
+declare -A shared_servers=()
+
+# Installs a server, postgres or s3, and lets it start in the background. Tests find its folder in TESTS_POSTGRES or TESTS_S3. Further
+# arguments are for tests/server.sh.
+start_shared_server() {
+  local kind=$1 folder=$2
+  "install_$kind"
+  "$tests/server.sh" "$@" >"$folder.out" 2>&1 &
+  shared_servers[$folder]=$!
+  export "TESTS_${kind^^}=$folder"
+}
+
+await_shared_servers() {
+  local folder
+  for folder in "${!shared_servers[@]}"; do
+    until grep -qsx ready "$folder.out"; do
+      kill -0 "${shared_servers[$folder]}" 2>/dev/null || { cat "$folder.out" >&2; exit 1; }
+      sleep 0.1
+    done
+  done
+}
+
+stop_shared_servers() {
+  local pid
+  for pid in "${shared_servers[@]}"; do
+    ! grep -qx "$pid" <<<"$(jobs -pr)" || kill "$pid" 2>/dev/null || true
+    wait "$pid" 2>/dev/null || true
+  done
+}
+
 install_tools() {
-  local tests
-  tests=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
   install_debian_packages
-  unpack_servers "$(dirname "$tests")/artifacts/tools"
+  unpack_servers
   install_npm_packages "$tests/oidc-provider"
   install_npm_packages "$(dirname "$tests")/client-sdk/web"
   if [ "${TESTS_EFFORT:-}" = whole ]; then
