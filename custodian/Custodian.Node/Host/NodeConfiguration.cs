@@ -48,11 +48,10 @@ internal sealed record NodeConfiguration : ServerSettings
     /// <summary>SQLite's <c>max_page_count</c>; 0 leaves it unlimited.</summary>
     internal int MaxDatabasePages { get; init; }
 
-    internal override string DatabaseFile => Path.Combine(DataFolder, "custodian.db");
-
-    internal DatabaseOptions Database =>
-        NodeDatabase.Options(DatabaseFile) with
+    internal override DatabaseOptions Database =>
+        NodeDatabase.Options(Path.Combine(DataFolder, "custodian.db")) with
         {
+            Postgres = Postgres,
             MaxPageCount = MaxDatabasePages,
             QueueLength = DatabaseQueue,
         };
@@ -85,6 +84,7 @@ internal sealed record NodeConfiguration : ServerSettings
             Origins = WebOrigins.Read(settings),
             Witnesses = WitnessSettings.Read(settings, node, vault: null),
             DatabaseQueue = ReadDatabaseQueue(settings),
+            Postgres = PostgresSettings.Read(settings, usualSchema: "custodian"),
             MaxDatabasePages = settings.Number("database:max_pages", 0, 0, int.MaxValue),
         };
         settings.RefuseUnknown();

@@ -15,6 +15,16 @@ internal sealed class AccountChanges(NodeId node, NodeSecrets secrets, TimeProvi
     /// <inheritdoc cref="AccountReader.Load"/>
     internal LoadedAccount Load(Sql sql, byte[] row) => new AccountReader(sql, secrets, _bodies).Load(row);
 
+    /// <summary>Announces the queries that each batch makes about the end of the log.</summary>
+    internal void ExpectTail(Sql sql)
+    {
+        AuditWriter.Expect(sql);
+        if (_memory.Tail is { } tail)
+        {
+            AuditTable.Expect(sql, tail);
+        }
+    }
+
     /// <summary>Checks that the audit log still ends where this process last committed.</summary>
     /// <exception cref="StorageException"><see cref="StorageFault.Tampered"/>.</exception>
     internal void CheckTail(Sql sql)

@@ -17,8 +17,18 @@ internal sealed class AccountReader(Sql sql, NodeSecrets secrets, BodyCache cach
         SELECT r.id, r.record_id, r.state, r.charges, r.last_sequence, r.confirmed_attempt, r.confirmed_sequence, r.stored_ms,
                r.slot, r.body_tag, r.mac, s.part
         FROM records r JOIN sealed_parts s ON s.slot = r.slot
-        WHERE r.account = ?1 ORDER BY r.id
+        WHERE r.account = (SELECT id FROM accounts WHERE row = ?1) ORDER BY r.id
         """;
+
+    private const string FindEntries = "SELECT id, entry, mac FROM audit WHERE account = ?2 AND id <= ?1 ORDER BY id DESC";
+
+    /// <summary>Announces the queries of <see cref="Load"/>. It takes all three, so none is left over when the account is written.</summary>
+    internal static void Expect(Sql sql, byte[] row)
+    {
+        sql.Expect(FindAccount, row);
+        sql.Expect(FindRecords, row);
+        sql.ExpectDown(FindEntries, long.MaxValue, LogTable.KeyOf(row));
+    }
 
     /// <summary>Loads the account with this row name. An account that was never stored is empty.</summary>
     /// <exception cref="StorageException"><see cref="StorageFault.Tampered"/>: one of its rows does not authenticate.</exception>
@@ -42,15 +52,12 @@ internal sealed class AccountReader(Sql sql, NodeSecrets secrets, BodyCache cach
     internal List<(string Record, string What)> FaultsOfRecords(byte[] row)
     {
         List<(string, string)> faults = [];
-        if (TryReadId(row) is { } account)
+        using Rows reader = sql.Query(FindRecords, row);
+        while (reader.Read())
         {
-            using Rows reader = sql.Query(FindRecords, account);
-            while (reader.Read())
+            if (FaultOf(reader, row) is { } what)
             {
-                if (FaultOf(reader, row) is { } what)
-                {
-                    faults.Add((NameIn(reader), what));
-                }
+                faults.Add((NameIn(reader), what));
             }
         }
 
@@ -61,7 +68,9 @@ internal sealed class AccountReader(Sql sql, NodeSecrets secrets, BodyCache cach
 
     private LoadedAccount LoadAuthentic(byte[] row)
     {
-        if (ReadAccount(row) is not { } found)
+        (long Id, AccountColumns Columns, byte[] Mac)? account = ReadAccount(row);
+        List<LoadedRecord> records = ReadRecords(row);
+        if (account is not { } found)
         {
             return FindNewestEntry(row) is null
                 ? new LoadedAccount(null, row, default, Account.Empty, [])
@@ -69,7 +78,6 @@ internal sealed class AccountReader(Sql sql, NodeSecrets secrets, BodyCache cach
         }
 
         (long id, AccountColumns columns, byte[] mac) = found;
-        List<LoadedRecord> records = ReadRecords(id, row);
         if (!RowMacs.AreEqual(RowMacs.OfAccount(secrets, columns, [.. records.Select(r => (r.Record.Header.Generation, r.Mac))]), mac))
         {
             throw Tampered("the account's row does not authenticate: it or one of its record rows was edited, put back, added or removed");
@@ -119,12 +127,6 @@ internal sealed class AccountReader(Sql sql, NodeSecrets secrets, BodyCache cach
         }
     }
 
-    private long? TryReadId(byte[] row)
-    {
-        using Rows reader = sql.Query(FindAccount, row);
-        return reader.Read() ? reader.Number(0) : null;
-    }
-
     private static Account Compose(AccountColumns columns, List<LoadedRecord> records) =>
         new()
         {
@@ -146,9 +148,9 @@ internal sealed class AccountReader(Sql sql, NodeSecrets secrets, BodyCache cach
         return (reader.Number(0), columns, reader.Blob(5));
     }
 
-    private List<LoadedRecord> ReadRecords(long account, byte[] row)
+    private List<LoadedRecord> ReadRecords(byte[] row)
     {
-        using Rows reader = sql.Query(FindRecords, account);
+        using Rows reader = sql.Query(FindRecords, row);
         List<LoadedRecord> records = [];
         while (reader.Read())
         {
@@ -228,7 +230,7 @@ internal sealed class AccountReader(Sql sql, NodeSecrets secrets, BodyCache cach
     private (long Id, AuditEntry Entry)? FindNewestEntry(byte[] row)
     {
         // Two accounts may share the first eight bytes of their names. The entries themselves distinguish them.
-        using Rows reader = sql.Query("SELECT id, entry, mac FROM audit WHERE account = ?1 ORDER BY id DESC", LogTable.KeyOf(row));
+        using Rows reader = sql.QueryDown(FindEntries, long.MaxValue, LogTable.KeyOf(row));
         while (reader.Read())
         {
             long id = reader.Number(0);

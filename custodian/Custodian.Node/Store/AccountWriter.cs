@@ -32,12 +32,13 @@ internal sealed class AccountWriter(Sql sql, NodeId node, NodeSecrets secrets, T
         """;
 
     private static readonly string InsertAccount =
-        $"INSERT INTO accounts ({AccountColumnNames}) VALUES ({NewAccountId}, ?1, ?2, ?3, ?4, ?5, ?6)";
+        $"INSERT INTO accounts ({AccountColumnNames}) VALUES ({NewAccountId}, ?1, ?2, ?3, ?4, ?5, ?6) RETURNING id";
 
     private static readonly string InsertRecord = $"""
         INSERT INTO records (id, account, record_id, state, charges, last_sequence, confirmed_attempt, confirmed_sequence, stored_ms,
                              slot, body_tag, mac)
         VALUES ({RowKeys.New(("records", "id"), ("bodies", "id"))}, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11)
+        RETURNING id
         """;
 
     internal WrittenChange Write(LoadedAccount loaded, Change change)
@@ -104,7 +105,7 @@ internal sealed class AccountWriter(Sql sql, NodeId node, NodeSecrets secrets, T
     private void Insert(long account, NewRecord record)
     {
         RecordColumns columns = record.Columns;
-        long id = sql.Write(
+        long id = sql.Number(
             InsertRecord,
             account,
             columns.RecordId,
@@ -137,7 +138,7 @@ internal sealed class AccountWriter(Sql sql, NodeId node, NodeSecrets secrets, T
         long forgotten = unchecked((long)columns.ForgottenGeneration);
         if (loaded.Id is not { } id)
         {
-            return (sql.Write(InsertAccount, columns.Row, highest, forgotten, columns.Tombstones, columns.NewestAudit, mac), entry);
+            return (sql.Number(InsertAccount, columns.Row, highest, forgotten, columns.Tombstones, columns.NewestAudit, mac), entry);
         }
 
         sql.Write(UpdateAccount, id, highest, forgotten, columns.Tombstones, columns.NewestAudit, mac);

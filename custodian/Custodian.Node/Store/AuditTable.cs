@@ -7,10 +7,15 @@ internal sealed class AuditTable(NodeSecrets secrets) : LogTable("audit", "entry
 {
     private const string Columns = "id, account, entry, mac";
 
+    private const string FindChain = "SELECT chain FROM audit WHERE id = ?1";
+
+    /// <summary>Announces the query of <see cref="Contains"/>.</summary>
+    internal static void Expect(Sql sql, AuditTail tail) => sql.Expect(FindChain, tail.Id);
+
     /// <summary>Whether the log still has the place where it once ended.</summary>
     internal static bool Contains(Sql sql, AuditTail tail)
     {
-        using Rows found = sql.Query("SELECT chain FROM audit WHERE id = ?1", tail.Id);
+        using Rows found = sql.Query(FindChain, tail.Id);
         return found.Read() && RowMacs.AreEqual(tail.Chain, found.Blob(0));
     }
 
@@ -32,14 +37,14 @@ internal sealed class AuditTable(NodeSecrets secrets) : LogTable("audit", "entry
     /// <param name="size">How many entries of the log count.</param>
     internal AuditEntry? ReadEpochStart(Sql sql, long size = long.MaxValue)
     {
-        using Rows found = sql.Query($"SELECT {Columns} FROM audit WHERE account = 0 AND id <= ?1 ORDER BY id DESC", size);
+        using Rows found = sql.QueryDown($"SELECT {Columns} FROM audit WHERE account = 0 AND id <= ?1 ORDER BY id DESC", size);
         return FindOwn(found, entry => entry.Event.Kind == AuditKind.LogContinued);
     }
 
     /// <summary>The newest entry with a property; null if there is none. Somebody may have moved an old entry to the end: that does not count.</summary>
     internal AuditEntry? FindNewest(Sql sql, Func<AuditEntry, bool> fits)
     {
-        using Rows found = sql.Query($"SELECT {Columns} FROM audit ORDER BY id DESC");
+        using Rows found = sql.QueryDown($"SELECT {Columns} FROM audit WHERE id <= ?1 ORDER BY id DESC", long.MaxValue);
         return FindOwn(found, fits);
     }
 
@@ -51,10 +56,10 @@ internal sealed class AuditTable(NodeSecrets secrets) : LogTable("audit", "entry
 
     internal override List<(long Id, byte[] Entry)> ReadHistory(Sql sql, ReadOnlyMemory<byte> row, long before, int count)
     {
-        using Rows found = sql.Query(
-            $"SELECT {Columns} FROM audit WHERE account = ?1 AND id < ?2 ORDER BY id DESC",
-            KeyOf(row.Span),
-            before
+        using Rows found = sql.QueryDown(
+            $"SELECT {Columns} FROM audit WHERE account = ?2 AND id <= ?1 ORDER BY id DESC",
+            before - 1,
+            KeyOf(row.Span)
         );
         List<(long Id, byte[] Entry)> entries = [];
         while (entries.Count < count && found.Read())
@@ -103,7 +108,7 @@ internal sealed class AuditTable(NodeSecrets secrets) : LogTable("audit", "entry
 
     protected override void WriteBlock(Sql sql, long block, byte[] hash) =>
         sql.Write(
-            "INSERT OR REPLACE INTO log_blocks (id, hash, mac) VALUES (?1, ?2, ?3)",
+            "INSERT INTO log_blocks (id, hash, mac) VALUES (?1, ?2, ?3) ON CONFLICT (id) DO UPDATE SET hash = ?2, mac = ?3",
             block,
             hash,
             RowMacs.OfLogBlock(secrets, block, hash)

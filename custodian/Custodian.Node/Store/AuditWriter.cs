@@ -7,8 +7,13 @@ namespace Custodian.Node.Store;
 /// <summary>Appends audit entries, each in the transaction of the change it tells of. One thread at a time.</summary>
 internal sealed class AuditWriter(Sql sql, NodeId node, NodeSecrets secrets, TimeProvider time)
 {
-    private static readonly string FromNewest =
-        $"SELECT id, account, entry, mac, chain, {RowKeys.HasRoomAbove("top.id", ("audit", "id"))} FROM audit top WHERE id > 0 ORDER BY id DESC";
+    private static readonly string FromNewest = $"""
+        SELECT id, account, entry, mac, chain, {RowKeys.HasRoomAbove("top.id", ("audit", "id"))}
+        FROM audit top WHERE id > 0 AND id <= ?1 ORDER BY id DESC
+        """;
+
+    /// <summary>Announces the query of a transaction's first entry.</summary>
+    internal static void Expect(Sql sql) => sql.ExpectDown(FromNewest, long.MaxValue);
 
     /// <summary>Appends the entry of a change.</summary>
     /// <param name="previous">The account's entry before this one.</param>
@@ -45,13 +50,15 @@ internal sealed class AuditWriter(Sql sql, NodeId node, NodeSecrets secrets, Tim
     private AuditTail Append(AuditEntry appended)
     {
         byte[] entry = appended.Encode();
-        (long id, byte[] previous) = Last();
+        (long id, byte[] previous) = sql.Memo is AuditTail before ? (before.Id, before.Chain) : Last();
         id++;
         long key = LogTable.KeyOf(appended.AccountRow.Span);
         byte[] mac = RowMacs.OfAudit(secrets, id, key, entry)[..RowMacs.KeptSize];
         byte[] chain = RowMacs.OfChain(secrets, previous, mac)[..RowMacs.KeptSize];
         sql.Write("INSERT INTO audit (id, account, entry, mac, chain) VALUES (?1, ?2, ?3, ?4, ?5)", id, key, entry, mac, chain);
-        return new AuditTail(id, chain);
+        var tail = new AuditTail(id, chain);
+        sql.Memo = tail;
+        return tail;
     }
 
     private long NowMs() => time.GetUtcNow().ToUnixTimeMilliseconds();
@@ -64,7 +71,7 @@ internal sealed class AuditWriter(Sql sql, NodeId node, NodeSecrets secrets, Tim
     {
         long lowest = 0;
         (long Id, byte[] Chain) last = (0, []);
-        using Rows reader = sql.Query(FromNewest);
+        using Rows reader = sql.QueryDown(FromNewest, long.MaxValue);
         while (reader.Read())
         {
             lowest = reader.Number(0);

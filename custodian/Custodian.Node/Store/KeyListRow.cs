@@ -21,7 +21,11 @@ internal static class KeyListRow
     internal static void Write(Sql sql, NodeSecrets secrets, KeyList keys)
     {
         byte[] list = keys.Encode();
-        sql.Write("INSERT OR REPLACE INTO key_list (id, list, mac) VALUES (1, ?1, ?2)", list, RowMacs.OfKeyList(secrets, list));
+        sql.Write(
+            "INSERT INTO key_list (id, list, mac) VALUES (1, ?1, ?2) ON CONFLICT (id) DO UPDATE SET list = ?1, mac = ?2",
+            list,
+            RowMacs.OfKeyList(secrets, list)
+        );
     }
 
     /// <summary>

@@ -67,7 +67,7 @@ internal static class KeyTables
         foreach (TokenKey key in keys)
         {
             sql.Run(
-                "INSERT OR REPLACE INTO key_uses (purpose, version, first_ms) VALUES (?1, ?2, ?3)",
+                "INSERT INTO key_uses (purpose, version, first_ms) VALUES (?1, ?2, ?3) ON CONFLICT (purpose, version) DO UPDATE SET first_ms = ?3",
                 (long)key.Purpose,
                 (long)key.Version,
                 nowMs

@@ -91,7 +91,7 @@ internal static class NodeDatabase
         {
             throw new StorageException(
                 StorageFault.Unavailable,
-                $"the node's secrets in {options.Path} do not open: {failure.Message.TrimEnd('.')}; 'custodian init' decides where a node evaluates, and this cannot be changed",
+                $"the node's secrets in {options.Name} do not open: {failure.Message.TrimEnd('.')}; 'custodian init' decides where a node evaluates, and this cannot be changed",
                 failure
             );
         }
@@ -99,7 +99,7 @@ internal static class NodeDatabase
         {
             throw new StorageException(
                 StorageFault.Unavailable,
-                $"this HSM's token lacks the key that the node's secrets in {options.Path} are under: {failure.Message.TrimEnd('.')}; bring that key "
+                $"this HSM's token lacks the key that the node's secrets in {options.Name} are under: {failure.Message.TrimEnd('.')}; bring that key "
                     + "back from the HSM's backup; where it was retired on purpose, the file is lost, and a newer backup opens; where the database was "
                     + "edited, restore a backup",
                 failure
@@ -109,7 +109,7 @@ internal static class NodeDatabase
         {
             throw new StorageException(
                 StorageFault.Unavailable,
-                $"this HSM's token does not open the node's secrets in {options.Path}: they were sealed under another token's keys, or are damaged; "
+                $"this HSM's token does not open the node's secrets in {options.Name}: they were sealed under another token's keys, or are damaged; "
                     + "bring the token back that the node had, or 'custodian restore' a backup that was made under this one",
                 failure
             );

@@ -14,7 +14,7 @@ internal static class NodeMode
     {
         try
         {
-            return File.Exists(options.Path) ? Claimed(NodeDatabase.ReadIdentity(options)) : EvaluationMode.Hsm;
+            return options.Exists() ? Claimed(NodeDatabase.ReadIdentity(options)) : EvaluationMode.Hsm;
         }
         catch (StorageException)
         {

@@ -48,7 +48,8 @@ internal sealed class NodeRestore(NodeId node, NodeSecrets secrets, TimeProvider
     /// <summary>How many records are still limited to one attempt, because they had no Confirm since the restore.</summary>
     /// <remarks>A charge that RestoreRule added has a digest of zeros and time zero: forty zeros in a row. No user's charge has such a
     /// digest.</remarks>
-    internal static long CountLimited(Sql sql) => sql.Number("SELECT count(*) FROM records WHERE instr(charges, zeroblob(40)) > 0");
+    internal static long CountLimited(Sql sql) =>
+        sql.Number($"SELECT count(*) FROM records WHERE {sql.Contains("charges", "?1")}", new byte[40]);
 
     /// <summary>
     /// Limits every account while the database is marked, and records that. From then on the node waits for the operator. A crash before

@@ -161,7 +161,8 @@ internal static class NodeSchema
               node_id TEXT NOT NULL PRIMARY KEY,
               version INTEGER NOT NULL
             ) STRICT;
-            """
+            """,
+            NodePostgresTables.Schema5
         ),
     ];
 

@@ -38,7 +38,7 @@ internal sealed class NodeStore : ServerStore
         bool isAwaited = false;
 
         // A node's rows have MACs, so a trigger would be the only way to undo a charge.
-        var checks = new WriteChecks(NodeSchema.Current.RefuseChanged, _accounts.CheckTail);
+        var checks = new WriteChecks(NodeSchema.Current.RefuseChanged, _accounts.CheckTail) { Expect = _accounts.ExpectTail };
         Database = new Database(options, Prepare, checks, metrics, logger);
         Restore = new RestoreSequence(Database, _steps, isAwaited, LimitWhileServingAsync);
         _refused = new RefusedAccounts(Database, time, logger);
@@ -141,7 +141,13 @@ internal sealed class NodeStore : ServerStore
     internal Task<Account> ReadAsync(AccountId account, CancellationToken waiting)
     {
         byte[] row = RowMacs.NameOf(_secrets, account);
-        return NoteIfTamperedAsync(row, Database.ReadAsync(sql => _accounts.Load(sql, row).Account, waiting));
+        return NoteIfTamperedAsync(row, Database.ReadAsync(Load, waiting));
+
+        Account Load(Sql sql)
+        {
+            AccountReader.Expect(sql, row);
+            return _accounts.Load(sql, row).Account;
+        }
     }
 
     /// <summary>
@@ -216,7 +222,11 @@ internal sealed class NodeStore : ServerStore
     }
 
     private Task<Decision<T>> DecideAsync<T>(byte[] row, Func<Account, Decision<T>> decide, WriteTurn turn, CancellationToken waiting)
-        where T : class => NoteIfTamperedAsync(row, Database.WriteAsync(sql => _accounts.Decide(sql, row, decide), turn, waiting));
+        where T : class => NoteIfTamperedAsync(row, WriteAsync(row, decide, turn, waiting));
+
+    private Task<Decision<T>> WriteAsync<T>(byte[] row, Func<Account, Decision<T>> decide, WriteTurn turn, CancellationToken waiting)
+        where T : class =>
+        Database.WriteAsync(sql => _accounts.Decide(sql, row, decide), turn, waiting, sql => AccountReader.Expect(sql, row));
 
     /// <summary>Nobody else writes yet, so large pages may fill the writer's queue. A refused account was not asked for, and is not noted.</summary>
     private async Task LimitAtOpeningAsync()
@@ -225,8 +235,7 @@ internal sealed class NodeStore : ServerStore
         (int accounts, int refused) = await NodeRestore.LimitAsync(Database, Page, Limit, CancellationToken.None).ConfigureAwait(false);
         StoreLog.Restored(_logger, accounts, refused);
 
-        Task Limit(byte[] row) =>
-            Database.WriteAsync(sql => _accounts.Decide(sql, row, RestoreRule.Decide), WriteTurn.Patient, CancellationToken.None);
+        Task Limit(byte[] row) => WriteAsync(row, RestoreRule.Decide, WriteTurn.Patient, CancellationToken.None);
     }
 
     private async Task LimitWhileServingAsync(CancellationToken cancellation)

@@ -49,7 +49,10 @@ internal sealed class RefusedAccounts(Database database, TimeProvider time, ILog
             await database.WriteApartAsync(
                 sql =>
                     sql.Run(
-                        "INSERT OR IGNORE INTO refused_accounts (row, first_ms, what) VALUES (?1, ?2, ?3)",
+                        $"""
+                        INSERT INTO refused_accounts (id, row, first_ms, what) VALUES ({RowKeys.Next("refused_accounts")}, ?1, ?2, ?3)
+                        ON CONFLICT DO NOTHING
+                        """,
                         row,
                         time.GetUtcNow().ToUnixTimeMilliseconds(),
                         what

@@ -6,13 +6,16 @@ namespace Custodian.Node.Store;
 /// </summary>
 internal static class SlotTable
 {
+    private static readonly string Append =
+        $"INSERT INTO sealed_parts (slot, part) VALUES ({RowKeys.New(("sealed_parts", "slot"), ("free_slots", "slot"))}, ?1) RETURNING slot";
+
     /// <summary>Stores a sealed part in a free slot of its size, or in a new one.</summary>
     internal static long Fill(Sql sql, ReadOnlySpan<byte> part)
     {
         byte[] padded = SealedSlot.Pad(part);
         if (FindFree(sql, padded.Length) is not { } slot)
         {
-            return sql.Write("INSERT INTO sealed_parts (part) VALUES (?1)", padded);
+            return sql.Number(Append, padded);
         }
 
         sql.Write("DELETE FROM free_slots WHERE slot = ?1", slot);
@@ -44,7 +47,7 @@ internal static class SlotTable
         Overwrite(sql, slot, new byte[size]);
 
         // Somebody may have listed the slot as free while it was in use.
-        sql.Write("INSERT OR REPLACE INTO free_slots (slot, size) VALUES (?1, ?2)", slot, (long)size);
+        sql.Write("INSERT INTO free_slots (slot, size) VALUES (?1, ?2) ON CONFLICT (slot) DO UPDATE SET size = ?2", slot, (long)size);
     }
 
     private static void Overwrite(Sql sql, long slot, byte[] content) =>
@@ -54,8 +57,9 @@ internal static class SlotTable
     private static long? FindFree(Sql sql, long size)
     {
         using Rows found = sql.Query(
-            "SELECT f.slot FROM free_slots f JOIN sealed_parts s ON s.slot = f.slot WHERE f.size = ?1 AND s.part = zeroblob(?1) LIMIT 1",
-            size
+            "SELECT f.slot FROM free_slots f JOIN sealed_parts s ON s.slot = f.slot WHERE f.size = ?1 AND s.part = ?2 LIMIT 1",
+            size,
+            new byte[size]
         );
         return found.Read() ? found.Number(0) : null;
     }

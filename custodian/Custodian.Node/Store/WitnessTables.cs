@@ -16,14 +16,18 @@ internal static class WitnessTables
         sql.ReadFirst("SELECT note FROM witnessed_logs WHERE node_id = ?1", found => found.Text(0), node.Value);
 
     internal static void WriteCheckpoint(Sql sql, NodeId node, string checkpoint) =>
-        sql.Write("INSERT OR REPLACE INTO witnessed_logs (node_id, note) VALUES (?1, ?2)", node.Value, checkpoint);
+        sql.Write(
+            "INSERT INTO witnessed_logs (node_id, note) VALUES (?1, ?2) ON CONFLICT (node_id) DO UPDATE SET note = ?2",
+            node.Value,
+            checkpoint
+        );
 
     /// <summary>Keeps the first evidence of each origin. A node that signs many contradictions must not fill the disk.</summary>
     internal static void AddFork(Sql sql, LogFork fork) =>
         sql.Run(
             """
-            INSERT OR IGNORE INTO log_forks (origin, node_id, found_ms, one, other) SELECT ?1, ?2, ?3, ?4, ?5
-            WHERE (SELECT count(*) FROM log_forks WHERE node_id = ?2) < ?6
+            INSERT INTO log_forks (origin, node_id, found_ms, one, other) SELECT ?1, ?2, ?3, ?4, ?5
+            WHERE (SELECT count(*) FROM log_forks WHERE node_id = ?2) < ?6 ON CONFLICT DO NOTHING
             """,
             fork.One[..fork.One.IndexOf('\n', StringComparison.Ordinal)],
             fork.Node.Value,
@@ -48,7 +52,11 @@ internal static class WitnessTables
 
     /// <summary>Records that a peer accepted a checkpoint that only this version of the node's audit key had signed.</summary>
     internal static void WriteAuditKey(Sql sql, NodeId peer, uint version) =>
-        sql.Write("INSERT OR REPLACE INTO audit_key_peers (node_id, version) VALUES (?1, ?2)", peer.Value, (long)version);
+        sql.Write(
+            "INSERT INTO audit_key_peers (node_id, version) VALUES (?1, ?2) ON CONFLICT (node_id) DO UPDATE SET version = ?2",
+            peer.Value,
+            (long)version
+        );
 
     internal static Dictionary<NodeId, uint> ReadAuditKeys(Sql sql)
     {

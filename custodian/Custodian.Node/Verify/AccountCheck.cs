@@ -102,7 +102,7 @@ internal sealed class AccountCheck(Sql sql, NodeSecrets secrets, Dictionary<long
         HashSet<string> present =
         [
             .. id is { } account
-                ? sql.ReadAll("SELECT lower(hex(record_id)) FROM records WHERE account = ?1", found => found.Text(0), account)
+                ? sql.ReadAll("SELECT record_id FROM records WHERE account = ?1", found => Convert.ToHexStringLower(found.Blob(0)), account)
                 : [],
         ];
         foreach ((RecordId record, RecordState state) in live.Where(r => !present.Contains(r.Key.ToString())))

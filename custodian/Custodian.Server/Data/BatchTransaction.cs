@@ -5,11 +5,8 @@ namespace Custodian.Server.Data;
 /// <param name="Commits">How many transactions were committed: 0 if there was nothing to write, several if one was rolled back.</param>
 internal sealed record BatchResult(IReadOnlyList<WriteCall> Durable, int Commits);
 
-/// <summary>The COMMIT failed, and nobody knows whether the data is on the disk. The server must stop.</summary>
-internal sealed class CommitLostException(Exception? inner) : Exception("the outcome of a COMMIT is unknown", inner);
-
 /// <summary>
-/// Runs waiting calls in one transaction on the writer's connection. Each has its own savepoint, so that one failure does not affect the
+/// Runs waiting calls in one transaction on the writer's connection. Each can be undone alone, so that one failure does not affect the
 /// others. Answers the failed calls; the caller must answer the others once they are durable. Use one thread at a time.
 /// </summary>
 internal sealed class BatchTransaction(Sql sql, Schema schema, WriteChecks? checks)
@@ -28,6 +25,8 @@ internal sealed class BatchTransaction(Sql sql, Schema schema, WriteChecks? chec
 
         try
         {
+            checks?.Expect?.Invoke(sql);
+            calls.ForEach(call => call.Expect(sql));
             sql.BeginWrite();
             CheckTables();
             if (!isAfterLoss)
@@ -47,10 +46,10 @@ internal sealed class BatchTransaction(Sql sql, Schema schema, WriteChecks? chec
         }
         catch (StorageException failure) when (failure.Driver is not null)
         {
-            // The database has rolled back the whole transaction, as it may when the disk is full. Nothing of any call was written.
+            // The whole transaction is lost, for example because the disk is full. Nothing of any call was written.
             sql.RollBackIfOpen();
             List<WriteCall> open = calls.FindAll(call => !call.IsAnswered);
-            return open.Count > 1 ? RunEach(open) : FailAll(open, failure);
+            return open.Count > 1 && !failure.Driver.IsCutOff ? RunEach(open) : FailAll(open, failure);
         }
     }
 
@@ -71,13 +70,16 @@ internal sealed class BatchTransaction(Sql sql, Schema schema, WriteChecks? chec
             }
         }
 
-        if (!done.Exists(call => call.Effect is WriteEffect.Changed or WriteEffect.Destroyed))
+        // In a shared database, an answer may rest on a commit that no standby has yet. Only another commit shows that one has it.
+        if (!done.Exists(call => sql.IsShared || call.Effect is WriteEffect.Changed or WriteEffect.Destroyed))
         {
-            sql.Run("ROLLBACK");
+            sql.RollBack();
             return new BatchResult(done, Commits: 0);
         }
 
-        Commit();
+        // A crash before the commit leaves nothing of the batch, and no caller got an answer. A crash after it leaves the whole batch. In both
+        // cases clients can send every call again.
+        sql.Commit();
         done.ForEach(call => call.NoteCommit());
         return new BatchResult(done, Commits: 1);
     }
@@ -85,40 +87,22 @@ internal sealed class BatchTransaction(Sql sql, Schema schema, WriteChecks? chec
     /// <summary>Returns false if the call failed. Then its writes are undone, and its caller has the failure.</summary>
     private bool TryRun(WriteCall call)
     {
-        sql.Run("SAVEPOINT one_call");
+        sql.BeginCall();
         try
         {
             call.Run(sql);
-            sql.Run("RELEASE one_call");
+            sql.EndCall();
             return true;
         }
         catch (Exception failure)
         {
-            if (!sql.IsInTransaction)
+            if (!sql.TryUndoCall())
             {
                 throw;
             }
 
-            sql.Run("ROLLBACK TO one_call");
-            sql.Run("RELEASE one_call");
             call.Fail(StorageException.ForCaller(failure, sql.Name));
             return false;
-        }
-    }
-
-    /// <summary>
-    /// A crash before the COMMIT leaves nothing of the batch, and no caller got an answer. A crash after it leaves the whole batch. In both
-    /// cases clients can send every call again.
-    /// </summary>
-    private void Commit()
-    {
-        try
-        {
-            sql.Run("COMMIT");
-        }
-        catch (StorageException failure) when (failure.Fault != StorageFault.Full)
-        {
-            throw new CommitLostException(failure.InnerException);
         }
     }
 

@@ -14,6 +14,7 @@ internal sealed class Database : IAsyncDisposable
     private readonly ConcurrentBag<Sql> _readers = [];
     private readonly SemaphoreSlim _freeReaders;
     private int _disposed;
+    private long _reconnections;
 
     /// <summary>Opens the database.</summary>
     /// <param name="prepare">Runs first, on the writer's connection and outside a transaction: it upgrades and checks the database.</param>
@@ -22,13 +23,13 @@ internal sealed class Database : IAsyncDisposable
     internal Database(DatabaseOptions options, Action<Sql> prepare, WriteChecks? checks, StoreMetrics metrics, ILogger logger)
     {
         Options = options;
-        _writer = options.OpenWriter();
+        _writer = Watched(options.OpenWriter());
         try
         {
             prepare(_writer);
             for (int i = 0; i < options.Readers; i++)
             {
-                _readers.Add(options.OpenReader());
+                _readers.Add(Watched(options.OpenReader()));
             }
         }
         catch (Exception failure)
@@ -36,80 +37,62 @@ internal sealed class Database : IAsyncDisposable
             Close();
             if (failure is InvalidCastException)
             {
-                throw StorageException.ForCaller(failure, options.Path);
+                throw StorageException.ForCaller(failure, options.Name);
             }
 
             throw;
         }
 
+        _writer.IsHurried = true;
         _freeReaders = new SemaphoreSlim(options.Readers);
         _loop = new GroupCommitLoop(options, _writer, checks, metrics, logger);
     }
 
     internal DatabaseOptions Options { get; }
 
+    /// <summary>How often one of its connections was made anew. It rises before that connection is used.</summary>
+    internal long Reconnections => Interlocked.Read(ref _reconnections);
+
     /// <summary>
-    /// Completes if a commit failed and its outcome is unknown. From then on the database takes no calls, and the server must stop. At its
-    /// next start it continues with the data on the disk.
+    /// Completes if a commit to a file failed and its outcome is unknown. From then on the database takes no calls, and the server must
+    /// stop. At its next start it continues with the data on the disk. A shared database connects anew instead.
     /// </summary>
     internal Task<StorageException> Failed => _loop.Failed;
 
     /// <summary>Reads in one transaction, so that all data shows the same moment.</summary>
     /// <param name="waiting">Ends the wait for a free connection.</param>
     /// <exception cref="StorageException">The database cannot be read.</exception>
-    internal Task<T> ReadAsync<T>(Func<Sql, T> read, CancellationToken waiting) => ScanAsync(sql => sql.InSnapshot(read), waiting);
+    internal Task<T> ReadAsync<T>(Func<Sql, T> read, CancellationToken waiting) =>
+        WithReaderAsync(sql => sql.InSnapshot(read), isHurried: true, waiting);
 
     /// <summary>
     /// Reads without a transaction: each statement shows a moment of its own. This is for walking through a whole table page by page. One
     /// long transaction would delay the erasure, and so the calls that destroy key material.
     /// </summary>
     /// <inheritdoc cref="ReadAsync"/>
-    internal async Task<T> ScanAsync<T>(Func<Sql, T> read, CancellationToken waiting)
-    {
-        ObjectDisposedException.ThrowIf(Volatile.Read(ref _disposed) != 0, this);
-        if (Failed.IsCompleted)
-        {
-            throw new StorageException(StorageFault.Unavailable, Failed.Result.Message, Failed.Result);
-        }
-
-        await _freeReaders.WaitAsync(waiting).ConfigureAwait(false);
-        _readers.TryTake(out Sql? reader);
-        try
-        {
-            return read(reader!);
-        }
-        catch (InvalidCastException edited)
-        {
-            string what = $"the database {Options.Path} was edited or is damaged: {edited.Message}";
-            throw new StorageException(StorageFault.Tampered, what, edited);
-        }
-        finally
-        {
-            _readers.Add(reader!);
-            _freeReaders.Release();
-        }
-    }
+    internal Task<T> ScanAsync<T>(Func<Sql, T> read, CancellationToken waiting) => WithReaderAsync(read, isHurried: false, waiting);
 
     /// <summary>Writes in a transaction that other calls share. Once this returns, it is durable.</summary>
-    /// <param name="write">Does the writing. If it throws, all of it is undone, and the caller gets the exception. If another call fills
-    /// the disk, it runs again.</param>
+    /// <param name="write">Does the writing. If it throws, all of it is undone, and the caller gets the exception. If another call
+    /// makes the transaction fail, it runs again.</param>
     /// <param name="waiting">Ends the wait for the writer, and for an erasure. A write that has begun is finished.</param>
+    /// <param name="expect">Announces its first reads before the batch begins; see <see cref="Sql.Expect"/>.</param>
     /// <exception cref="StorageException">Nothing was written, or the outcome is unknown.</exception>
-    internal async Task<T> WriteAsync<T>(Func<Sql, Written<T>> write, WriteTurn turn, CancellationToken waiting)
+    internal async Task<T> WriteAsync<T>(Func<Sql, Written<T>> write, WriteTurn turn, CancellationToken waiting, Action<Sql>? expect = null)
     {
         waiting.ThrowIfCancellationRequested();
-        var call = new WriteCall<T>(write, turn);
+        var call = new WriteCall<T>(write, turn, expect);
         await _loop.EnqueueAsync(call, waiting).ConfigureAwait(false);
         return await call.WaitAsync(waiting).ConfigureAwait(false);
     }
 
     /// <summary>A user's write, which is refused if the queue is full.</summary>
-    /// <inheritdoc cref="WriteAsync{T}(Func{Sql, Written{T}}, WriteTurn, CancellationToken)"/>
+    /// <inheritdoc cref="WriteAsync{T}(Func{Sql, Written{T}}, WriteTurn, CancellationToken, Action{Sql})"/>
     internal Task<T> WriteAsync<T>(Func<Sql, T> write, CancellationToken waiting) =>
         WriteAsync(sql => new Written<T>(write(sql)), WriteTurn.IfRoom, waiting);
 
     /// <summary>A write without a result.</summary>
-    /// <inheritdoc cref="WriteAsync{T}(Func{Sql, Written{T}}, WriteTurn, CancellationToken)"/>
+    /// <inheritdoc cref="WriteAsync{T}(Func{Sql, Written{T}}, WriteTurn, CancellationToken, Action{Sql})"/>
     internal Task WriteAsync(Action<Sql> write, WriteTurn turn, CancellationToken waiting) =>
         WriteAsync(
             sql =>
@@ -158,6 +141,39 @@ internal sealed class Database : IAsyncDisposable
 
         Close();
         _freeReaders.Dispose();
+    }
+
+    private async Task<T> WithReaderAsync<T>(Func<Sql, T> read, bool isHurried, CancellationToken waiting)
+    {
+        ObjectDisposedException.ThrowIf(Volatile.Read(ref _disposed) != 0, this);
+        if (Failed.IsCompleted)
+        {
+            throw new StorageException(StorageFault.Unavailable, Failed.Result.Message, Failed.Result);
+        }
+
+        await _freeReaders.WaitAsync(waiting).ConfigureAwait(false);
+        _readers.TryTake(out Sql? reader);
+        try
+        {
+            reader!.IsHurried = isHurried;
+            return read(reader);
+        }
+        catch (InvalidCastException edited)
+        {
+            string what = $"the database {Options.Name} was edited or is damaged: {edited.Message}";
+            throw new StorageException(StorageFault.Tampered, what, edited);
+        }
+        finally
+        {
+            _readers.Add(reader!);
+            _freeReaders.Release();
+        }
+    }
+
+    private Sql Watched(Sql sql)
+    {
+        sql.Reconnecting = () => Interlocked.Increment(ref _reconnections);
+        return sql;
     }
 
     private Task<bool> ApartAsync(Action<Sql> act, CancellationToken cancellation) =>

@@ -1,3 +1,4 @@
+using Custodian.Server.Data.Postgres;
 using Custodian.Server.Data.Sqlite;
 
 namespace Custodian.Server.Data;
@@ -9,6 +10,17 @@ internal sealed record DatabaseOptions
 
     /// <summary>The database file. SQLite makes files with the suffixes <c>-wal</c> and <c>-shm</c> beside it.</summary>
     internal required string Path { get; init; }
+
+    /// <summary>The database that replicas share. If it is set, the file is not used.</summary>
+    internal PostgresSettings? Postgres { get; init; }
+
+    internal bool IsShared => Postgres is not null;
+
+    /// <summary>The database's name in messages.</summary>
+    internal string Name => Postgres?.Name ?? Path;
+
+    /// <summary>The clock for all times that the database stores.</summary>
+    internal TimeProvider Clock => Postgres?.Clock ?? TimeProvider.System;
 
     internal required Schema Schema { get; init; }
 
@@ -32,13 +44,19 @@ internal sealed record DatabaseOptions
     /// <summary>How long to wait for a lock that another process holds. Default 5 s.</summary>
     internal TimeSpan BusyTimeout { get; init; } = UsualBusyTimeout;
 
+    /// <exception cref="StorageException">A shared database cannot be reached.</exception>
+    internal bool Exists() => Postgres is { } shared ? PostgresSql.Exists(shared, BusyTimeout) : File.Exists(Path);
+
     /// <summary>Opens a connection that only reads. A command that reads once needs no <see cref="Database"/>.</summary>
     /// <exception cref="StorageException">There is no database, or it is another program's.</exception>
-    internal Sql OpenReader() => SqliteFile.OpenReader(this);
+    internal Sql OpenReader() =>
+        Postgres is { } shared
+            ? PostgresSql.Open(shared with { IdleWrite = TimeSpan.Zero }, Schema, BusyTimeout)
+            : SqliteFile.OpenReader(this);
 
-    /// <summary>Opens a connection whose commits are durable, and that overwrites what it deletes.</summary>
+    /// <summary>Opens a connection whose commits are durable. In a file, it overwrites what it deletes.</summary>
     /// <exception cref="StorageException">There is no database, or it is another program's.</exception>
-    internal Sql OpenWriter() => SqliteFile.OpenWriter(this);
+    internal Sql OpenWriter() => Postgres is { } shared ? PostgresSql.Open(shared, Schema, BusyTimeout) : SqliteFile.OpenWriter(this);
 
     /// <summary>Reads once, on a connection of its own.</summary>
     /// <exception cref="StorageException">The database cannot be read.</exception>
@@ -48,6 +66,19 @@ internal sealed record DatabaseOptions
         return read(sql);
     }
 
-    /// <inheritdoc cref="SqliteFile.Create"/>
-    internal void Create(Action<Sql> fill) => SqliteFile.Create(this, fill);
+    /// <summary>Makes the database. It appears complete or not at all.</summary>
+    /// <param name="fill">Makes the tables and their first rows. It must not begin a transaction.</param>
+    /// <exception cref="IOException">It exists, or its file cannot be written.</exception>
+    /// <exception cref="StorageException">The database failed.</exception>
+    internal void Create(Action<Sql> fill)
+    {
+        if (Postgres is { } shared)
+        {
+            PostgresSql.Create(shared, Schema, BusyTimeout, fill);
+        }
+        else
+        {
+            SqliteFile.Create(this, fill);
+        }
+    }
 }

@@ -9,6 +9,7 @@ namespace Custodian.Server.Data;
 internal sealed class GroupCommitLoop : IAsyncDisposable
 {
     private readonly Channel<WriteCall> _waiting;
+    private readonly Sql _sql;
     private readonly BatchTransaction _transaction;
     private readonly Erasure _erasure;
     private readonly StoreMetrics _metrics;
@@ -21,7 +22,7 @@ internal sealed class GroupCommitLoop : IAsyncDisposable
     private readonly TaskCompletionSource<StorageException> _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <param name="options">Length of the queue, and how many calls share a transaction.</param>
-    /// <param name="sql">The writer's sql.</param>
+    /// <param name="sql">The writer's connection.</param>
     internal GroupCommitLoop(DatabaseOptions options, Sql sql, WriteChecks? checks, StoreMetrics metrics, ILogger logger)
     {
         _waiting = Channel.CreateBounded<WriteCall>(
@@ -35,7 +36,7 @@ internal sealed class GroupCommitLoop : IAsyncDisposable
         );
         (_transaction, _metrics, _logger) = (new BatchTransaction(sql, options.Schema, checks), metrics, logger);
         _erasure = new Erasure(sql, metrics, logger);
-        (_batchSize, _path) = (options.BatchSize, options.Path);
+        (_sql, _batchSize, _path) = (sql, options.BatchSize, options.Path);
         new Thread(Run) { IsBackground = true, Name = "custodian store" }.Start();
     }
 
@@ -141,16 +142,19 @@ internal sealed class GroupCommitLoop : IAsyncDisposable
         {
             Answer(calls.Count, _transaction.Run(calls));
         }
-        catch
+        catch (Exception failure)
         {
-            // Nobody knows whether the batch is on the disk, so no caller may be told that it is or is not. Clients can send their calls
-            // again.
-            var lost = new StorageException(
-                StorageFault.Unavailable,
-                "the outcome of the write is unknown; the same call may be sent again"
-            );
+            var lost = new StorageException(StorageFault.Unavailable, CommitLostException.Advice);
             calls.ForEach(c => c.Fail(lost));
-            throw;
+            if (!_sql.IsShared)
+            {
+                // After a failed sync, a file may show data that is not on the disk. Only a restart can tell.
+                throw;
+            }
+
+            _sql.RollBackIfOpen();
+            StorageLog.CommitUnknown(_logger, failure.GetBaseException().Message.TrimEnd('.'));
+            DataHistory.NoteFailedCommit(_path, TimeProvider.System.GetUtcNow());
         }
     }
 

@@ -27,16 +27,20 @@ internal static class RowKeys
         }
     }
 
+    /// <summary>SQL for the key of a new row: one above the highest. Writers take turns, so no sequence is needed, and none leaves gaps.</summary>
+    internal static string Next(string table, string column = "id") => $"(SELECT coalesce(max({column}), 0) + 1 FROM {table})";
+
     /// <summary>
     /// SQL for the key of a new row: free in both columns, and above the keys that either column uses. If a row has the highest possible
     /// key, the search continues below it.
     /// </summary>
-    /// <remarks>The inner limit makes SQLite merge the two columns from the top and read no more than needed.</remarks>
+    /// <remarks>The inner limit makes the database merge the two columns from the top and read no more than needed.</remarks>
     internal static string New((string Table, string Column) one, (string Table, string Column) other) =>
         $"""
-            ifnull((
+            coalesce((
               SELECT used + 1 FROM (
-                SELECT {one.Column} AS used FROM {one.Table} UNION ALL SELECT {other.Column} FROM {other.Table} ORDER BY used DESC LIMIT -1)
+                SELECT {one.Column} AS used FROM {one.Table} UNION ALL SELECT {other.Column} FROM {other.Table}
+                ORDER BY used DESC LIMIT {long.MaxValue}) AS keys
               WHERE {HasRoomAbove("used", one)} AND {HasRoomAbove("used", other)} LIMIT 1), 1)
             """;
 

@@ -3,8 +3,9 @@ using System.Collections.Immutable;
 namespace Custodian.Server.Data;
 
 /// <summary>The statements that change schema <c>To - 1</c> to schema <c>To</c>.</summary>
-/// <param name="Script">Never edit or reformat it once it is released: existing databases would count as tampered.</param>
-internal sealed record Migration(int To, string Script);
+/// <param name="Script">For SQLite. Never edit or reformat it once it is released: existing databases would count as tampered.</param>
+/// <param name="Postgres">For PostgreSQL. Null in the steps before its first schema, whose script makes all tables.</param>
+internal sealed record Migration(int To, string Script, string? Postgres = null);
 
 /// <summary>The tables of a server's database. Upgrades and checks them.</summary>
 /// <param name="ApplicationId">The number that marks such a database. Any other file is refused.</param>
@@ -15,7 +16,7 @@ internal sealed record Schema(int ApplicationId, ImmutableArray<Migration> Migra
     /// <summary>The same schema as an earlier program knew it.</summary>
     internal Schema UpTo(int version) => this with { Migrations = [.. Migrations.Where(step => step.To <= version)] };
 
-    /// <summary>Upgrades a database. Each step and its number are one transaction. After a crash, the next opening continues.</summary>
+    /// <summary>Upgrades a database. Each step and its number are one transaction, unless one is open. After a crash, the next opening continues.</summary>
     /// <param name="taken">Gets the number of each step, and can write further data in its transaction.</param>
     /// <exception cref="StorageException"><see cref="StorageFault.NewerSchema"/>: the database has a newer schema than this
     /// program.</exception>
@@ -24,15 +25,24 @@ internal sealed record Schema(int ApplicationId, ImmutableArray<Migration> Migra
         RefuseNewer(sql);
         foreach (Migration step in Migrations)
         {
-            sql.InTransaction(() =>
+            if (sql.IsInTransaction)
             {
-                // The version is read inside the transaction, because another process may have upgraded the database meanwhile.
-                if (sql.SchemaVersion < step.To)
-                {
-                    sql.Migrate(step);
-                    taken?.Invoke(step.To);
-                }
-            });
+                Take(step);
+            }
+            else
+            {
+                sql.InTransaction(() => Take(step));
+            }
+        }
+
+        void Take(Migration step)
+        {
+            // The version is read inside the transaction, because another process may have upgraded the database meanwhile.
+            if (sql.SchemaVersion < step.To)
+            {
+                sql.Migrate(step);
+                taken?.Invoke(step.To);
+            }
         }
     }
 

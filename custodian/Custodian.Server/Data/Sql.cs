@@ -8,12 +8,37 @@ namespace Custodian.Server.Data;
 /// <remarks>
 /// <para>Parameters are <c>?1</c>, <c>?2</c> and so on; each value is a <see cref="long"/>, a <see cref="string"/> or a byte array. The
 /// connection keeps each statement prepared under its text, so a value that varies belongs in a parameter.</para>
+/// <para>SQLite and PostgreSQL must both take each text; docs/architecture.md has the rules.</para>
 /// <para>Every failure of the database is a <see cref="StorageException"/> with a <see cref="StorageException.Driver"/>.</para>
 /// </remarks>
 internal abstract class Sql : IDisposable
 {
+    protected const string NotOneRow = "a row is gone, or a trigger undoes writes";
+
     /// <summary>The database's name in messages.</summary>
     internal abstract string Name { get; }
+
+    /// <summary>Whether replicas on other machines use the database, too.</summary>
+    internal virtual bool IsShared => false;
+
+    /// <summary>Whether a call waits for the statements. Then a server that is silent for some seconds counts as gone.</summary>
+    internal bool IsHurried { get; set; }
+
+    /// <summary>Runs after the connection was made anew, before it is used.</summary>
+    internal Action? Reconnecting { get; set; }
+
+    /// <summary>How often this connection has waited for a server.</summary>
+    internal virtual long RoundTrips => 0;
+
+    /// <summary>
+    /// One value that saves a later call of the same transaction a query. It is gone when the transaction ends or a call is undone. A driver
+    /// whose queries are cheap keeps none.
+    /// </summary>
+    internal virtual object? Memo
+    {
+        get => null;
+        set { }
+    }
 
     /// <summary>The number of the last migration that the database has taken.</summary>
     internal abstract int SchemaVersion { get; }
@@ -30,14 +55,48 @@ internal abstract class Sql : IDisposable
     /// <summary>How many rows the last statement changed, and the key of the last row inserted.</summary>
     protected abstract (long Count, long Key) Changes { get; }
 
-    /// <summary>Runs one statement and returns its rows.</summary>
+    /// <summary>Runs one statement and returns its rows. A driver may fetch them all at once, so many rows need a LIMIT.</summary>
     internal abstract Rows Query(string text, params ReadOnlySpan<object> values);
+
+    /// <summary>Reads rows from the newest down, for as long as the caller goes on.</summary>
+    /// <param name="text">Has the key as its first column, <c>?1</c> as the highest key, a descending order, and no LIMIT.</param>
+    internal virtual Rows QueryDown(string text, params ReadOnlySpan<object> values) => Query(text, values);
+
+    /// <summary>
+    /// Announces a query, so that a driver can send it with its next round trip. The first <see cref="Query"/> of the transaction with the
+    /// same text and values gets those rows. Nothing may change them in between.
+    /// </summary>
+    internal virtual void Expect(string text, params ReadOnlySpan<object> values) { }
+
+    /// <summary>The same for <see cref="QueryDown"/>.</summary>
+    internal virtual void ExpectDown(string text, params ReadOnlySpan<object> values) { }
+
+    /// <summary>SQL that is true if one blob has another in it. The two databases have no common words for that.</summary>
+    internal abstract string Contains(string whole, string part);
 
     /// <summary>Runs one or more statements without parameters, and does not keep them prepared.</summary>
     internal abstract void Execute(string script);
 
     /// <summary>Begins a transaction that writes. Waits for other processes that write.</summary>
     internal abstract void BeginWrite();
+
+    /// <summary>Begins a transaction in which all data shows the same moment.</summary>
+    internal abstract void BeginRead();
+
+    /// <summary>Once this returns, the transaction is durable.</summary>
+    /// <exception cref="StorageException">Nothing was written.</exception>
+    /// <exception cref="CommitLostException">The outcome is unknown.</exception>
+    internal abstract void Commit();
+
+    internal abstract void RollBack();
+
+    /// <summary>Begins a part of a transaction that can be undone alone.</summary>
+    internal abstract void BeginCall();
+
+    internal abstract void EndCall();
+
+    /// <summary>Undoes that part. Returns false if the whole transaction is lost.</summary>
+    internal abstract bool TryUndoCall();
 
     /// <summary>Takes a migration and notes its number. Needs an open transaction.</summary>
     internal abstract void Migrate(Migration step);
@@ -97,8 +156,8 @@ internal abstract class Sql : IDisposable
         return found.Read();
     }
 
-    /// <summary>Runs a statement to its end.</summary>
-    internal void Run(string text, params ReadOnlySpan<object> values)
+    /// <summary>Runs a statement to its end. In a transaction, a driver may put that off; then a later statement or the commit fails.</summary>
+    internal virtual void Run(string text, params ReadOnlySpan<object> values)
     {
         using Rows found = Query(text, values);
         while (found.Read()) { }
@@ -114,18 +173,16 @@ internal abstract class Sql : IDisposable
     /// <summary>Runs a statement that must change exactly one row.</summary>
     /// <returns>The key of the last row inserted.</returns>
     /// <exception cref="StorageException">It changed no row or several. Then somebody has changed the tables.</exception>
-    internal long Write(string text, params ReadOnlySpan<object> values)
+    internal virtual long Write(string text, params ReadOnlySpan<object> values)
     {
         Run(text, values);
-        return Changes is (1, var key)
-            ? key
-            : throw new StorageException(StorageFault.Tampered, "a row is gone, or a trigger undoes writes");
+        return Changes is (1, var key) ? key : throw new StorageException(StorageFault.Tampered, NotOneRow);
     }
 
     /// <summary>Reads in one transaction, so that all data shows the same moment.</summary>
     internal T InSnapshot<T>(Func<Sql, T> read)
     {
-        Run("BEGIN");
+        BeginRead();
         try
         {
             return read(this);
@@ -149,7 +206,7 @@ internal abstract class Sql : IDisposable
         {
             BeginWrite();
             T result = write();
-            Execute("COMMIT");
+            CommitOrThrow();
             return result;
         }
         catch
@@ -171,7 +228,20 @@ internal abstract class Sql : IDisposable
     {
         if (IsInTransaction)
         {
-            Run("ROLLBACK");
+            RollBack();
+        }
+    }
+
+    /// <exception cref="StorageException">Nothing was written, or the outcome is unknown.</exception>
+    protected void CommitOrThrow()
+    {
+        try
+        {
+            Commit();
+        }
+        catch (CommitLostException lost)
+        {
+            throw lost.InnerException as StorageException ?? lost.ForCaller();
         }
     }
 }

@@ -20,7 +20,7 @@ internal enum StorageFault
 }
 
 /// <summary>A failure as the database's driver reported it.</summary>
-/// <param name="Code">Its result code.</param>
+/// <param name="Code">SQLite's result code; 0 for PostgreSQL.</param>
 /// <param name="Message">Its own words.</param>
 internal sealed record DriverFailure(int Code, string Message)
 {
@@ -29,10 +29,13 @@ internal sealed record DriverFailure(int Code, string Message)
 
     /// <summary>Whether another process holds a lock.</summary>
     internal bool IsHeld { get; init; }
+
+    /// <summary>Whether the database's server cannot be reached, or the connection to it has ended.</summary>
+    internal bool IsCutOff { get; init; }
 }
 
 /// <summary>
-/// A failure of the database. The message may have a path or an SQLite result code, but never an account, a key or a share.
+/// A failure of the database. The message may have a path, a host or a result code, but never an account, a key or a share.
 /// </summary>
 internal sealed class StorageException(StorageFault fault, string message, Exception? inner = null) : Exception(message, inner)
 {

@@ -19,4 +19,7 @@ internal static partial class StorageLog
         "the write-ahead log could not be truncated, so data that was destroyed may still be in it; the server tries again until that works"
     )]
     internal static partial void ErasureFailed(ILogger logger, Exception exception);
+
+    [LoggerMessage(4, LogLevel.Error, "the outcome of a COMMIT is unknown, so its callers are told to send again: {Why}")]
+    internal static partial void CommitUnknown(ILogger logger, string why);
 }

@@ -4,7 +4,7 @@ namespace Custodian.Server.Data;
 /// A call in the writer's queue. It is either taken into a transaction or cancelled, never both. Once it is taken, it is written even if
 /// nobody waits for it any more.
 /// </summary>
-internal abstract class WriteCall(WriteTurn turn)
+internal abstract class WriteCall(WriteTurn turn, Action<Sql>? expect)
 {
     private const int Waiting = 0;
     private const int Taken = 1;
@@ -22,6 +22,9 @@ internal abstract class WriteCall(WriteTurn turn)
 
     /// <summary>Takes the call into a transaction. Returns false if it was cancelled before.</summary>
     internal bool TryTake() => Interlocked.CompareExchange(ref _state, Taken, Waiting) != Cancelled;
+
+    /// <summary>Announces the call's first reads.</summary>
+    internal void Expect(Sql sql) => expect?.Invoke(sql);
 
     /// <summary>Writes, and keeps the result for <see cref="Complete"/>.</summary>
     internal abstract void Run(Sql sql);
@@ -50,7 +53,7 @@ internal abstract class WriteCall(WriteTurn turn)
 }
 
 /// <inheritdoc cref="WriteCall"/>
-internal sealed class WriteCall<T>(Func<Sql, Written<T>> write, WriteTurn turn) : WriteCall(turn)
+internal sealed class WriteCall<T>(Func<Sql, Written<T>> write, WriteTurn turn, Action<Sql>? expect = null) : WriteCall(turn, expect)
 {
     // The writer's thread must not run the caller's next steps.
     private readonly TaskCompletionSource<Task?> _durable = new(TaskCreationOptions.RunContinuationsAsynchronously);

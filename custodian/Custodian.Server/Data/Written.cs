@@ -13,7 +13,7 @@ internal enum WriteEffect
     /// <summary>It changed rows.</summary>
     Changed,
 
-    /// <summary>It changed nothing. A batch of such writes needs no commit.</summary>
+    /// <summary>It changed nothing. In a file, a batch of such writes needs no commit.</summary>
     None,
 
     /// <summary>It destroyed key material. Its answer waits for the <see cref="Erasure"/>.</summary>
@@ -42,4 +42,8 @@ internal enum WriteTurn
 /// <summary>What the writer checks inside each transaction, before the first write. If a check throws, the whole batch is refused.</summary>
 /// <param name="ChangedTables">Runs in the first batch, and whenever somebody has changed a table's definition since it passed.</param>
 /// <param name="EachBatch">Runs always.</param>
-internal sealed record WriteChecks(Action<Sql> ChangedTables, Action<Sql> EachBatch);
+internal sealed record WriteChecks(Action<Sql> ChangedTables, Action<Sql> EachBatch)
+{
+    /// <summary>Announces the reads of each batch, so that they cost no round trip of their own; see <see cref="Sql.Expect"/>.</summary>
+    internal Action<Sql>? Expect { get; init; }
+}

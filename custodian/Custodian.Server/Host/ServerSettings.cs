@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Net;
 using Custodian.Server.Calls;
+using Custodian.Server.Data;
 using Custodian.Server.Limits;
 using Custodian.Server.Log;
 using Custodian.Server.Metrics;
@@ -27,7 +28,12 @@ internal abstract record ServerSettings
     /// <summary>The folder of everything that it stores.</summary>
     internal required string DataFolder { get; init; }
 
-    internal abstract string DatabaseFile { get; }
+    internal abstract DatabaseOptions Database { get; }
+
+    internal string DatabaseFile => Database.Path;
+
+    /// <summary>The database that its replicas share; null for the file.</summary>
+    internal PostgresSettings? Postgres { get; init; }
 
     /// <summary>How many calls may wait for the database's writer.</summary>
     internal required int DatabaseQueue { get; init; }
@@ -70,9 +76,10 @@ internal abstract record ServerSettings
     /// <exception cref="OperatorException">There is no database.</exception>
     internal void RequireDatabase()
     {
-        if (!File.Exists(DatabaseFile))
+        if (!Database.Exists())
         {
-            throw new OperatorException($"there is no database {DatabaseFile}; run '{ProgramName} init' once, or restore a backup");
+            string otherwise = Postgres is null ? "restore a backup" : $"check {PostgresSettings.Section}:schema";
+            throw new OperatorException($"there is no database {Database.Name}; run '{ProgramName} init' once, or {otherwise}");
         }
     }
 

@@ -29,10 +29,10 @@ internal abstract class LogTable(string table, params string[] blobs)
     internal static string? ReadSafe(Sql sql) => sql.ReadFirst("SELECT note FROM safe_checkpoint WHERE id = 1", found => found.Text(0));
 
     internal static void WriteSafe(Sql sql, string checkpoint) =>
-        sql.Write("INSERT OR REPLACE INTO safe_checkpoint (id, note) VALUES (1, ?1)", checkpoint);
+        sql.Write("INSERT INTO safe_checkpoint (id, note) VALUES (1, ?1) ON CONFLICT (id) DO UPDATE SET note = ?1", checkpoint);
 
     /// <summary>The key of the newest entry; 0 if there is none.</summary>
-    internal virtual long ReadNewest(Sql sql) => sql.Number($"SELECT ifnull(max(id), 0) FROM {table}");
+    internal virtual long ReadNewest(Sql sql) => sql.Number($"SELECT coalesce(max(id), 0) FROM {table}");
 
     /// <summary>The bytes of the entries from a key on, in their order. They are not checked.</summary>
     internal List<byte[]> ReadEntries(Sql sql, long from, long count) =>
@@ -47,7 +47,7 @@ internal abstract class LogTable(string table, params string[] blobs)
     internal virtual void Keep(Sql sql, string checkpoint, long first, IReadOnlyList<byte[]> blocks)
     {
         WriteBlocks(sql, first, blocks);
-        sql.Write("INSERT OR REPLACE INTO log_checkpoint (id, note) VALUES (1, ?1)", checkpoint);
+        sql.Write("INSERT INTO log_checkpoint (id, note) VALUES (1, ?1) ON CONFLICT (id) DO UPDATE SET note = ?1", checkpoint);
     }
 
     /// <summary>Begins a check of the entries against the kept hashes and checkpoint.</summary>

@@ -21,7 +21,7 @@ internal abstract class RestoreSteps(RestorationWords words, TimeProvider time)
         sql.Run(
             """
             INSERT INTO restoration (id, copied_ms, behind_ms, accepted_ms) VALUES (1, ?1, 0, 0)
-            ON CONFLICT (id) DO UPDATE SET copied_ms = ?1, behind_ms = 0, accepted_ms = 0 WHERE accepted_ms <> 0
+            ON CONFLICT (id) DO UPDATE SET copied_ms = ?1, behind_ms = 0, accepted_ms = 0 WHERE restoration.accepted_ms <> 0
             """,
             copiedMs
         );
@@ -69,7 +69,10 @@ internal abstract class RestoreSteps(RestorationWords words, TimeProvider time)
         if (IsLimited(sql) && Read(sql) is { AwaitsAcceptance: true } restoration)
         {
             sql.Write(
-                "INSERT OR REPLACE INTO restoration (id, copied_ms, behind_ms, accepted_ms) VALUES (1, ?1, ?2, ?3)",
+                """
+                INSERT INTO restoration (id, copied_ms, behind_ms, accepted_ms) VALUES (1, ?1, ?2, ?3)
+                ON CONFLICT (id) DO UPDATE SET copied_ms = ?1, behind_ms = ?2, accepted_ms = ?3
+                """,
                 restoration.CopiedMs,
                 restoration.BehindMs,
                 NowMs
@@ -94,7 +97,7 @@ internal abstract class RestoreSteps(RestorationWords words, TimeProvider time)
         sql.Run(
             """
             INSERT INTO restoration (id, copied_ms, behind_ms, accepted_ms) VALUES (1, 0, ?1, 0)
-            ON CONFLICT (id) DO UPDATE SET behind_ms = ?1 WHERE behind_ms = 0
+            ON CONFLICT (id) DO UPDATE SET behind_ms = ?1 WHERE restoration.behind_ms = 0
             """,
             ReadNewestMs(sql)
         );

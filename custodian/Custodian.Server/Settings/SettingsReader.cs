@@ -48,6 +48,9 @@ internal sealed class SettingsReader(IConfiguration configuration, string folder
     /// <summary>Whether a setting is there with no value, such as an empty list.</summary>
     internal bool IsEmpty(string setting) => configuration[setting] is { } value && string.IsNullOrWhiteSpace(value);
 
+    /// <summary>Whether any setting below this name is there.</summary>
+    internal bool HasSection(string section) => configuration.GetSection(section).GetChildren().Any();
+
     /// <summary>The name under which a renamed setting has its value. The former name still counts; both together are a mistake.</summary>
     internal string Renamed(string former, string name)
     {

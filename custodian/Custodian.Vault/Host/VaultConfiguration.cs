@@ -22,7 +22,12 @@ internal sealed record VaultConfiguration : ServerSettings
 
     internal override string ProgramName => "custodian-vault";
 
-    internal override string DatabaseFile => VaultDatabase.Options(DataFolder).Path;
+    internal override DatabaseOptions Database =>
+        VaultDatabase.Options(DataFolder) with
+        {
+            QueueLength = DatabaseQueue,
+            Postgres = Postgres,
+        };
 
     /// <summary>An upload is one request, and the quotas limit it.</summary>
     internal override long? LongestRequest => null;
@@ -55,6 +60,7 @@ internal sealed record VaultConfiguration : ServerSettings
             Origins = WebOrigins.Read(settings),
             Witnesses = WitnessSettings.Read(settings, witness: null, vault.Value),
             DatabaseQueue = ReadDatabaseQueue(settings),
+            Postgres = PostgresSettings.Read(settings, usualSchema: "custodian_vault"),
         };
         settings.RefuseUnknown();
         return settings.Mistakes.Count == 0 ? configuration : null;

@@ -27,12 +27,14 @@ internal sealed class StoreFolder : IDisposable
     private readonly string _root;
 
     /// <param name="parent">The parent folder; null for the usual place.</param>
-    internal StoreFolder(string? parent = null)
+    /// <param name="isShared">True for PostgreSQL; false for the database of this pass.</param>
+    internal StoreFolder(string? parent = null, bool isShared = false)
     {
         _root = parent is null
             ? Directory.CreateTempSubdirectory("custodian-store-").FullName
             : Directory.CreateDirectory(Path.Combine(parent, "custodian-store-" + Path.GetRandomFileName())).FullName;
         Options = Patient.Store(Path.Combine(_root, "custodian.db"));
+        Options = isShared ? Options.OnPostgres() : Options.OfThisPass();
         NodeDatabase.Create(Options, new NodeIdentity(Node, new byte[] { 1, 2, 3 }, 1_790_000_000_000));
     }
 
@@ -87,9 +89,14 @@ internal sealed class StoreFolder : IDisposable
         return new DatabaseVerifier(Options, secrets, new VerificationProgress(_ => { }, TimeProvider.System)).Run(CancellationToken.None);
     }
 
-    /// <summary>Edits the database directly.</summary>
+    /// <summary>Edits the database directly. Returns how many rows that changed.</summary>
     internal int Tamper(string sql)
     {
+        if (Options.IsShared)
+        {
+            return Options.Edit(sql);
+        }
+
         using SqliteConnection connection = Connect();
         connection.Run("PRAGMA foreign_keys = OFF");
         using SqliteCommand command = connection.CreateCommand();
@@ -97,11 +104,7 @@ internal sealed class StoreFolder : IDisposable
         return command.ExecuteNonQuery();
     }
 
-    internal long Number(string sql)
-    {
-        using SqliteConnection connection = Connect();
-        return connection.Number(sql);
-    }
+    internal long Number(string sql) => Options.Read(connection => connection.Number(sql));
 
     /// <summary>SQL that turns a database into one of an earlier schema.</summary>
     internal static string BackTo(int schema) =>

@@ -54,6 +54,8 @@ internal sealed partial class SqliteFile : Sql
         return statement.Start(values);
     }
 
+    internal override string Contains(string whole, string part) => $"instr({whole}, {part}) > 0";
+
     internal override void Execute(string script) =>
         Translating(() =>
         {
@@ -84,6 +86,38 @@ internal sealed partial class SqliteFile : Sql
         {
             WaitForLocks(_patience);
         }
+    }
+
+    internal override void BeginRead() => Run("BEGIN");
+
+    internal override void Commit()
+    {
+        try
+        {
+            Run("COMMIT");
+        }
+        catch (StorageException failure) when (failure.Fault != StorageFault.Full)
+        {
+            throw new CommitLostException(failure);
+        }
+    }
+
+    internal override void RollBack() => Run("ROLLBACK");
+
+    internal override void BeginCall() => Run("SAVEPOINT one_call");
+
+    internal override void EndCall() => Run("RELEASE one_call");
+
+    internal override bool TryUndoCall()
+    {
+        if (!IsInTransaction)
+        {
+            return false;
+        }
+
+        Run("ROLLBACK TO one_call");
+        EndCall();
+        return true;
     }
 
     internal override void Migrate(Migration step)

@@ -1,0 +1,54 @@
+using System.Text;
+using Custodian.Server.Files;
+
+namespace Custodian.Server.Settings;
+
+/// <summary>A file with one line of secret text, such as a password. A setting names it, or it is a credential of systemd.</summary>
+/// <param name="Setting">The setting that messages name.</param>
+internal sealed record SecretFile(string Setting, string Path)
+{
+    private const int Longest = 4096;
+    private const UnixFileMode Everybody = UnixFileMode.OtherRead | UnixFileMode.OtherWrite;
+
+    /// <summary>The file that the setting names, or else the credential. Null if there is neither.</summary>
+    internal static SecretFile? Find(SettingsReader settings, string setting, string credential)
+    {
+        if (settings.OptionalFile(setting) is { } path)
+        {
+            if (File.Exists(path) && (File.GetUnixFileMode(path) & Everybody) != 0)
+            {
+                settings.Mistake(setting, $"every user may read {path}; run: chmod o-rw {path}");
+            }
+
+            return new SecretFile(setting, path);
+        }
+
+        return
+            Environment.GetEnvironmentVariable("CREDENTIALS_DIRECTORY") is { Length: > 0 } folder
+            && System.IO.Path.Combine(folder, credential) is var loaded
+            && File.Exists(loaded)
+            ? new SecretFile(setting, loaded)
+            : null;
+    }
+
+    /// <summary>Reads the file anew. The byte order mark and the line end that an editor adds do not count.</summary>
+    /// <exception cref="OperatorException">It cannot be read, or it is not one line.</exception>
+    internal string Read()
+    {
+        try
+        {
+            using var reader = new StreamReader(Path, Encoding.UTF8, detectEncodingFromByteOrderMarks: true);
+            char[] room = new char[Longest + 1];
+            int length = reader.ReadBlock(room);
+            string line = room.AsSpan(0, length).TrimEnd("\r\n").ToString();
+            Array.Clear(room);
+            return length <= Longest && line.Length > 0 && !line.AsSpan().ContainsAny("\r\n\0")
+                ? line
+                : throw new OperatorException($"{Setting}: {Path} must have one line of 1 to {Longest} characters");
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            throw new OperatorException($"{Setting}: {FileFailure.Describe(failure)}");
+        }
+    }
+}
