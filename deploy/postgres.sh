@@ -79,7 +79,7 @@ make_postgres() {
   local folder=$1 programs
   programs=$(postgres_programs)
   make_loopback_certificate "$folder"
-  printf '%s' "$(openssl rand -hex 16)" >"$folder/password"
+  (umask 077 && printf '%s' "$(openssl rand -hex 16)" >"$folder/password")
   hand_to_postgres "$folder"
   "${as_postgres[@]}" "$programs/initdb" --pgdata "$folder/data" --username postgres --auth trust --encoding UTF8 --no-sync >/dev/null
   printf '%s\n' "CREATE ROLE custodian LOGIN PASSWORD '$(cat "$folder/password")'" 'CREATE DATABASE custodian OWNER custodian' |

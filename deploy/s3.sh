@@ -19,7 +19,7 @@ make_s3() {
   mkdir "$folder/data"
   make_loopback_certificate "$folder"
   printf '%s' "$(openssl rand -hex 10)" >"$folder/access-key-id"
-  printf '%s' "$(openssl rand -hex 20)" >"$folder/secret-key"
+  (umask 077 && printf '%s' "$(openssl rand -hex 20)" >"$folder/secret-key")
   cat >"$folder/identities.json" <<JSON
 { "identities": [ {
   "name": "custodian",
