@@ -5,6 +5,8 @@ namespace Custodian.Vault.Protocol;
 /// <summary>Decides whether a Change can be applied to an account. The vault checks this before it commits the Change.</summary>
 internal sealed class ChangeRule
 {
+    private const string WithObjects = "with every object that it names, unless the vault has it";
+
     private readonly VaultAccount _account;
     private readonly IAccountContents _contents;
     private readonly VaultChange _change;
@@ -43,11 +45,7 @@ internal sealed class ChangeRule
 
     private AcceptedChange Accept(ObjectHash hash, AccountKeys? keys)
     {
-        foreach (ObjectHash named in _change.Objects)
-        {
-            Find(_contents, named, "objects");
-        }
-
+        Require(_change.Objects.All(_contents.HasObject), "objects", WithObjects);
         ImmutableArray<Manifest> manifests = [.. _change.Put.Select(Put)];
         ImmutableArray<Grant> grants = [.. _change.Grant.Select(Grant)];
         RequireEach(_change.Remove, "change.remove", CanRemove, "versions that the account has, with their grants withdrawn");
@@ -124,7 +122,7 @@ internal sealed class ChangeRule
     }
 
     private static string Find(IAccountContents contents, ObjectHash hash, string path) =>
-        contents.FindObject(hash) ?? throw new VaultFormatException(path, "with every object that it names, unless the vault has it");
+        contents.FindObject(hash) ?? throw new VaultFormatException(path, WithObjects);
 
     private static void Require(bool holds, string field, string expected)
     {

@@ -20,6 +20,9 @@ internal interface IAccountContents
     /// <summary>An object that the account has or that came with the Change; null if there is none.</summary>
     string? FindObject(ObjectHash hash);
 
+    /// <summary>Whether <see cref="FindObject"/> would find it. A database can tell that without reading the object again.</summary>
+    bool HasObject(ObjectHash hash) => FindObject(hash) is not null;
+
     /// <summary>Whether this content was uploaded, or the account has it already.</summary>
     bool HasContent(ObjectHash hash);
 

@@ -86,7 +86,14 @@ internal sealed class AccountFlow(VaultProfile profile, VaultStore store, CallRa
     {
         byte[] bytes = Encoding.UTF8.GetBytes(ask);
         sql.Run("DELETE FROM asks WHERE owner = ?1 AND asker = ?2 AND ask = ?3", owner, asker, bytes);
-        sql.Write("INSERT INTO asks (ask_id, owner, asker, asked_ms, ask) VALUES (?1, ?2, ?3, ?4, ?5)", id, owner, asker, NowMs(), bytes);
+        sql.Write(
+            $"INSERT INTO asks (id, ask_id, owner, asker, asked_ms, ask) VALUES ({RowKeys.Next("asks")}, ?1, ?2, ?3, ?4, ?5)",
+            id,
+            owner,
+            asker,
+            NowMs(),
+            bytes
+        );
         sql.Run(
             """
             WITH numbered AS (
@@ -113,7 +120,8 @@ internal sealed class AccountFlow(VaultProfile profile, VaultStore store, CallRa
 
         foreach (UInt128 ask in dismissal.Asks)
         {
-            sql.Run("DELETE FROM asks INDEXED BY asks_of_id WHERE owner = ?1 AND ask_id = ?2", owner.Row, Identifier16.ToArray(ask));
+            // The function keeps the database from searching by the owner, who can have thousands of asks.
+            sql.Run("DELETE FROM asks WHERE substr(owner, 1) = ?1 AND ask_id = ?2", owner.Row, Identifier16.ToArray(ask));
         }
 
         return new DismissResponse();

@@ -89,9 +89,22 @@ internal sealed class ChangeFlow(
 
             await removal.RunAsync();
         }
+        else
+        {
+            await store.Database.WriteAsync(sql => RequireApplied(sql, row, claimed, wire.Change), WriteTurn.IfRoom, end);
+        }
 
         return new ChangeResponse { Counter = (ulong)claimed.Counter };
     }
+
+    /// <summary>
+    /// A read can show a Change that no standby has yet, and a failover can lose it. So only a write may answer that it is stored: its
+    /// commit waits until a standby has everything before it.
+    /// </summary>
+    private static Written<bool> RequireApplied(Sql sql, byte[] row, VaultChange change, string signed) =>
+        ChangeTable.HasApplied(sql, AccountTable.Find(sql, row), change.Counter, Encoding.UTF8.GetBytes(signed))
+            ? new Written<bool>(true, WriteEffect.None)
+            : throw new RefusedException(RefusalReason.Changed);
 
     /// <summary>Checks a Change against its account.</summary>
     /// <returns>Null if it was applied already.</returns>
@@ -110,7 +123,7 @@ internal sealed class ChangeFlow(
             {
                 AccountHead present = AccountTable.Find(sql, store.Rows.Of(account));
                 byte[] bytes = Encoding.UTF8.GetBytes(signed);
-                if (AccountTable.HasApplied(sql, present, claimed.Counter, bytes))
+                if (ChangeTable.HasApplied(sql, present, claimed.Counter, bytes))
                 {
                     return null;
                 }
@@ -195,9 +208,8 @@ internal sealed class ChangeFlow(
 
         List<StoredUpload> uploads = [];
         long room = MaxUploadedBytes;
-        foreach (ObjectHash hash in claimed.Objects.Where(hash => !objects.ContainsKey(hash)).ToList())
+        foreach ((ObjectHash hash, StoredUpload? upload) in await FindUploadsAsync(row, claimed.Objects.Except(objects.Keys), waiting))
         {
-            StoredUpload? upload = await store.Database.ReadAsync(sql => UploadTable.Find(sql, row, hash), waiting);
             if (upload is { IsWhole: true, Size: <= ReceivedChangeObjects.MaxBytes })
             {
                 room -= upload.Size;
@@ -218,6 +230,25 @@ internal sealed class ChangeFlow(
         };
         brought.CheckSizes(claimed, MaxRequestBytes + MaxUploadedBytes);
         return brought;
+    }
+
+    /// <summary>Each page is a short read of its own. A Change can name tens of thousands of objects that the account has already.</summary>
+    private async Task<List<(ObjectHash, StoredUpload?)>> FindUploadsAsync(
+        byte[] row,
+        IEnumerable<ObjectHash> hashes,
+        CancellationToken waiting
+    )
+    {
+        List<(ObjectHash, StoredUpload?)> found = [];
+        foreach (ObjectHash[] page in hashes.Chunk(Paging.Size))
+        {
+            found.AddRange(await store.Database.ReadAsync(sql => Find(sql, page), waiting));
+        }
+
+        return found;
+
+        List<(ObjectHash, StoredUpload?)> Find(Sql sql, ObjectHash[] page) =>
+            [.. page.Announced(hash => UploadTable.Expect(sql, row, hash)).Select(hash => (hash, UploadTable.Find(sql, row, hash)))];
     }
 
     private long NowMs() => time.GetUtcNow().ToUnixTimeMilliseconds();

@@ -10,6 +10,7 @@ internal sealed class GetGrantFlow(
     VaultProfile profile,
     VaultStore store,
     RollbackGate database,
+    FailoverGuard failover,
     WitnessedLog witnessed,
     CheckpointLoop checkpoints,
     TimeProvider time
@@ -25,10 +26,14 @@ internal sealed class GetGrantFlow(
     {
         byte[] row = store.Rows.Of(profile.AccountOf(caller, wire.VaultId));
         database.Require();
-        (KeptGrant grant, GetGrantResponse response) = await store.Database.ReadAsync(sql => Find(sql, row, wire), scope.Waiting);
+        (KeptGrant grant, GetGrantResponse response, UnsafeEntry? newest) = await store.Database.ReadAsync(
+            sql => Find(sql, row, wire),
+            scope.Waiting
+        );
+        await failover.SecureAsync(newest, scope.Waiting);
         if (wire.WithLog)
         {
-            SignedTree log = await WaitForAsync(Math.Max(grant.GrantedEntry, grant.WithdrawnEntry), scope.Waiting);
+            SignedTree log = await WaitForAsync(grant.NewestEntry, scope.Waiting);
             response.Checkpoint = log.Note.ToString();
             response.Granted = await ProveAsync(log, grant.GrantedEntry, grant.Hash, scope.Waiting);
             if (grant.State.Withdrawal is { Length: > 0 } withdrawal)
@@ -41,7 +46,7 @@ internal sealed class GetGrantFlow(
     }
 
     /// <exception cref="RefusedException">There is no such grant, or the caller is neither side of it. Both look the same.</exception>
-    private static (KeptGrant, GetGrantResponse) Find(Sql sql, byte[] caller, GetGrantRequest wire)
+    private (KeptGrant, GetGrantResponse, UnsafeEntry?) Find(Sql sql, byte[] caller, GetGrantRequest wire)
     {
         if (HashOf(sql, caller, wire) is not { } hash || KeptGrants.Find(sql, hash) is not { } grant)
         {
@@ -57,7 +62,7 @@ internal sealed class GetGrantFlow(
             response.Grant.Consent = ByteString.Empty;
         }
 
-        return (grant, response);
+        return (grant, response, failover.Note(sql, grant.NewestEntry));
     }
 
     private static ObjectHash? HashOf(Sql sql, byte[] caller, GetGrantRequest wire) =>

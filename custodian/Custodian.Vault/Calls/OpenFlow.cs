@@ -10,7 +10,14 @@ namespace Custodian.Vault.Service.Calls;
 /// One transaction reads the whole answer, so that all of it shows the same moment. A slow device must not keep this transaction open. So
 /// the answer is first read completely, into memory or, if it is long, into a temporary file.
 /// </remarks>
-internal sealed class OpenFlow(VaultProfile profile, VaultStore store, LongReads reads, CallLimits limits, TimeProvider time)
+internal sealed class OpenFlow(
+    VaultProfile profile,
+    VaultStore store,
+    LongReads reads,
+    FailoverGuard failover,
+    CallLimits limits,
+    TimeProvider time
+)
 {
     /// <summary>How many Opens one caller can make at once.</summary>
     private const int CallsOfCaller = 3;
@@ -42,15 +49,8 @@ internal sealed class OpenFlow(VaultProfile profile, VaultStore store, LongReads
         // Answers may use half of the disk's reserve: the owner of an account must be able to open it on a full disk, to delete something.
         using var spool = new Spool(store.Contents, profile.Quotas.ReserveBytes / 2);
         using var waiting = CancellationTokenSource.CreateLinkedTokenSource(scope.Waiting, end);
-        await reads.ReadAsync(
-            caller,
-            sql =>
-            {
-                Write(sql, row, wire, spool);
-                return true;
-            },
-            waiting.Token
-        );
+        UnsafeEntry? newest = await reads.ReadAsync(caller, sql => Write(sql, row, wire, spool), waiting.Token);
+        await failover.SecureAsync(newest, waiting.Token);
         foreach (OpenResponse message in spool.Read(OpenResponse.Parser))
         {
             await answer.SendAsync(message, end);
@@ -59,9 +59,10 @@ internal sealed class OpenFlow(VaultProfile profile, VaultStore store, LongReads
         return Sent.All;
     }
 
-    private void Write(Sql sql, byte[] row, OpenRequest wire, Spool spool)
+    private UnsafeEntry? Write(Sql sql, byte[] row, OpenRequest wire, Spool spool)
     {
-        var open = new OpenAnswer(sql, AccountTable.Find(sql, row), profile.Quotas, spool.Add) { HasGrants = !wire.WithoutGrants };
+        AccountHead head = AccountTable.Find(sql, row);
+        var open = new OpenAnswer(sql, head, profile.Quotas, spool.Add) { HasGrants = !wire.WithoutGrants };
         if (wire.GrantsAfter == 0)
         {
             open.Write((long)wire.Since, time.GetUtcNow().ToUnixTimeMilliseconds());
@@ -70,5 +71,7 @@ internal sealed class OpenFlow(VaultProfile profile, VaultStore store, LongReads
         {
             open.WriteMoreGrants(wire.GrantsAfter);
         }
+
+        return head.Counter > (long)wire.Since ? failover.Note(sql, row) : null;
     }
 }

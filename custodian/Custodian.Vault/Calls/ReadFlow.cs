@@ -82,10 +82,10 @@ internal sealed class ReadFlow(
         database.RequireLog();
         AccountHead reader = await store.Database.ReadAsync(sql => AccountTable.Find(sql, row), scope.Waiting);
         GrantedRead read = Verify(signed, reader);
-        long nowMs = time.GetUtcNow().ToUnixTimeMilliseconds();
         return await store.Database.WriteAsync(
             sql =>
             {
+                long nowMs = time.GetUtcNow().ToUnixTimeMilliseconds();
                 var log = new VaultLogWriter(sql, store.Vault, nowMs);
                 var reading = new GrantedReading(sql, log, nowMs);
                 ReadableVersion found = reading.Find(row, read, attribute, version);

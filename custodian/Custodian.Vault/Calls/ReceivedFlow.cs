@@ -13,6 +13,7 @@ internal sealed class ReceivedFlow(
     VaultStore store,
     LongReads reads,
     RollbackGate database,
+    FailoverGuard failover,
     CallLimits limits,
     IHostApplicationLifetime lifetime,
     TimeProvider time
@@ -46,10 +47,10 @@ internal sealed class ReceivedFlow(
         {
             var wait = TimeSpan.FromMilliseconds(Math.Min(wire.WaitMs, ReceivedCursor.LongestWait.TotalMilliseconds));
             using ReaderSignals.Watch watch = store.Signals.Begin(row);
-            if (!await store.Database.ReadAsync(sql => new ReceivedAnswer(sql, row, cursor).HasNews, scope.Waiting))
+            if (!await HasNewsAsync(row, cursor, scope.Waiting))
             {
                 scope.Place?.Dispose();
-                await _waiting.RunAsync(scope, end => WaitAsync(watch, wait, end), answer.Gone);
+                await _waiting.RunAsync(scope, end => WaitAsync(watch, row, cursor, wait, end), answer.Gone);
                 database.Require();
             }
         }
@@ -59,13 +60,22 @@ internal sealed class ReceivedFlow(
     }
 
     /// <summary>Waits for an event, until the time is over or the server stops.</summary>
-    private async Task<bool> WaitAsync(ReaderSignals.Watch watch, TimeSpan wait, CancellationToken end)
+    /// <remarks>A replica learns of events a little late, so a call can be woken for one that its reader has already.</remarks>
+    private async Task<bool> WaitAsync(ReaderSignals.Watch watch, byte[] row, ReceivedCursor? cursor, TimeSpan wait, CancellationToken end)
     {
-        using var endOrStop = CancellationTokenSource.CreateLinkedTokenSource(end, lifetime.ApplicationStopping);
-        await watch.Woken.WaitAsync(wait, time, endOrStop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        end.ThrowIfCancellationRequested();
-        return watch.Woken.IsCompleted;
+        using var timeout = new CancellationTokenSource(wait, time);
+        using var over = CancellationTokenSource.CreateLinkedTokenSource(end, timeout.Token, lifetime.ApplicationStopping);
+        do
+        {
+            await watch.WokenAsync(over.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            end.ThrowIfCancellationRequested();
+        } while (!over.IsCancellationRequested && !await HasNewsAsync(row, cursor, end));
+
+        return !over.IsCancellationRequested;
     }
+
+    private Task<bool> HasNewsAsync(byte[] row, ReceivedCursor? cursor, CancellationToken waiting) =>
+        store.Database.ReadAsync(sql => new ReceivedAnswer(sql, row, cursor).HasNews, waiting);
 
     private async Task<Outcome<Sent>> AnswerAsync(
         byte[] row,
@@ -76,15 +86,17 @@ internal sealed class ReceivedFlow(
     )
     {
         using var spool = new Spool(store.Contents, profile.Quotas.ReserveBytes / 2);
-        ReceivedStart start = await reads.ReadAsync(
+        (ReceivedStart start, UnsafeEntry? newest) = await reads.ReadAsync(
             caller,
             sql =>
             {
                 var events = new ReceivedAnswer(sql, row, cursor);
-                return new ReceivedStart { Restored = events.IsRestored, More = events.Write(spool.Add) };
+                var first = new ReceivedStart { Restored = events.IsRestored, More = events.Write(spool.Add) };
+                return (first, failover.Note(sql, events.NewestEntry));
             },
             end
         );
+        await failover.SecureAsync(newest, end);
         start.TimeMs = time.GetUtcNow().ToUnixTimeMilliseconds();
         await answer.SendAsync(new ReceivedResponse { Start = start }, end);
         foreach (ReceivedResponse message in spool.Read(ReceivedResponse.Parser))

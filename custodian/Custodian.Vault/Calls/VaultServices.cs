@@ -32,6 +32,7 @@ internal static class VaultServices
         services.AddSingleton<FileRemoval>();
         services.AddWitnessedLog();
         services.AddSingleton<RollbackGate>();
+        services.AddSingleton<FailoverGuard>();
         services.AddSingleton<LongReads>();
         services.AddSingleton<OpenFlow>();
         services.AddSingleton<UploadFlow>();

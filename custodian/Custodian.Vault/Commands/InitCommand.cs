@@ -7,7 +7,7 @@ using Custodian.Vault.Service.Log;
 
 namespace Custodian.Vault.Service.Commands;
 
-/// <summary><c>custodian-vault init</c>: makes the data folder.</summary>
+/// <summary><c>custodian-vault init</c>: makes the data folder and the database.</summary>
 /// <remarks>A crash leaves at most the key of the log. The next init uses this key.</remarks>
 internal static class InitCommand
 {
@@ -31,23 +31,23 @@ internal static class InitCommand
         DurableFile.MakeFolder(data);
         NetworkFolder.Refuse(data);
         using DataLock? alone = await DataLock.TryTakeAloneAsync(data, TimeSpan.Zero, cancellation);
-        DatabaseOptions database = VaultDatabase.Options(data);
-        if (alone is null || File.Exists(database.Path))
+        DatabaseOptions database = configuration.Database;
+        if (alone is null || database.Exists())
         {
             throw new OperatorException(
-                $"{database.Path} exists, so this vault is initialised already; start it with 'custodian-vault serve'"
+                $"{database.Name} exists, so this vault is initialised already; start it with 'custodian-vault serve'"
             );
         }
 
         new ContentFolder(data).Make();
-        LogKey.Make(data);
-        using var key = LogKey.Load(data, configuration.VaultId);
-        VaultDatabase.Create(database, configuration.VaultId, TimeProvider.System);
+        LogKey.Make(configuration.LogKeyFile);
+        using var key = configuration.LoadLogKey();
+        VaultDatabase.Create(database, configuration.VaultId, key.Ecdsa.ToString());
         var made = new
         {
             VaultId = configuration.VaultId.Value,
-            Database = database.Path,
-            LogKeyFile = LogKey.PathIn(data),
+            Database = database.Name,
+            LogKeyFile = configuration.LogKeyFile,
             LogKeys = key.Public,
         };
         Terminal.Print(json, made, text =>
@@ -55,6 +55,11 @@ internal static class InitCommand
             text.WriteLine($"vault     {made.VaultId}");
             text.WriteLine($"database  {made.Database}");
             text.WriteLine($"log key   {made.LogKeyFile}; no backup has it, so keep a copy of it apart from them");
+            if (database.IsShared)
+            {
+                text.WriteLine("replicas  copy the log key to each, as log:key_file or as the systemd credential 'log-key'");
+            }
+
             foreach (string line in made.LogKeys)
             {
                 text.WriteLine($"verifies  {line}");

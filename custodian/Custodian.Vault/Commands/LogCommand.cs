@@ -25,7 +25,13 @@ internal static class LogCommand
             [],
             (parsed, configuration, _) =>
             {
-                using var key = LogKey.Load(configuration.DataFolder, configuration.VaultId);
+                using var key = configuration.LoadLogKey();
+                if (configuration.Database is { IsShared: true } shared && shared.Exists())
+                {
+                    using Sql sql = shared.OpenReader();
+                    key.RequireStored(sql);
+                }
+
                 string[] keys = [.. key.Public];
                 var byVault = new Dictionary<string, string[]> { [configuration.VaultId.Value] = keys };
                 Terminal.Print(parsed.GetValue(options.Json), byVault, text => Array.ForEach(keys, text.WriteLine));
@@ -48,8 +54,9 @@ internal static class LogCommand
     private static LogRegistration ReadRegistration(VaultConfiguration configuration)
     {
         configuration.RequireDatabase();
-        using var key = LogKey.Load(configuration.DataFolder, configuration.VaultId);
-        using Sql sql = VaultDatabase.Options(configuration.DataFolder).OpenReader();
+        using var key = configuration.LoadLogKey();
+        using Sql sql = configuration.Database.OpenReader();
+        key.RequireStored(sql);
         var origin = new LogOrigin(key.Server, VaultLogTable.Instance.ReadEpoch(sql));
         return LogRegistration.Of(key.Ed25519, origin, configuration.Witnesses);
     }

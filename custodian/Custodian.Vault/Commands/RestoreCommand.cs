@@ -111,10 +111,10 @@ internal static class RestoreCommand
         DurableFile.RefuseExisting(database);
 
         // The key comes before the database: a crash between them leaves a folder that the next restore can use.
-        if (LogKey.Make(data))
+        if (LogKey.Make(configuration.LogKeyFile))
         {
             Terminal.Note(
-                $"{LogKey.PathIn(data)} was missing, so this command made a new key; others need its public keys to verify the log "
+                $"{configuration.LogKeyFile} was missing, so this command made a new key; others need its public keys to verify the log "
                     + "('custodian-vault status' prints them); if you have a copy of the former key, put it there before the start"
             );
         }

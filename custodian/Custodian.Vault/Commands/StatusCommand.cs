@@ -62,7 +62,7 @@ internal static class StatusCommand
         ReadyAnswer serving = await ReadyProbe.AskAsync(configuration, TimeProvider.System, cancellation);
         IssuerLook[] issuers = await Task.WhenAll(configuration.Issuers.Select(issuer => IssuerLook.TakeAsync(issuer, cancellation)));
         Status status = Read(configuration, serving, [.. startProblems.Prepend(serving.Warning).OfType<string>()], issuers);
-        Terminal.Print(json, status, text => Write(status, text));
+        Terminal.Print(json, status, text => Write(status, configuration.Database.IsShared, text));
         return serving.IsReady == true ? ExitCode.Done : ExitCode.NotReady;
     }
 
@@ -73,11 +73,12 @@ internal static class StatusCommand
         IReadOnlyList<IssuerLook> issuers
     )
     {
-        DatabaseOptions database = VaultDatabase.Options(configuration.DataFolder);
-        using var key = LogKey.Load(configuration.DataFolder, configuration.VaultId);
+        DatabaseOptions database = configuration.Database;
+        using var key = configuration.LoadLogKey();
         using Sql sql = database.OpenReader();
         VaultIdentity identity = VaultDatabase.ReadIdentity(sql);
         VaultSchema.Current.UpTo(VaultSchema.WithRestoration).RefuseOlder(sql, "custodian-vault serve");
+        key.RequireStored(sql);
         return new Status(
             identity.Vault.Value,
             serving.Text,
@@ -85,22 +86,22 @@ internal static class StatusCommand
             warnings,
             sql.Number("SELECT count(*) FROM accounts WHERE length(keys) > 0"),
             sql.Number("SELECT count(*) FROM versions"),
-            sql.Number("SELECT ifnull(sum(size), 0) FROM versions"),
+            sql.Number("SELECT coalesce(sum(size), 0) FROM versions"),
             sql.Number("SELECT count(*) FROM uploads"),
             sql.Number("SELECT count(*) FROM grants WHERE withdrawn_counter = 0"),
             sql.Number("SELECT count(*) FROM log"),
             sql.Size,
-            new ContentFolder(configuration.DataFolder).FreeBytes,
-            DataHistory.LastBackup(database.Path)?.UtcDateTime,
+            Directory.Exists(configuration.DataFolder) ? new ContentFolder(configuration.DataFolder).FreeBytes : 0,
+            database.IsShared ? null : DataHistory.LastBackup(database.Path)?.UtcDateTime,
             ServerCertificate.FindEnd(configuration.Tls),
             [.. key.Public],
-            WitnessReport.Of(LogTable.ReadSafe(sql), TimeProvider.System.GetUtcNow()),
-            RestorationReport.Of(new VaultRestore(identity, TimeProvider.System).Read(sql)),
+            WitnessReport.Of(LogTable.ReadSafe(sql), database.Clock.GetUtcNow()),
+            RestorationReport.Of(new VaultRestore(identity, database.Clock).Read(sql)),
             issuers
         );
     }
 
-    private static void Write(Status status, TextWriter text)
+    private static void Write(Status status, bool isShared, TextWriter text)
     {
         text.WriteLine($"vault     {status.VaultId}");
         text.WriteLine($"serving   {status.Serving}");
@@ -114,8 +115,12 @@ internal static class StatusCommand
         text.WriteLine($"grants    {status.GrantsInForce} not withdrawn");
         text.WriteLine($"log       {status.LogEntries} entries");
         text.WriteLine($"witnessed {status.Witnesses.Text}");
-        text.WriteLine($"database  {status.DatabaseBytes} bytes; the disk has {status.FreeBytes} free");
-        text.WriteLine(status.LastBackup is { } last ? $"backup    {last:u}" : "backup    none yet: run 'custodian-vault backup'");
+        text.WriteLine($"database  {status.DatabaseBytes} bytes; {(isShared ? "this replica's" : "the")} disk has {status.FreeBytes} free");
+        text.WriteLine(
+            isShared ? "backup    unknown: the tools of PostgreSQL make it"
+            : status.LastBackup is { } last ? $"backup    {last:u}"
+            : "backup    none yet: run 'custodian-vault backup'"
+        );
         text.WriteLine(
             status.CertificateEnds is { } end
                 ? $"tls       the certificate ends at {end:u}"

@@ -24,8 +24,10 @@ internal static class VerifyCommand
             [folder],
             async (parsed, configuration, cancellation) =>
             {
-                string data = parsed.GetValue(folder) is { } other ? Path.GetFullPath(other) : configuration.DataFolder;
-                VerifiedVault report = await new VaultVerifier(data, configuration.VaultId).RunAsync(cancellation);
+                DatabaseOptions database = parsed.GetValue(folder) is { } other
+                    ? VaultDatabase.Options(Path.GetFullPath(other))
+                    : configuration.Database;
+                VerifiedVault report = await new VaultVerifier(database, configuration.VaultId).RunAsync(cancellation);
                 Terminal.Print(parsed.GetValue(options.Json), report, text => Write(report, text));
                 return report.IsSound ? ExitCode.Done : ExitCode.Findings;
             }

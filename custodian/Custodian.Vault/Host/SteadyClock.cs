@@ -1,7 +1,9 @@
 namespace Custodian.Vault.Service.Host;
 
 /// <summary>Tells whether the date is sure enough to delete something for good: it has not jumped for some days. Not thread-safe.</summary>
-internal sealed class SteadyClock(TimeProvider time)
+/// <param name="time">The clock of the stored times.</param>
+/// <param name="machine">The clock that checks tokens. Nobody would notice a date that is wrong only at a shared database.</param>
+internal sealed class SteadyClock(TimeProvider time, TimeProvider machine)
 {
     /// <summary>The operator notices a wrong date sooner, because the vault then rejects every access token.</summary>
     private static readonly TimeSpan Trial = TimeSpan.FromDays(3);
@@ -12,6 +14,9 @@ internal sealed class SteadyClock(TimeProvider time)
     private DateTimeOffset _date = time.GetUtcNow();
     private long _since = time.GetTimestamp();
 
+    internal SteadyClock(TimeProvider time)
+        : this(time, time is DatabaseClock ? TimeProvider.System : time) { }
+
     /// <summary>
     /// Whether the date has moved on with the time for three days. After a start or a jump, they begin anew. So call this often.
     /// </summary>
@@ -19,7 +24,7 @@ internal sealed class SteadyClock(TimeProvider time)
     {
         TimeSpan passed = time.GetElapsedTime(_since);
         DateTimeOffset now = time.GetUtcNow();
-        if ((now - _date - passed).Duration() > Tolerance)
+        if ((now - _date - passed).Duration() > Tolerance || (now - machine.GetUtcNow()).Duration() > Tolerance)
         {
             (_date, _since) = (now, time.GetTimestamp());
             return false;

@@ -6,6 +6,7 @@ using Custodian.Server.Metrics;
 using Custodian.Server.Settings;
 using Custodian.Server.Tls;
 using Custodian.Server.Tokens;
+using Custodian.Vault.Service.Log;
 
 namespace Custodian.Vault.Service.Host;
 
@@ -17,6 +18,8 @@ internal sealed record VaultConfiguration : ServerSettings
     internal required VaultId VaultId { get; init; }
 
     internal required Quotas Quotas { get; init; }
+
+    internal required string LogKeyFile { get; init; }
 
     internal override string Name => VaultId.Value;
 
@@ -46,11 +49,13 @@ internal sealed record VaultConfiguration : ServerSettings
     {
         VaultId vault = ReadVaultId(settings);
         IPEndPoint listen = ListenAddress.ReadOwn(settings, usualPort: 8444);
+        string data = settings.RequiredPath("data", "the folder for the database and the contents");
         var configuration = new VaultConfiguration
         {
             VaultId = vault,
             Listen = listen,
-            DataFolder = settings.RequiredPath("data", "the folder for the database and the contents"),
+            DataFolder = data,
+            LogKeyFile = LogKey.ReadPath(settings, data),
             Tls = TlsSettings.Read(settings),
             Issuers = IssuerSettings.ReadAll(settings, Scope),
             Limits = LimitSettings.Read(settings),
@@ -65,6 +70,9 @@ internal sealed record VaultConfiguration : ServerSettings
         settings.RefuseUnknown();
         return settings.Mistakes.Count == 0 ? configuration : null;
     }
+
+    /// <exception cref="OperatorException">The key's file cannot be read.</exception>
+    internal LogKey LoadLogKey() => LogKey.Load(LogKeyFile, VaultId);
 
     private static VaultId ReadVaultId(SettingsReader settings)
     {

@@ -29,20 +29,29 @@ internal sealed partial class VaultRuntime(VaultConfiguration configuration, Vau
     internal static async Task<VaultRuntime> OpenAsync(VaultConfiguration configuration, ILogger logger, CancellationToken cancellation)
     {
         configuration.RequireDatabase();
+
+        // A further replica begins with no folder.
+        DurableFile.MakeFolder(configuration.DataFolder);
         await using var opened = new DisposalStack();
         opened.Add(
             await DataLock.TryTakeAloneAsync(configuration.DataFolder, TimeSpan.Zero, cancellation)
                 ?? throw new OperatorException($"another process serves or restores {configuration.DataFolder}; stop it first")
         );
-        LogKey key = opened.Add(LogKey.Load(configuration.DataFolder, configuration.VaultId));
-        DatabaseOptions options = VaultDatabase.Options(configuration.DataFolder) with { QueueLength = configuration.DatabaseQueue };
-        var store = new VaultStore(options, new StoreMetrics(Meter), TimeProvider.System, logger);
+        LogKey key = opened.Add(configuration.LoadLogKey());
+        DatabaseOptions options = configuration.Database;
+        var store = new VaultStore(options, new StoreMetrics(Meter), options.Clock, logger);
         opened.Defer(store.DisposeAsync);
         if (store.Vault != configuration.VaultId)
         {
+            string place = options.IsShared ? $"{PostgresSettings.Section}:schema" : "data";
             throw new OperatorException(
-                $"{configuration.DatabaseFile} is of vault {store.Vault}, not of {configuration.VaultId}; check vault_id and data"
+                $"{options.Name} is of vault {store.Vault}, not of {configuration.VaultId}; check vault_id and {place}"
             );
+        }
+
+        if (options.IsShared)
+        {
+            await key.ClaimAsync(store.Database, cancellation);
         }
 
         KeepSubjectClaims(configuration, logger);
@@ -51,12 +60,17 @@ internal sealed partial class VaultRuntime(VaultConfiguration configuration, Vau
 
     internal override void AddTo(IServiceCollection services)
     {
+        services.AddSingleton(Store.Database.Options.Clock);
         services.AddSingleton(Store);
         services.AddSingleton<ServerStore>(Store);
         services.AddSingleton(LogKey);
         services.AddSingleton<ILogSigner>(LogKey);
         services.AddVaultService(new VaultProfile(Configuration.VaultId, Configuration.Quotas), Configuration.Deadlines.CallWait);
         services.AddLoop<Housekeeping>();
+        if (Store.Database.Options.IsShared)
+        {
+            services.AddLoop<GrantEventWatch>();
+        }
     }
 
     internal override void Map(WebApplication app)

@@ -3,19 +3,22 @@ using System.Text;
 using Custodian.Protocol.Log;
 using Custodian.Server.Files;
 using Custodian.Server.Log;
+using Custodian.Server.Settings;
 using Microsoft.Win32.SafeHandles;
 
 namespace Custodian.Vault.Service.Log;
 
 /// <summary>
-/// The P-256 key that signs the log's checkpoints, in a file of the data folder that only its owner can read. An Ed25519 key is derived
-/// from it for public witnesses, which accept no other kind.
+/// The P-256 key that signs the log's checkpoints, in a file that only its owner can read. An Ed25519 key is derived from it for public
+/// witnesses, which accept no other kind. All replicas of a vault have the same key.
 /// </summary>
 internal sealed class LogKey : ILogSigner, IDisposable
 {
     /// <summary>The key's version. A vault's key has only this one; a node's keys in an HSM can have several.</summary>
     internal const uint Version = 1;
 
+    private const string Setting = "log:key_file";
+    private const string Credential = "log-key";
     private const string FileName = "log.key";
     private const int SeedSize = 32;
 
@@ -24,10 +27,11 @@ internal sealed class LogKey : ILogSigner, IDisposable
 
     private readonly ECDsa _key;
     private readonly byte[] _seed;
+    private readonly string _path;
 
-    private LogKey(ECDsa key, VaultId vault)
+    private LogKey(ECDsa key, string path, VaultId vault)
     {
-        (_key, Server) = (key, NodeId.Parse(vault.Value));
+        (_key, _path, Server) = (key, path, NodeId.Parse(vault.Value));
         byte[] secret = key.ExportParameters(includePrivateParameters: true).D!;
         _seed = Pinned.Bytes(SeedSize);
         HKDF.DeriveKey(HashAlgorithmName.SHA256, secret, _seed, salt: [], "custodian/v1 log key"u8);
@@ -50,15 +54,21 @@ internal sealed class LogKey : ILogSigner, IDisposable
 
     private string Name => LogOrigin.KeyName(Server);
 
-    /// <summary>The path of the file.</summary>
-    internal static string PathIn(string dataFolder) => Path.Combine(dataFolder, FileName);
+    /// <summary>The path of the file: <c>log:key_file</c>, else the systemd credential, else a file in the data folder.</summary>
+    internal static string ReadPath(SettingsReader settings, string dataFolder) =>
+        settings.OptionalPath(Setting)
+        ?? (
+            Environment.GetEnvironmentVariable("CREDENTIALS_DIRECTORY") is { Length: > 0 } folder
+            && File.Exists(Path.Combine(folder, Credential))
+                ? Path.Combine(folder, Credential)
+                : Path.Combine(dataFolder, FileName)
+        );
 
     /// <summary>Makes the file, unless there is one.</summary>
     /// <returns>Whether it was made.</returns>
     /// <exception cref="IOException">It cannot be written.</exception>
-    internal static bool Make(string dataFolder)
+    internal static bool Make(string path)
     {
-        string path = PathIn(dataFolder);
         if (File.Exists(path))
         {
             return false;
@@ -70,20 +80,51 @@ internal sealed class LogKey : ILogSigner, IDisposable
     }
 
     /// <exception cref="OperatorException">There is no such file, or it holds no P-256 key.</exception>
-    internal static LogKey Load(string dataFolder, VaultId vault)
+    internal static LogKey Load(string path, VaultId vault)
     {
-        string path = PathIn(dataFolder);
         try
         {
-            return new LogKey(Read(path), vault);
+            return new LogKey(Read(path), path, vault);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or CryptographicException)
         {
             throw new OperatorException(
-                $"the key of the log cannot be read from {path}: {failure.Message.TrimEnd('.')}; put your copy of the key there",
+                $"the key of the log cannot be read from {path}: {failure.Message.TrimEnd('.')}; put your copy of the key there, or name it as {Setting}",
                 inner: failure
             );
         }
+    }
+
+    /// <summary>Compares the key with the one that the replicas of a shared database use.</summary>
+    /// <exception cref="OperatorException">They use another one.</exception>
+    internal void RequireStored(Sql sql)
+    {
+        if (sql.IsShared && LogKeyTable.Read(sql) is { } stored && stored != Ecdsa.ToString())
+        {
+            throw new OperatorException(
+                $"{_path} is not the key of this vault's log, whose public key is {stored}; "
+                    + $"give every replica the file that 'init' made, as {Setting} or as the systemd credential '{Credential}'"
+            );
+        }
+    }
+
+    /// <summary>The same at the start of a replica. If the database has no key, the first replica stores its own.</summary>
+    /// <exception cref="OperatorException">The replicas use another key.</exception>
+    internal async Task ClaimAsync(Database shared, CancellationToken cancellation)
+    {
+        if (await shared.ReadAsync(LogKeyTable.Read, cancellation) is null)
+        {
+            await shared.WriteApartAsync(sql => LogKeyTable.Keep(sql, Ecdsa.ToString()), cancellation);
+        }
+
+        await shared.ReadAsync(
+            sql =>
+            {
+                RequireStored(sql);
+                return true;
+            },
+            cancellation
+        );
     }
 
     private static ECDsa Read(string path)

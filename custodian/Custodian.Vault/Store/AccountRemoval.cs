@@ -30,7 +30,7 @@ internal sealed class AccountRemoval(VaultStore store, TimeProvider time)
         ("changes", "SELECT id, bytes, '' FROM changes WHERE account = ?1 ORDER BY counter"),
     ];
 
-    /// <summary>Finishes the removal of all listed accounts. If one fails, the others go on.</summary>
+    /// <summary>Finishes the removal of the listed accounts, 10,000 at most. If one fails, the others go on.</summary>
     /// <exception cref="StorageException">The last failure.</exception>
     internal async Task RunAsync(CancellationToken stop)
     {
@@ -83,7 +83,7 @@ internal sealed class AccountRemoval(VaultStore store, TimeProvider time)
     /// <summary>Whether a deleted account still has rows.</summary>
     internal static bool IsGoingOn(Sql sql, long account) => sql.Finds("SELECT 1 FROM removed_accounts WHERE id = ?1", account);
 
-    private static List<long> ReadListed(Sql sql) => sql.ReadAll("SELECT id FROM removed_accounts", found => found.Number(0));
+    private static List<long> ReadListed(Sql sql) => sql.ReadAll("SELECT id FROM removed_accounts LIMIT 10000", found => found.Number(0));
 
     private async Task RunAsync(long account, CancellationToken stop)
     {
@@ -112,14 +112,13 @@ internal sealed class AccountRemoval(VaultStore store, TimeProvider time)
     private bool DeleteSome(Sql sql, GrantEventWriter events, string table, string rows, long account)
     {
         List<(long Id, string File)> next = ReadSome(sql, rows, account);
-        long nowMs = time.GetUtcNow().ToUnixTimeMilliseconds();
+        if (table == Grants)
+        {
+            EndedGrantTable.Keep(sql, events, next.Select(grant => grant.Id), time.GetUtcNow().ToUnixTimeMilliseconds());
+        }
+
         foreach ((long id, string file) in next)
         {
-            if (table == Grants)
-            {
-                EndedGrantTable.Keep(sql, events, id, nowMs);
-            }
-
             sql.Run($"DELETE FROM {table} WHERE id = ?1", id);
             if (file.Length > 0)
             {
@@ -133,7 +132,7 @@ internal sealed class AccountRemoval(VaultStore store, TimeProvider time)
     private static List<(long Id, string File)> ReadSome(Sql sql, string rows, long account)
     {
         List<(long Id, string File)> next = [];
-        using Rows found = sql.Query(rows, account);
+        using Rows found = sql.Query($"{rows} LIMIT {StepBytes / RowBytes}", account);
         for (long bytes = 0; bytes < StepBytes && found.Read(); bytes += RowBytes + found.Number(1))
         {
             next.Add((found.Number(0), found.Text(2)));

@@ -1,6 +1,6 @@
 namespace Custodian.Vault.Service.Store;
 
-/// <summary>The rows of accounts, and their Changes.</summary>
+/// <summary>The rows of accounts.</summary>
 internal static class AccountTable
 {
     /// <summary>The head of an account; an empty one if it has no row.</summary>
@@ -36,20 +36,25 @@ internal static class AccountTable
         return replaced.ConvertAll(head => head with { Row = present.Row, IsReplaced = true });
     }
 
-    /// <summary>The accounts that a reset set aside before a time.</summary>
-    internal static List<AccountHead> ReadAside(Sql sql, long beforeMs) => Read(sql, "reset_ms <> 0 AND reset_ms < ?1", beforeMs);
+    /// <summary>Some of the accounts that a reset set aside before a time.</summary>
+    internal static List<AccountHead> ReadAside(Sql sql, long beforeMs) =>
+        Read(sql, "reset_ms <> 0 AND reset_ms < ?1 LIMIT 1000", beforeMs);
 
-    internal static List<AccountHead> ReadAll(Sql sql) => Read(sql, "id >= ?1", 0L);
+    internal static IEnumerable<AccountHead> ReadAll(Sql sql) =>
+        Paging.Walk(-1, after => Read(sql, $"id > ?1 ORDER BY id LIMIT {Paging.Size}", after), head => head.Id);
 
     /// <summary>Stores a head, and makes the row if there is none.</summary>
     /// <returns>The head with the key of its row.</returns>
     internal static AccountHead Write(Sql sql, AccountHead head)
     {
-        const string Insert = "INSERT INTO accounts (row, counter, newest, keys, keys_change, reset_ms) VALUES (?1, ?2, ?3, ?4, ?5, ?6)";
         byte[] newest = head.Newest?.ToArray() ?? [];
         if (head.Id == 0)
         {
-            return head with { Id = sql.Write(Insert, head.Row, head.Counter, newest, head.Keys, head.KeysChange, head.ResetMs) };
+            string insert = $"""
+                INSERT INTO accounts (id, row, counter, newest, keys, keys_change, reset_ms)
+                VALUES ({RowKeys.Next("accounts")}, ?1, ?2, ?3, ?4, ?5, ?6) RETURNING id
+                """;
+            return head with { Id = sql.Number(insert, head.Row, head.Counter, newest, head.Keys, head.KeysChange, head.ResetMs) };
         }
 
         sql.Write(
@@ -65,52 +70,12 @@ internal static class AccountTable
         return head;
     }
 
-    /// <summary>Whether the account's Change with this counter is exactly this one.</summary>
-    internal static bool HasApplied(Sql sql, AccountHead head, long counter, byte[] signed)
-    {
-        if (counter == head.Counter)
-        {
-            return ObjectHash.Of(signed) == head.Newest;
-        }
-
-        return FindChange(sql, head.Id, counter) is { } applied && applied.AsSpan().SequenceEqual(signed);
-    }
-
-    /// <summary>The account's Change with this counter, as it was sent; null if there is none.</summary>
-    internal static byte[]? FindChange(Sql sql, long account, long counter) =>
-        sql.ReadFirst("SELECT change FROM changes WHERE account = ?1 AND counter = ?2", found => found.Blob(0), account, counter);
-
-    internal static void AddChange(Sql sql, long account, long counter, byte[] signed) =>
-        sql.Write(
-            "INSERT INTO changes (account, counter, bytes, change) VALUES (?1, ?2, ?3, ?4)",
-            account,
-            counter,
-            (long)signed.Length,
-            signed
-        );
-
-    /// <summary>The size of everything that the account has, in bytes: contents, objects and Changes.</summary>
-    internal static long BytesOf(Sql sql, long account) =>
-        Sum(sql, "versions", account) + Sum(sql, "grants", account) + Sum(sql, "changes", account);
-
-    /// <summary>The same, and what the vault still keeps of the person's deleted accounts. The quota limits this.</summary>
-    internal static long UsedBytesOf(Sql sql, AccountHead head) => BytesOf(sql, head.Holder) + EndedGrantTable.BytesOf(sql, head.Row);
-
-    /// <summary>
-    /// The size of the objects of all versions, or that of all grants that are not withdrawn, in bytes: the larger one. One Change can
-    /// replace them.
-    /// </summary>
-    internal static long ReplaceableBytesOf(Sql sql, long account) =>
-        Math.Max(
-            sql.Number("SELECT ifnull(sum(bytes - size), 0) FROM versions WHERE account = ?1", account),
-            sql.Number("SELECT ifnull(sum(bytes), 0) FROM grants WHERE account = ?1 AND withdrawn_counter = 0", account)
-        );
-
     /// <summary>
     /// Lists an account without keys for removal. From then on nobody reads what it had, and <see cref="AccountRemoval"/> deletes all except
     /// the account's own row.
     /// </summary>
-    internal static void Remove(Sql sql, AccountHead head) => sql.Run("INSERT OR IGNORE INTO removed_accounts (id) VALUES (?1)", head.Id);
+    internal static void Remove(Sql sql, AccountHead head) =>
+        sql.Run("INSERT INTO removed_accounts (id) VALUES (?1) ON CONFLICT (id) DO NOTHING", head.Id);
 
     private static List<AccountHead> Read(Sql sql, string which, params ReadOnlySpan<object> values) =>
         sql.ReadAll(
@@ -126,7 +91,4 @@ internal static class AccountTable
             ),
             values
         );
-
-    private static long Sum(Sql sql, string table, long account) =>
-        sql.Number($"SELECT ifnull(sum(bytes), 0) FROM {table} WHERE account = ?1", account);
 }

@@ -12,6 +12,10 @@ internal sealed record ReadyChange(AcceptedChange Accepted, byte[] Signed, Accou
 }
 
 /// <summary>Applies one Change inside the writer's transaction. If it throws, the whole Change is undone.</summary>
+/// <remarks>
+/// It takes the items page by page (<see cref="Paging"/>). So it neither waits for the database at each item, nor leaves the transaction
+/// idle for long. <see cref="ChangeLength"/> has checked that the Change names each thing once, so no item reads what another one wrote.
+/// </remarks>
 /// <param name="quotas">How much an account may have.</param>
 /// <param name="login">The access token's digest.</param>
 internal sealed class ChangeWriter(
@@ -38,7 +42,7 @@ internal sealed class ChangeWriter(
     internal void Apply(ReadyChange ready)
     {
         AccountHead present = AccountTable.Find(sql, ready.Head.Row);
-        if (AccountTable.HasApplied(sql, present, ready.Change.Counter, ready.Signed))
+        if (ChangeTable.HasApplied(sql, present, ready.Change.Counter, ready.Signed))
         {
             // The same call arrived twice at once, and the other one has applied the Change.
             return;
@@ -72,7 +76,7 @@ internal sealed class ChangeWriter(
             return;
         }
 
-        AccountTable.AddChange(sql, head.Id, ready.Change.Counter, ready.Signed);
+        ChangeTable.Add(sql, head.Id, ready.Change.Counter, ready.Signed);
         WriteKeyrings(head, ready);
         WriteItems(head, ready);
         CheckQuota(head);
@@ -133,16 +137,17 @@ internal sealed class ChangeWriter(
     private void WriteKeyrings(AccountHead head, ReadyChange ready)
     {
         VaultChange change = ready.Change;
-        byte[] keyring = ready.Brought.Resolve(change.Keyring, KeyringTable.Newest(sql, head.Id, isFormer: false));
-        byte[]? former = change.FormerKeyring is { } hash
-            ? ready.Brought.Resolve(hash, KeyringTable.Newest(sql, head.Id, isFormer: true))
-            : null;
+        byte[] keyring = Resolve(change.Keyring, isFormer: false);
+        byte[]? former = change.FormerKeyring is { } hash ? Resolve(hash, isFormer: true) : null;
         KeyringTable.Write(sql, head.Id, change.Counter, keyring, former, change.ForgetKeyrings);
         if (ready.Brought.Confirmations is { Length: > 0 } confirmations)
         {
             ConfirmationTable.Write(sql, head.Id, confirmations);
             Written += confirmations.Length;
         }
+
+        byte[] Resolve(ObjectHash named, bool isFormer) =>
+            ready.Brought.Find(named) ?? ready.Brought.Resolve(named, KeyringTable.Newest(sql, head.Id, isFormer));
     }
 
     private void WriteItems(AccountHead head, ReadyChange ready)
@@ -157,48 +162,64 @@ internal sealed class ChangeWriter(
             Log(head, new LoggedEvent(VaultEvent.KeyringChanged, ready.Accepted.Hash));
         }
 
-        foreach (PutItem item in change.Put)
+        foreach (PutItem[] page in change.Put.Chunk(Paging.Size))
         {
-            Put(head, ready, item);
+            Put(head, ready, page);
         }
 
         WriteGrants(head, ready);
-        foreach (RemoveItem item in change.Remove)
+        foreach (RemoveItem item in change.Remove.Announced(item => VersionTable.Expect(sql, head.Id, item.Attribute, item.Version)))
         {
             VersionTable.Delete(sql, VersionTable.Find(sql, head.Id, item.Attribute, item.Version)!);
             Log(head, About(VaultEvent.Removed, ready.Accepted.Hash, item.Attribute, item.Version));
         }
     }
 
-    private void Put(AccountHead head, ReadyChange ready, PutItem item)
+    private void Put(AccountHead head, ReadyChange ready, PutItem[] page)
     {
-        if (VersionTable.Find(sql, head.Id, item.Attribute, item.Version) is { } stored)
+        Array.ForEach(page, item => VersionTable.Expect(sql, head.Id, item.Attribute, item.Version));
+        StoredVersion?[] found = Array.ConvertAll(page, item => VersionTable.Find(sql, head.Id, item.Attribute, item.Version));
+        Dictionary<ObjectHash, StoredUpload?> uploads = page.Where((_, i) => found[i] is null)
+            .Select(item => item.Content)
+            .Distinct()
+            .Announced(content => UploadTable.Expect(sql, head.Row, content))
+            .ToDictionary(content => content, content => UploadTable.Find(sql, head.Row, content));
+        foreach ((PutItem item, StoredVersion? stored) in page.Zip(found))
         {
-            StoredVersion replaced = stored with
+            if (stored is not null)
             {
-                Manifest = ready.Brought.Resolve(item.Manifest, stored.Manifest),
-                Card = ready.Brought.Resolve(item.Card, stored.Card),
-                Key = ready.Brought.Resolve(item.Key, stored.Key),
-            };
+                PutAgain(ready, item, stored);
+            }
+            else
+            {
+                uploads.Remove(item.Content, out StoredUpload? upload);
+                AddVersion(head, ready, item, upload);
+            }
 
-            // After a theft, every key can be wrapped anew whatever the quota says. Nothing else needs to grow then.
-            _adds |=
-                replaced.Bytes - replaced.Key.Length > stored.Bytes - stored.Key.Length
-                || (ready.Change.Keys is null && replaced.Bytes > stored.Bytes);
-            VersionTable.Update(sql, ready.Change.Counter, replaced);
-            Written += replaced.ObjectBytes;
+            Log(head, About(VaultEvent.Put, item.Manifest, item.Attribute, item.Version));
         }
-        else
-        {
-            AddVersion(head, ready, item);
-        }
-
-        Log(head, About(VaultEvent.Put, item.Manifest, item.Attribute, item.Version));
     }
 
-    private void AddVersion(AccountHead head, ReadyChange ready, PutItem item)
+    private void PutAgain(ReadyChange ready, PutItem item, StoredVersion stored)
     {
-        if (UploadTable.Find(sql, head.Row, item.Content) is not { IsWhole: true } upload)
+        StoredVersion replaced = stored with
+        {
+            Manifest = ready.Brought.Resolve(item.Manifest, stored.Manifest),
+            Card = ready.Brought.Resolve(item.Card, stored.Card),
+            Key = ready.Brought.Resolve(item.Key, stored.Key),
+        };
+
+        // After a theft, every key can be wrapped anew whatever the quota says. Nothing else needs to grow then.
+        _adds |=
+            replaced.Bytes - replaced.Key.Length > stored.Bytes - stored.Key.Length
+            || (ready.Change.Keys is null && replaced.Bytes > stored.Bytes);
+        VersionTable.Update(sql, ready.Change.Counter, replaced);
+        Written += replaced.ObjectBytes;
+    }
+
+    private void AddVersion(AccountHead head, ReadyChange ready, PutItem item, StoredUpload? upload)
+    {
+        if (upload is not { IsWhole: true })
         {
             throw RefusedException.Invalid("change.put.content", $"{item.Content}, a complete upload that no other version uses");
         }
@@ -221,17 +242,18 @@ internal sealed class ChangeWriter(
     private void WriteGrants(AccountHead head, ReadyChange ready)
     {
         var grants = new GrantWriter(sql, store.Rows, events, head, about => Log(head, about), nowMs);
-        foreach ((GrantItem item, Grant grant) in ready.Change.Grant.Zip(ready.Accepted.Grants))
+        foreach ((GrantItem Item, Grant Grant)[] page in ready.Change.Grant.Zip(ready.Accepted.Grants).Chunk(Paging.Size))
         {
-            long bytes = grants.Add(item, grant, ready.Brought);
-            (_adds, Written) = (true, Written + bytes);
+            grants.RequireNew(page.Select(given => given.Item));
+            foreach ((GrantItem item, Grant grant) in page)
+            {
+                long bytes = grants.Add(item, grant, ready.Brought);
+                (_adds, Written) = (true, Written + bytes);
+            }
         }
 
         grants.CheckReaders(ready.Accepted.Grants);
-        foreach (WithdrawItem item in ready.Change.Withdraw)
-        {
-            grants.Withdraw(item, ready.Brought);
-        }
+        grants.Withdraw(ready.Change.Withdraw, ready.Brought);
     }
 
     /// <summary>
@@ -244,14 +266,7 @@ internal sealed class ChangeWriter(
             return;
         }
 
-        long bytes = AccountTable.UsedBytesOf(sql, head);
-        if (
-            bytes > quotas.AccountBytes
-            || (bytes > Quotas.ReplaceableBytes && AccountTable.ReplaceableBytesOf(sql, head.Id) > Quotas.ReplaceableBytes)
-            || VersionTable.CountAttributes(sql, head.Id) > quotas.Attributes
-            || VersionTable.Count(sql, head.Id) > ChangeLength.MostVersions
-            || GrantTable.CountHeld(sql, head.Id) > ChangeLength.MostGrants
-        )
+        if (AccountUsage.Exceeds(sql, head, quotas))
         {
             throw new RefusedException(RefusalReason.QuotaExceeded);
         }

@@ -17,34 +17,27 @@ internal static class EndedGrantTable
     /// <summary>A grant and its events change at least one page of the database.</summary>
     private const long RowBytes = 4096;
 
-    /// <summary>Keeps a grant whose row is about to be deleted with its account, and tells its reader.</summary>
-    /// <param name="id">The key of that row.</param>
-    internal static void Keep(Sql sql, GrantEventWriter events, long id, long nowMs)
+    private const string FindReader = "SELECT reader, hash FROM grants WHERE id = ?1";
+
+    private static readonly string Insert = $"""
+        INSERT INTO ended_grants (id, hash, owner, reader, bytes, deleted_ms, signed, consent, withdrawal)
+        SELECT {RowKeys.Next("ended_grants")}, hash, substr(row, 1, {AccountRows.Size}), reader, bytes, ?2, signed, consent, withdrawal
+        FROM grants JOIN accounts ON accounts.id = account WHERE grants.id = ?1
+        ON CONFLICT (hash) DO UPDATE SET
+          owner = excluded.owner, bytes = excluded.bytes, deleted_ms = ?2, consent = excluded.consent, withdrawal = excluded.withdrawal
+        """;
+
+    /// <summary>Keeps grants whose rows are about to be deleted with their account, and tells their readers.</summary>
+    /// <param name="ids">The keys of these rows.</param>
+    internal static void Keep(Sql sql, GrantEventWriter events, IEnumerable<long> ids, long nowMs)
     {
-        (byte[] reader, byte[] hash) = sql.ReadAll(
-            """
-            INSERT OR REPLACE INTO ended_grants (hash, owner, reader, bytes, deleted_ms, signed, consent, withdrawal)
-            SELECT hash, substr(row, 1, ?3), reader, bytes, ?2, signed, consent, withdrawal
-            FROM grants JOIN accounts ON accounts.id = account WHERE grants.id = ?1
-            RETURNING reader, hash
-            """,
-            found => (found.Blob(0), found.Blob(1)),
-            id,
-            nowMs,
-            (long)AccountRows.Size
-        )[0];
-        events.Tell(reader, new NewGrantEvent(GrantEventKind.OwnerDeleted, GrantTable.HashOf(hash), nowMs));
+        foreach (long id in ids.Announced(id => sql.Expect(FindReader, id)))
+        {
+            (byte[] reader, byte[] hash) = sql.ReadAll(FindReader, found => (found.Blob(0), found.Blob(1)), id)[0];
+            sql.Write(Insert, id, nowMs);
+            events.Tell(reader, new NewGrantEvent(GrantEventKind.OwnerDeleted, GrantTable.HashOf(hash), nowMs));
+        }
     }
-
-    internal static bool Has(Sql sql, ObjectHash hash) => sql.Finds("SELECT 1 FROM ended_grants WHERE hash = ?1", hash.ToArray());
-
-    /// <summary>How much the deleted accounts of a login had granted, in bytes.</summary>
-    internal static long BytesOf(Sql sql, byte[] owner) =>
-        sql.Number("SELECT ifnull(sum(bytes), 0) FROM ended_grants WHERE owner = ?1", owner);
-
-    /// <summary>The same, to one reader.</summary>
-    internal static long BytesFor(Sql sql, byte[] owner, byte[] reader) =>
-        sql.Number("SELECT ifnull(sum(bytes), 0) FROM ended_grants WHERE owner = ?1 AND reader = ?2", owner, reader);
 
     /// <summary>Deletes some of the grants that ended before a time, with their events.</summary>
     /// <returns>False if there are none.</returns>
@@ -63,7 +56,11 @@ internal static class EndedGrantTable
     private static List<byte[]> ReadSome(Sql sql, long beforeMs)
     {
         List<byte[]> hashes = [];
-        using Rows found = sql.Query("SELECT hash, bytes FROM ended_grants WHERE deleted_ms < ?1 ORDER BY deleted_ms", beforeMs);
+        using Rows found = sql.Query(
+            "SELECT hash, bytes FROM ended_grants WHERE deleted_ms < ?1 ORDER BY deleted_ms LIMIT ?2",
+            beforeMs,
+            StepBytes / RowBytes
+        );
         for (long bytes = 0; bytes < StepBytes && found.Read(); bytes += RowBytes + found.Number(1))
         {
             hashes.Add(found.Blob(0));

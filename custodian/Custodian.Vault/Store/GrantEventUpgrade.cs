@@ -10,10 +10,10 @@ internal sealed class GrantEventUpgrade
     private long _newestMs;
 
     /// <summary>Reads the log as far as it can be read. A backup with a damaged log must still be restored.</summary>
-    /// <remarks>Call this outside a transaction: after a damaged page, SQLite refuses further writes in the same one.</remarks>
+    /// <remarks>Only SQLite has such databases. Call this outside a transaction: after a damaged page, SQLite refuses further writes in the same one.</remarks>
     internal static GrantEventUpgrade ReadLog(Sql sql)
     {
-        var upgrade = new GrantEventUpgrade { _newestMs = sql.Number("SELECT ifnull(max(created_ms), 0) FROM vault") };
+        var upgrade = new GrantEventUpgrade { _newestMs = sql.Number("SELECT coalesce(max(created_ms), 0) FROM vault") };
         try
         {
             sql.ForEach("SELECT id, entry FROM log WHERE typeof(entry) = 'blob' ORDER BY id", upgrade.Note);
@@ -33,11 +33,15 @@ internal sealed class GrantEventUpgrade
         {
             foreach (IGrouping<long, Past> change in ReadPast(sql, owner).GroupBy(past => past.Counter).OrderBy(each => each.Key))
             {
-                var events = new GrantEventWriter(sql, new HashSet<UInt128>());
-                foreach (Past past in change.OrderBy(each => each.Event.Kind))
+                GrantEventWriter.Run(sql, new HashSet<UInt128>(), events =>
                 {
-                    events.Tell(past.Reader, past.Event);
-                }
+                    foreach (Past past in change.OrderBy(each => each.Event.Kind))
+                    {
+                        events.Tell(past.Reader, past.Event);
+                    }
+
+                    return true;
+                });
             }
         }
     }

@@ -33,11 +33,31 @@ internal static class GrantTable
     /// <summary>
     /// SQL's condition that the owner's account was not deleted. The first part keeps SQLite from reading the row of each grant that it skips.
     /// </summary>
-    internal const string IsKept = "(NOT EXISTS (SELECT 1 FROM removed_accounts) OR account NOT IN (SELECT id FROM removed_accounts))";
+    internal const string IsKept =
+        "(NOT EXISTS (SELECT 1 FROM removed_accounts) OR NOT EXISTS (SELECT 1 FROM removed_accounts WHERE removed_accounts.id = account))";
+
+    private const string FindOne = "SELECT id, account, counter, reader, signed, key, withdrawal FROM grants WHERE hash = ?1";
+    private const string FindAny = "SELECT 1 FROM grants WHERE hash = ?1 UNION ALL SELECT 1 FROM ended_grants WHERE hash = ?1";
+    private const string FindHeld =
+        "SELECT hash FROM grants WHERE account = ?1 AND attribute = ?2 AND version = ?3 AND withdrawn_counter = 0";
+
+    private const string SumFor = """
+        SELECT (SELECT coalesce(sum(bytes), 0) FROM grants WHERE account = ?1 AND reader = ?3)
+          + (SELECT coalesce(sum(bytes), 0) FROM ended_grants WHERE owner = ?2 AND reader = ?3)
+        """;
+
+    private static readonly string InsertOne = $"""
+        INSERT INTO grants
+          (id, account, hash, reader, attribute, version, counter, withdrawn_counter, bytes, signed, consent, own_consent, key, withdrawal)
+        VALUES ({RowKeys.Next("grants")}, ?1, ?2, ?3, ?4, ?5, ?6, 0, ?7, ?8, ?9, ?10, ?11, ?12)
+        """;
+
+    /// <summary>Announces <see cref="Find"/>.</summary>
+    internal static void Expect(Sql sql, ObjectHash hash) => sql.Expect(FindOne, hash.ToArray());
 
     internal static StoredGrant? Find(Sql sql, ObjectHash hash) =>
         sql.ReadFirst(
-            "SELECT id, account, counter, reader, signed, key, withdrawal FROM grants WHERE hash = ?1",
+            FindOne,
             found => new StoredGrant(
                 found.Number(0),
                 found.Number(1),
@@ -50,11 +70,15 @@ internal static class GrantTable
             hash.ToArray()
         );
 
+    /// <summary>Whether the vault has any of these grants, also from a deleted account.</summary>
+    internal static bool HasAny(Sql sql, IEnumerable<ObjectHash> hashes) =>
+        hashes.Select(hash => hash.ToArray()).Announced(hash => sql.Expect(FindAny, hash)).Any(hash => sql.Finds(FindAny, hash));
+
     /// <summary>Null if the account did not give this grant.</summary>
     internal static OwnCopies? FindOwn(Sql sql, long account, ObjectHash hash) =>
         sql.ReadFirst(
-            "SELECT own_consent, ifnull(answer, x'') FROM grants LEFT JOIN own_answers USING (id) WHERE hash = ?1 AND account = ?2",
-            found => new OwnCopies(found.Blob(0), found.Blob(1)),
+            "SELECT own_consent, answer FROM grants LEFT JOIN own_answers USING (id) WHERE hash = ?1 AND account = ?2",
+            found => new OwnCopies(found.Blob(0), found.IsNull(1) ? [] : found.Blob(1)),
             hash.ToArray(),
             account
         );
@@ -62,24 +86,18 @@ internal static class GrantTable
     /// <summary>Reads a column <c>hash</c>.</summary>
     internal static ObjectHash HashOf(byte[] column) => ObjectHash.TryRead(column, out ObjectHash hash) ? hash : default;
 
+    /// <summary>Announces <see cref="ReadHeld"/>.</summary>
+    internal static void ExpectHeld(Sql sql, long account, AttributeId attribute, uint version) =>
+        sql.Expect(FindHeld, account, attribute.ToArray(), (long)version);
+
     /// <summary>The grants of a version that are not withdrawn.</summary>
     internal static List<ObjectHash> ReadHeld(Sql sql, long account, AttributeId attribute, uint version) =>
-        sql.ReadAll(
-            "SELECT hash FROM grants WHERE account = ?1 AND attribute = ?2 AND version = ?3 AND withdrawn_counter = 0",
-            found => HashOf(found.Blob(0)),
-            account,
-            attribute.ToArray(),
-            (long)version
-        );
+        sql.ReadAll(FindHeld, found => HashOf(found.Blob(0)), account, attribute.ToArray(), (long)version);
 
     internal static void Insert(Sql sql, long account, long counter, byte[] reader, Grant grant, ObjectHash hash, GrantObjects objects)
     {
-        long id = sql.Write(
-            """
-            INSERT INTO grants
-              (account, hash, reader, attribute, version, counter, withdrawn_counter, bytes, signed, consent, own_consent, key, withdrawal)
-            VALUES (?1, ?2, ?3, ?4, ?5, ?6, 0, ?7, ?8, ?9, ?10, ?11, x'')
-            """,
+        sql.Write(
+            InsertOne,
             account,
             hash.ToArray(),
             reader,
@@ -90,32 +108,32 @@ internal static class GrantTable
             objects.Signed,
             objects.Consent,
             objects.OwnConsent,
-            objects.Key
+            objects.Key,
+            Array.Empty<byte>()
         );
         if (objects.OwnAnswer.Length > 0)
         {
-            sql.Write("INSERT INTO own_answers (id, answer) VALUES (?1, ?2)", id, objects.OwnAnswer);
+            sql.Write("INSERT INTO own_answers (id, answer) SELECT id, ?2 FROM grants WHERE hash = ?1", hash.ToArray(), objects.OwnAnswer);
         }
     }
-
-    /// <summary>How many grants of an account are not withdrawn.</summary>
-    internal static long CountHeld(Sql sql, long account) =>
-        sql.Number("SELECT count(*) FROM grants WHERE account = ?1 AND withdrawn_counter = 0", account);
 
     /// <summary>How many grants a reader has received, withdrawn ones included.</summary>
     internal static long CountFor(Sql sql, byte[] reader) =>
         sql.Number($"SELECT count(*) FROM grants WHERE reader = ?1 AND {IsKept}", reader);
 
-    /// <summary>How much an account has ever granted to one reader, in bytes.</summary>
-    internal static long BytesFor(Sql sql, long account, byte[] reader) =>
-        sql.Number("SELECT ifnull(sum(bytes), 0) FROM grants WHERE account = ?1 AND reader = ?2", account, reader);
+    /// <summary>How much an owner has ever granted to each of some readers, in bytes. The person's deleted accounts count, too.</summary>
+    internal static IEnumerable<long> BytesFor(Sql sql, AccountHead owner, IEnumerable<byte[]> readers) =>
+        readers
+            .Announced(reader => sql.Expect(SumFor, owner.Id, owner.Row, reader))
+            .Select(reader => sql.Number(SumFor, owner.Id, owner.Row, reader));
 
     /// <summary>Ends a grant: deletes the reader's key, and keeps both consents as proof.</summary>
     internal static void Withdraw(Sql sql, long id, long counter, byte[] withdrawal) =>
         sql.Write(
-            "UPDATE grants SET bytes = bytes - length(key) + length(?2), key = x'', withdrawal = ?2, withdrawn_counter = ?3 WHERE id = ?1",
+            "UPDATE grants SET bytes = bytes - length(key) + length(?2), key = ?4, withdrawal = ?2, withdrawn_counter = ?3 WHERE id = ?1",
             id,
             withdrawal,
-            counter
+            counter,
+            Array.Empty<byte>()
         );
 }

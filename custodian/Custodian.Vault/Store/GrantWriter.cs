@@ -17,15 +17,18 @@ internal sealed class GrantWriter(
 {
     private PublicJwk? _signing;
 
-    /// <returns>How many bytes it has stored.</returns>
-    /// <exception cref="RefusedException">The vault has this grant already.</exception>
-    internal long Add(GrantItem item, Grant grant, ReceivedChangeObjects brought)
+    /// <exception cref="RefusedException">The vault has one of these grants already.</exception>
+    internal void RequireNew(IEnumerable<GrantItem> items)
     {
-        if (GrantTable.Find(sql, item.Grant) is not null || EndedGrantTable.Has(sql, item.Grant))
+        if (GrantTable.HasAny(sql, items.Select(item => item.Grant)))
         {
             throw RefusedException.Invalid("change.grant", "a new grant");
         }
+    }
 
+    /// <returns>How many bytes it has stored.</returns>
+    internal long Add(GrantItem item, Grant grant, ReceivedChangeObjects brought)
+    {
         byte[] reader = rows.Of(grant.Reader);
         var objects = new GrantObjects(
             brought.Resolve(item.Grant),
@@ -40,7 +43,15 @@ internal sealed class GrantWriter(
         return objects.Bytes;
     }
 
-    internal void Withdraw(WithdrawItem item, ReceivedChangeObjects brought)
+    internal void Withdraw(IEnumerable<WithdrawItem> items, ReceivedChangeObjects brought)
+    {
+        foreach (WithdrawItem item in items.Announced(item => GrantTable.Expect(sql, item.Grant)))
+        {
+            Withdraw(item, brought);
+        }
+    }
+
+    private void Withdraw(WithdrawItem item, ReceivedChangeObjects brought)
     {
         StoredGrant stored = GrantTable.Find(sql, item.Grant)!;
         GrantTable.Withdraw(sql, stored.Id, head.Counter, brought.Resolve(item.Withdrawal));
@@ -56,12 +67,10 @@ internal sealed class GrantWriter(
     /// <exception cref="RefusedException">One has got too much.</exception>
     internal void CheckReaders(IEnumerable<Grant> added)
     {
-        foreach (byte[] reader in added.Select(grant => grant.Reader).Distinct().Select(rows.Of))
+        IEnumerable<byte[]> readers = added.Select(grant => grant.Reader).Distinct().Select(rows.Of);
+        if (GrantTable.BytesFor(sql, head, readers).Any(bytes => bytes > Quotas.ReaderBytes))
         {
-            if (GrantTable.BytesFor(sql, head.Id, reader) + EndedGrantTable.BytesFor(sql, head.Row, reader) > Quotas.ReaderBytes)
-            {
-                throw new RefusedException(RefusalReason.QuotaExceeded);
-            }
+            throw new RefusedException(RefusalReason.QuotaExceeded);
         }
     }
 

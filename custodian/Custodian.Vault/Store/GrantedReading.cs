@@ -43,6 +43,7 @@ internal sealed class GrantedReading(Sql sql, VaultLogWriter log, long nowMs)
             throw new RefusedException(RefusalReason.NotGranted);
         }
 
+        VersionTable.Expect(sql, stored.Account, attribute, version);
         (byte[] owner, bool grantsCount) = FindOwner(stored.Account);
         StoredVersion? found = VersionTable.Find(sql, stored.Account, attribute, version);
         bool isInForce = !stored.IsWithdrawn && grant.HoldsAt(nowMs);
@@ -68,9 +69,9 @@ internal sealed class GrantedReading(Sql sql, VaultLogWriter log, long nowMs)
     {
         byte[] name = [.. Identifier16.ToArray(read.Read), .. read.Grant.ToArray()];
         bool isNew = sql.Finds(
-            """
-            INSERT INTO reads (reader, read, logged_ms) VALUES (?1, ?2, ?3)
-            ON CONFLICT (reader, read) DO UPDATE SET logged_ms = ?3 WHERE logged_ms < ?3 - ?4 RETURNING id
+            $"""
+            INSERT INTO reads (id, reader, read, logged_ms) VALUES ({RowKeys.Next("reads")}, ?1, ?2, ?3)
+            ON CONFLICT (reader, read) DO UPDATE SET logged_ms = ?3 WHERE reads.logged_ms < ?3 - ?4 RETURNING id
             """,
             reader,
             name,

@@ -14,6 +14,8 @@ internal sealed record KeptGrant(ObjectHash Hash, byte[] Reader, ReceivedGrant S
 
     /// <summary>The key of the log's entry "withdrawn"; 0 if there is none.</summary>
     internal long WithdrawnEntry { get; set; }
+
+    internal long NewestEntry => Math.Max(GrantedEntry, WithdrawnEntry);
 }
 
 /// <summary>Finds grants by their hashes, also those of deleted accounts.</summary>
@@ -24,14 +26,25 @@ internal static class KeptGrants
         UNION ALL SELECT reader, signed, consent, withdrawal FROM ended_grants WHERE hash = ?1
         """;
 
+    private const string FindEvents = "SELECT kind, time_ms, entry, new_signing FROM grant_events WHERE hash = ?1 ORDER BY id";
+
     /// <summary>The hash of the oldest grant with this id that a reader got; null if there is none.</summary>
     internal static ObjectHash? FindHash(Sql sql, byte[] reader, GrantId id)
     {
+        // SQLite's index leaves out empty ids. SQLite uses it only if the query does that, too.
         const string Find = """
-            SELECT hash FROM grant_events INDEXED BY grant_events_of_id
-            WHERE reader = (SELECT id FROM readers WHERE row = ?1) AND grant_id = ?2 AND grant_id <> x'' ORDER BY id LIMIT 1
+            SELECT hash FROM grant_events
+            WHERE reader = (SELECT id FROM readers WHERE row = ?1) AND grant_id = ?2 AND grant_id <> ?3 ORDER BY id LIMIT 1
             """;
-        return sql.ReadFirst(Find, found => found.Blob(0), reader, id.ToArray()) is { } hash ? GrantTable.HashOf(hash) : null;
+        byte[]? hash = sql.ReadFirst(Find, found => found.Blob(0), reader, id.ToArray(), Array.Empty<byte>());
+        return hash is null ? null : GrantTable.HashOf(hash);
+    }
+
+    /// <summary>Announces <see cref="Find"/>.</summary>
+    internal static void Expect(Sql sql, ObjectHash hash)
+    {
+        sql.Expect(FindBoth, hash.ToArray());
+        sql.Expect(FindEvents, hash.ToArray());
     }
 
     internal static KeptGrant? Find(Sql sql, ObjectHash hash)
@@ -55,7 +68,7 @@ internal static class KeptGrants
 
     private static void AddEvents(Sql sql, KeptGrant grant)
     {
-        using Rows found = sql.Query("SELECT kind, time_ms, entry, new_signing FROM grant_events WHERE hash = ?1", grant.Hash.ToArray());
+        using Rows found = sql.Query(FindEvents, grant.Hash.ToArray());
         while (found.Read())
         {
             switch ((GrantEventKind)found.Number(0))

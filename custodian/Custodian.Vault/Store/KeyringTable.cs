@@ -32,7 +32,7 @@ internal static class KeyringTable
 
     private static void Insert(Sql sql, long account, long counter, long isFormer, byte[] keyring) =>
         sql.Write(
-            "INSERT INTO keyrings (account, counter, is_former, keyring) VALUES (?1, ?2, ?3, ?4)",
+            $"INSERT INTO keyrings (id, account, counter, is_former, keyring) VALUES ({RowKeys.Next("keyrings")}, ?1, ?2, ?3, ?4)",
             account,
             counter,
             isFormer,

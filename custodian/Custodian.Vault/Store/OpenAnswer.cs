@@ -30,12 +30,12 @@ internal sealed class OpenAnswer(Sql sql, AccountHead head, Quotas quotas, Actio
         state.TimeMs = nowMs;
         send(new OpenResponse { State = state });
 
-        sql.ForEach(
-            "SELECT counter, change FROM changes WHERE account = ?1 AND counter > ?2 ORDER BY counter",
-            found => WriteChange(found.Number(0), found.Blob(1)),
-            head.Holder,
-            since
-        );
+        foreach (
+            (long counter, byte[] signed) in ChangeTable.Read(sql, head.Holder, since, each => ChangeObjects.Expect(sql, head.Id, each))
+        )
+        {
+            WriteChange(counter, signed);
+        }
 
         foreach (AccountHead older in AccountTable.ReadOlder(sql, head, nowMs))
         {
@@ -66,16 +66,16 @@ internal sealed class OpenAnswer(Sql sql, AccountHead head, Quotas quotas, Actio
 
     private void WriteGrants(long after)
     {
-        if (!HasGrants)
+        if (!HasGrants || MeasureGrants(after) is not { Count: > 0 } part)
         {
             return;
         }
 
         using Rows found = sql.Query(
-            $"SELECT signed, consent, withdrawal FROM grants WHERE reader = ?1 AND {GrantTable.IsKept} ORDER BY id DESC LIMIT ?2 OFFSET ?3",
+            $"SELECT signed, consent, withdrawal FROM grants WHERE reader = ?1 AND id <= ?2 AND {GrantTable.IsKept} ORDER BY id DESC LIMIT ?3",
             head.Row,
-            (long)MostGrants,
-            after
+            part[0],
+            (long)part.Count
         );
         for (int sent = 0; sent < GrantBytes && found.Read(); )
         {
@@ -83,6 +83,27 @@ internal sealed class OpenAnswer(Sql sql, AccountHead head, Quotas quotas, Actio
             send(new OpenResponse { Grant = grant });
             sent += grant.CalculateSize();
         }
+    }
+
+    /// <summary>The keys of the grants that may fit into a part. A thousand of the longest grants would not fit into the memory.</summary>
+    private List<long> MeasureGrants(long after)
+    {
+        using Rows found = sql.Query(
+            $"""
+            SELECT id, length(signed) + length(consent) + length(withdrawal) FROM grants
+            WHERE reader = ?1 AND {GrantTable.IsKept} ORDER BY id DESC LIMIT ?2 OFFSET ?3
+            """,
+            head.Row,
+            (long)MostGrants,
+            after
+        );
+        List<long> part = [];
+        for (long bytes = 0; bytes < GrantBytes && found.Read(); bytes += found.Number(1))
+        {
+            part.Add(found.Number(0));
+        }
+
+        return part;
     }
 
     private Protocol.Wire.AccountState State()
@@ -96,7 +117,7 @@ internal sealed class OpenAnswer(Sql sql, AccountHead head, Quotas quotas, Actio
             Paused = sql.Number("SELECT count(*) FROM accounts WHERE id = ?1 AND counter <= restored_counter", head.Id) > 0,
             Quota = new Quota
             {
-                UsedBytes = (ulong)AccountTable.UsedBytesOf(sql, head),
+                UsedBytes = (ulong)AccountUsage.BytesOf(sql, head),
                 AccountBytes = (ulong)quotas.AccountBytes,
                 VersionBytes = (ulong)quotas.VersionBytes,
             },
@@ -109,7 +130,7 @@ internal sealed class OpenAnswer(Sql sql, AccountHead head, Quotas quotas, Actio
         new()
         {
             Counter = (ulong)older.Counter,
-            Change = Encoding.UTF8.GetString(AccountTable.FindChange(sql, older.Id, older.Counter) ?? []),
+            Change = Encoding.UTF8.GetString(ChangeTable.Find(sql, older.Id, older.Counter) ?? []),
             Keyrings = { KeyringsOf(older).Select(keyring => UnsafeByteOperations.UnsafeWrap(keyring)) },
         };
 

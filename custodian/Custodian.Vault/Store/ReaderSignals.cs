@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Threading.Channels;
 
 namespace Custodian.Vault.Service.Store;
 
@@ -7,6 +8,18 @@ internal sealed class ReaderSignals
 {
     private readonly Lock _gate = new();
     private readonly Dictionary<UInt128, HashSet<Watch>> _watches = [];
+
+    /// <summary>Whether any call waits.</summary>
+    internal bool IsWatched
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _watches.Count > 0;
+            }
+        }
+    }
 
     /// <summary>The first half of the name of a reader's row.</summary>
     internal static UInt128 KeyOf(ReadOnlySpan<byte> reader) => BinaryPrimitives.ReadUInt128BigEndian(reader);
@@ -25,11 +38,12 @@ internal sealed class ReaderSignals
     }
 
     /// <summary>Wakes all who watch these readers. Call this after the commit.</summary>
-    internal void Wake(IEnumerable<UInt128> readers)
+    /// <param name="readers">Null for all readers.</param>
+    internal void Wake(IEnumerable<UInt128>? readers)
     {
         lock (_gate)
         {
-            foreach (Watch watch in readers.SelectMany(reader => _watches.GetValueOrDefault(reader) ?? []))
+            foreach (Watch watch in (readers ?? _watches.Keys).SelectMany(reader => _watches.GetValueOrDefault(reader) ?? []))
             {
                 watch.Wake();
             }
@@ -50,14 +64,14 @@ internal sealed class ReaderSignals
     /// <summary>The watch of one call.</summary>
     internal sealed class Watch(ReaderSignals signals, UInt128 reader) : IDisposable
     {
-        private readonly TaskCompletionSource _woken = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        private readonly Channel<bool> _woken = Channel.CreateBounded<bool>(1);
 
         internal UInt128 Reader => reader;
 
-        /// <summary>Completes when the reader may have a new event.</summary>
-        internal Task Woken => _woken.Task;
+        /// <summary>Completes when the reader may have got an event since the watch began, or since this completed last.</summary>
+        internal Task WokenAsync(CancellationToken end) => _woken.Reader.ReadAsync(end).AsTask();
 
-        internal void Wake() => _woken.TrySetResult();
+        internal void Wake() => _woken.Writer.TryWrite(true);
 
         public void Dispose() => signals.End(this);
     }

@@ -9,11 +9,7 @@ namespace Custodian.Vault.Service.Store;
 internal sealed class StoredContents(Sql sql, AccountHead head, PublicJwk? signing, VaultChange change, ReceivedChangeObjects brought)
     : IAccountContents
 {
-    /// <summary>
-    /// Reads the objects of the versions that the Change puts again, and the present keyrings. A Change can name no others. They are read
-    /// one at a time: an account can have gigabytes of them. Null until the first one is needed.
-    /// </summary>
-    private Dictionary<ObjectHash, Func<byte[]?>>? _stored;
+    private NamedContents? _named;
 
     public long Counter => head.Counter;
 
@@ -21,55 +17,27 @@ internal sealed class StoredContents(Sql sql, AccountHead head, PublicJwk? signi
 
     public PublicJwk? Signing => signing;
 
+    /// <summary>Loaded at the first need, so a Change with a wrong signature loads nothing.</summary>
+    private NamedContents Named => _named ??= new NamedContents(sql, head, change);
+
+    public bool HasObject(ObjectHash hash) => brought.Find(hash) is not null || FindStored(hash) is not null;
+
     public string? FindObject(ObjectHash hash) =>
-        (brought.Find(hash) ?? FindStored(hash)) is { } bytes ? Encoding.UTF8.GetString(bytes) : null;
+        (brought.Find(hash) ?? FindStored(hash)?.Invoke()) is { } bytes ? Encoding.UTF8.GetString(bytes) : null;
 
-    public bool HasContent(ObjectHash hash) =>
-        UploadTable.Find(sql, head.Row, hash) is { IsWhole: true } || VersionTable.HasContent(sql, head.Id, hash);
+    public bool HasContent(ObjectHash hash) => Named.Contents.Contains(hash) || VersionTable.HasContent(sql, head.Id, hash);
 
-    public HeldVersion? FindVersion(AttributeId attribute, uint version) =>
-        VersionTable.Find(sql, head.Id, attribute, version) is { } found
-            ? new HeldVersion(ObjectHash.Of(found.Manifest), found.Content)
-            : null;
+    public HeldVersion? FindVersion(AttributeId attribute, uint version) => Named.FindVersion(attribute, version);
 
-    public uint NewestVersion(AttributeId attribute) => VersionTable.Newest(sql, head.Id, attribute);
+    public uint NewestVersion(AttributeId attribute) => Named.Newest[attribute];
 
-    public bool HasGrant(ObjectHash grant) => GrantTable.Find(sql, grant) is { IsWithdrawn: false } found && found.Account == head.Id;
+    public bool HasGrant(ObjectHash grant) => Named.Grants.Contains(grant);
 
-    public IEnumerable<ObjectHash> GrantsOf(AttributeId attribute, uint version) => GrantTable.ReadHeld(sql, head.Id, attribute, version);
-
-    private StoredVersion? Find(PutItem item) => VersionTable.Find(sql, head.Id, item.Attribute, item.Version);
+    public IEnumerable<ObjectHash> GrantsOf(AttributeId attribute, uint version) => Named.GrantsOf[(attribute, version)];
 
     /// <summary>
     /// Finds an object that the account has. New keys are always brought, so they are not searched for: <see cref="ChangeRule"/> needs them
     /// before it checks the signature, and everything else after it.
     /// </summary>
-    private byte[]? FindStored(ObjectHash hash) => hash == change.Keys ? null : (_stored ??= Load()).GetValueOrDefault(hash)?.Invoke();
-
-    private Dictionary<ObjectHash, Func<byte[]?>> Load()
-    {
-        Dictionary<ObjectHash, Func<byte[]?>> stored = [];
-        foreach (bool isFormer in (bool[])[false, true])
-        {
-            Add(KeyringTable.Newest(sql, head.Id, isFormer), () => KeyringTable.Newest(sql, head.Id, isFormer));
-        }
-
-        foreach (PutItem item in change.Put)
-        {
-            StoredVersion? found = Find(item);
-            Add(found?.Manifest, () => Find(item)?.Manifest);
-            Add(found?.Card, () => Find(item)?.Card);
-            Add(found?.Key, () => Find(item)?.Key);
-        }
-
-        return stored;
-
-        void Add(byte[]? bytes, Func<byte[]?> read)
-        {
-            if (bytes is not null)
-            {
-                stored[ObjectHash.Of(bytes)] = read;
-            }
-        }
-    }
+    private Func<byte[]?>? FindStored(ObjectHash hash) => hash == change.Keys ? null : Named.Objects.GetValueOrDefault(hash);
 }

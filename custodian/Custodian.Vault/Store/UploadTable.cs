@@ -13,15 +13,19 @@ internal static class UploadTable
 {
     private const string Columns = "size, file, is_whole";
 
-    internal static StoredUpload? Find(Sql sql, byte[] row, ObjectHash hash) =>
-        sql.ReadFirst($"SELECT {Columns} FROM uploads WHERE row = ?1 AND hash = ?2", ReadOne, row, hash.ToArray());
+    private const string FindOne = $"SELECT {Columns} FROM uploads WHERE row = ?1 AND hash = ?2";
+
+    /// <summary>Announces <see cref="Find"/>.</summary>
+    internal static void Expect(Sql sql, byte[] row, ObjectHash hash) => sql.Expect(FindOne, row, hash.ToArray());
+
+    internal static StoredUpload? Find(Sql sql, byte[] row, ObjectHash hash) => sql.ReadFirst(FindOne, ReadOne, row, hash.ToArray());
 
     /// <summary>Adds the row of an upload before its file is made, so that every file has a row.</summary>
     internal static StoredUpload Insert(Sql sql, byte[] row, ObjectHash hash, long size, long nowMs)
     {
         string file = ContentFolder.DrawName();
         sql.Write(
-            "INSERT INTO uploads (row, hash, size, file, started_ms, is_whole) VALUES (?1, ?2, ?3, ?4, ?5, 0)",
+            $"INSERT INTO uploads (id, row, hash, size, file, started_ms, is_whole) VALUES ({RowKeys.Next("uploads")}, ?1, ?2, ?3, ?4, ?5, 0)",
             row,
             hash.ToArray(),
             size,
@@ -45,18 +49,18 @@ internal static class UploadTable
     }
 
     /// <summary>Deletes the row of an upload. Its file stays.</summary>
-    /// <returns>False if the row was gone.</returns>
-    internal static bool Delete(Sql sql, StoredUpload upload) => sql.Finds("DELETE FROM uploads WHERE file = ?1 RETURNING id", upload.File);
+    internal static void Delete(Sql sql, StoredUpload upload) => sql.Run("DELETE FROM uploads WHERE file = ?1", upload.File);
 
     /// <summary>
     /// Deletes the row of an upload, and lists its file for removal. Does nothing if the row is gone: a version may have the file by now.
     /// </summary>
     internal static void Forget(Sql sql, StoredUpload upload)
     {
-        if (Delete(sql, upload))
-        {
-            Remove(sql, upload.File);
-        }
+        sql.Run(
+            $"INSERT INTO removals (id, file) SELECT {RowKeys.Next("removals")}, file FROM uploads WHERE file = ?1 ON CONFLICT (file) DO NOTHING",
+            upload.File
+        );
+        Delete(sql, upload);
     }
 
     /// <summary>The uploads of an account, the oldest first.</summary>
@@ -78,7 +82,8 @@ internal static class UploadTable
         );
 
     /// <summary>Lists a file for removal. It may be listed already: an upload can be deleted while a Change uses it.</summary>
-    internal static void Remove(Sql sql, string file) => sql.Run("INSERT OR IGNORE INTO removals (file) VALUES (?1)", file);
+    internal static void Remove(Sql sql, string file) =>
+        sql.Run($"INSERT INTO removals (id, file) VALUES ({RowKeys.Next("removals")}, ?1) ON CONFLICT (file) DO NOTHING", file);
 
     private static StoredUpload ReadOne(Rows found) => new(found.Number(0), found.Text(1), found.Number(2) != 0);
 }

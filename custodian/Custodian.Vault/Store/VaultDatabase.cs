@@ -22,12 +22,13 @@ internal static class VaultDatabase
             Readers = Readers,
         };
 
-    /// <summary>Makes the database. The file appears whole or not at all.</summary>
-    /// <exception cref="IOException">The file exists or cannot be written.</exception>
-    internal static void Create(DatabaseOptions options, VaultId vault, TimeProvider time) =>
+    /// <summary>Makes the database. It appears whole or not at all.</summary>
+    /// <param name="logKey">The public key of the log. Only a shared database stores it.</param>
+    /// <exception cref="IOException">It exists, or its file cannot be written.</exception>
+    internal static void Create(DatabaseOptions options, VaultId vault, string logKey) =>
         options.Create(sql =>
         {
-            long now = time.GetUtcNow().ToUnixTimeMilliseconds();
+            long now = options.Clock.GetUtcNow().ToUnixTimeMilliseconds();
 
             VaultSchema.Upgrade(sql);
             sql.Write(
@@ -37,6 +38,10 @@ internal static class VaultDatabase
                 now
             );
             new VaultLogWriter(sql, vault, now).Continue(lastEpoch: 0);
+            if (options.IsShared)
+            {
+                LogKeyTable.Keep(sql, logKey);
+            }
         });
 
     /// <exception cref="StorageException">It is not a vault's database, or it has a newer schema.</exception>

@@ -14,7 +14,7 @@ internal sealed class VaultLogTable() : LogTable("log", "entry")
     internal override List<(long Id, byte[] Entry)> ReadHistory(Sql sql, ReadOnlyMemory<byte> row, long before, int count) =>
         sql.ReadAll(
             "SELECT id, entry FROM log WHERE account = ?1 AND id < ?2 ORDER BY id DESC LIMIT ?3",
-            found => (found.Number(0), found.Blob(1)),
+            ReadKeyed,
             KeyOf(row.Span),
             before,
             (long)count
@@ -32,10 +32,10 @@ internal sealed class VaultLogTable() : LogTable("log", "entry")
     /// </summary>
     internal static long ReadNewestMs(Sql sql, long nowMs)
     {
-        using Rows found = sql.Query("SELECT entry FROM log ORDER BY id DESC");
+        using Rows found = sql.QueryDown("SELECT id, entry FROM log WHERE id <= ?1 ORDER BY id DESC", long.MaxValue);
         while (found.Read())
         {
-            if (VaultLogEntry.TryParse(found.Blob(0), out VaultLogEntry? entry) && entry.Ms <= nowMs)
+            if (VaultLogEntry.TryParse(found.Blob(1), out VaultLogEntry? entry) && entry.Ms <= nowMs)
             {
                 return entry.Ms;
             }
@@ -44,7 +44,13 @@ internal sealed class VaultLogTable() : LogTable("log", "entry")
         return 0;
     }
 
-    internal override List<byte[]> ReadBlocks(Sql sql) => sql.ReadAll("SELECT hash FROM log_blocks ORDER BY id", found => found.Blob(0));
+    internal override List<byte[]> ReadBlocks(Sql sql)
+    {
+        return [.. Paging.Walk(RowKeys.Lowest, ReadAfter, block => block.Id).Select(block => block.Hash)];
+
+        List<(long Id, byte[] Hash)> ReadAfter(long id) =>
+            sql.ReadAll($"SELECT id, hash FROM log_blocks WHERE id > ?1 ORDER BY id LIMIT {Paging.Size}", ReadKeyed, id);
+    }
 
     /// <inheritdoc/>
     /// <exception cref="StorageException">
@@ -62,7 +68,9 @@ internal sealed class VaultLogTable() : LogTable("log", "entry")
     }
 
     protected override void WriteBlock(Sql sql, long block, byte[] hash) =>
-        sql.Write("INSERT OR REPLACE INTO log_blocks (id, hash) VALUES (?1, ?2)", block, hash);
+        sql.Write("INSERT INTO log_blocks (id, hash) VALUES (?1, ?2) ON CONFLICT (id) DO UPDATE SET hash = ?2", block, hash);
+
+    private static (long, byte[]) ReadKeyed(Rows found) => (found.Number(0), found.Blob(1));
 
     private static TreeEntry ReadTreeEntry(Rows found)
     {

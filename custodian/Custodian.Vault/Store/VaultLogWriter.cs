@@ -18,8 +18,16 @@ internal sealed record LoggedEvent(VaultEvent Event, ObjectHash? Signed)
 }
 
 /// <summary>Appends entries to the log. An entry is written in the same transaction as the event that it reports.</summary>
+/// <remarks>It remembers where the log and each chain end, so that further entries need no reads. Use one at a time.</remarks>
 internal sealed class VaultLogWriter(Sql sql, VaultId vault, long nowMs)
 {
+    private const string FindChainEnd = "SELECT id, entry FROM log WHERE account = ?1 ORDER BY id DESC LIMIT 1";
+
+    private static readonly string FindNextKey = $"SELECT {RowKeys.Next("log")}";
+
+    private readonly Dictionary<long, (long Id, byte[] Leaf)> _chainEnds = [];
+    private long? _lastKey;
+
     /// <summary>Appends an entry to an account's chain.</summary>
     /// <param name="login">The access token's digest; empty if the vault itself acted.</param>
     /// <returns>The key of the entry.</returns>
@@ -65,12 +73,32 @@ internal sealed class VaultLogWriter(Sql sql, VaultId vault, long nowMs)
             )
         );
 
-    private long Insert(VaultLogEntry entry) =>
-        sql.Write("INSERT INTO log (account, entry) VALUES (?1, ?2)", LogTable.KeyOf(entry.AccountRow.Span), entry.Encode());
+    private long Insert(VaultLogEntry entry)
+    {
+        (long id, long account, byte[] bytes) = (
+            _lastKey + 1 ?? sql.Number(FindNextKey),
+            LogTable.KeyOf(entry.AccountRow.Span),
+            entry.Encode()
+        );
+        sql.Write("INSERT INTO log (id, account, entry) VALUES (?1, ?2, ?3)", id, account, bytes);
+        (_lastKey, _chainEnds[account]) = (id, (id, LogTree.Leaf(bytes)));
+        return id;
+    }
 
     private (long Id, byte[] Leaf) Newest(byte[] row)
     {
-        using Rows found = sql.Query("SELECT id, entry FROM log WHERE account = ?1 ORDER BY id DESC LIMIT 1", LogTable.KeyOf(row));
+        long account = LogTable.KeyOf(row);
+        if (_chainEnds.TryGetValue(account, out (long, byte[]) end))
+        {
+            return end;
+        }
+
+        if (_lastKey is null)
+        {
+            sql.Expect(FindNextKey);
+        }
+
+        using Rows found = sql.Query(FindChainEnd, account);
         return found.Read() ? (found.Number(0), LogTree.Leaf(found.Blob(1))) : (0, []);
     }
 }

@@ -225,7 +225,8 @@ internal static class VaultSchema
               answer BLOB NOT NULL
             ) STRICT;
             CREATE INDEX asks_of_id ON asks (ask_id);
-            """
+            """,
+            VaultPostgresTables.Schema5
         ),
     ];
 

@@ -8,8 +8,7 @@ namespace Custodian.Vault.Service.Store;
 internal sealed partial class VaultStore : ServerStore
 {
     /// <summary>
-    /// Opens the database for the only server that serves it, and upgrades its schema. If the database is a copy, it awaits the operator's
-    /// acceptance.
+    /// Opens the database for a server, and upgrades the schema of a file. If the database is a copy, it awaits the operator's acceptance.
     /// </summary>
     /// <exception cref="StorageException">There is no vault's database, or it has a newer schema.</exception>
     internal VaultStore(DatabaseOptions options, StoreMetrics metrics, TimeProvider time, ILogger logger)
@@ -29,10 +28,20 @@ internal sealed partial class VaultStore : ServerStore
 
         void Prepare(Sql sql)
         {
-            VaultSchema.Upgrade(sql);
+            if (options.IsShared)
+            {
+                // Other replicas may run an older program.
+                VaultSchema.Current.RefuseNewer(sql);
+                VaultSchema.Current.RefuseOlder(sql, "custodian-vault migrate");
+            }
+            else
+            {
+                VaultSchema.Upgrade(sql);
+            }
+
             if (!sql.HasTablesOf(VaultSchema.Migrations))
             {
-                LogOtherTables(logger, options.Path);
+                LogOtherTables(logger, options.Name);
             }
 
             restore = VaultRestore.Open(sql, time);
@@ -62,7 +71,7 @@ internal sealed partial class VaultStore : ServerStore
     internal async Task<T> WriteAsync<T>(Func<Sql, GrantEventWriter, T> write, CancellationToken waiting)
     {
         HashSet<UInt128> told = [];
-        T result = await Database.WriteAsync(sql => write(sql, new GrantEventWriter(sql, told)), waiting);
+        T result = await Database.WriteAsync(sql => GrantEventWriter.Run(sql, told, events => write(sql, events)), waiting);
         Signals.Wake(told);
         return result;
     }

@@ -19,9 +19,23 @@ internal sealed record StoredVersion(long Id, long Size, ObjectHash Content, str
 /// <summary>The rows of attributes' versions.</summary>
 internal static class VersionTable
 {
+    private const string FindOne =
+        "SELECT id, size, content, file, manifest, card, key FROM versions WHERE account = ?1 AND attribute = ?2 AND version = ?3";
+
+    private const string FindNewest = "SELECT coalesce(max(version), 0) FROM versions WHERE account = ?1 AND attribute = ?2";
+
+    private static readonly string InsertOne = $"""
+        INSERT INTO versions (id, account, attribute, version, counter, bytes, size, content, file, manifest, card, key)
+        VALUES ({RowKeys.Next("versions")}, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11)
+        """;
+
+    /// <summary>Announces <see cref="Find"/>.</summary>
+    internal static void Expect(Sql sql, long account, AttributeId attribute, uint version) =>
+        sql.Expect(FindOne, account, attribute.ToArray(), (long)version);
+
     internal static StoredVersion? Find(Sql sql, long account, AttributeId attribute, uint version) =>
         sql.ReadFirst(
-            "SELECT id, size, content, file, manifest, card, key FROM versions WHERE account = ?1 AND attribute = ?2 AND version = ?3",
+            FindOne,
             found =>
                 ObjectHash.TryRead(found.Blob(2), out ObjectHash content)
                     ? new StoredVersion(
@@ -41,19 +55,17 @@ internal static class VersionTable
 
     /// <summary>Whether a version of the account has this content.</summary>
     internal static bool HasContent(Sql sql, long account, ObjectHash content) =>
-        sql.Finds("SELECT 1 FROM versions WHERE account = ?1 AND content = ?2", account, content.ToArray());
+        sql.Finds("SELECT 1 FROM versions WHERE account = ?1 AND content = ?2 LIMIT 1", account, content.ToArray());
+
+    /// <summary>Announces <see cref="Newest"/>.</summary>
+    internal static void ExpectNewest(Sql sql, long account, AttributeId attribute) => sql.Expect(FindNewest, account, attribute.ToArray());
 
     /// <summary>The newest version of an attribute; 0 if there is none.</summary>
-    internal static uint Newest(Sql sql, long account, AttributeId attribute) =>
-        (uint)
-            sql.Number("SELECT ifnull(max(version), 0) FROM versions WHERE account = ?1 AND attribute = ?2", account, attribute.ToArray());
+    internal static uint Newest(Sql sql, long account, AttributeId attribute) => (uint)sql.Number(FindNewest, account, attribute.ToArray());
 
     internal static void Insert(Sql sql, long account, AttributeId attribute, uint version, long counter, StoredVersion row) =>
         sql.Write(
-            """
-            INSERT INTO versions (account, attribute, version, counter, bytes, size, content, file, manifest, card, key)
-            VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11)
-            """,
+            InsertOne,
             account,
             attribute.ToArray(),
             (long)version,
@@ -85,11 +97,4 @@ internal static class VersionTable
         UploadTable.Remove(sql, row.File);
         sql.Write("DELETE FROM versions WHERE id = ?1", row.Id);
     }
-
-    /// <summary>How many attributes an account has.</summary>
-    internal static long CountAttributes(Sql sql, long account) =>
-        sql.Number("SELECT count(DISTINCT attribute) FROM versions WHERE account = ?1", account);
-
-    /// <summary>How many versions the attributes of an account have together.</summary>
-    internal static long Count(Sql sql, long account) => sql.Number("SELECT count(*) FROM versions WHERE account = ?1", account);
 }

@@ -15,7 +15,10 @@ internal static class GrantEventCheck
         ),
         ($"ended_grants AS kept WHERE {Lacks(GrantEventKind.OwnerDeleted)}", "grants of deleted accounts whose readers were not told so"),
         (
-            "grant_events WHERE hash NOT IN (SELECT hash FROM grants) AND hash NOT IN (SELECT hash FROM ended_grants)",
+            """
+            grant_events AS told WHERE NOT EXISTS (SELECT 1 FROM grants WHERE hash = told.hash)
+            AND NOT EXISTS (SELECT 1 FROM ended_grants WHERE hash = told.hash)
+            """,
             "events whose grants are missing"
         ),
         ("grant_events JOIN readers ON readers.id = reader WHERE number > newest", "events beyond their readers' newest numbers"),
@@ -48,8 +51,8 @@ internal static class GrantEventCheck
     private static string Lacks(GrantEventKind kind) =>
         $"""
             NOT EXISTS (
-              SELECT 1 FROM grant_events INDEXED BY grant_events_of_grant JOIN readers ON readers.id = grant_events.reader
-              WHERE hash = kept.hash AND kind = {(int)kind} AND row = kept.reader
+              SELECT 1 FROM grant_events AS told
+              WHERE hash = kept.hash AND kind = {(int)kind} AND (SELECT row FROM readers WHERE id = told.reader) = kept.reader
             )
             """;
 }

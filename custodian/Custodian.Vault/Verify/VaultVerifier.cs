@@ -11,8 +11,8 @@ internal sealed record VerifiedVault(long Accounts, long Changes, long Contents,
     internal bool IsSound => Findings.Count == 0;
 }
 
-/// <summary>Checks a data folder, or a backup. Findings name accounts by the first eight bytes of their rows' names.</summary>
-internal sealed class VaultVerifier(string data, VaultId vault)
+/// <summary>Checks a vault's data, or a backup. Findings name accounts by the first eight bytes of their rows' names.</summary>
+internal sealed class VaultVerifier(DatabaseOptions database, VaultId vault)
 {
     private const int MostFindings = 1000;
 
@@ -21,9 +21,8 @@ internal sealed class VaultVerifier(string data, VaultId vault)
     /// <exception cref="StorageException">The database cannot be read.</exception>
     internal async Task<VerifiedVault> RunAsync(CancellationToken cancellation)
     {
-        DatabaseOptions options = VaultDatabase.Options(data);
-        using Sql sql = options.OpenReader();
-        sql.Run("BEGIN");
+        using Sql sql = database.OpenReader();
+        sql.BeginRead();
         if (VaultDatabase.ReadIdentity(sql).Vault is var found && found != vault)
         {
             _findings.Add($"the database is of vault {found}");
@@ -45,6 +44,12 @@ internal sealed class VaultVerifier(string data, VaultId vault)
             _findings.Add("the tables are not those that this program makes");
         }
 
+        if (database.IsShared)
+        {
+            // PostgreSQL has its own tools for its files.
+            return;
+        }
+
         try
         {
             StructureCheck.Run(sql, AddDamage, _findings.Add);
@@ -60,21 +65,19 @@ internal sealed class VaultVerifier(string data, VaultId vault)
     /// <summary>Each account's Changes must follow one another up to its head.</summary>
     private (long Accounts, long Changes) CheckChains(Sql sql)
     {
-        long changes = 0;
-        List<AccountHead> heads = AccountTable.ReadAll(sql);
-        foreach (AccountHead head in heads)
+        (long accounts, long changes) = (0, 0);
+        foreach (AccountHead head in AccountTable.ReadAll(sql))
         {
-            using Rows found = sql.Query("SELECT counter, change FROM changes WHERE account = ?1 ORDER BY counter", head.Id);
+            accounts++;
             (long Counter, ObjectHash Hash)? last = null;
-            while (found.Read())
+            foreach ((long counter, byte[] signed) in ChangeTable.Read(sql, head.Id, after: long.MinValue))
             {
-                byte[] signed = found.Blob(1);
                 if (last is { } before && !Follows(signed, before.Counter, before.Hash))
                 {
-                    _findings.Add($"account {NameOf(head)}: its change {found.Number(0)} does not follow the one before");
+                    _findings.Add($"account {NameOf(head)}: its change {counter} does not follow the one before");
                 }
 
-                last = (found.Number(0), ObjectHash.Of(signed));
+                last = (counter, ObjectHash.Of(signed));
                 changes++;
             }
 
@@ -84,7 +87,7 @@ internal sealed class VaultVerifier(string data, VaultId vault)
             }
         }
 
-        return (heads.Count, changes);
+        return (accounts, changes);
     }
 
     private static bool Follows(byte[] signed, long counter, ObjectHash hash)
@@ -102,7 +105,7 @@ internal sealed class VaultVerifier(string data, VaultId vault)
 
     private async Task CheckContentsAsync(List<(string File, long Size, ObjectHash Hash)> contents, CancellationToken cancellation)
     {
-        var folder = new ContentFolder(data);
+        var folder = new ContentFolder(Path.GetDirectoryName(database.Path)!);
         foreach ((string file, long size, ObjectHash hash) in contents)
         {
             var info = new FileInfo(folder.PathOf(file));

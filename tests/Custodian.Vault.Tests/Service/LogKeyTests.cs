@@ -12,13 +12,15 @@ public sealed class LogKeyTests : IDisposable
 
     private readonly string _folder = Directory.CreateTempSubdirectory("custodian-log-key-").FullName;
 
+    private string KeyFile => Path.Combine(_folder, "log.key");
+
     /// <summary>A string cannot be zeroed, so the file's text must never be one.</summary>
     [Fact]
     public void Load_OfANewKey_LeavesNoTextOfTheFileInMemory()
     {
-        Assert.True(LogKey.Make(_folder));
+        Assert.True(LogKey.Make(KeyFile));
         byte[] text = Pinned.Bytes(16);
-        using (SafeFileHandle file = File.OpenHandle(LogKey.PathIn(_folder)))
+        using (SafeFileHandle file = File.OpenHandle(KeyFile))
         {
             Assert.Equal(text.Length, RandomAccess.Read(file, text, FirstSecret));
         }
@@ -29,7 +31,7 @@ public sealed class LogKeyTests : IDisposable
             wide[2 * i] = text[i];
         }
 
-        using var key = LogKey.Load(_folder, Person.Vault);
+        using var key = LogKey.Load(KeyFile, Person.Vault);
 
         // Each is found once: here, in the test's own array.
         Assert.Equal(1, CountInMemory(text));

@@ -151,17 +151,10 @@ public sealed class ResetTests : ServedVaultTests
         await _anna.ApplyAsync(_anna.Next());
 
         Task ApplyAsync(long nowMs) =>
-            store.Database.WriteAsync(
-                connection =>
+            store.WriteAsync(
+                (connection, events) =>
                 {
-                    var writer = new ChangeWriter(
-                        connection,
-                        store,
-                        new GrantEventWriter(connection, new HashSet<UInt128>()),
-                        new Quotas(1 << 20, 1 << 20, 1, 0),
-                        login: default,
-                        nowMs
-                    );
+                    var writer = new ChangeWriter(connection, store, events, new Quotas(1 << 20, 1 << 20, 1, 0), login: default, nowMs);
                     writer.Apply(ready);
                     return true;
                 },

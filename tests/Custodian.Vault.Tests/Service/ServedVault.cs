@@ -40,11 +40,11 @@ internal sealed class ServedVault : IAsyncDisposable
 
     /// <summary>Serves the vault of a folder; makes it if there is none.</summary>
     /// <param name="folder">The folder. The caller disposes it.</param>
-    /// <param name="clock">The clock of its calls; the system's by default.</param>
+    /// <param name="clock">The clock of its calls; the database's by default.</param>
     /// <param name="settings">Settings that replace the usual ones, as <c>name=value</c>.</param>
     internal static async Task<ServedVault> StartAsync(VaultFolder folder, TimeProvider? clock = null, params string[] settings)
     {
-        if (!File.Exists(Path.Combine(folder.Data, "vault.db")))
+        if (!folder.Database.Exists())
         {
             Assert.Equal(0, await folder.RunAsync("init"));
         }
@@ -52,8 +52,12 @@ internal sealed class ServedVault : IAsyncDisposable
         VaultConfiguration configuration = folder.Load(settings);
         VaultRuntime runtime = await VaultRuntime.OpenAsync(configuration, NullLogger.Instance, CancellationToken.None);
         WebApplication app = WebServer.Build(runtime, ServerCertificate.Load(configuration.Tls), services =>
-            services.AddSingleton(clock ?? TimeProvider.System)
-        );
+        {
+            if (clock is not null)
+            {
+                services.AddSingleton(clock);
+            }
+        });
         var log = new TestLog();
         app.Services.GetRequiredService<ILoggerFactory>().AddProvider(log);
         await app.StartAsync();

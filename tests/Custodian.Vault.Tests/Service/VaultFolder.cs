@@ -17,8 +17,10 @@ internal sealed class VaultFolder : IDisposable
 {
     private readonly bool _isOwn;
 
-    internal VaultFolder(string? path = null)
+    /// <param name="isShared">Whether the vault is on PostgreSQL. By default, it is on the database of this pass.</param>
+    internal VaultFolder(string? path = null, bool? isShared = null)
     {
+        IsShared = isShared ?? TestDatabase.IsPostgres;
         _isOwn = path is null;
         Path = path ?? Directory.CreateTempSubdirectory("custodian-vault-").FullName;
         using X509Certificate2 certificate = OwnCertificate.Make("vault", TimeSpan.FromDays(400));
@@ -36,6 +38,13 @@ internal sealed class VaultFolder : IDisposable
             }
         )!;
         Patient.ApplyToServer(configuration.AsObject());
+        foreach (string setting in IsShared ? TestDatabase.Settings(Data) : [])
+        {
+            string[] parts = setting.Split('=', 2);
+            string[] names = parts[0].Split(':');
+            names[..^1].Aggregate(configuration, (section, name) => section[name] ??= new JsonObject())[names[^1]] = parts[1];
+        }
+
         File.WriteAllText(At("vault.json"), configuration.ToJsonString());
     }
 
@@ -43,13 +52,17 @@ internal sealed class VaultFolder : IDisposable
 
     internal string Data => At("data");
 
+    internal bool IsShared { get; }
+
+    internal DatabaseOptions Database => IsShared ? VaultDatabase.Options(Data).OnPostgres() : VaultDatabase.Options(Data);
+
     internal TokenIssuer Issuer { get; } = new() { Name = "https://login.example" };
 
     internal string At(string name) => System.IO.Path.Combine(Path, name);
 
     /// <summary>Runs a command of the vault in this process.</summary>
     internal async Task<int> RunAsync(string command, params string[] further) =>
-        await VaultCommand.RunAsync([command, "--config", At("vault.json"), .. further]);
+        await VaultCommand.RunAsync([.. command.Split(' '), "--config", At("vault.json"), .. further]);
 
     /// <summary>Deletes the database. The vault must not be serving.</summary>
     internal void DeleteDatabase() => Array.ForEach(Directory.GetFiles(Data, "vault.db*"), File.Delete);
@@ -57,6 +70,12 @@ internal sealed class VaultFolder : IDisposable
     /// <summary>Edits the database, also while the vault serves.</summary>
     internal void Edit(string sql)
     {
+        if (IsShared)
+        {
+            Database.Edit(sql);
+            return;
+        }
+
         using Sql connection = OpenSql();
         connection.Execute(sql);
     }
@@ -73,7 +92,7 @@ internal sealed class VaultFolder : IDisposable
     internal SqliteConnection OpenDatabase() => EndToEnd.Tests.Harness.Database.Open(System.IO.Path.Combine(Data, "vault.db"));
 
     /// <summary>The same, for the vault's own table functions.</summary>
-    internal Sql OpenSql() => SqliteFile.Open(System.IO.Path.Combine(Data, "vault.db"), Patience.Limit);
+    internal Sql OpenSql() => IsShared ? Database.OpenWriter() : SqliteFile.Open(System.IO.Path.Combine(Data, "vault.db"), Patience.Limit);
 
     /// <summary>Deletes the database, and restores a backup. The vault must not be serving.</summary>
     internal async Task RestoreAsync(string backup)

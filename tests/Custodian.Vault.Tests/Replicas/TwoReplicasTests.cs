@@ -1,0 +1,75 @@
+using Custodian.Server.Data;
+using Custodian.Vault.Tests.Service;
+
+namespace Custodian.Vault.Tests.Replicas;
+
+/// <summary>Tests with two replicas of a vault in this process. Anna and the bank have accounts, and Anna has stored her passport.</summary>
+/// <param name="settings">See <see cref="ServedVault.StartAsync"/>.</param>
+public abstract class TwoReplicasTests(params string[] settings) : IAsyncLifetime, IDisposable
+{
+    private protected readonly VaultFolder _folder = new(isShared: true);
+
+    /// <summary>It starts first, so it is the leader.</summary>
+    private protected ServedVault _first = null!;
+    private protected ServedVault _second = null!;
+
+    /// <summary>Anna's device calls the first replica, and the bank's calls the second.</summary>
+    private protected Device _anna = null!;
+    private protected Device _bank = null!;
+    private protected Stored _passport = null!;
+
+    public async Task InitializeAsync()
+    {
+        _first = await ServedVault.StartAsync(_folder, clock: null, settings);
+        await _first.WaitForCheckpointAsync();
+        _second = await ServedVault.StartAsync(_folder, clock: null, ["data=second", "log:key_file=data/log.key", .. settings]);
+        _anna = await new Device(_first.ClientFor("anna"), new Person("anna")).BeginAsync();
+        _bank = await new Device(_second.ClientFor("bank"), new Person("bank")).BeginAsync();
+        _passport = await _anna.PutAsync(Encoding.UTF8.GetBytes("passport"));
+    }
+
+    public async Task DisposeAsync()
+    {
+        await _second.DisposeAsync();
+        await _first.DisposeAsync();
+    }
+
+    public void Dispose()
+    {
+        _folder.Dispose();
+        GC.SuppressFinalize(this);
+    }
+
+    /// <summary>The same person with the same knowledge, at a replica.</summary>
+    private protected static Device At(ServedVault replica, Device device) =>
+        new(replica.ClientFor(device.Person.Account.Subject), device.Person) { Counter = device.Counter, Last = device.Last };
+
+    /// <summary>
+    /// Runs a part of a test while a replica refuses every write as OVERLOADED, and holds no lock. Needs the setting
+    /// <c>database:queue=1</c>.
+    /// </summary>
+    private protected static async Task WithoutWritesAsync(ServedVault replica, Func<Task> test)
+    {
+        Database database = replica.Runtime.Store.Database;
+        var stopped = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        using var goOn = new ManualResetEventSlim();
+        Task stopping = database.WriteAsync(_ => new Written<bool>(true) { Committed = Stop }, WriteTurn.Patient, CancellationToken.None);
+        await stopped.Task.WaitAsync(Patience.Limit);
+        Task filling = database.WriteAsync(_ => { }, WriteTurn.Patient, CancellationToken.None);
+        try
+        {
+            await test();
+        }
+        finally
+        {
+            goOn.Set();
+            await Task.WhenAll(stopping, filling);
+        }
+
+        void Stop()
+        {
+            stopped.SetResult();
+            goOn.Wait();
+        }
+    }
+}
