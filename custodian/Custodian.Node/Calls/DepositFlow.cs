@@ -10,22 +10,14 @@ namespace Custodian.Node.Calls;
 /// inside the transaction, because the account may have changed. After a crash the client sends the Deposit again. If the record was
 /// committed, the answer is its state.
 /// </summary>
-internal sealed class DepositFlow(
-    NodeProfile profile,
-    IHsm hsm,
-    HsmQueue queue,
-    NodeStore store,
-    WriteRate writes,
-    HsmCallMetrics metrics,
-    TimeProvider time
-)
+internal sealed class DepositFlow(NodeProfile profile, IHsm hsm, HsmQueue queue, NodeStore store, WriteRate writes, HsmCallMetrics metrics)
 {
     internal async Task<Outcome<DepositResponse>> ExecuteAsync(DepositRequest wire, Caller caller, CallScope scope)
     {
         AccountId account = profile.AccountOf(caller, wire.SetId);
         SealedDeposit call = DepositParser.Parse(wire, account, profile.Node);
         Deposit deposit = call.Deposit;
-        if (CheckWithoutHsm(await store.ReadCorrectedAsync(account, time, scope.Waiting), account, deposit) is { } early)
+        if (CheckWithoutHsm(await store.ReadCorrectedAsync(account, scope.Waiting), account, deposit) is { } early)
         {
             return early;
         }
@@ -40,7 +32,8 @@ internal sealed class DepositFlow(
         return ToOutcome(
             await store.DecideAsync(
                 account,
-                now => writes.Limit(scope, DepositRule.Decide(now, deposit, sealedPart, account, profile.Node, NowMs())).By(scope.Login),
+                now =>
+                    writes.Limit(scope, DepositRule.Decide(now, deposit, sealedPart, account, profile.Node, store.NowMs())).By(scope.Login),
                 scope.Waiting
             )
         );
@@ -55,7 +48,7 @@ internal sealed class DepositFlow(
         }
 
         Refusal? refusal = DepositRule.Verify(deposit, account, profile.Node)
-            ?? DepositRule.Check(stored, deposit, account, profile.Node, NowMs());
+            ?? DepositRule.Check(stored, deposit, account, profile.Node, store.NowMs());
         return refusal is null ? null : new Outcome<DepositResponse>?(refusal);
     }
 
@@ -66,15 +59,13 @@ internal sealed class DepositFlow(
             hsm.AdoptAsync(
                 admission,
                 call.SealedKey,
-                NowMs(),
+                store.NowMs(),
                 SealedContext.OfPrepare(profile.Node, store.RowOf(account).Span, record),
                 call.Deposit.MaskedShare,
                 SealedContext.OfRecord(profile.Node, store.RowOf(account).Span, record)
             )
         );
     }
-
-    private long NowMs() => time.GetUtcNow().ToUnixTimeMilliseconds();
 
     private static Outcome<DepositResponse> ToOutcome(Decision<StateAnswer> decision) =>
         decision.Refusal is { } refusal ? refusal : new DepositResponse { State = decision.Answer!.State };

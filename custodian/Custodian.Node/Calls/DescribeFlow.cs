@@ -5,12 +5,12 @@ using Google.Protobuf;
 namespace Custodian.Node.Calls;
 
 /// <summary>Describe (protocol.md section 11): returns the account's records and tombstones.</summary>
-internal sealed class DescribeFlow(NodeProfile profile, NodeStore store, TimeProvider time)
+internal sealed class DescribeFlow(NodeProfile profile, NodeStore store)
 {
     internal async Task<Outcome<DescribeResponse>> ExecuteAsync(DescribeRequest wire, Caller caller, CallScope scope)
     {
-        Account account = await store.ReadCorrectedAsync(profile.AccountOf(caller, wire.SetId), time, scope.Waiting);
-        long nowMs = time.GetUtcNow().ToUnixTimeMilliseconds();
+        Account account = await store.ReadCorrectedAsync(profile.AccountOf(caller, wire.SetId), scope.Waiting);
+        long nowMs = store.NowMs();
         return new DescribeResponse
         {
             NodeId = profile.Node.Value,

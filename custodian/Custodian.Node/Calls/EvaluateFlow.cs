@@ -20,7 +20,6 @@ internal sealed class EvaluateFlow(
     WriteRate writes,
     HsmCallMetrics metrics,
     BoundedCallLog log,
-    TimeProvider time,
     ILogger<EvaluateFlow> logger
 )
 {
@@ -39,7 +38,7 @@ internal sealed class EvaluateFlow(
         using HsmPlace place = await queue.EnterAsync(scope);
         Decision<EvaluateGrant> decision = await store.DecideAsync(
             account,
-            now => writes.Limit(scope, EvaluateRule.Decide(now, pointed.Call, profile.Attempts, NowMs())).By(scope.Login),
+            now => writes.Limit(scope, EvaluateRule.Decide(now, pointed.Call, profile.Attempts, store.NowMs())).By(scope.Login),
             scope.Waiting
         );
         if (decision.Answer is not { } grant)
@@ -109,6 +108,4 @@ internal sealed class EvaluateFlow(
             DepositSignature = UnsafeByteOperations.UnsafeWrap(grant.Record.DepositSignature),
             Sequence = grant.Sequence,
         };
-
-    private long NowMs() => time.GetUtcNow().ToUnixTimeMilliseconds();
 }

@@ -8,7 +8,7 @@ namespace Custodian.Node.Calls;
 /// <summary>
 /// Prepare (protocol.md section 11): makes a key in the HSM and returns it sealed. The node stores nothing, so a crash leaves nothing.
 /// </summary>
-internal sealed class PrepareFlow(NodeProfile profile, IHsm hsm, HsmQueue queue, NodeStore store, HsmCallMetrics metrics, TimeProvider time)
+internal sealed class PrepareFlow(NodeProfile profile, IHsm hsm, HsmQueue queue, NodeStore store, HsmCallMetrics metrics)
 {
     internal async Task<Outcome<PrepareResponse>> ExecuteAsync(PrepareRequest wire, Caller caller, CallScope scope)
     {
@@ -16,7 +16,7 @@ internal sealed class PrepareFlow(NodeProfile profile, IHsm hsm, HsmQueue queue,
         PrepareCall call = RequestParser.Prepare(wire);
         using HsmPlace place = await queue.EnterAsync(scope);
         byte[] aad = SealedContext.OfPrepare(profile.Node, store.RowOf(account).Span, call.Record);
-        long expires = (time.GetUtcNow() + Limits.SealedKeyLifetime).ToUnixTimeMilliseconds();
+        long expires = (store.Time.GetUtcNow() + Limits.SealedKeyLifetime).ToUnixTimeMilliseconds();
         PreparedKey prepared = await metrics.TimeAsync("prepare", () => hsm.PrepareAsync(place.Admission, call.Point, expires, aad));
         return new PrepareResponse
         {

@@ -47,6 +47,7 @@ internal static class AccountCommand
             "destroy",
             """
             Destroys all of the user's records at this node for good. The user's other nodes keep theirs.
+            PostgreSQL keeps copies of their sealed key material, which open until their seal keys are retired.
             Exit status 3: the node holds no record of this user.
             """,
             [.. name.All, yes, tampered, forget],
@@ -78,7 +79,7 @@ internal static class AccountCommand
             );
         }
 
-        AccountView view = AccountView.Of(account, configuration.Attempts, TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds());
+        AccountView view = AccountView.Of(account, configuration.Attempts, runtime.Store.NowMs());
         Terminal.Print(json, view, view.WriteTo);
         return ExitCode.Done;
     }
@@ -102,6 +103,7 @@ internal static class AccountCommand
             }
 
             Terminal.Print(json, new { }, text => text.WriteLine("destroyed"));
+            NoteCopies(configuration);
             return ExitCode.Done;
         }
         catch (StorageException tampered) when (tampered.Fault == StorageFault.Tampered)
@@ -122,6 +124,18 @@ internal static class AccountCommand
         }
     }
 
+    /// <summary>PostgreSQL writes a new version of a row, and overwrites neither the old one nor its log.</summary>
+    private static void NoteCopies(NodeConfiguration configuration)
+    {
+        if (configuration.Database.IsShared)
+        {
+            Terminal.Note(
+                "PostgreSQL keeps the sealed key material in its files, standbys and backups; it opens until you retire each seal key that it was "
+                    + "under, in the HSM and in the HSM's backups"
+            );
+        }
+    }
+
     /// <summary>Erases only sealed parts that the HSM recognises as the account's, because an edited row may point to another's.</summary>
     private static async Task<int> DestroyTamperedAsync(NodeRuntime runtime, AccountId id, bool json, CancellationToken cancellation)
     {
@@ -135,6 +149,7 @@ internal static class AccountCommand
             Terminal.Note("found no sealed part of this account; 'custodian verify' names sealed parts that belong to no record");
         }
 
+        NoteCopies(runtime.Configuration);
         if (!done.LogIsErased)
         {
             Terminal.Note("the write-ahead log still holds the erased data until the node starts again");

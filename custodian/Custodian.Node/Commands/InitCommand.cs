@@ -55,13 +55,16 @@ internal static class InitCommand
         }
 
         DurableFile.MakeFolder(configuration.DataFolder);
-        NetworkFolder.Refuse(configuration.DataFolder);
-        using DataLock? alone = await DataLock.TryTakeAloneAsync(configuration.DataFolder, TimeSpan.Zero, cancellation);
-        if (File.Exists(configuration.DatabaseFile))
+        DatabaseOptions database = configuration.Database;
+        if (!database.IsShared)
         {
-            throw new OperatorException(
-                $"{configuration.DatabaseFile} is there already, so this node is initialised; start it with 'custodian serve'"
-            );
+            NetworkFolder.Refuse(configuration.DataFolder);
+        }
+
+        using DataLock? alone = await DataLock.TryTakeAloneAsync(configuration.DataFolder, TimeSpan.Zero, cancellation);
+        if (database.Exists())
+        {
+            throw new OperatorException($"{database.Name} is there already, so this node is initialised; start it with 'custodian serve'");
         }
 
         if (alone is null)
@@ -108,7 +111,7 @@ internal static class InitCommand
             ? await FindKeysAsync(configuration.Hsm, options, cancellation)
             : [.. made.Select(key => key.Key)];
         await using Pkcs11Hsm hsm = await Pkcs11Hsm.OpenAsync(configuration.Hsm.Options(pin, arguments.Evaluation, keys), cancellation);
-        await NodeDatabase.CreateAsync(configuration.Database, configuration.NodeId, hsm, TimeProvider.System, keys);
+        await NodeDatabase.CreateAsync(configuration.Database, configuration.NodeId, hsm, configuration.Database.Clock, keys);
         Print(configuration, hsm, made, securityOfficerPin, arguments);
         return ExitCode.Done;
     }
@@ -169,7 +172,7 @@ internal static class InitCommand
         var made = new
         {
             NodeId = configuration.NodeId.Value,
-            Database = configuration.DatabaseFile,
+            Database = configuration.Database.Name,
             Token = hsm.Token.Label,
             TokenSerial = hsm.Token.Serial,
             SecurityOfficerPinFile = securityOfficerPin,

@@ -115,8 +115,15 @@ internal static class LogCommand
 
     private static async Task<int> PrintCheckpointAsync(NodeRuntime runtime, bool json, CancellationToken cancellation)
     {
+        // A read of a shared database may show a checkpoint that a failover takes back. Its holder would then see a fork.
+        Database database = runtime.Store.Database;
+        string? note = await (
+            database.Options.IsShared
+                ? database.WriteApartAsync(runtime.Store.Log.ReadCheckpoint, cancellation)
+                : database.ReadAsync(runtime.Store.Log.ReadCheckpoint, cancellation)
+        );
         if (
-            await runtime.Store.Database.ReadAsync(runtime.Store.Log.ReadCheckpoint, cancellation) is not { } note
+            note is null
             || !SignedNote.TryParse(System.Text.Encoding.UTF8.GetBytes(note), out SignedNote? signed)
             || !Checkpoint.TryParse(signed.Text, out Checkpoint? checkpoint)
         )

@@ -1,7 +1,6 @@
 using Custodian.Node.Keys;
 using Custodian.Server.Files;
 using Custodian.Server.Tls;
-using Custodian.Server.Tokens;
 
 namespace Custodian.Node.Commands;
 
@@ -20,17 +19,21 @@ internal static class ServeCommand
 
     private static async Task<int> RunAsync(NodeConfiguration configuration, string? readyFile, CancellationToken cancellation)
     {
+        configuration.RequireRollbackWatch();
         using FileClaim? alone = ServeAlone(configuration);
         ReadyFile.Forget(readyFile);
         ServerCertificate certificate = ServerCertificate.Load(configuration.Tls);
-        await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation, migrate: true, isolate: true);
+
+        // Other replicas may run an older program, so only 'custodian migrate' upgrades a shared database.
+        bool migrate = !configuration.Database.IsShared;
+        await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation, migrate, isolate: true);
         if ((await KeyStatus.ReadAsync(runtime.Store, runtime.Hsm, cancellation)).Refusal is { } refusal)
         {
             throw new OperatorException(refusal);
         }
 
         await FirstSubjectClaim.RequireAsync(runtime, cancellation);
-        SubjectClaims.Keep(configuration.DataFolder, configuration.Issuers, DurableFile.Replace, runtime.Logger);
+        KeptClaims.Keep(runtime.Store.Database.Options, configuration.Issuers, runtime.Logger);
         return await ServerRun.ServeAsync(runtime, certificate, readyFile, cancellation, services =>
             services.AddHostedService(provider => KeyWatch.Of(runtime, provider))
         );
@@ -40,11 +43,12 @@ internal static class ServeCommand
     /// Keeps a second process, started by mistake, from the HSM and the database: it might upgrade the schema or reseal records before it
     /// notices that its port is taken. Commands share the data folder with the node, so <see cref="DataLock"/> does not exclude it.
     /// </summary>
-    /// <returns>Null if there is no database, or the folder takes no file: the store then says what to do.</returns>
+    /// <returns>Null if there is no database file, or the folder takes no file: the store then says what to do. Replicas have no such file,
+    /// and may run side by side.</returns>
     /// <exception cref="OperatorException">Another process serves.</exception>
     private static FileClaim? ServeAlone(NodeConfiguration configuration)
     {
-        if (!File.Exists(configuration.DatabaseFile))
+        if (configuration.Database.IsShared || !File.Exists(configuration.DatabaseFile))
         {
             return null;
         }

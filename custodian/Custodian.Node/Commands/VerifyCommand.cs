@@ -38,7 +38,7 @@ internal static class VerifyCommand
     {
         using DataLock? shared = file is null ? NodeRuntime.ShareDatabase(configuration) : null;
         DatabaseOptions options = configuration.Database;
-        options = file is null ? options : options with { Path = Path.GetFullPath(file) };
+        options = file is null ? options : options with { Path = Path.GetFullPath(file), Postgres = null };
         using HsmPin pin = PinSource.Read(configuration.Hsm.PinFile);
         await using Pkcs11Hsm hsm = await Pkcs11Hsm.OpenAsync(configuration.Hsm.Options(pin, NodeMode.Claimed(options)), cancellation);
         using NodeSecrets secrets = await NodeRuntime.OpenSecretsAsync(configuration, options, hsm);
@@ -52,7 +52,7 @@ internal static class VerifyCommand
         var verified = new
         {
             NodeId = configuration.NodeId.Value,
-            Database = options.Path,
+            Database = options.Name,
             Sound = report.IsSound,
             report.Accounts,
             report.Records,

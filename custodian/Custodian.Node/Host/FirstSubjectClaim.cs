@@ -11,17 +11,17 @@ internal static class FirstSubjectClaim
     /// <exception cref="StorageException">The database cannot be read.</exception>
     internal static async Task RequireAsync(NodeRuntime runtime, CancellationToken cancellation)
     {
-        string path = SubjectClaims.PathIn(runtime.Configuration.DataFolder);
+        DatabaseOptions database = runtime.Store.Database.Options;
 
         // A copy that was restored has no such file beside it, whatever its claims are.
         if (
-            !File.Exists(path)
-            && runtime.Configuration.Issuers.Any(issuer => issuer.Tokens.SubjectClaim != First)
+            runtime.Configuration.Issuers.Any(issuer => issuer.Tokens.SubjectClaim != First)
+            && KeptClaims.Read(database) is null
             && await runtime.Store.ReadStatusAsync(cancellation) is { Accounts: > 0, Restoration: null }
         )
         {
             throw new OperatorException(
-                $"{path} is missing, and the database has accounts of a version that named all users by '{First}'; start the node once with the "
+                $"{KeptClaims.PlaceOf(database)} is {(database.IsShared ? "empty" : "missing")}, and the database has accounts of a version that named all users by '{First}'; start the node once with the "
                     + $"issuers that it had, each with subject_claim '{First}'; then add new issuers with a claim of their own"
             );
         }

@@ -17,6 +17,8 @@ internal sealed record NodeConfiguration : ServerSettings
     /// <summary>As many as the HSM's own limit: each has a thread.</summary>
     private const int MostSessions = 256;
 
+    private const string AcceptRollback = "database:postgres:accept_unnoticed_rollback";
+
     internal required NodeId NodeId { get; init; }
 
     internal required ImmutableArray<SetId> Sets { get; init; }
@@ -48,6 +50,9 @@ internal sealed record NodeConfiguration : ServerSettings
     /// <summary>SQLite's <c>max_page_count</c>; 0 leaves it unlimited.</summary>
     internal int MaxDatabasePages { get; init; }
 
+    /// <summary>Whether the node may serve from PostgreSQL without witnesses.</summary>
+    internal bool AcceptsUnnoticedRollback { get; init; }
+
     internal override DatabaseOptions Database =>
         NodeDatabase.Options(Path.Combine(DataFolder, "custodian.db")) with
         {
@@ -59,6 +64,23 @@ internal sealed record NodeConfiguration : ServerSettings
     /// <summary>The options to open the token of a node that has a database, in the mode that the database claims.</summary>
     internal Pkcs11HsmOptions HsmOptions(HsmPin pin, IReadOnlyList<TokenKey> authorised) =>
         Hsm.Options(pin, NodeMode.Claimed(Database), authorised);
+
+    /// <summary>
+    /// A backup of PostgreSQL carries no restore mark. So only witnesses notice if somebody puts one back, and with it the attempts that
+    /// were spent since. Only <c>serve</c> asks: other commands make what the witnesses need.
+    /// </summary>
+    /// <exception cref="OperatorException">Nobody would notice, and the operator has not accepted that.</exception>
+    internal void RequireRollbackWatch()
+    {
+        if (Postgres is not null && Witnesses.Peers.IsEmpty && !AcceptsUnnoticedRollback)
+        {
+            throw new OperatorException(
+                "a node on PostgreSQL needs witnesses: without them nobody notices if a backup is put back, which gives spent attempts back; "
+                    + $"name other nodes in witness:set_files, or set {AcceptRollback} to true",
+                ExitCode.Usage
+            );
+        }
+    }
 
     /// <summary>Reads and checks every setting. Returns null, and all mistakes, when there is any.</summary>
     internal static NodeConfiguration? Read(SettingsReader settings)
@@ -86,6 +108,7 @@ internal sealed record NodeConfiguration : ServerSettings
             DatabaseQueue = ReadDatabaseQueue(settings),
             Postgres = PostgresSettings.Read(settings, usualSchema: "custodian"),
             MaxDatabasePages = settings.Number("database:max_pages", 0, 0, int.MaxValue),
+            AcceptsUnnoticedRollback = settings.Flag(AcceptRollback),
         };
         settings.RefuseUnknown();
         return settings.Mistakes.Count == 0 ? configuration : null;

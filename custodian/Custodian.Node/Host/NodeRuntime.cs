@@ -82,14 +82,14 @@ internal sealed class NodeRuntime(NodeConfiguration configuration, Readiness rea
             },
             hsm.Hsm,
             new StoreMetrics(meters.Create(NodeMeter.Name)),
-            TimeProvider.System,
+            configuration.Database.Clock,
             metering.GetRequiredService<ILogger<NodeStore>>()
         );
         opened.Defer(store.DisposeAsync);
         if (store.Node != configuration.NodeId)
         {
             throw new OperatorException(
-                $"the database is that of node {store.Node}, not of {configuration.NodeId}; check node_id and data"
+                $"the database is that of node {store.Node}, not of {configuration.NodeId}; check node_id and {(configuration.Postgres is null ? "data" : "database:postgres")}"
             );
         }
 
@@ -103,11 +103,20 @@ internal sealed class NodeRuntime(NodeConfiguration configuration, Readiness rea
         };
     }
 
-    /// <summary>Keeps the node's database in its place until the lock is given back.</summary>
+    /// <summary>
+    /// Keeps the node's database in its place until the lock is given back. The lock holds only on this machine, so for a shared database
+    /// this also asks whether a command on another machine is replacing it.
+    /// </summary>
     /// <exception cref="OperatorException">There is no database, or a restore is about to replace it.</exception>
     internal static DataLock ShareDatabase(NodeConfiguration configuration)
     {
         configuration.RequireDatabase();
+        if (configuration.Database is { IsShared: true })
+        {
+            // The folder of a replica may be new. It takes the note of a refused PIN.
+            DurableFile.MakeFolder(configuration.DataFolder);
+        }
+
         return DataLock.TryShare(configuration.DataFolder)
             ?? throw new OperatorException($"a 'custodian restore' is at work on {configuration.DataFolder}; wait for its end");
     }
@@ -118,7 +127,7 @@ internal sealed class NodeRuntime(NodeConfiguration configuration, Readiness rea
     /// <exception cref="HsmException">The HSM does not open its secrets.</exception>
     /// <exception cref="StorageException">It cannot be opened.</exception>
     internal static async Task<NodeStore> OpenStoreAsync(DatabaseOptions options, Pkcs11Hsm hsm) =>
-        await NodeStore.OpenAsync(options, hsm, new StoreMetrics(UnreadMeter), TimeProvider.System, NullLogger<NodeStore>.Instance);
+        await NodeStore.OpenAsync(options, hsm, new StoreMetrics(UnreadMeter), options.Clock, NullLogger<NodeStore>.Instance);
 
     /// <summary>Has the HSM open the secrets of a database that must be this node's.</summary>
     /// <exception cref="OperatorException">It is another node's.</exception>
@@ -139,7 +148,7 @@ internal sealed class NodeRuntime(NodeConfiguration configuration, Readiness rea
         if (identity.Node != configuration.NodeId)
         {
             throw new OperatorException(
-                $"{options.Path} is of node {identity.Node}, not of {configuration.NodeId}; check that it is the right file and configuration"
+                $"{options.Name} is of node {identity.Node}, not of {configuration.NodeId}; check that it is the right file and configuration"
             );
         }
 

@@ -2,7 +2,7 @@ namespace Custodian.Node.Store;
 
 /// <summary>
 /// Runs rules on accounts, in the writer's transaction. Notices rows and entries that were put back while this process ran. Only the
-/// writer's thread may use it, except for <see cref="Load"/>.
+/// writer's thread may use it, except for <see cref="Load"/> and <see cref="IsConfirmed"/>.
 /// </summary>
 internal sealed class AccountChanges(NodeId node, NodeSecrets secrets, TimeProvider time)
 {
@@ -12,8 +12,17 @@ internal sealed class AccountChanges(NodeId node, NodeSecrets secrets, TimeProvi
     private readonly BodyCache _bodies = new(BodyCacheBytes);
     private readonly AuditMemory _memory = new(RememberedAccounts);
 
+    /// <summary>The newest entry that a committed transaction of this process has read or written.</summary>
+    private long _confirmed;
+
     /// <inheritdoc cref="AccountReader.Load"/>
     internal LoadedAccount Load(Sql sql, byte[] row) => new AccountReader(sql, secrets, _bodies).Load(row);
+
+    /// <summary>
+    /// Whether this process has committed since the account's last change. Standbys receive commits in their order, so a standby that
+    /// confirmed that commit has the account as it is.
+    /// </summary>
+    internal bool IsConfirmed(LoadedAccount loaded) => loaded.Newest.Id <= Volatile.Read(ref _confirmed);
 
     /// <summary>Announces the queries that each batch makes about the end of the log.</summary>
     internal void ExpectTail(Sql sql)
@@ -51,16 +60,29 @@ internal sealed class AccountChanges(NodeId node, NodeSecrets secrets, TimeProvi
         Decision<T> decision = rule(loaded.Account);
         if (decision.Change is not { } change)
         {
-            return new(decision, decision.SaysDestroyed ? WriteEffect.DestroyedBefore : WriteEffect.None);
+            return new(decision, decision.SaysDestroyed ? WriteEffect.DestroyedBefore : WriteEffect.None)
+            {
+                Committed = () => Confirm(loaded.Newest.Id),
+            };
         }
 
         WrittenChange written = new AccountWriter(sql, node, secrets, time).Write(loaded, change);
         return new(decision, written.Destroyed ? WriteEffect.Destroyed : WriteEffect.Changed)
         {
-            Committed = () => _memory.Note(row, written.Entry),
+            Committed = () =>
+            {
+                _memory.Note(row, written.Entry);
+                Confirm(written.Entry.Id);
+            },
         };
     }
 
     /// <summary>Forgets all entries, because the node goes on from an older database.</summary>
-    internal void Forget() => _memory.Clear();
+    internal void Forget()
+    {
+        _memory.Clear();
+        Volatile.Write(ref _confirmed, 0);
+    }
+
+    private void Confirm(long entry) => Volatile.Write(ref _confirmed, Math.Max(_confirmed, entry));
 }

@@ -1,19 +1,18 @@
 namespace Custodian.Node.Store;
 
-/// <summary>Reads an account for callers that are told how long to wait.</summary>
+/// <summary>Reads an account for callers that are told what is stored, and how long to wait.</summary>
 internal static class CorrectedRead
 {
-    /// <summary>Reads the account. First stores times in the future as now (<see cref="ClockRule"/>), so that the wait can end.</summary>
-    /// <exception cref="StorageException">The account cannot be read, or its rows do not authenticate.</exception>
-    internal static async Task<Account> ReadCorrectedAsync(
-        this NodeStore store,
-        AccountId account,
-        TimeProvider time,
-        CancellationToken cancellationToken
-    )
+    /// <summary>
+    /// Reads the account. Goes through a write in two cases. Times in the future must be stored as now (<see cref="ClockRule"/>), so that
+    /// the wait can end. And a failover must not take back what the caller is told: a client destroys old records once it sees new ones.
+    /// </summary>
+    /// <exception cref="StorageException">The account cannot be read, its rows do not authenticate, or no standby confirms it.</exception>
+    internal static async Task<Account> ReadCorrectedAsync(this NodeStore store, AccountId account, CancellationToken cancellationToken)
     {
-        Account found = await store.ReadAsync(account, cancellationToken).ConfigureAwait(false);
-        if (ClockRule.Correct(found, NowMs()) is not { } corrected)
+        (Account found, bool isDurable) = await store.ReadWithStandingAsync(account, cancellationToken).ConfigureAwait(false);
+        Change? corrected = ClockRule.Correct(found, store.NowMs());
+        if (isDurable && corrected is null)
         {
             return found;
         }
@@ -21,16 +20,14 @@ internal static class CorrectedRead
         try
         {
             Decision<Account> decision = await store
-                .DecideAsync(account, now => ClockRule.Decide(now, NowMs()), cancellationToken)
+                .DecideAsync(account, now => ClockRule.Decide(now, store.NowMs()), cancellationToken)
                 .ConfigureAwait(false);
             return decision.Answer!;
         }
-        catch (StorageException failure) when (failure.Fault != StorageFault.Tampered)
+        catch (StorageException failure) when (isDurable && failure.Fault != StorageFault.Tampered)
         {
             // Reads must work even if the database accepts no writes. The next read tries the correction again.
-            return corrected.Next;
+            return corrected!.Next;
         }
-
-        long NowMs() => time.GetUtcNow().ToUnixTimeMilliseconds();
     }
 }

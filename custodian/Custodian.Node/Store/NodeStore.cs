@@ -66,8 +66,11 @@ internal sealed class NodeStore : ServerStore
 
     internal SigningKeys Signing { get; }
 
-    /// <summary>The clock of all times that the database records.</summary>
+    /// <summary>The clock of all times that the database records, and of all that are compared with them.</summary>
     internal TimeProvider Time { get; }
+
+    /// <summary>That clock in Unix milliseconds. A rule must read it inside its transaction, after other replicas' earlier writes.</summary>
+    internal long NowMs() => Time.GetUtcNow().ToUnixTimeMilliseconds();
 
     /// <summary>
     /// Opens a node's database, and has the HSM open its secrets. Upgrades the schema if <see cref="DatabaseOptions.Migrate"/> allows it.
@@ -138,15 +141,21 @@ internal sealed class NodeStore : ServerStore
     internal ReadOnlyMemory<byte> RowOf(AccountId account) => RowMacs.NameOf(_secrets, account);
 
     /// <exception cref="StorageException">The account cannot be read, or its rows do not authenticate.</exception>
-    internal Task<Account> ReadAsync(AccountId account, CancellationToken waiting)
+    internal async Task<Account> ReadAsync(AccountId account, CancellationToken waiting) =>
+        (await ReadWithStandingAsync(account, waiting).ConfigureAwait(false)).Account;
+
+    /// <summary>Also says whether the account is surely durable. A shared database may show a commit that no standby has yet.</summary>
+    /// <inheritdoc cref="ReadAsync"/>
+    internal async Task<(Account Account, bool IsDurable)> ReadWithStandingAsync(AccountId account, CancellationToken waiting)
     {
         byte[] row = RowMacs.NameOf(_secrets, account);
-        return NoteIfTamperedAsync(row, Database.ReadAsync(Load, waiting));
+        LoadedAccount loaded = await NoteIfTamperedAsync(row, Database.ReadAsync(Load, waiting)).ConfigureAwait(false);
+        return (loaded.Account, !Database.Options.IsShared || _accounts.IsConfirmed(loaded));
 
-        Account Load(Sql sql)
+        LoadedAccount Load(Sql sql)
         {
             AccountReader.Expect(sql, row);
-            return _accounts.Load(sql, row).Account;
+            return _accounts.Load(sql, row);
         }
     }
 

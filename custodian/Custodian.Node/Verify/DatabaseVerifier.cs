@@ -30,38 +30,32 @@ internal sealed class DatabaseVerifier(DatabaseOptions options, NodeSecrets secr
     private TreeCheck ReadTree(Sql sql) =>
         new AuditTable(secrets).BeginCheck(sql, (where, what) => _report.Add(new Finding("audit", null, where, what, FindingAdvice.Audit)));
 
-    /// <summary>A damaged page ends only the check that meets it.</summary>
+    /// <summary>
+    /// A damaged page ends only the check that meets it. A failure of PostgreSQL ends all checks, unless changed tables explain it: a
+    /// failover must not look like damage.
+    /// </summary>
     private void Guarded(string part, Action check)
     {
         try
         {
             check();
         }
-        catch (StorageException failure) when (failure.Driver is { } driver)
+        catch (StorageException failure) when (failure.Driver is { } driver && !options.IsShared)
         {
-            _report.Add(
-                new Finding(
-                    part,
-                    null,
-                    null,
-                    $"SQLite stopped the check here with result {driver.Code}; the rest of this part is not checked",
-                    FindingAdvice.File
-                )
-            );
+            AddUnchecked(part, $"SQLite stopped the check here with result {driver.Code}", FindingAdvice.File);
+        }
+        catch (StorageException failure) when (failure.Driver is { } driver && _report.Findings.Any(found => found.Part == "schema"))
+        {
+            AddUnchecked(part, $"PostgreSQL stopped the check here: {driver.Message}", FindingAdvice.Schema);
         }
         catch (InvalidCastException)
         {
-            _report.Add(
-                new Finding(
-                    part,
-                    null,
-                    null,
-                    "a column holds a value of another type; the rest of this part is not checked",
-                    FindingAdvice.File
-                )
-            );
+            AddUnchecked(part, "a column holds a value of another type", FindingAdvice.File);
         }
     }
+
+    private void AddUnchecked(string part, string why, string advice) =>
+        _report.Add(new Finding(part, null, null, $"{why}; the rest of this part is not checked", advice));
 }
 
 /// <summary>Reports the progress every two seconds.</summary>

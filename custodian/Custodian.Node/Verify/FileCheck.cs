@@ -2,7 +2,7 @@ using Custodian.Server.Data.Sqlite;
 
 namespace Custodian.Node.Verify;
 
-/// <summary>Checks that the tables are those of the schema, and runs SQLite's own check of the file.</summary>
+/// <summary>Checks that the tables are those of the schema, and has SQLite check its file, if there is one.</summary>
 internal sealed class FileCheck(Sql sql, VerificationReport report)
 {
     internal void Run(VerificationProgress progress)
@@ -19,6 +19,11 @@ internal sealed class FileCheck(Sql sql, VerificationReport report)
                     FindingAdvice.Schema
                 )
             );
+        }
+
+        if (sql.IsShared)
+        {
+            return;
         }
 
         progress.Report("SQLite checks its own structures");

@@ -5,6 +5,10 @@ internal static class SharedTables
 {
     /// <summary>A part of each program's first script for PostgreSQL.</summary>
     internal const string Script = """
+        CREATE TABLE subject_claims (
+          issuer TEXT PRIMARY KEY,
+          claim TEXT NOT NULL
+        );
 
         """;
 }

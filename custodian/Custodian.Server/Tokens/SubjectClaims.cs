@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using Custodian.Server.Files;
 
 namespace Custodian.Server.Tokens;
 
@@ -10,38 +11,51 @@ namespace Custodian.Server.Tokens;
 /// <remarks>
 /// The file <c>subject-claims.json</c> in the data folder has an object <c>{ issuer: claim }</c>. It is written before the server takes its
 /// first call, so that no account is older than its claim's entry. A crash before leaves the former file, and the next start writes it. A
-/// backup of the database does not have it: a restored server goes by its configuration, which was restored as well.
+/// backup of the database does not have it: a restored server goes by its configuration, which was restored as well. Replicas
+/// keep the claims in their database instead.
 /// </remarks>
 internal static partial class SubjectClaims
 {
-    private static readonly ImmutableSortedDictionary<string, string> None = ImmutableSortedDictionary.Create<string, string>(
-        StringComparer.Ordinal
-    );
-
     private static readonly JsonSerializerOptions Strict = new() { AllowDuplicateProperties = false, WriteIndented = true };
+
+    internal static ImmutableSortedDictionary<string, string> None { get; } =
+        ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal);
 
     internal static string PathIn(string dataFolder) => Path.Combine(dataFolder, "subject-claims.json");
 
     /// <summary>Remembers the claims of new issuers. Warns of the issuers that the server had and has no more.</summary>
-    /// <param name="replace">Gets a path and a text, and replaces that file durably.</param>
     /// <exception cref="OperatorException">An issuer's claim is not the one that its accounts are under, or the file is
     /// damaged.</exception>
     /// <exception cref="IOException">The file cannot be read or written.</exception>
-    internal static void Keep(string dataFolder, ImmutableArray<IssuerSettings> issuers, Action<string, string> replace, ILogger logger)
+    internal static void Keep(string dataFolder, ImmutableArray<IssuerSettings> issuers, ILogger logger)
     {
         string path = PathIn(dataFolder);
         ImmutableSortedDictionary<string, string>? known = Read(path);
         ImmutableSortedDictionary<string, string> all = Merge(known ?? None, issuers, path);
-        foreach (string former in all.Keys.Except(issuers.Select(i => i.Issuer)))
-        {
-            LogIssuerLeft(logger, former, path);
-        }
-
+        WarnOfFormer(all, issuers, path, logger);
         if (known is null || all.Count > known.Count)
         {
-            replace(path, JsonSerializer.Serialize(all, Strict));
+            Write(path, all);
         }
     }
+
+    /// <param name="place">Where the claims are kept, for the message.</param>
+    internal static void WarnOfFormer(
+        ImmutableSortedDictionary<string, string> claims,
+        ImmutableArray<IssuerSettings> issuers,
+        string place,
+        ILogger logger
+    )
+    {
+        foreach (string former in claims.Keys.Except(issuers.Select(i => i.Issuer)))
+        {
+            LogIssuerLeft(logger, former, place);
+        }
+    }
+
+    /// <summary>Replaces the file. A crash leaves the former one or the new one.</summary>
+    internal static void Write(string path, ImmutableSortedDictionary<string, string> claims) =>
+        DurableFile.Replace(path, JsonSerializer.Serialize(claims, Strict));
 
     /// <summary>
     /// Adds the claims of new issuers to the known ones. An issuer that is no longer configured stays, because its accounts stay too.
@@ -50,7 +64,7 @@ internal static partial class SubjectClaims
     internal static ImmutableSortedDictionary<string, string> Merge(
         ImmutableSortedDictionary<string, string> known,
         ImmutableArray<IssuerSettings> issuers,
-        string path
+        string place
     )
     {
         for (int i = 0; i < issuers.Length; i++)
@@ -61,7 +75,7 @@ internal static partial class SubjectClaims
                 throw new OperatorException(
                     $"issuers:{i}:subject_claim is '{claim}', but the accounts of {issuer} at this server are under '{former}': with another "
                         + $"claim no user would find their account again; set it back to '{former}'. Only if no user of this issuer has "
-                        + $"an account here yet, take the issuer out of {path} and start again"
+                        + $"an account here yet, take the issuer out of {place} and start again"
                 );
             }
 
@@ -72,7 +86,7 @@ internal static partial class SubjectClaims
     }
 
     /// <summary>The file's content; null if there is no file.</summary>
-    private static ImmutableSortedDictionary<string, string>? Read(string path)
+    internal static ImmutableSortedDictionary<string, string>? Read(string path)
     {
         if (!File.Exists(path))
         {

@@ -3,7 +3,6 @@ using Custodian.Server.Files;
 using Custodian.Server.Health;
 using Custodian.Server.Host;
 using Custodian.Server.Log;
-using Custodian.Server.Tokens;
 using Custodian.Vault.Service.Calls;
 using Custodian.Vault.Service.Log;
 
@@ -54,7 +53,7 @@ internal sealed partial class VaultRuntime(VaultConfiguration configuration, Vau
             await key.ClaimAsync(store.Database, cancellation);
         }
 
-        KeepSubjectClaims(configuration, logger);
+        KeepSubjectClaims(options, configuration, logger);
         return new VaultRuntime(configuration, store, key, opened.Move());
     }
 
@@ -87,11 +86,11 @@ internal sealed partial class VaultRuntime(VaultConfiguration configuration, Vau
     }
 
     /// <summary>A full disk must not keep the vault from starting: people can still read.</summary>
-    private static void KeepSubjectClaims(VaultConfiguration configuration, ILogger logger)
+    private static void KeepSubjectClaims(DatabaseOptions database, VaultConfiguration configuration, ILogger logger)
     {
         try
         {
-            SubjectClaims.Keep(configuration.DataFolder, configuration.Issuers, DurableFile.Replace, logger);
+            KeptClaims.Keep(database, configuration.Issuers, logger);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

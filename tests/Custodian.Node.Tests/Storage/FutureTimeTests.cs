@@ -20,9 +20,9 @@ public sealed class FutureTimeTests : StoreTests
         await ChargeAsync(store, _start + Year);
 
         _folder.Time.Ms = _start + 1;
-        await store.ReadCorrectedAsync(_account, _folder.Time, CancellationToken.None);
+        await store.ReadCorrectedAsync(_account, CancellationToken.None);
         _folder.Time.Ms = _start + 2;
-        await store.ReadCorrectedAsync(_account, _folder.Time, CancellationToken.None);
+        await store.ReadCorrectedAsync(_account, CancellationToken.None);
 
         Assert.Equal(_start + 1, (await store.ReadAsync(_account)).Records[0].Charges[0].ChargedMs);
         Assert.Equal(
@@ -37,7 +37,7 @@ public sealed class FutureTimeTests : StoreTests
         await using NodeStore store = _folder.Open();
         await store.AddAsync(_account, _record with { State = RecordState.Pending, StoredMs = _start + Year });
 
-        await store.ReadCorrectedAsync(_account, _folder.Time, CancellationToken.None);
+        await store.ReadCorrectedAsync(_account, CancellationToken.None);
 
         Assert.Equal(_start, (await store.ReadAsync(_account)).Pending!.StoredMs);
     }
@@ -49,7 +49,7 @@ public sealed class FutureTimeTests : StoreTests
         await store.AddAsync(_account, _record with { State = RecordState.Pending, StoredMs = _start + Year });
         using HeldWriter busy = await HeldWriter.FillAsync(store);
 
-        Account found = await store.ReadCorrectedAsync(_account, _folder.Time, CancellationToken.None);
+        Account found = await store.ReadCorrectedAsync(_account, CancellationToken.None);
 
         Assert.Equal(_start, found.Pending!.StoredMs);
     }

@@ -65,7 +65,7 @@ internal sealed class StoreFolder : IDisposable
     {
         using ServiceProvider metering = new ServiceCollection().AddMetrics().BuildServiceProvider();
         var metrics = new StoreMetrics(metering.GetRequiredService<IMeterFactory>().Create(NodeMeter.Name));
-        return NodeStore.OpenAsync(options, hsm, metrics, TimeProvider.System, NullLogger<NodeStore>.Instance);
+        return NodeStore.OpenAsync(options, hsm, metrics, options.Clock, NullLogger<NodeStore>.Instance);
     }
 
     /// <summary>Opens another connection to the database, as another program would.</summary>
