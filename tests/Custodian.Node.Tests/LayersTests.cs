@@ -20,6 +20,7 @@ public sealed class LayersTests
             "Health",
             "Metrics",
             "Data",
+            "Replicas",
             "Restore",
             "Log",
             "Host"

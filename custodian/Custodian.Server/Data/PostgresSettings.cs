@@ -55,6 +55,9 @@ internal sealed partial record PostgresSettings
     /// <summary>How long a commit, or a call's statement, may take. Connecting to one host may take a quarter of it.</summary>
     internal TimeSpan CommitWait { get; init; } = TimeSpan.FromSeconds(10);
 
+    /// <summary>How long a lease, and a replica's row, last after they were renewed.</summary>
+    internal TimeSpan Lease { get; init; } = TimeSpan.FromSeconds(10);
+
     /// <summary>The database's time. Copies of these settings share it.</summary>
     internal DatabaseClock Clock { get; init; } = new();
 
@@ -86,6 +89,7 @@ internal sealed partial record PostgresSettings
             CaFile = settings.OptionalFile($"{Section}:ca_file"),
             IdleWrite = TimeSpan.FromMilliseconds(settings.Number($"{Section}:idle_write_ms", 2000, 100, 600_000)),
             CommitWait = TimeSpan.FromMilliseconds(settings.Number($"{Section}:commit_wait_ms", 10_000, 100, 600_000)),
+            Lease = TimeSpan.FromMilliseconds(settings.Number($"{Section}:lease_ms", 10_000, 100, 600_000)),
         };
         if ((settings.Optional($"{Section}:certificate") is null) != (settings.Optional($"{Section}:key") is null))
         {

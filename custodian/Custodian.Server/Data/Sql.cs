@@ -195,7 +195,17 @@ internal abstract class Sql : IDisposable
 
     /// <summary>Writes in one transaction. If <paramref name="write"/> throws, all of it is undone.</summary>
     /// <exception cref="InvalidOperationException">A transaction is open already. It stays open.</exception>
-    internal T InTransaction<T>(Func<T> write)
+    internal T InTransaction<T>(Func<T> write) => InTransaction(BeginWrite, write);
+
+    /// <summary>
+    /// The same without the writers' lock, where the driver has one. This is for one statement that rests on no other, and that must not
+    /// wait for a long transaction.
+    /// </summary>
+    internal T InUnlockedTransaction<T>(Func<T> write) => InTransaction(BeginUnlockedWrite, write);
+
+    protected virtual void BeginUnlockedWrite() => BeginWrite();
+
+    private T InTransaction<T>(Action begin, Func<T> write)
     {
         if (IsInTransaction)
         {
@@ -204,7 +214,7 @@ internal abstract class Sql : IDisposable
 
         try
         {
-            BeginWrite();
+            begin();
             T result = write();
             CommitOrThrow();
             return result;
@@ -216,7 +226,7 @@ internal abstract class Sql : IDisposable
         }
     }
 
-    /// <inheritdoc cref="InTransaction{T}"/>
+    /// <inheritdoc cref="InTransaction{T}(Func{T})"/>
     internal void InTransaction(Action write) =>
         InTransaction(() =>
         {

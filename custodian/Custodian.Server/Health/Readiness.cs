@@ -14,6 +14,9 @@ internal enum ReadinessPart
     /// <summary>The database takes writes.</summary>
     Storage,
 
+    /// <summary>A shared database takes this replica's heartbeats.</summary>
+    Presence,
+
     /// <summary>The database was not restored from a copy, or the operator has accepted the loss.</summary>
     Restoration,
 

@@ -1,5 +1,6 @@
 using Custodian.Server.Files;
 using Custodian.Server.Health;
+using Custodian.Server.Replicas;
 using Custodian.Server.Tls;
 
 namespace Custodian.Server.Host;
@@ -7,7 +8,7 @@ namespace Custodian.Server.Host;
 /// <summary>Runs the server of a node or of a vault.</summary>
 internal static partial class ServerRun
 {
-    /// <summary>Listens, and serves until the server stops. It also stops if the database is lost.</summary>
+    /// <summary>Listens, and serves until the server stops. It also stops if the database is lost, or the replica dismissed.</summary>
     /// <param name="readyFile">A file that has the server's address while it serves; null for none.</param>
     /// <param name="cancellation">Stops the server.</param>
     /// <param name="further">Registers further services.</param>
@@ -30,13 +31,14 @@ internal static partial class ServerRun
 
         // This begins only now, because the host takes a stop during its start for a failure.
         StorageLoop storage = app.Services.GetRequiredService<StorageLoop>();
-        Task watching = storage.StopWhenLostAsync(app.Lifetime);
+        Presence presence = app.Services.GetRequiredService<Presence>();
+        Task watching = Task.WhenAll(storage.StopWhenLostAsync(app.Lifetime), presence.StopWhenDismissedAsync(app.Lifetime));
 
         // The file comes last, so that a script that waits for it never finds the server still starting.
         using var ready = ReadyFile.Write(readyFile, BareServer.AddressOf(app));
         await app.WaitForShutdownAsync(cancellation);
         await watching;
-        return storage.IsLost || runtime.HasGivenUp(app.Services) ? ExitCode.Failed : ExitCode.Done;
+        return storage.IsLost || presence.Dismissed.IsCompleted || runtime.HasGivenUp(app.Services) ? ExitCode.Failed : ExitCode.Done;
     }
 
     [LoggerMessage(1, LogLevel.Information, "{Server} serves at {Address}; its certificate's SPKI pin is {Pin}")]

@@ -4,6 +4,7 @@ using Custodian.Server.Health;
 using Custodian.Server.Limits;
 using Custodian.Server.Log;
 using Custodian.Server.Metrics;
+using Custodian.Server.Replicas;
 using Custodian.Server.Restore;
 using Custodian.Server.Tls;
 using Custodian.Server.Tokens;
@@ -14,6 +15,9 @@ namespace Custodian.Server.Host;
 internal static class WebServer
 {
     private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(5);
+
+    /// <summary>After a failover, calls must go on within seconds.</summary>
+    private static readonly TimeSpan SharedProbeInterval = TimeSpan.FromMilliseconds(500);
 
     /// <summary>The whole server, not started yet.</summary>
     /// <param name="further">Registers further services, or replaces some.</param>
@@ -77,7 +81,7 @@ internal static class WebServer
             store.Database.Failed,
             services.GetRequiredService<Readiness>(),
             services.GetRequiredService<ILogger<StorageLoop>>(),
-            ProbeInterval
+            store.Database.Options.IsShared ? SharedProbeInterval : ProbeInterval
         );
     }
 
@@ -86,8 +90,10 @@ internal static class WebServer
         IServiceProvider services = app.Services;
         ServerMetrics.Measure(services);
         app.MeasureLog();
+        Meter meter = services.GetRequiredService<IMeterFactory>().Create(services.GetRequiredService<ServiceProfile>().MeterName);
+        ReplicaMetrics.Measure(meter, services.GetRequiredService<Presence>(), services.GetRequiredService<ServerStore>().Database);
         DataMetrics.Measure(
-            services.GetRequiredService<IMeterFactory>().Create(services.GetRequiredService<ServiceProfile>().MeterName),
+            meter,
             runtime.Settings.ProgramName,
             runtime.Settings.DatabaseFile,
             DateTimeOffset.FromUnixTimeMilliseconds(runtime.CreatedMs),

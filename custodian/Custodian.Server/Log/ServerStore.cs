@@ -1,4 +1,5 @@
 using Custodian.Server.Data;
+using Custodian.Server.Replicas;
 using Custodian.Server.Restore;
 
 namespace Custodian.Server.Log;
@@ -11,6 +12,8 @@ internal abstract class ServerStore : IAsyncDisposable
     internal abstract LogTable Log { get; }
 
     internal abstract RestoreSequence Restore { get; }
+
+    internal Membership Membership { get; } = new();
 
     public abstract ValueTask DisposeAsync();
 }

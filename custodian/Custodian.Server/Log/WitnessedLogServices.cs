@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using Custodian.Server.Calls;
+using Custodian.Server.Replicas;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Custodian.Server.Log;
@@ -7,9 +8,17 @@ namespace Custodian.Server.Log;
 /// <summary>Adds a witnessed log to a server.</summary>
 internal static class WitnessedLogServices
 {
-    /// <summary>Registers the log. The server must register ServerStore and ILogSigner, and WitnessSettings if it has any.</summary>
+    /// <summary>
+    /// Registers the log, and the heartbeat that chooses who signs it. The server must register ServerStore and ILogSigner, and
+    /// WitnessSettings if it has any.
+    /// </summary>
     internal static void AddWitnessedLog(this IServiceCollection services)
     {
+        services.AddPresence(provider =>
+        {
+            ServerStore store = provider.GetRequiredService<ServerStore>();
+            return (store.Database.Options, store.Membership);
+        });
         services.TryAddSingleton(WitnessSettings.None);
         services.AddSingleton(provider =>
         {

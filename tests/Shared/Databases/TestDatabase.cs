@@ -31,6 +31,7 @@ internal static class TestDatabase
             Schema = "t" + Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(path)), 0, 10),
             IdleWrite = Patience.Limit,
             CommitWait = Patience.Limit,
+            Lease = Patience.Limit,
         };
 
     /// <summary>The same as settings of a program, as <c>name=value</c>.</summary>
@@ -42,6 +43,7 @@ internal static class TestDatabase
             $"database:postgres:schema={Postgres(path).Schema}",
             $"database:postgres:idle_write_ms={(int)Patience.Limit.TotalMilliseconds}",
             $"database:postgres:commit_wait_ms={(int)Patience.Limit.TotalMilliseconds}",
+            $"database:postgres:lease_ms={(int)Patience.Limit.TotalMilliseconds}",
         ];
 
     /// <summary>The options on PostgreSQL, in the schema of their file's folder.</summary>

@@ -53,8 +53,7 @@ internal sealed partial class PostgresSql
     {
         // Nobody waits for this transaction.
         using PostgresSql sql = Connect(settings with { IdleWrite = TimeSpan.Zero }, lockWait);
-        sql._isInTransaction = true;
-        sql.Run("BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE");
+        sql.BeginUnlockedWrite();
         if (!sql.Finds("SELECT 1 FROM pg_namespace WHERE nspname::text = ?1", settings.Schema))
         {
             sql.Execute($"CREATE SCHEMA \"{settings.Schema}\"");

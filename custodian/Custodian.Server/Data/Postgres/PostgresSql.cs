@@ -97,8 +97,7 @@ internal sealed partial class PostgresSql : Sql
     /// </remarks>
     internal override void BeginWrite()
     {
-        _isInTransaction = true;
-        Run("BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE");
+        BeginUnlockedWrite();
         Write("UPDATE log_head SET writes = writes + 1 WHERE id = 1");
         try
         {
@@ -169,6 +168,12 @@ internal sealed partial class PostgresSql : Sql
     internal override void Probe() => InTransaction(() => { });
 
     public override void Dispose() => _line.Dispose();
+
+    protected override void BeginUnlockedWrite()
+    {
+        _isInTransaction = true;
+        Run("BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE");
+    }
 
     private static Statement FirstOf(string text, ReadOnlySpan<object> values) => new($"{text} LIMIT 1", values);
 
