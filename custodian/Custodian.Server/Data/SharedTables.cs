@@ -8,6 +8,7 @@ internal static class SharedTables
         CREATE TABLE subject_claims (
           issuer TEXT PRIMARY KEY,
           claim TEXT NOT NULL
+        );
         CREATE TABLE leases (
           name TEXT PRIMARY KEY,
           holder TEXT NOT NULL,
