@@ -52,8 +52,8 @@ internal abstract class Sql : IDisposable
     /// <summary>Whether a transaction is open. After some failures the database has rolled it back already.</summary>
     internal abstract bool IsInTransaction { get; }
 
-    /// <summary>How many rows the last statement changed, and the key of the last row inserted.</summary>
-    protected abstract (long Count, long Key) Changes { get; }
+    /// <summary>How many rows the last statement changed.</summary>
+    protected abstract long Changes { get; }
 
     /// <summary>Runs one statement and returns its rows. A driver may fetch them all at once, so many rows need a LIMIT.</summary>
     internal abstract Rows Query(string text, params ReadOnlySpan<object> values);
@@ -167,16 +167,18 @@ internal abstract class Sql : IDisposable
     internal bool TryWrite(string text, params ReadOnlySpan<object> values)
     {
         Run(text, values);
-        return Changes.Count > 0;
+        return Changes > 0;
     }
 
     /// <summary>Runs a statement that must change exactly one row.</summary>
-    /// <returns>The key of the last row inserted.</returns>
     /// <exception cref="StorageException">It changed no row or several. Then somebody has changed the tables.</exception>
-    internal virtual long Write(string text, params ReadOnlySpan<object> values)
+    internal virtual void Write(string text, params ReadOnlySpan<object> values)
     {
         Run(text, values);
-        return Changes is (1, var key) ? key : throw new StorageException(StorageFault.Tampered, NotOneRow);
+        if (Changes != 1)
+        {
+            throw new StorageException(StorageFault.Tampered, NotOneRow);
+        }
     }
 
     /// <summary>Reads in one transaction, so that all data shows the same moment.</summary>

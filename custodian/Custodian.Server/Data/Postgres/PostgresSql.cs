@@ -43,12 +43,12 @@ internal sealed partial class PostgresSql : Sql
 
     internal override long RoundTrips => _line.RoundTrips;
 
-    protected override (long Count, long Key) Changes
+    protected override long Changes
     {
         get
         {
             Send();
-            return (_changed, 0);
+            return _changed;
         }
     }
 
@@ -70,11 +70,7 @@ internal sealed partial class PostgresSql : Sql
 
     internal override void Run(string text, params ReadOnlySpan<object> values) => Queue(new Statement(text, values));
 
-    internal override long Write(string text, params ReadOnlySpan<object> values)
-    {
-        Queue(new Statement(text, values) { ChangesOne = true });
-        return 0;
-    }
+    internal override void Write(string text, params ReadOnlySpan<object> values) => Queue(new Statement(text, values) { ChangesOne = true });
 
     internal override string Contains(string whole, string part) => $"position({part} IN {whole}) > 0";
 

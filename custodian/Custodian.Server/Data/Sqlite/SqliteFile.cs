@@ -37,7 +37,7 @@ internal sealed partial class SqliteFile : Sql
 
     internal sqlite3 Handle => _connection.Handle!;
 
-    protected override (long Count, long Key) Changes => (raw.sqlite3_changes(Handle), raw.sqlite3_last_insert_rowid(Handle));
+    protected override long Changes => raw.sqlite3_changes(Handle);
 
     internal override Rows Query(string text, params ReadOnlySpan<object> values)
     {
