@@ -1,22 +1,21 @@
 namespace Custodian.Vault.Service.Store;
 
 /// <summary>What an account has of the things that a Change names. The items of the Change are looked up together.</summary>
+/// <remarks>It keeps no objects of versions, because an account can have hundreds of megabytes of them.</remarks>
 internal sealed class NamedContents
 {
-    /// <summary>
-    /// Room for the manifests of the largest account that the SDK makes, in bytes. Other objects are read again if they are needed: an
-    /// account can have hundreds of megabytes of them.
-    /// </summary>
-    private const long ManifestBytes = 16 << 20;
-
     private readonly Sql _sql;
     private readonly long _account;
     private readonly Dictionary<(AttributeId, uint), HeldVersion?> _versions = [];
-    private long _room = ManifestBytes;
+    private readonly ReceivedChangeObjects _brought;
 
-    internal NamedContents(Sql sql, AccountHead head, VaultChange change)
+    /// <summary>The items whose manifests <see cref="ChangeRule"/> reads from the database, in its order.</summary>
+    private readonly List<PutItem> _unchanged = [];
+    private int _announced;
+
+    internal NamedContents(Sql sql, AccountHead head, VaultChange change, ReceivedChangeObjects brought)
     {
-        (_sql, _account) = (sql, head.Id);
+        (_sql, _account, _brought) = (sql, head.Id, brought);
         LoadKeyring(isFormer: false);
         LoadKeyring(isFormer: true);
         LoadVersions(change);
@@ -54,7 +53,7 @@ internal sealed class NamedContents
     {
         if (KeyringTable.Newest(_sql, _account, isFormer) is { } keyring)
         {
-            Objects[ObjectHash.Of(keyring)] = () => keyring;
+            Objects[ObjectHash.Of(keyring)] = () => KeyringTable.Newest(_sql, _account, isFormer);
         }
     }
 
@@ -78,12 +77,28 @@ internal sealed class NamedContents
 
     private void Note(PutItem item, StoredVersion found)
     {
-        _room -= found.Manifest.Length;
-        byte[]? manifest = _room >= 0 ? found.Manifest : null;
-        Objects[ObjectHash.Of(found.Manifest)] = () => manifest ?? Read(item.Attribute, item.Version)?.Manifest;
-        Objects[ObjectHash.Of(found.Card)] = () => Read(item.Attribute, item.Version)?.Card;
-        Objects[ObjectHash.Of(found.Key)] = () => Read(item.Attribute, item.Version)?.Key;
+        (ObjectHash manifest, int place) = (ObjectHash.Of(found.Manifest), _unchanged.Count);
+        if (manifest == item.Manifest && _brought.Find(manifest) is null)
+        {
+            _unchanged.Add(item);
+        }
+
+        Objects[manifest] = () => ReadManifest(item, place);
+        Objects.TryAdd(ObjectHash.Of(found.Card), () => Read(item.Attribute, item.Version)?.Card);
+        Objects.TryAdd(ObjectHash.Of(found.Key), () => Read(item.Attribute, item.Version)?.Key);
         Contents.Add(found.Content);
+    }
+
+    /// <summary>Reads a manifest again, and announces the page of those behind it.</summary>
+    private byte[]? ReadManifest(PutItem item, int place)
+    {
+        if (place >= _announced)
+        {
+            _announced = Math.Min(place + Paging.Size, _unchanged.Count);
+            _unchanged[place.._announced].ForEach(next => VersionTable.Expect(_sql, _account, next.Attribute, next.Version));
+        }
+
+        return Read(item.Attribute, item.Version)?.Manifest;
     }
 
     private void LoadAdded(byte[] row, List<PutItem> added)

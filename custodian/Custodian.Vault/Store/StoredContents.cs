@@ -18,7 +18,7 @@ internal sealed class StoredContents(Sql sql, AccountHead head, PublicJwk? signi
     public PublicJwk? Signing => signing;
 
     /// <summary>Loaded at the first need, so a Change with a wrong signature loads nothing.</summary>
-    private NamedContents Named => _named ??= new NamedContents(sql, head, change);
+    private NamedContents Named => _named ??= new NamedContents(sql, head, change, brought);
 
     public bool HasObject(ObjectHash hash) => brought.Find(hash) is not null || FindStored(hash) is not null;
 

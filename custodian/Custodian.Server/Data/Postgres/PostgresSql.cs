@@ -70,7 +70,8 @@ internal sealed partial class PostgresSql : Sql
 
     internal override void Run(string text, params ReadOnlySpan<object> values) => Queue(new Statement(text, values));
 
-    internal override void Write(string text, params ReadOnlySpan<object> values) => Queue(new Statement(text, values) { ChangesOne = true });
+    internal override void Write(string text, params ReadOnlySpan<object> values) =>
+        Queue(new Statement(text, values) { ChangesOne = true });
 
     internal override string Contains(string whole, string part) => $"position({part} IN {whole}) > 0";
 
