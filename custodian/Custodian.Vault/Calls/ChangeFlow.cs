@@ -218,7 +218,7 @@ internal sealed class ChangeFlow(
                     throw RefusedException.Invalid("objects", $"at most {MaxUploadedBytes} bytes in uploads");
                 }
 
-                objects[hash] = await File.ReadAllBytesAsync(store.Contents.PathOf(upload.File), waiting);
+                objects[hash] = await ReadAsync(upload, waiting);
                 uploads.Add(upload);
             }
         }
@@ -249,6 +249,15 @@ internal sealed class ChangeFlow(
 
         List<(ObjectHash, StoredUpload?)> Find(Sql sql, ObjectHash[] page) =>
             [.. page.Announced(hash => UploadTable.Expect(sql, row, hash)).Select(hash => (hash, UploadTable.Find(sql, row, hash)))];
+    }
+
+    private async Task<byte[]> ReadAsync(StoredUpload upload, CancellationToken waiting)
+    {
+        await using Stream content =
+            await store.Whole.OpenAsync(upload.File, 0, waiting) ?? throw new FileNotFoundException($"content {upload.File} is missing");
+        byte[] bytes = new byte[upload.Size];
+        await content.ReadExactlyAsync(bytes, waiting);
+        return bytes;
     }
 
     private long NowMs() => time.GetUtcNow().ToUnixTimeMilliseconds();

@@ -1,7 +1,7 @@
+using System.Buffers;
 using Custodian.Server.Limits;
 using Custodian.Vault.Protocol.Wire;
 using Google.Protobuf;
-using Microsoft.Win32.SafeHandles;
 
 namespace Custodian.Vault.Service.Calls;
 
@@ -58,14 +58,33 @@ internal sealed class ReadFlow(
             throw RefusedException.Invalid("offset", "within the content");
         }
 
-        using SafeFileHandle file = Open(version.Stored.File);
+        // The content may have been deleted after its row was read.
+        await using Stream content =
+            await store.Whole.OpenAsync(version.Stored.File, (long)wire.Offset, end)
+            ?? throw new RefusedException(RefusalReason.RecordNotFound);
         await answer.SendAsync(new ReadPart(StartOf(version)), end);
-        for (long offset = (long)wire.Offset; offset < version.Stored.Size; offset += MessageBytes)
+        for (long left = version.Stored.Size - (long)wire.Offset; left > 0; left -= MessageBytes)
         {
-            await answer.SendAsync(new ReadPart(file, offset, (int)Math.Min(MessageBytes, version.Stored.Size - offset)), end);
+            await SendAsync(content, (int)Math.Min(MessageBytes, left), answer, end);
         }
 
         return Sent.All;
+    }
+
+    /// <summary>Sends the next bytes. Those of a bucket must arrive first, because the writing of a message cannot wait.</summary>
+    private static async Task SendAsync(Stream content, int length, WatchedAnswer<ReadPart> answer, CancellationToken end)
+    {
+        if (content is FileStream)
+        {
+            await answer.SendAsync(new ReadPart(content, length), end);
+            return;
+        }
+
+        // After a failure the array is not given back: a cancelled write may still read it.
+        byte[] buffer = ArrayPool<byte>.Shared.Rent(length);
+        int read = await content.ReadAtLeastAsync(buffer.AsMemory(0, length), length, throwOnEndOfStream: false, end);
+        await answer.SendAsync(read == length ? new ReadPart(new MemoryStream(buffer), length) : throw ReadPart.TooShort(), end);
+        ArrayPool<byte>.Shared.Return(buffer);
     }
 
     private async Task<ReadableVersion> FindOwnAsync(byte[] row, AttributeId attribute, uint version, CancellationToken waiting)
@@ -100,19 +119,6 @@ internal sealed class ReadFlow(
     {
         var read = GrantedRead.Verify(signed, reader.Signing ?? throw new RefusedException(RefusalReason.NotGranted));
         return read.Vault == profile.Vault ? read : throw RefusedException.Invalid("read.vault", "this server's vault_id");
-    }
-
-    /// <summary>Opens the content's file. It may have been deleted after its row was read.</summary>
-    private SafeFileHandle Open(string file)
-    {
-        try
-        {
-            return File.OpenHandle(store.Contents.PathOf(file), options: FileOptions.SequentialScan);
-        }
-        catch (FileNotFoundException)
-        {
-            throw new RefusedException(RefusalReason.RecordNotFound);
-        }
     }
 
     private static ReadStart StartOf(ReadableVersion version) =>

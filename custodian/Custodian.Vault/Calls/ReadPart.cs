@@ -1,7 +1,6 @@
 using Custodian.Vault.Protocol.Wire;
 using Google.Protobuf;
 using Grpc.Core;
-using Microsoft.Win32.SafeHandles;
 
 namespace Custodian.Vault.Service.Calls;
 
@@ -14,15 +13,17 @@ internal sealed class ReadPart
     private const int BlockBytes = 64 * 1024;
 
     private readonly ReadResponse? _start;
-    private readonly SafeFileHandle? _file;
-    private readonly long _offset;
+    private readonly Stream? _content;
     private readonly int _length;
 
     /// <summary>The first message.</summary>
     internal ReadPart(ReadStart start) => _start = new ReadResponse { Start = start };
 
-    /// <summary>A part of a file. The file must contain all of it.</summary>
-    internal ReadPart(SafeFileHandle file, long offset, int length) => (_file, _offset, _length) = (file, offset, length);
+    /// <summary>The next bytes of a file, or of a stream in memory. It must contain all of them.</summary>
+    internal ReadPart(Stream content, int length) => (_content, _length) = (content, length);
+
+    internal static IOException TooShort() =>
+        new("a content's file is shorter than the database says; run 'custodian-vault verify' to find it");
 
     /// <summary>Writes the message.</summary>
     internal static void Write(ReadPart part, SerializationContext context)
@@ -53,10 +54,10 @@ internal sealed class ReadPart
         for (int written = 0; written < _length; )
         {
             int wanted = Math.Min(BlockBytes, _length - written);
-            int read = RandomAccess.Read(_file!, output.GetSpan(wanted)[..wanted], _offset + written);
+            int read = _content!.Read(output.GetSpan(wanted)[..wanted]);
             if (read == 0)
             {
-                throw new IOException("a content's file is shorter than the database says; run 'custodian-vault verify' to find it");
+                throw TooShort();
             }
 
             output.Advance(read);

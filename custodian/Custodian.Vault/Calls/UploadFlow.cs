@@ -9,9 +9,11 @@ namespace Custodian.Vault.Service.Calls;
 /// that have arrived, and the next call continues after them.
 /// </summary>
 /// <remarks>
-/// The vault writes the row first, then the file. When all bytes have arrived and their hash is right, it syncs the file, renames it and
-/// syncs the folder. Only then does it mark the row as whole. After a crash between any two of these steps, the same call continues the
-/// upload.
+/// <para>The vault writes the row first, then a local file. When all bytes have arrived and their hash is right, it stores the file among
+/// the whole contents. Only then does it mark the row as whole. After a crash between any two of these steps, the same call continues the
+/// upload.</para>
+/// <para>Each replica has its own local file, and answers with the length of that. If two of them finish, both store the same bytes under
+/// the same name. So an upload never deletes an object: a version may have it by now, through the other replica.</para>
 /// </remarks>
 internal sealed partial class UploadFlow(
     VaultProfile profile,
@@ -85,21 +87,22 @@ internal sealed partial class UploadFlow(
 
         await accounts.RunAsync(row, waiting);
         StoredUpload? upload = await store.Database.ReadAsync(sql => UploadTable.Find(sql, row, hash), waiting);
-        if (upload is not { IsWhole: true })
+
+        // An account can have 80,000 uploads, and everybody shares the writer. So the writer does not look through them.
+        List<StoredUpload> surplus =
+            upload is { IsWhole: true } ? [] : await reads.ReadAsync(caller, sql => FindSurplus(sql, row, hash), waiting);
+
+        // A whole upload, too, is answered by a write: a read may show a commit that a failover would lose.
+        upload = await store.Database.WriteAsync(sql => Begin(sql, row, hash, (long)size, surplus), WriteTurn.IfRoom, waiting);
+        if (surplus.Count > 0)
         {
-            // An account can have 80,000 uploads, and everybody shares the writer. So the writer does not look through them.
-            List<StoredUpload> surplus = await reads.ReadAsync(caller, sql => FindSurplus(sql, row, hash), waiting);
-            upload = await store.Database.WriteAsync(sql => Begin(sql, row, hash, (long)size, surplus), waiting);
-            if (surplus.Count > 0)
-            {
-                removal.Start();
-            }
+            removal.Start();
         }
 
         return upload.Size == (long)size ? upload : throw RefusedException.Invalid("start.size", "the size that this upload began with");
     }
 
-    private StoredUpload Begin(Sql sql, byte[] row, ObjectHash hash, long size, List<StoredUpload> surplus)
+    private Written<StoredUpload> Begin(Sql sql, byte[] row, ObjectHash hash, long size, List<StoredUpload> surplus)
     {
         foreach (StoredUpload upload in surplus.Where(upload => !active.Contains(upload.File)))
         {
@@ -108,11 +111,11 @@ internal sealed partial class UploadFlow(
 
         if (UploadTable.Find(sql, row, hash) is { } begun)
         {
-            return begun;
+            return new(begun, surplus.Count > 0 ? WriteEffect.Changed : WriteEffect.None);
         }
 
         RequireRoom(size);
-        return UploadTable.Insert(sql, row, hash, size, time.GetUtcNow().ToUnixTimeMilliseconds());
+        return new(UploadTable.Insert(sql, row, hash, size, time.GetUtcNow().ToUnixTimeMilliseconds()));
     }
 
     /// <summary>
@@ -173,18 +176,21 @@ internal sealed partial class UploadFlow(
         CancellationToken end
     )
     {
-        // After a crash between the renaming and the update of the row, the content is complete already.
-        if (!store.Contents.IsContent(upload.File))
+        // The content is there already if a call has stored it, and has not marked the row.
+        string path = store.Contents.PathOfUpload(upload.File);
+        if (!await store.Whole.HoldsAsync(upload.File, upload.Size, end))
         {
-            await using var file = new ArrivingContent(store.Contents.OpenUpload(upload.File));
-            long received = await AppendAsync(request, file, upload, hash, offset, end);
+            long received = await AppendAsync(request, upload, hash, offset, end);
             if (received < upload.Size)
             {
                 return received;
             }
+
+            // A long PUT can outlast the caller's patience. If its next call ended the PUT, the upload would never finish.
+            await store.Whole.StoreAsync(upload.File, path, hash, CancellationToken.None);
         }
 
-        store.Contents.Keep(upload.File);
+        File.Delete(path);
         if (!await store.Database.WriteAsync(sql => UploadTable.Complete(sql, upload), CancellationToken.None))
         {
             // Before this call had its turn, the upload was deleted, or another call finished it and a Change used it.
@@ -199,13 +205,13 @@ internal sealed partial class UploadFlow(
     /// <returns>How many bytes the file has now.</returns>
     private async Task<long> AppendAsync(
         RequestStream<UploadPart> request,
-        ArrivingContent file,
         StoredUpload upload,
         ObjectHash hash,
         long offset,
         CancellationToken end
     )
     {
+        await using var file = new ArrivingContent(store.Contents.OpenUpload(upload.File));
         bool goesOn = file.Length == offset;
         while (goesOn && await request.ReadAsync(end) is { } part)
         {

@@ -25,6 +25,7 @@ internal static class VaultServices
         );
         services.AddHealthService();
         services.AddSingleton(profile);
+        services.AddSingleton<BucketMetrics>();
         services.AddSingleton<VaultFailures>();
         services.AddSingleton<FailureReading>(provider => provider.GetRequiredService<VaultFailures>().Read);
         services.AddSingleton<ActiveUploads>();

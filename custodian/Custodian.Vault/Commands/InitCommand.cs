@@ -39,6 +39,8 @@ internal static class InitCommand
             );
         }
 
+        using BucketContents? bucket = configuration.OpenBucket();
+        await (bucket?.ExamineAsync(cancellation) ?? Task.CompletedTask);
         new ContentFolder(data).Make();
         LogKey.Make(configuration.LogKeyFile);
         using var key = configuration.LoadLogKey();

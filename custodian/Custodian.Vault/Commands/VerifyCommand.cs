@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Custodian.Server.Host;
+using Custodian.Vault.Service.Contents;
 using Custodian.Vault.Service.Verify;
 
 namespace Custodian.Vault.Service.Commands;
@@ -27,7 +28,8 @@ internal static class VerifyCommand
                 DatabaseOptions database = parsed.GetValue(folder) is { } other
                     ? VaultDatabase.Options(Path.GetFullPath(other))
                     : configuration.Database;
-                VerifiedVault report = await new VaultVerifier(database, configuration.VaultId).RunAsync(cancellation);
+                using BucketContents? bucket = database.IsShared ? configuration.OpenBucket() : null;
+                VerifiedVault report = await new VaultVerifier(database, configuration.VaultId) { Contents = bucket }.RunAsync(cancellation);
                 Terminal.Print(parsed.GetValue(options.Json), report, text => Write(report, text));
                 return report.IsSound ? ExitCode.Done : ExitCode.Findings;
             }

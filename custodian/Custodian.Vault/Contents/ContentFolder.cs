@@ -5,9 +5,10 @@ namespace Custodian.Vault.Service.Contents;
 
 /// <summary>
 /// The files beside the database. The folder <c>uploads</c> holds unfinished contents, <c>content</c> holds whole ones, and <c>aside</c>
-/// holds files that no row names. File names are random, and a file keeps its name when it moves to another folder.
+/// holds files that no row names. File names are random, and a file keeps its name when it moves to another folder. A vault on S3 uses
+/// only <c>uploads</c>.
 /// </summary>
-internal sealed class ContentFolder(string data)
+internal sealed class ContentFolder(string data) : IWholeContents
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
@@ -16,6 +17,8 @@ internal sealed class ContentFolder(string data)
     internal string Uploads { get; } = Path.Combine(data, "uploads");
 
     internal string Aside { get; } = Path.Combine(data, "aside");
+
+    public string Place => Content;
 
     /// <summary>Free space of the disk, in bytes.</summary>
     internal long FreeBytes => new DriveInfo(data).AvailableFreeSpace;
@@ -49,10 +52,12 @@ internal sealed class ContentFolder(string data)
 
     internal string PathOf(string file) => Path.Combine(Content, file);
 
+    internal string PathOfUpload(string file) => Path.Combine(Uploads, file);
+
     /// <summary>How much of an upload has arrived.</summary>
     internal long LengthOfUpload(string file)
     {
-        var info = new FileInfo(Path.Combine(Uploads, file));
+        var info = new FileInfo(PathOfUpload(file));
         return info.Exists ? info.Length : 0;
     }
 
@@ -60,7 +65,7 @@ internal sealed class ContentFolder(string data)
     /// <exception cref="IOException">The disk is full or fails.</exception>
     internal FileStream OpenUpload(string file) =>
         new(
-            Path.Combine(Uploads, file),
+            PathOfUpload(file),
             new FileStreamOptions
             {
                 Mode = FileMode.OpenOrCreate,
@@ -71,30 +76,51 @@ internal sealed class ContentFolder(string data)
         );
 
     /// <summary>
-    /// Moves a complete upload to the contents. After a crash before the move, the file is still an upload, and the next call for it
-    /// continues. After a crash later than that, the file is a content, which <see cref="IsContent"/> finds.
+    /// Moves the file. After a crash before the move, it is still an upload, and the next call for it continues. After a crash later than
+    /// that, it is a content, which <see cref="HoldsAsync"/> finds.
     /// </summary>
-    /// <exception cref="IOException">The disk is full or fails.</exception>
-    internal void Keep(string file)
+    public Task StoreAsync(string name, string path, ObjectHash hash, CancellationToken cancellation)
     {
-        string upload = Path.Combine(Uploads, file);
-        if (File.Exists(upload))
+        DurableFile.Sync(path);
+        File.Move(path, PathOf(name), overwrite: true);
+        DurableFile.SyncFolderOf(PathOf(name));
+        return Task.CompletedTask;
+    }
+
+    public Task<bool> HoldsAsync(string name, long size, CancellationToken cancellation)
+    {
+        bool holds = new FileInfo(PathOf(name)) is { Exists: true } file && file.Length == size;
+        if (holds)
         {
-            DurableFile.Sync(upload);
-            File.Move(upload, PathOf(file), overwrite: false);
+            // The process that moved the file may have ended before it synced the folder.
+            DurableFile.SyncFolderOf(PathOf(name));
         }
 
-        DurableFile.SyncFolderOf(PathOf(file));
+        return Task.FromResult(holds);
     }
 
-    internal bool IsContent(string file) => File.Exists(PathOf(file));
-
-    /// <summary>Deletes a file, wherever it is. Only for <see cref="FileRemoval"/>: the database decides which files may go.</summary>
-    internal void Delete(string file)
+    public Task<Stream?> OpenAsync(string name, long offset, CancellationToken cancellation)
     {
-        File.Delete(Path.Combine(Uploads, file));
-        File.Delete(PathOf(file));
+        try
+        {
+            var options = new FileStreamOptions { BufferSize = 0, Options = FileOptions.SequentialScan };
+            return Task.FromResult<Stream?>(new FileStream(PathOf(name), options) { Position = offset });
+        }
+        catch (Exception missing) when (missing is FileNotFoundException or DirectoryNotFoundException)
+        {
+            return Task.FromResult<Stream?>(null);
+        }
     }
+
+    public Task DeleteAsync(string name, CancellationToken cancellation)
+    {
+        File.Delete(PathOfUpload(name));
+        File.Delete(PathOf(name));
+        return Task.CompletedTask;
+    }
+
+    public IAsyncEnumerable<string> ListAsync(CancellationToken cancellation) =>
+        Directory.EnumerateFiles(Content).Select(path => Path.GetFileName(path)).Where(IsName).ToAsyncEnumerable();
 
     /// <summary>
     /// Moves a file that no row names to the folder <c>aside</c>. It is not deleted at once, because somebody may have restored an older

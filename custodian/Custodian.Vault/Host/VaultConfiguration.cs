@@ -6,6 +6,7 @@ using Custodian.Server.Metrics;
 using Custodian.Server.Settings;
 using Custodian.Server.Tls;
 using Custodian.Server.Tokens;
+using Custodian.Vault.Service.Contents;
 using Custodian.Vault.Service.Log;
 
 namespace Custodian.Vault.Service.Host;
@@ -20,6 +21,9 @@ internal sealed record VaultConfiguration : ServerSettings
     internal required Quotas Quotas { get; init; }
 
     internal required string LogKeyFile { get; init; }
+
+    /// <summary>The bucket with the contents; null if they are in the data folder.</summary>
+    internal S3Settings? S3 { get; init; }
 
     internal override string Name => VaultId.Value;
 
@@ -50,6 +54,7 @@ internal sealed record VaultConfiguration : ServerSettings
         VaultId vault = ReadVaultId(settings);
         IPEndPoint listen = ListenAddress.ReadOwn(settings, usualPort: 8444);
         string data = settings.RequiredPath("data", "the folder for the database and the contents");
+        var quotas = Quotas.Read(settings);
         var configuration = new VaultConfiguration
         {
             VaultId = vault,
@@ -60,19 +65,32 @@ internal sealed record VaultConfiguration : ServerSettings
             Issuers = IssuerSettings.ReadAll(settings, Scope),
             Limits = LimitSettings.Read(settings),
             Deadlines = DeadlineSettings.Read(settings),
-            Quotas = Quotas.Read(settings),
+            Quotas = quotas,
+            S3 = S3Settings.Read(settings, quotas),
             Metrics = MetricsSettings.Read(settings, listen),
             Origins = WebOrigins.Read(settings),
             Witnesses = WitnessSettings.Read(settings, witness: null, vault.Value),
             DatabaseQueue = ReadDatabaseQueue(settings),
             Postgres = PostgresSettings.Read(settings, usualSchema: "custodian_vault"),
         };
+        if ((configuration.S3 is null) != (configuration.Postgres is null))
+        {
+            settings.Mistake(
+                configuration.S3 is null ? S3Settings.Section : PostgresSettings.Section,
+                $"is missing; a vault has both {PostgresSettings.Section} and {S3Settings.Section}, or neither"
+            );
+        }
+
         settings.RefuseUnknown();
         return settings.Mistakes.Count == 0 ? configuration : null;
     }
 
     /// <exception cref="OperatorException">The key's file cannot be read.</exception>
     internal LogKey LoadLogKey() => LogKey.Load(LogKeyFile, VaultId);
+
+    /// <summary>Opens the bucket, and sends nothing yet. Returns null if the contents are in the data folder.</summary>
+    /// <exception cref="OperatorException">A file that the settings name cannot be used.</exception>
+    internal BucketContents? OpenBucket() => S3 is null ? null : new BucketContents(S3);
 
     private static VaultId ReadVaultId(SettingsReader settings)
     {

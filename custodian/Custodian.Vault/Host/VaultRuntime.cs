@@ -4,6 +4,7 @@ using Custodian.Server.Health;
 using Custodian.Server.Host;
 using Custodian.Server.Log;
 using Custodian.Vault.Service.Calls;
+using Custodian.Vault.Service.Contents;
 using Custodian.Vault.Service.Log;
 
 namespace Custodian.Vault.Service.Host;
@@ -38,7 +39,8 @@ internal sealed partial class VaultRuntime(VaultConfiguration configuration, Vau
         );
         LogKey key = opened.Add(configuration.LoadLogKey());
         DatabaseOptions options = configuration.Database;
-        var store = new VaultStore(options, new StoreMetrics(Meter), options.Clock, logger);
+        BucketContents? bucket = configuration.OpenBucket() is { } configured ? opened.Add(configured) : null;
+        var store = new VaultStore(options, new StoreMetrics(Meter), options.Clock, logger, bucket);
         opened.Defer(store.DisposeAsync);
         if (store.Vault != configuration.VaultId)
         {
@@ -51,6 +53,11 @@ internal sealed partial class VaultRuntime(VaultConfiguration configuration, Vau
         if (options.IsShared)
         {
             await key.ClaimAsync(store.Database, cancellation);
+        }
+
+        if (bucket is not null)
+        {
+            await ExamineAsync(bucket, store, logger, cancellation);
         }
 
         KeepSubjectClaims(options, configuration, logger);
@@ -85,6 +92,20 @@ internal sealed partial class VaultRuntime(VaultConfiguration configuration, Vau
         );
     }
 
+    /// <summary>A store that is away must not keep the vault from starting: people can still withdraw their grants.</summary>
+    private static async Task ExamineAsync(BucketContents bucket, VaultStore store, ILogger logger, CancellationToken cancellation)
+    {
+        try
+        {
+            await bucket.ExamineAsync(cancellation);
+            await BucketClaim.RequireAsync(bucket, store, cancellation);
+        }
+        catch (BucketException failure) when (failure.IsAway)
+        {
+            LogBucketAway(logger, failure.Message);
+        }
+    }
+
     /// <summary>A full disk must not keep the vault from starting: people can still read.</summary>
     private static void KeepSubjectClaims(DatabaseOptions database, VaultConfiguration configuration, ILogger logger)
     {
@@ -97,6 +118,9 @@ internal sealed partial class VaultRuntime(VaultConfiguration configuration, Vau
             LogClaimsNotKept(logger, FileFailure.Describe(failure));
         }
     }
+
+    [LoggerMessage(30, LogLevel.Error, "the vault starts, but cannot store or read contents yet: {Why}")]
+    private static partial void LogBucketAway(ILogger logger, string why);
 
     [LoggerMessage(14, LogLevel.Warning, "the vault may not notice a changed subject_claim: {Why}; it tries again at its next start")]
     private static partial void LogClaimsNotKept(ILogger logger, string why);

@@ -1,4 +1,5 @@
 using Custodian.Server.Files;
+using Custodian.Vault.Service.Contents;
 
 namespace Custodian.Vault.Service.Store;
 
@@ -6,6 +7,7 @@ namespace Custodian.Vault.Service.Store;
 /// Deletes the files that the table <c>removals</c> lists. After a crash at any step, the next run deletes the remaining files. While a
 /// backup copies the contents, no file is deleted. Thread-safe.
 /// </summary>
+/// <remarks>It deletes nothing in a bucket. There, the leader waits until no backup of the database names the object.</remarks>
 internal sealed class FileRemoval(VaultStore store) : IDisposable
 {
     private const long AtOnce = 1000;
@@ -21,6 +23,11 @@ internal sealed class FileRemoval(VaultStore store) : IDisposable
     /// <summary>Deletes the files that are listed now.</summary>
     internal async Task RunAsync()
     {
+        if (store.Whole is not ContentFolder)
+        {
+            return;
+        }
+
         await _turn.WaitAsync();
         try
         {
@@ -52,7 +59,11 @@ internal sealed class FileRemoval(VaultStore store) : IDisposable
                 return;
             }
 
-            files.ForEach(file => store.Contents.Delete(file));
+            foreach (string file in files)
+            {
+                await store.Contents.DeleteAsync(file, CancellationToken.None);
+            }
+
             await store.Database.WriteAsync(sql => Forget(sql, files), CancellationToken.None);
         }
     }

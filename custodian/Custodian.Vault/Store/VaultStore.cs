@@ -10,10 +10,12 @@ internal sealed partial class VaultStore : ServerStore
     /// <summary>
     /// Opens the database for a server, and upgrades the schema of a file. If the database is a copy, it awaits the operator's acceptance.
     /// </summary>
+    /// <param name="bucket">Has the whole contents; null if they are in the data folder. The caller disposes it.</param>
     /// <exception cref="StorageException">There is no vault's database, or it has a newer schema.</exception>
-    internal VaultStore(DatabaseOptions options, StoreMetrics metrics, TimeProvider time, ILogger logger)
+    internal VaultStore(DatabaseOptions options, StoreMetrics metrics, TimeProvider time, ILogger logger, BucketContents? bucket = null)
     {
         Contents = new ContentFolder(Path.GetDirectoryName(options.Path)!);
+        Whole = (IWholeContents?)bucket ?? Contents;
         VaultRestore restore = null!;
         bool isAwaited = false;
 
@@ -62,7 +64,11 @@ internal sealed partial class VaultStore : ServerStore
 
     internal AccountRows Rows { get; }
 
+    /// <summary>The local folder. It has the unfinished uploads.</summary>
     internal ContentFolder Contents { get; }
+
+    /// <summary>The whole contents: in that folder, or in a bucket.</summary>
+    internal IWholeContents Whole { get; }
 
     internal ReaderSignals Signals { get; } = new();
 

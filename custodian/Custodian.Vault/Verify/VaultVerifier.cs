@@ -1,6 +1,5 @@
 using System.Text;
 using Custodian.Server.Data.Sqlite;
-using Custodian.Vault.Service.Backup;
 using Custodian.Vault.Service.Contents;
 
 namespace Custodian.Vault.Service.Verify;
@@ -18,6 +17,9 @@ internal sealed class VaultVerifier(DatabaseOptions database, VaultId vault)
 
     private readonly List<string> _findings = [];
 
+    /// <summary>Where the contents are; null for the data folder.</summary>
+    internal IWholeContents? Contents { get; init; }
+
     /// <exception cref="StorageException">The database cannot be read.</exception>
     internal async Task<VerifiedVault> RunAsync(CancellationToken cancellation)
     {
@@ -32,9 +34,12 @@ internal sealed class VaultVerifier(DatabaseOptions database, VaultId vault)
         (long accounts, long changes) = CheckChains(sql);
         GrantEventCheck.Run(sql, _findings);
         long entries = VaultLogCheck.Run(sql, _findings);
-        List<(string File, long Size, ObjectHash Hash)> contents = VaultBackup.ReadContents(sql);
-        await CheckContentsAsync(contents, cancellation);
-        return new VerifiedVault(accounts, changes, contents.Count, entries, [.. _findings.Take(MostFindings)]);
+
+        // Reading the contents can take days. The database would have to keep its old rows for so long.
+        sql.RollBackIfOpen();
+        IWholeContents whole = Contents ?? new ContentFolder(Path.GetDirectoryName(database.Path)!);
+        long contents = await ContentCheck.RunAsync(sql, whole, _findings, cancellation);
+        return new VerifiedVault(accounts, changes, contents, entries, [.. _findings.Take(MostFindings)]);
     }
 
     private void CheckFile(Sql sql)
@@ -100,23 +105,6 @@ internal sealed class VaultVerifier(DatabaseOptions database, VaultId vault)
         catch (VaultFormatException)
         {
             return false;
-        }
-    }
-
-    private async Task CheckContentsAsync(List<(string File, long Size, ObjectHash Hash)> contents, CancellationToken cancellation)
-    {
-        var folder = new ContentFolder(Path.GetDirectoryName(database.Path)!);
-        foreach ((string file, long size, ObjectHash hash) in contents)
-        {
-            var info = new FileInfo(folder.PathOf(file));
-            if (!info.Exists)
-            {
-                _findings.Add($"content {file} is missing");
-            }
-            else if (info.Length != size || await VaultBackup.HashAsync(info.FullName, cancellation) != hash)
-            {
-                _findings.Add($"content {file} is damaged");
-            }
         }
     }
 

@@ -29,8 +29,9 @@ public sealed class UploadRaceTests : ServedVaultTests
         {
             late = _anna.UploadAsync(_content, until: 0);
             await Eventually.HoldsAsync(() => turn.End.IsCancellationRequested);
-            await File.WriteAllBytesAsync(Path.Combine(Store.Contents.Uploads, upload.File), _content);
-            Store.Contents.Keep(upload.File);
+            string path = Store.Contents.PathOfUpload(upload.File);
+            await File.WriteAllBytesAsync(path, _content);
+            await Store.Whole.StoreAsync(upload.File, path, ObjectHash.Of(_content), CancellationToken.None);
             _folder.Edit("UPDATE uploads SET is_whole = 1");
             stored = await _anna.PutAsync(_content);
         }

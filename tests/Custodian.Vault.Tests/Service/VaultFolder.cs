@@ -8,6 +8,7 @@ using Custodian.Server.Settings;
 using Custodian.Vault.Service.Commands;
 using Custodian.Vault.Service.Host;
 using Custodian.Vault.Service.Store;
+using Custodian.Vault.Tests.Contents;
 using Microsoft.Data.Sqlite;
 
 namespace Custodian.Vault.Tests.Service;
@@ -38,7 +39,7 @@ internal sealed class VaultFolder : IDisposable
             }
         )!;
         Patient.ApplyToServer(configuration.AsObject());
-        foreach (string setting in IsShared ? TestDatabase.Settings(Data) : [])
+        foreach (string setting in IsShared ? TestDatabase.Settings(Data).Concat(TestBucket.Settings(Data)) : [])
         {
             string[] parts = setting.Split('=', 2);
             string[] names = parts[0].Split(':');
