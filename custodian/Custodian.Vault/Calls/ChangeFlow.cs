@@ -253,8 +253,8 @@ internal sealed class ChangeFlow(
 
     private async Task<byte[]> ReadAsync(StoredUpload upload, CancellationToken waiting)
     {
-        await using Stream content =
-            await store.Whole.OpenAsync(upload.File, 0, waiting) ?? throw new FileNotFoundException($"content {upload.File} is missing");
+        await using Stream content = await store.Whole.OpenAsync(upload.File, 0, waiting)
+            ?? throw new FileNotFoundException($"content {upload.File} is missing");
         byte[] bytes = new byte[upload.Size];
         await content.ReadExactlyAsync(bytes, waiting);
         return bytes;

@@ -59,8 +59,7 @@ internal sealed class ReadFlow(
         }
 
         // The content may have been deleted after its row was read.
-        await using Stream content =
-            await store.Whole.OpenAsync(version.Stored.File, (long)wire.Offset, end)
+        await using Stream content = await store.Whole.OpenAsync(version.Stored.File, (long)wire.Offset, end)
             ?? throw new RefusedException(RefusalReason.RecordNotFound);
         await answer.SendAsync(new ReadPart(StartOf(version)), end);
         for (long left = version.Stored.Size - (long)wire.Offset; left > 0; left -= MessageBytes)

@@ -89,8 +89,9 @@ internal sealed partial class UploadFlow(
         StoredUpload? upload = await store.Database.ReadAsync(sql => UploadTable.Find(sql, row, hash), waiting);
 
         // An account can have 80,000 uploads, and everybody shares the writer. So the writer does not look through them.
-        List<StoredUpload> surplus =
-            upload is { IsWhole: true } ? [] : await reads.ReadAsync(caller, sql => FindSurplus(sql, row, hash), waiting);
+        List<StoredUpload> surplus = upload is { IsWhole: true }
+            ? []
+            : await reads.ReadAsync(caller, sql => FindSurplus(sql, row, hash), waiting);
 
         // A whole upload, too, is answered by a write: a read may show a commit that a failover would lose.
         upload = await store.Database.WriteAsync(sql => Begin(sql, row, hash, (long)size, surplus), WriteTurn.IfRoom, waiting);

@@ -6,7 +6,13 @@ namespace Custodian.Vault.Service.Calls;
 /// <summary>
 /// Turns exceptions into refusals. The caller gets a reason. If an object is malformed, the caller also gets the name of the wrong field.
 /// </summary>
-internal sealed partial class VaultFailures(Readiness readiness, CallMetrics metrics, BucketMetrics bucket, BoundedCallLog log, ILogger<VaultFailures> logger)
+internal sealed partial class VaultFailures(
+    Readiness readiness,
+    CallMetrics metrics,
+    BucketMetrics bucket,
+    BoundedCallLog log,
+    ILogger<VaultFailures> logger
+)
 {
     /// <summary>See <see cref="FailureReading"/>.</summary>
     internal Refusal? Read(Exception failure, string method, CallScope scope)

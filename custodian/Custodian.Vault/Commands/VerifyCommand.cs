@@ -29,7 +29,9 @@ internal static class VerifyCommand
                     ? VaultDatabase.Options(Path.GetFullPath(other))
                     : configuration.Database;
                 using BucketContents? bucket = database.IsShared ? configuration.OpenBucket() : null;
-                VerifiedVault report = await new VaultVerifier(database, configuration.VaultId) { Contents = bucket }.RunAsync(cancellation);
+                VerifiedVault report = await new VaultVerifier(database, configuration.VaultId) { Contents = bucket }.RunAsync(
+                    cancellation
+                );
                 Terminal.Print(parsed.GetValue(options.Json), report, text => Write(report, text));
                 return report.IsSound ? ExitCode.Done : ExitCode.Findings;
             }

@@ -32,8 +32,7 @@ internal sealed class S3Client : AmazonS3Client
         Environment.SetEnvironmentVariable("AWS_CONFIG_FILE", "/dev/null");
         Environment.SetEnvironmentVariable("AWS_SHARED_CREDENTIALS_FILE", "/dev/null");
         Environment.SetEnvironmentVariable("AWS_PROFILE", null);
-        string secret =
-            settings.SecretKey?.Read()
+        string secret = settings.SecretKey?.Read()
             ?? throw new OperatorException(
                 $"no secret key for S3: name a file as {S3Settings.Section}:secret_key_file, or load the systemd credential '{S3Settings.Credential}'"
             );
@@ -128,7 +127,11 @@ internal sealed class S3Client : AmazonS3Client
 
         private static X509ChainPolicy TrustOnly(string caFile)
         {
-            var policy = new X509ChainPolicy { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck };
+            var policy = new X509ChainPolicy
+            {
+                TrustMode = X509ChainTrustMode.CustomRootTrust,
+                RevocationMode = X509RevocationMode.NoCheck,
+            };
             try
             {
                 policy.CustomTrustStore.ImportFromPemFile(caFile);

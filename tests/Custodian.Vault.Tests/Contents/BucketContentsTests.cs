@@ -111,14 +111,24 @@ public sealed class BucketContentsTests : WholeContentsContract
         using var closed = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
         closed.Bind(new IPEndPoint(IPAddress.Loopback, 0));
 
-        await AssertRefusedAsync(_settings with { Endpoint = new Uri($"http://{closed.LocalEndPoint}") }, "contents:s3:endpoint", isAway: true);
+        await AssertRefusedAsync(
+            _settings with
+            {
+                Endpoint = new Uri($"http://{closed.LocalEndPoint}"),
+            },
+            "contents:s3:endpoint",
+            isAway: true
+        );
     }
 
     [Fact]
     public async Task Examine_StoreRedirects_SendsNothingThere()
     {
         using var other = new BucketLine();
-        using var line = new BucketLine { Answer = $"HTTP/1.1 307 There\r\nLocation: {other.Address}custodian\r\nContent-Length: 0\r\n\r\n" };
+        using var line = new BucketLine
+        {
+            Answer = $"HTTP/1.1 307 There\r\nLocation: {other.Address}custodian\r\nContent-Length: 0\r\n\r\n",
+        };
         using var bucket = new BucketContents(_settings with { Endpoint = line.Address });
 
         var refused = await Assert.ThrowsAsync<BucketException>(() => bucket.ExamineAsync(default));

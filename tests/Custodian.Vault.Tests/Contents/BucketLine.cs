@@ -105,7 +105,9 @@ internal sealed class BucketLine : IDisposable
                 await Before(method).WaitAsync(end);
             }
 
-            await (Answer is { } own ? vault.WriteAsync(Encoding.ASCII.GetBytes(own), end) : server.WriteAsync(buffer.AsMemory(0, read), end));
+            await (
+                Answer is { } own ? vault.WriteAsync(Encoding.ASCII.GetBytes(own), end) : server.WriteAsync(buffer.AsMemory(0, read), end)
+            );
         }
     }
 

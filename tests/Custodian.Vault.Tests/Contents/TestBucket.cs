@@ -11,7 +11,8 @@ internal static class TestBucket
 {
     /// <summary>The server's folder.</summary>
     internal static string Folder =>
-        Environment.GetEnvironmentVariable("TESTS_S3") ?? throw new InvalidOperationException("this test needs the S3 that tests/run.sh starts");
+        Environment.GetEnvironmentVariable("TESTS_S3")
+        ?? throw new InvalidOperationException("this test needs the S3 that tests/run.sh starts");
 
     internal static string Read(string file) => File.ReadAllText(Path.Combine(Folder, file));
 

@@ -18,7 +18,27 @@ const QUICK_MS = 1000;
 /** So many pieces in a row may bring the upload no further. */
 const MOST_IDLE = 3;
 
+/** So often an upload may fall back. It does when a new connection reaches another replica, which has none of its bytes. */
+const MOST_SETBACKS = 3;
+
 const UPLOAD = { ...Vault.method.upload, methodKind: "unary" } as const;
+
+/** Follows the vault's answers, and ends an upload that would go on for ever. */
+export class Headway {
+  #furthest = 0;
+  #idle = 0;
+  #setbacks = 0;
+
+  /** @returns Whether the upload may go on. */
+  note(received: number): boolean {
+    const beginsAgain = received < this.#furthest && this.#setbacks++ < MOST_SETBACKS;
+    if (beginsAgain || received > this.#furthest) {
+      [this.#furthest, this.#idle] = [received, 0];
+      return true;
+    }
+    return ++this.#idle <= MOST_IDLE;
+  }
+}
 
 /** Sends the bytes that the vault lacks. An upload that moves on can break any number of times. */
 export async function upload(calls: Calls, ciphertext: Blob, hash: Hash, { progress, signal }: TransferOptions): Promise<void> {
@@ -33,7 +53,8 @@ export async function upload(calls: Calls, ciphertext: Blob, hash: Hash, { progr
     return Math.min(Number(answer.received), ciphertext.size);
   };
 
-  let [received, furthest, idle, piece] = [0, 0, 0, MESSAGE];
+  const headway = new Headway();
+  let [received, piece] = [0, MESSAGE];
   while (received < ciphertext.size) {
     progress?.({ stage: "uploading", bytes: received, total: ciphertext.size });
     const began = performance.now();
@@ -47,9 +68,7 @@ export async function upload(calls: Calls, ciphertext: Blob, hash: Hash, { progr
       }
       [received, piece] = [await post(0, 0), MESSAGE];
     }
-    idle = received > furthest ? 0 : idle + 1;
-    furthest = Math.max(furthest, received);
-    if (idle > MOST_IDLE) {
+    if (!headway.note(received)) {
       throw new VaultError("unavailable", "the vault does not keep the uploaded data");
     }
   }
