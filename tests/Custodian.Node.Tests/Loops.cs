@@ -1,4 +1,7 @@
 using Custodian.Server;
+using Custodian.Server.Health;
+using Custodian.Server.Replicas;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Custodian.Node.Tests;
 
@@ -11,5 +14,13 @@ internal static class Loops
     {
         Assert.True(loop.StartAsync(CancellationToken.None).IsCompletedSuccessfully);
         return loop;
+    }
+
+    /// <summary>Starts the heartbeat of a replica. The first one leads.</summary>
+    internal static async Task<Presence> JoinAsync(DatabaseOptions database)
+    {
+        var presence = new Presence(database, new Membership(), new Readiness(), NullLogger<Presence>.Instance);
+        await presence.StartAsync(CancellationToken.None);
+        return presence;
     }
 }

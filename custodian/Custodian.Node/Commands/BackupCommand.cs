@@ -17,20 +17,20 @@ internal static class BackupCommand
             A restored node has forgotten the attempts made since the backup, so restore only a database that is lost.
             """,
             [to],
-            (parsed, configuration, _) =>
-                Task.FromResult(Run(configuration, Path.GetFullPath(parsed.GetValue(to)!), parsed.GetValue(common.Json))),
+            (parsed, configuration, cancellation) =>
+                RunAsync(configuration, Path.GetFullPath(parsed.GetValue(to)!), parsed.GetValue(common.Json), cancellation),
             sectionsWithFiles: []
         );
     }
 
-    private static int Run(NodeConfiguration configuration, string to, bool json)
+    private static async Task<int> RunAsync(NodeConfiguration configuration, string to, bool json, CancellationToken cancellation)
     {
         if (Path.Exists(to))
         {
             throw new OperatorException($"{to} is there already; name a new file");
         }
 
-        using KeyLock? keyLock = KeyLock.Take(configuration, shared: true);
+        await using KeyLock keyLock = await KeyLock.TakeAsync(configuration, cancellation, shared: true);
         DatabaseBackup.Write(configuration.Database, to, TimeProvider.System);
         long bytes = new FileInfo(to).Length;
         Terminal.Print(json, new { File = to, Bytes = bytes }, text => text.WriteLine($"{to}  {bytes} bytes"));

@@ -48,7 +48,7 @@ internal sealed class KeysAdoptCommand(NodeRuntime runtime, KeyPurpose purpose, 
             identity = asked.Identity;
         }
 
-        using KeyLock? keyLock = KeyLock.Take(runtime.Configuration);
+        await using KeyLock keyLock = await KeyLock.TakeAsync(runtime.Configuration, cancellation);
         status = await ReadStatusAsync();
         TokenKey key = FindKey(status.Keys, identity);
         await CheckAsync(status.List ?? KeyList.Empty, key);

@@ -24,6 +24,7 @@ internal static class KeysListCommand
     {
         KeyReport report = await KeyReport.ReadAsync(runtime, cancellation);
         uint newest = report.Status.Newest(KeyPurpose.Seal) ?? 0;
+        string[] lagging = [.. Enum.GetValues<KeyPurpose>().SelectMany(purpose => KeyRetirement.LaggingReplicas(report, purpose))];
         var result = new
         {
             Keys = KeyView.AllOf(report),
@@ -32,6 +33,7 @@ internal static class KeysListCommand
             MayReseal = report.Status.List?.MayReseal(newest) == true,
             UnreadableRecords = report.Use.Unreadable,
             Refused = report.Status.Refusal,
+            LaggingReplicas = lagging.Length == 0 ? null : lagging,
         };
         Terminal.Print(json, result, text =>
         {
@@ -56,6 +58,8 @@ internal static class KeysListCommand
             {
                 text.WriteLine($"{key.Label}: {key.Why}");
             }
+
+            Array.ForEach(lagging, text.WriteLine);
         });
         if (result.UnreadableRecords > 0)
         {

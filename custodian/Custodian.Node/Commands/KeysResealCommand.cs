@@ -23,7 +23,7 @@ internal static class KeysResealCommand
 
     private static async Task<int> RunAsync(NodeConfiguration configuration, bool json, CancellationToken cancellation)
     {
-        using KeyLock? keyLock = KeyLock.Take(configuration);
+        await using KeyLock keyLock = await KeyLock.TakeAsync(configuration, cancellation);
         await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation);
         KeyStatus status = await KeyStatus.ReadAsync(runtime.Store, runtime.Hsm, cancellation);
         if (status.Refusal is { } refusal)

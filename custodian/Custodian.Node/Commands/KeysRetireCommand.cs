@@ -32,6 +32,7 @@ internal sealed class KeysRetireCommand(NodeConfiguration configuration, KeyPurp
             The public half of an audit key stays in the database, so old signatures still verify. A backup that knows only that audit key opens, but
             needs 'custodian keys adopt' before a node serves from it. If other nodes witness this one's audit log, a majority of them must know the
             next audit key first.
+            With replicas, every live one must use a newer key first.
             Exit status 1: something needs the key. 3: there is no such key. 5: the database has findings.
             """,
             [purpose, version, yes, findings],
@@ -56,9 +57,10 @@ internal sealed class KeysRetireCommand(NodeConfiguration configuration, KeyPurp
             Terminal.Confirm(Label, $"this destroys {Label} for good: {Consequence}");
         }
 
-        using KeyLock? keyLock = KeyLock.Take(configuration);
+        await using KeyLock keyLock = await KeyLock.TakeAsync(configuration, cancellation);
         KeyList list = await CheckAsync(pin, mustVerify: purpose != KeyPurpose.Audit, cancellation);
         TokenKey key = list.Find(purpose, version)!.Key;
+        keyLock.Confirm();
         await TokenKeys.RetireAsync(configuration.HsmOptions(pin, list.Authorised), key, cancellation);
         Terminal.Print(json, new { Label }, text => text.WriteLine($"destroyed  {Label}; {Consequence}"));
         return ExitCode.Done;
@@ -75,7 +77,7 @@ internal sealed class KeysRetireCommand(NodeConfiguration configuration, KeyPurp
                 runtime.Store,
                 runtime.Hsm,
                 runtime.Configuration.CallTime,
-                TimeProvider.System,
+                runtime.Store.Time,
                 CheckFindings,
                 cancellation
             )

@@ -5,6 +5,9 @@ namespace Custodian.Node.Commands;
 /// <summary><c>custodian keys rotate</c>: makes the next version of a key and puts it on the database's list.</summary>
 internal sealed class KeysRotateCommand(NodeConfiguration configuration, KeyPurpose purpose, CancellationToken cancellation)
 {
+    /// <summary>Each replica looks at its token every five seconds.</summary>
+    private static readonly TimeSpan ReplicaWait = TimeSpan.FromSeconds(30);
+
     internal static Command Build()
     {
         var common = new CommonOptions();
@@ -13,6 +16,7 @@ internal sealed class KeysRotateCommand(NodeConfiguration configuration, KeyPurp
             "rotate",
             """
             Makes the next version of a key. A serving node uses it within a second for all new data, and refuses no call meanwhile.
+            With replicas, the command first waits until the HSM of each shows the key.
             Then clone or back up the token and test the copy: new data opens only with the new key.
             Older data stays under the older key. After a new seal key, 'custodian keys reseal' moves it. Records leave a wrap key only when
             their users enrol again or change the secret.
@@ -26,7 +30,7 @@ internal sealed class KeysRotateCommand(NodeConfiguration configuration, KeyPurp
 
     private async Task<int> RunAsync(bool json)
     {
-        using KeyLock? keyLock = KeyLock.Take(configuration);
+        await using KeyLock keyLock = await KeyLock.TakeAsync(configuration, cancellation);
         using HsmPin pin = PinSource.Read(configuration.Hsm.PinFile);
         TokenKeyDescription made = await MakeKeyAsync(pin);
         KeyStatus status = await ListKeyAsync(made, pin);
@@ -79,6 +83,7 @@ internal sealed class KeysRotateCommand(NodeConfiguration configuration, KeyPurp
         try
         {
             await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation, pin: pin);
+            await RequireReplicasAsync(runtime.Store.Database, made);
             await runtime.Store.ChangeKeyListAsync(
                 list =>
                     list?.With(new ListedKey(made.Key, MayReseal: false))
@@ -93,6 +98,18 @@ internal sealed class KeysRotateCommand(NodeConfiguration configuration, KeyPurp
                 $"made {made.Label}, {KeyStatus.IdentityOf(made.Key)}, but then failed; if 'custodian keys list' calls it unlisted, run 'custodian keys adopt'"
             );
             throw;
+        }
+    }
+
+    /// <summary>Otherwise one replica could make data under the key that another cannot open.</summary>
+    private async Task RequireReplicasAsync(Database database, TokenKeyDescription made)
+    {
+        if (await ReplicaKeys.WaitUntilSeenAsync(database, made.Key, ReplicaWait, cancellation) is { Length: > 0 } blind)
+        {
+            throw new OperatorException(
+                $"these replicas do not see {made.Label} after {ReplicaWait.TotalSeconds:0} s, so the node does not use it: {string.Join(", ", blind)}; "
+                    + "check that their HSM has the key, or restart them, before you adopt it"
+            );
         }
     }
 

@@ -117,7 +117,7 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
         // No key may be retired while the backup is checked and put in place. This lock comes first, because a rotation opens the database
         // twice and must not find it locked the second time.
         DurableFile.MakeFolder(configuration.DataFolder);
-        using KeyLock? keyLock = KeyLock.Take(configuration);
+        await using KeyLock keyLock = await KeyLock.TakeAsync(configuration, cancellation);
 
         // From here until the backup is in place, no node can start.
         using DataLock? alone = await DataLock.TryTakeAloneAsync(configuration.DataFolder, LockTimeout, cancellation);

@@ -1,5 +1,6 @@
 using Custodian.Node.Keys;
 using Custodian.Server.Log;
+using Custodian.Server.Replicas;
 using Custodian.Server.Restore;
 using Custodian.Server.Tls;
 using Custodian.Server.Tokens;
@@ -13,6 +14,7 @@ internal static class StatusCommand
         string NodeId,
         IReadOnlyList<string> Sets,
         string Serving,
+        IReadOnlyList<ReplicaReport>? Replicas,
         IReadOnlyList<string> Warnings,
         string Hsm,
         EvaluationMode Evaluation,
@@ -44,6 +46,7 @@ internal static class StatusCommand
             Shows whether the node answers and is ready, what it holds, and whether its HSM works. Also shows when its certificate ends, whether its
             issuers have keys, whether other nodes witness the audit log, and since when a restored database lacks attempts.
             Names accounts that the node refused because their rows were edited. Only 'custodian verify' checks all accounts.
+            With replicas, lists the live ones and their leader, and asks only the one at 'listen'.
             Exit status 4: the node does not answer or is not ready.
             """,
             [],
@@ -90,6 +93,7 @@ internal static class StatusCommand
             configuration.NodeId.Value,
             [.. configuration.Sets.Select(s => s.Value)],
             serving.Text,
+            ReplicaReport.ReadAll(configuration.Database),
             warnings,
             $"token '{runtime.Token.Label}', serial {runtime.Token.Serial}, passes its test",
             runtime.Evaluation,
@@ -103,7 +107,7 @@ internal static class StatusCommand
                 await runtime.Store.Database.ScanAsync(KeyTables.ReadUse, cancellation)
             ),
             TamperedOf(store),
-            WitnessReport.Of(await runtime.Store.Database.ReadAsync(LogTable.ReadSafe, cancellation), TimeProvider.System.GetUtcNow()) with
+            WitnessReport.Of(await runtime.Store.Database.ReadAsync(LogTable.ReadSafe, cancellation), runtime.Store.Time.GetUtcNow()) with
             {
                 Forked =
                 [
@@ -138,6 +142,7 @@ internal static class StatusCommand
     {
         text.WriteLine($"node      {status.NodeId}, sets {string.Join(", ", status.Sets)}");
         text.WriteLine($"serving   {status.Serving}");
+        ReplicaReport.WriteAll(status.Replicas, text);
         foreach (string warning in status.Warnings)
         {
             text.WriteLine($"warning   {warning}");

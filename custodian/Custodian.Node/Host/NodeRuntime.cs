@@ -6,6 +6,7 @@ using Custodian.Pkcs11.Isolation;
 using Custodian.Server.Files;
 using Custodian.Server.Health;
 using Custodian.Server.Log;
+using Custodian.Server.Replicas;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Custodian.Node.Host;
@@ -111,10 +112,14 @@ internal sealed class NodeRuntime(NodeConfiguration configuration, Readiness rea
     internal static DataLock ShareDatabase(NodeConfiguration configuration)
     {
         configuration.RequireDatabase();
-        if (configuration.Database is { IsShared: true })
+        if (configuration.Database is { IsShared: true } shared)
         {
             // The folder of a replica may be new. It takes the note of a refused PIN.
             DurableFile.MakeFolder(configuration.DataFolder);
+            if (Lease.IsHeld(shared, Lease.Alone))
+            {
+                throw new OperatorException($"a 'custodian restore' or 'custodian move' is at work on {shared.Name}; wait for its end");
+            }
         }
 
         return DataLock.TryShare(configuration.DataFolder)

@@ -1,42 +1,77 @@
+using Custodian.Server.Replicas;
+
 namespace Custodian.Node.Keys;
 
 /// <summary>
-/// A lock file in the data folder. Only one command at a time may change the node's keys or replace its database. Backups share the lock:
-/// no key may be retired while a backup is made under it. The lock ends with the process. It does not stop other programs from using the
-/// token.
+/// Only one command at a time may change the node's keys or replace its database. No key may be retired while a backup is made under it.
+/// The lock does not stop other programs from using the token.
 /// </summary>
-internal sealed class KeyLock : IDisposable
+/// <remarks>
+/// It is a file in the data folder, which backups share, and it ends with the process. If replicas share the database, it is a lease there,
+/// because commands may run on any machine.
+/// </remarks>
+internal sealed class KeyLock : IAsyncDisposable
 {
-    private readonly FileStream _file;
+    private const string LeaseName = "keys";
+    private const string Held =
+        "another 'custodian keys', 'custodian restore' or 'custodian backup' is running on this node; wait for its end";
 
-    private KeyLock(FileStream file) => _file = file;
+    private readonly DatabaseOptions _database;
+    private readonly FileStream? _file;
+    private readonly Lease? _lease;
 
-    /// <summary>Null if there is no database, and so nothing to protect.</summary>
+    private KeyLock(DatabaseOptions database, FileStream? file, Lease? lease) => (_database, _file, _lease) = (database, file, lease);
+
+    /// <summary>Takes the lock. It locks nothing if there is no database, and so nothing to protect.</summary>
     /// <exception cref="OperatorException">Another command holds the lock.</exception>
-    internal static KeyLock? Take(NodeConfiguration configuration, bool shared = false)
+    /// <exception cref="StorageException">The shared database cannot be reached.</exception>
+    internal static async Task<KeyLock> TakeAsync(NodeConfiguration configuration, CancellationToken cancellation, bool shared = false)
     {
-        if (!File.Exists(configuration.DatabaseFile))
+        cancellation.ThrowIfCancellationRequested();
+        DatabaseOptions database = configuration.Database;
+        return !database.Exists() ? new(database, null, null)
+            : database.IsShared ? new(database, null, await Lease.TryTakeAsync(database, LeaseName) ?? throw new OperatorException(Held))
+            : new(database, OpenFile(Path.Combine(configuration.DataFolder, "keys.lock"), shared), null);
+    }
+
+    /// <summary>
+    /// Comes right before a step that cannot be undone. A read of a shared database may show a commit that no standby has yet, so this
+    /// commits once: afterwards no failover takes back what the command has read. It also checks that the lease has not run out.
+    /// </summary>
+    /// <exception cref="OperatorException">The lease has run out.</exception>
+    /// <exception cref="StorageException">No standby confirmed the commit.</exception>
+    internal void Confirm()
+    {
+        if (_lease is null)
         {
-            return null;
+            return;
         }
 
-        string path = Path.Combine(configuration.DataFolder, "keys.lock");
-        try
+        using Sql sql = _database.OpenWriter();
+        sql.InTransaction(() => { });
+        if (_lease.Lost.IsCancellationRequested)
         {
-            return new KeyLock(
-                shared
-                    ? new FileStream(path, FileMode.OpenOrCreate, FileAccess.Read, FileShare.Read)
-                    : new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None)
-            );
-        }
-        catch (IOException held) when (File.Exists(path))
-        {
-            throw new OperatorException(
-                "another 'custodian keys', 'custodian restore' or 'custodian backup' is running on this node; wait for its end",
-                inner: held
-            );
+            throw new OperatorException("the command lost its lock while the database was away, and stopped; run it again");
         }
     }
 
-    public void Dispose() => _file.Dispose();
+    public ValueTask DisposeAsync()
+    {
+        _file?.Dispose();
+        return _lease?.DisposeAsync() ?? ValueTask.CompletedTask;
+    }
+
+    private static FileStream OpenFile(string path, bool shared)
+    {
+        try
+        {
+            return shared
+                ? new FileStream(path, FileMode.OpenOrCreate, FileAccess.Read, FileShare.Read)
+                : new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+        }
+        catch (IOException held) when (File.Exists(path))
+        {
+            throw new OperatorException(Held, inner: held);
+        }
+    }
 }

@@ -10,8 +10,11 @@ namespace Custodian.Node.Keys;
 /// <param name="CallTime">Longer than any call takes.</param>
 internal sealed record KeyReport(KeyStatus Status, KeyUse Use, long? LastResealMs, long AsOfMs, TimeSpan CallTime)
 {
+    /// <summary>The live replicas. There are none if the database is not shared.</summary>
+    internal IReadOnlyList<ReplicaKeys> Replicas { get; init; } = [];
+
     internal static Task<KeyReport> ReadAsync(NodeRuntime runtime, CancellationToken cancellation) =>
-        ReadAsync(runtime.Store, runtime.Hsm, runtime.Configuration.CallTime, TimeProvider.System.GetUtcNow(), cancellation);
+        ReadAsync(runtime.Store, runtime.Hsm, runtime.Configuration.CallTime, runtime.Store.Time.GetUtcNow(), cancellation);
 
     /// <summary>Verifies the whole database and counts in the same pass, so that edited rows cannot hide what is under a key.</summary>
     /// <param name="store">The store of that database.</param>
@@ -55,8 +58,11 @@ internal sealed record KeyReport(KeyStatus Status, KeyUse Use, long? LastResealM
         TimeSpan callTime,
         DateTimeOffset asOf,
         CancellationToken cancellation
-    ) =>
-        new(
+    )
+    {
+        // A replica records its use of a key before it reports it. So the times that are read afterwards include every reported use.
+        IReadOnlyList<ReplicaKeys> replicas = await ReplicaKeys.ReadAllAsync(store.Database, cancellation);
+        return new KeyReport(
             await KeyStatus.ReadAsync(store, hsm, cancellation),
             await store.Database.ScanAsync(KeyTables.ReadUse, cancellation),
             await store.Database.ReadAsync(
@@ -65,5 +71,9 @@ internal sealed record KeyReport(KeyStatus Status, KeyUse Use, long? LastResealM
             ),
             asOf.ToUnixTimeMilliseconds(),
             callTime
-        );
+        )
+        {
+            Replicas = replicas,
+        };
+    }
 }

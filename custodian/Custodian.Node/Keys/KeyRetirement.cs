@@ -21,7 +21,18 @@ internal static class KeyRetirement
                     ? ["it is the newest version, which new data needs; run 'custodian keys rotate' first"]
                     : (string[])[],
                 .. purpose == KeyPurpose.Audit ? [] : DataUnder(report.Use, purpose, version).Concat(RecentCalls(report, purpose)),
+                .. LaggingReplicas(report, purpose),
             ];
+
+    /// <summary>The live replicas that may still make data or signatures under an older version, in words for the operator.</summary>
+    internal static IEnumerable<string> LaggingReplicas(KeyReport report, KeyPurpose purpose) =>
+        report.Status.Newest(purpose) is { } newest
+            ? report
+                .Replicas.Where(replica => (replica.Used?.Of(purpose) ?? 0) < newest)
+                .Select(replica =>
+                    $"replica {replica.Name} does not use {TokenKeys.LabelOf(purpose, newest)} yet; if that lasts, read its log, and restart or stop it"
+                )
+            : [];
 
     /// <summary>
     /// Why an audit key must stay although a newer one signs: peers that do not know the newer one could no longer witness the node's log.

@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using Custodian.Server.Replicas;
 
 namespace Custodian.Node.Keys;
 
@@ -6,6 +7,7 @@ namespace Custodian.Node.Keys;
 /// Keeps a serving node up to date with its keys, which operators make, accept and retire in other processes. It records in the database
 /// since when each key is in use, and starts resealing once the operator has allowed that.
 /// </summary>
+/// <remarks>Each replica has its own watch, and reports its keys. Only the leader reseals, and only once no replica lags.</remarks>
 internal sealed class KeyWatch : BackgroundLoop
 {
     private static readonly TimeSpan TokenInterval = TimeSpan.FromSeconds(5);
@@ -18,6 +20,8 @@ internal sealed class KeyWatch : BackgroundLoop
 
     private readonly IHsm _hsm;
     private readonly NodeStore _store;
+    private readonly Presence _presence;
+    private readonly KeyMetrics _metrics;
     private readonly Resealer _resealer;
     private readonly TimeSpan _interval;
 
@@ -31,10 +35,18 @@ internal sealed class KeyWatch : BackgroundLoop
 
     /// <param name="pace">How fast records are resealed.</param>
     /// <param name="interval">Between two checks of the token; null for five seconds.</param>
-    internal KeyWatch(IHsm hsm, NodeStore store, ResealPace pace, KeyMetrics metrics, ILogger logger, TimeSpan? interval = null)
+    internal KeyWatch(
+        IHsm hsm,
+        NodeStore store,
+        Presence presence,
+        ResealPace pace,
+        KeyMetrics metrics,
+        ILogger logger,
+        TimeSpan? interval = null
+    )
         : base(logger)
     {
-        (_hsm, _store, _interval) = (hsm, store, interval ?? TokenInterval);
+        (_hsm, _store, _presence, _metrics, _interval) = (hsm, store, presence, metrics, interval ?? TokenInterval);
         _resealer = new Resealer(hsm, store, pace, metrics, logger);
     }
 
@@ -43,6 +55,7 @@ internal sealed class KeyWatch : BackgroundLoop
         new(
             runtime.Hsm,
             runtime.Store,
+            services.GetRequiredService<Presence>(),
             new ResealPace(runtime.Configuration.Hsm.ResealRate) { SecondPassDelay = runtime.Configuration.CallTime },
             new KeyMetrics(services.GetRequiredService<IMeterFactory>()),
             services.GetRequiredService<ILogger<KeyWatch>>()
@@ -96,13 +109,14 @@ internal sealed class KeyWatch : BackgroundLoop
             if (status.Refusal is { } refusal)
             {
                 await RefuseNewKeysAsync(refusal);
-                return;
+            }
+            else
+            {
+                _refusal = null;
+                await UseAsync(status.Keys, stop);
             }
 
-            _refusal = null;
-            uint newest = status.Keys.Newest(KeyPurpose.Seal);
-            await _resealer.SetTargetAsync(_list!.MayReseal(newest) ? newest : 0);
-            await RecordUseAsync(status.Keys, stop);
+            _presence.Report = ReplicaKeys.ReportOf(status.Keys);
         }
         catch (HsmException failure)
         {
@@ -116,6 +130,22 @@ internal sealed class KeyWatch : BackgroundLoop
         {
             // The next check records the use. Until then no older version can be retired.
         }
+    }
+
+    private async Task UseAsync(KeyInventory keys, CancellationToken stop)
+    {
+        var own = KeyVersions.NewestOf(keys.InUse);
+        bool anyLags = (await ReplicaKeys.ReadAllAsync(_store.Database, stop)).Any(replica => replica.Used?.IsBehind(own) == true);
+        bool leads = _presence.Leadership.IsLeader;
+
+        // A replica that lags may be unable to open a resealed record.
+        await _resealer.SetTargetAsync(leads && !anyLags && _list!.MayReseal(own.Seal) ? own.Seal : 0);
+        if (!leads)
+        {
+            _metrics.SetLeft(0);
+        }
+
+        await RecordUseAsync(keys, anyLags, stop);
     }
 
     /// <summary>Stops resealing and logs each new reason once. The node continues with the keys that it had.</summary>
@@ -134,25 +164,28 @@ internal sealed class KeyWatch : BackgroundLoop
     /// Records since when the keys are in use. The HSM must use them before that time. Then a client that holds a key prepared under an
     /// older version got it before that time, too.
     /// </summary>
-    private async Task RecordUseAsync(KeyInventory keys, CancellationToken stop)
+    /// <param name="anyLags">Whether a replica uses an older version. Then the time moves on with each check: that replica may stop
+    /// without a word, and clients still hold the keys that it has prepared.</param>
+    private async Task RecordUseAsync(KeyInventory keys, bool anyLags, CancellationToken stop)
     {
-        if (_recorded is { } recorded && recorded.InUse.SequenceEqual(keys.InUse) && !await IsUseAheadAsync(stop))
+        bool isNews = _recorded is not { } recorded || !recorded.InUse.SequenceEqual(keys.InUse) || await IsUseAheadAsync(stop);
+        if (isNews || anyLags)
         {
-            return;
+            await _store.Database.WriteApartAsync(sql => KeyTables.NoteUse(sql, keys.InUse, _store.NowMs()), stop);
         }
 
-        await _store.Database.WriteApartAsync(sql => KeyTables.NoteUse(sql, keys.InUse, NowMs()), stop);
-        KeyLog.KeysInUse(Logger, LabelOf(KeyPurpose.Seal), LabelOf(KeyPurpose.Wrap), LabelOf(KeyPurpose.Audit));
-        _recorded = keys;
+        if (isNews)
+        {
+            KeyLog.KeysInUse(Logger, LabelOf(KeyPurpose.Seal), LabelOf(KeyPurpose.Wrap), LabelOf(KeyPurpose.Audit));
+            _recorded = keys;
+        }
 
         string LabelOf(KeyPurpose purpose) =>
             keys.InUse.FirstOrDefault(key => key.Purpose == purpose) is { } key ? TokenKeys.LabelOf(key) : "none";
     }
 
     private Task<bool> IsUseAheadAsync(CancellationToken stop) =>
-        _store.Database.ReadAsync(sql => KeyTables.IsUseAhead(sql, NowMs()), stop);
-
-    private long NowMs() => _store.Time.GetUtcNow().ToUnixTimeMilliseconds();
+        _store.Database.ReadAsync(sql => KeyTables.IsUseAhead(sql, _store.NowMs()), stop);
 
     /// <summary>Logs each warning once, after it has lasted for a minute.</summary>
     private void LogWarnings(KeyStatus status)

@@ -3,6 +3,7 @@ using Custodian.Node.Tests.Api.Node;
 namespace Custodian.Node.Tests.Api;
 
 /// <summary>A node's clock was a year ahead and was corrected. Every wait that the node announces must end at the announced time.</summary>
+[Trait("Database", "Both")]
 public sealed class ClockSetBackTests(TestNode node) : IClassFixture<TestNode>, IDisposable
 {
     private static readonly TimeSpan Delay = TimeSpan.FromSeconds(30);

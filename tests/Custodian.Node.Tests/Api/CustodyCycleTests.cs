@@ -4,6 +4,7 @@ using Google.Protobuf;
 namespace Custodian.Node.Tests.Api;
 
 /// <summary>The life of records at one node, over TLS, with a real HSM and database. Tests every call, and every repeated call.</summary>
+[Trait("Database", "Both")]
 public sealed class CustodyCycleTests(TestNode node) : IClassFixture<TestNode>, IDisposable
 {
     public void Dispose() => Assert.Empty(node.Log.TakeWarnings());

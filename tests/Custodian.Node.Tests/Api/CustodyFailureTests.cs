@@ -4,6 +4,7 @@ using Grpc.Core;
 namespace Custodian.Node.Tests.Api;
 
 /// <summary>Tests the results of calls and their charges when the HSM fails, hangs or is full, and when the caller disconnects.</summary>
+[Trait("Database", "Both")]
 public sealed class CustodyFailureTests(TestNode node) : IClassFixture<TestNode>, IDisposable
 {
     private static HsmException Broken => new(HsmErrorClass.Fatal, 0x30, "C_DeriveKey", "secret words of the module");

@@ -8,6 +8,7 @@ namespace Custodian.Node.Tests.Api;
 /// <summary>Tests refusals as a caller sees them: the reason and the field. Nothing may be stored, charged or logged.</summary>
 public abstract class CustodyRefusalTests(TestNode node, Carrier carrier) : IClassFixture<TestNode>, IDisposable
 {
+    [Trait("Database", "Both")]
     public sealed class OverGrpc(TestNode node) : CustodyRefusalTests(node, Carrier.Grpc);
 
     public sealed class OverWeb(TestNode node) : CustodyRefusalTests(node, Carrier.WebOverHttp2);

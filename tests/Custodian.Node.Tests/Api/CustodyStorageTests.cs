@@ -1,14 +1,15 @@
 using Custodian.Node.Tests.Api.Node;
 using Custodian.Server.Health;
 using Grpc.Core;
-using Microsoft.Data.Sqlite;
 
 namespace Custodian.Node.Tests.Api;
 
 /// <summary>Tests the answers of a node whose database is full, or was edited by somebody.</summary>
+[Trait("Database", "Both")]
 public sealed class CustodyStorageTests
 {
     [Fact]
+    [Trait("Database", "Sqlite")]
     public async Task Deposit_DatabaseFull_IsStorageUnavailableAndReadsGoOn()
     {
         await using Limited served = await Limited.StartAsync(new TestNode { MaxPages = 60 });
@@ -40,10 +41,7 @@ public sealed class CustodyStorageTests
         TestNode node = served.Node;
         (TestUser user, ClientRecord record) = await node.EnrolAsync();
         await user.EvaluateAsync(record, AttemptId.Draw());
-        using (SqliteConnection connection = Patient.Connect(node.DatabaseFile))
-        {
-            connection.Run("UPDATE records SET charges = x''");
-        }
+        node.Store.Database.Options.Edit("UPDATE records SET charges = substr(charges, 1, 0)");
 
         Refused evaluate = await Refused.ByAsync(user.Node.EvaluateAsync(record.Evaluate(AttemptId.Draw()), user.Token));
         Refused describe = await Refused.ByAsync(user.Node.DescribeAsync(ClientRequests.Describe(), user.Token));

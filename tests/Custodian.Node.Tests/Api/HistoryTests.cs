@@ -5,6 +5,7 @@ using Custodian.Node.Tests.Api.Node;
 namespace Custodian.Node.Tests.Api;
 
 /// <summary>A user reads their part of a node's audit log over TLS, and can verify all of it.</summary>
+[Trait("Database", "Both")]
 public sealed class HistoryTests(TestNode node) : IClassFixture<TestNode>
 {
     [Fact]

@@ -5,6 +5,7 @@ using Grpc.Core;
 namespace Custodian.Node.Tests.Api;
 
 /// <summary>A call that was valid once gains nothing if it comes again later, at another node, or in another form.</summary>
+[Trait("Database", "Both")]
 public sealed class ReplayTests(TestNode node) : IClassFixture<TestNode>, IDisposable
 {
     public void Dispose() => Assert.Empty(node.Log.TakeWarnings());

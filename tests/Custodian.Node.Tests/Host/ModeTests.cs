@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 using Custodian.Node.Keys;
 using Custodian.Node.Tests.Storage;
 using Custodian.Server;
-using Custodian.Server.Data.Sqlite;
+using Custodian.Server.Replicas;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -37,7 +37,7 @@ public sealed class ModeTests : IDisposable
             said,
             StringComparison.Ordinal
         );
-        Assert.False(File.Exists(Database.Path));
+        Assert.False(Database.Exists());
         Assert.Empty(await TokenKeys.FindAsync(Token.Options(), CancellationToken.None));
 
         (int unfit, said) = await RunAsync("doctor");
@@ -123,6 +123,7 @@ public sealed class ModeTests : IDisposable
 
     /// <summary>Runs every command for keys on a node without a wrap key.</summary>
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Keys_OfANodeThatEvaluatesInMemory_AreListedRotatedAndRetiredWithoutAWrapKey()
     {
         Assert.Equal(ExitCode.Done, (await RunAsync("init", "--evaluate-in-memory")).Status);
@@ -157,9 +158,9 @@ public sealed class ModeTests : IDisposable
         Assert.Contains("hsm:reseal_rate is 0", said, StringComparison.Ordinal);
         Assert.DoesNotContain("reseal_rate", (await RunAsync("keys", "reseal")).Said, StringComparison.Ordinal);
         await ServeUntilResealedAsync();
-        using (SqliteFile stray = SqliteFile.OpenWriter(Database))
+        using (Sql stray = Database.OpenWriter())
         {
-            stray.Run("INSERT INTO sealed_parts (slot, part) VALUES (9, x'01')");
+            stray.Run("INSERT INTO sealed_parts (slot, part) VALUES (9, ?1)", new byte[] { 1 });
             (held, said) = await RunAsync("keys", "retire", "--purpose", "seal", "--version", "1", "--yes");
             Assert.Equal(ExitCode.Findings, held);
             Assert.Contains("to destroy it, add --with-findings", said, StringComparison.Ordinal);
@@ -216,10 +217,12 @@ public sealed class ModeTests : IDisposable
         await using ServiceProvider services = new ServiceCollection().AddMetrics().BuildServiceProvider();
         await using Pkcs11Hsm hsm = await OpenAsync(EvaluationMode.Memory);
         await using NodeStore store = await StoreFolder.OpenAsync(Database, hsm);
+        await using Presence presence = await Loops.JoinAsync(Database);
         await using (
             new KeyWatch(
                 hsm,
                 store,
+                presence,
                 new ResealPace(1000) { SecondPassDelay = TimeSpan.FromMilliseconds(50), RetryDelay = TimeSpan.FromMilliseconds(10) },
                 new KeyMetrics(services.GetRequiredService<IMeterFactory>()),
                 NullLogger.Instance,
@@ -234,7 +237,7 @@ public sealed class ModeTests : IDisposable
             );
         }
 
-        using SqliteFile connection = SqliteFile.OpenWriter(Database);
+        using Sql connection = Database.OpenWriter();
         connection.Run("UPDATE key_uses SET first_ms = 1");
     }
 
@@ -247,7 +250,7 @@ public sealed class ModeTests : IDisposable
 
     private void EditMode(byte mechanism)
     {
-        using SqliteFile connection = SqliteFile.OpenWriter(Database);
+        using Sql connection = Database.OpenWriter();
         byte[] secrets = NodeDatabase.ReadIdentity(Database).SealedSecrets.ToArray();
         secrets[3] = mechanism;
         connection.Write("UPDATE node SET secrets = ?1", secrets);

@@ -61,6 +61,7 @@ public sealed class KeyListWatchTests : SealedNodeTests
 
     /// <summary>The node wrote this list, but it is not the newest.</summary>
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Read_OlderListPutBack_IsRefusedAndFoundByDataUnderTheNewerKey()
     {
         await _node.AddAsync(2);
@@ -83,6 +84,7 @@ public sealed class KeyListWatchTests : SealedNodeTests
 
     /// <summary>Before any data is under the newer key, only a running node can notice the older list.</summary>
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Watch_OlderListPutBack_IsNotUsed()
     {
         string older = _node.PutBackOfTheList();
@@ -162,6 +164,7 @@ public sealed class KeyListWatchTests : SealedNodeTests
     }
 
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Watch_UseRecordedWhileTheClockRanAhead_IsRecordedAgain()
     {
         await using KeyWatch watch = _node.Watch(interval: TimeSpan.FromMilliseconds(10));

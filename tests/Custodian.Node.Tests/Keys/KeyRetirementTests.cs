@@ -114,6 +114,21 @@ public sealed class KeyRetirementTests
             KeyRetirement.Obstacles(Report(Use(2, 2, 1)) with { LastResealMs = LongAfterMs - agoMs }, KeyPurpose.Seal, 1).Count()
         );
 
+    [Theory]
+    [InlineData(KeyPurpose.Seal)]
+    [InlineData(KeyPurpose.Wrap)]
+    [InlineData(KeyPurpose.Audit)]
+    public void Obstacles_ReplicasThatLagOrHaveNotReported_AreNamed(KeyPurpose purpose)
+    {
+        KeyVersions newest = new(2, 2, 2);
+        KeyReport report = Report(Use(2, 2, 1)) with
+        {
+            Replicas = [new("a", newest, newest), new("b", new(1, 1, 1), newest), new("c", null, null)],
+        };
+
+        Assert.Equal(["replica b", "replica c"], KeyRetirement.Obstacles(report, purpose, 1).Select(obstacle => obstacle[..9]));
+    }
+
     [Fact]
     public void Obstacles_RecordsThatNameNoKey_IsOne() =>
         Assert.StartsWith(

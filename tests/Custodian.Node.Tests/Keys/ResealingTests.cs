@@ -7,6 +7,7 @@ using Microsoft.Data.Sqlite;
 namespace Custodian.Node.Tests.Keys;
 
 /// <summary>Moving records and the node's secrets to a new seal key, while other things happen.</summary>
+[Trait("Database", "Both")]
 public sealed class ResealingTests : SealedNodeTests
 {
     [Theory]
@@ -170,6 +171,7 @@ public sealed class ResealingTests : SealedNodeTests
     [InlineData("a part that the HSM does not open")]
     [InlineData("the part of another record")]
     [InlineData("a row that was edited")]
+    [Trait("Database", "Sqlite")]
     public async Task Watch_OneRecordIsDamaged_IsLoggedOnceAndTheOthersAreResealed(string fault)
     {
         List<SealedRecord> records = await _node.AddAsync(6);
@@ -195,6 +197,7 @@ public sealed class ResealingTests : SealedNodeTests
 
     /// <summary>For example, an older seal key or a row is restored much later.</summary>
     [Fact]
+    [Trait("Database", "Sqlite")]
     public async Task Watch_DamagedRecordIsRepaired_IsResealedWithoutARestart()
     {
         List<SealedRecord> records = await _node.AddAsync(2);
@@ -275,6 +278,7 @@ public sealed class ResealingTests : SealedNodeTests
     }
 
     [Fact]
+    [Trait("Database", "Sqlite")]
     public async Task Watch_ReaderHoldsTheLog_FormerPartsAreErasedAfterwards()
     {
         await _node.AddAsync(3);

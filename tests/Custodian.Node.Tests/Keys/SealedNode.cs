@@ -4,7 +4,7 @@ using Custodian.Node.Tests.Api.Node;
 using Custodian.Node.Tests.Storage;
 using Custodian.Node.Verify;
 using Custodian.Pkcs11.Tests;
-using Microsoft.Data.Sqlite;
+using Custodian.Server.Replicas;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -25,8 +25,13 @@ internal sealed class SealedNode : IAsyncDisposable
     private readonly SoftHsmToken _token = new();
     private readonly string _folder = Directory.CreateTempSubdirectory("custodian-sealed-").FullName;
     private readonly ServiceProvider _services = new ServiceCollection().AddMetrics().BuildServiceProvider();
+    private Presence _presence = null!;
 
-    private SealedNode() => Options = Patient.Store(Path.Combine(_folder, "custodian.db"));
+    private SealedNode(bool isShared)
+    {
+        DatabaseOptions options = Patient.Store(Path.Combine(_folder, "custodian.db"));
+        Options = isShared ? options.OnPostgres() : options.OfThisPass();
+    }
 
     internal DatabaseOptions Options { get; }
 
@@ -38,13 +43,15 @@ internal sealed class SealedNode : IAsyncDisposable
 
     internal IMeterFactory Meters => _services.GetRequiredService<IMeterFactory>();
 
-    internal static async Task<SealedNode> OpenAsync(EvaluationMode mode = EvaluationMode.Hsm)
+    /// <param name="isShared">Whether the database is PostgreSQL in every pass. This node leads its replicas.</param>
+    internal static async Task<SealedNode> OpenAsync(EvaluationMode mode = EvaluationMode.Hsm, bool isShared = false)
     {
-        var node = new SealedNode();
+        var node = new SealedNode(isShared);
         await node._token.CreateKeysAsync(mode);
         node.Hsm = new CuedHsm(await Pkcs11Hsm.OpenAsync(node._token.Options(sessions: 4, evaluation: mode), CancellationToken.None));
         await NodeDatabase.CreateAsync(node.Options, Node, node.Hsm, TimeProvider.System);
         node.Store = await StoreFolder.OpenAsync(node.Options, node.Hsm);
+        node._presence = await Loops.JoinAsync(node.Options);
         return node;
     }
 
@@ -106,19 +113,19 @@ internal sealed class SealedNode : IAsyncDisposable
         Store.ChangeKeyListAsync(list => list!.With(new ListedKey(key, mayReseal)), CancellationToken.None);
 
     /// <summary>Changes the database without the node.</summary>
-    internal void Tamper(string sql)
+    internal void Tamper(string script)
     {
-        using SqliteConnection connection = Connect();
-        connection.Run(sql);
+        using Sql sql = Options.OpenWriter();
+        sql.Execute(script);
     }
 
     /// <summary>SQL that restores the present list.</summary>
     internal string PutBackOfTheList() =>
-        Read("SELECT 'UPDATE key_list SET list = ' || quote(list) || ', mac = ' || quote(mac) FROM key_list");
+        $"UPDATE key_list SET list = {Literal("SELECT list FROM key_list")}, mac = {Literal("SELECT mac FROM key_list")}";
 
     /// <summary>SQL that restores the present sealed part of the first slot.</summary>
     internal string PutBackOfTheFirstPart() =>
-        Read("SELECT 'UPDATE sealed_parts SET part = ' || quote(part) || ' WHERE slot = 1' FROM sealed_parts WHERE slot = 1");
+        $"UPDATE sealed_parts SET part = {Literal("SELECT part FROM sealed_parts WHERE slot = 1")} WHERE slot = 1";
 
     /// <summary>The database's file, without its write-ahead log.</summary>
     internal Task<byte[]> ReadFileAsync() => File.ReadAllBytesAsync(Options.Path);
@@ -133,9 +140,14 @@ internal sealed class SealedNode : IAsyncDisposable
     }
 
     internal KeyWatch Watch(int rate = 100_000, TimeSpan? interval = null, TimeSpan? leftoverDelay = null) =>
+        WatchOf(Hsm, Store, _presence, rate, interval, leftoverDelay);
+
+    /// <summary>The watch of any replica of this node.</summary>
+    internal KeyWatch WatchOf(IHsm hsm, NodeStore store, Presence presence, int rate, TimeSpan? interval, TimeSpan? leftoverDelay = null) =>
         new KeyWatch(
-            Hsm,
-            Store,
+            hsm,
+            store,
+            presence,
             new ResealPace(rate)
             {
                 SecondPassDelay = TimeSpan.FromMilliseconds(50),
@@ -161,7 +173,7 @@ internal sealed class SealedNode : IAsyncDisposable
             Store,
             Hsm,
             TimeSpan.Zero,
-            time ?? TimeProvider.System,
+            time ?? Store.Time,
             checkFindings ?? (found => Assert.Fail(string.Join('\n', found.Findings))),
             CancellationToken.None
         );
@@ -202,6 +214,7 @@ internal sealed class SealedNode : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
+        await _presence.DisposeAsync();
         await Store.DisposeAsync();
         await Hsm.DisposeAsync();
         await _services.DisposeAsync();
@@ -209,15 +222,12 @@ internal sealed class SealedNode : IAsyncDisposable
         Directory.Delete(_folder, recursive: true);
     }
 
-    private string Read(string sql)
+    /// <summary>The bytes that a query finds, as SQL.</summary>
+    private string Literal(string query)
     {
-        using SqliteConnection connection = Connect();
-        using SqliteCommand command = connection.CreateCommand();
-        command.CommandText = sql;
-        return (string)command.ExecuteScalar()!;
+        string hex = Convert.ToHexString(Options.Read(sql => sql.ReadFirst(query, found => found.Blob(0)))!);
+        return Options.IsShared ? $"decode('{hex}', 'hex')" : $"x'{hex}'";
     }
-
-    private SqliteConnection Connect() => Patient.Connect(Options.Path);
 
     private async Task<T> AdmittedAsync<T>(Func<HsmAdmission, ValueTask<T>> operation)
     {

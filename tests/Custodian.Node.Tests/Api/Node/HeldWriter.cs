@@ -7,11 +7,15 @@ internal sealed class HeldWriter : IDisposable
 {
     private readonly ManualResetEventSlim _gate = new();
 
-    /// <summary>Also puts one call into the queue.</summary>
+    /// <summary>Also fills the queue.</summary>
     internal static async Task<HeldWriter> FillAsync(NodeStore store)
     {
         HeldWriter held = await HoldAsync(store);
-        _ = store.DecideAsync(Samples.NewAccount(), _ => Keep(), CancellationToken.None);
+        for (int i = 0; i < store.Database.Options.QueueLength; i++)
+        {
+            _ = store.DecideAsync(Samples.NewAccount(), _ => Keep(), CancellationToken.None);
+        }
+
         return held;
     }
 

@@ -23,8 +23,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Custodian.Node.Tests.Api.Node;
 
 /// <summary>
-/// A node in this process, shared by a test class. It has Kestrel with TLS 1.3 on a free loopback port, a SoftHSM token and an SQLite
-/// database. Each test uses its own subjects.
+/// A node in this process, shared by a test class. It has Kestrel with TLS 1.3 on a free loopback port, a SoftHSM token and the
+/// database of this pass. Each test uses its own subjects.
 /// </summary>
 public sealed class TestNode : IAsyncLifetime, IDisposable
 {
@@ -32,10 +32,16 @@ public sealed class TestNode : IAsyncLifetime, IDisposable
     internal const string Origin = "https://app.example";
 
     private readonly Dictionary<Carrier, GrpcChannel> _channels = [];
-    private readonly SoftHsmToken _token = new();
     private readonly string _folder = Directory.CreateTempSubdirectory("custodian-api-").FullName;
     private readonly X509Certificate2 _certificate = OwnCertificate.Make("node-a.example", TimeSpan.FromDays(1));
+    private SoftHsmToken? _token;
     private WebApplication? _app;
+
+    /// <summary>Whether it is a replica as <c>serve</c> makes one: on PostgreSQL in every pass, and with the database's time.</summary>
+    internal bool IsReplica { get; init; }
+
+    /// <summary>The replica whose database and token it shares; null if it makes its own.</summary>
+    internal TestNode? Beside { get; init; }
 
     /// <summary>The maximum size of the database in pages; 0 for no limit.</summary>
     internal int MaxPages { get; init; }
@@ -96,10 +102,9 @@ public sealed class TestNode : IAsyncLifetime, IDisposable
 
     public async Task InitializeAsync()
     {
-        await _token.CreateKeysAsync();
-        Hsm = new CuedHsm(await Pkcs11Hsm.OpenAsync(_token.Options(sessions: 4), CancellationToken.None));
-        DatabaseOptions options = Patient.Store(DatabaseFile) with { MaxPageCount = MaxPages, QueueLength = StoreQueue };
-        await NodeDatabase.CreateAsync(options, ClientRecord.Node, Hsm, Clock);
+        DatabaseOptions options = Patient.Store((Beside ?? this).DatabaseFile) with { MaxPageCount = MaxPages, QueueLength = StoreQueue };
+        options = IsReplica ? options.OnPostgres() : options.OfThisPass();
+        Hsm = new CuedHsm(Beside?.Hsm ?? await MakeAsync(options));
         Hsm.SignFailure = SignFailure;
         _app = Build(options);
         Store = _app.Services.GetRequiredService<NodeStore>();
@@ -113,7 +118,7 @@ public sealed class TestNode : IAsyncLifetime, IDisposable
         Http.BaseAddress = new Uri(Address);
         Http.DefaultRequestVersion = HttpVersion.Version20;
         Http.DefaultVersionPolicy = HttpVersionPolicy.RequestVersionExact;
-        if (SignFailure is null && Witnesses.Answers == 0)
+        if (SignFailure is null && Witnesses.Answers == 0 && Beside is null)
         {
             // The node signs its first checkpoint in the background. Until then it refuses History.
             await Eventually.HoldsAsync(() => Checkpoints.Newest is not null);
@@ -125,15 +130,28 @@ public sealed class TestNode : IAsyncLifetime, IDisposable
         _channels.Values.ToList().ForEach(channel => channel.Dispose());
         Http.Dispose();
         await _app!.DisposeAsync();
-        await Hsm.DisposeAsync();
+        if (Beside is null)
+        {
+            await Hsm.DisposeAsync();
+        }
     }
 
     public void Dispose()
     {
-        _token.Dispose();
+        _token?.Dispose();
         _certificate.Dispose();
         Log.Dispose();
         Directory.Delete(_folder, recursive: true);
+    }
+
+    /// <summary>Makes the token and the database, and returns the open HSM.</summary>
+    private async Task<IHsm> MakeAsync(DatabaseOptions options)
+    {
+        _token = new SoftHsmToken();
+        await _token.CreateKeysAsync();
+        Pkcs11Hsm hsm = await Pkcs11Hsm.OpenAsync(_token.Options(sessions: 4), CancellationToken.None);
+        await NodeDatabase.CreateAsync(options, ClientRecord.Node, hsm, Clock);
+        return hsm;
     }
 
     private WebApplication Build(DatabaseOptions options)
@@ -156,7 +174,7 @@ public sealed class TestNode : IAsyncLifetime, IDisposable
                     options,
                     Hsm,
                     new StoreMetrics(services.GetRequiredService<IMeterFactory>().Create(NodeMeter.Name)),
-                    Clock,
+                    IsReplica ? options.Clock : Clock,
                     NullLogger<NodeStore>.Instance
                 )
                 .GetAwaiter()
