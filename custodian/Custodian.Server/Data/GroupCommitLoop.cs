@@ -36,6 +36,11 @@ internal sealed class GroupCommitLoop : IAsyncDisposable
         );
         (_transaction, _metrics, _logger) = (new BatchTransaction(sql, options.Schema, checks), metrics, logger);
         _erasure = new Erasure(sql, metrics, logger);
+        if (sql.IsShared)
+        {
+            metrics.CountUnknownCommits();
+        }
+
         (_sql, _batchSize, _path) = (sql, options.BatchSize, options.Path);
         new Thread(Run) { IsBackground = true, Name = "custodian store" }.Start();
     }
@@ -154,7 +159,7 @@ internal sealed class GroupCommitLoop : IAsyncDisposable
 
             _sql.RollBackIfOpen();
             StorageLog.CommitUnknown(_logger, failure.GetBaseException().Message.TrimEnd('.'));
-            DataHistory.NoteFailedCommit(_path, TimeProvider.System.GetUtcNow());
+            _metrics.UnknownCommit();
         }
     }
 

@@ -52,11 +52,14 @@ internal sealed partial record PostgresSettings
     /// <summary>PostgreSQL ends a write transaction that is idle for this long, so that a replica that hangs blocks nobody. Zero for never.</summary>
     internal TimeSpan IdleWrite { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>How long a commit, or a call's statement, may take. Connecting to one host may take a quarter of it.</summary>
+    /// <summary>How long a commit, or a call's statement, may take.</summary>
     internal TimeSpan CommitWait { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>How long a lease, and a replica's row, last after they were renewed.</summary>
     internal TimeSpan Lease { get; init; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>How long connecting to one host may take. The settings make it a quarter of <see cref="CommitWait"/>.</summary>
+    internal TimeSpan ConnectWait { get; init; } = TimeSpan.FromSeconds(2.5);
 
     /// <summary>The database's time. Copies of these settings share it.</summary>
     internal DatabaseClock Clock { get; init; } = new();
@@ -96,7 +99,7 @@ internal sealed partial record PostgresSettings
             settings.Mistake(Section, "'certificate' and 'key' belong together");
         }
 
-        return read;
+        return read with { ConnectWait = read.CommitWait / 4 };
     }
 
     private static ImmutableArray<PostgresHost> ReadHosts(SettingsReader settings)

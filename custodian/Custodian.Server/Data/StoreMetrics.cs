@@ -5,15 +5,18 @@ namespace Custodian.Server.Data;
 /// <summary>A store's metrics. No tag names an account or a record.</summary>
 internal sealed class StoreMetrics
 {
+    private readonly Meter _meter;
     private readonly Counter<long> _commits;
     private readonly Counter<long> _decisions;
     private readonly Counter<long> _erasures;
 
     private long _commitCount;
     private long _tamperedCount;
+    private long _unknownCount;
 
     internal StoreMetrics(Meter meter)
     {
+        _meter = meter;
         _commits = meter.CreateCounter<long>(
             "custodian.store.commits",
             "{commit}",
@@ -45,6 +48,17 @@ internal sealed class StoreMetrics
         _decisions.Add(calls);
         _commits.Add(commits);
     }
+
+    /// <summary>Only a server with a shared database goes on after such a commit, and can count it.</summary>
+    internal void CountUnknownCommits() =>
+        _meter.CreateObservableCounter(
+            "custodian.store.unknown_commits",
+            () => Interlocked.Read(ref _unknownCount),
+            "{commit}",
+            "Commits to PostgreSQL whose outcome is unknown; their callers were told to send again."
+        );
+
+    internal void UnknownCommit() => Interlocked.Increment(ref _unknownCount);
 
     internal void Tampered() => Interlocked.Increment(ref _tamperedCount);
 

@@ -103,6 +103,7 @@ public sealed class AuditTreeTests : StoreTests
     }
 
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Load_AfterBlocksWereKept_GoesOnFromThem()
     {
         await using NodeStore store = await FilledAsync(Entries);
@@ -139,6 +140,7 @@ public sealed class AuditTreeTests : StoreTests
     }
 
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Load_EntriesWereCutOff_IsRefused()
     {
         await using NodeStore store = await FilledAsync(Entries);
@@ -222,6 +224,7 @@ public sealed class AuditTreeTests : StoreTests
     }
 
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Entries_OfOneAccount_AreChained()
     {
         await using NodeStore store = await FilledAsync(5);

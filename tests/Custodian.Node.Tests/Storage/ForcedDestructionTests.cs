@@ -77,6 +77,7 @@ public sealed class ForcedDestructionTests : StoreTests
     }
 
     [Fact]
+    [Trait("Database", "Both")]
     public async Task DestroyTampered_SlotOfAnotherAccount_LeavesThatAccountsPart()
     {
         await FillAsync();
@@ -165,6 +166,7 @@ public sealed class ForcedDestructionTests : StoreTests
     }
 
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Refusal_OfATamperedAccount_IsCountedInStatusOverRestartsUntilItIsDestroyed()
     {
         await FillAsync();

@@ -82,6 +82,7 @@ public sealed class GroupCommitTests : StoreTests
     }
 
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Decide_AsManyWaitAsMay_IsBusyAtOnceAndWhoIsPatientWaits()
     {
         await using NodeStore store = _folder.Open(_folder.Options with { QueueLength = 2 });
@@ -149,6 +150,7 @@ public sealed class GroupCommitTests : StoreTests
     }
 
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Decide_TwoStoresOverOneDatabase_NeitherLosesWhatTheOtherWrote()
     {
         AccountId id = Samples.NewAccount();

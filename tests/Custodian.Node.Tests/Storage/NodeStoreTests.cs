@@ -1,6 +1,7 @@
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>Accounts come back from the store as rules left them.</summary>
+[Trait("Database", "Both")]
 public sealed partial class NodeStoreTests : StoreTests
 {
     private const string Boom = "a rule's own mistake";

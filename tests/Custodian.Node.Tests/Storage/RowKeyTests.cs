@@ -39,6 +39,7 @@ public sealed class RowKeyTests : StoreTests
     [InlineData("records SET account")]
     [InlineData("records SET id")]
     [InlineData("bodies SET id")]
+    [Trait("Database", "Both")]
     public async Task AnyCall_OneColumnJustBelowTheHighestKey_OthersAreServed(string edit)
     {
         await FillAsync(1);
@@ -81,6 +82,7 @@ public sealed class RowKeyTests : StoreTests
 
     [Theory]
     [MemberData(nameof(Keys))]
+    [Trait("Database", "Both")]
     public async Task AnyCall_AuditEntryMovedToAnOddKey_StopsOnlyItsOwnAccount(long key)
     {
         await FillAsync(1);

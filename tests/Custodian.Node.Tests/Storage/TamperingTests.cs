@@ -6,6 +6,7 @@ namespace Custodian.Node.Tests.Storage;
 /// An attacker edits the database's file but has no access to the node's HSM. The changed account must be refused, reported and left as it
 /// is. All other accounts must be served.
 /// </summary>
+[Trait("Database", "Both")]
 public sealed class TamperingTests : StoreTests
 {
     private const string VictimRecord = "account = 1 AND id = 1";
@@ -183,6 +184,7 @@ public sealed class TamperingTests : StoreTests
     [InlineData("CREATE TRIGGER skip BEFORE UPDATE ON records BEGIN SELECT RAISE(IGNORE); END", "DROP TRIGGER skip")]
     [InlineData("CREATE VIEW peek AS SELECT 1", "DROP VIEW peek")]
     [InlineData("CREATE INDEX extra ON records (state)", "DROP INDEX extra")]
+    [Trait("Database", "Sqlite")]
     public async Task Decide_TablesChangedWhileServing_WritesNothingUntilTheyAreAsMade(string edit, string undo)
     {
         await FillAsync();
@@ -247,11 +249,16 @@ public sealed class TamperingTests : StoreTests
         await store.EvaluateAsync(_bystander, _records.Bystander.Id);
     }
 
+    private string Kept => $"kept_{_folder.Options.Postgres?.Schema}";
+
+    /// <summary>SQL that opens a place beside the node's tables.</summary>
+    private string Aside => _folder.Options.IsShared ? $"CREATE SCHEMA IF NOT EXISTS {Kept}" : $"ATTACH '{_folder.PathOf("kept")}' AS {Kept}";
+
     private void KeepVictim(string table) =>
-        _folder.Tamper($"ATTACH '{_folder.PathOf("kept")}' AS kept; CREATE TABLE kept.{table} AS SELECT * FROM main.{table} WHERE id = 1");
+        _folder.Tamper($"{Aside}; CREATE TABLE {Kept}.{table} AS SELECT * FROM {table} WHERE id = 1");
 
     private void PutVictimBack(string table) =>
-        _folder.Tamper($"ATTACH '{_folder.PathOf("kept")}' AS kept; INSERT OR REPLACE INTO main.{table} SELECT * FROM kept.{table}");
+        _folder.Tamper($"{Aside}; DELETE FROM {table} WHERE id = 1; INSERT INTO {table} SELECT * FROM {Kept}.{table}");
 
     private async Task ChargeAsync(AccountId account, RecordId record)
     {

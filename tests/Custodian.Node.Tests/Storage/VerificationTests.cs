@@ -16,6 +16,7 @@ public sealed class VerificationTests : StoreTests
     public static TheoryData<string> Edits => TamperingTests.Edits;
 
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Verify_DatabaseThatLivedThroughEverything_IsSound()
     {
         await FillAsync();
@@ -145,6 +146,7 @@ public sealed class VerificationTests : StoreTests
     }
 
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Verify_WhileTheNodeWrites_FindsNothing()
     {
         await FillAsync();

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 using Custodian.Server.Data;
 using Npgsql;
 
@@ -8,7 +9,7 @@ namespace Custodian.Testing;
 /// Gives a test a schema of its own in the PostgreSQL that tests/run.sh has started. The schema's name follows from a path, so the same path
 /// finds the same data again.
 /// </summary>
-internal static class TestDatabase
+internal static partial class TestDatabase
 {
     /// <summary>Whether this is the pass in which the harnesses use PostgreSQL.</summary>
     internal static bool IsPostgres { get; } = Environment.GetEnvironmentVariable("TESTS_DATABASE") == "postgres";
@@ -32,6 +33,7 @@ internal static class TestDatabase
             IdleWrite = Patience.Limit,
             CommitWait = Patience.Limit,
             Lease = Patience.Limit,
+            ConnectWait = Patience.Limit,
         };
 
     /// <summary>The same as settings of a program, as <c>name=value</c>.</summary>
@@ -68,10 +70,23 @@ internal static class TestDatabase
     }
 
     /// <summary>Edits the test's schema as another program would. Returns how many rows that changed.</summary>
+    /// <param name="script">It may write blobs as SQLite does.</param>
     internal static int Edit(this DatabaseOptions options, string script)
     {
         using NpgsqlConnection connection = options.Administer();
-        using var command = new NpgsqlCommand(script, connection);
+        const string Functions = """
+            CREATE FUNCTION pg_temp.zeroblob(n integer) RETURNS bytea RETURN decode(repeat('00', n), 'hex');
+            CREATE FUNCTION pg_temp.randomblob(n integer) RETURNS bytea RETURN substr(decode(repeat(md5(random()::text), n), 'hex'), 1, n);
+            """;
+        string own = BlobFunction().Replace(script, "pg_temp.$0").Replace(" AS BLOB)", " AS BYTEA)", StringComparison.Ordinal);
+        own = BlobLiteral().Replace(own, @"'\x$1'::bytea");
+        using var command = new NpgsqlCommand(BlobFunction().IsMatch(script) ? Functions + own : own, connection);
         return command.ExecuteNonQuery();
     }
+
+    [GeneratedRegex(@"\b(?:zero|random)blob\(")]
+    private static partial Regex BlobFunction();
+
+    [GeneratedRegex(@"\bx'([0-9A-Fa-f]*)'")]
+    private static partial Regex BlobLiteral();
 }

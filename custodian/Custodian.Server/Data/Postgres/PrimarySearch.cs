@@ -83,7 +83,7 @@ internal static class PrimarySearch
         (to.RootCertificate, to.SslCertificate, to.SslKey) = (settings.CaFile, settings.CertificateFile, settings.KeyFile);
         (to.ApplicationName, to.Pooling, to.Enlist) = ("custodian", false, false);
         (to.MaxAutoPrepare, to.AutoPrepareMinUsages) = (256, 1);
-        (to.Timeout, to.CommandTimeout, to.CancellationTimeout) = (SecondsOf(settings.CommitWait / 4), SecondsOf(settings.CommitWait), -1);
+        (to.Timeout, to.CommandTimeout, to.CancellationTimeout) = (SecondsOf(settings.ConnectWait), SecondsOf(settings.CommitWait), -1);
 
         // A whole batch of calls leaves in one piece.
         (to.WriteBufferSize, to.ReadBufferSize) = (128 * 1024, 64 * 1024);
