@@ -37,6 +37,9 @@ internal sealed class Callers : IDisposable
         return measured;
     }
 
+    /// <inheritdoc cref="EvaluateBenchmark.EvaluateOnceAsync"/>
+    internal Task<double> EvaluateOnceAsync(int round) => EvaluateBenchmark.EvaluateOnceAsync(_records[0], round);
+
     /// <summary>Everybody makes a recovery's calls to the node this many times: Describe, Evaluate and Confirm.</summary>
     /// <returns>The same values as <see cref="EvaluateAsync"/>, but for each recovery.</returns>
     internal Task<(double Time, double Processor)> RecoverAsync(int times, Func<double> processor) =>

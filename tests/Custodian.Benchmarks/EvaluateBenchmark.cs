@@ -73,7 +73,7 @@ internal static class EvaluateBenchmark
     }
 
     /// <summary>Each call is a new attempt. From time to time a Confirm, which is not measured, gives the attempts back.</summary>
-    private static async Task<double> EvaluateOnceAsync(SoloRecord record, int round)
+    internal static async Task<double> EvaluateOnceAsync(SoloRecord record, int round)
     {
         SoloRecord.Attempt attempt = record.NewAttempt();
         EvaluateResponse? answer = null;

@@ -34,6 +34,7 @@ for (int i = 1; isUnderstood && i < args.Length; i += 2)
     ("saturated", SaturatedBenchmark.Run),
     ("evaluate", EvaluateBenchmark.Run),
     ("deposit", DepositBenchmark.Run),
+    ("replicas", ReplicasBenchmark.Run),
     ("recovery", RecoveryBenchmark.Run),
     ("command", CommandBenchmark.Run),
     ("argon2id", Argon2idBenchmark.Run),
