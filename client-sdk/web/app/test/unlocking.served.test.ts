@@ -163,6 +163,7 @@ test("Unlock_TheConfirmOfTheLastAttemptIsLost_KeepsTheKeyUntilTheCustodiansHaveI
   await tab.press("Unlock");
   await tab.seesHeading("Keep this page open");
   expect((await custody.describe()).isExhausted).toBe(true);
+  expect(await tab.page.getByRole("button", { name: "Sign out" }).count()).toBe(0);
   await tab.inspect("endangered");
   await tab.page.context().unrouteAll();
   await tab.press("Try again");

@@ -24,11 +24,13 @@ interface GateProps {
   readonly heading?: ReactNode;
   readonly lead?: ReactNode;
   readonly isWide?: boolean;
+  /** Signing out would drop the key, so the gate does not offer it. */
+  readonly hasOnlyKey?: boolean;
   readonly children?: ReactNode;
 }
 
 /** A whole page with one decision, and no navigation. */
-export function Gate({ icon: Icon, tone, title, heading, lead, isWide = false, children }: GateProps): ReactNode {
+export function Gate({ icon: Icon, tone, title, heading, lead, isWide = false, hasOnlyKey = false, children }: GateProps): ReactNode {
   const t = useTexts();
   const site = use(SiteContext);
   return (
@@ -51,7 +53,7 @@ export function Gate({ icon: Icon, tone, title, heading, lead, isWide = false, c
         {children}
       </main>
       <footer>
-        {site?.user && (
+        {site?.user && !hasOnlyKey && (
           <>
             <span>
               {t.signedInAs} <bdi>{site.user.name}</bdi>

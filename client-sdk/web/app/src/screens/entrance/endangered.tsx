@@ -33,7 +33,7 @@ export function Endangered(): ReactNode {
   const { run, isRunning, problem } = useAction();
   const saving = useAction();
   return (
-    <Gate icon={TriangleAlert} tone="danger" title={t.title} lead={t.lead}>
+    <Gate icon={TriangleAlert} tone="danger" title={t.title} lead={t.lead} hasOnlyKey>
       <ProblemNotice problem={problem ?? saving.problem} />
       {isRunning && <CustodyProgress />}
       <Button look="primary" isPending={isRunning} onPress={() => run(() => engine().entrance.renew())}>
