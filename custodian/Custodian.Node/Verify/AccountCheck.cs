@@ -31,9 +31,14 @@ internal sealed class AccountCheck(Sql sql, NodeSecrets secrets, Dictionary<long
 
     private void CheckPage(AccountReader reader, IReadOnlyList<(long Id, byte[] Row)> page)
     {
-        sql.Run("BEGIN");
+        sql.BeginRead();
         try
         {
+            foreach ((_, byte[] row) in page.Where(account => account.Row.Length == RowMacs.Size))
+            {
+                AccountReader.Expect(sql, row);
+            }
+
             foreach ((long id, byte[] row) in page)
             {
                 Check(reader, id, row);
