@@ -52,16 +52,19 @@ internal static class ReplicasBenchmark
         NodeProcess onFile = realm.Nodes[0];
         await Unlimited.RestartAsync(onFile);
         string schema = $"bench_{Guid.NewGuid():n}";
-        await using NodeProcess first = Replica(onFile, server, schema), second = Replica(onFile, server, schema);
+        await using NodeProcess first = Replica(onFile, server, schema),
+            second = Replica(onFile, server, schema);
         Expect.Success(await first.RunAsync("init"));
         await Unlimited.StartAsync(first);
         await MeasureIdleAsync(idle, realm, first, onFile, server);
 
-        using Callers ofFile = await Callers.EnrolAsync(realm, onFile, People), ofFirst = await Callers.EnrolAsync(realm, first, People);
+        using Callers ofFile = await Callers.EnrolAsync(realm, onFile, People),
+            ofFirst = await Callers.EnrolAsync(realm, first, People);
         await InTurnsAsync(one, [ofFirst], [ofFile]);
 
         await Unlimited.StartAsync(second);
-        using Callers more = await Callers.EnrolAsync(realm, first, People), ofSecond = await Callers.EnrolAsync(realm, second, People);
+        using Callers more = await Callers.EnrolAsync(realm, first, People),
+            ofSecond = await Callers.EnrolAsync(realm, second, People);
         await InTurnsAsync(two, [ofFirst, ofSecond], [ofFirst, more]);
         return [idle, one, two];
     }
@@ -88,11 +91,18 @@ internal static class ReplicasBenchmark
     private static async Task MeasureIdleAsync(Comparison idle, Realm realm, NodeProcess replica, NodeProcess onFile, string server)
     {
         using var bare = new BareRoundTrips(server);
-        using Callers ours = await Callers.EnrolAsync(realm, replica, 1), theirs = await Callers.EnrolAsync(realm, onFile, 1);
-        Sample file = new(), trips = new();
+        using Callers ours = await Callers.EnrolAsync(realm, replica, 1),
+            theirs = await Callers.EnrolAsync(realm, onFile, 1);
+        Sample file = new(),
+            trips = new();
         for (int call = -WarmUp; call < IdleCalls; call++)
         {
-            double[] times = [await ours.EvaluateOnceAsync(call + WarmUp), await theirs.EvaluateOnceAsync(call + WarmUp), Clock.Time(bare.Commit)];
+            double[] times =
+            [
+                await ours.EvaluateOnceAsync(call + WarmUp),
+                await theirs.EvaluateOnceAsync(call + WarmUp),
+                Clock.Time(bare.Commit),
+            ];
             if (call >= 0)
             {
                 file.Add(times[1]);

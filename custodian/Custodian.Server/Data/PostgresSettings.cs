@@ -99,7 +99,10 @@ internal sealed partial record PostgresSettings
             settings.Mistake(Section, "'certificate' and 'key' belong together");
         }
 
-        return read with { ConnectWait = read.CommitWait / 4 };
+        return read with
+        {
+            ConnectWait = read.CommitWait / 4,
+        };
     }
 
     private static ImmutableArray<PostgresHost> ReadHosts(SettingsReader settings)

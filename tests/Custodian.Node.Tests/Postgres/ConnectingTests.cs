@@ -105,7 +105,13 @@ public sealed class ConnectingTests : IDisposable
     [InlineData("password_file", "missing")]
     public void Read_BadValue_IsAMistakeOfThatSettingWithoutASecret(string setting, string value)
     {
-        Dictionary<string, string?> values = new() { ["hosts"] = "db", ["database"] = "d", ["user"] = "u", [setting] = value };
+        Dictionary<string, string?> values = new()
+        {
+            ["hosts"] = "db",
+            ["database"] = "d",
+            ["user"] = "u",
+            [setting] = value,
+        };
         var reader = new SettingsReader(
             new ConfigurationBuilder().AddInMemoryCollection(values.ToDictionary(v => $"database:postgres:{v.Key}", v => v.Value)).Build(),
             _folder.FullName

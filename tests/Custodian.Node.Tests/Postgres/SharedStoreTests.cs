@@ -53,7 +53,10 @@ public sealed class SharedStoreTests : IDisposable
     }
 
     [Theory]
-    [InlineData("CREATE TRIGGER skip BEFORE UPDATE ON records FOR EACH ROW EXECUTE FUNCTION suppress_redundant_updates_trigger()", "DROP TRIGGER skip ON records")]
+    [InlineData(
+        "CREATE TRIGGER skip BEFORE UPDATE ON records FOR EACH ROW EXECUTE FUNCTION suppress_redundant_updates_trigger()",
+        "DROP TRIGGER skip ON records"
+    )]
     [InlineData("CREATE FUNCTION undo() RETURNS int RETURN 1", "DROP FUNCTION undo")]
     [InlineData("CREATE VIEW peek AS SELECT 1", "DROP VIEW peek")]
     [InlineData("ALTER TABLE records ENABLE ROW LEVEL SECURITY", "ALTER TABLE records DISABLE ROW LEVEL SECURITY")]
@@ -76,7 +79,9 @@ public sealed class SharedStoreTests : IDisposable
     {
         DatabaseOptions other = Patient.Store(_folder.PathOf("other/custodian.db")).OnPostgres();
 
-        Assert.Throws<FormatException>(() => NodeDatabase.Create(other, NodeDatabase.ReadIdentity(_folder.Options), _ => throw new FormatException()));
+        Assert.Throws<FormatException>(() =>
+            NodeDatabase.Create(other, NodeDatabase.ReadIdentity(_folder.Options), _ => throw new FormatException())
+        );
 
         Assert.False(other.Exists());
         Assert.Throws<IOException>(() => _folder.Options.Create(_ => { }));

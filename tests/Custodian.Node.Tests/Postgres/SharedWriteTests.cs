@@ -14,7 +14,8 @@ public sealed class SharedWriteTests : IDisposable
     [Fact]
     public async Task BeginWrite_AfterWaitingForTheLock_ReadsWhatItsHolderCommitted()
     {
-        using Sql first = _small.Options.OpenWriter(), second = _small.Options.OpenWriter();
+        using Sql first = _small.Options.OpenWriter(),
+            second = _small.Options.OpenWriter();
         long waiter = second.Number(Session);
         first.BeginWrite();
         Add(first, 1);
@@ -215,7 +216,8 @@ public sealed class SharedWriteTests : IDisposable
     /// <summary>Returns which of the writes succeeded.</summary>
     private static async Task<bool[]> InOneBatchAsync(Database database, Action<Sql>[] writes)
     {
-        using SemaphoreSlim holds = new(0), goesOn = new(0);
+        using SemaphoreSlim holds = new(0),
+            goesOn = new(0);
         Task held = database.WriteAsync(
             _ =>
             {

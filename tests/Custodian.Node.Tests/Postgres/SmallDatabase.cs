@@ -46,7 +46,8 @@ internal sealed class SmallDatabase : IDisposable
     }
 
     /// <summary>Ends a session, and waits for its end.</summary>
-    internal void End(long session) => Assert.Equal(true, Ask($"SELECT pg_terminate_backend({session}, {(int)Patience.Limit.TotalMilliseconds})"));
+    internal void End(long session) =>
+        Assert.Equal(true, Ask($"SELECT pg_terminate_backend({session}, {(int)Patience.Limit.TotalMilliseconds})"));
 
     public void Dispose() => _meter.Dispose();
 }

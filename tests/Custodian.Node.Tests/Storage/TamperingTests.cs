@@ -252,10 +252,10 @@ public sealed class TamperingTests : StoreTests
     private string Kept => $"kept_{_folder.Options.Postgres?.Schema}";
 
     /// <summary>SQL that opens a place beside the node's tables.</summary>
-    private string Aside => _folder.Options.IsShared ? $"CREATE SCHEMA IF NOT EXISTS {Kept}" : $"ATTACH '{_folder.PathOf("kept")}' AS {Kept}";
+    private string Aside =>
+        _folder.Options.IsShared ? $"CREATE SCHEMA IF NOT EXISTS {Kept}" : $"ATTACH '{_folder.PathOf("kept")}' AS {Kept}";
 
-    private void KeepVictim(string table) =>
-        _folder.Tamper($"{Aside}; CREATE TABLE {Kept}.{table} AS SELECT * FROM {table} WHERE id = 1");
+    private void KeepVictim(string table) => _folder.Tamper($"{Aside}; CREATE TABLE {Kept}.{table} AS SELECT * FROM {table} WHERE id = 1");
 
     private void PutVictimBack(string table) =>
         _folder.Tamper($"{Aside}; DELETE FROM {table} WHERE id = 1; INSERT INTO {table} SELECT * FROM {Kept}.{table}");

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Custodian.Server.Data;
 using Npgsql;
 
 namespace Custodian.Testing;
