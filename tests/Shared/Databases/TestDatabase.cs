@@ -1,5 +1,8 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+#pragma warning disable IDE0005 // Only some of the projects that compile this file use the namespace globally.
+using Custodian.Server.Data;
+#pragma warning restore IDE0005
 using Npgsql;
 
 namespace Custodian.Testing;
