@@ -1,15 +1,18 @@
+using Custodian.Server.Replicas;
 using Custodian.Vault.Service.Calls;
+using Custodian.Vault.Service.Contents;
 
 namespace Custodian.Vault.Service.Host;
 
 /// <summary>
 /// Deletes old data once an hour: uploads that no Change used, files that no row names, old questions, accounts that were set aside a
 /// year ago, and the grants of accounts that were deleted 90 days ago. Everything but the uploads waits until the clock is steady, because
-/// nobody could bring it back. It also tells readers of the resets that have taken effect.
+/// nobody could bring it back. It also tells readers of the resets that have taken effect. Among replicas, only the leader does this.
 /// </summary>
 internal sealed partial class Housekeeping : BackgroundLoop
 {
     private static readonly TimeSpan Interval = TimeSpan.FromHours(1);
+    private static readonly TimeSpan Glance = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan UploadTime = TimeSpan.FromDays(1);
     private static readonly TimeSpan StrayTime = TimeSpan.FromDays(30);
     private static readonly TimeSpan AskTime = TimeSpan.FromDays(90);
@@ -18,6 +21,7 @@ internal sealed partial class Housekeeping : BackgroundLoop
     private readonly ActiveUploads _active;
     private readonly AccountRemoval _accounts;
     private readonly FileRemoval _removal;
+    private readonly Leadership _leadership;
     private readonly TimeProvider _time;
     private readonly SteadyClock _clock;
 
@@ -26,12 +30,13 @@ internal sealed partial class Housekeeping : BackgroundLoop
         ActiveUploads active,
         AccountRemoval accounts,
         FileRemoval removal,
+        Leadership leadership,
         TimeProvider time,
         ILogger<Housekeeping> logger
     )
         : base(logger)
     {
-        (_store, _active, _accounts, _removal, _time) = (store, active, accounts, removal, time);
+        (_store, _active, _accounts, _removal, _leadership, _time) = (store, active, accounts, removal, leadership, time);
         _clock = new SteadyClock(time);
     }
 
@@ -40,16 +45,16 @@ internal sealed partial class Housekeeping : BackgroundLoop
     {
         DateTimeOffset now = _time.GetUtcNow();
         bool isSteady = _clock.IsSteady();
+        while (await _store.Database.WriteAsync(sql => ForgetSomeUploads(sql, now), stop)) { }
+
         await _store.Database.WriteAsync(sql => Forget(sql, now, isSteady), stop);
-        await _removal.RunAsync();
-        await SetStraysAsideAsync(now, stop);
+        if (_store.Whole is ContentFolder)
+        {
+            await TidyFolderAsync(now, isSteady, stop);
+        }
+
         if (isSteady)
         {
-            foreach (string file in Directory.EnumerateFiles(_store.Contents.Aside).Where(file => IsOlder(file, now - StrayTime)))
-            {
-                File.Delete(file);
-            }
-
             while (await _store.Database.WriteAsync(sql => EndedGrantTable.ForgetSome(sql, Ms(now - EndedGrantTable.KeepTime)), stop)) { }
         }
 
@@ -66,6 +71,11 @@ internal sealed partial class Housekeeping : BackgroundLoop
     {
         // The start does not wait for a look at every file.
         await Task.Yield();
+        while (!_leadership.IsLeader)
+        {
+            await Task.Delay(Glance, TimeProvider.System, stop);
+        }
+
         try
         {
             await TidyAsync(stop);
@@ -78,13 +88,16 @@ internal sealed partial class Housekeeping : BackgroundLoop
         await Task.Delay(Interval, _time, stop);
     }
 
+    /// <returns>False if there were none.</returns>
+    private bool ForgetSomeUploads(Sql sql, DateTimeOffset now)
+    {
+        List<StoredUpload> old = UploadTable.ReadOlder(sql, Ms(now - UploadTime)).FindAll(upload => !_active.Contains(upload.File));
+        old.ForEach(upload => UploadTable.Forget(sql, upload));
+        return old.Count > 0;
+    }
+
     private bool Forget(Sql sql, DateTimeOffset now, bool isSteady)
     {
-        foreach (StoredUpload upload in UploadTable.ReadOlder(sql, Ms(now - UploadTime)).Where(u => !_active.Contains(u.File)))
-        {
-            UploadTable.Forget(sql, upload);
-        }
-
         sql.Run("DELETE FROM reads WHERE logged_ms < ?1", Ms(now - (3 * GrantedReading.Freshness)));
         if (isSteady)
         {
@@ -115,6 +128,20 @@ internal sealed partial class Housekeeping : BackgroundLoop
             AccountTable.Write(sql, head with { Keys = [], ResetMs = 0 });
             AccountTable.Remove(sql, head);
             log.Append(head.Row[..AccountRows.Size], new LoggedEvent(VaultEvent.Deleted, Signed: null), login: default);
+        }
+    }
+
+    /// <summary>With a bucket, <see cref="BucketHousekeeping"/> and <see cref="UploadSweep"/> do this work.</summary>
+    private async Task TidyFolderAsync(DateTimeOffset now, bool isSteady, CancellationToken stop)
+    {
+        await _removal.RunAsync();
+        await SetStraysAsideAsync(now, stop);
+        if (isSteady)
+        {
+            foreach (string file in Directory.EnumerateFiles(_store.Contents.Aside).Where(file => IsOlder(file, now - StrayTime)))
+            {
+                File.Delete(file);
+            }
         }
     }
 

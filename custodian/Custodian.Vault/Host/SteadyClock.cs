@@ -17,6 +17,9 @@ internal sealed class SteadyClock(TimeProvider time, TimeProvider machine)
     internal SteadyClock(TimeProvider time)
         : this(time, time is DatabaseClock ? TimeProvider.System : time) { }
 
+    /// <summary>Whether the two clocks disagree on the date. Thread-safe.</summary>
+    internal bool DiffersFromMachine => (time.GetUtcNow() - machine.GetUtcNow()).Duration() > Tolerance;
+
     /// <summary>
     /// Whether the date has moved on with the time for three days. After a start or a jump, they begin anew. So call this often.
     /// </summary>
@@ -24,7 +27,7 @@ internal sealed class SteadyClock(TimeProvider time, TimeProvider machine)
     {
         TimeSpan passed = time.GetElapsedTime(_since);
         DateTimeOffset now = time.GetUtcNow();
-        if ((now - _date - passed).Duration() > Tolerance || (now - machine.GetUtcNow()).Duration() > Tolerance)
+        if ((now - _date - passed).Duration() > Tolerance || DiffersFromMachine)
         {
             (_date, _since) = (now, time.GetTimestamp());
             return false;

@@ -77,6 +77,13 @@ internal sealed partial class VaultRuntime(VaultConfiguration configuration, Vau
         {
             services.AddLoop<GrantEventWatch>();
         }
+
+        if (Store.Whole is BucketContents bucket)
+        {
+            services.AddSingleton(bucket);
+            services.AddLoop<BucketHousekeeping>();
+            services.AddLoop<UploadSweep>();
+        }
     }
 
     internal override void Map(WebApplication app)

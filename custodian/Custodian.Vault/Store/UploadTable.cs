@@ -67,9 +67,16 @@ internal static class UploadTable
     internal static List<StoredUpload> Read(Sql sql, byte[] row) =>
         sql.ReadAll($"SELECT {Columns} FROM uploads WHERE row = ?1 ORDER BY started_ms, id", ReadOne, row);
 
-    /// <summary>The uploads that began before a time.</summary>
+    /// <summary>The oldest uploads that began before a time. They are more than the calls that can write at once.</summary>
     internal static List<StoredUpload> ReadOlder(Sql sql, long beforeMs) =>
-        sql.ReadAll($"SELECT {Columns} FROM uploads WHERE started_ms < ?1", ReadOne, beforeMs);
+        sql.ReadAll($"SELECT {Columns} FROM uploads WHERE started_ms < ?1 ORDER BY started_ms LIMIT 1000", ReadOne, beforeMs);
+
+    /// <summary>Those of the files whose uploads are not whole yet.</summary>
+    internal static HashSet<string> FindUnfinished(Sql sql, IEnumerable<string> files)
+    {
+        const string Unfinished = "SELECT 1 FROM uploads WHERE file = ?1 AND is_whole = 0";
+        return [.. files.Announced(file => sql.Expect(Unfinished, file)).Where(file => sql.Finds(Unfinished, file))];
+    }
 
     /// <summary>Whether a row names a file.</summary>
     internal static bool IsNamed(Sql sql, string file) =>

@@ -2,7 +2,7 @@ namespace Custodian.Vault.Service.Store;
 
 /// <summary>The tables of a vault in PostgreSQL. <see cref="VaultSchema"/> explains their columns.</summary>
 /// <remarks>
-/// <para>They have the same columns as in SQLite. Only <c>log_key</c> is new (<see cref="LogKeyTable"/>).</para>
+/// <para>They have the same columns as in SQLite. Only <see cref="LogKeyTable"/> and <see cref="UnnamedObjectTable"/> are new.</para>
 /// <para>There are more indexes. PostgreSQL does not end each index with the row's key, as SQLite does. And a search through a whole table
 /// would keep all replicas waiting for the lock.</para>
 /// </remarks>
@@ -116,6 +116,11 @@ internal static class VaultPostgresTables
           id BIGINT PRIMARY KEY,
           file TEXT COLLATE "C" NOT NULL UNIQUE
         );
+        CREATE TABLE unnamed_objects (
+          file TEXT COLLATE "C" PRIMARY KEY,
+          since_ms BIGINT NOT NULL
+        );
+        CREATE INDEX unnamed_objects_of_time ON unnamed_objects (since_ms);
         CREATE TABLE log (
           id BIGINT PRIMARY KEY,
           account BIGINT NOT NULL,

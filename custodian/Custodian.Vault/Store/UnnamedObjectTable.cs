@@ -1,0 +1,66 @@
+namespace Custodian.Vault.Service.Store;
+
+/// <summary>An object whose time is over.</summary>
+/// <param name="IsNamed">Whether a row names it after all. Then the object stays.</param>
+internal sealed record DueObject(string File, bool IsNamed);
+
+/// <summary>
+/// The objects in the bucket that no row names, each with the time since which the vault knows that. Only PostgreSQL has this table. A
+/// name never gets a row again, so only a backup from before that time can name the object.
+/// </summary>
+internal static class UnnamedObjectTable
+{
+    private const long AtOnce = 500;
+
+    private const string IsNamed = """
+        (EXISTS (SELECT 1 FROM versions WHERE file = found.file) OR EXISTS (SELECT 1 FROM uploads WHERE file = found.file)
+          OR EXISTS (SELECT 1 FROM removals WHERE file = found.file))
+        """;
+
+    internal static bool HasRemovals(Sql sql) => sql.Finds("SELECT 1 FROM removals LIMIT 1");
+
+    /// <summary>Moves some rows of <c>removals</c> here. If an object is here already, its time begins anew.</summary>
+    internal static void TakeRemovals(Sql sql, long nowMs) =>
+        sql.Run(
+            """
+            WITH taken AS (DELETE FROM removals WHERE id IN (SELECT id FROM removals ORDER BY id LIMIT ?2) RETURNING file)
+            INSERT INTO unnamed_objects (file, since_ms) SELECT file, ?1 FROM taken ON CONFLICT (file) DO UPDATE SET since_ms = ?1
+            """,
+            nowMs,
+            AtOnce
+        );
+
+    /// <summary>Those of the objects that no table has, not even this one.</summary>
+    internal static List<string> FindStrays(Sql sql, IEnumerable<string> files) =>
+        sql.ReadAll(
+            $"""
+            SELECT file FROM unnest(string_to_array(?1, ',')) AS found (file)
+            WHERE NOT {IsNamed} AND NOT EXISTS (SELECT 1 FROM unnamed_objects WHERE file = found.file)
+            """,
+            found => found.Text(0),
+            string.Join(',', files)
+        );
+
+    internal static void Add(Sql sql, string file, long nowMs) =>
+        sql.Run("INSERT INTO unnamed_objects (file, since_ms) VALUES (?1, ?2) ON CONFLICT (file) DO NOTHING", file, nowMs);
+
+    /// <summary>
+    /// Some objects that are here since a time or longer. None while a restore awaits its acceptance, or if that came later than this time:
+    /// the backups of the database that was replaced can name any of them.
+    /// </summary>
+    internal static List<DueObject> ReadDue(Sql sql, long sinceMs) =>
+        sql.ReadAll(
+            $"""
+            SELECT file, {IsNamed} FROM unnamed_objects AS found
+            WHERE since_ms <= ?1 AND NOT EXISTS (SELECT 1 FROM restoration WHERE accepted_ms = 0 OR accepted_ms > ?1)
+            ORDER BY since_ms LIMIT ?2
+            """,
+            found => new DueObject(found.Text(0), found.Number(1) != 0),
+            sinceMs,
+            AtOnce
+        );
+
+    /// <summary>Deletes an object's row, unless its time has begun anew.</summary>
+    internal static void Forget(Sql sql, string file, long sinceMs) =>
+        sql.Run("DELETE FROM unnamed_objects WHERE file = ?1 AND since_ms <= ?2", file, sinceMs);
+}
