@@ -32,7 +32,7 @@ internal static class TransferBenchmark
         for (int round = -1; round < Rounds && nginx is not null; round++)
         {
             VaultItem? item = null;
-            var encrypted = new EndOfEncryption();
+            var encrypted = new EndOfStage(VaultStage.Encrypting);
             await using (FileStream data = File.OpenRead(file))
             {
                 item = await device.PutAsync(data, new VaultCard("file", "application/octet-stream"), encrypted);
@@ -66,14 +66,6 @@ internal static class TransferBenchmark
 
     private static Comparison NewRow(string name, string ours, string against) =>
         new(name, "ms", $"{Megabytes} MiB over TLS, {ours}", against, Goal);
-
-    /// <summary>The upload begins where the encryption ends.</summary>
-    private sealed class EndOfEncryption : IProgress<VaultProgress>
-    {
-        internal long At { get; private set; }
-
-        public void Report(VaultProgress value) => At = value.Stage == VaultStage.Encrypting ? Stopwatch.GetTimestamp() : At;
-    }
 
     private static void Require(string file, byte[] content)
     {

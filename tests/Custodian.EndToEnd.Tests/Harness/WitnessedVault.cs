@@ -30,7 +30,7 @@ internal sealed class WitnessedVault : IAsyncDisposable
 
     internal int ProcessId => _process!.Id;
 
-    private string ConfigFile => Path.Combine(_folder, "vault.json");
+    internal string ConfigFile => Path.Combine(_folder, "vault.json");
 
     /// <summary>Makes the vault, which does not serve yet.</summary>
     /// <param name="realm">The set of nodes that witness it.</param>

@@ -47,7 +47,9 @@ public sealed class BucketCommandTests : SharedBucketTests
         static async Task AssertRefusedAsync(VaultFolder folder, string[] settings, string words)
         {
             using var log = new TestLog();
-            var refused = await Assert.ThrowsAsync<BucketException>(() => VaultRuntime.OpenAsync(folder.Load(settings), log.CreateLogger(""), default));
+            var refused = await Assert.ThrowsAsync<BucketException>(() =>
+                VaultRuntime.OpenAsync(folder.Load(settings), log.CreateLogger(""), default)
+            );
             Assert.Contains(words, refused.Message, StringComparison.Ordinal);
         }
     }

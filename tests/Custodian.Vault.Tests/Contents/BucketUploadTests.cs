@@ -75,7 +75,10 @@ public sealed class BucketUploadTests : SharedBucketTests
         await Get<Housekeeping>(_first).TidyAsync();
         await Get<BucketHousekeeping>(_first).TidyAsync();
         Assert.DoesNotContain("DELETE", _line.TakeRequests());
-        Assert.Equal(Assert.Single(await ListAsync()), _folder.Database.Read(sql => sql.ReadFirst("SELECT file FROM unnamed_objects", found => found.Text(0))));
+        Assert.Equal(
+            Assert.Single(await ListAsync()),
+            _folder.Database.Read(sql => sql.ReadFirst("SELECT file FROM unnamed_objects", found => found.Text(0)))
+        );
     }
 
     [Fact]

@@ -7,8 +7,18 @@ namespace Custodian.Vault.Tests.Contents;
 /// <summary>Reading <c>contents:s3:*</c>. Nothing here connects.</summary>
 public sealed class S3SettingsTests : IDisposable
 {
-    private static readonly string[] Postgres = ["database:postgres:hosts=db.example", "database:postgres:database=d", "database:postgres:user=u"];
-    private static readonly string[] S3 = ["contents:s3:endpoint=https://s3.example", "contents:s3:bucket=b", "contents:s3:access_key_id=id"];
+    private static readonly string[] Postgres =
+    [
+        "database:postgres:hosts=db.example",
+        "database:postgres:database=d",
+        "database:postgres:user=u",
+    ];
+    private static readonly string[] S3 =
+    [
+        "contents:s3:endpoint=https://s3.example",
+        "contents:s3:bucket=b",
+        "contents:s3:access_key_id=id",
+    ];
 
     private readonly VaultFolder _folder = new(isShared: false);
 
@@ -23,8 +33,16 @@ public sealed class S3SettingsTests : IDisposable
     [Fact]
     public void Read_OnlyOneOfPostgresAndS3_NamesTheOther()
     {
-        Assert.StartsWith("contents:s3: is missing; a vault has both", $"{Assert.Single(Load(Postgres).Mistakes)}", StringComparison.Ordinal);
-        Assert.StartsWith("database:postgres: is missing; a vault has both", $"{Assert.Single(Load(S3).Mistakes)}", StringComparison.Ordinal);
+        Assert.StartsWith(
+            "contents:s3: is missing; a vault has both",
+            $"{Assert.Single(Load(Postgres).Mistakes)}",
+            StringComparison.Ordinal
+        );
+        Assert.StartsWith(
+            "database:postgres: is missing; a vault has both",
+            $"{Assert.Single(Load(S3).Mistakes)}",
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
