@@ -36,11 +36,7 @@ internal sealed class EvaluateFlow(
         }
 
         using HsmPlace place = await queue.EnterAsync(scope);
-        Decision<EvaluateGrant> decision = await store.DecideAsync(
-            account,
-            now => writes.Limit(scope, EvaluateRule.Decide(now, pointed.Call, profile.Attempts, store.NowMs())).By(scope.Login),
-            scope.Waiting
-        );
+        Decision<EvaluateGrant> decision = await store.DecideAsync(account, now => Decide(now, pointed.Call, scope), scope.Waiting);
         if (decision.Answer is not { } grant)
         {
             return decision.Refusal!;
@@ -49,6 +45,12 @@ internal sealed class EvaluateFlow(
         // A crash after this leaves the charge. If the client sends the same attempt again, it is not charged again.
         return await EvaluateAsync(place.Admission, account, pointed, grant, scope);
     }
+
+    /// <summary>Runs inside the transaction. That may be the first to use a new connection, or to find another replica's restore mark.</summary>
+    private Decision<EvaluateGrant> Decide(Account account, EvaluateCall call, CallScope scope) =>
+        auditLog.TakesEntries
+            ? writes.Limit(scope, EvaluateRule.Decide(account, call, profile.Attempts, store.NowMs())).By(scope.Login)
+            : Decision<EvaluateGrant>.Refuse(RefusalReason.StorageUnavailable);
 
     private async Task<Outcome<EvaluateResponse>> EvaluateAsync(
         HsmAdmission admission,

@@ -24,17 +24,10 @@ internal sealed class AccountChanges(NodeId node, NodeSecrets secrets, TimeProvi
     /// </summary>
     internal bool IsConfirmed(LoadedAccount loaded) => loaded.Newest.Id <= Volatile.Read(ref _confirmed);
 
-    /// <summary>Announces the queries that each batch makes about the end of the log.</summary>
-    internal void ExpectTail(Sql sql)
-    {
-        AuditWriter.Expect(sql);
-        if (_memory.Tail is { } tail)
-        {
-            AuditTable.Expect(sql, tail);
-        }
-    }
-
-    /// <summary>Checks that the audit log still ends where this process last committed.</summary>
+    /// <summary>
+    /// Checks that the audit log still ends where this process last committed. On a shared database, <see cref="Server.Log.ReplicaChecks"/>
+    /// does that.
+    /// </summary>
     /// <exception cref="StorageException"><see cref="StorageFault.Tampered"/>.</exception>
     internal void CheckTail(Sql sql)
     {

@@ -7,15 +7,12 @@ internal sealed class AuditTable(NodeSecrets secrets) : LogTable("audit", "entry
 {
     private const string Columns = "id, account, entry, mac";
 
-    private const string FindChain = "SELECT chain FROM audit WHERE id = ?1";
-
-    /// <summary>Announces the query of <see cref="Contains"/>.</summary>
-    internal static void Expect(Sql sql, AuditTail tail) => sql.Expect(FindChain, tail.Id);
+    private const string FindEpochStart = $"SELECT {Columns} FROM audit WHERE account = 0 AND id <= ?1 ORDER BY id DESC";
 
     /// <summary>Whether the log still has the place where it once ended.</summary>
     internal static bool Contains(Sql sql, AuditTail tail)
     {
-        using Rows found = sql.Query(FindChain, tail.Id);
+        using Rows found = sql.Query("SELECT chain FROM audit WHERE id = ?1", tail.Id);
         return found.Read() && RowMacs.AreEqual(tail.Chain, found.Blob(0));
     }
 
@@ -37,7 +34,7 @@ internal sealed class AuditTable(NodeSecrets secrets) : LogTable("audit", "entry
     /// <param name="size">How many entries of the log count.</param>
     internal AuditEntry? ReadEpochStart(Sql sql, long size = long.MaxValue)
     {
-        using Rows found = sql.QueryDown($"SELECT {Columns} FROM audit WHERE account = 0 AND id <= ?1 ORDER BY id DESC", size);
+        using Rows found = sql.QueryDown(FindEpochStart, size);
         return FindOwn(found, entry => entry.Event.Kind == AuditKind.LogContinued);
     }
 
@@ -53,6 +50,8 @@ internal sealed class AuditTable(NodeSecrets secrets) : LogTable("audit", "entry
             .ConvertAll(row => new TreeEntry(row.Id, row.Bytes, row.IsOwn, row.IsAuthentic, EpochOf(row.Entry)));
 
     internal override long ReadEpoch(Sql sql, long size = long.MaxValue) => ReadEpochStart(sql, size)?.Ms ?? 0;
+
+    internal override void ExpectEpoch(Sql sql) => sql.ExpectDown(FindEpochStart, long.MaxValue);
 
     internal override List<(long Id, byte[] Entry)> ReadHistory(Sql sql, ReadOnlyMemory<byte> row, long before, int count)
     {

@@ -38,9 +38,6 @@ internal sealed class NodeRestore(NodeId node, NodeSecrets secrets, TimeProvider
             "custodian restore"
         );
 
-    /// <summary>Makes the writer forget what it wrote to the database that was there before.</summary>
-    internal Action? Forget { get; init; }
-
     /// <summary>Marks a file as a copy, in a transaction of its own.</summary>
     /// <param name="copiedMs">When it was made; 0 if unknown.</param>
     internal static void MarkCopy(Sql copy, long copiedMs) => copy.InTransaction(() => WriteMark(copy, copiedMs));
@@ -111,12 +108,6 @@ internal sealed class NodeRestore(NodeId node, NodeSecrets secrets, TimeProvider
             _awaited = start is { AwaitsAcceptance: true } ? Math.Max(_awaited, epoch) : _awaited;
             return epoch > _awaited ? row : (row ?? new Restoration(0, 0, 0, Words)) with { AcceptedMs = 0 };
         }
-    }
-
-    internal override void BeginWhileServing(Sql sql, long lostEpoch)
-    {
-        Forget?.Invoke();
-        base.BeginWhileServing(sql, lostEpoch);
     }
 
     internal override long ReadEpoch(Sql sql) => _log.ReadEpoch(sql);

@@ -34,13 +34,21 @@ internal sealed class NodeStore : ServerStore
         (Node, _secrets, _metrics, Time, _logger) = (node, secrets, metrics, time, logger);
         (Log, Signing) = (new AuditTable(secrets), new SigningKeys(node, secrets));
         _accounts = new AccountChanges(node, secrets, time);
-        _steps = new NodeRestore(node, secrets, time) { Forget = _accounts.Forget };
+        _steps = new NodeRestore(node, secrets, time);
+        ReplicaChecks = options.IsShared ? new ReplicaChecks(this, _accounts.Forget) : null;
         bool isAwaited = false;
 
         // A node's rows have MACs, so a trigger would be the only way to undo a charge.
-        var checks = new WriteChecks(NodeSchema.Current.RefuseChanged, _accounts.CheckTail) { Expect = _accounts.ExpectTail };
+        Action<Sql> refuseChanged = NodeSchema.Current.RefuseChanged;
+        WriteChecks checks = ReplicaChecks?.With(refuseChanged, AuditWriter.Expect) ?? new WriteChecks(refuseChanged, _accounts.CheckTail);
         Database = new Database(options, Prepare, checks, metrics, logger);
-        Restore = new RestoreSequence(Database, _steps, isAwaited, LimitWhileServingAsync);
+        Restore = new RestoreSequence(
+            Database,
+            _steps,
+            isAwaited,
+            ReplicaChecks is null ? _accounts.Forget : ReplicaChecks.Forget,
+            LimitWhileServingAsync
+        );
         _refused = new RefusedAccounts(Database, time, logger);
 
         void Prepare(Sql sql)

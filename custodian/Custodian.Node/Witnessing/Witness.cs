@@ -1,6 +1,5 @@
 using System.Collections.Frozen;
 using System.Globalization;
-using System.Text;
 using Custodian.Core.Log;
 using Custodian.Server.Log;
 
@@ -89,9 +88,8 @@ internal sealed class Witness : IDisposable
         await peer.Gate.WaitAsync(cancellation);
         try
         {
-            await ReadAsync(node, peer);
-            return peer.Note is { } held
-                ? new WitnessReply(StatusCodes.Status200OK, held)
+            return await _store.Database.ReadAsync(sql => ReadHeld(sql, node, peer), cancellation) is { } held
+                ? new WitnessReply(StatusCodes.Status200OK, held.Note)
                 : new WitnessReply(StatusCodes.Status404NotFound, WitnessRequests.HoldsNothing);
         }
         finally
@@ -113,28 +111,18 @@ internal sealed class Witness : IDisposable
 
     private async Task<WitnessReply> DecideAsync(NodeId node, WitnessedPeer peer, WitnessRequest request)
     {
-        await ReadAsync(node, peer);
-        long nowMs = _time.GetUtcNow().ToUnixTimeMilliseconds();
-        WitnessDecision decision = WitnessRule.Decide(peer.Held, request.Checkpoint, request.Old, request.Proof, nowMs);
-        if (decision.IsFork && peer.ForkedOrigin != request.Checkpoint.Origin)
+        // Durable before the answer. A crash here leaves a checkpoint that the peer sends again.
+        (WitnessDecision decision, HeldCheckpoint? held) = await _store.Database.WriteAsync(
+            sql => Decide(sql, node, peer, request),
+            WriteTurn.Patient,
+            CancellationToken.None
+        );
+        peer.Hold(held);
+        if (IsNewFork(decision, peer, request))
         {
-            var fork = new LogFork(node, nowMs, peer.Note!, request.Note.ToString());
-            await _store.Database.WriteAsync(sql => WitnessTables.AddFork(sql, fork), WriteTurn.Patient, CancellationToken.None);
             peer.ForkedOrigin = request.Checkpoint.Origin;
             Interlocked.Increment(ref _forks);
             WitnessLog.Forked(_logger, node);
-        }
-
-        if (decision.IsNew)
-        {
-            // Durable before the answer. A crash here leaves a checkpoint that the peer sends again.
-            string note = request.Note.ToString();
-            await _store.Database.WriteAsync(
-                sql => WitnessTables.WriteCheckpoint(sql, node, note),
-                WriteTurn.Patient,
-                CancellationToken.None
-            );
-            peer.Hold(request.Checkpoint, note);
         }
 
         if (decision.IsNewEpoch)
@@ -146,24 +134,39 @@ internal sealed class Witness : IDisposable
         return ReplyTo(decision, request.Note.Text);
     }
 
-    /// <summary>After a start, reads what was kept. From then on only this object changes it.</summary>
-    private async Task ReadAsync(NodeId node, WitnessedPeer peer)
+    /// <summary>Reads, decides and stores in one transaction. Otherwise two replicas could cosign the two sides of a fork.</summary>
+    /// <returns>The decision, and the checkpoint that is held after it.</returns>
+    private Written<(WitnessDecision, HeldCheckpoint?)> Decide(Sql sql, NodeId node, WitnessedPeer peer, WitnessRequest request)
     {
-        if (peer.IsRead)
+        HeldCheckpoint? held = ReadHeld(sql, node, peer);
+        long nowMs = _time.GetUtcNow().ToUnixTimeMilliseconds();
+        WitnessDecision decision = WitnessRule.Decide(held?.Checkpoint, request.Checkpoint, request.Old, request.Proof, nowMs);
+        if (IsNewFork(decision, peer, request))
         {
-            return;
+            WitnessTables.AddFork(sql, new LogFork(node, nowMs, held!.Note, request.Note.ToString()));
+            return new((decision, held));
         }
 
-        if (
-            await _store.Database.ReadAsync(sql => WitnessTables.ReadCheckpoint(sql, node), CancellationToken.None) is { } kept
-            && SignedNote.TryParse(Encoding.UTF8.GetBytes(kept), out SignedNote? note)
-            && Checkpoint.TryParse(note.Text, out Checkpoint? held)
-        )
+        if (!decision.IsNew)
         {
-            peer.Hold(held, kept);
+            return new((decision, held), WriteEffect.None);
         }
 
-        peer.IsRead = true;
+        var offered = new HeldCheckpoint(request.Checkpoint, request.Note.ToString());
+        WitnessTables.WriteCheckpoint(sql, node, offered.Note);
+        return new((decision, offered));
+    }
+
+    private static bool IsNewFork(WitnessDecision decision, WitnessedPeer peer, WitnessRequest request) =>
+        decision.IsFork && peer.ForkedOrigin != request.Checkpoint.Origin;
+
+    /// <summary>The stored checkpoint. If this node's own database was put back, this process may remember a later one.</summary>
+    private static HeldCheckpoint? ReadHeld(Sql sql, NodeId node, WitnessedPeer peer)
+    {
+        HeldCheckpoint? remembered = peer.Held;
+        return HeldCheckpoint.Parse(WitnessTables.ReadCheckpoint(sql, node)) is { } stored && stored.IsAfter(remembered)
+            ? stored
+            : remembered;
     }
 
     private void ReportUnproven()

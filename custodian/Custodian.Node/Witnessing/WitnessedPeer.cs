@@ -1,6 +1,6 @@
 namespace Custodian.Node.Witnessing;
 
-/// <summary>A peer's log, as far as this witness knows it. Take <see cref="Gate"/> before you change it.</summary>
+/// <summary>A peer's log, as far as this process knows it. Take <see cref="Gate"/> before you change it.</summary>
 internal sealed class WitnessedPeer
 {
     private readonly Lock _lock = new();
@@ -11,30 +11,25 @@ internal sealed class WitnessedPeer
 
     internal SemaphoreSlim Gate { get; } = new(1);
 
-    /// <summary>Whether the fields below were read from the store.</summary>
-    internal bool IsRead { get; set; }
-
-    /// <summary>The checkpoint that is held; null if there is none.</summary>
-    internal Checkpoint? Held { get; private set; }
-
-    /// <summary>The same with its signatures.</summary>
-    internal string? Note { get; private set; }
+    /// <summary>The checkpoint that was held after this process last decided; null if there is none. The store may have a later one.</summary>
+    internal HeldCheckpoint? Held { get; private set; }
 
     /// <summary>The last origin of which a fork was reported.</summary>
     internal string? ForkedOrigin { get; set; }
 
-    /// <summary>Replaces the checkpoint that is held. In a new epoch the peer owes no proof for the one before.</summary>
-    /// <param name="note">The same with its signatures.</param>
-    internal void Hold(Checkpoint checkpoint, string note)
+    /// <summary>
+    /// Replaces the checkpoint that is held. The peer owes no proof for a log that is no longer than this one, or of another epoch.
+    /// </summary>
+    internal void Hold(HeldCheckpoint? held)
     {
         lock (_lock)
         {
-            if (checkpoint.Origin != Held?.Origin)
+            if (held?.Checkpoint.Origin != Held?.Checkpoint.Origin || held?.Checkpoint.Size >= _unproven?.Size)
             {
                 (_unproven, _isReported) = (null, false);
             }
 
-            (Held, Note) = (checkpoint, note);
+            Held = held;
         }
     }
 
@@ -47,16 +42,12 @@ internal sealed class WitnessedPeer
     {
         lock (_lock)
         {
-            if (shown.Origin != Held?.Origin)
+            if (shown.Origin != Held?.Checkpoint.Origin)
             {
                 return;
             }
 
-            if (isProven && shown.Size >= _unproven?.Size)
-            {
-                (_unproven, _isReported) = (null, false);
-            }
-            else if (!isProven && shown.Size > Held.Size)
+            if (!isProven && shown.Size > Held.Checkpoint.Size)
             {
                 _unproven = (Math.Max(shown.Size, _unproven?.Size ?? 0), _unproven?.Since ?? now);
             }

@@ -77,9 +77,12 @@ internal sealed class BatchTransaction(Sql sql, Schema schema, WriteChecks? chec
             return new BatchResult(done, Commits: 0);
         }
 
+        Action? committed = checks?.BeforeCommit?.Invoke(sql);
+
         // A crash before the commit leaves nothing of the batch, and no caller got an answer. A crash after it leaves the whole batch. In both
         // cases clients can send every call again.
         sql.Commit();
+        committed?.Invoke();
         done.ForEach(call => call.NoteCommit());
         return new BatchResult(done, Commits: 1);
     }

@@ -125,6 +125,25 @@ internal sealed class Database : IAsyncDisposable
     /// <exception cref="StorageException">It accepts no writes, or another process has locked it.</exception>
     internal Task ProbeAsync(CancellationToken cancellation) => ApartAsync(sql => sql.Probe(), cancellation);
 
+    /// <summary>
+    /// Uses the writer and each idle reader once. After a failover they all connect anew now, and not one by one during later calls.
+    /// </summary>
+    /// <exception cref="StorageException">One of them failed.</exception>
+    internal Task UseAllConnectionsAsync(CancellationToken waiting)
+    {
+        List<Sql> idle = [];
+        while (_freeReaders.Wait(0, CancellationToken.None))
+        {
+            _readers.TryTake(out Sql? reader);
+            idle.Add(reader!);
+        }
+
+        return Task.WhenAll([
+            .. idle.Select(reader => Task.Run(() => ReadAndFree(reader, sql => sql.Finds("SELECT 1"), isHurried: true))),
+            WriteAsync(_ => new Written<bool>(true, WriteEffect.None), WriteTurn.Patient, waiting),
+        ]);
+    }
+
     /// <summary>Refuses new calls, answers the waiting ones, and closes the database.</summary>
     public async ValueTask DisposeAsync()
     {
@@ -153,9 +172,14 @@ internal sealed class Database : IAsyncDisposable
 
         await _freeReaders.WaitAsync(waiting).ConfigureAwait(false);
         _readers.TryTake(out Sql? reader);
+        return ReadAndFree(reader!, read, isHurried);
+    }
+
+    private T ReadAndFree<T>(Sql reader, Func<Sql, T> read, bool isHurried)
+    {
         try
         {
-            reader!.IsHurried = isHurried;
+            reader.IsHurried = isHurried;
             return read(reader);
         }
         catch (InvalidCastException edited)
@@ -165,7 +189,7 @@ internal sealed class Database : IAsyncDisposable
         }
         finally
         {
-            _readers.Add(reader!);
+            _readers.Add(reader);
             _freeReaders.Release();
         }
     }

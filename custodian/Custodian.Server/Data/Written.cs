@@ -46,4 +46,7 @@ internal sealed record WriteChecks(Action<Sql> ChangedTables, Action<Sql> EachBa
 {
     /// <summary>Announces the reads of each batch, so that they cost no round trip of their own; see <see cref="Sql.Expect"/>.</summary>
     internal Action<Sql>? Expect { get; init; }
+
+    /// <summary>Runs after the calls of a batch that commits. The action that it returns runs once the batch is durable.</summary>
+    internal Func<Sql, Action?>? BeforeCommit { get; init; }
 }

@@ -4,7 +4,7 @@ namespace Custodian.Server.Log;
 
 /// <summary>
 /// The hash tree over a server's audit log (docs/spec/audit-log.md). It contains only entries that it has read from the store after their
-/// commit. Thread-safe; one caller at a time grows it.
+/// commit, and that no failover can lose. Thread-safe; one caller at a time grows it.
 /// </summary>
 internal sealed class AuditTree
 {
@@ -56,7 +56,7 @@ internal sealed class AuditTree
     internal async Task GrowAsync(CancellationToken cancellation)
     {
         long size = _hashes.Size;
-        long newest = Math.Min(await _database.ReadAsync(_log.ReadNewest, cancellation), size + MostAtOnce);
+        long newest = Math.Min(await ReadDurableSizeAsync(cancellation), size + MostAtOnce);
         if (newest <= size)
         {
             return;
@@ -65,7 +65,7 @@ internal sealed class AuditTree
         await foreach (
             TreeEntry entry in RowKeys.WalkAsync(
                 size + 1,
-                from => _database.ReadAsync(sql => _log.ReadPage(sql, from), cancellation),
+                from => _database.ReadAsync(sql => IsCutOff(sql) ? [] : _log.ReadPage(sql, from), cancellation),
                 each => each.Id
             )
         )
@@ -132,18 +132,7 @@ internal sealed class AuditTree
 
     /// <summary>Whether the store still has the last entry that the tree took in. If not, an older database was put back.</summary>
     /// <exception cref="StorageException">The log cannot be read.</exception>
-    internal async Task<bool> IsInPlaceAsync(CancellationToken cancellation)
-    {
-        long size;
-        byte[] newest;
-        lock (_lock)
-        {
-            (size, newest) = (_hashes.Size, _newest);
-        }
-
-        List<byte[]> last = size == 0 ? [] : await _database.ReadAsync(sql => _log.ReadEntries(sql, size, 1), cancellation);
-        return size == 0 || (last.Count == 1 && LogTree.Leaf(last[0]).AsSpan().SequenceEqual(newest));
-    }
+    internal Task<bool> IsInPlaceAsync(CancellationToken cancellation) => _database.ReadAsync(IsInPlace, cancellation);
 
     /// <summary>Whether the log begins with the entries of a checkpoint.</summary>
     /// <exception cref="StorageException">The log cannot be read.</exception>
@@ -178,21 +167,14 @@ internal sealed class AuditTree
         }
     }
 
-    /// <summary>Has the store keep a signed checkpoint, and the blocks that have become whole since the last one.</summary>
+    /// <summary>Has the store keep a signed checkpoint of the whole tree, and the blocks that have become whole since the last one.</summary>
+    /// <returns>False if another replica has stored a later checkpoint, or has begun another history. Then nothing was written.</returns>
     /// <exception cref="StorageException">Nothing was written.</exception>
-    internal async Task KeepAsync(string checkpoint, CancellationToken cancellation)
+    internal async Task<bool> KeepAsync(string checkpoint, CancellationToken cancellation)
     {
-        List<byte[]> blocks = [];
-        lock (_lock)
-        {
-            for (long block = _kept; block < _hashes.Blocks; block++)
-            {
-                blocks.Add(_hashes.Block(block));
-            }
-        }
-
-        await _database.WriteAsync(sql => _log.Keep(sql, checkpoint, _kept, blocks), WriteTurn.Patient, cancellation);
-        _kept += blocks.Count;
+        bool isKept = await _database.WriteAsync(sql => new Written<bool>(TryKeep(sql, checkpoint)), WriteTurn.Patient, cancellation);
+        _kept = isKept ? _hashes.Blocks : _kept;
+        return isKept;
     }
 
     /// <summary>Shows that an entry is in the log of a checkpoint.</summary>
@@ -220,6 +202,63 @@ internal sealed class AuditTree
 
     private static StorageException Tampered(string what) =>
         new(StorageFault.Tampered, $"{what}; the command 'verify' names all that is wrong with the log");
+
+    /// <summary>
+    /// How many entries the tree may take. A reader of a shared database may see a commit that no standby has yet. A standby that has a
+    /// later commit has that one too, so this asks in a write.
+    /// </summary>
+    private async Task<long> ReadDurableSizeAsync(CancellationToken cancellation)
+    {
+        long seen = await _database.ReadAsync(_log.ReadNewest, cancellation);
+        return _database.Options.IsShared && seen > Size
+            ? await _database.WriteAsync(sql => new Written<long>(_log.ReadNewest(sql)), WriteTurn.Patient, cancellation)
+            : seen;
+    }
+
+    private bool IsInPlace(Sql sql)
+    {
+        long size;
+        byte[] newest;
+        lock (_lock)
+        {
+            (size, newest) = (_hashes.Size, _newest);
+        }
+
+        return size == 0 || _log.HasEntry(sql, size, newest);
+    }
+
+    /// <summary>
+    /// Whether a shared log goes on in another way than this tree. While a replica is frozen between two steps, the database may be put
+    /// back, and the others may fill the lost places.
+    /// </summary>
+    private bool IsCutOff(Sql sql) => _database.Options.IsShared && !IsInPlace(sql);
+
+    private bool TryKeep(Sql sql, string checkpoint)
+    {
+        long first = _kept;
+        if (_database.Options.IsShared)
+        {
+            if (IsCutOff(sql) || _log.HasCheckpointAbove(sql, Size))
+            {
+                return false;
+            }
+
+            // Other replicas have stored blocks while they led.
+            first = Math.Max(first, LogTable.CountBlocks(sql));
+        }
+
+        List<byte[]> blocks = [];
+        lock (_lock)
+        {
+            for (long block = first; block < _hashes.Blocks; block++)
+            {
+                blocks.Add(_hashes.Block(block));
+            }
+        }
+
+        _log.Keep(sql, checkpoint, first, blocks);
+        return true;
+    }
 
     private void Add(TreeEntry entry)
     {

@@ -18,14 +18,15 @@ internal sealed class Cosignatures(int majority, TimeProvider time)
     private static readonly TimeSpan MostBehind = TimeSpan.FromSeconds(10);
 
     private readonly Lock _lock = new();
-    private readonly long _start = time.GetTimestamp();
     private readonly Dictionary<string, long> _confirmed = [];
     private readonly Dictionary<string, SignedNote> _public = [];
     private ImmutableSortedDictionary<string, NoteSignature> _lines = ImmutableSortedDictionary<string, NoteSignature>.Empty;
     private SignedTree? _target;
     private SignedTree? _safe;
     private long _since;
-    private TimeSpan _ageAtStart;
+
+    /// <summary>The age of the last confirmation that the store knows of, and when it had this age.</summary>
+    private (TimeSpan Age, long At) _stored = (TimeSpan.Zero, time.GetTimestamp());
 
     /// <summary>The newest checkpoint that a majority of the peers cosigned, with all cosignatures; null if there is none.</summary>
     internal SignedTree? Safe
@@ -35,18 +36,6 @@ internal sealed class Cosignatures(int majority, TimeProvider time)
             lock (_lock)
             {
                 return _safe;
-            }
-        }
-    }
-
-    /// <summary>The age of the last confirmation when this server started. So restarts do not hide that nobody confirms the log.</summary>
-    internal TimeSpan AgeAtStart
-    {
-        set
-        {
-            lock (_lock)
-            {
-                _ageAtStart = value;
             }
         }
     }
@@ -61,7 +50,7 @@ internal sealed class Cosignatures(int majority, TimeProvider time)
                 long[] newest = [.. _confirmed.Values.OrderDescending().Take(majority)];
                 return newest.Length == majority && majority > 0
                     ? time.GetElapsedTime(newest[^1])
-                    : _ageAtStart + time.GetElapsedTime(_start);
+                    : _stored.Age + time.GetElapsedTime(_stored.At);
             }
         }
     }
@@ -88,6 +77,27 @@ internal sealed class Cosignatures(int majority, TimeProvider time)
         lock (_lock)
         {
             return _public.GetValueOrDefault(witness);
+        }
+    }
+
+    /// <summary>Takes the age of the last confirmation from the store. So restarts do not hide that nobody confirms the log.</summary>
+    /// <param name="at">When it had this age, as a timestamp of the server's clock.</param>
+    internal void NoteStored(TimeSpan age, long at)
+    {
+        lock (_lock)
+        {
+            _stored = (age, at);
+        }
+    }
+
+    /// <summary>Forgets the cosignatures, because another replica leads. They would be outdated when this one leads again.</summary>
+    internal void Clear()
+    {
+        lock (_lock)
+        {
+            (_target, _safe) = (null, null);
+            _confirmed.Clear();
+            _public.Clear();
         }
     }
 

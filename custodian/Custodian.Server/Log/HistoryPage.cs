@@ -26,6 +26,18 @@ internal sealed record HistoryPage(SignedTree Log, IReadOnlyList<(long Id, byte[
     {
         long end = (log ?? throw new RefusedException(RefusalReason.StorageUnavailable)).Checkpoint.Size + 1;
         long below = before == 0 ? end : Math.Min(before, end);
+        if (
+            store.Database.Options.IsShared
+            && before > end
+            && await store.Database.ReadAsync(sql => store.Log.ReadHistory(sql, row, before, 1), waiting) is [var next]
+            && next.Id >= end
+        )
+        {
+            // The page before came from a replica with a newer checkpoint. If this page left out the entries in between, the device would
+            // take the server for a liar. So the device must ask again.
+            throw new RefusedException(Overload.Refusal);
+        }
+
         List<(long Id, byte[] Entry)> entries = await store.Database.ReadAsync(
             sql => store.Log.ReadHistory(sql, row, below, Size),
             waiting

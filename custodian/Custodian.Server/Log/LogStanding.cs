@@ -17,6 +17,13 @@ internal sealed record LogStanding(int AnswersNeeded, ImmutableSortedSet<NodeId>
     /// <summary>The standing of a node that starts.</summary>
     internal static LogStanding AtStart(int answersNeeded) => new(answersNeeded, [], LostEpoch: -1);
 
+    /// <summary>How often the node had connected to its database anew when it asked these peers.</summary>
+    internal long Reconnections { get; init; }
+
+    /// <summary>A new connection may lead to an older database, so it counts as a start: the peers must answer again.</summary>
+    internal LogStanding After(long reconnections) =>
+        reconnections > Reconnections ? this with { Answered = [], Reconnections = reconnections } : this;
+
     /// <summary>Whether enough peers have answered since the start.</summary>
     internal bool IsChecked => Answered.Count >= AnswersNeeded;
 

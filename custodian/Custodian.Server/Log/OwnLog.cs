@@ -19,22 +19,24 @@ internal sealed class OwnLog(ServerStore store, LogPeers peers, TimeProvider tim
 
     private readonly SemaphoreSlim _one = new(1);
     private AuditTree? _tree;
+    private long _reconnectionsWhenAllWorked;
     private volatile LogStanding _standing = LogStanding.AtStart(peers.AnswersNeeded);
 
     /// <summary>Whether <see cref="Restore.RestoreSequence.MarkBehindAsync"/> was begun but not completed.</summary>
-    private bool _isMarking;
+    private volatile bool _isMarking;
 
     /// <summary>The damage that the last failed reading of the log found, and when that was, as a timestamp of the clock.</summary>
     private (string What, long At)? _damage;
 
     /// <summary>The result of the comparison with the peers so far.</summary>
-    internal LogStanding Standing => _standing;
+    internal LogStanding Standing => _standing.After(store.Database.Reconnections);
 
     /// <summary>
-    /// Whether the server may answer the calls that need a complete database. False after a start until enough peers have answered, and
-    /// while the operator must accept that the database lacks changes.
+    /// Whether the server may answer the calls that need a complete database. False after a start and after a new connection until enough
+    /// peers have answered, and while the operator must accept that the database lacks changes. Only the value inside a transaction tells
+    /// of the database that this transaction has reached.
     /// </summary>
-    internal bool IsWhole => _standing.IsChecked && !store.Restore.AwaitsAcceptance;
+    internal bool IsWhole => Standing.IsChecked && !_isMarking && !store.Restore.AwaitsAcceptance;
 
     /// <summary>
     /// Whether new checkpoints may be signed and offered to witnesses. Not while the operator must accept a loss: if the newer database is
@@ -59,11 +61,30 @@ internal sealed class OwnLog(ServerStore store, LogPeers peers, TimeProvider tim
         }
     }
 
+    /// <summary>
+    /// Comes right before a peer is asked. If one connection is new, the others are probably broken too. Each would make the peers' answers
+    /// void when a call first uses it, so they connect now.
+    /// </summary>
+    /// <returns>The value for <see cref="HearAsync"/>.</returns>
+    /// <exception cref="StorageException">The database failed.</exception>
+    internal async Task<LogStanding> PrepareQuestionAsync(CancellationToken cancellation)
+    {
+        if (store.Database.Reconnections > Volatile.Read(ref _reconnectionsWhenAllWorked))
+        {
+            await store.Database.UseAllConnectionsAsync(cancellation);
+            Volatile.Write(ref _reconnectionsWhenAllWorked, store.Database.Reconnections);
+        }
+
+        return Standing;
+    }
+
     /// <summary>Compares this log with the newest checkpoint that a peer holds of it.</summary>
     /// <param name="shown">Its newest checkpoint, which this server itself signed; null if it holds none.</param>
+    /// <param name="asked">The <see cref="Standing"/> when the peer was asked. After a new connection since then, the peer must answer
+    /// again.</param>
     /// <returns>Whether the log contains that checkpoint.</returns>
     /// <exception cref="StorageException">The log could not be read, or the database could not be marked. Ask the peer again.</exception>
-    internal async Task<bool> HearAsync(NodeId peer, Checkpoint? shown, CancellationToken cancellation)
+    internal async Task<bool> HearAsync(NodeId peer, Checkpoint? shown, LogStanding asked, CancellationToken cancellation)
     {
         await _one.WaitAsync(cancellation);
         try
@@ -73,7 +94,12 @@ internal sealed class OwnLog(ServerStore store, LogPeers peers, TimeProvider tim
             // The server may have signed a checkpoint up to any committed entry.
             await tree.CatchUpAsync(cancellation);
             bool contains = shown is null || await tree.ContainsAsync(shown, cancellation);
-            _standing = _standing.Hear(peer, shown, tree.Epoch, contains);
+            LogStanding before = Standing;
+            LogStanding heard = before.Hear(peer, shown, tree.Epoch, contains);
+
+            // In this order, no call finds the log checked while its loss is not noted.
+            _isMarking |= heard.MustMark(tree.Epoch, store.Restore.AwaitsAcceptance);
+            _standing = asked.Reconnections == before.Reconnections ? heard : before.Lose(heard.LostEpoch);
             await FollowAsync(tree, cancellation);
             return contains;
         }
@@ -95,13 +121,7 @@ internal sealed class OwnLog(ServerStore store, LogPeers peers, TimeProvider tim
         await _one.WaitAsync(cancellation);
         try
         {
-            if (await TreeAsync(cancellation) != tree)
-            {
-                return false;
-            }
-
-            await tree.KeepAsync(checkpoint, cancellation);
-            return true;
+            return await TreeAsync(cancellation) == tree && await tree.KeepAsync(checkpoint, cancellation);
         }
         finally
         {
@@ -117,7 +137,14 @@ internal sealed class OwnLog(ServerStore store, LogPeers peers, TimeProvider tim
     /// </summary>
     private async Task<AuditTree> TreeAsync(CancellationToken cancellation)
     {
-        if (_tree is { } tree && peers.Count > 0 && !await tree.IsInPlaceAsync(cancellation))
+        if (store.ReplicaChecks is { } checks && await store.Database.ReadAsync(checks.FindLostEpoch, cancellation) is { } lost)
+        {
+            // Until the mark, the writer refuses every write, also the one that lets the tree grow.
+            (_standing, _tree) = (_standing.Lose(lost), null);
+            await MarkAsync(cancellation);
+        }
+
+        if (_tree is { } tree && (peers.Count > 0 || store.Database.Options.IsShared) && !await tree.IsInPlaceAsync(cancellation))
         {
             // The store may await an acceptance already, but of the database that was there before. This one has no mark.
             (_standing, _tree, _isMarking) = (_standing.Lose(tree.Epoch), null, true);
@@ -153,11 +180,16 @@ internal sealed class OwnLog(ServerStore store, LogPeers peers, TimeProvider tim
             return tree;
         }
 
-        _isMarking = true;
-        await store.Restore.MarkBehindAsync(_standing.LostEpoch, cancellation);
-        _isMarking = false;
+        await MarkAsync(cancellation);
         _tree = await AuditTree.LoadAsync(store.Database, store.Log, cancellation);
         await _tree.GrowAsync(cancellation);
         return _tree;
+    }
+
+    private async Task MarkAsync(CancellationToken cancellation)
+    {
+        _isMarking = true;
+        await store.Restore.MarkBehindAsync(_standing.LostEpoch, cancellation);
+        _isMarking = false;
     }
 }

@@ -15,5 +15,8 @@ internal abstract class ServerStore : IAsyncDisposable
 
     internal Membership Membership { get; } = new();
 
+    /// <summary>Null if the database is not shared.</summary>
+    internal ReplicaChecks? ReplicaChecks { get; private protected set; }
+
     public abstract ValueTask DisposeAsync();
 }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
 using Custodian.Server.Data;
+using Custodian.Server.Replicas;
 
 namespace Custodian.Server.Log;
 
@@ -18,7 +19,8 @@ internal sealed record AskedWitness(string Name, NodeId? Peer, WitnessClient Cli
 /// <summary>
 /// Asks one witness to cosign this server's log: each new checkpoint, and every 3 s the newest one again if the log does not grow. So the
 /// server notices within seconds if somebody puts an older database in place. Until the check at the start has passed, the loop only asks a
-/// peer for the newest checkpoint that the peer holds. A public witness is asked less often: see <see cref="WitnessPace"/>.
+/// peer for the newest checkpoint that the peer holds. Every replica makes that check, but only the leader offers checkpoints. A public
+/// witness is asked less often: see <see cref="WitnessPace"/>.
 /// </summary>
 internal sealed class WitnessLoop(
     AskedWitness witness,
@@ -27,6 +29,7 @@ internal sealed class WitnessLoop(
     Cosignatures cosignatures,
     SelfProof self,
     ILogSigner signer,
+    Leadership leadership,
     TimeProvider time,
     ILogger logger
 )
@@ -95,7 +98,11 @@ internal sealed class WitnessLoop(
             return witness.Peer is null || await AskAsync(stop) ? null : "it does not say what it holds of this server's log";
         }
 
-        if (cosignatures.Choose(checkpoints.Newest) is not { } target || (_cosigned is { } last && IsEnough(last, target)))
+        if (
+            !leadership.IsLeader
+            || cosignatures.Choose(checkpoints.Newest) is not { } target
+            || (_cosigned is { } last && IsEnough(last, target))
+        )
         {
             return null;
         }
@@ -208,6 +215,7 @@ internal sealed class WitnessLoop(
     private async Task<bool> AskAsync(CancellationToken stop)
     {
         byte[] body = Encoding.UTF8.GetBytes((await self.MakeAsync(stop)).ToString());
+        LogStanding asked = await log.PrepareQuestionAsync(stop);
         WitnessReply? reply = await witness.Client.PostAsync(WitnessRequests.Newest, body, stop);
         Checkpoint? shown = reply?.Status == StatusCodes.Status200OK ? await self.ReadAsync(reply.Text, stop) : null;
         if (shown is null && reply is not { Status: StatusCodes.Status404NotFound, Text: WitnessRequests.HoldsNothing })
@@ -215,7 +223,7 @@ internal sealed class WitnessLoop(
             return false;
         }
 
-        bool contains = await log.HearAsync(witness.Peer!.Value, shown, stop);
+        bool contains = await log.HearAsync(witness.Peer!.Value, shown, asked, stop);
         _held = shown is not null && contains ? (shown.Origin, shown.Size) : ("", 0);
         return true;
     }

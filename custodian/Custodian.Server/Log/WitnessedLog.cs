@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Custodian.Protocol.Sets;
 using Custodian.Server.Data;
 using Custodian.Server.Health;
+using Custodian.Server.Replicas;
 
 namespace Custodian.Server.Log;
 
@@ -13,8 +14,8 @@ internal sealed class WitnessedLog : BackgroundLoop
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>How often the newest safe checkpoint is stored, for the command <c>status</c>.</summary>
-    private static readonly TimeSpan KeepInterval = TimeSpan.FromMinutes(1);
+    /// <summary>How often replicas exchange the checkpoints that they show.</summary>
+    private static readonly TimeSpan ShareInterval = TimeSpan.FromMilliseconds(500);
 
     private readonly WitnessSettings _settings;
     private readonly OwnLog _log;
@@ -22,8 +23,10 @@ internal sealed class WitnessedLog : BackgroundLoop
     private readonly ILogSigner _signer;
     private readonly ServerStore _store;
     private readonly Readiness _readiness;
+    private readonly Leadership _leadership;
     private readonly TimeProvider _time;
     private readonly Cosignatures _cosignatures;
+    private readonly ShownCheckpoints _shown;
     private readonly SelfProof _self;
     private readonly ImmutableArray<AskedWitness> _witnesses;
 
@@ -35,6 +38,7 @@ internal sealed class WitnessedLog : BackgroundLoop
         ILogSigner signer,
         ServerStore store,
         Readiness readiness,
+        Leadership leadership,
         TimeProvider time,
         ILogger<WitnessedLog> logger
     )
@@ -48,6 +52,7 @@ internal sealed class WitnessedLog : BackgroundLoop
             .. settings.Public.Select(witness => OfPublic(witness, settings.PublicInterval, time)),
         ];
         (_signer, _self) = (signer, new SelfProof(log, signer));
+        (_leadership, _shown) = (leadership, new ShownCheckpoints(store.Database, signer));
     }
 
     /// <summary>
@@ -60,10 +65,18 @@ internal sealed class WitnessedLog : BackgroundLoop
     internal TimeSpan Age => _cosignatures.Age;
 
     /// <summary>The checkpoint that users see. Null until there is one.</summary>
-    internal SignedTree? Best => _checkpoints.Newest is { } newest ? _cosignatures.Best(newest) : null;
+    internal SignedTree? Best =>
+        _checkpoints.Newest is not { } newest ? null
+        : _leadership.IsLeader ? _cosignatures.Best(newest)
+        : _shown.Find(ShownCheckpoints.ForUsers) is { } shown && shown.Tree == newest.Tree ? shown
+        : newest;
 
-    /// <summary>The newest checkpoint that a public witness has cosigned since the start; null if there is none.</summary>
-    internal SignedNote? CosignedBy(string witness) => _cosignatures.OfPublic(witness);
+    /// <summary>How often the newest safe checkpoint is stored. The command <c>status</c> reads it, and so do the other replicas.</summary>
+    private TimeSpan KeepInterval => TimeSpan.FromSeconds(_store.Database.Options.IsShared ? 3 : 60);
+
+    /// <summary>The newest checkpoint that a public witness has cosigned for this process or another replica; null if there is none.</summary>
+    internal SignedNote? CosignedBy(string witness) =>
+        _cosignatures.OfPublic(witness) ?? (witness == ShownCheckpoints.ForUsers ? null : _shown.Find(witness)?.Note);
 
     public override async ValueTask DisposeAsync()
     {
@@ -78,7 +91,10 @@ internal sealed class WitnessedLog : BackgroundLoop
         Task.WhenAll([
             ReadAgeAsync(stop),
             WatchAsync(stop),
-            .. _witnesses.Select(w => new WitnessLoop(w, _log, _checkpoints, _cosignatures, _self, _signer, _time, Logger).RunAsync(stop)),
+            _store.Database.Options.IsShared && !_witnesses.IsEmpty ? ShareAsync(stop) : Task.CompletedTask,
+            .. _witnesses.Select(w =>
+                new WitnessLoop(w, _log, _checkpoints, _cosignatures, _self, _signer, _leadership, _time, Logger).RunAsync(stop)
+            ),
         ]);
 
     private static AskedWitness OfPeer(NodeDraft peer, PeerKeys keys, TimeProvider time)
@@ -110,6 +126,50 @@ internal sealed class WitnessedLog : BackgroundLoop
         }
     }
 
+    /// <summary>Stores the checkpoints that the leader shows, and reads them. A new leader still shows those of public witnesses.</summary>
+    private async Task ShareAsync(CancellationToken stop)
+    {
+        using var timer = new PeriodicTimer(ShareInterval, _time);
+        while (await timer.WaitForNextTickAsync(stop))
+        {
+            if (_checkpoints.Newest is not { } newest)
+            {
+                continue;
+            }
+
+            try
+            {
+                if (_leadership.IsLeader)
+                {
+                    await _shown.StoreAsync(ListShown(newest), stop);
+                }
+                else
+                {
+                    await ReadAgeAsync(stop);
+                    _cosignatures.Clear();
+                }
+
+                await _shown.ReadAsync(newest, stop);
+            }
+            catch (StorageException)
+            {
+                // The heartbeat reports the database.
+            }
+        }
+    }
+
+    private IEnumerable<KeyValuePair<string, SignedNote>> ListShown(SignedTree newest)
+    {
+        yield return new(ShownCheckpoints.ForUsers, _cosignatures.Best(newest).Note);
+        foreach (PublicWitness witness in _settings.Public)
+        {
+            if (_cosignatures.OfPublic(witness.Key.Name) is { } note)
+            {
+                yield return new(witness.Key.Name, note);
+            }
+        }
+    }
+
     private string? FindFault()
     {
         LogStanding standing = _log.Standing;
@@ -125,16 +185,16 @@ internal sealed class WitnessedLog : BackgroundLoop
                 + string.Join(", ", missing);
     }
 
-    /// <summary>Reads when a majority of the peers last confirmed the log before this start.</summary>
+    /// <summary>Reads when a majority of the peers last confirmed the log to another process.</summary>
     private async Task ReadAgeAsync(CancellationToken stop)
     {
-        DateTimeOffset start = _time.GetUtcNow();
+        (DateTimeOffset now, long timestamp) = (_time.GetUtcNow(), _time.GetTimestamp());
         try
         {
-            var report = WitnessReport.Of(await _store.Database.ReadAsync(LogTable.ReadSafe, stop), start);
-            if (report.By.Count > 0 && report.At < start)
+            var report = WitnessReport.Of(await _store.Database.ReadAsync(LogTable.ReadSafe, stop), now);
+            if (report is { By.Count: > 0, At: { } at })
             {
-                _cosignatures.AgeAtStart = start - report.At.Value;
+                _cosignatures.NoteStored(at < now ? now - at : TimeSpan.Zero, timestamp);
             }
         }
         catch (StorageException)

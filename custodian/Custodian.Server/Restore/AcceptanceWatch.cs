@@ -6,7 +6,7 @@ namespace Custodian.Server.Restore;
 /// <summary>
 /// If the server's database is a restored copy, this class keeps the server unready until an operator has accepted the loss of newer
 /// changes. Another process writes the acceptance into the database, so the server needs no restart. The database can also turn out to be a
-/// copy while the server runs, when peers show newer checkpoints.
+/// copy while the server runs, when peers show newer checkpoints, or when another replica has marked it.
 /// </summary>
 internal sealed partial class AcceptanceWatch(RestoreSequence restore, Readiness readiness, ILogger<AcceptanceWatch> logger)
     : BackgroundLoop(logger)
@@ -25,7 +25,7 @@ internal sealed partial class AcceptanceWatch(RestoreSequence restore, Readiness
     protected override async Task TurnAsync(CancellationToken stop)
     {
         await Task.Delay(Interval, TimeProvider.System, stop);
-        if (!_isHeld && !restore.AwaitsAcceptance)
+        if (!_isHeld && !restore.AwaitsAcceptance && !restore.IsShared)
         {
             return;
         }

@@ -29,6 +29,15 @@ internal sealed class AwaitedAcceptance(bool isAwaited)
         return restoration;
     }
 
+    /// <summary>Notes that a write transaction has found the mark. A reading from before that does not undo this.</summary>
+    internal void NoteMark()
+    {
+        lock (_lock)
+        {
+            (_markings, _isNoted) = (_markings + 1, true);
+        }
+    }
+
     /// <summary>Begins to mark the database. If that fails, the acceptance is awaited until another attempt ends.</summary>
     internal void BeginMarking() => _isMarking = true;
 

@@ -48,11 +48,11 @@ internal abstract class RestoreSteps(RestorationWords words, TimeProvider time)
     }
 
     /// <summary>
-    /// The same for the database of a serving process, which was put back to an older state. Does nothing if an earlier call has begun
-    /// this already: the operator may have accepted the loss since.
+    /// The same for the database of a serving process, which was put back to an older state. Does nothing if an earlier call or another
+    /// replica has begun this already: the operator may have accepted the loss since.
     /// </summary>
     /// <param name="lostEpoch">The newest epoch in which the server has signed entries that the database lacks.</param>
-    internal virtual void BeginWhileServing(Sql sql, long lostEpoch)
+    internal void BeginWhileServing(Sql sql, long lostEpoch)
     {
         if (ReadEpoch(sql) <= lostEpoch)
         {

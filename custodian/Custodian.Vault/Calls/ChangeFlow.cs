@@ -161,6 +161,7 @@ internal sealed class ChangeFlow(
 
     private bool Apply(Sql sql, GrantEventWriter events, ReadyChange ready, CallScope scope)
     {
+        database.Require();
         UInt128 user = CallRates.KeyOf(scope.Caller);
         if (rates.ByWrites(user) is { } often)
         {

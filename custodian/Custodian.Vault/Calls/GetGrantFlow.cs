@@ -31,6 +31,7 @@ internal sealed class GetGrantFlow(
             scope.Waiting
         );
         await failover.SecureAsync(newest, scope.Waiting);
+        database.Require();
         if (wire.WithLog)
         {
             SignedTree log = await WaitForAsync(grant.NewestEntry, scope.Waiting);

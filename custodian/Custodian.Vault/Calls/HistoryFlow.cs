@@ -21,7 +21,6 @@ internal sealed class HistoryFlow(VaultProfile profile, VaultStore store, Witnes
 
         byte[] row = store.Rows.Of(account);
         HistoryPage page = await HistoryPage.ReadAsync(store, witnessed.Best, (long)wire.Before, row, scope.Waiting);
-        await RequireUnbrokenAsync(page, (long)wire.Before, row, scope.Waiting);
         var response = new HistoryResponse
         {
             Checkpoint = page.Log.Note.ToString(),
@@ -35,24 +34,6 @@ internal sealed class HistoryFlow(VaultProfile profile, VaultStore store, Witnes
         }
 
         return response;
-    }
-
-    /// <summary>
-    /// The page before may come from a replica with a newer checkpoint. If this page left out the entries in between, the device would take
-    /// the vault for a liar. So the device must ask again.
-    /// </summary>
-    private async Task RequireUnbrokenAsync(HistoryPage page, long before, byte[] row, CancellationToken waiting)
-    {
-        long signed = page.Log.Checkpoint.Size;
-        if (
-            store.Database.Options.IsShared
-            && before > signed + 1
-            && await store.Database.ReadAsync(sql => store.Log.ReadHistory(sql, row, before, 1), waiting) is [var next]
-            && next.Id > signed
-        )
-        {
-            throw new RefusedException(Overload.Refusal);
-        }
     }
 
     private static ByteString Wrap(byte[] bytes) => UnsafeByteOperations.UnsafeWrap(bytes);

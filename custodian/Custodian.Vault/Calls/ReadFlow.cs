@@ -92,6 +92,7 @@ internal sealed class ReadFlow(
             sql => VersionTable.Find(sql, AccountTable.Find(sql, row).Holder, attribute, version),
             waiting
         );
+        database.Require();
         return stored is null ? throw new RefusedException(RefusalReason.RecordNotFound) : new ReadableVersion(stored, stored.Key);
     }
 
@@ -103,6 +104,7 @@ internal sealed class ReadFlow(
         return await store.Database.WriteAsync(
             sql =>
             {
+                database.Require();
                 long nowMs = time.GetUtcNow().ToUnixTimeMilliseconds();
                 var log = new VaultLogWriter(sql, store.Vault, nowMs);
                 var reading = new GrantedReading(sql, log, nowMs);

@@ -97,6 +97,7 @@ internal sealed class ReceivedFlow(
             end
         );
         await failover.SecureAsync(newest, end);
+        database.Require();
         start.TimeMs = time.GetUtcNow().ToUnixTimeMilliseconds();
         await answer.SendAsync(new ReceivedResponse { Start = start }, end);
         foreach (ReceivedResponse message in spool.Read(ReceivedResponse.Parser))

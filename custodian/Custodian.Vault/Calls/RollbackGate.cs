@@ -6,6 +6,8 @@ namespace Custodian.Vault.Service.Calls;
 /// Refuses Change, Read, Received and GetGrant while the database is older than it was, or may be. An older database can lack the withdrawal
 /// of a grant, or the newest Changes of an account.
 /// </summary>
+/// <remarks>A transaction may be the first to use a new connection, or to find another replica's restore mark. So a call asks again inside
+/// its write, or after its read.</remarks>
 internal sealed class RollbackGate(OwnLog log, WitnessedLog witnessed)
 {
     /// <exception cref="RefusedException">The operator has not accepted the loss yet, or the witnesses have not answered yet.</exception>

@@ -6,6 +6,8 @@ namespace Custodian.Vault.Service.Store;
 /// <summary>A vault's log. Its entries have no MACs: an entry counts as the vault's own if it can be read.</summary>
 internal sealed class VaultLogTable() : LogTable("log", "entry")
 {
+    private const string FindEpochStart = "SELECT entry FROM log WHERE account = 0 AND id <= ?1 ORDER BY id DESC LIMIT 1";
+
     internal static VaultLogTable Instance { get; } = new();
 
     internal override List<TreeEntry> ReadPage(Sql sql, long from) =>
@@ -22,10 +24,11 @@ internal sealed class VaultLogTable() : LogTable("log", "entry")
 
     internal override long ReadEpoch(Sql sql, long size = long.MaxValue)
     {
-        const string Find = "SELECT entry FROM log WHERE account = 0 AND id <= ?1 ORDER BY id DESC LIMIT 1";
-        byte[]? start = sql.ReadFirst(Find, found => found.Blob(0), size);
+        byte[]? start = sql.ReadFirst(FindEpochStart, found => found.Blob(0), size);
         return VaultLogEntry.TryParse(start, out VaultLogEntry? entry) ? EpochOf(entry) ?? 0 : 0;
     }
+
+    internal override void ExpectEpoch(Sql sql) => sql.Expect(FindEpochStart, long.MaxValue);
 
     /// <summary>
     /// The time of the newest entry that is not in the future. An entry is in the future if the clock was ahead, and was set back.

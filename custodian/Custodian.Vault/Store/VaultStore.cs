@@ -19,14 +19,21 @@ internal sealed partial class VaultStore : ServerStore
         VaultRestore restore = null!;
         bool isAwaited = false;
 
-        // The writer checks nothing: a vault's rows have no MACs, so a trigger can do no more than an edited row.
-        Database = new Database(options, Prepare, checks: null, metrics, logger);
+        // The writer does not check the tables: a vault's rows have no MACs, so a trigger can do no more than an edited row.
+        ReplicaChecks = options.IsShared ? new ReplicaChecks(this, forget: () => { }) : null;
+        Database = new Database(options, Prepare, ReplicaChecks?.With(changedTables: _ => { }), metrics, logger);
         (Identity, Rows) = (restore.Identity, new AccountRows(restore.Identity.RowKey));
-        Restore = new RestoreSequence(Database, restore, isAwaited, _ =>
-        {
-            LogBehind(logger);
-            return Task.CompletedTask;
-        });
+        Restore = new RestoreSequence(
+            Database,
+            restore,
+            isAwaited,
+            () => ReplicaChecks?.Forget(),
+            _ =>
+            {
+                LogBehind(logger);
+                return Task.CompletedTask;
+            }
+        );
 
         void Prepare(Sql sql)
         {

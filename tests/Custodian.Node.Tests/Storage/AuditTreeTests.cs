@@ -8,6 +8,7 @@ public sealed class AuditTreeTests : StoreTests
     private const int Entries = 700;
 
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Grow_MoreThanTwoBlocks_IsTheTreeOfTheEntries()
     {
         await using NodeStore store = await FilledAsync(Entries);
@@ -140,7 +141,6 @@ public sealed class AuditTreeTests : StoreTests
     }
 
     [Fact]
-    [Trait("Database", "Both")]
     public async Task Load_EntriesWereCutOff_IsRefused()
     {
         await using NodeStore store = await FilledAsync(Entries);
@@ -183,6 +183,7 @@ public sealed class AuditTreeTests : StoreTests
     }
 
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Grow_TheNewestEntryWasMovedFarUp_GoesOnBelowIt()
     {
         await using (NodeStore store = await FilledAsync(20))
@@ -224,7 +225,6 @@ public sealed class AuditTreeTests : StoreTests
     }
 
     [Fact]
-    [Trait("Database", "Both")]
     public async Task Entries_OfOneAccount_AreChained()
     {
         await using NodeStore store = await FilledAsync(5);
@@ -249,7 +249,7 @@ public sealed class AuditTreeTests : StoreTests
         [.. (await store.ReadAuditAsync()).Select(row => LogTree.Leaf(row.Bytes.Span))];
 
     /// <summary>A log that grows by one entry each time it is asked for its newest.</summary>
-    private sealed class GrowingLog() : LogTable("audit")
+    private sealed class GrowingLog() : LogTable("audit", "entry")
     {
         private long _newest;
 
@@ -258,6 +258,8 @@ public sealed class AuditTreeTests : StoreTests
         internal override List<TreeEntry> ReadPage(Sql sql, long from) => [new TreeEntry(from, new byte[1], true, true, null)];
 
         internal override long ReadEpoch(Sql sql, long size = long.MaxValue) => 0;
+
+        internal override void ExpectEpoch(Sql sql) { }
 
         internal override List<(long Id, byte[] Entry)> ReadHistory(Sql sql, ReadOnlyMemory<byte> row, long before, int count) => [];
 

@@ -5,6 +5,7 @@ using Microsoft.Data.Sqlite;
 namespace Custodian.Node.Tests.Storage;
 
 /// <summary>While the node serves, its database turns out to be older than it was.</summary>
+[Trait("Database", "Both")]
 public sealed class BehindTests : StoreTests
 {
     private readonly StoredRecord _record;
@@ -34,12 +35,11 @@ public sealed class BehindTests : StoreTests
     [Fact]
     public async Task MarkBehind_OlderDatabaseWasPutBackMeanwhile_LetsTheNodeGoOn()
     {
-        string older = _folder.PathOf("older.db");
         await using NodeStore store = _folder.Open();
         await store.AddAsync(_account, _record);
-        StoreFolder.Copy(_folder.Options.Path, older);
+        Action putBack = _folder.Save();
         await store.EvaluateAsync(_account, _record.Id);
-        StoreFolder.Copy(older, _folder.Options.Path);
+        putBack();
         await Assert.ThrowsAsync<StorageException>(() => store.EvaluateAsync(_account, _record.Id));
 
         await store.Restore.MarkBehindAsync(0, CancellationToken.None);
@@ -50,6 +50,7 @@ public sealed class BehindTests : StoreTests
 
     /// <summary>The node signs nothing until the database is marked. A backup can take hours.</summary>
     [Fact]
+    [Trait("Database", "Sqlite")]
     public async Task MarkBehind_DestroyedKeysWaitForAReader_DoesNotWaitForIt()
     {
         await using NodeStore store = _folder.Open();
@@ -104,18 +105,18 @@ public sealed class BehindTests : StoreTests
     [Fact]
     public async Task TryKeep_OlderDatabaseWasPutBackMeanwhile_KeepsNothingOfTheLostLog()
     {
-        string older = _folder.PathOf("older.db");
+        Action putBack;
         await using (NodeStore before = _folder.Open())
         {
             await before.AddAsync(_account, _record);
-            StoreFolder.Copy(_folder.Options.Path, older);
+            putBack = _folder.Save();
             await before.FillLogAsync(_account, 300);
         }
 
         await using NodeStore store = _folder.Open();
         using var log = new OwnLog(store, new LogPeers(Count: 1, AnswersNeeded: 0), TimeProvider.System);
         AuditTree tree = await log.GrowAsync(CancellationToken.None);
-        StoreFolder.Copy(older, _folder.Options.Path);
+        putBack();
 
         Assert.False(await log.TryKeepAsync(tree, "a note", CancellationToken.None));
 
@@ -141,7 +142,7 @@ public sealed class BehindTests : StoreTests
         using var log = new OwnLog(store, new LogPeers(Count: 1, AnswersNeeded: 1), TimeProvider.System);
 
         StorageException damaged = await Assert.ThrowsAsync<StorageException>(() =>
-            log.HearAsync(NodeId.Parse("node-b.example"), whole, CancellationToken.None)
+            log.HearAsync(NodeId.Parse("node-b.example"), whole, log.Standing, CancellationToken.None)
         );
 
         Assert.Equal(StorageFault.Tampered, damaged.Fault);
@@ -155,7 +156,7 @@ public sealed class BehindTests : StoreTests
     /// witnessed again.
     /// </summary>
     [Theory]
-    [InlineData("UPDATE audit SET entry = zeroblob(9) WHERE account = 0", true)]
+    [InlineData("UPDATE audit SET entry = mac WHERE account = 0", true)]
     [InlineData("DELETE FROM audit WHERE id = (SELECT max(id) FROM audit WHERE account = 0) - 1", false)]
     public async Task Hear_EntryThatBeganTheEpochOrTheOneBeforeIsDamaged_BeginsALaterEpochOnlyIfItMust(string edit, bool isLost)
     {
@@ -174,7 +175,7 @@ public sealed class BehindTests : StoreTests
 
         _folder.Tamper(edit);
         using var log = new OwnLog(store, new LogPeers(Count: 1, AnswersNeeded: 1), TimeProvider.System);
-        await log.HearAsync(NodeId.Parse("node-b.example"), signed, CancellationToken.None);
+        await log.HearAsync(NodeId.Parse("node-b.example"), signed, log.Standing, CancellationToken.None);
 
         Assert.Equal(isLost, store.Restore.AwaitsAcceptance);
         long epoch = (await log.GrowAsync(CancellationToken.None)).Epoch;
@@ -185,17 +186,16 @@ public sealed class BehindTests : StoreTests
     [Fact]
     public async Task Grow_DatabasePutBackAgainBeforeTheAcceptance_IsMarkedAsWell()
     {
-        string older = _folder.PathOf("older.db");
         await using NodeStore store = _folder.Open();
         await store.AddAsync(_account, _record);
-        StoreFolder.Copy(_folder.Options.Path, older);
+        Action putBack = _folder.Save();
         await store.EvaluateAsync(_account, _record.Id);
         using var log = new OwnLog(store, new LogPeers(Count: 1, AnswersNeeded: 0), TimeProvider.System);
         await log.GrowAsync(CancellationToken.None);
 
         for (int times = 0; times < 2; times++)
         {
-            StoreFolder.Copy(older, _folder.Options.Path);
+            putBack();
             await store.Restore.ReadAsync(CancellationToken.None);
             await log.GrowAsync(CancellationToken.None);
 

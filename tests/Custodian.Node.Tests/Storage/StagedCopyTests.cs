@@ -192,7 +192,7 @@ public sealed class StagedCopyTests : StoreTests
         await using (NodeStore damaged = _folder.Open())
         {
             using var log = new OwnLog(damaged, peers, TimeProvider.System);
-            await Assert.ThrowsAsync<StorageException>(() => log.HearAsync(peer, held, CancellationToken.None));
+            await Assert.ThrowsAsync<StorageException>(() => log.HearAsync(peer, held, log.Standing, CancellationToken.None));
         }
 
         using StagedCopy staged = StagedCopy.Take(_folder.Options.Path, _folder.PathOf("restored.db"));
@@ -206,7 +206,7 @@ public sealed class StagedCopyTests : StoreTests
             Assert.Equal(start == 0, store.Restore.AwaitsAcceptance);
             await store.Restore.AcceptAsync(CancellationToken.None);
             using var log = new OwnLog(store, peers, TimeProvider.System);
-            Assert.False(await log.HearAsync(peer, held, CancellationToken.None));
+            Assert.False(await log.HearAsync(peer, held, log.Standing, CancellationToken.None));
             Assert.True(log.IsWhole);
             Assert.Equal(1u, (await store.ReadAsync(_account)).Records[0].AttemptsRemaining);
             await store.AddAsync(_later, Samples.Record(_later, (ulong)start + 1));

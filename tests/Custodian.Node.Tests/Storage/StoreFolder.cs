@@ -120,6 +120,20 @@ internal sealed class StoreFolder : IDisposable
         source.BackupDatabase(target);
     }
 
+    /// <summary>Saves the database as it is. The action puts that back, while a node may use it.</summary>
+    internal Action Save()
+    {
+        if (Options.IsShared)
+        {
+            string script = Options.SaveRows();
+            return () => Options.Edit(script);
+        }
+
+        string older = PathOf(Path.GetRandomFileName());
+        Copy(Options.Path, older);
+        return () => Copy(older, Options.Path);
+    }
+
     /// <summary>Copies the files to a new folder, as a crash at this moment would leave them. The shared memory is left out.</summary>
     internal DatabaseOptions CopyAsAfterACrash()
     {

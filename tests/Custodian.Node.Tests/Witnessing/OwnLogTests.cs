@@ -4,6 +4,7 @@ using Custodian.Server.Log;
 namespace Custodian.Node.Tests.Witnessing;
 
 /// <summary>The tree over the server's own log, as its loops use it.</summary>
+[Trait("Database", "Both")]
 public sealed class OwnLogTests : StoreTests
 {
     private readonly TestClock _clock = new();

@@ -7,11 +7,13 @@ using Custodian.Node.Tests.Storage;
 using Custodian.Node.Witnessing;
 using Custodian.Protocol.Sets;
 using Custodian.Server.Log;
+using Custodian.Server.Replicas;
 using Microsoft.Extensions.Logging;
 
 namespace Custodian.Node.Tests.Witnessing;
 
 /// <summary>One peer witnesses a node's log. The databases and the HSM are real, and only the network is simulated.</summary>
+[Trait("Database", "Both")]
 public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
 {
     private static readonly NodeId Peer = NodeId.Parse("node-b.example");
@@ -218,6 +220,7 @@ public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
             _node.Store,
             log,
             signer,
+            Leadership.Sole,
             _clock,
             _loggers.CreateLogger<CheckpointLoop>()
         ).Started();
@@ -248,7 +251,14 @@ public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
         _cosignatures = new Cosignatures(majority: count, _clock);
         var signer = new CheckpointSigner(_node.Store, _node.Hsm, peers, _clock);
         _log = new OwnLog(_node.Store, peers, _clock);
-        _checkpoints = new CheckpointLoop(_node.Store, _log, signer, _clock, _loggers.CreateLogger<CheckpointLoop>()).Started();
+        _checkpoints = new CheckpointLoop(
+            _node.Store,
+            _log,
+            signer,
+            Leadership.Sole,
+            _clock,
+            _loggers.CreateLogger<CheckpointLoop>()
+        ).Started();
         _client = new WitnessClient(new Uri("https://node-b.example/witness/"), new Line(this), Patience.Limit);
         _loop = new WitnessLoop(
             new AskedWitness(Peer.Value, isPublic ? null : Peer, _client, () => [_peersStore.Signing.WitnessKey])
@@ -260,6 +270,7 @@ public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
             _cosignatures,
             new SelfProof(_log, signer),
             signer,
+            Leadership.Sole,
             _clock,
             _loggers.CreateLogger<WitnessLoop>()
         ).RunAsync(_stop.Token);

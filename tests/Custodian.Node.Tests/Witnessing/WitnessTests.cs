@@ -8,6 +8,7 @@ using Microsoft.Extensions.Logging;
 namespace Custodian.Node.Tests.Witnessing;
 
 /// <summary>A node witnesses another node's log by C2SP tlog-witness, with a real database.</summary>
+[Trait("Database", "Both")]
 public sealed class WitnessTests : StoreTests
 {
     private readonly SketchedLog _log = new();

@@ -11,6 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Custodian.Node.Tests.Witnessing;
 
 /// <summary>A node with one peer, over TLS on the node's own port.</summary>
+[Trait("Database", "Both")]
 public sealed class WitnessedNodeTests : IDisposable
 {
     private static readonly Uri Add = new("witness/add-checkpoint", UriKind.Relative);
