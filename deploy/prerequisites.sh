@@ -45,7 +45,7 @@ install_prerequisites() {
   need_sdk
   local missing=()
   [ -e /usr/lib/softhsm/libsofthsm2.so ] || missing+=(softhsm2)
-  ldconfig -p 2>/dev/null | grep -q 'libicuuc\.so' || missing+=("$(icu_package)")
+  [[ $(PATH="$PATH:/sbin" ldconfig -p 2>/dev/null) == *libicuuc.so* ]] || missing+=("$(icu_package)")
   command -v openssl >/dev/null 2>&1 || missing+=(openssl)
   need_packages "${missing[@]}" "$@"
 }
