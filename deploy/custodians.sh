@@ -15,6 +15,8 @@ seconds_since() { awk -v a="$1" -v b="$(date +%s%N)" 'BEGIN { printf "%.2f", (b 
 # succeeded.
 pids=()
 keep=""
+# deploy/replicas.sh replaces this.
+stop_storage() { :; }
 cleanup() {
   status=$?
   trap - EXIT
@@ -22,6 +24,7 @@ cleanup() {
   if [ -n "$keep" ] && [ "$status" -eq 0 ]; then exit 0; fi
   for pid in "${pids[@]}"; do kill -TERM "$pid" 2>/dev/null || true; done
   for pid in "${pids[@]}"; do wait "$pid" 2>/dev/null || true; done
+  stop_storage
   rm -rf "$work"
   exit "$status"
 }
@@ -68,8 +71,9 @@ make_certificate() {
 regions=(eu-west us-east ap-south sa-east af-south eu-north us-west ap-east me-central ca-west eu-south ap-north us-central mx-central il-central nz-north)
 node_name() { echo "node-$1.${regions[$(($1 - 1))]}"; }
 
+# Sets up a node in the folder of its name. A second argument has further lines for node.json.
 make_node() {
-  local name=$1 dir="$work/$1" pin
+  local name=$1 more=${2:+$'\n'$2} dir="$work/$1" pin
   mkdir -p "$dir/tokens"
   printf 'directories.tokendir = %s/tokens\nobjectstore.backend = file\nlog.level = ERROR\n' "$dir" >"$dir/softhsm2.conf"
   pin=$(openssl rand -hex 8)
@@ -80,7 +84,7 @@ make_node() {
   "node_id": "$name",
   "sets": ["$program"],
   "listen": "127.0.0.1:0",
-  "data": "data",
+  "data": "data",$more
   "tls": { "certificate": "tls.pem", "key": "tls.key" },
   "hsm": { "module": "/usr/lib/softhsm/libsofthsm2.so", "token": "custodian", "pin_file": "pin" },
   "issuers": [ { "issuer": "$issuer", "jwks_file": "../issuer/jwks.json" } ]
@@ -90,16 +94,17 @@ JSON
     { cat "$dir/init.log" >&2; fail "could not set up $name"; }
 }
 
-# Sets up a vault in the folder server, and writes the keys of its log to vault-keys.json.
+# Sets up a vault in the folder server, and writes the keys of its log to vault-keys.json. An argument has further lines for
+# vault.json.
 make_vault() {
-  local dir="$work/server"
+  local dir="$work/server" more=${1:+$'\n'$1}
   mkdir "$dir"
   make_certificate "$dir" vault
   cat >"$dir/vault.json" <<JSON
 {
   "vault_id": "vault.example",
   "listen": "127.0.0.1:0",
-  "data": "data",
+  "data": "data",$more
   "tls": { "certificate": "tls.pem", "key": "tls.key" },
   "issuers": [ { "issuer": "$issuer", "jwks_file": "../issuer/jwks.json" } ]
 }
@@ -126,6 +131,13 @@ start_node() {
   dir="$work/$(node_name "$1")"
   SOFTHSM2_CONF="$dir/softhsm2.conf" "$custodian" serve --config "$dir/node.json" --ready-file "$dir/address" "${@:2}" >>"$dir/serve.log" 2>&1 &
   pids[$(($1 - 1))]=$!
+}
+
+# Kills the server at this place in pids.
+kill_server() {
+  kill -KILL "${pids[$1]}"
+  wait "${pids[$1]}" 2>/dev/null || true
+  unset "pids[$1]" # another program may get this number before the script ends
 }
 
 # Starts the killed node N again, at its former address.

@@ -9,13 +9,14 @@ root=$(dirname "$here")
 
 usage() {
   cat <<'TXT'
-deploy/quickstart.sh [--nodes N] [--threshold T] [--keep]
+deploy/quickstart.sh [--nodes N] [--threshold T] [--postgres] [--keep]
 
 Starts N custodian nodes on loopback, each with its own SoftHSM token, SQLite database, TLS certificate and region;
 makes a private key, enrols it under a secret, kills N-T nodes, and recovers the key on a device that never saw it.
 
   --nodes N      nodes to start, 2 to 16 (default 5)
   --threshold T  nodes that a recovery needs; more than half of N, at most N (default: the smallest such number)
+  --postgres     run the last node as two replicas on PostgreSQL behind nginx, and also kill the replica that took the enrolment
   --keep         start the killed nodes again, leave all nodes running, and print the commands to use and to stop them
   --help         this text
 
@@ -26,12 +27,15 @@ TXT
 program=quickstart total_steps=9
 # shellcheck source=custodians.sh
 . "$here/custodians.sh"
+# shellcheck source=replicas.sh
+. "$here/replicas.sh"
 
-nodes=5 threshold=""
+nodes=5 threshold="" postgres=""
 while [ $# -gt 0 ]; do
   case "$1" in
     --nodes) nodes=${2:-}; shift 2 || fail "--nodes wants a number" ;;
     --threshold) threshold=${2:-}; shift 2 || fail "--threshold wants a number" ;;
+    --postgres) postgres=1; shift ;;
     --keep) keep=1; shift ;;
     --help | -h) usage; exit 0 ;;
     *) usage >&2; exit 2 ;;
@@ -45,15 +49,28 @@ threshold=${threshold:-$((nodes / 2 + 1))}
 make_work_folder
 step "installing what is missing and building; the first time takes some minutes"
 build "$root/deploy/quickstart.slnf"
+[ -z "$postgres" ] || install_for_replicas
 took "node and client are built"
 
 step "making a certificate authority, an identity provider and $nodes nodes, each with its own HSM token"
 make_authorities
-for i in $(seq "$nodes"); do make_node "$(node_name "$i")"; done
+last=$(node_name "$nodes") settings=""
+if [ -n "$postgres" ]; then
+  start_database
+  # Real nodes on PostgreSQL witness one another, so that they notice a database that was put back.
+  settings=$(database_settings '"accept_unnoticed_rollback": true')
+fi
+for i in $(seq $((nodes - 1))); do make_node "$(node_name "$i")"; done
+make_node "$last" "$settings"
 took "$nodes tokens, databases and certificates are ready"
 
 step "starting $nodes node processes on loopback, with TLS"
 start_nodes "$nodes" "$threshold"
+if [ -n "$postgres" ]; then
+  add_replica "$last" env SOFTHSM2_CONF="$work/$last/softhsm2.conf" "$custodian" serve --config "$work/$last/node.json"
+  sed -i "s#\"$(cat "$work/$last/address")\"#\"$(cat "$work/balancer/address")\"#" "$work/custodians.json"
+  echo "      $last is two replicas on PostgreSQL, behind nginx"
+fi
 user=user-0017
 "$custody" dev-token --dir "$work/issuer" --set "$work/custodians.json" --subject "$user" --out "$work/tokens/{node_id}.jwt" >/dev/null
 took "all answer; any $threshold of $nodes give a key back"
@@ -75,11 +92,13 @@ lost=$((nodes - threshold))
 step "losing the device, and killing $lost node(s) with SIGKILL"
 rm -rf "$work/old-device"
 for i in $(seq "$lost"); do
-  kill -KILL "${pids[$((i - 1))]}"
-  wait "${pids[$((i - 1))]}" 2>/dev/null || true
-  unset "pids[$((i - 1))]" # another program may get this number before the script ends
+  kill_server $((i - 1))
   echo "      $(node_name "$i") is dead"
 done
+if [ -n "$postgres" ]; then
+  kill_server $((nodes - 1))
+  echo "      the first replica of $last is dead; the recovery needs that node, so the second must answer"
+fi
 took "$threshold nodes are left"
 
 step "recovering on a new device: an empty home, the secret, and a token per node"
@@ -101,13 +120,15 @@ printf '%s\n' "$message" | sed 's/^/      /'
 took "refused, and counted by each node that was asked"
 
 step "reading the custodians' logs: everything that happened to this key"
+[ -z "$postgres" ] || await_leader "$last"
 sleep 2 # a log shows an event within two seconds
 HOME="$work/new-device" "$custody" history "${client[@]}" | sed 's/^/      /'
 took "signed by each node that is left, and checked"
 
-echo "done in $(seconds_since "$started") s: the key survived the loss of its device and of $lost node(s)"
+echo "done in $(seconds_since "$started") s: the key survived the loss of its device and of $lost node(s)${postgres:+, and of one replica}"
 if [ -n "$keep" ]; then
   for i in $(seq "$lost"); do restart_node "$i"; done
+  [ -z "$postgres" ] || restart_node "$nodes"
   node=$(node_name 1) user_files="--set custodians.json --tokens 'tokens/{node_id}.jwt'"
   cat <<TXT
 
@@ -137,6 +158,6 @@ As the operator of $node:
   status:   custodian status --config $node/node.json --override listen=$(sed 's#^https://##' "$work/$node/address")
 
 At the end:
-  stop:     kill ${pids[*]}; cd; rm -rf $work
+  stop:     kill ${pids[*]}${postgres:+ $(storage_pids)}; cd; rm -rf $work
 TXT
 fi

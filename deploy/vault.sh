@@ -8,30 +8,38 @@ root=$(dirname "$here")
 
 usage() {
   cat <<'TXT'
-deploy/vault.sh [--keep]
+deploy/vault.sh [--postgres] [--keep]
 
 Starts three custodians, a vault and the sample bank on loopback. Anna keeps her name, her date of birth, a scan of her passport and her
 will in the vault. The bank has never seen her. She opens its link and agrees once, and the bank reads the three things that it asked for.
 Anna loses her phone, gets everything back on a new one, sees what the bank has read, and withdraws the passport. The script searches the
 vault's whole data folder for her data. Then she deletes her vault, and the bank's receipt still verifies, without any server.
 
-  --keep   leave the servers running at the end, and print how to use and stop them; Anna keeps her vault
-  --help   this text
+  --postgres   run the vault as two replicas on PostgreSQL and S3 behind nginx, and kill the replica that took Anna's data.
+               The S3 server is SeaweedFS: it needs the program weed, or micromamba to install it
+  --keep       leave the servers running at the end, and print how to use and stop them; Anna keeps her vault
+  --help       this text
 
 Exit status 0 only if every step succeeded.
 TXT
 }
 
-program=vault total_steps=13
+program=vault total_steps=12
 # shellcheck source=custodians.sh
 . "$here/custodians.sh"
+# shellcheck source=replicas.sh
+. "$here/replicas.sh"
 
-case "${1:-}" in
-  "") ;;
-  --keep) keep=1 total_steps=12 ;;
-  --help | -h) usage; exit 0 ;;
-  *) usage >&2; exit 2 ;;
-esac
+postgres=""
+for option in "$@"; do
+  case "$option" in
+    --postgres) postgres=1 ;;
+    --keep) keep=1 ;;
+    --help | -h) usage; exit 0 ;;
+    *) usage >&2; exit 2 ;;
+  esac
+done
+total_steps=$((total_steps + ${postgres:-0} - ${keep:-0}))
 
 # Runs custody as a person. The folder stands for the person's device.
 as() {
@@ -90,6 +98,7 @@ start_bank() {
 make_work_folder
 step "installing what is missing and building; the first time takes some minutes"
 command -v curl >/dev/null || need_packages curl
+[ -z "$postgres" ] || { install_s3; install_for_replicas; }
 build "$root/deploy/vault.slnf"
 took "custodians, vault, client and bank are built"
 
@@ -97,11 +106,25 @@ step "starting three custodians and a vault"
 make_authorities
 for i in 1 2 3; do make_node "$(node_name "$i")"; done
 start_nodes 3 2
-make_vault
-"$custodian_vault" serve --config "$work/server/vault.json" --ready-file "$work/server/address" >"$work/server/serve.log" 2>&1 &
+settings=""
+if [ -n "$postgres" ]; then
+  start_database
+  start_bucket
+  settings=$(database_settings && bucket_settings && echo '  "log": { "key_file": "log.key" },')
+fi
+make_vault "$settings"
+serve=("$custodian_vault" serve --config "$work/server/vault.json")
+"${serve[@]}" --ready-file "$work/server/address" >"$work/server/serve.log" 2>&1 &
+first_replica=${#pids[@]}
 pids+=($!)
 await_address server "${pids[-1]}"
-printf '{ "vault_id": "vault.example", "address": "%s", "ca_file": "ca.pem" }\n' "$(cat "$work/server/address")" >"$work/vault.json"
+address=$(cat "$work/server/address")
+if [ -n "$postgres" ]; then
+  add_replica server "${serve[@]}"
+  address=$(cat "$work/balancer/address")
+  echo "      the vault is two replicas on PostgreSQL and S3, behind nginx"
+fi
+printf '{ "vault_id": "vault.example", "address": "%s", "ca_file": "ca.pem" }\n' "$address" >"$work/vault.json"
 "$custody" dev-token --dir "$work/issuer" --set "$work/custodians.json" --vault "$work/vault.json" --subject anna --out "$work/tokens/anna" >/dev/null
 "$custody" dev-token --dir "$work/issuer" --vault "$work/vault.json" --subject bank --out "$work/tokens/bank" >/dev/null
 fingerprint=$("$custody" set fingerprint "$work/custodians.json" --quiet)
@@ -160,6 +183,12 @@ browse staff "/staff/1?item=2&handler=file" | cmp - "$work/reference.jpg" || fai
 echo "      the staff reads: ${found//$'\n'/, }, and the passport"
 took "the bank has no key for the will"
 
+if [ -n "$postgres" ]; then
+  step "The replica that has served so far is killed with SIGKILL"
+  kill_server "$first_replica"
+  took "from here on, the other replica answers"
+fi
+
 step "Anna loses her phone. On a new one, her secret brings everything back"
 rm -rf "$work/anna-phone"
 as anna-new setup "$work/custodians.json" --fingerprint "$fingerprint" --quiet | show
@@ -171,6 +200,7 @@ cmp "$work/reference.jpg" "$work/anna-new/passport.jpg" || fail "the passport is
 took "the passport is identical"
 
 step "Anna sees who has read what"
+[ -z "$postgres" ] || await_leader server
 sleep 2 # the log shows an event within two seconds
 history=$(vault_of anna-new history)
 printf '%s\n' "$history" | show
@@ -184,8 +214,12 @@ browse staff /staff | texts_in li | show
 await_words "/staff/1?item=2&handler=receipt" '"withdrawal"'
 took "the bank's receipt has the withdrawal too"
 
-step "Searching a copy of the vault's whole data folder for Anna's data"
+step "Searching a copy of the vault's whole data folder${postgres:+, database and bucket} for Anna's data"
 cp -r "$work/server/data" "$work/stolen"
+if [ -n "$postgres" ]; then
+  cp -r "$work/server/second/data" "$work/stolen/second"
+  export_storage "$work/stolen"
+fi
 words=("$passport" "$birth" "$name" "$will" "Passport" "Date of birth" "birthdate" "${site#http://}" "$code" "open an account" "High Street"
   "$(sed -n 2p "$work/anna-new/private.pem")")
 for word in "${words[@]}"; do
@@ -202,6 +236,7 @@ if [ -z "$keep" ]; then
   kill "${pids[@]}"
   wait "${pids[@]}" || true
   pids=()
+  stop_storage
   as auditor vault receipt verify "$work/receipt.json" --keys "$work/vault-keys.json" | show
   took "it needs only the file and the public keys of the vault's log"
 fi
@@ -213,6 +248,6 @@ if [ -n "$keep" ]; then
 The servers keep running. Their files are in $work
   Anna:   HOME=$work/anna-new XDG_STATE_HOME=$work/anna-new/state $custody vault list --tokens $work/tokens/anna
   bank:   $site; the password of its staff is $staff_password
-  stop:   kill ${pids[*]}; rm -rf $work
+  stop:   kill ${pids[*]}${postgres:+ $(storage_pids)}; rm -rf $work
 TXT
 fi
