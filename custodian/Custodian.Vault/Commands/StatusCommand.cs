@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Custodian.Server.Host;
 using Custodian.Server.Log;
+using Custodian.Server.Replicas;
 using Custodian.Server.Restore;
 using Custodian.Server.Tls;
 using Custodian.Server.Tokens;
@@ -17,6 +18,7 @@ internal static class StatusCommand
     private sealed record Status(
         string VaultId,
         string Serving,
+        IReadOnlyList<ReplicaReport>? Replicas,
         string? Warning,
         IReadOnlyList<string> Warnings,
         long Accounts,
@@ -62,7 +64,7 @@ internal static class StatusCommand
         ReadyAnswer serving = await ReadyProbe.AskAsync(configuration, TimeProvider.System, cancellation);
         IssuerLook[] issuers = await Task.WhenAll(configuration.Issuers.Select(issuer => IssuerLook.TakeAsync(issuer, cancellation)));
         Status status = Read(configuration, serving, [.. startProblems.Prepend(serving.Warning).OfType<string>()], issuers);
-        Terminal.Print(json, status, text => Write(status, configuration.Database.IsShared, text));
+        Terminal.Print(json, status, text => Write(status, text));
         return serving.IsReady == true ? ExitCode.Done : ExitCode.NotReady;
     }
 
@@ -82,6 +84,7 @@ internal static class StatusCommand
         return new Status(
             identity.Vault.Value,
             serving.Text,
+            ReplicaReport.ReadAll(database),
             serving.Warning,
             warnings,
             sql.Number("SELECT count(*) FROM accounts WHERE length(keys) > 0"),
@@ -101,10 +104,12 @@ internal static class StatusCommand
         );
     }
 
-    private static void Write(Status status, bool isShared, TextWriter text)
+    private static void Write(Status status, TextWriter text)
     {
+        bool isShared = status.Replicas is not null;
         text.WriteLine($"vault     {status.VaultId}");
         text.WriteLine($"serving   {status.Serving}");
+        ReplicaReport.WriteAll(status.Replicas, text);
         foreach (string warning in status.Warnings)
         {
             text.WriteLine($"warning   {warning}");

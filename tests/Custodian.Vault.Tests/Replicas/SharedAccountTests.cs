@@ -1,3 +1,4 @@
+using Custodian.EndToEnd.Tests.Harness;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Service.Calls;
 using Custodian.Vault.Tests.Grants;
@@ -65,12 +66,26 @@ public sealed class SharedAccountTests() : TwoReplicasTests("quota:account_mib=1
     {
         ObjectHash grant = await _anna.GrantAsync(_bank.Person, _passport);
         string read = _bank.SignRead(grant, read: 1);
+        Assert.Equal(_passport.Ciphertext, (await _bank.ReadAsync(_passport.Attribute, signed: read)).Content);
         Assert.Equal(_passport.Ciphertext, (await At(_first, _bank).ReadAsync(_passport.Attribute, signed: read)).Content);
         Assert.Equal(1, _folder.Database.Read(sql => sql.Number("SELECT count(*) FROM reads")));
 
         await _anna.WithdrawAsync(grant);
 
         Assert.Equal("GRANT_ENDED", await Device.RefusalOf(() => _bank.ReadAsync(_passport.Attribute, signed: read)));
+    }
+
+    [Fact]
+    public async Task Status_AtOneReplica_ShowsBothAndAllAccounts()
+    {
+        ProcessOutcome status = await ChildProcess.RunAsync(
+            VaultProcess.Program,
+            ["status", "--config", _folder.At("vault.json"), "--override", $"listen=127.0.0.1:{_first.Address.Port}"]
+        );
+
+        Assert.True(status.ExitCode == 0, status.All);
+        Assert.Contains("replicas  2 live\n", status.Output);
+        Assert.Contains("accounts  2, with 1 versions of 8 bytes\n", status.Output);
     }
 
     /// <summary>If nobody woke the calls, they would answer after their longest wait, with the same events. So that wait never ends here.</summary>
