@@ -26,14 +26,10 @@ internal static class AccountTable
     {
         byte[] end = [.. present.Row, .. Enumerable.Repeat(byte.MaxValue, ObjectHash.Size + 1)];
         long before = present.Keys.Length == 0 || present.IsAside(nowMs) ? long.MaxValue : present.Id;
-        List<AccountHead> replaced = Read(
-            sql,
-            "row > ?1 AND row < ?2 AND id < ?3 AND length(keys) > 0 ORDER BY id",
-            present.Row,
-            end,
-            before
-        );
-        return replaced.ConvertAll(head => head with { Row = present.Row, IsReplaced = true });
+
+        // If the query named the key, PostgreSQL might walk through all accounts in the order of their keys.
+        IEnumerable<AccountHead> replaced = Read(sql, "row > ?1 AND row < ?2 AND length(keys) > 0", present.Row, end);
+        return [.. replaced.Where(head => head.Id < before).OrderBy(head => head.Id).Select(head => head with { Row = present.Row, IsReplaced = true })];
     }
 
     /// <summary>Some of the accounts that a reset set aside before a time.</summary>

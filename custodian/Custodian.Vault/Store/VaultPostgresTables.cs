@@ -5,6 +5,9 @@ namespace Custodian.Vault.Service.Store;
 /// <para>They have the same columns as in SQLite. Only <see cref="LogKeyTable"/> and <see cref="UnnamedObjectTable"/> are new.</para>
 /// <para>There are more indexes. PostgreSQL does not end each index with the row's key, as SQLite does. And a search through a whole table
 /// would keep all replicas waiting for the lock.</para>
+/// <para>Most accounts have few rows. So any index that begins with the account seems as good to the planner as the right one, and each item
+/// of a large account would read all its rows. Two things prevent that. A condition <c>IS NOT NULL</c> keeps an index from queries that do
+/// not compare this column. And <c>n_distinct</c> makes the planner expect a hundred rows for each value, or one in the log.</para>
 /// </remarks>
 internal static class VaultPostgresTables
 {
@@ -59,8 +62,9 @@ internal static class VaultPostgresTables
           key BYTEA NOT NULL
         );
         CREATE INDEX versions_of_account ON versions (account, attribute, version, bytes);
-        CREATE INDEX versions_of_content ON versions (content, account);
-        CREATE INDEX versions_of_change ON versions (account, counter, id);
+        CREATE INDEX versions_of_content ON versions (account, content) WHERE content IS NOT NULL;
+        CREATE INDEX versions_of_change ON versions (account, counter, id) WHERE counter IS NOT NULL;
+        ALTER TABLE versions ALTER account SET (n_distinct = -0.01);
         CREATE TABLE grants (
           id BIGINT PRIMARY KEY,
           account BIGINT NOT NULL REFERENCES accounts (id),
@@ -78,10 +82,11 @@ internal static class VaultPostgresTables
           withdrawal BYTEA NOT NULL
         );
         CREATE INDEX grants_of_account ON grants (account, counter, withdrawn_counter, bytes);
-        CREATE INDEX grants_of_withdrawal ON grants (account, withdrawn_counter);
-        CREATE INDEX grants_of_version ON grants (account, attribute, version);
+        CREATE INDEX grants_of_withdrawal ON grants (account, withdrawn_counter) WHERE withdrawn_counter IS NOT NULL;
+        CREATE INDEX grants_of_version ON grants (account, attribute, version) WHERE attribute IS NOT NULL;
         CREATE INDEX grants_of_reader ON grants (reader, id);
-        CREATE INDEX grants_of_pair ON grants (account, reader, bytes);
+        CREATE INDEX grants_of_pair ON grants (account, reader, bytes) WHERE reader IS NOT NULL;
+        ALTER TABLE grants ALTER account SET (n_distinct = -0.01), ALTER reader SET (n_distinct = -0.01);
         CREATE TABLE reads (
           id BIGINT PRIMARY KEY,
           reader BYTEA NOT NULL,
@@ -101,6 +106,7 @@ internal static class VaultPostgresTables
         CREATE INDEX asks_of_owner ON asks (owner, asker);
         CREATE INDEX asks_of_id ON asks (ask_id);
         CREATE INDEX asks_of_time ON asks (asked_ms);
+        ALTER TABLE asks ALTER owner SET (n_distinct = -0.01);
         CREATE TABLE uploads (
           id BIGINT PRIMARY KEY,
           row BYTEA NOT NULL,
@@ -111,7 +117,7 @@ internal static class VaultPostgresTables
           is_whole BIGINT NOT NULL
         );
         CREATE UNIQUE INDEX uploads_of_account ON uploads (row, hash);
-        CREATE INDEX uploads_of_time ON uploads (started_ms);
+        CREATE INDEX uploads_of_time ON uploads (started_ms) WHERE started_ms IS NOT NULL;
         CREATE TABLE removals (
           id BIGINT PRIMARY KEY,
           file TEXT COLLATE "C" NOT NULL UNIQUE
@@ -127,6 +133,7 @@ internal static class VaultPostgresTables
           entry BYTEA NOT NULL
         );
         CREATE INDEX log_of_account ON log (account, id);
+        ALTER TABLE log ALTER account SET (n_distinct = -1);
         CREATE TABLE log_blocks (
           id BIGINT PRIMARY KEY,
           hash BYTEA NOT NULL
@@ -175,7 +182,8 @@ internal static class VaultPostgresTables
         );
         CREATE UNIQUE INDEX grant_events_of_reader ON grant_events (reader, number);
         CREATE INDEX grant_events_of_grant ON grant_events (hash, id);
-        CREATE INDEX grant_events_of_id ON grant_events (reader, grant_id, id);
+        CREATE INDEX grant_events_of_id ON grant_events (reader, grant_id, id) WHERE grant_id IS NOT NULL;
+        ALTER TABLE grant_events ALTER reader SET (n_distinct = -0.01);
         CREATE TABLE ended_grants (
           id BIGINT PRIMARY KEY,
           hash BYTEA NOT NULL UNIQUE,
