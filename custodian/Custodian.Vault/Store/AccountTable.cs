@@ -29,7 +29,13 @@ internal static class AccountTable
 
         // If the query named the key, PostgreSQL might walk through all accounts in the order of their keys.
         IEnumerable<AccountHead> replaced = Read(sql, "row > ?1 AND row < ?2 AND length(keys) > 0", present.Row, end);
-        return [.. replaced.Where(head => head.Id < before).OrderBy(head => head.Id).Select(head => head with { Row = present.Row, IsReplaced = true })];
+        return
+        [
+            .. replaced
+                .Where(head => head.Id < before)
+                .OrderBy(head => head.Id)
+                .Select(head => head with { Row = present.Row, IsReplaced = true }),
+        ];
     }
 
     /// <summary>Some of the accounts that a reset set aside before a time.</summary>

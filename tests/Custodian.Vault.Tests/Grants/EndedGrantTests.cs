@@ -11,6 +11,7 @@ using static Custodian.Vault.Protocol.Wire.GrantEventKind;
 namespace Custodian.Vault.Tests.Grants;
 
 /// <summary>What a reader learns and keeps when an owner's account is deleted or reset.</summary>
+[Trait("Database", "Both")]
 public sealed class EndedGrantTests() : ServedVaultTests("quota:account_mib=20")
 {
     private Device _bank = null!;

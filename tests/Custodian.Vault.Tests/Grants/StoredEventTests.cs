@@ -107,13 +107,15 @@ public sealed class StoredEventTests : ServedVaultTests
     }
 
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Verify_WithLostRows_NamesThemAndTheEventsGoOn()
     {
         _folder.Edit(
             "DELETE FROM grant_events WHERE kind = 2; DELETE FROM grants WHERE withdrawn_counter = 0; UPDATE readers SET newest = 1"
         );
 
-        VerifiedVault verified = await new VaultVerifier(_folder.Database, Person.Vault).RunAsync(CancellationToken.None);
+        var verifier = new VaultVerifier(_folder.Database, Person.Vault) { Contents = _vault.Runtime.Store.Whole };
+        VerifiedVault verified = await verifier.RunAsync(CancellationToken.None);
 
         Assert.Equal(["withdrawals", "events", "events"], verified.Findings.Select(finding => finding.Split(' ')[0]));
         Assert.Equal([false, true], (await _bank.ReceivedAsync()).Events().Select(each => each.Grant.Grant.Length == 0));

@@ -55,6 +55,7 @@ public abstract partial class VaultContract : IAsyncLifetime
 }
 
 /// <summary>The contract at the real vault.</summary>
+[Trait("Database", "Both")]
 public sealed class ServedVaultContract : VaultContract, IDisposable
 {
     private readonly VaultFolder _folder = new();

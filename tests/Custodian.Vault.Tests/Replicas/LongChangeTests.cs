@@ -13,6 +13,21 @@ namespace Custodian.Vault.Tests.Replicas;
 /// <summary>While a Change has the lock, all replicas wait. So its items must share their round trips.</summary>
 public sealed class LongChangeTests(ITestOutputHelper output) : IDisposable
 {
+    /// <summary>Leaves the statistics of a vault in which each account has one version and one grant.</summary>
+    private const string SmallAccounts = """
+        INSERT INTO accounts SELECT i, int8send(i), 1, '', '', 1, 0, 0 FROM generate_series(101, 600) AS i;
+        INSERT INTO versions SELECT id, id, row, 1, 1, 1, 1, row, id::text, '', '', '' FROM accounts WHERE id > 100;
+        INSERT INTO grants SELECT id, id, row, row, row, 1, 1, 0, 1, '', '', '', '', '' FROM accounts WHERE id > 100;
+        ANALYZE versions, grants;
+        DELETE FROM versions;
+        DELETE FROM grants;
+        DELETE FROM accounts WHERE id > 100;
+        """;
+
+    private const string EntriesRead = """
+        SELECT sum(pg_stat_get_xact_tuples_returned(indexrelid)) FROM pg_index WHERE indrelid IN ('versions'::regclass, 'grants'::regclass)
+        """;
+
     private readonly VaultFolder _folder = new(isShared: true);
     private ServedVault _vault = null!;
 
@@ -30,6 +45,7 @@ public sealed class LongChangeTests(ITestOutputHelper output) : IDisposable
         [
             .. Enumerable.Range(0, versions).Select(i => anna.Draft(BitConverter.GetBytes(i), AttributeId.Draw())),
         ];
+        _folder.Edit(SmallAccounts);
         AddUploads(anna, puts.Select(put => put.Item.Content));
         Apply(anna, anna.Next() with { Put = [.. puts.Select(put => put.Item)] }, puts.SelectMany(put => put.Objects));
 
@@ -90,7 +106,7 @@ public sealed class LongChangeTests(ITestOutputHelper output) : IDisposable
         });
     }
 
-    /// <summary>Checks and applies a Change as a call does, on a connection that nothing else uses, and counts the round trips.</summary>
+    /// <summary>Checks and applies a Change as a call does, on a connection that nothing else uses, and counts the work.</summary>
     private void Apply(Device owner, VaultChange change, IEnumerable<string> objects)
     {
         VaultStore store = _vault.Runtime.Store;
@@ -100,12 +116,9 @@ public sealed class LongChangeTests(ITestOutputHelper output) : IDisposable
         AccountHead head = AccountTable.Find(sql, store.Rows.Of(owner.Person.Account));
         int items = change.Put.Length + change.Grant.Length + change.Withdraw.Length + change.Remove.Length;
 
-        AcceptedChange accepted = Count("checked", () =>
-            sql.InSnapshot(_ =>
-                ChangeRule.Check(signed, owner.Person.Account, new StoredContents(sql, head, head.Signing, change, brought))!
-            )
-        );
-        Count("applied", () => sql.InTransaction(() => GrantEventWriter.Run(sql, new HashSet<UInt128>(), Write)));
+        var contents = new StoredContents(sql, head, head.Signing, change, brought);
+        AcceptedChange accepted = sql.InSnapshot(_ => Count("checked", () => ChangeRule.Check(signed, owner.Person.Account, contents)!));
+        sql.InTransaction(() => Count("applied", () => GrantEventWriter.Run(sql, new HashSet<UInt128>(), Write)));
         (owner.Counter, owner.Last) = (change.Counter, accepted.Hash);
 
         bool Write(GrantEventWriter events)
@@ -118,6 +131,7 @@ public sealed class LongChangeTests(ITestOutputHelper output) : IDisposable
 
         T Count<T>(string what, Func<T> work)
         {
+            long entries = sql.Number(EntriesRead);
             (long before, long began) = (sql.RoundTrips, TimeProvider.System.GetTimestamp());
             T result = work();
             long trips = sql.RoundTrips - before;
@@ -125,6 +139,7 @@ public sealed class LongChangeTests(ITestOutputHelper output) : IDisposable
                 $"{items} items {what} in {trips} round trips and {TimeProvider.System.GetElapsedTime(began).TotalSeconds:F2} s"
             );
             Assert.InRange(trips, 1, 12 + (2 * items / Paging.Size));
+            Assert.InRange(sql.Number(EntriesRead) - entries, 0, 20 * items);
             return result;
         }
     }

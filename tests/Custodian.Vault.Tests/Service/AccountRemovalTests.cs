@@ -24,6 +24,7 @@ public sealed class AccountRemovalTests : ServedVaultTests
     ];
 
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Account_WhoseRemovalHasJustBegun_IsReadByNobodyAndGoneBeforeItsPersonBeginsAnew()
     {
         var bank = new Device(_vault.ClientFor("bank"), new Person("bank"));
@@ -160,9 +161,13 @@ public sealed class AccountRemovalTests : ServedVaultTests
             CancellationToken.None
         );
 
+    /// <summary>Replicas leave the table <c>removals</c> to their leader.</summary>
     private Task<long> CountAsync() =>
         _vault.Runtime.Store.Database.ReadAsync(
-            connection => Tables.Sum(table => connection.Number($"SELECT count(*) FROM {table}")),
+            connection =>
+                Tables
+                    .Where(table => !connection.IsShared || table != "removals")
+                    .Sum(table => connection.Number($"SELECT count(*) FROM {table}")),
             CancellationToken.None
         );
 }

@@ -55,6 +55,7 @@ public sealed class BusyWriterTests() : ServedVaultTests("limits:account_writes_
     [Theory]
     [InlineData("versions")]
     [InlineData("grants")]
+    [Trait("Database", "Both")]
     public async Task Objects_MoreThanOneChangeMayReplace_AreRefused(string table)
     {
         Stored passport = await _anna.PutAsync(RandomNumberGenerator.GetBytes(100));

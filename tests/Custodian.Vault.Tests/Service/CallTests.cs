@@ -4,6 +4,7 @@ using Stub = Custodian.Vault.Protocol.Wire.Vault.VaultClient;
 namespace Custodian.Vault.Tests.Service;
 
 /// <summary>The vault's calls over TLS, as devices make them.</summary>
+[Trait("Database", "Both")]
 public sealed class CallTests : ServedVaultTests
 {
     private Device _bank = null!;
@@ -93,7 +94,7 @@ public sealed class CallTests : ServedVaultTests
 
         await _anna.ApplyAsync(_anna.Next() with { Put = [item] });
         Assert.Equal(stored.Signed, (await _anna.ReadAsync(stored.Attribute)).Start.Manifest);
-        Assert.Single(Directory.GetFiles(Path.Combine(_folder.Data, "content")));
+        Assert.Equal(1, _folder.CountContents());
     }
 
     [Fact]

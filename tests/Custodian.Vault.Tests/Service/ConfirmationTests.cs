@@ -4,6 +4,7 @@ using Google.Protobuf;
 namespace Custodian.Vault.Tests.Service;
 
 /// <summary>The vault keeps the owner's list of confirmed contacts, which it cannot read.</summary>
+[Trait("Database", "Both")]
 public sealed class ConfirmationTests : ServedVaultTests
 {
     [Fact]

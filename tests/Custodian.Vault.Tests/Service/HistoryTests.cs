@@ -7,6 +7,7 @@ using Grpc.Core;
 namespace Custodian.Vault.Tests.Service;
 
 /// <summary>The log that anybody can check (docs/spec/audit-log.md).</summary>
+[Trait("Database", "Both")]
 public sealed class HistoryTests
 {
     [Fact]
@@ -86,7 +87,7 @@ public sealed class HistoryTests
             grant = await anna.GrantAsync(reader, passport);
         }
 
-        folder.Edit("UPDATE log SET entry = zeroblob(9) WHERE id = 1");
+        folder.Edit("UPDATE log SET entry = substr(entry, 1, 9) WHERE id = 1");
         await using ServedVault again = await ServedVault.StartAsync(folder);
         await Eventually.HoldsAsync(() => again.Runtime.Readiness.Current.Faults.ContainsKey(ReadinessPart.Log));
 

@@ -7,6 +7,7 @@ using Custodian.Vault.Service.Store;
 namespace Custodian.Vault.Tests.Service;
 
 /// <summary>No account can fill the vault, or flood another account with data.</summary>
+[Trait("Database", "Both")]
 public sealed class QuotaTests() : ServedVaultTests("quota:account_mib=20")
 {
     [Fact]
@@ -143,6 +144,7 @@ public sealed class QuotaTests() : ServedVaultTests("quota:account_mib=20")
     }
 
     [Fact]
+    [Trait("Database", "Sqlite")]
     public void Change_ThatNamesAllThatAnAccountCanHave_FitsIntoARequest()
     {
         ObjectHash hash = Person.Hash("object");
@@ -158,6 +160,7 @@ public sealed class QuotaTests() : ServedVaultTests("quota:account_mib=20")
     }
 
     [Fact]
+    [Trait("Database", "Sqlite")]
     public async Task File_ListedForRemovalTwice_IsRemovedOnce()
     {
         VaultStore store = _vault.Runtime.Store;
@@ -183,6 +186,7 @@ public sealed class QuotaTests() : ServedVaultTests("quota:account_mib=20")
     }
 
     [Fact]
+    [Trait("Database", "Sqlite")]
     public void LongAnswer_LeavesTheDiskItsReserve()
     {
         var part = new OpenResponse { Ask = new ReceivedAsk { Ask = new string('x', 3 << 20) } };

@@ -10,6 +10,7 @@ namespace Custodian.Vault.Tests.Service;
 /// <summary>
 /// An owner who lost the root begins a new account. If the owner finds the secret again, it brings everything back.
 /// </summary>
+[Trait("Database", "Both")]
 public sealed class ResetTests : ServedVaultTests
 {
     private Device _anew = null!;
@@ -53,10 +54,10 @@ public sealed class ResetTests : ServedVaultTests
         Housekeeping housekeeping = _vault.Services.GetRequiredService<Housekeeping>();
         _clock.Advance(AccountHead.ResetTime + AccountHead.AsideTime - TimeSpan.FromDays(1));
         await housekeeping.TidyAsync();
-        Assert.Single(Directory.GetFiles(Path.Combine(_folder.Data, "content")));
+        Assert.Equal(1, _folder.CountContents());
         _clock.Advance(TimeSpan.FromDays(2));
         await housekeeping.TidyAsync();
-        Assert.Empty(Directory.GetFiles(Path.Combine(_folder.Data, "content")));
+        Assert.Equal(0, _folder.CountContents());
     }
 
     [Fact]

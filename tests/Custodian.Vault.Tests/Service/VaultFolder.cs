@@ -102,6 +102,12 @@ internal sealed class VaultFolder : IDisposable
         Assert.Equal(0, await RunAsync("restore", "--from", backup));
     }
 
+    /// <summary>How many whole contents the vault keeps. A bucket deletes its objects only weeks later, so there the rows count.</summary>
+    internal long CountContents() =>
+        IsShared
+            ? Database.Read(sql => sql.Number("SELECT (SELECT count(*) FROM versions) + (SELECT count(*) FROM uploads WHERE is_whole = 1)"))
+            : Directory.GetFiles(At("data/content")).Length;
+
     /// <summary>Waits until the vault has written so many bytes of an unfinished upload.</summary>
     internal Task WaitForUploadAsync(long length) =>
         Eventually.HoldsAsync(() => new DirectoryInfo(At("data/uploads")).EnumerateFiles().Any(file => file.Length == length));
