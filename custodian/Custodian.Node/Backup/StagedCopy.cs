@@ -70,11 +70,12 @@ internal sealed class StagedCopy : IDisposable
     /// <exception cref="StorageException">Too many entries are missing, or the copy cannot be read or written.</exception>
     internal void TakeLogAsItStands(NodeSecrets secrets)
     {
-        using Sql sql = Options.OpenWriter();
+        using var sql = SqliteFile.OpenWriter(Options);
         var restore = new NodeRestore(NodeDatabase.ReadIdentity(sql).Node, secrets, TimeProvider.System);
         var log = new AuditTable(secrets);
-        log.Tidy(sql);
-        log.TakeAsItStands(sql, () => restore.BeginEpoch(sql, lastEpoch: 0, awaitsAcceptance: true));
+        var damaged = new DamagedLog(sql, log.Table, log.Blobs);
+        damaged.Tidy();
+        log.TakeAsItStands(sql, () => restore.BeginEpoch(sql, lastEpoch: 0, awaitsAcceptance: true), damaged.FillGaps);
     }
 
     /// <summary>Replaces the database by the copy.</summary>

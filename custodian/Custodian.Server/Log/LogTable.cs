@@ -30,6 +30,10 @@ internal abstract class LogTable(string table, params string[] blobs)
     private readonly string _findEnd = $"SELECT id, {blobs[^1]} FROM {table} ORDER BY id DESC LIMIT 1";
     private readonly string _findMark = $"SELECT {blobs[^1]} FROM {table} WHERE id = ?1";
 
+    internal string Table => table;
+
+    internal string[] Blobs => blobs;
+
     /// <summary>The value of the column <c>account</c>: the first eight bytes of the name of the account's row.</summary>
     internal static long KeyOf(ReadOnlySpan<byte> row) => BinaryPrimitives.ReadInt64BigEndian(row);
 
@@ -90,14 +94,32 @@ internal abstract class LogTable(string table, params string[] blobs)
     /// <param name="found">Gets each finding: where it is, and what is wrong.</param>
     internal TreeCheck BeginCheck(Sql sql, Action<string, string> found) => new(ReadBlocks(sql), ReadCheckpoint(sql), found);
 
-    /// <inheritdoc cref="DamagedLog.Tidy"/>
-    internal void Tidy(Sql copy) => new DamagedLog(copy, table, blobs).Tidy();
-
-    /// <summary>Lets a copy go on with its entries as they are; see <see cref="DamagedLog"/>. Comes after <see cref="Tidy"/>.</summary>
+    /// <summary>
+    /// Lets the damaged log of a copy go on with its entries as they are: keeps the hashes of all of them. A server does not look at the
+    /// entries below these hashes one by one.
+    /// </summary>
     /// <param name="beginEpoch">Appends the entry that begins an epoch, and returns its key.</param>
+    /// <param name="fillGaps">Puts an entry in each free place up to this key.</param>
     /// <exception cref="StorageException">Too many entries are missing, or the copy cannot be written. Nothing was changed.</exception>
-    internal void TakeAsItStands(Sql copy, Func<long> beginEpoch) =>
-        new DamagedLog(copy, table, blobs).TakeAsItStands(beginEpoch, blocks => WriteBlocks(copy, first: 0, blocks));
+    internal void TakeAsItStands(Sql copy, Func<long> beginEpoch, Action<long> fillGaps) =>
+        copy.InTransaction(() =>
+        {
+            long size;
+            do
+            {
+                // Hashes are kept of whole blocks only.
+                size = beginEpoch();
+            } while (size % TreeHashes.BlockSize != 0);
+
+            fillGaps(size);
+            var hashes = new TreeHashes();
+            copy.ForEach($"SELECT entry FROM {table} WHERE id >= 1 ORDER BY id LIMIT ?1", found => hashes.Add(LogTree.Leaf(found.Blob(0))), size);
+            copy.Run("DELETE FROM log_blocks");
+            for (long block = 0; block < hashes.Blocks; block++)
+            {
+                WriteBlock(copy, block, hashes.Block(block));
+            }
+        });
 
     private void WriteBlocks(Sql sql, long first, IReadOnlyList<byte[]> blocks)
     {

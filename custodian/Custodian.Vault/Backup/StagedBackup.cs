@@ -1,3 +1,5 @@
+using Custodian.Server.Data.Sqlite;
+
 namespace Custodian.Vault.Service.Backup;
 
 /// <summary>Restores the copy of a backup's database before it is put in place.</summary>
@@ -6,13 +8,15 @@ internal static class StagedBackup
     /// <summary>Begins and accepts the restore.</summary>
     /// <param name="isLogDamaged">Whether entries of its log are damaged or missing. The log then goes on with what is there.</param>
     /// <returns>Why the log stays damaged; null if it goes on.</returns>
-    internal static string? Accept(Sql sql, bool isLogDamaged, TimeProvider time)
+    internal static string? Accept(SqliteFile sql, bool isLogDamaged, TimeProvider time)
     {
         VaultSchema.Upgrade(sql);
         var restore = new VaultRestore(VaultDatabase.ReadIdentity(sql), time);
+        VaultLogTable log = VaultLogTable.Instance;
+        var damaged = new DamagedLog(sql, log.Table, log.Blobs);
         if (isLogDamaged)
         {
-            Try(() => VaultLogTable.Instance.Tidy(sql));
+            Try(damaged.Tidy);
         }
 
         long epoch = ReadEpoch(sql);
@@ -21,7 +25,7 @@ internal static class StagedBackup
             restore.Begin(sql, restore.Identity.CopiedMs, epoch);
             restore.Accept(sql);
         });
-        return isLogDamaged ? Try(() => VaultLogTable.Instance.TakeAsItStands(sql, BeginEpoch)) : null;
+        return isLogDamaged ? Try(() => log.TakeAsItStands(sql, BeginEpoch, damaged.FillGaps)) : null;
 
         long BeginEpoch() => restore.BeginEpoch(sql, restore.ReadEpoch(sql), awaitsAcceptance: false);
     }

@@ -1,5 +1,4 @@
 using Custodian.Server.Data.Sqlite;
-using Custodian.Server.Log;
 
 namespace Custodian.Node.Tests.Storage;
 

@@ -1,7 +1,4 @@
-using Custodian.Server.Data;
-using Custodian.Server.Data.Sqlite;
-
-namespace Custodian.Server.Log;
+namespace Custodian.Server.Data.Sqlite;
 
 /// <summary>
 /// Lets the log of a copy go on although entries are damaged or missing. The copy begins an epoch, and nothing was signed under its name
@@ -10,7 +7,7 @@ namespace Custodian.Server.Log;
 /// <remarks>Only for a copy that is not in place yet. The damage may hide that entries were lost, so it must cost as much as that, and the
 /// operator must accept it.</remarks>
 /// <param name="table">The table of the log. Its first columns are <c>id</c> and <c>account</c>.</param>
-internal sealed class DamagedLog(Sql sql, string table, params string[] blobs)
+internal sealed class DamagedLog(SqliteFile sql, string table, params string[] blobs)
 {
     /// <summary>Somebody may have given an entry any key. No real log has this many entries.</summary>
     private const long MostMissing = 100_000_000;
@@ -35,24 +32,25 @@ internal sealed class DamagedLog(Sql sql, string table, params string[] blobs)
         Array.ForEach(["log_blocks", "log_checkpoint"], ClearIfDamaged);
     }
 
-    /// <summary>Keeps the hashes of all entries as they are now. A server does not look at the entries below them one by one.</summary>
-    /// <param name="append">Appends the entry that begins an epoch, and returns its key.</param>
-    /// <param name="keep">Writes the hashes of all blocks.</param>
-    /// <exception cref="StorageException">Too many entries are missing. Nothing was changed.</exception>
-    internal void TakeAsItStands(Func<long> append, Action<IReadOnlyList<byte[]>> keep) =>
-        sql.InTransaction(() =>
+    /// <summary>Puts an empty entry in each free place, because an entry's key says its place in the tree.</summary>
+    /// <exception cref="StorageException">Too many entries are missing.</exception>
+    internal void FillGaps(long size)
+    {
+        long missing = size - sql.Number($"SELECT count(*) FROM {table} WHERE id BETWEEN 1 AND ?1", size);
+        if (missing > MostMissing)
         {
-            long size;
-            do
-            {
-                // Hashes are kept of whole blocks only.
-                size = append();
-            } while (size % TreeHashes.BlockSize != 0);
+            throw new StorageException(StorageFault.Tampered, $"the log lacks {missing} entries; use another backup");
+        }
 
-            FillGaps(size);
-            sql.Run("DELETE FROM log_blocks");
-            keep(ReadBlocks(size));
-        });
+        string empty = string.Concat(blobs.Select(_ => ", x''"));
+        sql.Run(
+            $"""
+            WITH RECURSIVE places (id) AS (SELECT 1 UNION ALL SELECT id + 1 FROM places WHERE id < ?1)
+            INSERT OR IGNORE INTO {table} SELECT id, 0{empty} FROM places
+            """,
+            size
+        );
+    }
 
     /// <summary>
     /// SQLite cannot write to a table with a damaged page. The hashes in these two are made anew, and the next checkpoint replaces the
@@ -93,42 +91,5 @@ internal sealed class DamagedLog(Sql sql, string table, params string[] blobs)
             """,
             last
         );
-    }
-
-    /// <summary>Puts an empty entry in each free place, because an entry's key says its place in the tree.</summary>
-    private void FillGaps(long size)
-    {
-        long missing = size - sql.Number($"SELECT count(*) FROM {table} WHERE id BETWEEN 1 AND ?1", size);
-        if (missing > MostMissing)
-        {
-            throw new StorageException(StorageFault.Tampered, $"the log lacks {missing} entries; use another backup");
-        }
-
-        string empty = string.Concat(blobs.Select(_ => ", x''"));
-        sql.Run(
-            $"""
-            WITH RECURSIVE places (id) AS (SELECT 1 UNION ALL SELECT id + 1 FROM places WHERE id < ?1)
-            INSERT OR IGNORE INTO {table} SELECT id, 0{empty} FROM places
-            """,
-            size
-        );
-    }
-
-    private List<byte[]> ReadBlocks(long size)
-    {
-        using Rows found = sql.Query($"SELECT entry FROM {table} WHERE id >= 1 ORDER BY id LIMIT ?1", size);
-        var hashes = new TreeHashes();
-        while (found.Read())
-        {
-            hashes.Add(LogTree.Leaf(found.Blob(0)));
-        }
-
-        List<byte[]> blocks = [];
-        for (long block = 0; block < hashes.Blocks; block++)
-        {
-            blocks.Add(hashes.Block(block));
-        }
-
-        return blocks;
     }
 }
