@@ -23,7 +23,8 @@ public sealed class LayersTests
             "Replicas",
             "Restore",
             "Log",
-            "Host"
+            "Host",
+            "Operating"
         );
 
     [Fact]
@@ -52,6 +53,19 @@ public sealed class LayersTests
         Layers.AssertUsedOnlyIn(typeof(ServiceProfile).Assembly, driver, "Custodian.Server.Data.Sqlite");
         Layers.AssertUsedOnlyIn(typeof(CustodyService).Assembly, driver);
     }
+
+    [Fact]
+    public void Npgsql_InServerAndNode_IsNamedOnlyInItsFolder()
+    {
+        Layers.AssertUsedOnlyIn(typeof(ServiceProfile).Assembly, ["Npgsql"], "Custodian.Server.Data.Postgres");
+        Layers.AssertUsedOnlyIn(typeof(CustodyService).Assembly, ["Npgsql", "Custodian.Server.Data.Postgres"]);
+    }
+
+    [Theory]
+    [InlineData("Custodian.Server.Data.Sqlite")]
+    [InlineData("Custodian.Server.Data.Postgres")]
+    public void FolderOfADriver_InServer_IsUsedOnlyByData(string driver) =>
+        Layers.AssertUsedOnlyIn(typeof(ServiceProfile).Assembly, [driver], driver, "Custodian.Server.Data");
 
     [Fact]
     public void DatabaseFile_InTheNode_IsKnownOnlyToBackupAndVerify() =>

@@ -18,6 +18,7 @@ internal static class DatabaseBackup
         // The time is read before the copy begins. So the copy has everything that happened before it.
         DateTimeOffset started = time.GetUtcNow();
         using var source = SqliteFile.OpenReader(options);
+        MoveMark.Refuse(source);
         DurableFile.WriteNew(path, ".partial", unfinished =>
             source.CopyTo(unfinished, copy => NodeRestore.MarkCopy(copy, started.ToUnixTimeMilliseconds()))
         );

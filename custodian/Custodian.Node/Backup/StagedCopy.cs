@@ -43,6 +43,7 @@ internal sealed class StagedCopy : IDisposable
                 DurableFile.CopyPrivately(from + part, staged.Options.Path + part);
             }
 
+            staged.RemoveMoveMark();
             return staged;
         }
         catch
@@ -99,6 +100,19 @@ internal sealed class StagedCopy : IDisposable
 
     /// <summary>Removes the copy if it was not put in place.</summary>
     public void Dispose() => Clear();
+
+    private void RemoveMoveMark()
+    {
+        try
+        {
+            using var copy = SqliteFile.Open(Options.Path);
+            MoveMark.RemoveFromCopy(copy);
+        }
+        catch (StorageException)
+        {
+            // The checks of the copy say what is wrong with it.
+        }
+    }
 
     /// <summary>Moves the write-ahead log into the copy and removes it.</summary>
     private void MakeOneFile()

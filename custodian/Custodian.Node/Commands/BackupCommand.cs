@@ -1,5 +1,6 @@
 using Custodian.Node.Backup;
 using Custodian.Node.Keys;
+using Custodian.Server.Operating;
 
 namespace Custodian.Node.Commands;
 
@@ -15,6 +16,7 @@ internal static class BackupCommand
             """
             Writes a consistent copy of the database. The node may be serving or stopped. The copy opens only with the same HSM keys.
             A restored node has forgotten the attempts made since the backup, so restore only a database that is lost.
+            PostgreSQL is backed up with its own tools instead.
             """,
             [to],
             (parsed, configuration, cancellation) =>
@@ -25,6 +27,7 @@ internal static class BackupCommand
 
     private static async Task<int> RunAsync(NodeConfiguration configuration, string to, bool json, CancellationToken cancellation)
     {
+        SharedRestore.RefuseBackup(configuration);
         if (Path.Exists(to))
         {
             throw new OperatorException($"{to} is there already; name a new file");

@@ -1,3 +1,5 @@
+using Custodian.Server.Operating;
+
 namespace Custodian.Node.Commands;
 
 /// <summary>The command line of <c>custodian</c>.</summary>
@@ -19,6 +21,8 @@ internal static class CustodianCommand
           custodian restore --config node.json --from FILE    puts a backup in place
           custodian keys    list|rotate|reseal|adopt|retire --config node.json    manages the HSM's keys
           custodian verify  --config node.json                checks the whole database
+          custodian move    --config node.json --to postgres|sqlite   moves a stopped node to the other database
+          custodian migrate --config node.json                upgrades the schema in PostgreSQL, once all replicas have the new program
 
         Environment variables (CUSTODIAN_HSM__SESSIONS=8) replace settings of the file, and --override hsm:sessions=8 replaces both.
         The HSM's PIN comes from the file hsm:pin_file (mode 0600), the variable CUSTODIAN_PIN or the systemd credential 'custodian-pin'.
@@ -45,5 +49,7 @@ internal static class CustodianCommand
             BackupCommand.Build(),
             RestoreCommand.Build(),
             VerifyCommand.Build(),
+            NodeMove.Build(),
+            MigrateCommand.Build(new CommonOptions()),
         };
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Custodian.Node.Keys;
 using Custodian.Pkcs11.Examination;
+using Custodian.Server.Operating;
 using Custodian.Server.Tokens;
 
 namespace Custodian.Node.Commands;
@@ -10,6 +11,9 @@ namespace Custodian.Node.Commands;
 /// </summary>
 internal static class DoctorCommand
 {
+    private const string Loss = "guessed attempts are free again, and users lose records that they have just stored";
+
+    /// <param name="Database">Null for SQLite.</param>
     private sealed record Report(
         string Module,
         string Token,
@@ -19,7 +23,8 @@ internal static class DoctorCommand
         IReadOnlyList<ExaminedPart> Parts,
         ExaminedSpeed? Speed,
         string? Proof,
-        IReadOnlyList<IssuerReport> Issuers
+        IReadOnlyList<IssuerReport> Issuers,
+        IReadOnlyList<DatabaseFinding>? Database
     );
 
     /// <param name="BoundLogins">Whether the issuer has <c>client_ids</c>.</param>
@@ -54,8 +59,9 @@ internal static class DoctorCommand
             "Checks whether a node can use the configured PKCS#11 module and token, before init or after. Prints what a node needs, what "
                 + "was found, and what that means. Changes nothing in the token: it works with throw-away keys. Tries the PIN once, but never "
                 + "if only one try is left. The node may be serving meanwhile; its sessions then count for the token's limit, too. Also checks "
-                + "each issuer's discovery, keys and client ids, except with --check-proof. Exit status 5: a node cannot serve with this token, "
-                + "the token is no clone, or an issuer with client_ids is unfit.",
+                + "each issuer's discovery, keys and client ids, and what a crash or failover of PostgreSQL could forget, except with "
+                + "--check-proof. Exit status 5: a node cannot serve with this token, the token is no clone, or PostgreSQL or an issuer with "
+                + "client_ids is unfit.",
             [make, check, inMemory],
             (parsed, configuration, cancellation) =>
                 RunAsync(
@@ -74,7 +80,9 @@ internal static class DoctorCommand
         }
 
         CloneProof? proof = wish.CheckProof is { } file ? CloneProof.Read(file) : null;
-        EvaluationMode mode = ModeOf(configuration, proof, wish);
+        IReadOnlyList<DatabaseFinding> database = proof is null ? DatabaseExaminer.Examine(configuration.Database, Loss) : [];
+        bool hasDatabase = HasDatabase(configuration);
+        EvaluationMode mode = ModeOf(hasDatabase ? configuration.Database : null, proof, wish);
         if (wish.InMemory && mode != EvaluationMode.Memory)
         {
             throw new OperatorException(ModeAdvice.AlreadyChosen(mode), ExitCode.Usage);
@@ -88,7 +96,14 @@ internal static class DoctorCommand
             RefusedPin.Forget(configuration);
         }
 
-        found = found with { Parts = [.. found.Parts, .. await KeyListExaminer.ExamineAsync(configuration, options, found, cancellation)] };
+        if (hasDatabase)
+        {
+            found = found with
+            {
+                Parts = [.. found.Parts, .. await KeyListExaminer.ExamineAsync(configuration, options, found, cancellation)],
+            };
+        }
+
         if (proof is not null)
         {
             found = found with { Parts = [.. found.Parts, .. await CloneExaminer.ExamineAsync(proof, options, found, cancellation)] };
@@ -96,10 +111,24 @@ internal static class DoctorCommand
 
         bool written = found.CanServe && wish.MakeProof is { } to && await MakeProofAsync(configuration, options, to, cancellation);
         IssuerReport[] issuers = proof is null ? await Task.WhenAll(configuration.Issuers.Select(i => ExamineAsync(i, cancellation))) : [];
-        Print(configuration, mode, found, written ? wish.MakeProof : null, issuers, wish.Json);
-        return !found.CanServe || issuers.Any(issuer => issuer.Fails) ? ExitCode.Findings
+        Print(configuration, mode, found, written ? wish.MakeProof : null, issuers, database, wish.Json);
+        return !found.CanServe || issuers.Any(issuer => issuer.Fails) || database.Any(part => part.Fitness == DatabaseFitness.Unfit)
+                ? ExitCode.Findings
             : wish.MakeProof is null || written ? ExitCode.Done
             : ExitCode.Failed;
+    }
+
+    /// <summary>The token can be examined while a shared database cannot be reached.</summary>
+    private static bool HasDatabase(NodeConfiguration configuration)
+    {
+        try
+        {
+            return configuration.Database.Exists();
+        }
+        catch (StorageException)
+        {
+            return false;
+        }
     }
 
     private static async Task<IssuerReport> ExamineAsync(IssuerSettings issuer, CancellationToken cancellation) =>
@@ -108,10 +137,10 @@ internal static class DoctorCommand
     /// <summary>
     /// The evaluation mode to check for: that of the clone's proof, else that of this node's database, else that of the command line.
     /// </summary>
-    private static EvaluationMode ModeOf(NodeConfiguration configuration, CloneProof? proof, Wish wish) =>
+    private static EvaluationMode ModeOf(DatabaseOptions? database, CloneProof? proof, Wish wish) =>
         proof?.Evaluation
         ?? (
-            File.Exists(configuration.DatabaseFile) ? NodeMode.Claimed(configuration.Database)
+            database is not null ? NodeMode.Claimed(database)
             : wish.InMemory ? EvaluationMode.Memory
             : EvaluationMode.Hsm
         );
@@ -129,7 +158,7 @@ internal static class DoctorCommand
             return false;
         }
 
-        if (!File.Exists(configuration.DatabaseFile))
+        if (!configuration.Database.Exists())
         {
             Terminal.Error("there is no database here that says which keys are the node's; make the proof on the node");
             return false;
@@ -162,6 +191,7 @@ internal static class DoctorCommand
         ModuleExamination found,
         string? proof,
         IssuerReport[] issuers,
+        IReadOnlyList<DatabaseFinding> database,
         bool json
     )
     {
@@ -174,7 +204,8 @@ internal static class DoctorCommand
             found.Parts,
             found.Speed,
             proof,
-            issuers
+            issuers,
+            database.Count == 0 ? null : database
         );
         Terminal.Print(json, report, text => Write(report, text));
     }
@@ -212,6 +243,15 @@ internal static class DoctorCommand
         foreach (IssuerFinding part in report.Issuers.SelectMany(issuer => issuer.Parts))
         {
             text.WriteLine($"{part.Word, -7}  {part.Needed}: {part.Found}");
+        }
+
+        foreach (DatabaseFinding part in report.Database ?? [])
+        {
+            text.WriteLine($"{part.Word, -7}  {part.Needed}: {part.Found}");
+            if (part.Meaning is { } meaning)
+            {
+                text.WriteLine($"         -> {meaning}");
+            }
         }
     }
 

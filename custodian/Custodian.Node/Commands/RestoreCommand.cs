@@ -2,6 +2,7 @@ using Custodian.Node.Backup;
 using Custodian.Node.Keys;
 using Custodian.Node.Verify;
 using Custodian.Server.Files;
+using Custodian.Server.Operating;
 using Custodian.Server.Restore;
 
 namespace Custodian.Node.Commands;
@@ -37,6 +38,7 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
         {
             Description = "restore a backup that has findings; the node refuses the accounts with findings, and its audit log goes on",
         };
+        Option<bool> mark = SharedRestore.MarkOption(from, accept);
         return common.Build(
             "restore",
             """
@@ -44,9 +46,10 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
             Stop the node first. A crash leaves either the old database or the new one.
             The restored node has forgotten the attempts made since the backup. So every record has at most one attempt until its owner has recovered
             once. You must accept that in words that the command shows. Until then a node on a restored copy is not ready and refuses Evaluate.
+            A backup of PostgreSQL is put back with PostgreSQL's own tools. Then run this command with --mark, before a replica starts.
             Exit status 5: the backup has findings.
             """,
-            [from, accept, replace, findings],
+            [from, accept, replace, findings, mark],
             (parsed, configuration, cancellation) =>
             {
                 var arguments = new RestoreArguments(
@@ -57,7 +60,9 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
                     parsed.GetValue(common.Json)
                 );
                 var command = new RestoreCommand(configuration, arguments, cancellation);
-                return arguments.From is { } file ? command.PlaceAsync(Path.GetFullPath(file)) : command.AcceptAsync();
+                return parsed.GetValue(mark) ? RestoreMark.RunAsync(configuration, arguments.Json, cancellation)
+                    : arguments.From is { } file ? command.PlaceAsync(Path.GetFullPath(file))
+                    : command.AcceptAsync();
             }
         );
     }
@@ -68,7 +73,12 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
         if (await runtime.Store.Restore.ReadAsync(cancellation) is not { AwaitsAcceptance: true } restoration)
         {
             throw new OperatorException(
-                "there is nothing to accept: the database is no copy, or you accepted it before; to restore a backup, name it with --from",
+                "there is nothing to accept: the database is no copy, or you accepted it before; "
+                    + (
+                        configuration.Postgres is null
+                            ? "to restore a backup, name it with --from"
+                            : "if you have put a backup back, add --mark"
+                    ),
                 ExitCode.NotFound
             );
         }
@@ -80,7 +90,7 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
             new
             {
                 NodeId = configuration.NodeId.Value,
-                Database = configuration.DatabaseFile,
+                Database = configuration.Database.Name,
                 BehindSince = Restoration.FormatTime(restoration.BehindMs),
             },
             text => text.WriteLine("accepted; a serving node becomes ready within seconds")
@@ -91,7 +101,7 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
     /// <summary>Whether no node serves. A node of an older version could write no more after an upgrade of the schema.</summary>
     private async Task<bool> IsAloneAsync()
     {
-        if (!File.Exists(configuration.DatabaseFile))
+        if (configuration.Database.IsShared || !File.Exists(configuration.DatabaseFile))
         {
             return false;
         }
@@ -102,6 +112,7 @@ internal sealed class RestoreCommand(NodeConfiguration configuration, RestoreArg
 
     private async Task<int> PlaceAsync(string from)
     {
+        SharedRestore.RefusePlacing(configuration);
         string target = configuration.DatabaseFile;
         if (!File.Exists(from))
         {

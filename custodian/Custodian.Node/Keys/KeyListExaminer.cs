@@ -7,7 +7,7 @@ internal static class KeyListExaminer
 {
     private const string Needed = "the keys that the node's database lists";
 
-    /// <summary>Returns nothing if there is no database yet, or the token has no keys or cannot serve.</summary>
+    /// <summary>Needs a database. Returns nothing if the token has no keys or cannot serve.</summary>
     internal static async Task<IReadOnlyList<ExaminedPart>> ExamineAsync(
         NodeConfiguration configuration,
         Pkcs11HsmOptions options,
@@ -15,7 +15,7 @@ internal static class KeyListExaminer
         CancellationToken cancellation
     )
     {
-        if (!found.CanServe || !File.Exists(configuration.DatabaseFile) || (await TokenKeys.FindAsync(options, cancellation)).Count == 0)
+        if (!found.CanServe || (await TokenKeys.FindAsync(options, cancellation)).Count == 0)
         {
             return [];
         }

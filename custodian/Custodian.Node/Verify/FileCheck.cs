@@ -2,7 +2,7 @@ using Custodian.Server.Data.Sqlite;
 
 namespace Custodian.Node.Verify;
 
-/// <summary>Checks that the tables are those of the schema, and has SQLite check its file, if there is one.</summary>
+/// <summary>Checks that the tables are those of the schema, and runs SQLite's own check of the file.</summary>
 internal sealed class FileCheck(Sql sql, VerificationReport report)
 {
     internal void Run(VerificationProgress progress)
@@ -21,16 +21,15 @@ internal sealed class FileCheck(Sql sql, VerificationReport report)
             );
         }
 
-        if (sql.IsShared)
+        // PostgreSQL has its own tools for its files.
+        if (sql is SqliteFile file)
         {
-            return;
+            progress.Report("SQLite checks its own structures");
+            StructureCheck.Run(
+                file,
+                damaged => report.Add(new Finding("file", null, null, damaged, FindingAdvice.File)),
+                unused => report.Add(new Finding("file", null, null, unused, FindingAdvice.Unused))
+            );
         }
-
-        progress.Report("SQLite checks its own structures");
-        StructureCheck.Run(
-            sql,
-            damaged => report.Add(new Finding("file", null, null, damaged, FindingAdvice.File)),
-            unused => report.Add(new Finding("file", null, null, unused, FindingAdvice.Unused))
-        );
     }
 }

@@ -6,10 +6,10 @@ namespace Custodian.Server.Data;
 internal static class DataMetrics
 {
     /// <param name="program">The server's program, for the texts.</param>
-    /// <param name="database">The path of its database.</param>
     /// <param name="made">When the database was made.</param>
-    internal static void Measure(Meter meter, string program, string database, DateTimeOffset made, TimeProvider time)
+    internal static void Measure(Meter meter, string program, DatabaseOptions options, DateTimeOffset made, TimeProvider time)
     {
+        string database = options.Path;
         var disk = new DriveInfo(Path.GetDirectoryName(database)!);
         meter.CreateObservableGauge(
             "custodian.disk.free",
@@ -17,12 +17,18 @@ internal static class DataMetrics
             "By",
             "Free space of the disk with the database."
         );
-        meter.CreateObservableGauge(
-            "custodian.backup.age",
-            () => (time.GetUtcNow() - (DataHistory.LastBackup(database) ?? made)).TotalSeconds,
-            "s",
-            $"Time since the last '{program} backup', or since '{program} init' if there was none."
-        );
+
+        // PostgreSQL's own tools make its backups, and no server learns of them.
+        if (!options.IsShared)
+        {
+            meter.CreateObservableGauge(
+                "custodian.backup.age",
+                () => (time.GetUtcNow() - (DataHistory.LastBackup(database) ?? made)).TotalSeconds,
+                "s",
+                $"Time since the last '{program} backup', or since '{program} init' if there was none."
+            );
+        }
+
         meter.CreateObservableCounter(
             "custodian.store.commit_failures",
             () => DataHistory.FailedCommits(database),

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Custodian.Server.Data.Postgres;
 using Custodian.Server.Data.Sqlite;
 
@@ -32,6 +33,9 @@ internal sealed record DatabaseOptions
     /// <summary>Whether opening upgrades an older schema. Default false: an older schema is refused.</summary>
     internal bool Migrate { get; init; }
 
+    /// <summary>Whether a reader takes a database with a <see cref="MoveMark"/>, in order to verify it. Default false.</summary>
+    internal bool AdmitsMark { get; init; }
+
     /// <summary>How many calls share one transaction and its fsync at most. Default 64, at least 1.</summary>
     internal int BatchSize { get; init; } = 64;
 
@@ -49,10 +53,14 @@ internal sealed record DatabaseOptions
 
     /// <summary>Opens a connection that only reads. A command that reads once needs no <see cref="Database"/>.</summary>
     /// <exception cref="StorageException">There is no database, or it is another program's.</exception>
-    internal Sql OpenReader() =>
-        Postgres is { } shared
+    internal Sql OpenReader()
+    {
+        Sql sql = Postgres is { } shared
             ? PostgresSql.Open(shared with { IdleWrite = TimeSpan.Zero }, Schema, BusyTimeout)
             : SqliteFile.OpenReader(this);
+        sql.AdmitsMark = AdmitsMark;
+        return sql;
+    }
 
     /// <summary>Opens a connection whose commits are durable. In a file, it overwrites what it deletes.</summary>
     /// <exception cref="StorageException">There is no database, or it is another program's.</exception>
@@ -81,4 +89,27 @@ internal sealed record DatabaseOptions
             SqliteFile.Create(this, fill);
         }
     }
+
+    /// <summary>Removes the database, whole or not at all.</summary>
+    /// <param name="require">Runs first, while nobody else can write. If it throws, nothing is removed.</param>
+    /// <exception cref="IOException">Its file cannot be removed.</exception>
+    /// <exception cref="StorageException">The database failed, or another process uses its file.</exception>
+    internal void Remove(Action<Sql> require)
+    {
+        if (Postgres is { } shared)
+        {
+            PostgresSql.Remove(shared, Schema, BusyTimeout, require);
+        }
+        else
+        {
+            SqliteFile.Remove(this, require);
+        }
+    }
+
+    /// <summary>The tables that both databases have. Each comes after those that it refers to.</summary>
+    internal ImmutableArray<TableShape> ListTables() => SqliteTables.Of(Schema.Migrations);
+
+    /// <summary>Asks the primary of a shared database about itself. Null for a file.</summary>
+    /// <exception cref="StorageException">The database cannot be reached.</exception>
+    internal PostgresFacts? Examine() => Postgres is { } shared ? PrimaryExaminer.Read(shared, BusyTimeout) : null;
 }

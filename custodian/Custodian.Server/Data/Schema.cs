@@ -13,16 +13,29 @@ internal sealed record Migration(int To, string Script, string? Postgres = null)
 /// <param name="ForeignText">The message for any other file, behind the file's name.</param>
 internal sealed record Schema(int ApplicationId, ImmutableArray<Migration> Migrations, string ForeignText)
 {
+    /// <summary>The number of the last migration.</summary>
+    internal int Newest => Migrations[^1].To;
+
     /// <summary>The same schema as an earlier program knew it.</summary>
     internal Schema UpTo(int version) => this with { Migrations = [.. Migrations.Where(step => step.To <= version)] };
 
-    /// <summary>Upgrades a database. Each step and its number are one transaction, unless one is open. After a crash, the next opening continues.</summary>
+    /// <summary>
+    /// Upgrades a database. Each step and its number are one transaction, unless one is open. After a crash, the next opening continues.
+    /// </summary>
+    /// <remarks>Replicas with an older program may serve a shared database. So it is upgraded only inside the caller's transaction, which
+    /// must have found that there are none. Otherwise it is only checked.</remarks>
     /// <param name="taken">Gets the number of each step, and can write further data in its transaction.</param>
     /// <exception cref="StorageException"><see cref="StorageFault.NewerSchema"/>: the database has a newer schema than this
     /// program.</exception>
     internal void Upgrade(Sql sql, Action<int>? taken = null)
     {
         RefuseNewer(sql);
+        if (sql.IsShared && !sql.IsInTransaction)
+        {
+            RefuseOlder(sql, "migrate");
+            return;
+        }
+
         foreach (Migration step in Migrations)
         {
             if (sql.IsInTransaction)
@@ -46,11 +59,17 @@ internal sealed record Schema(int ApplicationId, ImmutableArray<Migration> Migra
         }
     }
 
-    /// <summary>Refuses a database with a newer schema.</summary>
+    /// <summary>Refuses a database with a newer schema, and one with a <see cref="MoveMark"/>.</summary>
     /// <exception cref="StorageException"><see cref="StorageFault.NewerSchema"/>.</exception>
     internal void RefuseNewer(Sql sql)
     {
-        (int found, int known) = (sql.SchemaVersion, Migrations[^1].To);
+        (int found, int known) = (sql.SchemaVersion, Newest);
+        if (MoveMark.IsIn(found))
+        {
+            MoveMark.Refuse(sql);
+            found -= MoveMark.Offset;
+        }
+
         if (found > known)
         {
             throw new StorageException(
@@ -62,17 +81,19 @@ internal sealed record Schema(int ApplicationId, ImmutableArray<Migration> Migra
     }
 
     /// <summary>
-    /// Refuses a database with an older schema. Most commands do not upgrade it, because an older server may be running beside them.
+    /// Refuses a database with an older schema. Most commands do not upgrade it, because an older server may be running beside them. A
+    /// shared database may have the schema before the newest.
     /// </summary>
-    /// <param name="upgrade">The command that upgrades it.</param>
+    /// <param name="upgrade">The command that upgrades a file.</param>
     /// <exception cref="StorageException"><see cref="StorageFault.Unavailable"/>.</exception>
     internal void RefuseOlder(Sql sql, string upgrade)
     {
-        if (sql.SchemaVersion is var found && found < Migrations[^1].To)
+        if (sql.SchemaVersion is var found && found < OldestServed(sql))
         {
+            string advice = sql.IsShared ? "stop all replicas, and run 'migrate'" : $"start '{upgrade}' once";
             throw new StorageException(
                 StorageFault.Unavailable,
-                $"the database {sql.Name} has the older schema {found}; start '{upgrade}' once to upgrade it"
+                $"the database {sql.Name} has the older schema {found}; {advice} to upgrade it"
             );
         }
     }
@@ -81,12 +102,18 @@ internal sealed record Schema(int ApplicationId, ImmutableArray<Migration> Migra
     /// <exception cref="StorageException"><see cref="StorageFault.Tampered"/>.</exception>
     internal void RefuseChanged(Sql sql)
     {
-        if (!sql.HasTablesOf(Migrations))
+        if (!sql.HasTablesOf(UpTo(Math.Max(sql.SchemaVersion, OldestServed(sql))).Migrations))
         {
             throw new StorageException(StorageFault.Tampered, $"the tables of {sql.Name} are not those that this program makes");
         }
     }
 
     /// <summary>Whether the tables are those of the version that the database claims, which may be an older one.</summary>
-    internal bool Describes(Sql sql) => sql.HasTablesOf(UpTo(sql.SchemaVersion).Migrations);
+    internal bool Describes(Sql sql) =>
+        sql.SchemaVersion is var found && MoveMark.IsIn(found)
+            ? sql.HasTablesOf([.. UpTo(found - MoveMark.Offset).Migrations, MoveMark.StepFrom(found - MoveMark.Offset)])
+            : sql.HasTablesOf(UpTo(found).Migrations);
+
+    /// <summary>Replicas get a new program one by one, and the schema changes after the last.</summary>
+    private int OldestServed(Sql sql) => sql.IsShared && Migrations is [.., { Postgres: not null } former, _] ? former.To : Newest;
 }

@@ -24,6 +24,9 @@ internal abstract class Sql : IDisposable
     /// <summary>Whether a call waits for the statements. Then a server that is silent for some seconds counts as gone.</summary>
     internal bool IsHurried { get; set; }
 
+    /// <inheritdoc cref="DatabaseOptions.AdmitsMark"/>
+    internal bool AdmitsMark { get; set; }
+
     /// <summary>Runs after the connection was made anew, before it is used.</summary>
     internal Action? Reconnecting { get; set; }
 

@@ -95,7 +95,7 @@ internal static class WebServer
         DataMetrics.Measure(
             meter,
             runtime.Settings.ProgramName,
-            runtime.Settings.DatabaseFile,
+            runtime.Settings.Database,
             DateTimeOffset.FromUnixTimeMilliseconds(runtime.CreatedMs),
             services.GetRequiredService<TimeProvider>()
         );

@@ -113,7 +113,11 @@ internal abstract class LogTable(string table, params string[] blobs)
 
             fillGaps(size);
             var hashes = new TreeHashes();
-            copy.ForEach($"SELECT entry FROM {table} WHERE id >= 1 ORDER BY id LIMIT ?1", found => hashes.Add(LogTree.Leaf(found.Blob(0))), size);
+            copy.ForEach(
+                $"SELECT entry FROM {table} WHERE id >= 1 ORDER BY id LIMIT ?1",
+                found => hashes.Add(LogTree.Leaf(found.Blob(0))),
+                size
+            );
             copy.Run("DELETE FROM log_blocks");
             for (long block = 0; block < hashes.Blocks; block++)
             {

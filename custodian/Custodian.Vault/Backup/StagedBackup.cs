@@ -10,6 +10,7 @@ internal static class StagedBackup
     /// <returns>Why the log stays damaged; null if it goes on.</returns>
     internal static string? Accept(SqliteFile sql, bool isLogDamaged, TimeProvider time)
     {
+        MoveMark.RemoveFromCopy(sql);
         VaultSchema.Upgrade(sql);
         var restore = new VaultRestore(VaultDatabase.ReadIdentity(sql), time);
         VaultLogTable log = VaultLogTable.Instance;

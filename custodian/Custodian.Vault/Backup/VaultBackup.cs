@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Custodian.Server.Data.Sqlite;
 using Custodian.Server.Files;
 using Custodian.Vault.Service.Contents;
@@ -31,6 +30,7 @@ internal static class VaultBackup
         File.Delete(staged);
         using (var file = SqliteFile.OpenReader(options))
         {
+            MoveMark.Refuse(file);
             DurableFile.WriteNew(staged, ".partial", path =>
                 file.CopyTo(path, copy => VaultRestore.MarkBackup(copy, started.ToUnixTimeMilliseconds()))
             );
@@ -80,14 +80,6 @@ internal static class VaultBackup
         sql.ReadAll("SELECT file, size, content FROM versions UNION ALL SELECT file, size, hash FROM uploads WHERE is_whole = 1", found =>
             (found.Text(0), found.Number(1), ObjectHash.TryRead(found.Blob(2), out ObjectHash hash) ? hash : default)
         );
-
-    /// <summary>The hash of a file.</summary>
-    internal static async Task<ObjectHash> HashAsync(string path, CancellationToken cancellation)
-    {
-        await using FileStream file = File.OpenRead(path);
-        ObjectHash.TryRead(await SHA256.HashDataAsync(file, cancellation), out ObjectHash hash);
-        return hash;
-    }
 
     /// <summary>
     /// Refuses to replace a database that is no backup of this vault. A mistyped folder can be a data folder, and its vault would go on in

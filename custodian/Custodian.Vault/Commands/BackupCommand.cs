@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Custodian.Server.Host;
+using Custodian.Server.Operating;
 using Custodian.Vault.Service.Backup;
 
 namespace Custodian.Vault.Service.Commands;
@@ -20,11 +21,13 @@ internal static class BackupCommand
             """
             Copies the database and all contents of one moment. The vault may be serving or stopped.
             The key of the log is not in the backup; keep a copy of it elsewhere.
+            PostgreSQL and S3 are backed up with their own tools instead.
             Exit status 5: the backup is written, but it lacks contents that are missing or that the disk cannot read.
             """,
             [to],
             async (parsed, configuration, cancellation) =>
             {
+                SharedRestore.RefuseBackup(configuration);
                 configuration.RequireDatabase();
                 string folder = Path.GetFullPath(parsed.GetValue(to)!);
                 CopiedVault copied = await VaultBackup.WriteAsync(configuration.DataFolder, folder, TimeProvider.System, cancellation);

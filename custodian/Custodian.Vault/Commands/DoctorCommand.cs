@@ -3,8 +3,10 @@ using System.Diagnostics;
 using System.Globalization;
 using Custodian.Server.Files;
 using Custodian.Server.Host;
+using Custodian.Server.Operating;
 using Custodian.Server.Tls;
 using Custodian.Server.Tokens;
+using Custodian.Vault.Service.Contents;
 using Custodian.Vault.Service.Host;
 
 namespace Custodian.Vault.Service.Commands;
@@ -13,13 +15,18 @@ namespace Custodian.Vault.Service.Commands;
 internal static class DoctorCommand
 {
     private const int Commits = 20;
+    private const string Loss = "people lose their last changes, and a grant that they have just withdrawn counts again";
 
     /// <summary>If a commit takes longer than this, a few people who use the vault at once already wait for each other.</summary>
     private static readonly TimeSpan SlowCommit = TimeSpan.FromMilliseconds(50);
 
     /// <summary>One thing that a vault needs.</summary>
     /// <param name="IsSure">False if the part could not be checked. It then counts as good.</param>
-    private sealed record Part(string Needed, bool IsGood, string Found, bool IsSure = true);
+    internal sealed record Part(string Needed, bool IsGood, string Found, bool IsSure = true)
+    {
+        /// <summary>True if the vault can serve, but keeps a weaker promise. Null for the parts that are not PostgreSQL's.</summary>
+        public bool? IsWeaker { get; init; }
+    }
 
     internal static Command Build()
     {
@@ -29,6 +36,7 @@ internal static class DoctorCommand
             """
             Checks whether this machine can run a vault: the data folder, its disk, the certificate and the issuers. Run it before
             or after init. It writes a small file into the data folder, or into the folder above it, and deletes the file again.
+            For replicas, it also says what a crash or failover of PostgreSQL could forget, and tries the bucket with a small object.
             Exit status 5: at least one part is unfit.
             """,
             [],
@@ -39,6 +47,8 @@ internal static class DoctorCommand
                     .. CheckDisk(configuration),
                     CheckCertificate(configuration.Tls),
                     .. await CheckIssuersAsync(configuration, cancellation),
+                    .. CheckDatabase(configuration.Database),
+                    .. await CheckBucketAsync(configuration, cancellation),
                 ];
                 Terminal.Print(parsed.GetValue(options.Json), new { CanServe = parts.All(part => part.IsGood), Parts = parts }, text =>
                     Write(parts, text)
@@ -56,9 +66,10 @@ internal static class DoctorCommand
             folder = Path.GetDirectoryName(folder)!;
         }
 
-        string? network = NetworkFolder.FormatOf(folder);
+        // A replica keeps only unfinished uploads there.
+        string? network = configuration.Database.IsShared ? null : NetworkFolder.FormatOf(folder);
         yield return new Part(
-            "a local disk",
+            configuration.Database.IsShared ? "a folder for uploads" : "a local disk",
             network is null,
             network is null ? folder : $"{folder} is on {network}, where SQLite can lose data"
         );
@@ -123,6 +134,31 @@ internal static class DoctorCommand
             .Select(f => new Part(f.Needed, f.Fitness != IssuerFitness.Unfit, f.Found, f.Fitness != IssuerFitness.Unsure));
     }
 
+    private static IEnumerable<Part> CheckDatabase(DatabaseOptions database) =>
+        DatabaseExaminer
+            .Examine(database, Loss)
+            .Select(f => new Part(f.Needed, f.Fitness != DatabaseFitness.Unfit, f.Text) { IsWeaker = f.Fitness == DatabaseFitness.Weaker });
+
+    internal static async Task<Part[]> CheckBucketAsync(VaultConfiguration configuration, CancellationToken cancellation)
+    {
+        const string Needed = "a bucket for the contents";
+        try
+        {
+            using BucketContents? bucket = configuration.OpenBucket();
+            if (bucket is null)
+            {
+                return [];
+            }
+
+            await bucket.ExamineAsync(cancellation);
+            return [new Part(Needed, IsGood: true, $"{bucket.Place} lists, stores, sends ranges and deletes")];
+        }
+        catch (Exception unusable) when (unusable is BucketException or OperatorException)
+        {
+            return [new Part(Needed, IsGood: false, unusable.Message)];
+        }
+    }
+
     private static void Write(Part[] parts, TextWriter text)
     {
         int width = parts.Max(part => part.Needed.Length);
@@ -130,6 +166,7 @@ internal static class DoctorCommand
         {
             string word =
                 !part.IsGood ? "UNFIT"
+                : part.IsWeaker == true ? "weaker"
                 : part.IsSure ? "ok"
                 : "unsure";
             text.WriteLine($"{word, -6}  {part.Needed.PadRight(width)}  {part.Found}");

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Custodian.Server.Files;
 using Custodian.Server.Host;
+using Custodian.Server.Operating;
 using Custodian.Server.Restore;
 using Custodian.Vault.Service.Backup;
 using Custodian.Vault.Service.Host;
@@ -30,6 +31,7 @@ internal static class RestoreCommand
         {
             Description = "restore a backup whose log is damaged, or that lacks contents; the vault goes on with what is there",
         };
+        Option<bool> mark = SharedRestore.MarkOption(from, accept);
         return options.Build(
             "restore",
             """
@@ -38,11 +40,13 @@ internal static class RestoreCommand
             that a person shared until that person changes something: the person may have stopped sharing them after the backup.
             Without --from, accepts that the database in place is older than it was. The vault refuses Change and Read until you type
             the sentence that the command shows.
+            A backup of PostgreSQL is put back with PostgreSQL's own tools. Then run this command with --mark, before a replica starts.
             Exit status 5: the log of the backup is damaged, or contents are missing.
             """,
-            [from, accept, findings],
+            [from, accept, findings, mark],
             (parsed, configuration, cancellation) =>
-                parsed.GetValue(from) is { } folder
+                parsed.GetValue(mark) ? MarkAsync(configuration, parsed.GetValue(options.Json), cancellation)
+                : parsed.GetValue(from) is { } folder
                     ? PlaceAsync(
                         configuration,
                         Path.GetFullPath(folder),
@@ -50,22 +54,45 @@ internal static class RestoreCommand
                         parsed.GetValue(options.Json),
                         cancellation
                     )
-                    : Task.FromResult(Accept(configuration, parsed.GetValue(accept), parsed.GetValue(options.Json)))
+                : Task.FromResult(Accept(configuration, parsed.GetValue(accept), parsed.GetValue(options.Json)))
         );
+    }
+
+    /// <summary>Marks the database, pauses all grants and begins an epoch, in one transaction.</summary>
+    private static async Task<int> MarkAsync(VaultConfiguration configuration, bool json, CancellationToken cancellation)
+    {
+        configuration.RequireDatabase();
+        DatabaseOptions database = configuration.Database;
+        await using ServiceHold hold = await ServiceHold.TakeAsync(database, cancellation);
+        using Sql sql = database.OpenWriter();
+        VaultIdentity identity = VaultDatabase.ReadIdentity(sql);
+        if (identity.Vault != configuration.VaultId)
+        {
+            throw new OperatorException(
+                $"{database.Name} is of vault {identity.Vault}, not of {configuration.VaultId}; nothing was changed"
+            );
+        }
+
+        VaultSchema.Upgrade(sql);
+        var restore = new VaultRestore(identity, database.Clock);
+        sql.InTransaction(() => restore.Begin(sql, identity.CopiedMs, restore.ReadEpoch(sql)));
+        SharedRestore.PrintMarked(configuration, restore.Read(sql)!, json);
+        return ExitCode.Done;
     }
 
     /// <summary>The vault may be serving meanwhile. It then answers all calls again without a restart.</summary>
     private static int Accept(VaultConfiguration configuration, string? words, bool json)
     {
         configuration.RequireDatabase();
-        DatabaseOptions database = VaultDatabase.Options(configuration.DataFolder);
+        DatabaseOptions database = configuration.Database;
         using Sql sql = database.OpenWriter();
         VaultSchema.Upgrade(sql);
-        var restore = VaultRestore.Open(sql, TimeProvider.System);
+        var restore = VaultRestore.Open(sql, database.Clock);
         if (restore.Read(sql) is not { AwaitsAcceptance: true } restoration)
         {
             throw new OperatorException(
-                "there is nothing to accept: the database lacks no changes, or you accepted that; to restore a backup, add --from",
+                "there is nothing to accept: the database lacks no changes, or you accepted that; "
+                    + (database.IsShared ? "if you have put a backup back, add --mark" : "to restore a backup, add --from"),
                 ExitCode.NotFound
             );
         }
@@ -75,7 +102,7 @@ internal static class RestoreCommand
         var accepted = new
         {
             VaultId = restore.Identity.Vault.Value,
-            Database = database.Path,
+            Database = database.Name,
             BehindSince = Restoration.FormatTime(restoration.BehindMs),
         };
         Terminal.Print(json, accepted, text => text.WriteLine("accepted; a serving vault becomes ready within seconds"));
@@ -90,6 +117,7 @@ internal static class RestoreCommand
         CancellationToken cancellation
     )
     {
+        SharedRestore.RefusePlacing(configuration);
         string data = configuration.DataFolder;
         List<string> findings = Check(from, configuration.VaultId);
         if (findings is [var damage, ..] && !withFindings)
@@ -147,7 +175,8 @@ internal static class RestoreCommand
     /// <returns>What is wrong with its log.</returns>
     private static List<string> Check(string from, VaultId expected)
     {
-        using Sql sql = VaultDatabase.Options(from).OpenReader();
+        // The source of a move can be restored like a backup.
+        using Sql sql = (VaultDatabase.Options(from) with { AdmitsMark = true }).OpenReader();
         VaultId vault = VaultDatabase.ReadIdentity(sql).Vault;
         if (vault != expected)
         {

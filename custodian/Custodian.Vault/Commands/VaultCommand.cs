@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Custodian.Server.Host;
+using Custodian.Server.Operating;
 using Custodian.Vault.Service.Host;
 
 namespace Custodian.Vault.Service.Commands;
@@ -19,6 +20,8 @@ internal static class VaultCommand
           custodian-vault restore --config vault.json --from FOLDER  puts a backup in place
           custodian-vault verify  --config vault.json             checks the database, the contents and the log
           custodian-vault log keys --config vault.json            prints the keys that verify the log
+          custodian-vault move    --config vault.json --to postgres|sqlite   moves a stopped vault to the other database
+          custodian-vault migrate --config vault.json             upgrades the schema in PostgreSQL, once all replicas have the new program
 
         Environment variables (CUSTODIAN_QUOTA__ACCOUNT_MIB=10240) replace settings of the file, and --override quota:account_mib=10240
         replaces both.
@@ -44,5 +47,7 @@ internal static class VaultCommand
             RestoreCommand.Build(),
             VerifyCommand.Build(),
             LogCommand.Build(),
+            VaultMove.Build(),
+            MigrateCommand.Build(new VaultOptions()),
         };
 }

@@ -61,8 +61,11 @@ internal sealed class LogKey : ILogSigner, IDisposable
             Environment.GetEnvironmentVariable("CREDENTIALS_DIRECTORY") is { Length: > 0 } folder
             && File.Exists(Path.Combine(folder, Credential))
                 ? Path.Combine(folder, Credential)
-                : Path.Combine(dataFolder, FileName)
+                : PathIn(dataFolder)
         );
+
+    /// <summary>The path of the file if no setting names another.</summary>
+    internal static string PathIn(string dataFolder) => Path.Combine(dataFolder, FileName);
 
     /// <summary>Makes the file, unless there is one.</summary>
     /// <returns>Whether it was made.</returns>

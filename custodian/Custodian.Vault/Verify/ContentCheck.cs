@@ -19,7 +19,7 @@ internal static class ContentCheck
     internal static async Task<long> RunAsync(Sql sql, IWholeContents whole, List<string> findings, CancellationToken cancellation)
     {
         long count = 0;
-        foreach (NamedContent row in Tables.SelectMany(table => Walk(sql, table)))
+        foreach (NamedContent row in Walk(sql))
         {
             count++;
             if (await FindAsync(whole, row.File, row.Size, row.Hash, cancellation) is { } finding)
@@ -30,6 +30,9 @@ internal static class ContentCheck
 
         return count;
     }
+
+    /// <summary>Reads the rows of all whole contents, page by page.</summary>
+    internal static IEnumerable<NamedContent> Walk(Sql sql) => Tables.SelectMany(table => Walk(sql, table));
 
     /// <summary>Reads the whole content. Returns the finding, or null if the content is right.</summary>
     /// <exception cref="IOException">The disk or the bucket fails.</exception>
@@ -64,5 +67,5 @@ internal static class ContentCheck
     private static NamedContent ReadOne(Rows found) =>
         new(found.Number(0), found.Text(1), found.Number(2), ObjectHash.TryRead(found.Blob(3), out ObjectHash hash) ? hash : default);
 
-    private sealed record NamedContent(long Id, string File, long Size, ObjectHash Hash);
+    internal sealed record NamedContent(long Id, string File, long Size, ObjectHash Hash);
 }

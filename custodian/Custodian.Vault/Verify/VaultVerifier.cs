@@ -49,7 +49,7 @@ internal sealed class VaultVerifier(DatabaseOptions database, VaultId vault)
             _findings.Add("the tables are not those that this program makes");
         }
 
-        if (database.IsShared)
+        if (sql is not SqliteFile file)
         {
             // PostgreSQL has its own tools for its files.
             return;
@@ -57,7 +57,7 @@ internal sealed class VaultVerifier(DatabaseOptions database, VaultId vault)
 
         try
         {
-            StructureCheck.Run(sql, AddDamage, _findings.Add);
+            StructureCheck.Run(file, AddDamage, _findings.Add);
         }
         catch (StorageException damaged)
         {

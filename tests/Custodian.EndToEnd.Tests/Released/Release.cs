@@ -21,6 +21,10 @@ internal sealed class Release : IAsyncDisposable
         Copy(Repository.PathOf($"tests/Custodian.EndToEnd.Tests/Released/{commit}"));
         Write("issuer/jwks.json", _issuer.Jwks);
         Certify(time);
+        foreach (string node in Nodes)
+        {
+            Write($"nodes/{node}/softhsm2.conf", $"directories.tokendir = {this[$"nodes/{node}/tokens"]}\nlog.level = ERROR\n");
+        }
     }
 
     /// <summary>The names of the nodes whose data is there.</summary>
@@ -40,7 +44,6 @@ internal sealed class Release : IAsyncDisposable
     {
         foreach (string node in Nodes)
         {
-            Write($"nodes/{node}/softhsm2.conf", $"directories.tokendir = {this[$"nodes/{node}/tokens"]}\nlog.level = ERROR\n");
             Edit($"nodes/{node}/node.json", Patient.ApplyToNode);
         }
 
@@ -65,6 +68,10 @@ internal sealed class Release : IAsyncDisposable
         string address = await ServeAsync(Programs.Vault, "vault/vault.json");
         Write("vault.json", $$"""{ "vault_id": "{{VaultName}}", "address": "{{address}}", "ca_file": "ca.pem" }""");
     }
+
+    /// <summary>Changes the settings of a node, or with null those of the vault.</summary>
+    internal void Reconfigure(string? node, Action<JsonObject> change) =>
+        Edit(node is null ? "vault/vault.json" : $"nodes/{node}/node.json", change);
 
     /// <summary>Runs a command of <c>custodian</c>, which must succeed.</summary>
     internal async Task<JsonNode> AtNodeAsync(string node, params string[] command) =>
@@ -103,12 +110,14 @@ internal sealed class Release : IAsyncDisposable
     internal async Task StopAsync()
     {
         _servers.ForEach(server => server.Terminate());
-        foreach (ChildProcess server in _servers)
+        foreach (ChildProcess server in _servers.ToArray())
         {
             string[] lines = Expect.Success(await server.WaitAsync()).All.Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
             // On a busy machine, Kestrel warns that its timer is late.
             Assert.All(lines, line => Assert.Matches("\"LogLevel\":\"Information\"|the heartbeat has been running for", line));
+            _servers.Remove(server);
+            await server.DisposeAsync();
         }
     }
 

@@ -5,7 +5,7 @@ namespace Custodian.EndToEnd.Tests.Released;
 /// <summary>Data that the programs of commit ff55629 stored. Every later version must open it. README.md describes the data.</summary>
 public sealed class ReleasedDataTests : IAsyncLifetime
 {
-    private const string PassportSha256 = "bd9e45d213c3b66234fc710cbdf67bfb0c5dd2938c8e74e4f3450f527a36f8ce";
+    internal const string PassportSha256 = "bd9e45d213c3b66234fc710cbdf67bfb0c5dd2938c8e74e4f3450f527a36f8ce";
 
     private readonly Release _release = CopyOf("ff55629", new DateTimeOffset(2026, 12, 25, 19, 0, 0, TimeSpan.Zero));
 

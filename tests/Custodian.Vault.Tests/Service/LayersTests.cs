@@ -26,7 +26,10 @@ public sealed class LayersTests
 
     [Fact]
     public void Driver_InTheVault_IsNotNamed() =>
-        Layers.AssertUsedOnlyIn(typeof(VaultRuntime).Assembly, ["Microsoft.Data.Sqlite", "SQLitePCL"]);
+        Layers.AssertUsedOnlyIn(
+            typeof(VaultRuntime).Assembly,
+            ["Microsoft.Data.Sqlite", "SQLitePCL", "Npgsql", "Custodian.Server.Data.Postgres"]
+        );
 
     [Fact]
     public void DatabaseFile_InTheVault_IsKnownOnlyToBackupAndVerify() =>

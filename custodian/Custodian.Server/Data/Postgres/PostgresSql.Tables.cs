@@ -70,6 +70,24 @@ internal sealed partial class PostgresSql
         sql.CommitOrThrow();
     }
 
+    /// <summary>Drops all tables in one transaction. The schema stays, because the role may lack the right to make it again.</summary>
+    /// <param name="require">Runs first in that transaction.</param>
+    /// <exception cref="StorageException">The database failed.</exception>
+    internal static void Remove(PostgresSettings settings, Schema schema, TimeSpan lockWait, Action<Sql> require)
+    {
+        using PostgresSql sql = Open(settings, schema, lockWait);
+        sql.InTransaction(() =>
+        {
+            require(sql);
+            List<string> tables = sql.ReadAll(
+                "SELECT quote_ident(tablename) FROM pg_tables WHERE schemaname::text = ?1",
+                found => found.Text(0),
+                settings.Schema
+            );
+            sql.Execute($"DROP TABLE {string.Join(", ", tables)}");
+        });
+    }
+
     internal override void Migrate(Migration step)
     {
         if (step.Postgres is { } script)

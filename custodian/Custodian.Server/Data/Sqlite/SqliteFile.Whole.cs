@@ -19,6 +19,19 @@ internal sealed partial class SqliteFile
             fill(file);
         });
 
+    /// <summary>Removes a database. Its write-ahead log goes into it first, so a crash leaves neither a part of it nor an older state.</summary>
+    /// <param name="require">Runs while the file is locked.</param>
+    /// <exception cref="StorageException">Another connection uses it.</exception>
+    /// <exception cref="IOException">The file cannot be removed.</exception>
+    internal static void Remove(DatabaseOptions options, Action<Sql> require)
+    {
+        using SqliteFile file = OpenWriter(options);
+        file.LockExclusively();
+        require(file);
+        File.Delete(options.Path);
+        DurableFile.SyncFolderOf(options.Path);
+    }
+
     /// <exception cref="StorageException">There is no such file, or it is not this program's database.</exception>
     internal static SqliteFile OpenWriter(DatabaseOptions options) => OpenOwn(options, file =>
         {

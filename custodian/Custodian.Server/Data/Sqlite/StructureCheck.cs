@@ -10,7 +10,7 @@ internal static class StructureCheck
     /// <param name="damaged">Gets each kind of damage that SQLite describes, 100 at most.</param>
     /// <param name="unused">Gets a text about pages that hold nothing, if there are any.</param>
     /// <exception cref="StorageException">SQLite cannot go on. The damage up to there was reported.</exception>
-    internal static void Run(Sql sql, Action<string> damaged, Action<string> unused)
+    internal static void Run(SqliteFile sql, Action<string> damaged, Action<string> unused)
     {
         // SQLite reports each unused page before it checks the rows. The limit leaves room for damage behind all of them.
         long limit = sql.Number("PRAGMA page_count") + MostDamage;

@@ -1,0 +1,31 @@
+using System.Globalization;
+
+namespace Custodian.Server.Data.Postgres;
+
+/// <summary>Asks the primary for its settings and standbys. The role needs no special right, and the schema need not exist.</summary>
+internal static class PrimaryExaminer
+{
+    /// <exception cref="StorageException">The database cannot be reached.</exception>
+    internal static PostgresFacts Read(PostgresSettings settings, TimeSpan lockWait)
+    {
+        using var sql = PostgresSql.Connect(settings, lockWait);
+        return new PostgresFacts
+        {
+            Version = Read("server_version")!,
+            HasFsync = Read("fsync") == "on",
+            HasFullPageWrites = Read("full_page_writes") == "on",
+            UsualCommit = Read("synchronous_commit", column: 1)!,
+            OwnCommit = Read("synchronous_commit")!,
+            StandbyNames = Read("synchronous_standby_names")!,
+            Standbys = [.. sql.ReadAll("SELECT coalesce(application_name, '') FROM pg_stat_replication", found => found.Text(0))],
+            IdleWriteMs = ReadMs("idle_in_transaction_session_timeout"),
+            IdleSessionMs = ReadMs("idle_session_timeout"),
+            TransactionMs = ReadMs("transaction_timeout"),
+        };
+
+        string? Read(string name, int column = 0) =>
+            sql.ReadFirst("SELECT setting, reset_val FROM pg_settings WHERE name = ?1", found => found.Text(column), name);
+
+        long ReadMs(string name) => long.Parse(Read(name) ?? "0", CultureInfo.InvariantCulture);
+    }
+}

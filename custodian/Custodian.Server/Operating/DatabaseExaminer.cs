@@ -1,0 +1,41 @@
+using Custodian.Server.Data;
+
+namespace Custodian.Server.Operating;
+
+/// <summary>The part of <c>doctor</c> that examines a shared database, before <c>init</c> or after. It changes nothing.</summary>
+internal static class DatabaseExaminer
+{
+    /// <summary>Returns nothing for SQLite. If the database cannot be used at all, the first finding is unfit and says why.</summary>
+    /// <param name="loss">What the program loses with its last commits; a clause.</param>
+    internal static IReadOnlyList<DatabaseFinding> Examine(DatabaseOptions database, string loss)
+    {
+        const string Needed = "a primary of PostgreSQL";
+        try
+        {
+            return database.Examine() is { } facts
+                ?
+                [
+                    new(Needed, $"version {facts.Version}; {DescribeSchema(database)}", DatabaseFitness.Good),
+                    .. PostgresRules.Judge(facts, loss),
+                ]
+                : [];
+        }
+        catch (StorageException unusable)
+        {
+            return [new(Needed, unusable.Message, DatabaseFitness.Unfit)];
+        }
+    }
+
+    private static string DescribeSchema(DatabaseOptions database)
+    {
+        if (!database.Exists())
+        {
+            return $"{database.Name} waits for 'init' or 'move'";
+        }
+
+        using Sql sql = database.OpenReader();
+        database.Schema.RefuseNewer(sql);
+        database.Schema.RefuseOlder(sql, "serve");
+        return $"{database.Name} has schema {sql.SchemaVersion}{(sql.SchemaVersion < database.Schema.Newest ? ", which 'migrate' upgrades" : "")}";
+    }
+}

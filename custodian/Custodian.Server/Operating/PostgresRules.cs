@@ -1,0 +1,107 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Custodian.Server.Data;
+using static Custodian.Server.Operating.DatabaseFitness;
+
+namespace Custodian.Server.Operating;
+
+/// <summary>Judges whether a PostgreSQL keeps what replicas have answered, through a crash and through a failover.</summary>
+internal static partial class PostgresRules
+{
+    private const string Pooler = "the server's own setting did not hold; connect directly, or through a pooler in session mode";
+
+    /// <param name="loss">What the program loses with its last commits; a clause.</param>
+    internal static IEnumerable<DatabaseFinding> Judge(PostgresFacts facts, string loss) =>
+        [JudgeSync(facts, loss), JudgePages(facts), JudgeCommit(facts, loss), JudgeStandbys(facts, loss), JudgeTimeouts(facts)];
+
+    private static DatabaseFinding JudgeSync(PostgresFacts facts, string loss) =>
+        facts.HasFsync
+            ? new("fsync", "on", Good)
+            : new("fsync", "off", Unfit, $"a power failure can destroy the database, or forget commits, so that {loss}; set it on");
+
+    private static DatabaseFinding JudgePages(PostgresFacts facts) =>
+        facts.HasFullPageWrites
+            ? new("full_page_writes", "on", Good)
+            : new(
+                "full_page_writes",
+                "off",
+                Weaker,
+                "a power failure can damage the database, unless the file system never tears a page; set it on"
+            );
+
+    private static DatabaseFinding JudgeCommit(PostgresFacts facts, string loss)
+    {
+        const string Needed = "synchronous_commit";
+        return facts.OwnCommit is not ("on" or "remote_apply")
+                ? new(Needed, facts.OwnCommit, Unfit, $"a crash or a failover forgets commits, so that {loss}; {Pooler}")
+            : facts.OwnCommit == facts.UsualCommit ? new(Needed, facts.OwnCommit, Good)
+            : new(Needed, facts.OwnCommit, Good, $"the server sets this for itself; other programs of its role have '{facts.UsualCommit}'");
+    }
+
+    private static DatabaseFinding JudgeStandbys(PostgresFacts facts, string loss)
+    {
+        const string Needed = "synchronous standbys";
+        if (string.IsNullOrWhiteSpace(facts.StandbyNames))
+        {
+            return new(
+                Needed,
+                "none",
+                Weaker,
+                $"a failover forgets the last commits, so that {loss}; set synchronous_standby_names, such as 'ANY 1 (a, b)', unless your "
+                    + "provider replicates the disk itself"
+            );
+        }
+
+        (int wanted, string[] names) = Parse(facts.StandbyNames);
+        int connected = facts.Standbys.Count(standby =>
+            names.Any(name => name == "*" || name.Equals(standby, StringComparison.OrdinalIgnoreCase))
+        );
+        string found = $"{connected} connected for '{facts.StandbyNames}'";
+        return connected < wanted ? new(Needed, found, Unfit, "no write is answered; start the standbys, and check their application_name")
+            : connected == wanted ? new(Needed, found, Weaker, "if one of them fails, no write is answered; add another standby")
+            : new(Needed, found, Good, $"promote the one that has received the most log; with another one, {loss}");
+    }
+
+    private static DatabaseFinding JudgeTimeouts(PostgresFacts facts)
+    {
+        const string Needed = "time-outs of the role";
+        return facts switch
+        {
+            { IdleWriteMs: 0 } => new(Needed, "an idle write never ends", Unfit, $"a replica that hangs blocks all others; {Pooler}"),
+            { TransactionMs: > 0 } => new(
+                Needed,
+                $"transaction_timeout is {facts.TransactionMs} ms",
+                Weaker,
+                "it ends commits that wait for a standby, and long commands such as 'verify'; set it to 0 for this role"
+            ),
+            { IdleSessionMs: > 0 } => new(
+                Needed,
+                $"idle_session_timeout is {facts.IdleSessionMs} ms",
+                Weaker,
+                "it ends idle connections, and a replica checks its log with its witnesses after each new one; set it to 0 for this role"
+            ),
+            _ => new(Needed, $"an idle write ends after {facts.IdleWriteMs} ms", Good),
+        };
+    }
+
+    /// <summary>Reads <c>ANY 1 (a, b)</c>, <c>FIRST 1 (a, b)</c>, <c>1 (a, b)</c> or <c>a, b</c>: how many standbys a commit waits for, and which.</summary>
+    private static (int Wanted, string[] Names) Parse(string setting)
+    {
+        Match counted = Counted().Match(setting);
+        string list = counted.Success ? counted.Groups[2].Value : setting;
+        return (
+            counted.Success ? int.Parse(counted.Groups[1].Value, CultureInfo.InvariantCulture) : 1,
+            [.. Name().Matches(list).Select(name => name.Groups["name"].Value.Replace("\"\"", "\"", StringComparison.Ordinal))]
+        );
+    }
+
+    [GeneratedRegex(@"\A\s*(?:(?:ANY|FIRST)\s+)?([0-9]{1,9})\s*\((.*)\)\s*\z", RegexOptions.IgnoreCase | RegexOptions.Singleline)]
+    private static partial Regex Counted();
+
+    [GeneratedRegex(
+        """
+            "(?<name>(?:[^"]|"")*)"|(?<name>[^\s,"]+)
+            """
+    )]
+    private static partial Regex Name();
+}

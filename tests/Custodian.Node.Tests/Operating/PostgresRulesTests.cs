@@ -1,0 +1,84 @@
+using Custodian.Server.Operating;
+
+namespace Custodian.Node.Tests.Operating;
+
+/// <summary>What <c>doctor</c> says about the answers of a PostgreSQL.</summary>
+public sealed class PostgresRulesTests
+{
+    private const string Loss = "attempts are lost";
+
+    private static readonly PostgresFacts Sound = new()
+    {
+        Version = "15",
+        HasFsync = true,
+        HasFullPageWrites = true,
+        UsualCommit = "on",
+        OwnCommit = "on",
+        StandbyNames = "ANY 1 (a, b)",
+        Standbys = ["a", "b"],
+        IdleWriteMs = 2000,
+        IdleSessionMs = 0,
+        TransactionMs = 0,
+    };
+
+    [Fact]
+    public void Judge_SoundServer_FindsAllGood() =>
+        Assert.Equal(["ok", "ok", "ok", "ok", "ok"], PostgresRules.Judge(Sound, Loss).Select(part => part.Word));
+
+    [Fact]
+    public void Judge_OneSettingWrong_NamesItAndWhatFollows()
+    {
+        AssertOnly(Sound with { HasFsync = false }, "UNFIT fsync", Loss);
+        AssertOnly(Sound with { HasFullPageWrites = false }, "weaker full_page_writes", "can damage the database");
+        AssertOnly(Sound with { OwnCommit = "remote_write" }, "UNFIT synchronous_commit", Loss);
+        AssertOnly(Sound with { StandbyNames = "" }, "weaker synchronous standbys", $"a failover forgets the last commits, so that {Loss}");
+        AssertOnly(Sound with { IdleWriteMs = 0 }, "UNFIT time-outs of the role", "blocks all others");
+        AssertOnly(Sound with { IdleSessionMs = 1 }, "weaker time-outs of the role", "idle_session_timeout");
+        AssertOnly(Sound with { TransactionMs = 1 }, "weaker time-outs of the role", "transaction_timeout");
+    }
+
+    [Theory]
+    [InlineData("ANY 1 (a, b)", "a", "weaker")]
+    [InlineData("any 2(a,b,c)", "a,other", "UNFIT")]
+    [InlineData("FIRST 2 (a, b, c)", "A,b,c", "ok")]
+    [InlineData("2 (a, b)", "a,b", "weaker")]
+    [InlineData("a, b", "a,b", "ok")]
+    [InlineData("*", "one,two", "ok")]
+    [InlineData("ANY 1 (\"db-1\", \"db 2\")", "db-1,db 2", "ok")]
+    [InlineData("a", "pg_basebackup", "UNFIT")]
+    public void Judge_Standbys_CountsThoseThatACommitWaitsFor(string names, string connected, string word)
+    {
+        PostgresFacts facts = Sound with { StandbyNames = names, Standbys = [.. connected.Split(',')] };
+
+        Assert.Equal(word, PostgresRules.Judge(facts, Loss).Single(part => part.Needed == "synchronous standbys").Word);
+    }
+
+    [Fact]
+    public void Examine_RoleWithWeakSettings_SeesWhichOfThemTheDriverReplaces()
+    {
+        using var folder = new TemporaryFolder();
+        DatabaseOptions options = Patient.Store(folder["custodian.db"]).OnPostgres();
+        string role = options.Postgres!.Schema;
+        options.Edit(
+            $"""
+            CREATE ROLE {role} LOGIN;
+            ALTER ROLE {role} SET synchronous_commit = off;
+            ALTER ROLE {role} SET idle_in_transaction_session_timeout = 0;
+            ALTER ROLE {role} SET idle_session_timeout = '1h'
+            """
+        );
+
+        PostgresFacts facts = (options with { Postgres = options.Postgres with { User = role } }).Examine()!;
+
+        options.Edit($"DROP ROLE {role}");
+        Assert.Equal(("off", "on"), (facts.UsualCommit, facts.OwnCommit));
+        Assert.Equal(((long)Patience.Limit.TotalMilliseconds, 3_600_000), (facts.IdleWriteMs, facts.IdleSessionMs));
+    }
+
+    private static void AssertOnly(PostgresFacts facts, string expected, string words)
+    {
+        DatabaseFinding found = Assert.Single(PostgresRules.Judge(facts, Loss), part => part.Fitness != DatabaseFitness.Good);
+        Assert.Equal(expected, $"{found.Word} {found.Needed}");
+        Assert.Contains(words, found.Text, StringComparison.Ordinal);
+    }
+}
