@@ -160,7 +160,7 @@ public sealed class ModeTests : IDisposable
         await ServeUntilResealedAsync();
         using (Sql stray = Database.OpenWriter())
         {
-            stray.Run("INSERT INTO sealed_parts (slot, part) VALUES (9, ?1)", new byte[] { 1 });
+            stray.InTransaction(() => stray.Run("INSERT INTO sealed_parts (slot, part) VALUES (9, ?1)", new byte[] { 1 }));
             (held, said) = await RunAsync("keys", "retire", "--purpose", "seal", "--version", "1", "--yes");
             Assert.Equal(ExitCode.Findings, held);
             Assert.Contains("to destroy it, add --with-findings", said, StringComparison.Ordinal);
@@ -169,7 +169,7 @@ public sealed class ModeTests : IDisposable
             Assert.Contains("it is the newest", said, StringComparison.Ordinal);
             (held, said) = await RunAsync("keys", "retire", "--purpose", "seal", "--version", "1", "--yes", "--with-findings");
             Assert.True(held == ExitCode.Done, said);
-            stray.Run("DELETE FROM sealed_parts");
+            stray.InTransaction(() => stray.Run("DELETE FROM sealed_parts"));
         }
 
         (int retired, said) = await RunAsync("keys", "retire", "--purpose", "audit", "--version", "1", "--yes");
@@ -237,8 +237,7 @@ public sealed class ModeTests : IDisposable
             );
         }
 
-        using Sql connection = Database.OpenWriter();
-        connection.Run("UPDATE key_uses SET first_ms = 1");
+        Database.Edit("UPDATE key_uses SET first_ms = 1");
     }
 
     private Task<Pkcs11Hsm> OpenAsync(EvaluationMode mode) => Pkcs11Hsm.OpenAsync(Token.Options(evaluation: mode), CancellationToken.None);

@@ -115,6 +115,13 @@ internal sealed class SealedNode : IAsyncDisposable
     /// <summary>Changes the database without the node.</summary>
     internal void Tamper(string script)
     {
+        if (Options.IsShared)
+        {
+            Options.Edit(script);
+            return;
+        }
+
+        // Some scripts have a PRAGMA, which has no effect inside a transaction.
         using Sql sql = Options.OpenWriter();
         sql.Execute(script);
     }
