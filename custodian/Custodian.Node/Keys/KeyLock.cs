@@ -16,11 +16,10 @@ internal sealed class KeyLock : IAsyncDisposable
     private const string Held =
         "another 'custodian keys', 'custodian restore' or 'custodian backup' is running on this node; wait for its end";
 
-    private readonly DatabaseOptions _database;
     private readonly FileStream? _file;
     private readonly Lease? _lease;
 
-    private KeyLock(DatabaseOptions database, FileStream? file, Lease? lease) => (_database, _file, _lease) = (database, file, lease);
+    private KeyLock(FileStream? file, Lease? lease) => (_file, _lease) = (file, lease);
 
     /// <summary>Takes the lock. It locks nothing if there is no database, and so nothing to protect.</summary>
     /// <exception cref="OperatorException">Another command holds the lock.</exception>
@@ -29,9 +28,9 @@ internal sealed class KeyLock : IAsyncDisposable
     {
         cancellation.ThrowIfCancellationRequested();
         DatabaseOptions database = configuration.Database;
-        return !database.Exists() ? new(database, null, null)
-            : database.IsShared ? new(database, null, await Lease.TryTakeAsync(database, LeaseName) ?? throw new OperatorException(Held))
-            : new(database, OpenFile(Path.Combine(configuration.DataFolder, "keys.lock"), shared), null);
+        return !database.Exists() ? new(null, null)
+            : database.IsShared ? new(null, await Lease.TryTakeAsync(database, LeaseName) ?? throw new OperatorException(Held))
+            : new(OpenFile(Path.Combine(configuration.DataFolder, "keys.lock"), shared), null);
     }
 
     /// <summary>
@@ -42,14 +41,7 @@ internal sealed class KeyLock : IAsyncDisposable
     /// <exception cref="StorageException">No standby confirmed the commit.</exception>
     internal void Confirm()
     {
-        if (_lease is null)
-        {
-            return;
-        }
-
-        using Sql sql = _database.OpenWriter();
-        sql.InTransaction(() => { });
-        if (_lease.Lost.IsCancellationRequested)
+        if (_lease?.Confirm() == false)
         {
             throw new OperatorException("the command lost its lock while the database was away, and stopped; run it again");
         }

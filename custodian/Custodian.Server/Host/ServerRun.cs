@@ -23,7 +23,11 @@ internal static partial class ServerRun
     )
     {
         await using WebApplication app = WebServer.Build(runtime, certificate, further);
-        NetworkFolder.WarnOf(app.Logger, runtime.Settings.DataFolder);
+        if (!runtime.Settings.Database.IsShared)
+        {
+            NetworkFolder.WarnOf(app.Logger, runtime.Settings.DataFolder);
+        }
+
         await BareServer.ListenAsync(app, runtime.Settings.Listen, cancellation);
         LogServing(app.Logger, runtime.Settings.Name, BareServer.AddressOf(app), certificate.Pin);
         runtime.Readiness.Holds(ReadinessPart.Start);

@@ -59,6 +59,14 @@ internal sealed class Lease : IAsyncDisposable
     /// <exception cref="StorageException">The database cannot be read.</exception>
     internal static bool IsHeld(DatabaseOptions options, string name) => options.Read(sql => LeaseTable.IsHeld(sql, name));
 
+    /// <summary>Commits a transaction that asks whether this command still holds the lease.</summary>
+    /// <exception cref="StorageException">The database did not commit it.</exception>
+    internal bool Confirm()
+    {
+        using Sql sql = _options.OpenWriter();
+        return sql.InTransaction(() => LeaseTable.Read(sql, _name) is { } row && row.Holder == _holder && row.IsHeldAt(NowMs));
+    }
+
     /// <summary>Gives the lease back.</summary>
     public async ValueTask DisposeAsync()
     {

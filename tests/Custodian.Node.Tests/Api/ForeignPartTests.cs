@@ -7,7 +7,6 @@ namespace Custodian.Node.Tests.Api;
 /// The sealed part of a record is damaged or belongs to another record, but the row authenticates. The HSM must refuse it, and the node
 /// must refund the charge. One log line must report both, and other accounts must not be affected.
 /// </summary>
-[Trait("Database", "Both")]
 public sealed class ForeignPartTests(TestNode node) : IClassFixture<TestNode>
 {
     // The offsets in the header, which has the format, the role, two mechanisms, the seal key's version and the wrap key's version.

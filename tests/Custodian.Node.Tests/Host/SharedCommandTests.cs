@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Custodian.Node.Host;
 using Custodian.Node.Keys;
 using Custodian.Node.Tests.Storage;
+using Custodian.Node.Verify;
 using Custodian.Server;
 using Custodian.Server.Host;
 using Custodian.Server.Replicas;
@@ -62,6 +63,17 @@ public sealed class SharedCommandTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    public async Task Verify_TableDropped_NamesTheChangedTables()
+    {
+        _node.Database.Edit("DROP TABLE free_slots");
+
+        (int status, string said) = await _node.RunAsync("verify");
+
+        Assert.Equal(ExitCode.Findings, status);
+        Assert.StartsWith("schema: the tables", said, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Status_TwoLiveReplicas_ListsThemAndTheLeader()
     {
         await using Presence first = await Loops.JoinAsync(_node.Database);
@@ -90,6 +102,33 @@ public sealed class SharedCommandTests : IAsyncLifetime, IDisposable
         }
 
         Assert.Contains("custodian/seal/2", await DoneAsync("keys", "rotate", "--purpose", "seal"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task KeyLock_LeaseHasRunOut_IsNotConfirmed()
+    {
+        await using KeyLock keyLock = await KeyLock.TakeAsync(_node.Load(), CancellationToken.None);
+        keyLock.Confirm();
+
+        _node.Database.Edit("UPDATE leases SET until_ms = 0");
+
+        Assert.Contains("lost its lock", Assert.Throws<OperatorException>(keyLock.Confirm).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Verify_DatabaseFailsMeanwhile_FailsWithoutAFinding()
+    {
+        using Sql other = _node.Database.OpenWriter();
+        other.BeginWrite();
+        other.Execute("LOCK TABLE free_slots");
+        using NodeSecrets secrets = NodeSecrets.Draw();
+        DatabaseOptions hurried = _node.Database with { BusyTimeout = TimeSpan.FromMilliseconds(10) };
+
+        var failure = Assert.Throws<StorageException>(() =>
+            new DatabaseVerifier(hurried, secrets, VerificationText.Progress).Run(CancellationToken.None)
+        );
+
+        Assert.True(failure.Driver!.IsHeld);
     }
 
     [Fact]

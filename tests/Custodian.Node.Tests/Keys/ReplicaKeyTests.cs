@@ -19,7 +19,7 @@ public sealed class ReplicaKeyTests : IAsyncLifetime
     public async Task InitializeAsync()
     {
         _node = await SealedNode.OpenAsync(isShared: true);
-        _otherHsm = new CuedHsm(_node.Hsm);
+        _otherHsm = _node.AnotherHsm();
         _otherStore = await StoreFolder.OpenAsync(_node.Options.OnPostgres(), _otherHsm);
         _other = await Loops.JoinAsync(_otherStore.Database.Options);
     }

@@ -149,6 +149,9 @@ internal sealed class SealedNode : IAsyncDisposable
     internal KeyWatch Watch(int rate = 100_000, TimeSpan? interval = null, TimeSpan? leftoverDelay = null) =>
         WatchOf(Hsm, Store, _presence, rate, interval, leftoverDelay);
 
+    /// <summary>The same HSM with cues of its own, for another replica. This node closes it.</summary>
+    internal CuedHsm AnotherHsm() => new(Hsm);
+
     /// <summary>The watch of any replica of this node.</summary>
     internal KeyWatch WatchOf(IHsm hsm, NodeStore store, Presence presence, int rate, TimeSpan? interval, TimeSpan? leftoverDelay = null) =>
         new KeyWatch(
