@@ -233,7 +233,7 @@ internal sealed class ChangeFlow(
         return brought;
     }
 
-    /// <summary>Each page is a short read of its own. A Change can name tens of thousands of objects that the account has already.</summary>
+    /// <summary>Each page is a short read of its own. A Change can name thousands of objects that are stored already.</summary>
     private async Task<List<(ObjectHash, StoredUpload?)>> FindUploadsAsync(
         byte[] row,
         IEnumerable<ObjectHash> hashes,

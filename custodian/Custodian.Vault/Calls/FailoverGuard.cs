@@ -6,11 +6,11 @@ namespace Custodian.Vault.Service.Calls;
 internal sealed record UnsafeEntry(long Key, byte[] Bytes);
 
 /// <summary>
-/// Keeps an answer from showing what a failover could still lose. After a restart, PostgreSQL shows commits that no standby has yet. A device
-/// that has seen its Change does not send it again, and a business that has seen a grant relies on it.
+/// Keeps an answer from showing what a failover could still lose. After a restart, PostgreSQL shows commits that no standby has yet. A
+/// device that has seen its Change does not send it again, and a business that has seen a grant relies on it.
 /// </summary>
 /// <remarks>
-/// A commit waits until a standby has all commits before it. Each checkpoint is such a commit. So only an answer about the last second or so
+/// A commit waits until a standby has all commits before it. Each checkpoint is such a commit. So only an answer about the last second
 /// needs a write of its own, and people can read their vaults while the standbys are away.
 /// </remarks>
 internal sealed class FailoverGuard(VaultStore store, CheckpointLoop checkpoints)

@@ -3,7 +3,6 @@ using Custodian.Protocol.Log;
 using Custodian.Server.Host;
 using Custodian.Server.Log;
 using Custodian.Vault.Service.Host;
-using Custodian.Vault.Service.Log;
 
 namespace Custodian.Vault.Service.Commands;
 

@@ -7,7 +7,6 @@ using Custodian.Server.Tls;
 using Custodian.Server.Tokens;
 using Custodian.Vault.Service.Contents;
 using Custodian.Vault.Service.Host;
-using Custodian.Vault.Service.Log;
 
 namespace Custodian.Vault.Service.Commands;
 

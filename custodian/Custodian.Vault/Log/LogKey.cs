@@ -92,7 +92,8 @@ internal sealed class LogKey : ILogSigner, IDisposable
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or CryptographicException)
         {
             throw new OperatorException(
-                $"the key of the log cannot be read from {path}: {failure.Message.TrimEnd('.')}; put your copy of the key there, or name it as {Setting}",
+                $"the key of the log cannot be read from {path}: {failure.Message.TrimEnd('.')}; "
+                    + $"put your copy of the key there, or name it as {Setting}",
                 inner: failure
             );
         }

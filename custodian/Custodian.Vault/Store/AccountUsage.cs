@@ -3,7 +3,7 @@ namespace Custodian.Vault.Service.Store;
 /// <summary>How much an account has. The quotas limit this.</summary>
 internal static class AccountUsage
 {
-    /// <summary>The size of its contents, objects and Changes, and of what the vault still keeps of the person's deleted accounts.</summary>
+    /// <summary>The size of its contents, objects and Changes, and of what remains of the person's deleted accounts.</summary>
     private const string Bytes = """
         (SELECT coalesce(sum(bytes), 0) FROM versions WHERE account = ?1)
         + (SELECT coalesce(sum(bytes), 0) FROM grants WHERE account = ?1)

@@ -15,8 +15,8 @@ internal sealed class GrantEventFeed
 
     /// <summary>Finds the readers who got an event since the last look.</summary>
     /// <returns>
-    /// Their keys (see <see cref="ReaderSignals"/>). Null if any reader may have got one: this is the first look, or the event that was seen
-    /// last is gone. Then its key may be used again.
+    /// Their keys (see <see cref="ReaderSignals"/>). Null if any reader may have got one: this is the first look, or the event that was
+    /// seen last is gone. Then its key may be used again.
     /// </returns>
     internal HashSet<UInt128>? Look(Sql sql)
     {

@@ -4,13 +4,14 @@ using Custodian.Vault.Protocol.Wire;
 namespace Custodian.Vault.Service.Store;
 
 /// <summary>Gives the grants of a database that had no events yet their events. The times come from the log.</summary>
+/// <remarks>Only SQLite has such databases.</remarks>
 internal sealed class GrantEventUpgrade
 {
     private readonly Dictionary<ObjectHash, (long Key, long Ms)> _entries = [];
     private long _newestMs;
 
     /// <summary>Reads the log as far as it can be read. A backup with a damaged log must still be restored.</summary>
-    /// <remarks>Only SQLite has such databases. Call this outside a transaction: after a damaged page, SQLite refuses further writes in the same one.</remarks>
+    /// <remarks>Call this outside a transaction: after a damaged page, SQLite refuses further writes in the same one.</remarks>
     internal static GrantEventUpgrade ReadLog(Sql sql)
     {
         var upgrade = new GrantEventUpgrade { _newestMs = sql.Number("SELECT coalesce(max(created_ms), 0) FROM vault") };

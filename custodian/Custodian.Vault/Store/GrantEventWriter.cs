@@ -25,8 +25,9 @@ internal sealed record NewGrantEvent(GrantEventKind Kind, ObjectHash Grant, long
 internal sealed class GrantEventWriter
 {
     /// <summary>SQL's condition that the last word to the reader of a grant in force was that the owner's account is set aside.</summary>
-    private static readonly string IsToldAside =
-        $"coalesce((SELECT kind FROM grant_events WHERE hash = grants.hash ORDER BY id DESC LIMIT 1), 0) = {(int)GrantEventKind.OwnerSetAside}";
+    private static readonly string IsToldAside = $"""
+        coalesce((SELECT kind FROM grant_events WHERE hash = grants.hash ORDER BY id DESC LIMIT 1), 0) = {(int)GrantEventKind.OwnerSetAside}
+        """;
 
     private static readonly string AddReader =
         $"INSERT INTO readers (id, row, newest) VALUES ({RowKeys.Next("readers")}, ?1, 0) ON CONFLICT (row) DO NOTHING";

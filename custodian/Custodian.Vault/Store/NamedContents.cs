@@ -23,7 +23,7 @@ internal sealed class NamedContents
         LoadGrants(change);
     }
 
-    /// <summary>How to read the present keyrings, and the objects of the versions that the Change puts again. It can name no others.</summary>
+    /// <summary>Reads the keyrings, and the objects of the versions that the Change puts again. It can name no others.</summary>
     internal Dictionary<ObjectHash, Func<byte[]?>> Objects { get; } = [];
 
     /// <summary>The contents of those versions, and the whole uploads for the versions that the Change adds.</summary>

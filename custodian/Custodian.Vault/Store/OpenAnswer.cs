@@ -72,7 +72,10 @@ internal sealed class OpenAnswer(Sql sql, AccountHead head, Quotas quotas, Actio
         }
 
         using Rows found = sql.Query(
-            $"SELECT signed, consent, withdrawal FROM grants WHERE reader = ?1 AND id <= ?2 AND {GrantTable.IsKept} ORDER BY id DESC LIMIT ?3",
+            $"""
+            SELECT signed, consent, withdrawal FROM grants
+            WHERE reader = ?1 AND id <= ?2 AND {GrantTable.IsKept} ORDER BY id DESC LIMIT ?3
+            """,
             head.Row,
             part[0],
             (long)part.Count

@@ -25,7 +25,10 @@ internal static class UploadTable
     {
         string file = ContentFolder.DrawName();
         sql.Write(
-            $"INSERT INTO uploads (id, row, hash, size, file, started_ms, is_whole) VALUES ({RowKeys.Next("uploads")}, ?1, ?2, ?3, ?4, ?5, 0)",
+            $"""
+            INSERT INTO uploads (id, row, hash, size, file, started_ms, is_whole)
+            VALUES ({RowKeys.Next("uploads")}, ?1, ?2, ?3, ?4, ?5, 0)
+            """,
             row,
             hash.ToArray(),
             size,
@@ -57,7 +60,10 @@ internal static class UploadTable
     internal static void Forget(Sql sql, StoredUpload upload)
     {
         sql.Run(
-            $"INSERT INTO removals (id, file) SELECT {RowKeys.Next("removals")}, file FROM uploads WHERE file = ?1 ON CONFLICT (file) DO NOTHING",
+            $"""
+            INSERT INTO removals (id, file) SELECT {RowKeys.Next("removals")}, file FROM uploads WHERE file = ?1
+            ON CONFLICT (file) DO NOTHING
+            """,
             upload.File
         );
         Delete(sql, upload);

@@ -5,9 +5,9 @@ namespace Custodian.Vault.Service.Store;
 /// <para>They have the same columns as in SQLite. Only <see cref="LogKeyTable"/> and <see cref="UnnamedObjectTable"/> are new.</para>
 /// <para>There are more indexes. PostgreSQL does not end each index with the row's key, as SQLite does. And a search through a whole table
 /// would keep all replicas waiting for the lock.</para>
-/// <para>Most accounts have few rows. So any index that begins with the account seems as good to the planner as the right one, and each item
-/// of a large account would read all its rows. Two things prevent that. A condition <c>IS NOT NULL</c> keeps an index from queries that do
-/// not compare this column. And <c>n_distinct</c> makes the planner expect a hundred rows for each value, or one in the log.</para>
+/// <para>Most accounts have few rows. So any index that begins with the account seems as good to the planner as the right one, and each
+/// item of a large account would read all its rows. Two things prevent that. A condition <c>IS NOT NULL</c> keeps an index from queries
+/// that do not compare this column. And <c>n_distinct</c> makes the planner expect a hundred rows for each value, or one in the log.</para>
 /// </remarks>
 internal static class VaultPostgresTables
 {

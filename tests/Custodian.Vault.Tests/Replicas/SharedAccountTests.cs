@@ -88,7 +88,7 @@ public sealed class SharedAccountTests() : TwoReplicasTests("quota:account_mib=1
         Assert.Contains("accounts  2, with 1 versions of 8 bytes\n", status.Output);
     }
 
-    /// <summary>If nobody woke the calls, they would answer after their longest wait, with the same events. So that wait never ends here.</summary>
+    /// <summary>The longest wait never ends here, so only an event can end a call.</summary>
     [Fact]
     public async Task Received_WaitingAtOneReplica_GetsEachEventThatTheOtherWrites()
     {

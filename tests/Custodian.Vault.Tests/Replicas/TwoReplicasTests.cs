@@ -3,7 +3,7 @@ using Custodian.Vault.Tests.Service;
 
 namespace Custodian.Vault.Tests.Replicas;
 
-/// <summary>Tests with two replicas of a vault in this process. Anna and the bank have accounts, and Anna has stored her passport.</summary>
+/// <summary>Tests with two replicas of a vault in this process. Anna and the bank have accounts, and Anna a passport.</summary>
 /// <param name="settings">See <see cref="ServedVault.StartAsync"/>.</param>
 public abstract class TwoReplicasTests(params string[] settings) : IAsyncLifetime, IDisposable
 {

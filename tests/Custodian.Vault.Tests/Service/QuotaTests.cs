@@ -105,7 +105,8 @@ public sealed class QuotaTests() : ServedVaultTests("quota:account_mib=20")
                     """
                     WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?1)
                     INSERT INTO versions (id, account, attribute, version, counter, bytes, size, content, file, manifest, card, key)
-                    SELECT id + i, account, attribute, version + i, counter, 1, 1, content, 'copy ' || i, manifest, card, key FROM versions, n
+                    SELECT id + i, account, attribute, version + i, counter, 1, 1, content, 'copy ' || i, manifest, card, key
+                    FROM versions, n
                     """,
                     ChangeLength.MostVersions - 2L
                 );
