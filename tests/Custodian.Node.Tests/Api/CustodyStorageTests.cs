@@ -41,7 +41,10 @@ public sealed class CustodyStorageTests
         TestNode node = served.Node;
         (TestUser user, ClientRecord record) = await node.EnrolAsync();
         await user.EvaluateAsync(record, AttemptId.Draw());
-        node.Store.Database.Options.Edit("UPDATE records SET charges = substr(charges, 1, 0)");
+        await node.Store.Database.WriteApartAsync(
+            sql => sql.Run("UPDATE records SET charges = ?1", Array.Empty<byte>()),
+            CancellationToken.None
+        );
 
         Refused evaluate = await Refused.ByAsync(user.Node.EvaluateAsync(record.Evaluate(AttemptId.Draw()), user.Token));
         Refused describe = await Refused.ByAsync(user.Node.DescribeAsync(ClientRequests.Describe(), user.Token));

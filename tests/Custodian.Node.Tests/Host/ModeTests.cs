@@ -237,7 +237,7 @@ public sealed class ModeTests : IDisposable
             );
         }
 
-        Database.Edit("UPDATE key_uses SET first_ms = 1");
+        await store.Database.WriteApartAsync(sql => sql.Run("UPDATE key_uses SET first_ms = 1"), CancellationToken.None);
     }
 
     private Task<Pkcs11Hsm> OpenAsync(EvaluationMode mode) => Pkcs11Hsm.OpenAsync(Token.Options(evaluation: mode), CancellationToken.None);
