@@ -48,7 +48,7 @@ kind: StatefulSet
 metadata: { name: custodian }
 spec:
   serviceName: custodian
-  # Never more than one: two serving nodes must not share a database.
+  # Never more than one: two serving nodes must not share an SQLite database. kubernetes-replicas.yaml has several.
   replicas: 1
   selector: { matchLabels: { app: custodian } }
   template:

@@ -61,7 +61,7 @@ if [ "$name" = custodian ]; then
   # The version of the C library that the native program needs.
   libc=$(objdump -T "$package/usr/bin/custody" | grep -o 'GLIBC_2[0-9.]*' | sort -V | tail -n 1)
   put 0644 custodian.service usr/lib/systemd/system/custodian.service
-  install -D -m 0644 -t "$docs/examples" "$parts/node.json"
+  install -D -m 0644 -t "$docs/examples" "$parts/node.json" "$parts/replica.conf"
   install -D -m 0644 -t "$docs/examples/hsm" "$parts"/hsm/*.conf
   suggests="softhsm2, certbot, prometheus"
   description="node and client for keys that users must not lose
@@ -74,7 +74,7 @@ else
   libc=GLIBC_2.31
   put 0755 vault/custodian-vault usr/bin/custodian-vault
   put 0644 vault/custodian-vault.service usr/lib/systemd/system/custodian-vault.service
-  install -D -m 0644 -t "$docs/examples" "$parts/vault/vault.json"
+  install -D -m 0644 -t "$docs/examples" "$parts/vault/vault.json" "$parts/vault/replica.conf"
   suggests="certbot, prometheus"
   description="vault for data that only its owners can read
  People keep documents and other data in it, encrypted on their devices, and

@@ -1,11 +1,13 @@
 #!/usr/bin/env bash
 # Installs the Debian packages of node and vault into a clean system without .NET, and uses them there under systemd as an operator does.
-# The system is a container whose only network is loopback. Takes ten minutes. If you name the files of both packages, it uses these
-# instead of building them.
+# The system is a container whose only network is loopback. Both servers start on SQLite, and then move to PostgreSQL and S3. Takes ten
+# minutes. If you name the files of both packages, it uses these instead of building them.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=clean-root.sh
 . "$here/clean-root.sh"
+# shellcheck source=tools.sh
+. "$here/tools.sh"
 need_root
 mapfile -t missing < <(lacking debootstrap:debootstrap systemd-nspawn:systemd-container openssl:openssl)
 need_packages "${missing[@]}"
@@ -19,7 +21,9 @@ halt() {
   wait "$container" || true
   container=
 }
-trap 'halt; rm -rf "$work"' EXIT
+trap 'halt; stop_shared_servers; rm -rf "$work"' EXIT
+install_postgres
+install_s3
 
 boot() {
   systemd-nspawn -D "$system" --boot --private-network --register=no --keep-unit --link-journal=no --console=pipe \
@@ -152,6 +156,55 @@ inside dpkg -i /root/custodian-vault.deb >/dev/null
 until_true vault status
 inside env HOME=/root custody vault get certificate --out /root/again.pem "${document[@]}" >/dev/null
 cmp "$system/root/issued/ca.pem" "$system/root/again.pem"
+
+echo "moving node and vault to PostgreSQL and S3, with credentials that only root can read"
+# The servers run outside the system, but on its loopback. PostgreSQL runs as another user, who must reach its folder.
+chmod 711 "$work"
+for kind in postgres s3; do
+  nsenter -t "$init" -n "$here/server.sh" "$kind" "$work/$kind" >"$work/$kind.out" 2>&1 &
+  shared_servers[$work/$kind]=$!
+done
+await_shared_servers
+database="\"database\": { \"postgres\": { \"hosts\": [\"127.0.0.1:$(cat "$work/postgres/port")\"], \"ca_file\": \"postgres-ca.pem\","
+database+=' "database": "custodian", "user": "custodian"'
+bucket="\"contents\": { \"s3\": { \"endpoint\": \"$(cat "$work/s3/tls-endpoint")\", \"ca_file\": \"s3-ca.pem\", \"region\": \"us-east-1\","
+bucket+=" \"bucket\": \"custodian\", \"access_key_id\": \"$(cat "$work/s3/access-key-id")\" } }"
+install -m 0644 "$work/s3/ca.pem" "$system/etc/custodian-vault/s3-ca.pem"
+install -m 0600 "$work/s3/secret-key" "$system/etc/custodian-vault/s3-secret-key"
+install -m 0600 "$system/var/lib/custodian-vault/log.key" "$system/etc/custodian-vault/log-key"
+rm "$system/var/lib/custodian-vault/log.key"
+move_to_postgres() {
+  local name=$1 file=/etc/$1/$2 settings=$3
+  inside systemctl stop "$name"
+  install -m 0644 "$work/postgres/ca.pem" "$system/etc/$name/postgres-ca.pem"
+  install -m 0600 "$work/postgres/password" "$system/etc/$name/postgres-password"
+  install -D -m 0644 -t "$system/etc/systemd/system/$name.service.d" "$system/usr/share/doc/$name/examples/replica.conf"
+  sed -i "1a $settings," "$system$file"
+  inside "$name" move --to postgres --config "$file" >/dev/null
+  inside systemctl daemon-reload
+  inside systemctl start "$name"
+  until_true inside "$name" status --config "$file"
+}
+move_to_postgres custodian node.json "$database, \"accept_unnoticed_rollback\": true } }"
+move_to_postgres custodian-vault vault.json "$database } }, $bucket"
+printf 'four words make sense' | inside custody recover "${client[@]}" --out /root/moved.key
+cmp "$system/root/private.key" "$system/root/moved.key"
+inside env HOME=/root custody vault put /root/custodian-vault.deb --name package "${document[@]}" >/dev/null
+inside env HOME=/root custody vault get package --out /root/moved.deb "${document[@]}" >/dev/null
+cmp "$system/root/custodian-vault.deb" "$system/root/moved.deb"
+
+echo "moving them back"
+move_to_sqlite() {
+  local name=$1 file=/etc/$1/$2
+  inside systemctl stop "$name"
+  inside "$name" move --to sqlite --config "$file" >/dev/null
+  sed -i 2d "$system$file"
+  inside systemctl start "$name"
+  until_true inside "$name" status --config "$file"
+}
+move_to_sqlite custodian node.json
+move_to_sqlite custodian-vault vault.json
+
 inside dpkg --purge custodian-vault 2>/dev/null
 [ -e "$system/var/lib/custodian-vault/vault.db" ] || fail "purging the package deleted the vault's database"
 

@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """Makes the files of the pod in a Kubernetes manifest as the kubelet makes them, and prints the options for "buildah run" that mount them.
 
-Usage: pod.py MANIFEST FOLDER SECRETS. SECRETS has a folder for each secret, with a file for each key.
+Usage: pod.py MANIFEST FOLDER SECRETS. SECRETS has a folder for each secret, and for each ConfigMap that the manifest lacks, with a file
+for each key.
 """
 import os
 import sys
@@ -31,14 +32,15 @@ def read_folder(folder):
 
 def main(manifest, folder, secrets):
     objects = list(yaml.safe_load_all(open(manifest)))
-    node_set = next(o for o in objects if o["kind"] == "StatefulSet")["spec"]
+    node_set = next(o for o in objects if o["kind"] in ("StatefulSet", "Deployment"))["spec"]
     pod = node_set["template"]["spec"]
     maps = {o["metadata"]["name"]: o["data"] for o in objects if o["kind"] == "ConfigMap"}
-    claims = [{"name": claim["metadata"]["name"]} for claim in node_set["volumeClaimTemplates"]]
+    claims = [{"name": claim["metadata"]["name"]} for claim in node_set.get("volumeClaimTemplates", [])]
     for volume in pod["volumes"] + claims:
         path = f"{folder}/{volume['name']}"
         if "configMap" in volume:
-            contents = {name: text.encode() for name, text in maps[volume["configMap"]["name"]].items()}
+            name = volume["configMap"]["name"]
+            contents = {key: text.encode() for key, text in maps[name].items()} if name in maps else read_folder(f"{secrets}/{name}")
             write_volume(path, contents, 0o644)
         elif "secret" in volume:
             write_volume(path, read_folder(f"{secrets}/{volume['secret']['secretName']}"), volume["secret"]["defaultMode"])
