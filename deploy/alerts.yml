@@ -116,3 +116,48 @@ groups:
         annotations:
           summary: "the last backup of {{ $labels.instance }} is {{ $value | humanizeDuration }} old"
           runbook: docs/operators/runbook.md#old-backup
+
+  # Only replicas on PostgreSQL have these metrics. A failover of some seconds raises no page.
+  - name: custodian-replicas
+    rules:
+      - alert: CustodianNoPrimary
+        expr: custodian_replica_connected == 0
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: "{{ $labels.instance }} cannot write to the primary of its database"
+          runbook: docs/operators/runbook.md#no-primary
+
+      - alert: CustodianNoLeader
+        # A replica that is cut off knows nothing of the others. Keep the number above database:postgres:lease_ms.
+        expr: custodian_leader_lease_age_seconds > 30 and custodian_replica_connected == 1
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: "{{ $labels.instance }} has seen no leader for {{ $value | humanizeDuration }}"
+          runbook: docs/operators/runbook.md#no-leader
+
+      - alert: CustodianTooFewReplicas
+        expr: custodian_replicas_live < 2 and custodian_replica_connected == 1
+        for: 10m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} is the only replica that is left"
+          runbook: docs/operators/runbook.md#too-few-replicas
+
+      - alert: CustodianUnknownCommits
+        # A failover leaves a few at once. These go on for longer.
+        expr: increase(custodian_store_unknown_commits_total[10m]) > 0
+        for: 15m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} keeps getting no answer to its commits"
+          runbook: docs/operators/runbook.md#unknown-commits
+
+      - alert: CustodianS3Failing
+        expr: increase(custodian_contents_failures_total[5m]) > 0
+        for: 10m
+        labels: { severity: page }
+        annotations:
+          summary: "requests of {{ $labels.instance }} to S3 keep failing: {{ $labels.cause }}"
+          runbook: docs/operators/runbook.md#s3-failing

@@ -162,3 +162,62 @@ tests:
         exp_alerts:
           - exp_labels: { severity: ticket, instance: b }
             exp_annotations: { summary: the last backup of b is 3d 0h 0m 0s old, runbook: docs/operators/runbook.md#old-backup }
+
+  - name: a failover that ends soon, a replica that is cut off, and one that reaches the primary and sees no leader
+    interval: 1m
+    input_series:
+      - { series: 'custodian_replica_connected{instance="a"}', values: "1x3 0 1x20" }
+      - { series: 'custodian_leader_lease_age_seconds{instance="a"}', values: "1x3 40 1x20" }
+      - { series: 'custodian_replica_connected{instance="b"}', values: "1 0x20" }
+      - { series: 'custodian_leader_lease_age_seconds{instance="b"}', values: "0+60x20" }
+      - { series: 'custodian_replica_connected{instance="c"}', values: "1x20" }
+      - { series: 'custodian_leader_lease_age_seconds{instance="c"}', values: "0+60x20" }
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: CustodianNoPrimary
+        exp_alerts:
+          - exp_labels: { severity: page, instance: b }
+            exp_annotations: { summary: b cannot write to the primary of its database, runbook: docs/operators/runbook.md#no-primary }
+      - eval_time: 4m
+        alertname: CustodianNoLeader
+        exp_alerts:
+          - exp_labels: { severity: page, instance: c }
+            exp_annotations: { summary: c has seen no leader for 4m 0s, runbook: docs/operators/runbook.md#no-leader }
+
+  - name: a replica that is alone during an upgrade, one that stays alone, and one that is cut off and cannot count
+    interval: 1m
+    input_series:
+      - { series: 'custodian_replica_connected{instance="a"}', values: "1x20" }
+      - { series: 'custodian_replicas_live{instance="a"}', values: "2x9 1x10" }
+      - { series: 'custodian_replica_connected{instance="b"}', values: "1x20" }
+      - { series: 'custodian_replicas_live{instance="b"}', values: "2 1x20" }
+      - { series: 'custodian_replica_connected{instance="c"}', values: "0x20" }
+      - { series: 'custodian_replicas_live{instance="c"}', values: "1x20" }
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: CustodianTooFewReplicas
+        exp_alerts:
+          - exp_labels: { severity: ticket, instance: b }
+            exp_annotations: { summary: b is the only replica that is left, runbook: docs/operators/runbook.md#too-few-replicas }
+
+  - name: commits and requests to S3 that fail once, and those that fail again and again
+    interval: 1m
+    input_series:
+      - { series: 'custodian_store_unknown_commits_total{instance="a"}', values: "0x1 3x30" }
+      - { series: 'custodian_store_unknown_commits_total{instance="b"}', values: "0x1 1x4 2x4 3x4 4x4 5x4" }
+      - { series: 'custodian_contents_failures_total{instance="a",cause="unreachable"}', values: "0x1 50x30" }
+      - { series: 'custodian_contents_failures_total{instance="b",cause="unreachable"}', values: "0x30" }
+      - { series: 'custodian_contents_failures_total{instance="b",cause="refused"}', values: "0+1x30" }
+    alert_rule_test:
+      - { eval_time: 10m, alertname: CustodianUnknownCommits, exp_alerts: [] }
+      - eval_time: 20m
+        alertname: CustodianUnknownCommits
+        exp_alerts:
+          - exp_labels: { severity: ticket, instance: b }
+            exp_annotations: { summary: b keeps getting no answer to its commits, runbook: docs/operators/runbook.md#unknown-commits }
+      - { eval_time: 5m, alertname: CustodianS3Failing, exp_alerts: [] }
+      - eval_time: 15m
+        alertname: CustodianS3Failing
+        exp_alerts:
+          - exp_labels: { severity: page, instance: b, cause: refused }
+            exp_annotations: { summary: "requests of b to S3 keep failing: refused", runbook: docs/operators/runbook.md#s3-failing }

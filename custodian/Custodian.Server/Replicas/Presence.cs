@@ -41,6 +41,9 @@ internal sealed partial class Presence : BackgroundLoop
     /// <summary>The replicas as the last successful heartbeat found them.</summary>
     internal Census Census => _census;
 
+    /// <summary>Whether the primary has committed the last heartbeat.</summary>
+    internal bool IsConnected => !_readiness.Current.Faults.ContainsKey(ReadinessPart.Presence);
+
     /// <summary>Completes if this replica must stop. It sends no heartbeat after that.</summary>
     internal Task Dismissed => _dismissed.Task;
 

@@ -14,6 +14,12 @@ internal static class ReplicaMetrics
         }
 
         meter.CreateObservableGauge(
+            "custodian.replica.connected",
+            () => presence.IsConnected ? 1 : 0,
+            null,
+            "1 if the database's primary has committed this replica's last heartbeat, else 0."
+        );
+        meter.CreateObservableGauge(
             "custodian.replica.leads",
             () => presence.Leadership.IsLeader ? 1 : 0,
             null,

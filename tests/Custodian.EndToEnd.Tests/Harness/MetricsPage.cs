@@ -28,10 +28,13 @@ internal sealed partial class MetricsPage
         );
 
     /// <summary>Reads the page of a node that was started with <see cref="Setting"/>.</summary>
-    internal static async Task<MetricsPage> ReadAsync(NodeProcess node)
+    internal static Task<MetricsPage> ReadAsync(NodeProcess node) => ReadAsync(node.Process);
+
+    /// <summary>The same for any server.</summary>
+    internal static async Task<MetricsPage> ReadAsync(ChildProcess server)
     {
         using var http = new HttpClient { Timeout = Patience.Limit };
-        return new MetricsPage(await http.GetStringAsync(await AddressAsync(node)));
+        return new MetricsPage(await http.GetStringAsync(await AddressAsync(server)));
     }
 
     /// <summary>Reads the page until a condition holds. A node counts a call after it has answered.</summary>
@@ -50,8 +53,10 @@ internal sealed partial class MetricsPage
         UntilAsync(node, page => page.Names.Contains("custodian_issuer_age_seconds"));
 
     /// <summary>The address of the metrics in the node's log.</summary>
-    internal static async Task<Uri> AddressAsync(NodeProcess node) =>
-        new(Address().Match(await node.Process.Output.UntilAsync(log => Address().IsMatch(log))).Groups[1].Value);
+    internal static Task<Uri> AddressAsync(NodeProcess node) => AddressAsync(node.Process);
+
+    private static async Task<Uri> AddressAsync(ChildProcess server) =>
+        new(Address().Match(await server.Output.UntilAsync(log => Address().IsMatch(log))).Groups[1].Value);
 
     [GeneratedRegex(@"metrics are at (http://\S+/metrics)")]
     private static partial Regex Address();

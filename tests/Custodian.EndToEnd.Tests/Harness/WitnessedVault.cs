@@ -28,6 +28,8 @@ internal sealed class WitnessedVault : IAsyncDisposable
     /// <summary>The file with the keys of the vault's log.</summary>
     internal string KeysFile => Path.Combine(_folder, "vault-keys.json");
 
+    internal ChildProcess Process => _process!;
+
     internal int ProcessId => _process!.Id;
 
     internal string ConfigFile => Path.Combine(_folder, "vault.json");

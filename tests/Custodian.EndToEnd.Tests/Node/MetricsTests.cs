@@ -48,14 +48,21 @@ public sealed class MetricsTests(MetricsTests.MeasuredNode measured) : IClassFix
     }
 
     [Fact]
-    public async Task Metrics_ThatAlertsAskFor_AreThoseOfALiveNode()
+    public async Task Metrics_ThatAlertsAskFor_AreThoseOfALiveNodeOrReplica()
     {
         string[] asked = AlertsTests.Metrics();
+        await using WitnessedVault vault = await WitnessedVault.CreateAsync(measured.Realm, nodesKeys: null, OnSharedServers);
+        await vault.StartAsync(settings: MetricsPage.Setting);
 
-        IReadOnlySet<string> known = (await MetricsPage.WithProviderKeysAsync(measured.Realm.Nodes[0])).Names;
+        MetricsPage node = await MetricsPage.WithProviderKeysAsync(measured.Realm.Nodes[0]);
+        MetricsPage replica = await MetricsPage.ReadAsync(vault.Process);
 
         Assert.NotEmpty(asked);
-        Assert.Empty(asked.Except(known));
+        Assert.Empty(asked.Except(node.Names).Except(replica.Names));
+        Assert.Equal(1, replica["custodian_replica_connected"]);
+        Assert.Equal(1, replica["custodian_replicas_live"]);
+        // A replica cannot know of PostgreSQL's backups, so this metric would raise its alert for ever.
+        Assert.DoesNotContain("custodian_backup_age_seconds", replica.Names);
     }
 
     [Fact]
@@ -119,6 +126,38 @@ public sealed class MetricsTests(MetricsTests.MeasuredNode measured) : IClassFix
         Assert.Equal((realm.Issuer.Name, 0), ((string?)status["issuers"]![0]!["issuer"], (int)status["issuers"]![0]!["keys"]!));
         Assert.True((DateTime)status["certificate_ends"]! > TimeProvider.System.GetUtcNow().UtcDateTime);
         Assert.Equal(0, (await MetricsPage.ReadAsync(node))["custodian_issuer_keys"]);
+    }
+
+    /// <summary>Gives a vault a schema and a prefix of its own at the servers that tests/run.sh has started.</summary>
+    private static void OnSharedServers(JsonObject vault)
+    {
+        string postgres = Environment.GetEnvironmentVariable("TESTS_POSTGRES")!;
+        string s3 = Environment.GetEnvironmentVariable("TESTS_S3")!;
+        string name = $"metrics_{RandomNumberGenerator.GetHexString(16, lowercase: true)}";
+        vault["database"] = new JsonObject
+        {
+            ["postgres"] = new JsonObject
+            {
+                ["hosts"] = $"{postgres}:{File.ReadAllText(Path.Combine(postgres, "port"))}",
+                ["database"] = "custodian",
+                ["user"] = "custodian",
+                ["schema"] = name,
+                ["idle_write_ms"] = (int)Patience.Limit.TotalMilliseconds,
+                ["commit_wait_ms"] = (int)Patience.Limit.TotalMilliseconds,
+            },
+        };
+        vault["contents"] = new JsonObject
+        {
+            ["s3"] = new JsonObject
+            {
+                ["endpoint"] = File.ReadAllText(Path.Combine(s3, "endpoint")),
+                ["bucket"] = "custodian",
+                ["prefix"] = name,
+                ["access_key_id"] = File.ReadAllText(Path.Combine(s3, "access-key-id")),
+                ["secret_key_file"] = Path.Combine(s3, "secret-key"),
+                ["silence_s"] = (int)Patience.Limit.TotalSeconds,
+            },
+        };
     }
 
     private static async Task<Realm> StartAsync(string setting)
