@@ -2,7 +2,8 @@ namespace Custodian.Node.Store;
 
 /// <summary>The tables of <see cref="NodeSchema"/> for PostgreSQL.</summary>
 /// <remarks>Pages keep some room, so that an Evaluate's new rows stay beside the former ones and no index changes. There are no foreign
-/// keys: the MACs bind an account's rows to each other.</remarks>
+/// keys: the MACs bind an account's rows to each other. <c>n_distinct</c> keeps the planner from searching the whole log for an account's
+/// entries while few accounts have most of them.</remarks>
 internal static class NodePostgresTables
 {
     internal const string Schema5 = $"""
@@ -59,6 +60,7 @@ internal static class NodePostgresTables
           chain BYTEA NOT NULL
         );
         CREATE INDEX audit_of_account ON audit (account, id);
+        ALTER TABLE audit ALTER account SET (n_distinct = -1);
         CREATE TABLE restoration (
           id BIGINT PRIMARY KEY CHECK (id = 1),
           copied_ms BIGINT NOT NULL,

@@ -45,6 +45,7 @@ internal static class RowKeys
             """;
 
     /// <summary>SQL that is true for a key if the next one is free in the column.</summary>
+    /// <remarks>For NOT EXISTS, PostgreSQL would read the whole column at each write while the table is small.</remarks>
     internal static string HasRoomAbove(string key, (string Table, string Column) column) =>
-        $"{key} BETWEEN 0 AND {long.MaxValue - 1} AND NOT EXISTS (SELECT 1 FROM {column.Table} WHERE {column.Column} = {key} + 1)";
+        $"{key} BETWEEN 0 AND {long.MaxValue - 1} AND (SELECT 1 FROM {column.Table} WHERE {column.Column} = {key} + 1 LIMIT 1) IS NULL";
 }

@@ -35,6 +35,32 @@ public sealed class SharedStoreTests : IDisposable
         Assert.Equal(3, writer.RoundTrips - before - CommitOfTheHolder);
     }
 
+    /// <summary>The planner chooses by its statistics, and those of a young node mislead it.</summary>
+    [Fact]
+    public async Task Add_FewAccountsWithALongLog_ReadsOnlyAFewRowsOfIt()
+    {
+        const string RowsRead = """
+            SELECT sum(pg_stat_get_xact_tuples_returned(oid)) FROM pg_class
+            WHERE oid IN ('audit'::regclass, 'audit_pkey'::regclass, 'audit_of_account'::regclass)
+            """;
+        await using NodeStore store = _folder.Open();
+        (AccountId busy, _) = await store.AddNewAsync();
+        await store.FillLogAsync(busy, 400);
+        _folder.Tamper("ANALYZE accounts, records, audit");
+        AccountId account = Samples.NewAccount();
+        using NodeSecrets secrets = _folder.Secrets();
+        using Sql sql = _folder.Options.OpenWriter();
+        var accounts = new AccountChanges(StoreFolder.Node, secrets, _folder.Time);
+
+        long read = sql.InTransaction(() =>
+        {
+            accounts.Decide(sql, store.RowOf(account).ToArray(), now => Samples.Add(now, Samples.Record(account)));
+            return sql.Number(RowsRead);
+        });
+
+        Assert.InRange(read, 1, 20);
+    }
+
     [Fact]
     public async Task Decide_NewAccountSeveralTimesInOneBatch_EachSeesTheOneBefore()
     {

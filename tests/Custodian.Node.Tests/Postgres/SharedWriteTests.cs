@@ -181,6 +181,17 @@ public sealed class SharedWriteTests : IDisposable
     }
 
     [Fact]
+    public async Task Batch_StatementThatCannotBeSent_LosesNoWriteOfTheCallsBefore()
+    {
+        await using Database database = _small.Open();
+
+        bool[] written = await InOneBatchAsync(database, [sql => Add(sql, 1), sql => sql.Number("SELECT ?1", 1.5), sql => Add(sql, 2)]);
+
+        Assert.Equal([true, false, true], written);
+        Assert.Equal([1, 2], _small.Numbers);
+    }
+
+    [Fact]
     public void QueryDown_SeveralPages_GivesEachRowOnce()
     {
         _small.Options.Edit($"INSERT INTO numbers SELECT generate_series(1, 600) UNION ALL SELECT {long.MinValue}");

@@ -249,11 +249,15 @@ internal sealed partial class PostgresSql : Sql
         {
             act();
         }
-        catch (StorageException failure)
+        catch (Exception failure)
         {
-            _failure = _isInTransaction ? failure : null;
+            // Whatever failed, the queued writes of earlier calls are gone with it.
+            StorageException lost =
+                failure as StorageException
+                ?? PostgresFaults.Found(StorageFault.Unavailable, $"the driver for {Name} failed with {failure.GetType().Name}");
+            _failure = _isInTransaction ? lost : null;
             _expected.Clear();
-            throw;
+            throw lost;
         }
     }
 
