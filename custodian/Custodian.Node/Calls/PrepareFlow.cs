@@ -14,6 +14,12 @@ internal sealed class PrepareFlow(NodeProfile profile, IHsm hsm, HsmQueue queue,
     {
         AccountId account = profile.AccountOf(caller, wire.SetId);
         PrepareCall call = RequestParser.Prepare(wire);
+        if (store.Membership.HasRunOut(store.Database.Options.Clock))
+        {
+            // A replica without its database may have missed a rotation, and no retirement waits for it any more.
+            throw new RefusedException(RefusalReason.StorageUnavailable);
+        }
+
         using HsmPlace place = await queue.EnterAsync(scope);
         byte[] aad = SealedContext.OfPrepare(profile.Node, store.RowOf(account).Span, call.Record);
         long expires = (store.Time.GetUtcNow() + Limits.SealedKeyLifetime).ToUnixTimeMilliseconds();

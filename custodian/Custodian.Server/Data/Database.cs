@@ -215,6 +215,7 @@ internal sealed class Database : IAsyncDisposable
             () =>
             {
                 using Sql sql = Options.OpenWriter();
+                sql.IsHurried = true;
                 return act(sql);
             },
             cancellation

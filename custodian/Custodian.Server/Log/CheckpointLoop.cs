@@ -127,10 +127,14 @@ internal sealed class CheckpointLoop : BackgroundLoop
         && SignedNote.TryParse(Encoding.UTF8.GetBytes(kept), out SignedNote? note)
         && Checkpoint.TryParse(note.Text, out Checkpoint? signed)
         && (Newest?.Tree != tree || signed.Size > Newest.Checkpoint.Size)
-        && (note.Text == now.Text || (!signs && await tree.ContainsAsync(signed, stop)))
+        && (note.Text == now.Text || (!signs && await ReachesAsync(tree, signed, stop)))
         && await _signer.HasSignedAsync(note, stop)
             ? new SignedTree(tree, signed, note, null, _time.GetTimestamp())
             : null;
+
+    /// <summary>Whether the log begins with a stored checkpoint. The leader may have stored that after the tree last grew.</summary>
+    private async Task<bool> ReachesAsync(AuditTree tree, Checkpoint stored, CancellationToken stop) =>
+        (stored.Size <= tree.Size || await _log.GrowAsync(stop) == tree) && await tree.ContainsAsync(stored, stop);
 
     private void ReportIfLasting(string? failure)
     {

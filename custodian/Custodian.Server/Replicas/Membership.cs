@@ -16,6 +16,10 @@ internal sealed class Membership
     /// <summary>Notes a heartbeat that is committed.</summary>
     internal void Extend(long untilMs) => Volatile.Write(ref _untilMs, untilMs);
 
+    /// <summary>Whether commands take this replica for stopped.</summary>
+    /// <param name="clock">The database's clock.</param>
+    internal bool HasRunOut(TimeProvider clock) => Volatile.Read(ref _untilMs) <= clock.GetUtcNow().ToUnixTimeMilliseconds();
+
     /// <summary>Announces <see cref="WasPassedOver"/>.</summary>
     internal static void Expect(Sql sql) => LeaseTable.ExpectCommandsUntil(sql);
 

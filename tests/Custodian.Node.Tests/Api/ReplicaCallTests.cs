@@ -46,6 +46,22 @@ public sealed class ReplicaCallTests(ReplicaCallTests.Pair pair) : IClassFixture
     }
 
     [Fact]
+    public async Task Prepare_ReplicaWhoseRowHasRunOut_IsRefusedUntilItsNextHeartbeat()
+    {
+        TestUser user = Second.NewUser();
+        Task<Refused?> PrepareAsync() => Refused.IfAsync(user.Node.PrepareAsync(user.NewRecord().Prepare(), user.Token));
+
+        // A heartbeat may come between the two steps.
+        await Eventually.HoldsAsync(async () =>
+        {
+            Second.Store.Membership.Extend(untilMs: 0);
+            return (await PrepareAsync())?.Reason == "STORAGE_UNAVAILABLE";
+        });
+
+        await Eventually.HoldsAsync(async () => await PrepareAsync() is null);
+    }
+
+    [Fact]
     public async Task Calls_ReplicaWithASlowClock_RewritesNoCharge()
     {
         (TestUser user, ClientRecord record) = await First.EnrolAsync();

@@ -31,8 +31,8 @@ public sealed class SharedStoreTests : IDisposable
         }
 
         Assert.All(await Task.WhenAll(charges), charge => Assert.NotNull(charge.Answer));
-        const int CommitOfTheHolder = 1;
-        Assert.Equal(3, writer.RoundTrips - before - CommitOfTheHolder);
+        const int EndOfTheHoldersBatch = 2;
+        Assert.Equal(3, writer.RoundTrips - before - EndOfTheHoldersBatch);
     }
 
     /// <summary>The planner chooses by its statistics, and those of a young node mislead it.</summary>

@@ -174,5 +174,11 @@ internal sealed class PostgresLine(PostgresSettings settings, TimeSpan lockWait,
 
             throw PostgresFaults.Translate(failure, settings.Name, isCutOff);
         }
+        catch (Exception unforeseen)
+        {
+            // Nobody knows what was sent. So the transaction must fail like any other that lost its connection.
+            Dispose();
+            throw PostgresFaults.Found(StorageFault.Unavailable, $"the driver for {settings.Name} failed with {unforeseen.GetType().Name}");
+        }
     }
 }

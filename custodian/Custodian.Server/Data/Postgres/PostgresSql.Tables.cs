@@ -25,12 +25,14 @@ internal sealed partial class PostgresSql
     internal static PostgresSql Open(PostgresSettings settings, Schema schema, TimeSpan lockWait)
     {
         PostgresSql sql = Connect(settings, lockWait);
+        sql.IsHurried = true;
         try
         {
             string? problem =
                 !sql.HasHead() ? "has no tables"
                 : !sql.Finds("SELECT 1 FROM log_head WHERE id = 1 AND program = ?1", (long)schema.ApplicationId) ? "is another program's"
                 : null;
+            sql.IsHurried = false;
             return problem is null
                 ? sql
                 : throw new StorageException(

@@ -249,15 +249,11 @@ internal sealed partial class PostgresSql : Sql
         {
             act();
         }
-        catch (Exception failure)
+        catch (StorageException failure)
         {
-            // Whatever failed, the queued writes of earlier calls are gone with it.
-            StorageException lost =
-                failure as StorageException
-                ?? PostgresFaults.Found(StorageFault.Unavailable, $"the driver for {Name} failed with {failure.GetType().Name}");
-            _failure = _isInTransaction ? lost : null;
+            _failure = _isInTransaction ? failure : null;
             _expected.Clear();
-            throw lost;
+            throw;
         }
     }
 

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Security.Cryptography;
 using Npgsql;
 
 namespace Custodian.Server.Data.Postgres;
@@ -20,10 +19,11 @@ internal static class PrimarySearch
         List<string> reasons = [];
         foreach (PostgresHost host in settings.Hosts.OrderByDescending(WasPrimary.GetValueOrDefault))
         {
-            NpgsqlDataSource source = SourceOf(settings, host, password);
-            NpgsqlConnection connection = source.CreateConnection();
+            (NpgsqlDataSource? source, NpgsqlConnection? connection) = (null, null);
             try
             {
+                source = SourceOf(settings, host, password);
+                connection = source.CreateConnection();
                 connection.Open();
                 if (TrySetUp(connection, settings, lockWait))
                 {
@@ -33,14 +33,14 @@ internal static class PrimarySearch
 
                 reasons.Add($"{host} is a standby; {PostgresSettings.Section}:hosts must name the primary, too");
             }
-            catch (Exception failure) when (IsRefusal(failure))
+            catch (Exception failure)
             {
                 reasons.Add($"{host} {PostgresFaults.WhyRefused(failure)}");
             }
 
             WasPrimary[host] = false;
-            connection.Dispose();
-            source.Dispose();
+            connection?.Dispose();
+            source?.Dispose();
         }
 
         string what = $"the database {settings.Name} cannot be reached: {string.Join(". ", reasons)}";
@@ -49,16 +49,6 @@ internal static class PrimarySearch
 
     /// <summary>Npgsql takes whole seconds.</summary>
     internal static int SecondsOf(TimeSpan wait) => (int)Math.Ceiling(wait.TotalSeconds);
-
-    private static bool IsRefusal(Exception failure) =>
-        failure
-            is NpgsqlException
-                or IOException
-                or System.Net.Sockets.SocketException
-                or TimeoutException
-                or CryptographicException
-                or UnauthorizedAccessException
-                or ArgumentException;
 
     private static string? ReadPassword(PostgresSettings settings)
     {
