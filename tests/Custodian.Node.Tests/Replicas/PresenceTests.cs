@@ -146,9 +146,11 @@ public sealed class PresenceTests : IDisposable
 
         _folder.Tamper($"ALTER SCHEMA {schema} RENAME TO {schema}_away");
         await Eventually.HoldsAsync(() => !_readiness.Current.IsReady && !presence.Leadership.IsLeader);
+        Assert.False(presence.IsConnected);
         _folder.Tamper($"ALTER SCHEMA {schema}_away RENAME TO {schema}");
 
         await Eventually.HoldsAsync(() => _readiness.Current.IsReady && presence.Leadership.IsLeader);
+        Assert.True(presence.IsConnected);
         Assert.Contains("takes no heartbeat", Assert.Single(_lines.TakeWarnings()), StringComparison.Ordinal);
     }
 
