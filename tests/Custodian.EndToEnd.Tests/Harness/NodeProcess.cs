@@ -244,11 +244,11 @@ internal sealed class NodeProcess : IAsyncDisposable
     /// Reserves an address until this process ends. A socket is bound to it and does not listen, so the kernel gives the port to nobody
     /// else. A server that names the port can listen there, because .NET and nginx set SO_REUSEADDR. Without one, connections are refused.
     /// </summary>
-    internal static IPEndPoint FreeAddress()
+    internal static IPEndPoint FreeAddress(IPAddress? host = null)
     {
         var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
         Reserved.Add(socket);
-        socket.Bind(new IPEndPoint(Host, 0));
+        socket.Bind(new IPEndPoint(host ?? Host, 0));
         return (IPEndPoint)socket.LocalEndPoint!;
     }
 

@@ -1,0 +1,121 @@
+using Custodian.EndToEnd.Tests.Failover.Servers;
+using Custodian.EndToEnd.Tests.Failover.Users;
+using Xunit.Abstractions;
+
+namespace Custodian.EndToEnd.Tests.Failover;
+
+/// <summary>A promotion by the rule loses nothing, and the replicas go on by themselves.</summary>
+[Collection(RegionFactAttribute.Collection)]
+public sealed class PromotionTests(ITestOutputHelper output)
+{
+    [RegionFact]
+    public async Task Promotion_OfTheOnlyStandbyUnderLoad_LosesNothingAndNeedsNoOperator()
+    {
+        await using Region region = await Region.StartSmallAsync(output);
+        await using var ledger = new Ledger(region);
+        using var load = new SteadyLoad(region, ledger);
+        Promotion promotion = await Promotion.PrepareAsync(region, ledger);
+        await load.GoesOnAsync();
+
+        await promotion.RunAsync();
+
+        await load.EndAsync();
+        await ledger.AssertKeptAsync();
+    }
+
+    [RegionFact]
+    [Trait("Effort", "Long")]
+    public Task Promotion_AfterThePrimaryWasKilled_LetsCallsGoOnWithinTenSeconds() => AssertGoesOnAsync(primary => primary.KillAsync());
+
+    /// <summary>
+    /// A replica takes its primary for lost after 10 s of silence. Whoever decides on a promotion waits at least as long.
+    /// </summary>
+    [RegionFact]
+    [Trait("Effort", "Long")]
+    public Task Promotion_WhileTheOldPrimaryIsSilent_LetsCallsGoOnWithinTenSeconds() => AssertGoesOnAsync(primary =>
+        {
+            primary.Freeze();
+            return Task.Delay(TimeSpan.FromSeconds(10), TimeProvider.System);
+        });
+
+    /// <summary>The standby that has the most was restarted, so it reports less than the other one has received.</summary>
+    [RegionFact]
+    [Trait("Effort", "Long")]
+    public async Task Promotion_OneStandbyBehindAndTheOtherRestarted_LosesNothing()
+    {
+        await using Region region = await Region.StartAsync(output);
+        await using var ledger = new Ledger(region);
+        using var load = new SteadyLoad(region, ledger);
+        Promotion promotion = await Promotion.PrepareAsync(region, ledger);
+        (PostgresServer behind, PostgresServer ahead) = (region.Database.Standbys[0], region.Database.Standbys[1]);
+        await behind.FollowAsync(null);
+        await behind.UntilAsync<int>("SELECT 1 WHERE NOT EXISTS (SELECT FROM pg_stat_wal_receiver)");
+        await load.GoesOnAsync();
+        await load.GoesOnAsync();
+        await ahead.KillAsync();
+
+        await promotion.RunAsync();
+
+        Assert.Same(ahead, region.Database.Primary);
+        await load.EndAsync();
+        await ledger.AssertKeptAsync();
+    }
+
+    /// <summary>This shows why the rule compares all standbys, and that each check of the ledger can fail.</summary>
+    [RegionFact]
+    [Trait("Effort", "Long")]
+    public async Task Promotion_OfTheStandbyThatIsBehind_BreaksEveryPromiseAndIsNoticed()
+    {
+        await using Region region = await Region.StartAsync(output);
+        await using var ledger = new Ledger(region);
+        region.Expected.AddRange(ReplicaLogs.OfRollbacks);
+        NodeUser guesser = await ledger.NewNodeUser().EnrolAsync();
+        VaultUser owner = await ledger.NewVaultUser().BeginAsync();
+        await owner.Line.SendAsync(owner.Upload([1]));
+        await owner.Line.SendAsync(owner.Put([1]));
+        await region.MendAsync();
+        await region.Database.Standbys[0].KillAsync();
+        await guesser.Line.SendAsync(guesser.Evaluate());
+        await ledger.NewNodeUser().EnrolAsync();
+        await owner.Line.SendAsync(owner.Upload([2]));
+        await owner.Line.SendAsync(owner.Remove(0, out _));
+        await ledger.UntilRemovedAreDeletedAsync();
+        await ledger.UntilWitnessedAsync();
+
+        PostgresServer[] standbys = await region.Database.StopAndCompareAsync();
+        await region.Database.DiscardAsync(standbys[0]);
+        await region.Database.PromoteAsync(standbys[1]);
+        await region.MendAsync();
+
+        await Task.WhenAll(region.Servers.Select(server => server.UntilSaysAsync(ReplicatedServer.AwaitsOperator)));
+        List<Finding> findings = await ledger.FindOperatorsWorkAsync();
+        await Task.WhenAll(region.Servers.Select(server => server.AcceptAsync()));
+        findings.AddRange([.. await ledger.FindLossesAsync(), .. await ledger.FindForksAsync()]);
+        findings.AddRange([.. await ledger.FindLostContentsAsync(), .. await ledger.VerifyAsync()]);
+        findings.ForEach(finding => region.Tell($"{finding}"));
+        Assert.Equal(Enum.GetValues<Breach>(), findings.Select(finding => finding.Breach).Distinct().Order());
+    }
+
+    /// <summary>
+    /// A busy machine can delay any one promotion, but a time-out of the product delays all of them. So the bound holds for the fastest of
+    /// three. The output has every time.
+    /// </summary>
+    private async Task AssertGoesOnAsync(Func<PostgresServer, Task> stopAsync)
+    {
+        await using Region region = await Region.StartAsync(output);
+        await using var ledger = new Ledger(region);
+        using var load = new SteadyLoad(region, ledger);
+        Promotion promotion = await Promotion.PrepareAsync(region, ledger);
+        List<TimeSpan> times = [];
+        while (times.Count < 3)
+        {
+            await load.GoesOnAsync();
+            await stopAsync(region.Database.Primary);
+            times.Add(await promotion.RunAsync());
+        }
+
+        await load.EndAsync();
+        await ledger.AssertKeptAsync();
+        Assert.InRange(times.Min(), TimeSpan.Zero, TimeSpan.FromSeconds(10));
+    }
+}
