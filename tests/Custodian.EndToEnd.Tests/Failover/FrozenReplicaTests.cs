@@ -53,7 +53,9 @@ public sealed class FrozenReplicaTests(ITestOutputHelper output)
         await UntilSignedAsync(primary, server, toOther, next.Call);
 
         region.Tell($"{other} has written and signed while {frozen} is frozen");
-        Assert.Contains(primary.Lines, line => line.Contains($"[{session}] FATAL:  terminating connection due to idle-in-transaction", StringComparison.Ordinal));
+        Assert.Contains(primary.Lines, line =>
+            line.Contains($"[{session}] FATAL:  terminating connection due to idle-in-transaction", StringComparison.Ordinal)
+        );
         await frozen.MendAsync();
         await waiting;
     }

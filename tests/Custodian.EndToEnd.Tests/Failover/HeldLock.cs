@@ -15,7 +15,8 @@ internal sealed class HeldLock(PostgresServer primary, NpgsqlConnection session,
     }
 
     /// <summary>Waits until another session waits for the table. Returns its process id.</summary>
-    internal Task<int> WaiterAsync() => primary.UntilAsync<int>($"SELECT pid FROM pg_locks WHERE relation = '{table}'::regclass AND NOT granted");
+    internal Task<int> WaiterAsync() =>
+        primary.UntilAsync<int>($"SELECT pid FROM pg_locks WHERE relation = '{table}'::regclass AND NOT granted");
 
     public ValueTask DisposeAsync() => session.DisposeAsync();
 }

@@ -40,7 +40,14 @@ public sealed class MissingStandbyTests(ITestOutputHelper output)
     /// <summary>Takes the standbys away in the middle of a call's transaction, and brings them back in the end.</summary>
     /// <param name="table">A table that the call writes.</param>
     /// <param name="written">The condition for a row of that table which only this call makes true.</param>
-    private static async Task AssertUnansweredAsync(Region region, ReplicatedServer server, User user, Call call, string table, string written)
+    private static async Task AssertUnansweredAsync(
+        Region region,
+        ReplicatedServer server,
+        User user,
+        Call call,
+        string table,
+        string written
+    )
     {
         PostgresServer primary = region.Database.Primary;
         await region.ReadyAsync();

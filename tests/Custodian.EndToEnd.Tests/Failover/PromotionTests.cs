@@ -32,7 +32,8 @@ public sealed class PromotionTests(ITestOutputHelper output)
     /// </summary>
     [RegionFact]
     [Trait("Effort", "Long")]
-    public Task Promotion_WhileTheOldPrimaryIsSilent_LetsCallsGoOnWithinTenSeconds() => AssertGoesOnAsync(primary =>
+    public Task Promotion_WhileTheOldPrimaryIsSilent_LetsCallsGoOnWithinTenSeconds() =>
+        AssertGoesOnAsync(primary =>
         {
             primary.Freeze();
             return Task.Delay(TimeSpan.FromSeconds(10), TimeProvider.System);

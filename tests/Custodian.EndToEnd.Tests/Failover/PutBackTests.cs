@@ -11,22 +11,28 @@ public sealed class PutBackTests(ITestOutputHelper output)
 {
     /// <summary>The witnesses are away, so only the replicas' own memory can show the loss.</summary>
     [RegionFact]
-    public Task Database_PutBackUnderRunningReplicas_IsNoticedUntilAccepted() => AssertNoticedAsync(async (region, backup) =>
-        {
-            await Task.WhenAll(region.Witnesses.Select(witness => witness.KillAsync()));
-            await region.Database.PutBackAsync(backup);
-            await UntilNoticedAsync(region);
-            await Task.WhenAll(region.Witnesses.Select(witness => witness.StartAsync()));
-        });
+    public Task Database_PutBackUnderRunningReplicas_IsNoticedUntilAccepted() =>
+        AssertNoticedAsync(
+            async (region, backup) =>
+            {
+                await Task.WhenAll(region.Witnesses.Select(witness => witness.KillAsync()));
+                await region.Database.PutBackAsync(backup);
+                await UntilNoticedAsync(region);
+                await Task.WhenAll(region.Witnesses.Select(witness => witness.StartAsync()));
+            }
+        );
 
     /// <summary>The replicated node is a witness of the vault, and forgets along with it. The other two remember.</summary>
     [RegionFact]
-    public Task Database_PutBackWhileTheReplicasAreDown_IsNoticedThroughWitnessesUntilAccepted() => AssertNoticedAsync(async (region, backup) =>
-        {
-            await Task.WhenAll(region.Replicas.Select(replica => replica.KillAsync()));
-            await region.Database.PutBackAsync(backup);
-            await region.MendAsync();
-        });
+    public Task Database_PutBackWhileTheReplicasAreDown_IsNoticedThroughWitnessesUntilAccepted() =>
+        AssertNoticedAsync(
+            async (region, backup) =>
+            {
+                await Task.WhenAll(region.Replicas.Select(replica => replica.KillAsync()));
+                await region.Database.PutBackAsync(backup);
+                await region.MendAsync();
+            }
+        );
 
     private static Task UntilNoticedAsync(Region region) =>
         Task.WhenAll(region.Servers.Select(server => server.UntilSaysAsync(ReplicatedServer.AwaitsOperator)));

@@ -8,7 +8,9 @@ namespace Custodian.Server.Data.Postgres;
 internal sealed class PostgresLine(PostgresSettings settings, TimeSpan lockWait, Action reconnecting) : IDisposable
 {
     private (NpgsqlDataSource Source, NpgsqlConnection Connection)? _open;
-    private bool _wasOpen;
+
+    /// <summary>The host of the newest connection; null before the first.</summary>
+    private PostgresHost? _host;
 
     /// <summary>Whether the server has begun a transaction. It ends with the connection.</summary>
     private bool _hasBegun;
@@ -21,6 +23,12 @@ internal sealed class PostgresLine(PostgresSettings settings, TimeSpan lockWait,
     /// <exception cref="StorageException">A statement failed, or the connection did.</exception>
     internal void Send(List<Statement> statements, bool isInTransaction, TimeSpan wait)
     {
+        // A former primary may be silent. Then each idle connection to it would wait for its own time-out.
+        if (!_hasBegun && _host is not null && PrimarySearch.IsReplaced(_host, settings))
+        {
+            Dispose();
+        }
+
         // A connection may have ended while it was idle. The session only reads outside a transaction, so sending again is safe.
         bool maySendAgain = _open is not null && !_hasBegun;
         _hasBegun = isInTransaction;
@@ -150,13 +158,13 @@ internal sealed class PostgresLine(PostgresSettings settings, TimeSpan lockWait,
     {
         if (_open is null)
         {
-            _open = PrimarySearch.Connect(settings, lockWait);
-            if (_wasOpen)
+            _open = PrimarySearch.Connect(settings, lockWait, out PostgresHost primary);
+            if (_host is not null)
             {
                 reconnecting();
             }
 
-            _wasOpen = true;
+            _host = primary;
         }
 
         NpgsqlConnection connection = _open.Value.Connection;

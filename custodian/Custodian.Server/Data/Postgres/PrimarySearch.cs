@@ -13,7 +13,11 @@ internal static class PrimarySearch
     private static readonly ConcurrentDictionary<PostgresHost, bool> WasPrimary = new();
 
     /// <exception cref="StorageException">No host is the primary and takes the connection. The message has the reason of each.</exception>
-    internal static (NpgsqlDataSource Source, NpgsqlConnection Connection) Connect(PostgresSettings settings, TimeSpan lockWait)
+    internal static (NpgsqlDataSource Source, NpgsqlConnection Connection) Connect(
+        PostgresSettings settings,
+        TimeSpan lockWait,
+        out PostgresHost primary
+    )
     {
         string? password = ReadPassword(settings);
         List<string> reasons = [];
@@ -27,7 +31,7 @@ internal static class PrimarySearch
                 connection.Open();
                 if (TrySetUp(connection, settings, lockWait))
                 {
-                    WasPrimary[host] = true;
+                    (primary, WasPrimary[host]) = (host, true);
                     return (source, connection);
                 }
 
@@ -46,6 +50,10 @@ internal static class PrimarySearch
         string what = $"the database {settings.Name} cannot be reached: {string.Join(". ", reasons)}";
         throw PostgresFaults.Found(StorageFault.Unavailable, what, isCutOff: true);
     }
+
+    /// <summary>Whether a later search has given up this host, and has found another primary.</summary>
+    internal static bool IsReplaced(PostgresHost host, PostgresSettings settings) =>
+        !WasPrimary.GetValueOrDefault(host) && settings.Hosts.Any(WasPrimary.GetValueOrDefault);
 
     /// <summary>Npgsql takes whole seconds.</summary>
     internal static int SecondsOf(TimeSpan wait) => (int)Math.Ceiling(wait.TotalSeconds);

@@ -42,5 +42,8 @@ internal sealed class Balancer(string name, string folder, IEnumerable<IPEndPoin
     protected override Task<bool> ServesAsync() => Task.FromResult(File.Exists(Path.Combine(folder, "pid")));
 
     private static string? Find(string file, string folder) =>
-        $"{Environment.GetEnvironmentVariable("PATH")}:{folder}".Split(':').Select(one => Path.Combine(one, file)).FirstOrDefault(File.Exists);
+        $"{Environment.GetEnvironmentVariable("PATH")}:{folder}"
+            .Split(':')
+            .Select(one => Path.Combine(one, file))
+            .FirstOrDefault(File.Exists);
 }

@@ -71,7 +71,9 @@ internal sealed class PostgresCluster : IAsyncDisposable
     internal async Task<string> BackUpAsync()
     {
         string backup = _folder[$"backup-{Guid.NewGuid():n}"];
-        Expect.Success(await ChildProcess.RunAsync("pg_basebackup", ["-d", Primary.ConnectionInfo, "-D", backup, "-c", "fast", "--no-sync"]));
+        Expect.Success(
+            await ChildProcess.RunAsync("pg_basebackup", ["-d", Primary.ConnectionInfo, "-D", backup, "-c", "fast", "--no-sync"])
+        );
         Expect.Success(await ChildProcess.RunAsync("chown", ["-R", "--reference", Primary.Folder, backup]));
         return backup;
     }

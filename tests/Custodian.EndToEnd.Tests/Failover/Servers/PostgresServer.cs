@@ -91,7 +91,10 @@ internal sealed class PostgresServer(string name, string folder, Func<PostgresSe
 
         // The server's System V memory would outlive the test. The seventh line of this file has its key and its id.
         string file = this["data/postmaster.pid"];
-        if (File.Exists(file) && File.ReadLines(file).ElementAtOrDefault(6)?.Split(' ', StringSplitOptions.RemoveEmptyEntries) is [_, var id])
+        if (
+            File.Exists(file)
+            && File.ReadLines(file).ElementAtOrDefault(6)?.Split(' ', StringSplitOptions.RemoveEmptyEntries) is [_, var id]
+        )
         {
             _ = ControlSegment(int.Parse(id, CultureInfo.InvariantCulture), RemoveSegment, 0);
             File.Delete(file);

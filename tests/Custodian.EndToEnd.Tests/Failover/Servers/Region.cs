@@ -60,7 +60,9 @@ internal sealed class Region : IAsyncDisposable
 
     /// <summary>Adds a line to the test's output.</summary>
     internal void Tell(string what) =>
-        _output.WriteLine($"{TimeProvider.System.GetUtcNow():HH:mm:ss.f} ({TimeProvider.System.GetElapsedTime(_begun).TotalSeconds:0} s) {what}");
+        _output.WriteLine(
+            $"{TimeProvider.System.GetUtcNow():HH:mm:ss.f} ({TimeProvider.System.GetElapsedTime(_begun).TotalSeconds:0} s) {what}"
+        );
 
     /// <summary>Ends all processes. Fails the test if a log has a secret, or a warning that the test did not expect.</summary>
     public async ValueTask DisposeAsync()

@@ -6,7 +6,7 @@ namespace Custodian.EndToEnd.Tests.Failover.Servers;
 internal static class ReplicaLogs
 {
     /// <summary>Parts of the warnings and errors that a replica logs while a database, a bucket or a witness is away.</summary>
-    internal static IReadOnlyList<string> OfOutages { get; } = 
+    internal static IReadOnlyList<string> OfOutages { get; } =
     [
         WitnessedNodes.Uncosigned,
         "the database takes no heartbeat",
@@ -21,13 +21,16 @@ internal static class ReplicaLogs
     ];
 
     /// <summary>Parts of those that it logs if the database is older than it was.</summary>
-    internal static IReadOnlyList<string> OfRollbacks { get; } = ["the database is older than it was", "this database is a copy", "the database failed, Tampered", "the database does not name"];
+    internal static IReadOnlyList<string> OfRollbacks { get; } =
+    ["the database is older than it was", "this database is a copy", "the database failed, Tampered", "the database does not name"];
 
     /// <summary>Adds the replicas' warnings to the test's output. Fails the test for an unexpected one, and for a secret in any line.</summary>
     internal static void Check(IReadOnlyList<ReplicatedServer> servers, string[] secrets, string[] expected, ITestOutputHelper output)
     {
         Replica[] replicas = [.. servers.SelectMany(server => server.Replicas)];
-        IEnumerable<string> all = replicas.SelectMany(replica => replica.Lines).Concat(servers.SelectMany(server => server.Command.Outputs));
+        IEnumerable<string> all = replicas
+            .SelectMany(replica => replica.Lines)
+            .Concat(servers.SelectMany(server => server.Command.Outputs));
         string[] warnings =
         [
             .. replicas
@@ -39,7 +42,8 @@ internal static class ReplicaLogs
         Fail("replicas logged what the test did not expect", warnings.Where(line => !ContainsAny(line, expected)));
     }
 
-    private static bool IsWarning(string line) => line.Length > 0 && !line.Contains("\"LogLevel\":\"Information\"", StringComparison.Ordinal);
+    private static bool IsWarning(string line) =>
+        line.Length > 0 && !line.Contains("\"LogLevel\":\"Information\"", StringComparison.Ordinal);
 
     private static string Shorten(Replica replica, string line) =>
         line.StartsWith('{') && JsonNode.Parse(line) is { } entry

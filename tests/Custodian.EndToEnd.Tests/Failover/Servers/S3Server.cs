@@ -14,7 +14,10 @@ internal sealed class S3Server(string folder) : ScriptedServer("s3", folder)
     {
         const string Request = """. "$0/deploy/s3.sh" && s3_request "$@" """;
         ProcessOutcome listed = await ChildProcess.RunAsync("bash", ["-c", Request, Programs.Root, Folder, Bucket]);
-        ILookup<string, string> fields = XElement.Parse(Expect.Success(listed).Output).Descendants().ToLookup(e => e.Name.LocalName, e => e.Value);
+        ILookup<string, string> fields = XElement
+            .Parse(Expect.Success(listed).Output)
+            .Descendants()
+            .ToLookup(e => e.Name.LocalName, e => e.Value);
         Assert.Equal(["false"], fields["IsTruncated"]);
         return [.. fields["Key"].Select(key => key.Split('/')[^1])];
     }

@@ -25,7 +25,8 @@ internal abstract class ScriptedServer(string name, string folder) : Machine(nam
 
     private int ServerId => int.Parse(File.ReadAllText(this["pid"]), CultureInfo.InvariantCulture);
 
-    protected override ChildProcess Launch() => ChildProcess.Start("bash", [Path.Combine(Programs.Root, "tests", "server.sh"), .. Arguments]);
+    protected override ChildProcess Launch() =>
+        ChildProcess.Start("bash", [Path.Combine(Programs.Root, "tests", "server.sh"), .. Arguments]);
 
     protected override Task<bool> ServesAsync() => Task.FromResult(Process.Output.SoFar.Contains("ready\n", StringComparison.Ordinal));
 
@@ -44,7 +45,9 @@ internal abstract class ScriptedServer(string name, string folder) : Machine(nam
         {
             Pause();
             List<int> children = Signal(HsmHostProcess.ChildrenOf(ServerId), SigKill);
-            await Eventually.HoldsAsync(() => children.SelectMany(id => Threads.FieldOfEach(id, "State")).All(state => state[0] is 'Z' or 'X'));
+            await Eventually.HoldsAsync(() =>
+                children.SelectMany(id => Threads.FieldOfEach(id, "State")).All(state => state[0] is 'Z' or 'X')
+            );
             Signal([ServerId], SigKill);
         }
         else

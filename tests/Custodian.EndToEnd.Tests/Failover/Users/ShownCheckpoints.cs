@@ -42,7 +42,10 @@ internal sealed class ShownCheckpoints : IAsyncDisposable
         Checkpoint[] seen = [.. _seen.Values];
         PostgresServer primary = _region.Database.Primary;
         List<byte[]> entries = await primary.ReadAsync<byte[]>($"SELECT entry FROM {_server.Schema}.{_server.LogTable} ORDER BY id");
-        List<byte[][]> levels = [[.. entries.Select(entry => LogTree.Leaf(entry))]];
+        List<byte[][]> levels =
+        [
+            [.. entries.Select(entry => LogTree.Leaf(entry))],
+        ];
         while (levels[^1].Length > 1)
         {
             levels.Add([.. levels[^1].Chunk(2).Where(pair => pair.Length == 2).Select(pair => LogTree.Node(pair[0], pair[1]))]);

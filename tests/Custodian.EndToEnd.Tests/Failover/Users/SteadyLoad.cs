@@ -91,7 +91,8 @@ internal sealed class SteadyLoad : IDisposable
         using Line second = user.LineTo(_region.Vault.Balancer.Address);
         for (byte[]? removed = null; !_ends; countRound())
         {
-            byte[] content = removed is not null && draws.Chance(50) ? removed : RandomNumberGenerator.GetBytes(draws.Between(100, 200_000));
+            byte[] content =
+                removed is not null && draws.Chance(50) ? removed : RandomNumberGenerator.GetBytes(draws.Between(100, 200_000));
             removed = null;
             await user.Line.SendAsync(user.BeginUpload(content, draws.Next(content.Length)));
             await user.Line.SendAsync(user.Upload(content));

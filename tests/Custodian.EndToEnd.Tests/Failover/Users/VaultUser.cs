@@ -79,7 +79,12 @@ internal sealed class VaultUser(Realm realm, ReplicatedServer vault) : User(real
     internal Call Read(int index)
     {
         (AttributeId attribute, byte[] content) = _stored[index];
-        var request = new ReadRequest { VaultId = ServerId, Attribute = ByteString.CopyFrom(attribute.ToArray()), Version = 1 };
+        var request = new ReadRequest
+        {
+            VaultId = ServerId,
+            Attribute = ByteString.CopyFrom(attribute.ToArray()),
+            Version = 1,
+        };
         return async caller =>
         {
             using AsyncServerStreamingCall<ReadResponse> call = new Stub(caller.Channel).Read(request, caller.Headers);
@@ -99,7 +104,9 @@ internal sealed class VaultUser(Realm realm, ReplicatedServer vault) : User(real
         {
             int received = 0;
             await Line.SendAsync(async caller => received = await UploadAsync(caller, content, 0, 0));
-            findings.AddRange(received == content.Length ? [] : [new Finding(Breach.LostUpload, $"{Subject} has {received} of {content.Length} bytes")]);
+            findings.AddRange(
+                received == content.Length ? [] : [new Finding(Breach.LostUpload, $"{Subject} has {received} of {content.Length} bytes")]
+            );
         }
 
         return findings;
