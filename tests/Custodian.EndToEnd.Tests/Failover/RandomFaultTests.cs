@@ -14,7 +14,7 @@ public sealed class RandomFaultTests(ITestOutputHelper output)
 
     private readonly Draws _draws = new("faults of a region");
 
-    /// <summary>Each server is killed once and frozen once. Two faults overlap in each round, and every second round has a promotion.</summary>
+    /// <summary>Each server is killed once and frozen once. A round has two faults, and every second one a promotion.</summary>
     [RegionFact]
     public async Task Region_ServersKilledAndFrozenAtRandom_KeepsEveryPromise()
     {

@@ -24,7 +24,7 @@ internal static class ReplicaLogs
     internal static IReadOnlyList<string> OfRollbacks { get; } =
     ["the database is older than it was", "this database is a copy", "the database failed, Tampered", "the database does not name"];
 
-    /// <summary>Adds the replicas' warnings to the test's output. Fails the test for an unexpected one, and for a secret in any line.</summary>
+    /// <summary>Adds the warnings to the test's output. Fails the test for an unexpected one, and for a secret in any line.</summary>
     internal static void Check(IReadOnlyList<ReplicatedServer> servers, string[] secrets, string[] expected, ITestOutputHelper output)
     {
         Replica[] replicas = [.. servers.SelectMany(server => server.Replicas)];

@@ -31,10 +31,10 @@ internal sealed class Ledger(Region region) : IAsyncDisposable
         }
 
         AssertNone(await VerifyAsync());
-        region.Tell(
-            $"checked {_users.OfType<NodeUser>().Count()} records, {_users.OfType<NodeUser>().Sum(user => user.AnsweredAttempts)} attempts, "
-                + $"{_users.OfType<VaultUser>().Sum(user => user.ChangeCount)} Changes and {_checkpoints.Sum(shown => shown.Count)} checkpoints"
-        );
+        int attempts = _users.OfType<NodeUser>().Sum(user => user.AnsweredAttempts);
+        int changes = _users.OfType<VaultUser>().Sum(user => user.ChangeCount);
+        int checkpoints = _checkpoints.Sum(shown => shown.Count);
+        region.Tell($"checked {_users.Count} users, {attempts} attempts, {changes} Changes and {checkpoints} checkpoints");
     }
 
     /// <summary>Waits until each replica is ready, has ended, or waits for its operator.</summary>
