@@ -165,6 +165,7 @@ for kind in postgres s3; do
   shared_servers[$work/$kind]=$!
 done
 await_shared_servers
+echo '127.0.0.1 localhost' >"$system/etc/hosts"
 database="\"database\": { \"postgres\": { \"hosts\": [\"127.0.0.1:$(cat "$work/postgres/port")\"], \"ca_file\": \"postgres-ca.pem\","
 database+=' "database": "custodian", "user": "custodian"'
 bucket="\"contents\": { \"s3\": { \"endpoint\": \"$(cat "$work/s3/tls-endpoint")\", \"ca_file\": \"s3-ca.pem\", \"region\": \"us-east-1\","
