@@ -42,6 +42,16 @@ public sealed class BucketContentsTests : WholeContentsContract
     }
 
     [Fact]
+    [Trait("Effort", "Long")]
+    public async Task List_MoreObjectsThanOnePageHas_GivesEachOnce()
+    {
+        string[] names = [.. Enumerable.Range(0, 1001).Select(_ => ContentFolder.DrawName()).Order(StringComparer.Ordinal)];
+        await Parallel.ForEachAsync(names, async (name, end) => await _bucket.WriteAsync(name, [], end));
+
+        Assert.Equal(names, await _bucket.ListAsync(default).ToListAsync());
+    }
+
+    [Fact]
     public async Task Examine_OverTlsWithTheRightAuthority_LeavesNothing()
     {
         using var bucket = new BucketContents(OverTls with { CaFile = Path.Combine(TestBucket.Folder, "ca.pem") });

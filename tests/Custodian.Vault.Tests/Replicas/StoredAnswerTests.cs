@@ -23,6 +23,18 @@ public sealed class StoredAnswerTests() : TwoReplicasTests("database:queue=1")
     }
 
     [Fact]
+    public async Task Upload_ThatIsAlreadyWhole_IsAnsweredOnlyThroughAWrite()
+    {
+        byte[] content = Encoding.UTF8.GetBytes("licence");
+        await _anna.UploadAsync(content);
+        Device again = At(_second, _anna);
+
+        await WithoutWritesAsync(_second, () => AssertNeedsWriteAsync(() => again.UploadAsync(content, until: 0)));
+
+        Assert.Equal(content.Length, await again.UploadAsync(content, until: 0));
+    }
+
+    [Fact]
     public async Task Read_ThatIsAlreadyLogged_SendsContentOnlyAfterAWrite()
     {
         string read = _bank.SignRead(await _anna.GrantAsync(_bank.Person, _passport), read: 1);

@@ -29,6 +29,7 @@ public sealed class UploadTests() : ServedVaultTests("quota:version_mib=4", "quo
     }
 
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Upload_TakenOverByANewConnection_EndsTheOldOne()
     {
         using AsyncClientStreamingCall<UploadRequest, UploadResponse> old = _anna.Client.Upload();
@@ -45,6 +46,7 @@ public sealed class UploadTests() : ServedVaultTests("quota:version_mib=4", "quo
     }
 
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Upload_OtherBytesThanItsHash_IsRefusedAndBeginsAnew()
     {
         byte[] wrong = [.. _content[..^1], (byte)(_content[^1] ^ 1)];
@@ -78,6 +80,7 @@ public sealed class UploadTests() : ServedVaultTests("quota:version_mib=4", "quo
     }
 
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Uploads_AnnouncedButNotSent_TakeNoRoomFromFinishedOnes()
     {
         await _anna.UploadAsync(_content);
@@ -90,6 +93,7 @@ public sealed class UploadTests() : ServedVaultTests("quota:version_mib=4", "quo
     }
 
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Uploads_ThatNoChangeNames_MakeRoomForNewOnes()
     {
         byte[][] contents = [.. Enumerable.Range(0, 5).Select(_ => RandomNumberGenerator.GetBytes(2 << 20))];
