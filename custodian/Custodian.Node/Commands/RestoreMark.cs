@@ -11,15 +11,20 @@ internal static class RestoreMark
         configuration.RequireDatabase();
         DatabaseOptions database = configuration.Database;
         await using ServiceHold hold = await ServiceHold.TakeAsync(database, cancellation);
+        DatabaseOptions marked = database with { AdmitsMark = database.IsShared };
         using HsmPin pin = PinSource.Read(configuration.Hsm.PinFile);
-        await using Pkcs11Hsm hsm = await Pkcs11Hsm.OpenAsync(configuration.Hsm.Options(pin, NodeMode.Claimed(database)), cancellation);
+        await using Pkcs11Hsm hsm = await Pkcs11Hsm.OpenAsync(configuration.Hsm.Options(pin, NodeMode.Claimed(marked)), cancellation);
 
         // The mark cannot be undone, so the database must be this node's.
-        (await NodeRuntime.OpenSecretsAsync(configuration, database, hsm)).Dispose();
+        (await NodeRuntime.OpenSecretsAsync(configuration, marked, hsm)).Dispose();
         using (Sql sql = database.OpenWriter())
         {
             NodeSchema.RequireUsable(sql);
-            NodeRestore.MarkCopy(sql, copiedMs: 0);
+            sql.InTransaction(() =>
+            {
+                SharedRestore.Revive(database, sql);
+                NodeRestore.WriteMark(sql, copiedMs: 0);
+            });
         }
 
         await using NodeStore store = await NodeRuntime.OpenStoreAsync(database, hsm);

@@ -132,7 +132,7 @@ internal sealed class NodeRestore(NodeId node, NodeSecrets secrets, TimeProvider
 
     private static bool IsMarked(Sql sql) => sql.Number("SELECT max(is_copy) FROM node") == Marked;
 
-    private static void WriteMark(Sql sql, long copiedMs)
+    internal static void WriteMark(Sql sql, long copiedMs)
     {
         if (sql.SchemaVersion >= WithRestoration)
         {

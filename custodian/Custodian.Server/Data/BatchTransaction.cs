@@ -23,6 +23,11 @@ internal sealed class BatchTransaction(Sql sql, Schema schema, WriteChecks? chec
             return RunEach(calls);
         }
 
+        if (isAfterLoss && sql.IsHurried)
+        {
+            return RunUnhurried(calls);
+        }
+
         try
         {
             checks?.Expect?.Invoke(sql);
@@ -106,6 +111,20 @@ internal sealed class BatchTransaction(Sql sql, Schema schema, WriteChecks? chec
 
             call.Fail(StorageException.ForCaller(failure, sql.Name));
             return false;
+        }
+    }
+
+    /// <summary>The mark of a restore may rewrite all accounts in one statement. That takes longer than a call may wait.</summary>
+    private BatchResult RunUnhurried(List<WriteCall> calls)
+    {
+        sql.IsHurried = false;
+        try
+        {
+            return Run(calls);
+        }
+        finally
+        {
+            sql.IsHurried = true;
         }
     }
 

@@ -5,7 +5,7 @@ namespace Custodian.Server.Data;
 /// A marked database has the table <c>moving</c>, and 1000 is added to the number of its schema. Every released program refuses a newer
 /// schema, and so does the writer of a running server. One transaction sets or removes both.
 /// </remarks>
-/// <param name="Move">The random name of one move. Its source and its target have the same.</param>
+/// <param name="Move">The random name of one move. Its source and its target have the same, until the move has ended.</param>
 /// <param name="IsSource">Whether the data has moved away.</param>
 /// <param name="Owner">The service that the data belongs to.</param>
 /// <param name="Other">The name of the move's other database.</param>
@@ -16,6 +16,7 @@ internal sealed record MoveMark(string Move, bool IsSource, string Owner, string
     private const string Make =
         "CREATE TABLE moving (name TEXT NOT NULL, is_source BIGINT NOT NULL, owner TEXT NOT NULL, other TEXT NOT NULL)";
     private const string Drop = "DROP TABLE moving";
+    private const string Ended = "ended";
 
     /// <summary>Whether this is the number of a marked schema.</summary>
     internal static bool IsIn(int schema) => schema / Offset == 1;
@@ -58,6 +59,19 @@ internal sealed record MoveMark(string Move, bool IsSource, string Owner, string
     {
         sql.Migrate(StepFrom(sql.SchemaVersion));
         sql.Write("INSERT INTO moving (name, is_source, owner, other) VALUES (?1, ?2, ?3, ?4)", Move, IsSource ? 1L : 0L, Owner, Other);
+    }
+
+    /// <summary>
+    /// Takes the move's name from its source, once the target can serve. A backup of the target from the time of the move still has that
+    /// name. Together they would look like a move that was broken off, and the stale source would serve again.
+    /// </summary>
+    internal void End(DatabaseOptions source)
+    {
+        if (IsSource && Move != Ended)
+        {
+            using Sql sql = source.OpenWriter();
+            sql.InTransaction(() => sql.Run("UPDATE moving SET name = ?1 WHERE name = ?2", Ended, Move));
+        }
     }
 
     /// <summary>Lets the database serve. Needs an open transaction.</summary>

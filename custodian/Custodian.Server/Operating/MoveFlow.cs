@@ -44,7 +44,13 @@ internal abstract class MoveFlow(MoveOrder order, string log)
         MoveStart start = MoveRule.Decide(source, target);
         if (start == MoveStart.Done)
         {
+            source.Mark!.End(order.Source);
             return null;
+        }
+
+        if (target.Mark is { IsSource: true })
+        {
+            RequireFormerLog();
         }
 
         if (start == MoveStart.StartOver)
@@ -65,9 +71,11 @@ internal abstract class MoveFlow(MoveOrder order, string log)
         // From here on the command is not interrupted. A crash between these two leaves no side that serves, and all data on both.
         cancellation.ThrowIfCancellationRequested();
         order.Say($"disabling {source.Name}");
-        Disable(filling with { IsSource = true, Other = target.Name }, hold);
+        MoveMark moved = filling with { IsSource = true, Other = target.Name };
+        Disable(moved, hold);
         order.Say($"enabling {target.Name}");
         Enable(order.Target, filling);
+        moved.End(order.Source);
         return rows;
     }
 
@@ -105,6 +113,22 @@ internal abstract class MoveFlow(MoveOrder order, string log)
 
         (string name, long createdMs) = ReadOwner(sql);
         return new MoveSide(database.Name, FormattableString.Invariant($"{name} {createdMs}"), Mark: null);
+    }
+
+    /// <summary>The source may come from a backup that is older than the former data in the target.</summary>
+    private void RequireFormerLog()
+    {
+        List<(long Id, byte[] Entry)> last = order.Target.Read(sql =>
+            sql.ReadAll($"SELECT id, entry FROM {log} ORDER BY id DESC LIMIT 1", found => (found.Number(0), found.Blob(1)))
+        );
+        if (last is [var (id, entry)] && !order.Source.Read(sql => sql.Finds($"SELECT 1 FROM {log} WHERE id = ?1 AND entry = ?2", id, entry)))
+        {
+            string restore = order.IsToPostgres ? "--mark" : "--from";
+            throw new OperatorException(
+                $"nothing was changed: the former data in {order.Target.Name} has changes that {order.Source.Name} lacks; to serve that "
+                    + $"data, use 'restore {restore}'; to give it up, remove it yourself, and move again"
+            );
+        }
     }
 
     private void RequireNewestSchema()

@@ -42,6 +42,10 @@ internal static class MoveRule
             ({ Serves: true }, _) => MoveStart.Copy,
             (_, { Serves: true }) => MoveStart.Done,
             ({ Mark: { IsSource: true } left }, { Mark: { IsSource: false } filled }) when left.Move == filled.Move => MoveStart.StartOver,
+            ({ Mark: { IsSource: true } left }, { Mark.IsSource: false }) => throw Refusal(
+                $"the data of {source.Name} has moved to {left.Other}, and {target.Name} is an unfinished copy, such as a backup from the "
+                    + $"time of a move; put a later backup back, or bring {source.Name} back with 'restore'"
+            ),
             _ => throw Refusal(source.Mark!.Explain(source.Name)),
         };
 

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Custodian.Server.Data;
 using Custodian.Server.Host;
 using Custodian.Server.Restore;
 
@@ -40,6 +41,33 @@ internal static class SharedRestore
             $"stop all replicas, put a backup back with PostgreSQL's own tools, and run '{settings.ProgramName} restore --mark'; for a backup "
                 + $"of SQLite, restore it without database:postgres, and then run '{settings.ProgramName} move --to postgres'"
         );
+
+    /// <summary>
+    /// Enables a database whose data has moved to an SQLite file that is lost. It may be all that is left of a service. Call this in the
+    /// transaction that marks it as a restored copy.
+    /// </summary>
+    /// <exception cref="OperatorException">The database is an unfinished copy, or the file is still there.</exception>
+    internal static void Revive(DatabaseOptions database, Sql sql)
+    {
+        if (MoveMark.Read(sql) is not { } mark)
+        {
+            return;
+        }
+
+        if (!mark.IsSource)
+        {
+            throw new OperatorException($"{mark.Explain(database.Name)}, or put a later backup back");
+        }
+
+        if (File.Exists(database.Path))
+        {
+            throw new OperatorException(
+                $"{mark.Explain(database.Name)}; to go on without the newer data, first move {database.Path} elsewhere"
+            );
+        }
+
+        mark.Remove(sql);
+    }
 
     /// <summary>Prints that the database is marked, and the command that accepts the loss.</summary>
     internal static void PrintMarked(ServerSettings settings, Restoration restoration, bool json)

@@ -1,6 +1,7 @@
 using System.Buffers;
 using Custodian.Server.Limits;
 using Custodian.Vault.Protocol.Wire;
+using Custodian.Vault.Service.Contents;
 using Google.Protobuf;
 
 namespace Custodian.Vault.Service.Calls;
@@ -58,9 +59,8 @@ internal sealed class ReadFlow(
             throw RefusedException.Invalid("offset", "within the content");
         }
 
-        // The content may have been deleted after its row was read.
         await using Stream content = await store.Whole.OpenAsync(version.Stored.File, (long)wire.Offset, end)
-            ?? throw new RefusedException(RefusalReason.RecordNotFound);
+            ?? throw await ExplainMissingAsync(version.Stored.File, end);
         await answer.SendAsync(new ReadPart(StartOf(version)), end);
         for (long left = version.Stored.Size - (long)wire.Offset; left > 0; left -= MessageBytes)
         {
@@ -84,6 +84,18 @@ internal sealed class ReadFlow(
         int read = await content.ReadAtLeastAsync(buffer.AsMemory(0, length), length, throwOnEndOfStream: false, end);
         await answer.SendAsync(read == length ? new ReadPart(new MemoryStream(buffer), length) : throw ReadPart.TooShort(), end);
         ArrayPool<byte>.Shared.Return(buffer);
+    }
+
+    /// <summary>A content may be deleted after its row was read. If the row is still there, the content is lost.</summary>
+    private async Task<Exception> ExplainMissingAsync(string file, CancellationToken end)
+    {
+        if (!await store.Database.ReadAsync(sql => sql.Finds("SELECT 1 FROM versions WHERE file = ?1", file), end))
+        {
+            return new RefusedException(RefusalReason.RecordNotFound);
+        }
+
+        string lost = $"content {file} is missing in {store.Whole.Place}; 'custodian-vault verify' names all such contents";
+        return store.Whole is BucketContents ? new BucketException(lost) : new IOException(lost);
     }
 
     private async Task<ReadableVersion> FindOwnAsync(byte[] row, AttributeId attribute, uint version, CancellationToken waiting)

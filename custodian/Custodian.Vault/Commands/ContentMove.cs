@@ -4,8 +4,8 @@ using Custodian.Vault.Service.Verify;
 namespace Custodian.Vault.Service.Commands;
 
 /// <summary>Copies a stopped vault's contents from its folder to a bucket, or back. The source keeps them.</summary>
-/// <remarks>A content appears whole or not at all, and never changes. So a move that was broken off skips those that are there. A content
-/// that is missing or damaged does not stop the others; the verification of the copy names it.</remarks>
+/// <remarks>A content appears whole or not at all, and never changes. So a move skips those that the target has undamaged. A content
+/// that the source lacks, or has damaged, does not stop the others; the verification of the copy names it.</remarks>
 internal sealed class ContentMove(ContentFolder folder, BucketContents bucket, bool isToBucket)
 {
     /// <summary>Most contents are small, so each mostly waits for the network.</summary>
@@ -19,10 +19,10 @@ internal sealed class ContentMove(ContentFolder folder, BucketContents bucket, b
         return Parallel.ForEachAsync(ContentCheck.Walk(source), limits, async (content, end) =>
         {
             IWholeContents target = isToBucket ? bucket : folder;
-            if (
-                !await target.HoldsAsync(content.File, content.Size, end)
-                && await (isToBucket ? FindAsync(content, end) : FetchAsync(content.File, end)) is { } path
-            )
+            bool isThere =
+                await target.HoldsAsync(content.File, content.Size, end)
+                && await ContentCheck.FindAsync(target, content.File, content.Size, content.Hash, end) is null;
+            if (!isThere && await (isToBucket ? FindAsync(content, end) : FetchAsync(content.File, end)) is { } path)
             {
                 await target.StoreAsync(content.File, path, content.Hash, end);
             }

@@ -8,7 +8,8 @@ using Custodian.Vault.Service.Log;
 namespace Custodian.Vault.Service.Commands;
 
 /// <summary><c>custodian-vault init</c>: makes the data folder and the database.</summary>
-/// <remarks>A crash leaves at most the key of the log. The next init uses this key.</remarks>
+/// <remarks>A crash before the database is made leaves at most the key of the log. The next init uses this key. After a crash
+/// between the database and the bucket's claim, <c>serve</c> names the object to make.</remarks>
 internal static class InitCommand
 {
     internal static Command Build()
@@ -40,11 +41,21 @@ internal static class InitCommand
         }
 
         using BucketContents? bucket = configuration.OpenBucket();
-        await (bucket?.ExamineAsync(cancellation) ?? Task.CompletedTask);
+        if (bucket is not null)
+        {
+            await bucket.ExamineAsync(cancellation);
+            await BucketClaim.RequireFreeAsync(bucket, cancellation);
+        }
+
         new ContentFolder(data).Make();
         LogKey.Make(configuration.LogKeyFile);
         using var key = configuration.LoadLogKey();
         VaultDatabase.Create(database, configuration.VaultId, key.Ecdsa.ToString());
+        if (bucket is not null)
+        {
+            await BucketClaim.WriteAsync(bucket, database.Read(VaultDatabase.ReadIdentity), CancellationToken.None);
+        }
+
         var made = new
         {
             VaultId = configuration.VaultId.Value,

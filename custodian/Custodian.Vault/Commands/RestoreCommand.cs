@@ -65,6 +65,7 @@ internal static class RestoreCommand
         DatabaseOptions database = configuration.Database;
         await using ServiceHold hold = await ServiceHold.TakeAsync(database, cancellation);
         using Sql sql = database.OpenWriter();
+        sql.AdmitsMark = database.IsShared;
         VaultIdentity identity = VaultDatabase.ReadIdentity(sql);
         if (identity.Vault != configuration.VaultId)
         {
@@ -75,7 +76,11 @@ internal static class RestoreCommand
 
         VaultSchema.Upgrade(sql);
         var restore = new VaultRestore(identity, database.Clock);
-        sql.InTransaction(() => restore.Begin(sql, identity.CopiedMs, restore.ReadEpoch(sql)));
+        sql.InTransaction(() =>
+        {
+            SharedRestore.Revive(database, sql);
+            restore.Begin(sql, identity.CopiedMs, restore.ReadEpoch(sql));
+        });
         SharedRestore.PrintMarked(configuration, restore.Read(sql)!, json);
         return ExitCode.Done;
     }

@@ -58,7 +58,7 @@ internal sealed class VaultMove(VaultConfiguration configuration, MoveOrder orde
         if (Order.IsToPostgres)
         {
             PlaceLogKey();
-            await BucketClaim.RequireAsync(bucket, identity, expectsContents: () => Task.FromResult(false), cancellation);
+            await BucketClaim.WriteAsync(bucket, identity, cancellation);
         }
 
         using LogKey key = configuration.LoadLogKey();

@@ -6,7 +6,7 @@ using Custodian.Vault.Service.Contents;
 namespace Custodian.Vault.Service.Host;
 
 /// <summary>
-/// Deletes the objects that neither the database nor any of its backups names. Nothing else deletes a content in the bucket. Only the
+/// Deletes the objects that the database has given up, once no backup names them. Nothing else deletes a content in the bucket. Only the
 /// leader does this, and only while the database is known to be as new as it was.
 /// </summary>
 /// <remarks>
@@ -52,39 +52,32 @@ internal sealed partial class BucketHousekeeping(
         long sinceMs = NowMs - (long)bucket.Settings.KeepDeleted.TotalMilliseconds;
         while (MayWork && await store.Database.ReadAsync(sql => UnnamedObjectTable.ReadDue(sql, sinceMs).Count > 0, stop))
         {
-            await BucketClaim.RequireAsync(bucket, store, stop);
+            await BucketClaim.RequireAsync(bucket, store.Identity, stop);
             await DeleteSomeAsync(sinceMs, stop);
         }
     }
 
     /// <summary>
-    /// Lists the bucket, and begins the time of the objects that no table has. A restored database lacks the rows of newer objects, and a
-    /// slow PUT can end after its upload was forgotten. Every object gets its row before it is stored, so a new one is never among them.
+    /// Lists the bucket, and warns of the objects that no table has. They are never deleted: this database may be a restored copy, and the
+    /// one that it was copied from may name them.
     /// </summary>
-    internal async Task FindStraysAsync(CancellationToken stop = default)
+    /// <returns>How many there are.</returns>
+    internal async Task<long> FindStraysAsync(CancellationToken stop = default)
     {
-        await BucketClaim.RequireAsync(bucket, store, stop);
+        await BucketClaim.RequireAsync(bucket, store.Identity, stop);
         long count = 0;
         await foreach (string[] files in bucket.ListAsync(stop).Chunk(ListedAtOnce))
         {
-            List<string> strays = await store.Database.ReadAsync(sql => UnnamedObjectTable.FindStrays(sql, files), stop);
-            if (!MayWork)
-            {
-                return;
-            }
-
-            if (strays.Count > 0)
-            {
-                await WriteEachAsync(strays, (sql, file) => UnnamedObjectTable.Add(sql, file, NowMs), stop);
-                count += strays.Count;
-            }
+            count += await store.Database.ReadAsync(sql => UnnamedObjectTable.CountStrays(sql, files), stop);
         }
 
         _listed = time.GetTimestamp();
         if (count > 0)
         {
-            LogStrays(Logger, count, bucket.Place, bucket.Settings.KeepDeleted.TotalDays);
+            LogStrays(Logger, count, bucket.Place);
         }
+
+        return count;
     }
 
     protected override async Task TurnAsync(CancellationToken stop)
@@ -137,14 +130,15 @@ internal sealed partial class BucketHousekeeping(
             new ParallelOptions { MaxDegreeOfParallelism = DeletionsAtOnce, CancellationToken = stop },
             async (each, end) => await bucket.DeleteAsync(each.File, end)
         );
-        await WriteEachAsync(due, (sql, each) => UnnamedObjectTable.Forget(sql, each.File, sinceMs), stop);
+        await store.Database.WriteAsync(
+            sql => due.ForEach(each => UnnamedObjectTable.Forget(sql, each.File, sinceMs)),
+            WriteTurn.Patient,
+            stop
+        );
     }
 
-    private Task WriteEachAsync<T>(List<T> items, Action<Sql, T> write, CancellationToken stop) =>
-        store.Database.WriteAsync(sql => items.ForEach(item => write(sql, item)), WriteTurn.Patient, stop);
-
-    [LoggerMessage(32, LogLevel.Warning, "the database does not name {Objects} objects in {Place}; they are deleted after {Days} days")]
-    private static partial void LogStrays(ILogger logger, long objects, string place, double days);
+    [LoggerMessage(32, LogLevel.Warning, "the database does not name {Objects} objects in {Place}; the vault never deletes them")]
+    private static partial void LogStrays(ILogger logger, long objects, string place);
 
     [LoggerMessage(33, LogLevel.Warning, "old objects could not be deleted: {Why}; the vault tries again in a minute")]
     private static partial void LogFailed(ILogger logger, string why);

@@ -105,7 +105,7 @@ internal sealed partial class VaultRuntime(VaultConfiguration configuration, Vau
         try
         {
             await bucket.ExamineAsync(cancellation);
-            await BucketClaim.RequireAsync(bucket, store, cancellation);
+            await BucketClaim.RequireAsync(bucket, store.Identity, cancellation);
         }
         catch (BucketException failure) when (failure.IsAway)
         {

@@ -5,17 +5,14 @@ namespace Custodian.Vault.Service.Store;
 internal sealed record DueObject(string File, bool IsNamed);
 
 /// <summary>
-/// The objects in the bucket that no row names, each with the time since which the vault knows that. Only PostgreSQL has this table. A
+/// The objects in the bucket whose rows were deleted, each with the time since which the vault knows that. Only PostgreSQL has this table. A
 /// name never gets a row again, so only a backup from before that time can name the object.
 /// </summary>
 internal static class UnnamedObjectTable
 {
     private const long AtOnce = 500;
 
-    private const string IsNamed = """
-        (EXISTS (SELECT 1 FROM versions WHERE file = found.file) OR EXISTS (SELECT 1 FROM uploads WHERE file = found.file)
-          OR EXISTS (SELECT 1 FROM removals WHERE file = found.file))
-        """;
+    private static readonly string IsNamed = $"EXISTS ({UploadTable.RowsNaming("found.file")})";
 
     internal static bool HasRemovals(Sql sql) => sql.Finds("SELECT 1 FROM removals LIMIT 1");
 
@@ -30,19 +27,15 @@ internal static class UnnamedObjectTable
             AtOnce
         );
 
-    /// <summary>Those of the objects that no table has, not even this one.</summary>
-    internal static List<string> FindStrays(Sql sql, IEnumerable<string> files) =>
-        sql.ReadAll(
+    /// <summary>How many of the objects no table has, not even this one.</summary>
+    internal static long CountStrays(Sql sql, IEnumerable<string> files) =>
+        sql.Number(
             $"""
-            SELECT file FROM unnest(string_to_array(?1, ',')) AS found (file)
+            SELECT count(*) FROM unnest(string_to_array(?1, ',')) AS found (file)
             WHERE NOT {IsNamed} AND NOT EXISTS (SELECT 1 FROM unnamed_objects WHERE file = found.file)
             """,
-            found => found.Text(0),
             string.Join(',', files)
         );
-
-    internal static void Add(Sql sql, string file, long nowMs) =>
-        sql.Run("INSERT INTO unnamed_objects (file, since_ms) VALUES (?1, ?2) ON CONFLICT (file) DO NOTHING", file, nowMs);
 
     /// <summary>
     /// Some objects that are here since a time or longer. None while a restore awaits its acceptance, or if that came later than this time:

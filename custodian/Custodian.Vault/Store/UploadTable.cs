@@ -85,14 +85,15 @@ internal static class UploadTable
     }
 
     /// <summary>Whether a row names a file.</summary>
-    internal static bool IsNamed(Sql sql, string file) =>
-        sql.Finds(
-            """
-            SELECT 1 FROM versions WHERE file = ?1 UNION ALL SELECT 1 FROM uploads WHERE file = ?1
-            UNION ALL SELECT 1 FROM removals WHERE file = ?1
-            """,
-            file
-        );
+    internal static bool IsNamed(Sql sql, string file) => sql.Finds(RowsNaming("?1"), file);
+
+    /// <summary>The query for the rows that name a file. It guards every deletion of a content.</summary>
+    /// <param name="file">A parameter, or a column of an outer query.</param>
+    internal static string RowsNaming(string file) =>
+        $"""
+            SELECT 1 FROM versions WHERE file = {file} UNION ALL SELECT 1 FROM uploads WHERE file = {file}
+            UNION ALL SELECT 1 FROM removals WHERE file = {file}
+            """;
 
     /// <summary>Lists a file for removal. It may be listed already: an upload can be deleted while a Change uses it.</summary>
     internal static void Remove(Sql sql, string file) =>

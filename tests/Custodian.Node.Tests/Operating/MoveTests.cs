@@ -102,6 +102,58 @@ public sealed class MoveTests : StoreTests
     }
 
     [Fact]
+    public async Task Move_SourceIsOlderThanTheFormerData_RemovesNothing()
+    {
+        await AddAsync();
+        DatabaseBackup.Write(File, _folder.PathOf("old.db"), _folder.Time);
+        await MoveAsync(toPostgres: true);
+        await using (NodeStore store = _folder.Open(Shared))
+        {
+            await store.AddNewAsync();
+        }
+
+        await MoveAsync(toPostgres: false);
+        File.Remove(_ => { });
+        System.IO.File.Copy(_folder.PathOf("old.db"), File.Path);
+
+        // Its log grows beyond the former one, with other entries.
+        await using (NodeStore store = _folder.Open(File))
+        {
+            await store.Restore.AcceptAsync(CancellationToken.None);
+            await store.AddNewAsync();
+        }
+
+        var refused = await Assert.ThrowsAsync<OperatorException>(() => MoveAsync(toPostgres: true));
+
+        Assert.Contains("use 'restore --mark'", refused.Message, StringComparison.Ordinal);
+        AssertRefused(Shared, $"has moved to {File.Name}");
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Move_TargetIsPutBackToTheTimeOfAnEndedMove_LeavesTheSourceDisabled(bool crashedAtTheEnd)
+    {
+        MoveMark filling = null!;
+        await MoveAsync(toPostgres: true, At("verifying", () => filling = Shared.Read(MoveMark.Read)!));
+        if (crashedAtTheEnd)
+        {
+            _folder.Tamper($"UPDATE moving SET name = '{filling.Move}'");
+            Assert.Null(await MoveAsync(toPostgres: true));
+        }
+
+        using (Sql sql = Shared.OpenWriter())
+        {
+            sql.InTransaction(() => filling.Write(sql));
+        }
+
+        var refused = await Assert.ThrowsAsync<OperatorException>(() => MoveAsync(toPostgres: true));
+
+        Assert.Contains("put a later backup back", refused.Message, StringComparison.Ordinal);
+        Assert.Equal((false, false), (Serves(File), Serves(Shared)));
+    }
+
+    [Fact]
     public async Task Move_WithFindings_NeedsTheOperatorsWord()
     {
         await AddAsync();

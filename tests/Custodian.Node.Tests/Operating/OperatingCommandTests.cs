@@ -31,6 +31,19 @@ public sealed class OperatingCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task RestoreMark_DisabledSourceWhoseTargetIsLost_EnablesItAsARestoredCopy()
+    {
+        Expect(0, "", await SharedAsync("init"));
+        Expect(0, "", await SharedAsync("move", "--to", "sqlite"));
+        Expect(1, $"first move {_node.Database.Path} elsewhere", await SharedAsync("restore", "--mark"));
+        File.Delete(_node.Database.Path);
+
+        Expect(0, "marked", await SharedAsync("restore", "--mark"));
+
+        Assert.True(await WithStoreAsync(store => Task.FromResult(store.Restore.AwaitsAcceptance)));
+    }
+
+    [Fact]
     public async Task Move_OlderSchema_UpgradesItFirst()
     {
         Expect(0, "", await _node.RunAsync("init"));

@@ -33,15 +33,29 @@ public sealed class BucketCommandTests : SharedBucketTests
     }
 
     [Fact]
+    public async Task Read_ObjectOfAVersionIsMissing_IsAFailureOfTheStoreThatIsLogged()
+    {
+        Stored stored = await _anna.PutAsync(_content);
+        string file = Assert.Single(await ListAsync());
+        await Bucket.DeleteAsync(file, default);
+
+        var refused = await Assert.ThrowsAsync<Grpc.Core.RpcException>(() => _anna.ReadAsync(stored.Attribute));
+
+        Assert.Equal(Grpc.Core.StatusCode.Unavailable, refused.StatusCode);
+        Assert.Contains($"content {file} is missing", Assert.Single(_first.TakeErrors()), StringComparison.Ordinal);
+    }
+
+    /// <summary>The vault has no content yet, so only its claim tells the right place from another.</summary>
+    [Fact]
     public async Task Open_WrongKeyOrWrongPlace_IsRefusedByTheSettingsName()
     {
-        await _anna.PutAsync(_content);
         using var another = new VaultFolder(isShared: true);
-        Assert.Equal(0, await another.RunAsync("init"));
         string ours = $"contents:s3:prefix={Bucket.Settings.Prefix}";
+        Assert.Equal(1, await another.RunAsync("init", "--override", ours));
+        Assert.Equal(0, await another.RunAsync("init"));
 
         await AssertRefusedAsync(_folder, [.. Second, "contents:s3:access_key_id=nobody"], "contents:s3:access_key_id");
-        await AssertRefusedAsync(_folder, [.. Second, ours + "typo"], "has none of this vault's contents; check contents:s3:bucket");
+        await AssertRefusedAsync(_folder, [.. Second, ours + "typo"], "is not this vault's place; check contents:s3:bucket");
         await AssertRefusedAsync(another, [ours], "belongs to another vault");
 
         static async Task AssertRefusedAsync(VaultFolder folder, string[] settings, string words)

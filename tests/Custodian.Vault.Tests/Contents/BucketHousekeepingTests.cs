@@ -30,24 +30,21 @@ public sealed class BucketHousekeepingTests : SharedBucketTests
         Assert.Equal(kept.Ciphertext, (await _anna.ReadAsync(kept.Attribute)).Content);
     }
 
-    /// <summary>A restored database lacks the rows of newer objects, and the removals that were listed later.</summary>
+    /// <summary>A copy of the database lacks the rows of the objects that the original stores later.</summary>
     [Fact]
-    public async Task FindStrays_ObjectsWithoutARow_BeginsTheirDaysAndLeavesAllOthers()
+    public async Task FindStrays_ObjectsWithoutARow_CountsThemAndNeverDeletesThem()
     {
         await _anna.PutAsync(Encoding.UTF8.GetBytes("a version"));
         await _anna.UploadAsync(Encoding.UTF8.GetBytes("an upload"));
-        List<string> named = await ListAsync();
-        await PutAndRemoveAsync();
-        _folder.Edit("DELETE FROM removals");
+        await Bucket.WriteAsync(ContentFolder.DrawName(), [1], default);
+        List<string> kept = await ListAsync();
+        await RemoveOneAsync();
         await Bucket.WriteAsync("notes", [1], default);
 
-        await Leader.FindStraysAsync();
-        await PassAsync(days: 34);
-        await Leader.FindStraysAsync();
-        Assert.Equal(3, (await ListAsync()).Count);
-        await PassAsync(days: 2);
+        Assert.Equal(1, await Leader.FindStraysAsync());
+        await PassAsync(days: 100);
 
-        Assert.Equal(named, await ListAsync());
+        Assert.Equal(kept, await ListAsync());
         Assert.True(await Bucket.HoldsAsync("notes", 1, default));
     }
 

@@ -66,6 +66,36 @@ public sealed class OperatingTests : IDisposable
     }
 
     [Fact]
+    public async Task Move_TargetHasADamagedContentOfTheRightSize_ReplacesIt()
+    {
+        Stored stored = await PutAsync();
+        Assert.Equal(0, await RunAsync(["move", "--to", "postgres"]));
+        string file = Directory.GetFiles(_folder.At("data/content")).Single();
+        await File.WriteAllBytesAsync(file, new byte[stored.Ciphertext.Length]);
+
+        Assert.Equal(0, await RunAsync(["move", "--to", "sqlite"]));
+
+        Assert.Equal(stored.Ciphertext, await File.ReadAllBytesAsync(file));
+    }
+
+    [Fact]
+    public async Task RestoreMark_DisabledSourceWhoseTargetIsLost_EnablesItAsARestoredCopy()
+    {
+        await PutAsync();
+        Assert.Equal(0, await RunAsync(["move", "--to", "postgres"]));
+        Assert.Equal(0, await RunAsync(["move", "--to", "sqlite"]));
+        Assert.Equal(1, await RunAsync(["restore", "--mark"]));
+        _folder.DeleteDatabase();
+
+        Assert.Equal(0, await RunAsync(["restore", "--mark"]));
+
+        DatabaseOptions database = _folder.Load(Shared).Database;
+        Assert.Null(database.Read(MoveMark.Read));
+        Assert.Equal(1, database.Read(sql => sql.Number("SELECT count(*) FROM restoration WHERE accepted_ms = 0")));
+        Assert.Equal(0, await RunAsync(["verify"]));
+    }
+
+    [Fact]
     public async Task Restore_FromTheDisabledSourceOfAMove_ServesItsData()
     {
         Stored stored = await PutAsync();
