@@ -121,7 +121,10 @@ internal abstract class MoveFlow(MoveOrder order, string log)
         List<(long Id, byte[] Entry)> last = order.Target.Read(sql =>
             sql.ReadAll($"SELECT id, entry FROM {log} ORDER BY id DESC LIMIT 1", found => (found.Number(0), found.Blob(1)))
         );
-        if (last is [var (id, entry)] && !order.Source.Read(sql => sql.Finds($"SELECT 1 FROM {log} WHERE id = ?1 AND entry = ?2", id, entry)))
+        if (
+            last is [var (id, entry)]
+            && !order.Source.Read(sql => sql.Finds($"SELECT 1 FROM {log} WHERE id = ?1 AND entry = ?2", id, entry))
+        )
         {
             string restore = order.IsToPostgres ? "--mark" : "--from";
             throw new OperatorException(
