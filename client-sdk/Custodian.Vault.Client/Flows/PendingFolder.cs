@@ -24,7 +24,8 @@ internal sealed class PendingFolder(string? path, TimeProvider time)
 
         try
         {
-            string file = Path.Combine(OwnerFile.MakeFolder(path), Path.GetRandomFileName());
+            // A random extension could be that of a description.
+            string file = Path.Combine(OwnerFile.MakeFolder(path), Path.GetRandomFileName().Replace('.', '-'));
             return OwnerFile.Create(file, FileMode.CreateNew, FileAccess.ReadWrite, share: FileShare.None);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)

@@ -72,7 +72,7 @@ public sealed class ReplicaStartTests : IDisposable
         Assert.Equal(0, await _folder.RunAsync("init"));
         _folder.Edit("UPDATE log_head SET schema = 4");
 
-        Assert.Contains("custodian-vault migrate", (await Assert.ThrowsAsync<StorageException>(() => OpenAsync())).Message);
+        Assert.Contains("run 'migrate'", (await Assert.ThrowsAsync<StorageException>(() => OpenAsync())).Message);
         Assert.Equal(4, _folder.Database.Read(sql => sql.SchemaVersion));
     }
 
