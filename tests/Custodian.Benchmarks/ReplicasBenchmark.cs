@@ -54,7 +54,7 @@ internal static class ReplicasBenchmark
         string schema = $"bench_{Guid.NewGuid():n}";
         await using NodeProcess first = Replica(onFile, server, schema),
             second = Replica(onFile, server, schema);
-        Expect.Success(await first.RunAsync("init"));
+        Expect.Success(await first.RunAsync("init", "--reuse-keys"));
         await Unlimited.StartAsync(first);
         await MeasureIdleAsync(idle, realm, first, onFile, server);
 
