@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Grpc.Core;
 
 namespace Custodian.Benchmarks;
 
@@ -11,8 +12,8 @@ internal static class ReplicasBenchmark
     private const int People = 64;
     private const int WarmUp = 300;
     private const int IdleCalls = 1500;
-    private const int BusyRounds = 7;
-    private const int AttemptsEach = 50;
+    private const int BusyRounds = 5;
+    private const int AttemptsEach = 25;
 
     internal static IEnumerable<Row> Run() => RunAsync().GetAwaiter().GetResult();
 
@@ -26,7 +27,7 @@ internal static class ReplicasBenchmark
             Reach: 1
         )
         {
-            CallsPerRound = AttemptsEach,
+            CallsPerRound = 50,
         };
         var one = new Comparison(
             "replicas: evaluate, saturated: from one to the next",
@@ -65,7 +66,20 @@ internal static class ReplicasBenchmark
         await Unlimited.StartAsync(second);
         using Callers more = await Callers.EnrolAsync(realm, first, People),
             ofSecond = await Callers.EnrolAsync(realm, second, People);
-        await InTurnsAsync(two, [ofFirst, ofSecond], [ofFirst, more]);
+        try
+        {
+            await InTurnsAsync(two, [ofFirst, ofSecond], [ofFirst, more]);
+        }
+        catch (RpcException refused)
+        {
+            two.Miss = two.Note = $"a call was refused with {refused.Status.Detail}";
+        }
+
+        foreach (string line in first.Complaints.Concat(second.Complaints))
+        {
+            await Console.Error.WriteLineAsync(line);
+        }
+
         return [idle, one, two];
     }
 
