@@ -8,7 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Custodian.Vault.Tests.Replicas;
 
 /// <summary>A read may show a commit that no standby has. So an answer that says "stored" needs a commit behind it.</summary>
-public sealed class StoredAnswerTests() : TwoReplicasTests("database:queue=1")
+public sealed class StoredAnswerTests : TwoReplicasTests
 {
     [Fact]
     public async Task Change_ThatIsAlreadyStored_IsAnsweredOnlyThroughAWrite()

@@ -44,10 +44,8 @@ public abstract class TwoReplicasTests(params string[] settings) : IAsyncLifetim
     private protected static Device At(ServedVault replica, Device device) =>
         new(replica.ClientFor(device.Person.Account.Subject), device.Person) { Counter = device.Counter, Last = device.Last };
 
-    /// <summary>
-    /// Runs a part of a test while a replica refuses every write as OVERLOADED, and holds no lock. Needs the setting
-    /// <c>database:queue=1</c>.
-    /// </summary>
+    /// <summary>Runs a part of a test while a replica refuses every write as OVERLOADED, and holds no lock.</summary>
+    /// <remarks>It fills the usual queue. With a short one, the replica's own writes could crowd out any other call of the test.</remarks>
     private protected static async Task WithoutWritesAsync(ServedVault replica, Func<Task> test)
     {
         Database database = replica.Runtime.Store.Database;
@@ -55,7 +53,9 @@ public abstract class TwoReplicasTests(params string[] settings) : IAsyncLifetim
         using var goOn = new ManualResetEventSlim();
         Task stopping = database.WriteAsync(_ => new Written<bool>(true) { Committed = Stop }, WriteTurn.Patient, CancellationToken.None);
         await stopped.Task.WaitAsync(Patience.Limit);
-        Task filling = database.WriteAsync(_ => { }, WriteTurn.Patient, CancellationToken.None);
+        Task filling = Task.WhenAll(
+            Enumerable.Range(0, database.Options.QueueLength).Select(_ => database.WriteAsync(_ => { }, WriteTurn.Patient, default))
+        );
         try
         {
             await test();
