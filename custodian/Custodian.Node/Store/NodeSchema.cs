@@ -198,7 +198,7 @@ internal static class NodeSchema
     internal static void RequireUsable(Sql sql)
     {
         Current.RefuseOlder(sql, "custodian serve");
-        sql.Run(
+        sql.Finds(
             """
             SELECT a.id, a.row, highest_generation, forgotten_generation, tombstones, newest_audit, a.mac,
                    r.id, r.account, record_id, state, charges, last_sequence, confirmed_attempt, confirmed_sequence, stored_ms, r.slot,

@@ -58,7 +58,7 @@ internal abstract class Sql : IDisposable
     /// <summary>How many rows the last statement changed.</summary>
     protected abstract long Changes { get; }
 
-    /// <summary>Runs one statement and returns its rows. A driver may fetch them all at once, so many rows need a LIMIT.</summary>
+    /// <summary>Runs one statement that returns rows. A driver may fetch them all at once, so many rows need a LIMIT.</summary>
     internal abstract Rows Query(string text, params ReadOnlySpan<object> values);
 
     /// <summary>Reads rows from the newest down, for as long as the caller goes on.</summary>
@@ -159,7 +159,9 @@ internal abstract class Sql : IDisposable
         return found.Read();
     }
 
-    /// <summary>Runs a statement to its end. In a transaction, a driver may put that off; then a later statement or the commit fails.</summary>
+    /// <summary>
+    /// Runs a statement that returns no rows. In a transaction, a driver may put that off; then a later statement or the commit fails.
+    /// </summary>
     internal virtual void Run(string text, params ReadOnlySpan<object> values)
     {
         using Rows found = Query(text, values);

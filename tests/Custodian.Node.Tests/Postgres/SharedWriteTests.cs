@@ -191,6 +191,35 @@ public sealed class SharedWriteTests : IDisposable
         Assert.Equal([1, 2], _small.Numbers);
     }
 
+    /// <summary>The write has a part that returns rows, but returns none itself.</summary>
+    [Fact]
+    public void Query_InOneRoundTripWithAWrite_GetsItsOwnRows()
+    {
+        const string Highest = "SELECT max(n) FROM numbers";
+        using Sql sql = _small.Options.OpenWriter();
+        sql.BeginWrite();
+        Add(sql, 1);
+        sql.Run("WITH taken AS (DELETE FROM numbers RETURNING n) INSERT INTO numbers SELECT n + 6 FROM taken");
+        sql.Expect(Highest);
+
+        Assert.Equal((1, 7), (sql.Number(Count), sql.Number(Highest)));
+    }
+
+    [Theory]
+    [InlineData("INSERT INTO numbers (n) VALUES (1) RETURNING n", Count)]
+    [InlineData("INSERT INTO numbers (n) VALUES (1)", "DELETE FROM numbers WHERE n = 2")]
+    public void Query_WithMoreOrFewerTablesThanQueries_FailsTheTransaction(string write, string query)
+    {
+        using Sql sql = _small.Options.OpenWriter();
+        sql.BeginWrite();
+        sql.Run(write);
+
+        Assert.Throws<StorageException>(() => sql.Finds(query));
+
+        Assert.Throws<StorageException>(sql.Commit);
+        Assert.Empty(_small.Numbers);
+    }
+
     [Fact]
     public void QueryDown_SeveralPages_GivesEachRowOnce()
     {

@@ -132,6 +132,25 @@ internal sealed class PostgresLine(PostgresSettings settings, TimeSpan lockWait,
         void Warned(object sender, NpgsqlNoticeEventArgs warning) => doubt = new InvalidOperationException(warning.Notice.MessageText);
     }
 
+    /// <summary>
+    /// The reader skips the statements that return no table, and does not say whose table it shows. So the tables must be as many as the
+    /// statements that want rows. Otherwise one query would get the rows of another.
+    /// </summary>
+    private static void HandOutTables(NpgsqlDataReader reader, List<Statement> statements)
+    {
+        bool hasTable = reader.FieldCount > 0;
+        foreach (Statement query in statements.Where(statement => statement.WantsRows))
+        {
+            query.Fetch(hasTable ? reader : throw new InvalidOperationException("a query returned no table"));
+            hasTable = reader.NextResult();
+        }
+
+        if (hasTable)
+        {
+            throw new InvalidOperationException("a statement that is no query returned a table");
+        }
+    }
+
     private void Exchange(NpgsqlConnection connection, List<Statement> statements, TimeSpan wait)
     {
         RoundTrips++;
@@ -139,13 +158,7 @@ internal sealed class PostgresLine(PostgresSettings settings, TimeSpan lockWait,
         statements.ForEach(statement => batch.BatchCommands.Add(statement.ToCommand()));
         using (NpgsqlDataReader reader = batch.ExecuteReader())
         {
-            // The reader skips the statements that return no table.
-            int next = 0;
-            for (bool hasTable = reader.FieldCount > 0; hasTable; hasTable = reader.NextResult())
-            {
-                next = statements.FindIndex(next, statement => statement.ReturnsTable);
-                statements[next++].Fetch(reader);
-            }
+            HandOutTables(reader, statements);
         }
 
         for (int i = 0; i < statements.Count; i++)

@@ -52,7 +52,7 @@ internal sealed partial class PostgresSql : Sql
         }
     }
 
-    internal override Rows Query(string text, params ReadOnlySpan<object> values) => new FetchedRows(Fetch(new Statement(text, values)));
+    internal override Rows Query(string text, params ReadOnlySpan<object> values) => new FetchedRows(Fetch(QueryOf(text, values)));
 
     /// <inheritdoc/>
     /// <remarks>Most readers want only the first row.</remarks>
@@ -60,11 +60,11 @@ internal sealed partial class PostgresSql : Sql
     {
         object[] further = values[1..].ToArray();
         return new FetchedRows(Fetch(FirstOf(text, values)), read =>
-            read[^1][0] is long key and > long.MinValue ? Fetch(new Statement($"{text} LIMIT 256", [key - 1, .. further])) : []
+            read[^1][0] is long key and > long.MinValue ? Fetch(QueryOf($"{text} LIMIT 256", [key - 1, .. further])) : []
         );
     }
 
-    internal override void Expect(string text, params ReadOnlySpan<object> values) => Announce(new Statement(text, values));
+    internal override void Expect(string text, params ReadOnlySpan<object> values) => Announce(QueryOf(text, values));
 
     internal override void ExpectDown(string text, params ReadOnlySpan<object> values) => Announce(FirstOf(text, values));
 
@@ -106,7 +106,7 @@ internal sealed partial class PostgresSql : Sql
         catch (StorageException failure) when (failure.Driver is { IsHeld: true })
         {
             RollBack();
-            Run(Catalogue.EndStalledWriter, (long)_settings.IdleWrite.TotalMilliseconds);
+            Finds(Catalogue.EndStalledWriter, (long)_settings.IdleWrite.TotalMilliseconds);
             throw;
         }
     }
@@ -172,7 +172,9 @@ internal sealed partial class PostgresSql : Sql
         Run("BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE");
     }
 
-    private static Statement FirstOf(string text, ReadOnlySpan<object> values) => new($"{text} LIMIT 1", values);
+    private static Statement QueryOf(string text, ReadOnlySpan<object> values) => new(text, values) { WantsRows = true };
+
+    private static Statement FirstOf(string text, ReadOnlySpan<object> values) => QueryOf($"{text} LIMIT 1", values);
 
     private void Announce(Statement query)
     {

@@ -8,7 +8,7 @@ namespace Custodian.Server.Data.Postgres;
 internal sealed partial class Statement(string text, ReadOnlySpan<object> values = default) : IEquatable<Statement>
 {
     /// <summary>The program has a fixed number of texts.</summary>
-    private static readonly ConcurrentDictionary<string, (string Text, bool ReturnsTable)> Translated = new();
+    private static readonly ConcurrentDictionary<string, string> Translated = new();
 
     private readonly string _text = text;
     private readonly object[] _values = values.ToArray();
@@ -16,21 +16,20 @@ internal sealed partial class Statement(string text, ReadOnlySpan<object> values
     /// <summary>Whether it must change exactly one row.</summary>
     internal bool ChangesOne { get; init; }
 
+    /// <summary>Whether its caller wants rows. Then the server must answer with a table, even an empty one, and else it must not.</summary>
+    internal bool WantsRows { get; init; }
+
     /// <summary>Its rows. Each value is a <see cref="long"/>, a <see cref="string"/>, a byte array or null.</summary>
     internal List<object?[]> Found { get; } = [];
 
     internal long Changed { get; set; }
-
-    /// <summary>Whether the server answers with a table, even an empty one.</summary>
-    internal bool ReturnsTable { get; private set; }
 
     /// <summary>Whether it only reads.</summary>
     internal bool IsQuery => _text.StartsWith("SELECT", StringComparison.Ordinal);
 
     internal NpgsqlBatchCommand ToCommand()
     {
-        (string own, ReturnsTable) = Translated.GetOrAdd(_text, shared => (Parameter().Replace(shared, "$$"), Asks().IsMatch(shared)));
-        var command = new NpgsqlBatchCommand(own);
+        var command = new NpgsqlBatchCommand(Translated.GetOrAdd(_text, shared => Parameter().Replace(shared, "$$")));
         foreach (object value in _values)
         {
             command.Parameters.Add(
@@ -99,10 +98,4 @@ internal sealed partial class Statement(string text, ReadOnlySpan<object> values
 
     [GeneratedRegex(@"\?(?=[0-9])")]
     private static partial Regex Parameter();
-
-    [GeneratedRegex(
-        @"\A[\s(]*(?:SELECT|SHOW|EXPLAIN)\b|\A\s*WITH\b(?!.*\b(?:INSERT|UPDATE|DELETE)\b)|\bRETURNING\b",
-        RegexOptions.Singleline
-    )]
-    private static partial Regex Asks();
 }
