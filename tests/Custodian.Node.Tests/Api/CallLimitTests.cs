@@ -61,11 +61,10 @@ public abstract class CallLimitTests(Carrier carrier)
         {
             backup.Run("BEGIN");
             backup.Number("SELECT count(*) FROM records");
-            int checks = node.Access.Checks;
+            int begun = node.Tap.Begun;
             Task<Refused>[] deletes = [.. Enumerable.Range(0, 3).Select(_ => Refused.ByAsync(user.Node.DeleteAsync(delete, user.Token)))];
 
-            // The time of a call runs when its token is checked.
-            await Eventually.HoldsAsync(() => node.Access.Checks == checks + 3);
+            await Eventually.HoldsAsync(() => node.Tap.Begun == begun + 3);
             await Eventually.HoldsAsync(async () => (await user.StoredAsync()).Records.IsEmpty);
             node.Clock.Advance(TimeSpan.FromSeconds(30));
 
