@@ -8,7 +8,7 @@ namespace Custodian.Server.Data;
 /// <remarks>
 /// <para>Parameters are <c>?1</c>, <c>?2</c> and so on; each value is a <see cref="long"/>, a <see cref="string"/> or a byte array. The
 /// connection keeps each statement prepared under its text, so a value that varies belongs in a parameter.</para>
-/// <para>SQLite and PostgreSQL must both take each text; docs/architecture.md has the rules.</para>
+/// <para>SQLite and PostgreSQL must both take each text; docs/database.md has the rules.</para>
 /// <para>Every failure of the database is a <see cref="StorageException"/> with a <see cref="StorageException.Driver"/>.</para>
 /// </remarks>
 internal abstract class Sql : IDisposable

@@ -99,6 +99,7 @@ public sealed partial class PagesTests
 
     [Theory]
     [InlineData("docs/architecture.md", "client-sdk", "custodian")]
+    [InlineData("docs/database.md", "custodian")]
     [InlineData("docs/tests.md", "tests")]
     public void Types_InStepsAndTablesOfAPage_HaveFilesOfTheirNames(string page, params string[] folders)
     {
