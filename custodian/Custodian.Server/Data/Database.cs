@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Custodian.Server.Data.Postgres;
 
 namespace Custodian.Server.Data;
 
@@ -23,6 +24,11 @@ internal sealed class Database : IAsyncDisposable
     internal Database(DatabaseOptions options, Action<Sql> prepare, WriteChecks? checks, StoreMetrics metrics, ILogger logger)
     {
         Options = options;
+        if (options.IsShared)
+        {
+            PoolThreads.Reserve(options.Readers);
+        }
+
         _writer = Watched(options.OpenWriter());
         try
         {
