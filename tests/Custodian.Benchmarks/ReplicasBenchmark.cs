@@ -12,8 +12,8 @@ internal static class ReplicasBenchmark
     private const int People = 64;
     private const int WarmUp = 300;
     private const int IdleCalls = 1500;
-    private const int BusyRounds = 5;
-    private const int AttemptsEach = 25;
+    private const int BusyRounds = 7;
+    private const int AttemptsEach = 50;
 
     internal static IEnumerable<Row> Run() => RunAsync().GetAwaiter().GetResult();
 
