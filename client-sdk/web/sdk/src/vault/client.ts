@@ -3,7 +3,7 @@ import { Calls } from "./account/calls.js";
 import { heldVersion, inForce, newestVersion } from "./account/device-state.js";
 import type { Session } from "./account/session.js";
 import { dateOf, itemOf, newestItems, oldItems, quotaOf } from "./flows/listing.js";
-import { changeRoot, isFormerRoot, replaceKeys, settleRoot } from "./flows/new-keys.js";
+import { changeRoot, isFormerRoot, markRoot, replaceKeys, settleRoot } from "./flows/new-keys.js";
 import { describe, open, undoReset } from "./flows/opening.js";
 import { drop, dropAll, listWaiting, resume } from "./flows/resuming.js";
 import { get, put, remove, type VaultData } from "./flows/storing.js";
@@ -95,6 +95,16 @@ export class VaultClient {
   /** Whether two roots open the account. Until {@link settleRoot}, clients can only read. */
   get isRootChanging(): boolean {
     return this.#session.state.isRootChanging;
+  }
+
+  /** Whether the account still has the keys that its root is meant to replace. Until {@link replaceKeys}, clients can only read. */
+  get hasFormerKeys(): boolean {
+    return this.#session.hasFormerKeys;
+  }
+
+  /** Whether the root was marked, and its change is complete. The former root then opens nothing that is stored from now on. */
+  get hasReplacedKeys(): boolean {
+    return this.#session.hasReplacedKeys;
   }
 
   get quota(): VaultQuota | undefined {
@@ -208,11 +218,20 @@ export class VaultClient {
   }
 
   /**
+   * Gives a copy of a new root that names the account's present keys. No client stores anything under it while they are in use. Use it
+   * whenever the vault's operator may know those keys: it could show a new device the account as it was before {@link replaceKeys}.
+   */
+  async markRoot(root: Uint8Array): Promise<Uint8Array> {
+    return markRoot(this.#session, root);
+  }
+
+  /**
    * Begins to change the root: from now on both roots open the account. Then keep the new one with the custodians, recover it once, and
    * call {@link settleRoot}. If this call was broken off, repeat it with the same root.
+   * @param staying A root that a recovery has just returned. If an earlier change has left a second root, the new one takes its place.
    */
-  async changeRoot(root: Uint8Array): Promise<void> {
-    return changeRoot(this.#session, root);
+  async changeRoot(root: Uint8Array, staying?: Uint8Array): Promise<void> {
+    return changeRoot(this.#session, root, staying);
   }
 
   /** Whether a root is the one that is being replaced. After a theft, the thief may have it. */

@@ -6,6 +6,9 @@ import { normalise, withoutMark } from "./typed-secret.js";
 /** A likely cause of a wrong secret. It tells something about the secret, so do not log it. */
 export type SecretHint = "hiddenCharacter" | "blankAtEnd" | "capsLock";
 
+/** Stands in for the secret at a service's own nodes (keys.md). Nobody may choose it for custodians. */
+export const PUBLIC_SECRET = "custodian/v1 the service keeps this key";
+
 const SHORTEST = 6;
 const HIDDEN = /[\p{Cc}\p{Cf}\p{Co}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}\u2800\uFFFD]/u;
 
@@ -48,7 +51,7 @@ function guessingProblem(text: string): SecretProblem | undefined {
   if (Array.from(new Intl.Segmenter().segment(text)).length < SHORTEST) {
     return "tooShort";
   }
-  return isSequence(text) ? "sequence" : COMMON_SECRETS.split(" ").includes(text) ? "common" : undefined;
+  return isSequence(text) ? "sequence" : [...COMMON_SECRETS.split(" "), PUBLIC_SECRET].includes(text) ? "common" : undefined;
 }
 
 /** Whether the text is a piece of a sequence, or repeats one: `abcdef`, `987654`, `qweqwe`, `111111`. */

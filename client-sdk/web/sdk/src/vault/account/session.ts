@@ -1,7 +1,9 @@
 import { equalBytes, zero } from "../../base/bytes.js";
 import { fromVault, isFailure, VaultError } from "../errors.js";
-import { type Account, hashOf } from "../formats/forms.js";
-import { type Keyring, keyrings } from "../formats/keyring.js";
+import { type Account, type Hash, hashOf } from "../formats/forms.js";
+import { type Keyring, keyrings, keyOfRoot } from "../formats/keyring.js";
+import { thumbprintOf } from "../formats/keys.js";
+import { isOfService, replacedBy } from "../formats/root.js";
 import type { Calls } from "./calls.js";
 import { ChangeDraft, type SignedChange } from "./change-draft.js";
 import { send } from "./delivery.js";
@@ -15,6 +17,19 @@ const MOST_ROUNDS = 20;
 /** Fills the draft of a Change. It runs again if another device was faster. */
 export type Draw = (draft: ChangeDraft) => void | Promise<void>;
 
+/** What a session keeps of a root. */
+export interface RootFacts {
+  /** The key of the keyring. */
+  readonly key: Uint8Array;
+  readonly replaces: Hash | undefined;
+  readonly isOfService: boolean;
+}
+
+/** The caller zeroes the key. */
+export function factsOf(root: Uint8Array, vault: string): RootFacts {
+  return { key: keyOfRoot(root, vault), replaces: replacedBy(root), isOfService: isOfService(root) };
+}
+
 /** What an operation may do while no other one reads or changes the account. */
 export interface Turn {
   /** The key of the keyring. */
@@ -23,7 +38,7 @@ export interface Turn {
   /** @param newKey The Change puts the keyring under this key, and a copy under the present one. */
   change(draw: Draw, newKey?: Uint8Array): Promise<void>;
   /** Goes on with another root that opens the account. */
-  switchTo(key: Uint8Array): Promise<void>;
+  switchTo(root: RootFacts): Promise<void>;
 }
 
 /** One account at one vault, as this device sees it. */
@@ -36,19 +51,41 @@ export class Session {
   saved: string | undefined;
 
   #state: DeviceState;
-  #key: Uint8Array;
+  #root: RootFacts;
+  #hasFormerKeys = false;
   #queue: Promise<unknown> = Promise.resolve();
   #isDisposed = false;
 
-  /** @param key The key of the keyring. The session zeroes it. */
+  /** @param root The session zeroes its key. */
   constructor(
     readonly calls: Calls,
     readonly account: Account,
     state: DeviceState,
-    key: Uint8Array,
+    root: RootFacts,
   ) {
     this.#state = state;
-    this.#key = key;
+    this.#root = root;
+  }
+
+  /** Whether the keyring still has the keys that the root is meant to replace. */
+  get hasFormerKeys(): boolean {
+    return this.#hasFormerKeys;
+  }
+
+  get hasReplacedKeys(): boolean {
+    return this.#root.replaces !== undefined && !this.isReadOnly;
+  }
+
+  get isReadOnly(): boolean {
+    return this.#state.isRootChanging || this.#hasFormerKeys;
+  }
+
+  get isOfService(): boolean {
+    return this.#root.isOfService;
+  }
+
+  get #key(): Uint8Array {
+    return this.#root.key;
   }
 
   get state(): DeviceState {
@@ -73,7 +110,7 @@ export class Session {
   async change(draw: Draw): Promise<void> {
     return this.inTurn((turn) =>
       turn.change((draft) => {
-        if (draft.state.isRootChanging) {
+        if (this.isReadOnly) {
           throw rootIsChanging();
         }
         return draw(draft);
@@ -108,7 +145,7 @@ export class Session {
         key: this.#key,
         refresh: () => this.#refresh(),
         change: (draw, newKey) => this.#change(draw, newKey),
-        switchTo: (key) => this.#switchTo(key),
+        switchTo: (root) => this.#switchTo(root),
       }),
     );
     this.#queue = result.catch(() => undefined);
@@ -124,7 +161,8 @@ export class Session {
   async #refresh(): Promise<OpenAnswer> {
     const known = this.#state;
     const answer = await OpenAnswer.ask(this.calls, known.keyring ? known.counter : 0);
-    this.#state = await this.#read(known, answer);
+    const state = await this.#read(known, answer);
+    [this.#state, this.#hasFormerKeys] = [state, await hasFormerKeys(state, this.#root)];
     this.told = { state: answer.state, asks: answer.asks };
     if (this.#state.keyring && this.#state !== known) {
       await this.#save(sealState(this.#state, this.#key));
@@ -201,7 +239,8 @@ export class Session {
     return isThere;
   }
 
-  async #switchTo(key: Uint8Array): Promise<void> {
+  async #switchTo(root: RootFacts): Promise<void> {
+    const { key } = root;
     if (equalBytes(key, this.#key)) {
       return;
     }
@@ -210,7 +249,7 @@ export class Session {
     if (state.lastChange !== before.lastChange) {
       throw new VaultError("contended", "another device changed the account at the same time; try again");
     }
-    [this.#state, this.#key] = [state, key.slice()];
+    [this.#hasFormerKeys, this.#state, this.#root] = [await hasFormerKeys(state, root), state, { ...root, key: key.slice() }];
     // The next start may have either root.
     await this.#save(Promise.all([sealState(state, key), sealState(before, formerKey)]).then((lines) => lines.join("\n")));
     zero(formerKey);
@@ -234,8 +273,12 @@ export class Session {
   }
 }
 
+async function hasFormerKeys({ keyring }: DeviceState, { key, replaces }: RootFacts): Promise<boolean> {
+  return replaces !== undefined && keyring !== "" && thumbprintOf((await keyrings.open(keyring, key)).signing) === replaces;
+}
+
 export function rootIsChanging(): VaultError {
-  return new VaultError("rootIsChanging", "the root is being changed; first recover it, open the vault with it, and settle on it");
+  return new VaultError("rootIsChanging", "the root is being changed; first recover it, settle on it, and replace any keys that it names");
 }
 
 function mayHaveChanged({ failure, message, cause, outcome }: VaultError): VaultError {

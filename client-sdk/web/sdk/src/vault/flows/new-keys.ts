@@ -5,27 +5,43 @@ import { Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
 import { type ChangeDraft, drawOwn } from "../account/change-draft.js";
 import { inForce, NO_ACCOUNT } from "../account/device-state.js";
 import { OpenAnswer } from "../account/open-answer.js";
-import { rootIsChanging, type Session } from "../account/session.js";
+import { factsOf, type RootFacts, rootIsChanging, type Session } from "../account/session.js";
 import { openKey, synchronise } from "../account/synchronisation.js";
-import { isFailure } from "../errors.js";
+import { isFailure, VaultError } from "../errors.js";
 import { changes } from "../formats/change.js";
 import { hashOf } from "../formats/forms.js";
-import { checkKeys, keyOfRoot, MOST_KEYS, withOwn } from "../formats/keyring.js";
+import { checkKeys, MOST_KEYS, withOwn } from "../formats/keyring.js";
 import { drawPoint, thumbprintOf } from "../formats/keys.js";
+import { replacing } from "../formats/root.js";
 
-/** Until a recovery has returned one of the two roots, both open the account: nobody can be sure which one the custodians keep. */
-export async function changeRoot(session: Session, root: Uint8Array): Promise<void> {
-  return withKey(session, root, (key) =>
+export async function markRoot(session: Session, root: Uint8Array): Promise<Uint8Array> {
+  await session.refresh();
+  return replacing(root, thumbprintOf((await session.openKeyring()).signing));
+}
+
+/**
+ * Until a recovery has returned one of the two roots, both open the account: nobody can be sure which one the custodians keep.
+ * @param staying A root that its holder has just returned. The new root takes the place of any other one, in the same Change.
+ */
+export async function changeRoot(session: Session, root: Uint8Array, staying?: Uint8Array): Promise<void> {
+  return withRoot(session, root, (next) =>
     session.inTurn(async (turn) => {
       await turn.refresh();
-      if (!session.state.isRootChanging) {
-        await turn.change(({ state }) => {
-          if (state.isRootChanging) {
+      if (staying) {
+        await withRoot(session, staying, (facts) => turn.switchTo(facts));
+      }
+      const seen = staying && session.state.lastChange;
+      if (staying || !session.state.isRootChanging) {
+        await turn.change(({ state, signing }) => {
+          if (session.hasFormerKeys || (state.isRootChanging && state.lastChange !== seen)) {
             throw rootIsChanging();
           }
-        }, key);
+          if (next.replaces && next.replaces !== thumbprintOf(signing)) {
+            throw new VaultError("outdated", "the account has got other keys since the root was marked; mark a new one");
+          }
+        }, next.key);
       }
-      await turn.switchTo(key).catch((thrown: unknown) => {
+      await turn.switchTo(next).catch((thrown: unknown) => {
         // A third root would take the place of one of the two, perhaps of the one that the custodians keep.
         throw isFailure(thrown, "wrongRoot") ? rootIsChanging() : thrown;
       });
@@ -34,10 +50,10 @@ export async function changeRoot(session: Session, root: Uint8Array): Promise<vo
 }
 
 export async function settleRoot(session: Session, recovered: Uint8Array): Promise<void> {
-  return withKey(session, recovered, (key) =>
+  return withRoot(session, recovered, (root) =>
     session.inTurn(async (turn) => {
       await turn.refresh();
-      await turn.switchTo(key);
+      await turn.switchTo(root);
       const seen = session.state.lastChange;
       await turn.change((draft) => {
         // Another device has begun a change since. The recovery says nothing about its root.
@@ -52,7 +68,7 @@ export async function settleRoot(session: Session, recovered: Uint8Array): Promi
 
 /** Reads the whole account, so that the vault cannot lie about it. */
 export async function isFormerRoot(session: Session, root: Uint8Array): Promise<boolean> {
-  return withKey(session, root, async (key) => {
+  return withRoot(session, root, async ({ key }) => {
     const answer = await OpenAnswer.ask(session.calls, 0);
     const { isRootChanging, keyring } = await synchronise(NO_ACCOUNT, answer, session.account, key);
     return isRootChanging && changes.readUnverified(answer.changes.at(-1) ?? "").former_keyring === hashOf(keyring);
@@ -63,22 +79,27 @@ export async function isFormerRoot(session: Session, root: Uint8Array): Promise<
 export async function replaceKeys(session: Session): Promise<void> {
   await session.refresh();
   return session.withNewest(() =>
-    session.change(async (draft) => {
-      const former = draft.keyring;
-      draft.publishKeys((await keysCounter(session, draft)) + 1);
-      draft.keyring = {
-        ...former,
-        own: drawOwn(),
-        former: [{ own: former.own }, ...(former.former ?? [])].slice(0, MOST_KEYS),
-        signing: drawPoint(),
-        reading: [drawPoint(), ...former.reading].slice(0, MOST_KEYS),
-      };
-      draft.forgetsKeyrings = true;
-      draft.withdraw(inForce(draft.state));
-      // The device does not keep the wrapped keys, so it reads the whole account.
-      const all = await OpenAnswer.ask(session.calls, 0);
-      await withOwn(former, (formerOwn) => withOwn(draft.keyring, (own) => wrapAnew(draft, all, formerOwn, own)));
-    }),
+    session.inTurn((turn) =>
+      turn.change(async (draft) => {
+        if (draft.state.isRootChanging) {
+          throw rootIsChanging();
+        }
+        const former = draft.keyring;
+        draft.publishKeys((await keysCounter(session, draft)) + 1);
+        draft.keyring = {
+          ...former,
+          own: drawOwn(),
+          former: [{ own: former.own }, ...(former.former ?? [])].slice(0, MOST_KEYS),
+          signing: drawPoint(),
+          reading: [drawPoint(), ...former.reading].slice(0, MOST_KEYS),
+        };
+        draft.forgetsKeyrings = true;
+        draft.withdraw(inForce(draft.state));
+        // The device does not keep the wrapped keys, so it reads the whole account.
+        const all = await OpenAnswer.ask(session.calls, 0);
+        await withOwn(former, (formerOwn) => withOwn(draft.keyring, (own) => wrapAnew(draft, all, formerOwn, own)));
+      }),
+    ),
   );
 }
 
@@ -96,7 +117,7 @@ async function keysCounter({ calls, account }: Session, draft: ChangeDraft): Pro
   return (await checkKeys(keys, { ...account, signing: thumbprintOf(draft.signing), counter: 0 })).counter;
 }
 
-async function withKey<T>(session: Session, root: Uint8Array, work: (key: Uint8Array) => Promise<T>): Promise<T> {
-  const key = keyOfRoot(root, session.account.vault);
-  return work(key).finally(() => zero(key));
+async function withRoot<T>(session: Session, root: Uint8Array, work: (facts: RootFacts) => Promise<T>): Promise<T> {
+  const facts = factsOf(root, session.account.vault);
+  return work(facts).finally(() => zero(facts.key));
 }

@@ -5,9 +5,8 @@ import { send } from "../account/delivery.js";
 import { broughtBack, discard, NO_ACCOUNT, openState } from "../account/device-state.js";
 import { changeAfter, findOlder } from "../account/older-account.js";
 import { OpenAnswer } from "../account/open-answer.js";
-import { rootIsChanging, Session } from "../account/session.js";
+import { factsOf, rootIsChanging, Session } from "../account/session.js";
 import { contradiction, fromVault, isFailure, VaultError } from "../errors.js";
-import { keyOfRoot } from "../formats/keyring.js";
 import type { VaultOptions } from "../options.js";
 import type { VaultDescription } from "../results.js";
 import { dateOf } from "./listing.js";
@@ -74,12 +73,13 @@ export async function undoReset(root: Uint8Array, options: VaultOptions, isRecov
 }
 
 async function begin(root: Uint8Array, options: VaultOptions, work: (session: Session) => Promise<void>): Promise<Session> {
-  const key = keyOfRoot(root, options.vault.id);
+  const facts = factsOf(root, options.vault.id);
+  const { key } = facts;
   const calls = new Calls(options);
   try {
     const text = await options.store?.load();
     const saved = (await openState(text ?? "", key)) ?? NO_ACCOUNT;
-    const session = new Session(calls, await calls.account(), options.discardStore ? discard(saved) : saved, key);
+    const session = new Session(calls, await calls.account(), options.discardStore ? discard(saved) : saved, facts);
     session.saved = text;
     await work(session);
     return session;
@@ -94,7 +94,7 @@ async function begin(root: Uint8Array, options: VaultOptions, work: (session: Se
  * read until the next Change, and another device may know a withdrawal that this one never saw.
  */
 async function endBroughtBack(session: Session): Promise<void> {
-  if (!session.state.isRootChanging && broughtBack(session.state).length > 0) {
+  if (!session.isReadOnly && broughtBack(session.state).length > 0) {
     await session.change(() => undefined);
   }
 }

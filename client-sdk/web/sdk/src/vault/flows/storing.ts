@@ -141,7 +141,7 @@ export async function requireRoom(session: Session, size: number): Promise<void>
   }
 }
 
-function refusalOf({ told, state }: Session, size: number): VaultError | undefined {
+function refusalOf({ told, isReadOnly }: Session, size: number): VaultError | undefined {
   const { quota } = told.state;
   if (quota && size > quota.versionBytes) {
     return new VaultError("tooLarge", `the vault takes at most ${quota.versionBytes} bytes in one file`, { cause: "contentTooLarge" });
@@ -151,5 +151,5 @@ function refusalOf({ told, state }: Session, size: number): VaultError | undefin
       cause: "accountFull",
     });
   }
-  return state.isRootChanging ? rootIsChanging() : undefined;
+  return isReadOnly ? rootIsChanging() : undefined;
 }

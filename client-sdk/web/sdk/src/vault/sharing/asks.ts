@@ -42,7 +42,7 @@ export class Asks {
     const users = { vault: account.vault, asker: userOf(account), owner: userOf(contact) };
     const jws = await asks.sign({ v: 1, ...users, kind, consent: { ...termsOf(consent), time }, time }, keyring.signing);
     const keys = await keysOf(calls, contact);
-    if (keys.counter > contact.counter && !this.#session.state.isRootChanging) {
+    if (keys.counter > contact.counter && !this.#session.isReadOnly) {
       await this.#session.change((draft) => {
         const known = knownContact(draft.keyring, owner);
         keep(draft, known.signing === contact.signing ? withKeys(known, keys) : known);

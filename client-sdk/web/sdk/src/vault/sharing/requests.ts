@@ -105,7 +105,8 @@ export class Requests {
     const { calls } = this.#session;
     const keys = await keysOf(calls, contact);
     await keepConfirmed(draft, withKeys(contact, keys));
-    const shared = { request, items: [...gifts.keys()], signing: publicOf(draft.signing), code, holder: calls.options.holder ?? "user" };
+    const holder = this.#session.isOfService ? "platform" : (calls.options.holder ?? "user");
+    const shared = { request, items: [...gifts.keys()], signing: publicOf(draft.signing), code, holder };
     for (const [item, gift] of gifts) {
       await give(draft, gift, keys, writeAnswer({ ...shared, item }, draft.now), draft.now + request.request.read_for);
     }

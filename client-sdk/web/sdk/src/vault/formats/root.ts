@@ -1,0 +1,31 @@
+/** What a root says about itself (keys.md). The lines are not secret, but the bytes around them are: no text is made of those. */
+import { bytesOf, equalBytes } from "../../base/bytes.js";
+import type { Hash } from "./forms.js";
+
+const OF_SERVICE = bytesOf("The key of a vault, which a service keeps. Show it to nobody, and do not edit it.\n");
+const REPLACES = bytesOf("\nReplaces the keys of ");
+const THUMBPRINT = 43;
+const NEW_LINE = 10;
+
+/** Whether the root was made for a service. Its operator knows it, wherever it is kept now. */
+export function isOfService(root: Uint8Array): boolean {
+  return equalBytes(root.subarray(0, OF_SERVICE.length), OF_SERVICE);
+}
+
+/** The signing key that must be gone before anything is stored under this root. */
+export function replacedBy(root: Uint8Array): Hash | undefined {
+  const line = root.subarray(-(REPLACES.length + THUMBPRINT + 1));
+  if (!equalBytes(line.subarray(0, REPLACES.length), REPLACES)) {
+    return undefined;
+  }
+  return /^([\w-]{43})\n$/.exec(new TextDecoder().decode(line.subarray(REPLACES.length)))?.[1];
+}
+
+/** A copy of the root, with a last line that names a signing key. */
+export function replacing(root: Uint8Array, signing: Hash): Uint8Array {
+  const body = root.at(-1) === NEW_LINE ? root.subarray(0, -1) : root;
+  const marked = new Uint8Array(body.length + REPLACES.length + THUMBPRINT + 1);
+  marked.set(body);
+  marked.set([...REPLACES, ...bytesOf(`${signing}\n`)], body.length);
+  return marked;
+}
