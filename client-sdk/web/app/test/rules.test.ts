@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { entriesOf } from "../src/engine/activity/entries.js";
 import { drawRoot, isMadeByApp } from "../src/engine/root.js";
-import { stageOf } from "../src/engine/stage.js";
+import { stageWithoutCustodians } from "../src/engine/stage.js";
 import { accentsOf, contrastOf } from "../src/page/accent.js";
 import { formatsOf } from "../src/page/formats.js";
 import { parseSettings } from "../src/settings/settings.js";
@@ -26,7 +26,7 @@ test.each<[string, object | undefined, string]>([
   ["a reset that is pending", { hasAccount: true, resetTime: new Date(1001) }, "keyless"],
   ["an account that is set aside", { hasAccount: true, resetTime: new Date(1000) }, "new"],
 ])("Stage_WithoutARecord_IsNewOnlyWithoutAVaultInUse: %s", (_, vault, name) => {
-  expect(stageOf({ record: undefined } as any, vault as any, 1000).name).toBe(name);
+  expect(stageWithoutCustodians(undefined, vault as any, 1000).name).toBe(name);
 });
 
 test("DrawRoot_Twice_GivesTwoTextsWith256BitsThatTheAppKnowsAgain", () => {

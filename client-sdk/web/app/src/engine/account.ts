@@ -1,4 +1,4 @@
-import { type CallOptions, CustodianClient } from "@custodian/client/custody";
+import { type CallOptions, CustodianClient, ServiceCustody } from "@custodian/client/custody";
 import { OpenIdTokens, type OpenIdUser } from "@custodian/client/login";
 import { IndexedDbVaultStore, type VaultOptions } from "@custodian/client/vault";
 import { type Servers, serversOf } from "../settings/servers.js";
@@ -16,11 +16,12 @@ export class Account {
   /** Undefined if the app has no vault. */
   readonly vaultOptions: VaultOptions | undefined;
   /** The client for the person's first key. One who has started over has theirs under a number. */
-  readonly firstCustody: CustodianClient;
+  readonly firstCustody: CustodianClient | undefined;
+  readonly service: ServiceCustody | undefined;
   /** Tells the page how far the custodians are. */
   readonly reporting: CallOptions = { progress: ({ stage, done, total }) => this.publish("step", { name: stage, done, total }) };
 
-  readonly #firstPatient: CustodianClient;
+  readonly #firstPatient: CustodianClient | undefined;
   readonly #person: string;
   #busy = 0;
   #restart: number | undefined;
@@ -31,7 +32,7 @@ export class Account {
     readonly publish: Publish,
   ) {
     this.servers = serversOf(settings);
-    const { login, custodians, vault, logKeys } = this.servers;
+    const { login, custodians, service, vault, logKeys } = this.servers;
     this.#person = JSON.stringify([user.issuer, user.subject]);
     this.device = new Device(this.#person);
     this.vaultStore = new IndexedDbVaultStore(`${vault?.id ?? ""} ${this.#person}`);
@@ -51,8 +52,9 @@ export class Account {
       attemptStore: this.device.attempts,
       stretching: cost && { memoryKib: cost.memory_kib, iterations: cost.iterations, parallelism: cost.parallelism },
     };
-    this.firstCustody = new CustodianClient(custodians, forNodes);
-    this.#firstPatient = new CustodianClient(custodians, { ...forNodes, slowNodeGraceMs: timeoutS * 1000 });
+    this.service = service && new ServiceCustody(service, forNodes);
+    this.firstCustody = custodians && new CustodianClient(custodians, forNodes);
+    this.#firstPatient = custodians && new CustodianClient(custodians, { ...forNodes, slowNodeGraceMs: timeoutS * 1000 });
     this.vaultOptions = vault && {
       ...forUser(tokens.forVault(vault)),
       ...common,
@@ -69,16 +71,27 @@ export class Account {
     return this.vaultOptions;
   }
 
+  serviceOrThrow(): ServiceCustody {
+    if (!this.service) {
+      throw ProblemError.of("serviceFails");
+    }
+    return this.service;
+  }
+
+  /** Undefined if this browser has seen the person at a higher level. The service could pretend that they never left. */
+  async serviceUnlessLeft(): Promise<ServiceCustody | undefined> {
+    const { level = "service" } = await this.device.read();
+    return level === "service" ? this.service : undefined;
+  }
+
   /** The client for the key that this browser uses. */
   async custody(): Promise<CustodianClient> {
-    const restart = await this.restart();
-    return restart ? this.firstCustody.forRestart(restart) : this.firstCustody;
+    return this.#underNumber(this.firstCustody);
   }
 
   /** The same, but its description waits for every custodian. So it tells a slow one from one that is down. */
   async patientCustody(): Promise<CustodianClient> {
-    const restart = await this.restart();
-    return restart ? this.#firstPatient.forRestart(restart) : this.#firstPatient;
+    return this.#underNumber(this.#firstPatient);
   }
 
   /** The number under which the person has started over, or 0. */
@@ -114,6 +127,14 @@ export class Account {
         this.publish("step", undefined);
       }
     });
+  }
+
+  async #underNumber(first: CustodianClient | undefined): Promise<CustodianClient> {
+    if (!first) {
+      throw new TypeError("the settings name no custodians");
+    }
+    const restart = await this.restart();
+    return restart ? first.forRestart(restart) : first;
   }
 
   /** Another tab may have signed in somebody else. This person's secret and key must never go to that account. */

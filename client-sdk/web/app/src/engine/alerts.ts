@@ -21,7 +21,11 @@ export class Alerts {
 
   /** It waits for the slow custodians of the last unlocking. */
   async ofCustody(): Promise<CustodyAlerts> {
-    const { recovered, custody } = this.session.key;
+    const { lastRecovery: recovered } = this.session.key;
+    if (!recovered) {
+      return { foreignAttempts: 0, liars: [] };
+    }
+    const { custody } = this.session.key;
     const { foreignAttempts, faulty } = await recovered.settlement;
     return {
       foreignAttempts: Math.max(mostAtOneNode(recovered.foreignAttempts), mostAtOneNode(foreignAttempts)),
@@ -38,7 +42,7 @@ export class Alerts {
   async cancelReset(): Promise<void> {
     const { account, key } = this.session;
     return this.session.change(async (vault) => {
-      (await VaultClient.undoReset(key.recovered.privateKey, account.vaultOptionsOrThrow())).dispose();
+      (await VaultClient.undoReset(key.root, account.vaultOptionsOrThrow())).dispose();
       await vault.refresh();
     });
   }

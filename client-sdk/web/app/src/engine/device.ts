@@ -1,12 +1,15 @@
 /** What this browser remembers of one person beside their encrypted vault. Nothing in it is secret. */
 import type { AttemptStore } from "@custodian/client/custody";
 import { createStore, del, get, update } from "idb-keyval";
+import type { Level } from "../settings/levels.js";
 
 interface Notes {
   /** The digests of this browser's attempts. */
   readonly attempts?: readonly string[];
   /** The number under which the person has started over. */
   readonly restart?: number;
+  /** The level at which the vault was last open. */
+  readonly level?: Level;
   /** The record whose key the person has reported as stolen. */
   readonly stolen?: string;
 }

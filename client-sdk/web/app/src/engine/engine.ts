@@ -6,6 +6,7 @@ import { Account } from "./account.js";
 import { carryProblems } from "./bridge.js";
 import { Entrance, loadVaultClient } from "./entrance.js";
 import type { Features } from "./features.js";
+import { WaysIn } from "./levels/ways-in.js";
 import { Rescue } from "./rescue.js";
 import type { Publish } from "./topics.js";
 
@@ -17,6 +18,7 @@ export interface Engine extends Features {
     warmUp(): Promise<void>;
   };
   readonly entrance: Entrance;
+  readonly waysIn: WaysIn;
   readonly rescue: Rescue;
 }
 
@@ -29,7 +31,7 @@ const engine: Partial<Engine> = {
         const { featuresOfKey, featuresOfVault } = await import("./features.js");
         Object.assign(engine, featuresOfKey(key), session && featuresOfVault(session));
       });
-      Object.assign(engine, { entrance, rescue: new Rescue(account, entrance) });
+      Object.assign(engine, { entrance, waysIn: new WaysIn(account, entrance), rescue: new Rescue(account, entrance) });
     },
     async warmUp() {
       await Promise.all([import("./features.js"), loadVaultClient()]);

@@ -1,11 +1,11 @@
 import { type AccountDescription, hintsAfterWrong, type RecoverOptions, throwIfWeak } from "@custodian/client/custody";
 import type { VaultClient, VaultOptions } from "@custodian/client/vault";
 import type { Account } from "./account.js";
+import { describeAt } from "./levels/at-service.js";
 import { ProblemError, problemOf } from "./problem.js";
-import { mayBeginVault } from "./protection/theft-mark.js";
-import { drawRoot, SHORTEST_ROOT } from "./root.js";
-import { HeldKey, Session } from "./session.js";
-import { type Stage, stageOf } from "./stage.js";
+import { drawRoot, madeFor, SHORTEST_ROOT } from "./root.js";
+import { type BareRoot, HeldKey, Session } from "./session.js";
+import { lockedStage, type Stage, stageWithoutCustodians } from "./stage.js";
 
 /** Opens a vault with a root. */
 export type Opener = (root: Uint8Array, options: VaultOptions) => Promise<VaultClient>;
@@ -42,12 +42,12 @@ export class Entrance {
   async look(): Promise<void> {
     this.forget();
     this.#show({ name: "looking" });
-    this.#show(await this.#findStage().catch((thrown: unknown) => ({ name: "unknown", problem: problemOf(thrown) }) as const));
+    this.#show(await this.findStage().catch((thrown: unknown) => ({ name: "unknown", problem: problemOf(thrown) }) as const));
   }
 
   /** Shows the attempts and the wait as they are now, unless the key has come back meanwhile. */
   async recount(): Promise<void> {
-    const stage = await this.#findStage().catch(() => undefined);
+    const stage = await this.findStage().catch(() => undefined);
     if (stage?.name === "locked" && !this.#key) {
       this.#show(stage);
     }
@@ -67,7 +67,7 @@ export class Entrance {
     const key = ownKey ?? drawRoot();
     return this.#withCustodians(secret, async () => {
       // Another tab or device may have been faster.
-      const { name } = await this.#findStage();
+      const { name } = await this.findStage();
       if (name !== "new" && !(name === "keyless" && ownKey && (await this.fitsVault(key)))) {
         throw ProblemError.of("custody.hasKey");
       }
@@ -79,6 +79,28 @@ export class Entrance {
 
   async unlock(secret: string): Promise<void> {
     return this.#withCustodians(secret, () => this.#recover(secret));
+  }
+
+  /**
+   * Opens the vault with a root from a passkey or a file. It never begins a vault.
+   * @param root It is zeroed.
+   */
+  async enterWith(root: Uint8Array, { isFile = false } = {}): Promise<void> {
+    const made = madeFor(root) ?? "custodians";
+    // In doubt, the screen names the level that trusts more.
+    const hasNoCustodians = !this.account.firstCustody || (this.#found !== undefined && !this.#found.record);
+    const level = made === "custodians" && hasNoCustodians ? "own" : made;
+    const copy = root.slice();
+    root.fill(0);
+    return this.hold({ root: copy, level, isFromHolder: isFile && level === "own", mayBeginVault: false });
+  }
+
+  /** Opens the vault with a root that did not come from the custodians. */
+  async hold(source: BareRoot): Promise<void> {
+    const custody = this.account.firstCustody && (await this.account.patientCustody());
+    this.forget();
+    this.#key = new HeldKey(this.account, custody, source);
+    return this.open();
   }
 
   /** Gives an endangered key to the custodians anew, under the same secret. That needs no attempt, and brings all of them back. */
@@ -93,7 +115,7 @@ export class Entrance {
       if (isExhausted) {
         await custody.renew(recovered, secret, this.account.reporting);
       }
-      await this.#findStage();
+      await this.findStage();
       await this.#recover(secret);
     });
   }
@@ -103,19 +125,22 @@ export class Entrance {
     const { key, account } = this;
     try {
       if (account.vaultOptions) {
-        if (key.recovered.privateKey.length < SHORTEST_ROOT) {
+        if (key.root.length < SHORTEST_ROOT) {
           throw ProblemError.of("key.tooShort");
         }
         account.publish("step", { name: "opening", done: 0, total: 1 });
-        const vault = await opener(key.recovered.privateKey, { ...account.vaultOptions, createAccount: mayBeginVault(key.recovered) });
+        const holder = key.level === "service" ? "platform" : "user";
+        const vault = await opener(key.root, { ...account.vaultOptions, holder, createAccount: key.mayBeginVault });
         this.#session?.dispose();
         this.#session = new Session(key, vault);
+        // A move that is not finished may still be undone. A browser that cannot store the note must still open.
+        await account.device.note(vault.hasFormerKeys ? {} : { level: key.level }).catch(() => undefined);
       }
       await this.onOpen(key, this.#session);
       this.#show({ name: "open" });
     } catch (thrown) {
       const problem = problemOf(thrown);
-      const isHeldBack = ["vault.notFound", "vault.rootIsChanging"].includes(problem.kind) && !mayBeginVault(key.recovered);
+      const isHeldBack = ["vault.notFound", "vault.rootIsChanging"].includes(problem.kind) && key.lastRecovery && !key.mayBeginVault;
       this.#show({ name: "troubled", problem: isHeldBack ? { ...problem, kind: "custody.severalKeys" } : problem });
     } finally {
       account.publish("step", undefined);
@@ -129,15 +154,23 @@ export class Entrance {
     this.#key = this.#session = this.#secret = undefined;
   }
 
-  async #findStage(): Promise<Stage> {
-    const { vaultOptions } = this.account;
-    const found = await (await this.account.custody()).describe();
-    if (found.absence && found.absence.name !== "RecordNotFoundError") {
+  /** It asks the custodians first. Somebody who has a key there must never be led to the service. */
+  async findStage(): Promise<Stage> {
+    const { account } = this;
+    const { vaultOptions } = account;
+    const restart = await account.restart();
+    const found = account.firstCustody && (await (await account.custody()).describe());
+    if (found?.absence && found.absence.name !== "RecordNotFoundError") {
       throw found.absence;
     }
     this.#found = found;
-    const vault = !found.record && vaultOptions ? await (await loadVaultClient()).describe(vaultOptions) : undefined;
-    return stageOf(found, vault, Date.now(), await this.account.restart());
+    const locked = found && lockedStage(found, Date.now(), restart);
+    if (locked) {
+      return locked;
+    }
+    const service = restart === 0 ? await account.serviceUnlessLeft() : undefined;
+    const vault = vaultOptions && loadVaultClient().then((client) => client.describe(vaultOptions));
+    return stageWithoutCustodians(...(await Promise.all([service && describeAt(service), vault])), Date.now());
   }
 
   async #recover(secret: string): Promise<void> {

@@ -1,6 +1,7 @@
 /** What the page can ask of the worker once the key is back. Each feature is a class whose methods take and return plain data. */
 import { Activity } from "./activity/activity.js";
 import { Alerts } from "./alerts.js";
+import { Moves } from "./levels/moves.js";
 import { Deletion } from "./protection/deletion.js";
 import { Export } from "./protection/export.js";
 import { Key } from "./protection/key.js";
@@ -27,6 +28,7 @@ export function featuresOfVault(session: Session) {
     contacts: new Contacts(session),
     deletion: new Deletion(session, transfers),
     export: new Export(session),
+    moves: new Moves(session),
     requests: new Requests(session),
     shares: new Shares(session),
     theft: new Theft(session),

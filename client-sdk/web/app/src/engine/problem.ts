@@ -9,12 +9,13 @@ export type ProblemKind =
   | "offline"
   | "clockWrong"
   | "custody.tooFewForChange"
+  | "serviceFails"
   | "fileUnreadable"
   | `login.${LoginFailure}`
   | `secret.${SecretProblem}`
   | `custody.${(typeof CUSTODY)[keyof typeof CUSTODY]}`
   | `vault.${VaultFailure | Exclude<VaultCause, "other" | "tokenRejected">}`
-  | `key.${"tooShort" | "empty" | "other"}`;
+  | `key.${"tooShort" | "empty" | "other" | "notNew" | "stillNeeded"}`;
 
 export interface Problem {
   readonly kind: ProblemKind;

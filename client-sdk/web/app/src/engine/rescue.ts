@@ -1,13 +1,11 @@
 import type { Account } from "./account.js";
 import { type Entrance, loadVaultClient } from "./entrance.js";
+import { fileOf, keyIn } from "./key-file.js";
 import { ProblemError } from "./problem.js";
 import { isBeingReplaced } from "./protection/theft-mark.js";
 import { isInUse } from "./stage.js";
 
 const NUMBERS = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9];
-
-/** More than any custodian takes. A larger file is not read. */
-const LARGEST_KEY = 64 * 1024;
 
 /** The keys that the custodians keep for a person. The first has the number 0, and each fresh start another. */
 export interface KeptKeys {
@@ -34,6 +32,9 @@ export class Rescue {
   /** It costs no attempt. */
   async keys(): Promise<KeptKeys> {
     const { firstCustody } = this.account;
+    if (!firstCustody) {
+      return { present: 0, kept: [], free: [0] };
+    }
     const all = await Promise.all(NUMBERS.map((number) => (number ? firstCustody.forRestart(number) : firstCustody).describe()));
     const unknown = all.find(({ absence }) => absence && absence.name !== "RecordNotFoundError")?.absence;
     if (unknown) {
@@ -84,27 +85,16 @@ export class Rescue {
     return this.account.busy(() =>
       this.entrance.open(async (root, options) => {
         const client = await loadVaultClient();
+        const { lastRecovery, isFromHolder } = this.entrance.key;
         return way === "undoReset"
-          ? client.undoReset(root, options, !isBeingReplaced(this.entrance.key.recovered))
+          ? client.undoReset(root, options, lastRecovery ? !isBeingReplaced(lastRecovery) : isFromHolder)
           : client.open(root, { ...options, discardStore: way === "believeVault" });
       }),
     );
   }
 
-  /** The key that is back, for a person who has no open vault. They have just typed their secret. */
-  keyFile(): Blob {
-    const key = this.entrance.key.recovered.privateKey.slice();
-    try {
-      return new Blob([key]);
-    } finally {
-      key.fill(0);
-    }
+  /** The key that is back, for a person who has just typed their secret, or who needs none. */
+  keyFile(): File {
+    return fileOf(this.entrance.key.root, "key");
   }
-}
-
-async function keyIn(file: Blob): Promise<Uint8Array> {
-  if (file.size === 0 || file.size > LARGEST_KEY) {
-    throw ProblemError.of(file.size === 0 ? "key.empty" : "custody.tooLarge");
-  }
-  return new Uint8Array(await file.arrayBuffer());
 }

@@ -1,32 +1,88 @@
 import type { CustodianClient, RecoverResult } from "@custodian/client/custody";
 import type { VaultClient } from "@custodian/client/vault";
+import type { Level } from "../settings/levels.js";
 import type { Account } from "./account.js";
+import { ProblemError } from "./problem.js";
+import { mayBeginVault } from "./protection/theft-mark.js";
 
-/** A key that has come back from the custodians. It lives only in the worker. */
+/** A root that did not come from the custodians. */
+export interface BareRoot {
+  /** Whoever gets this object zeroes it. */
+  readonly root: Uint8Array;
+  readonly level: Level;
+  /** False for a passkey and a spare file. Those do not show that the level's holder has the root. */
+  readonly isFromHolder: boolean;
+  readonly mayBeginVault: boolean;
+}
+
+/** The key that is back. It lives only in the worker. */
 export class HeldKey {
-  #recovered: RecoverResult;
+  #source: RecoverResult | BareRoot;
+  #custody: CustodianClient | undefined;
 
+  /** @param custody Undefined if the app has no custodians. */
   constructor(
     readonly account: Account,
-    readonly custody: CustodianClient,
-    recovered: RecoverResult,
+    custody: CustodianClient | undefined,
+    source: RecoverResult | BareRoot,
   ) {
-    this.#recovered = recovered;
+    [this.#source, this.#custody] = [source, custody];
+    account.publish("level", this.level);
   }
 
-  /** The last recovery. */
+  get root(): Uint8Array {
+    return this.#bare.root;
+  }
+
+  get level(): Level {
+    return this.#bare.level;
+  }
+
+  get isFromHolder(): boolean {
+    return this.#bare.isFromHolder;
+  }
+
+  get mayBeginVault(): boolean {
+    return this.#bare.mayBeginVault;
+  }
+
+  get custody(): CustodianClient {
+    if (!this.#custody) {
+      throw new TypeError("the settings name no custodians");
+    }
+    return this.#custody;
+  }
+
+  /** The last recovery from the custodians, if there was one. */
+  get lastRecovery(): RecoverResult | undefined {
+    return "root" in this.#source ? undefined : this.#source;
+  }
+
+  /** The same, for work before which the person has typed the secret. */
   get recovered(): RecoverResult {
-    return this.#recovered;
+    if (!this.lastRecovery) {
+      throw ProblemError.of("custody.changed");
+    }
+    return this.lastRecovery;
   }
 
-  /** Goes on with a newer recovery, such as after a change of the secret. */
-  keep(recovered: RecoverResult): void {
-    this.#recovered.dispose();
-    this.#recovered = recovered;
+  /** Goes on with a newer recovery, such as after a change of the secret, or with a new root. */
+  keep(source: RecoverResult | BareRoot, custody = this.#custody): void {
+    this.dispose();
+    [this.#source, this.#custody] = [source, custody];
+    this.account.publish("level", this.level);
   }
 
   dispose(): void {
-    this.#recovered.dispose();
+    this.root.fill(0);
+    this.lastRecovery?.dispose();
+  }
+
+  get #bare(): BareRoot {
+    const source = this.#source;
+    return "root" in source
+      ? source
+      : { root: source.privateKey, level: "custodians", isFromHolder: true, mayBeginVault: mayBeginVault(source) };
   }
 }
 

@@ -9,8 +9,10 @@ export type Stage =
   | { readonly name: "unknown"; readonly problem: Problem }
   /** The person has neither a key nor a vault. Only here may the app make a root. */
   | { readonly name: "new" }
-  /** The person has a vault, and these custodians keep no key for it. */
+  /** The person has a vault, and nobody else keeps its key. */
   | { readonly name: "keyless" }
+  /** The service keeps the key, and the custodians keep none. */
+  | { readonly name: "service" }
   | Locked
   /** The key is back by the last attempt, and the custodians have not given that back. This tab may have the only copy. */
   | { readonly name: "endangered" }
@@ -31,11 +33,23 @@ export interface Locked {
   readonly restart: number;
 }
 
-/** @param vault Undefined if the app has no vault. It counts only if the custodians keep no key. */
-export function stageOf(account: AccountDescription, vault: VaultDescription | undefined, now: number, restart = 0): Stage {
+/**
+ * For a person whose custodians keep no key.
+ * @param service Undefined if it was not asked.
+ * @param vault Undefined if the app has no vault.
+ */
+export function stageWithoutCustodians(service: AccountDescription | undefined, vault: VaultDescription | undefined, now: number): Stage {
+  if (service?.record && !service.isExhausted) {
+    return { name: "service" };
+  }
+  return { name: vault && isInUse(vault, now) ? "keyless" : "new" };
+}
+
+/** Undefined if the custodians keep no key. */
+export function lockedStage(account: AccountDescription, now: number, restart = 0): Locked | undefined {
   const { record, attemptsLeft, isExhausted, delayMs } = account;
   if (!record) {
-    return { name: vault && isInUse(vault, now) ? "keyless" : "new" };
+    return undefined;
   }
   const foreignAttempts = mostAtOneNode(account.foreignAttempts);
   return {

@@ -1,10 +1,13 @@
 /** What the worker tells the page unasked. The page always has the last value of each topic. */
 import type { CustodyStage } from "@custodian/client/custody";
+import type { Level } from "../settings/levels.js";
 import type { Stage } from "./stage.js";
 import type { TransferList } from "./things/transfers.js";
 
 export interface Topics {
   readonly stage: Stage;
+  /** Who holds the key. It counts once the key is back. */
+  readonly level: Level;
   /** How far the running work with the custodians is. */
   readonly step: Step | undefined;
   /** It rises when the vault may have changed. */
@@ -22,4 +25,4 @@ export interface Step {
 
 export type Publish = <Name extends keyof Topics>(name: Name, value: Topics[Name]) => void;
 
-export const AT_FIRST: Topics = { stage: { name: "looking" }, step: undefined, revision: 0, busy: 0 };
+export const AT_FIRST: Topics = { stage: { name: "looking" }, level: "custodians", step: undefined, revision: 0, busy: 0 };

@@ -19,7 +19,7 @@ let running: { readonly remote: RemoteEngine; stop(): void; restart(): void } | 
 
 carryProblems();
 
-/** Every call is a promise, and fails with a `ProblemError`. Only `entrance` and `rescue` are there before the key is back. */
+/** Every call is a promise, and fails with a `ProblemError`. Only `entrance`, `waysIn` and `rescue` are there before the key is back. */
 export function engine(): RemoteEngine {
   if (!running) {
     throw new TypeError("nobody is signed in");
@@ -48,7 +48,7 @@ export function startEngine(settings: Settings, user: OpenIdUser): void {
       worker.onerror = null;
       // A worker's memory is not wiped when it ends. So it zeroes its keys first, unless it hangs.
       const end = (): void => worker.terminate();
-      remote.entrance.forget().then(end, end);
+      Promise.all([remote.entrance.forget(), remote.waysIn.forget()]).then(end, end);
       setTimeout(end, 2000);
     },
   };

@@ -7,11 +7,10 @@ import { useLocale } from "../page/language.js";
 import { FOR_OTHER_TAB } from "../page/login.js";
 import { useSite } from "../page/site.js";
 import { Endangered } from "./entrance/endangered.js";
-import { FirstTime } from "./entrance/first-time.js";
 import { Looking, Unknown } from "./entrance/looking.js";
 import { SignIn, SignInForOtherTab } from "./entrance/sign-in.js";
 import { Unlock } from "./entrance/unlock.js";
-import { CantGetIn, Inside, KeepKey, KeyIsBack, loadInside, Troubled } from "./later.js";
+import { FirstTime, Inside, KeepKey, KeyIsBack, Keyless, loadInside, Troubled, WithService } from "./later.js";
 
 interface AppProps {
   /** Whether the provider has just sent the person back. */
@@ -57,10 +56,12 @@ function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
         return stage.problem.kind === "login.ended" ? <SignIn refusal={refusal} /> : <Unknown problem={stage.problem} />;
       case "new":
         return vault ? <FirstTime /> : <KeepKey />;
+      case "service":
+        return <WithService />;
       case "locked":
         return <Unlock stage={stage} />;
       case "keyless":
-        return <CantGetIn reason="keyless" />;
+        return <Keyless />;
       case "endangered":
         return <Endangered />;
       case "troubled":

@@ -16,6 +16,10 @@ export function Inside(): ReactNode {
   return createElement(screen);
 }
 
+export const FirstTime = lazy(async () => ({ default: (await import("./entrance/first-time.js")).FirstTime }));
+export const WithService = lazy(async () => ({ default: (await import("./levels/ways-in.js")).WithService }));
+export const Keyless = lazy(async () => ({ default: (await import("./levels/ways-in.js")).Keyless }));
+export const KeyFileInstead = lazy(async () => ({ default: (await import("./levels/ways-in.js")).KeyFileInstead }));
 export const CantGetIn = lazy(async () => ({ default: (await import("./rescue/cant-get-in.js")).CantGetIn }));
 export const Troubled = lazy(async () => ({ default: (await import("./rescue/troubled.js")).Troubled }));
 export const KeepKey = lazy(async () => ({ default: (await import("./key-only/keep-key.js")).KeepKey }));

@@ -24,11 +24,11 @@ export function headersOf(path: string, settings: Settings): Record<string, stri
 }
 
 function appPolicy(settings: Settings): string {
-  const { login, custodians, vault } = serversOf(settings);
+  const { login, custodians, service, vault } = serversOf(settings);
   const addresses = [
     login.issuer,
     ...settings.login_origins,
-    ...[...custodians.nodes, ...(vault ? [vault] : [])].map(({ address }) => address),
+    ...[...(custodians?.nodes ?? []), ...(service?.nodes ?? []), ...(vault ? [vault] : [])].map(({ address }) => address),
   ];
   return [
     "default-src 'none'",

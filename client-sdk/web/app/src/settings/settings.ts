@@ -1,6 +1,7 @@
 /** The operator's `settings.json`. The page reads only what it shows; {@link ./servers.ts} reads the rest, in the worker. */
 import { CustodianLogin, FieldError, type TrustOptions } from "@custodian/client/login";
 import * as v from "valibot";
+import { LEVELS } from "./levels.js";
 
 const File = v.record(v.string(), v.unknown(), "an object");
 const whole = (least: number, most: number): v.GenericSchema<number> =>
@@ -19,7 +20,12 @@ const Settings = v.strictObject({
     "#2f5fd0",
   ),
   help: v.optional(text(isHttps, "an https address")),
-  custodians: File,
+  levels: v.optional(
+    v.pipe(v.array(v.picklist(LEVELS, '"service", "custodians" or "own"'), "a list"), v.nonEmpty("a list with at least one level")),
+    ["custodians"],
+  ),
+  custodians: v.optional(File),
+  service: v.optional(File),
   login: File,
   login_origins: v.optional(v.array(text(isHttps, "an https address"), "a list"), []),
   vault: v.optional(File),
@@ -36,11 +42,23 @@ export type Settings = v.InferOutput<typeof Settings>;
 export function parseSettings(json: unknown): Settings {
   const result = v.safeParse(Settings, json, { abortEarly: true });
   if (result.success) {
-    return result.output;
+    return withLevelsChecked(result.output);
   }
   const [issue] = result.issues;
   const ofObject = issue.expected === "never" ? "left out: there is no such setting" : issue.input === undefined ? "there" : "an object";
   throw new FieldError(v.getDotPath(issue) ?? "", issue.type === "strict_object" ? ofObject : issue.message);
+}
+
+/** A set may stay in the settings after its level is no longer on offer. Those who have that level keep it. */
+function withLevelsChecked(settings: Settings): Settings {
+  const lacking = settings.levels.find((level) => level !== "own" && !settings[level]);
+  if (lacking) {
+    throw new FieldError(lacking, "there");
+  }
+  if (!settings.vault && (settings.service || settings.levels.some((level) => level !== "custodians"))) {
+    throw new FieldError("vault", "there: without it, the app has only custodians");
+  }
+  return settings;
 }
 
 export function trustOf({ trust, trial }: Settings): TrustOptions {

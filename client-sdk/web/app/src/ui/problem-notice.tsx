@@ -29,6 +29,7 @@ const useTexts = texts({
 /** Only the operator can mend these. */
 const FOR_SUPPORT: readonly ProblemKind[] = [
   "unexpected",
+  "serviceFails",
   "login.misconfigured",
   "custody.severalKeys",
   "custody.unreadable",

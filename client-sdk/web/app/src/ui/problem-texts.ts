@@ -7,6 +7,7 @@ export const useProblemTexts = texts<Record<ProblemKind, readonly [string, strin
     cancelled: ["It was cancelled", "You can begin again."],
     unexpected: ["Something went wrong", "Try again. If it keeps happening, reload the page, or tell support."],
     offline: ["You are offline", "Connect to the internet, and try again."],
+    serviceFails: ["The service that keeps your key did not do that", "Nothing is lost. Try again in a few minutes, or tell support."],
     fileUnreadable: ["The file cannot be read", "It may have been moved or changed. Add it again."],
     clockWrong: ["This device's clock is wrong", "Set its date and time, and try again."],
     "login.ended": ["Your sign-in has ended", "Sign in again in a new tab, and then go on here. Nothing is lost."],
@@ -35,6 +36,8 @@ export const useProblemTexts = texts<Record<ProblemKind, readonly [string, strin
     "custody.tooLarge": ["That file is too large for a key", "Choose the key's own file. It has a few kilobytes."],
     "custody.memory": ["This device has too little free memory", "Close other tabs, or use another device. This try was not counted."],
     "key.tooShort": ["That key cannot open a vault", "It is too short. A vault's key has at least 32 bytes."],
+    "key.notNew": ["That is not the new key file", "Choose the file that you have just downloaded, or download it again."],
+    "key.stillNeeded": ["That key stays with the custodians", "It opens your vault, or another program has stored it and may need it."],
     "key.empty": ["That file is empty", "Choose the file that has your key."],
     "key.other": [
       "That file does not open your vault",
@@ -45,7 +48,7 @@ export const useProblemTexts = texts<Record<ProblemKind, readonly [string, strin
     "vault.untrustworthy": ["The vault cannot be trusted right now", "It shows something that you did not store. Please tell support."],
     "vault.wrongRoot": [
       "This key does not open your vault",
-      "It may have been replaced on another device. Lock, and unlock with your newest secret.",
+      "It may have been replaced on another device. Lock, and unlock with your newest secret or key file.",
     ],
     "vault.rootIsChanging": ["Your key is being replaced", "You can read your things. To change them, finish that under Protection."],
     "vault.accountGone": ["Your vault was deleted", "If you did not do that, tell support at once."],
@@ -75,6 +78,10 @@ export const useProblemTexts = texts<Record<ProblemKind, readonly [string, strin
       "Versuchen Sie es erneut. Hilft das nicht, laden Sie die Seite neu oder fragen Sie den Support.",
     ],
     offline: ["Sie sind offline", "Verbinden Sie sich mit dem Internet und versuchen Sie es erneut."],
+    serviceFails: [
+      "Der Dienst, der Ihren Schlüssel hütet, hat das nicht getan",
+      "Nichts ist verloren. Versuchen Sie es in einigen Minuten, oder fragen Sie den Support.",
+    ],
     fileUnreadable: ["Die Datei lässt sich nicht lesen", "Vielleicht wurde sie verschoben oder geändert. Fügen Sie sie erneut hinzu."],
     clockWrong: ["Die Uhr dieses Geräts geht falsch", "Stellen Sie Datum und Uhrzeit ein und versuchen Sie es erneut."],
     "login.ended": [
@@ -130,6 +137,14 @@ export const useProblemTexts = texts<Record<ProblemKind, readonly [string, strin
     "custody.tooLarge": ["Diese Datei ist zu groß für einen Schlüssel", "Wählen Sie die Schlüsseldatei selbst. Sie hat wenige Kilobyte."],
     "custody.memory": ["Dieses Gerät hat zu wenig freien Speicher", "Schließen Sie andere Tabs. Dieser Versuch wurde nicht gezählt."],
     "key.tooShort": ["Dieser Schlüssel kann keinen Tresor öffnen", "Er ist zu kurz. Der Schlüssel eines Tresors hat mindestens 32 Byte."],
+    "key.notNew": [
+      "Das ist nicht die neue Schlüsseldatei",
+      "Wählen Sie die Datei, die Sie gerade heruntergeladen haben, oder laden Sie sie erneut herunter.",
+    ],
+    "key.stillNeeded": [
+      "Dieser Schlüssel bleibt bei den Verwahrern",
+      "Er öffnet Ihren Tresor, oder ein anderes Programm hat ihn hinterlegt und braucht ihn vielleicht.",
+    ],
     "key.empty": ["Diese Datei ist leer", "Wählen Sie die Datei mit Ihrem Schlüssel."],
     "key.other": [
       "Diese Datei öffnet Ihren Tresor nicht",
@@ -143,7 +158,7 @@ export const useProblemTexts = texts<Record<ProblemKind, readonly [string, strin
     ],
     "vault.wrongRoot": [
       "Dieser Schlüssel öffnet Ihren Tresor nicht",
-      "Vielleicht wurde er auf einem anderen Gerät ersetzt. Sperren Sie, und entsperren Sie mit Ihrem neuesten Geheimnis.",
+      "Vielleicht wurde er auf einem anderen Gerät ersetzt. Sperren Sie, und entsperren Sie mit dem neuesten Geheimnis oder der neuesten Schlüsseldatei.",
     ],
     "vault.rootIsChanging": ["Ihr Schlüssel wird gerade ersetzt", "Lesen können Sie. Um etwas zu ändern, beenden Sie das unter „Schutz“."],
     "vault.accountGone": ["Ihr Tresor wurde gelöscht", "Wenn Sie das nicht waren, sagen Sie es sofort dem Support."],

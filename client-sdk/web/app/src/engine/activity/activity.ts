@@ -5,7 +5,7 @@ import { entriesOf, type Entry } from "./entries.js";
 
 export interface Story {
   readonly entries: readonly Entry[];
-  /** Undefined if no custodian's history could be read. */
+  /** Undefined if the key's history could not be read, or if only the person has the key. */
   readonly custodians:
     { readonly all: number; readonly signed: number; readonly faulty: readonly string[]; readonly silent: readonly string[] } | undefined;
   /** Undefined if the vault's history could not be read. */
@@ -21,17 +21,21 @@ export class Activity {
 
   /** If one of the two histories fails, the person still gets the other. */
   async read(): Promise<Story> {
-    const { key, vault } = this.session;
+    const { key, vault, account } = this.session;
+    const holder = key.level === "custodians" ? key.custody : key.level === "service" ? account.service : undefined;
     const problems: Problem[] = [];
     const orNothing = async <T>(reading: Promise<T>): Promise<T | undefined> =>
       reading.catch((thrown: unknown) => void problems.push(problemOf(thrown)));
-    const [ofKey, ofVault] = await Promise.all([orNothing(key.custody.history()), orNothing(vault.refresh().then(() => vault.history()))]);
+    const [ofKey, ofVault] = await Promise.all([
+      holder && orNothing(holder.history()),
+      orNothing(vault.refresh().then(() => vault.history())),
+    ]);
     const domains = (await vault.shares.list()).flatMap(({ id, question }) => (question ? [[id, question.domain] as const] : []));
-    const { nodes, participants } = key.custody.custodians;
+    const { nodes, participants } = holder?.custodians ?? { nodes: [], participants: [] };
     const operatorsThatAre = (...conditions: (NodeCondition | undefined)[]): string[] =>
       nodes.filter(({ id }) => conditions.includes(ofKey?.nodes.get(id)?.condition)).map(({ operator }) => operator);
     return {
-      entries: entriesOf(ofKey?.events ?? [], ofVault?.events ?? [], new Map(domains)),
+      entries: entriesOf(ofKey?.events ?? [], ofVault?.events ?? [], new Map(domains), key.level === "service"),
       custodians: ofKey && {
         all: participants.length,
         signed: participants.filter(({ id }) => ofKey.signedBy.includes(id)).length,

@@ -5,8 +5,14 @@ import type { VaultEvent, VaultHistoryEvent } from "@custodian/client/vault";
 /** These change nothing that a person could notice. */
 const UNTOLD = ["stored", "removed", "resealed"] as const;
 
+/** These have no secret in them if the service keeps the key. */
+const OF_SERVICE = ["enrolled", "attempt", "recovered"] as const;
+
 export type EntryKind =
-  `key.${Exclude<HistoryEventKind, (typeof UNTOLD)[number]>}` | `vault.${Exclude<VaultEvent, "keyringChanged">}` | "vault.readByMe";
+  | `key.${Exclude<HistoryEventKind, (typeof UNTOLD)[number]>}`
+  | `vault.${Exclude<VaultEvent, "keyringChanged">}`
+  | "vault.readByMe"
+  | `service.${(typeof OF_SERVICE)[number]}`;
 
 export interface Entry {
   readonly time: Date;
@@ -30,8 +36,9 @@ export function entriesOf(
   key: readonly HistoryEvent[],
   vault: readonly VaultHistoryEvent[],
   domains: ReadonlyMap<string, string>,
+  isOfService = false,
 ): Entry[] {
-  return [...key.flatMap(ofKey), ...withoutWrapping(vault).flatMap((event) => ofVault(event, domains))].sort(
+  return [...key.flatMap((event) => ofKey(event, isOfService)), ...withoutWrapping(vault).flatMap((event) => ofVault(event, domains))].sort(
     (a, b) => b.time.getTime() - a.time.getTime(),
   );
 }
@@ -43,10 +50,11 @@ function withoutWrapping(newestFirst: readonly VaultHistoryEvent[]): VaultHistor
   return newestFirst.filter((one) => one.event !== "put" || firstPuts.get(nameOf(one)) === one);
 }
 
-function ofKey({ time, kind, isFromThisDevice, nodes }: HistoryEvent): Entry[] {
+function ofKey({ time, kind, isFromThisDevice, nodes }: HistoryEvent, isOfService: boolean): Entry[] {
+  const holder = isOfService && OF_SERVICE.some((own) => own === kind) ? "service" : "key";
   return UNTOLD.some((untold) => untold === kind)
     ? []
-    : [{ time, kind: `key.${kind}` as EntryKind, isFromThisDevice, custodians: nodes.length }];
+    : [{ time, kind: `${holder}.${kind}` as EntryKind, isFromThisDevice, custodians: nodes.length }];
 }
 
 function ofVault(

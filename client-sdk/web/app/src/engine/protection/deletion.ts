@@ -1,8 +1,9 @@
 import { VaultClient } from "@custodian/client/vault";
+import { deleteAt, describeAt } from "../levels/at-service.js";
 import { ProblemError } from "../problem.js";
 import type { Session } from "../session.js";
 import type { Transfers } from "../things/transfers.js";
-import { requireAllUp } from "./holders.js";
+import { requireOnlyKey } from "./holders.js";
 
 /** Deletes the vault, and then the key. The other order could leave a vault that nobody can open or delete. */
 export class Deletion {
@@ -11,9 +12,9 @@ export class Deletion {
     private readonly transfers: Transfers,
   ) {}
 
-  /** Call `key.confirm` first. After a failure, call this again: the secret may no longer open what is left of the key. */
+  /** At the custodians' level, call `key.confirm` first. After a failure, call this again: the secret may no longer open what is left of the key. */
   async run(): Promise<void> {
-    const { account, key, vault } = this.session;
+    const { account, vault } = this.session;
     return account.inTurn(async () => {
       if (account.vaultOptions && (await VaultClient.describe(account.vaultOptions)).hasAccount) {
         await this.#requireDeletableKey();
@@ -26,20 +27,27 @@ export class Deletion {
       }
       // After a crash here, the secret unlocks an empty vault, which the person deletes in the same way.
       await account.vaultStore.clear();
-      if (!(await key.custody.delete(key.recovered, account.reporting)).isComplete) {
-        throw ProblemError.of("custody.tooFew");
-      }
+      await this.#deleteKey();
       await account.device.forget();
     });
   }
 
-  /** The vault stays if the custodians would refuse their part. */
+  /** The vault stays if the key's holder would refuse its part. */
   async #requireDeletableKey(): Promise<void> {
-    const { custody, recovered } = this.session.key;
-    const found = await custody.describe();
-    requireAllUp(custody.custodians, found);
-    if (found.record?.id !== recovered.record.id || (await recovered.settlement).leftovers.some(({ isHeld }) => isHeld)) {
-      throw ProblemError.of("custody.severalKeys");
+    const { account, key } = this.session;
+    if (key.level === "custodians") {
+      await requireOnlyKey(key.custody, key.recovered);
+    } else if (key.level === "service") {
+      await describeAt(account.serviceOrThrow());
+    }
+  }
+
+  async #deleteKey(): Promise<void> {
+    const { account, key } = this.session;
+    if (key.level === "service") {
+      await deleteAt(account.serviceOrThrow());
+    } else if (key.level === "custodians" && !(await key.custody.delete(key.recovered, account.reporting)).isComplete) {
+      throw ProblemError.of("custody.tooFew");
     }
   }
 }

@@ -1,5 +1,12 @@
-/** Who keeps a person's key, and how each of them is. Pure. */
-import type { AccountDescription, CustodianSet, NodeCondition, RecordSummary } from "@custodian/client/custody";
+/** Who keeps a person's key, and how each of them is. */
+import type {
+  AccountDescription,
+  CustodianClient,
+  CustodianSet,
+  NodeCondition,
+  RecordSummary,
+  RecoverResult,
+} from "@custodian/client/custody";
 import { ProblemError } from "../problem.js";
 
 export type Health = "keeps" | "lacks" | "silent" | "faulty";
@@ -33,15 +40,15 @@ const HEALTH: Record<NodeCondition, Health> = {
 };
 
 /** @param known The record that this tab recovered. It stands in if too few custodians answer. */
-export function holdersOf({ nodes }: CustodianSet, found: AccountDescription, known: RecordSummary): Holders {
+export function holdersOf(set: CustodianSet, found: AccountDescription, known: RecordSummary | undefined): Holders {
   if (found.absence && found.absence.name !== "TooFewNodesError") {
     throw found.absence;
   }
-  const { threshold, participants } = found.record ?? known;
+  const { threshold, participants } = found.record ?? known ?? { ...set, participants: set.participants.map(({ id }) => id) };
   return {
     parts: participants.length,
     threshold,
-    custodians: nodes
+    custodians: set.nodes
       .filter(({ id, retired }) => !retired || participants.includes(id))
       .map(({ id, operator, region }) => ({ id, operator, region, health: healthOf(found, id) })),
     hasOtherKey: found.record !== undefined && found.leftovers.some(({ record, nodes }) => nodes.length >= record.threshold),
@@ -49,9 +56,29 @@ export function holdersOf({ nodes }: CustodianSet, found: AccountDescription, kn
 }
 
 /** A change needs every custodian. Call this before a step that is hard to take back. */
-export function requireAllUp({ participants }: CustodianSet, found: AccountDescription): void {
-  if (!found.record || participants.some(({ id }) => ["silent", "faulty"].includes(healthOf(found, id)))) {
-    throw found.absence ?? ProblemError.of("custody.tooFewForChange");
+export function requireAllUp(set: CustodianSet, found: AccountDescription): void {
+  if (found.absence) {
+    throw found.absence;
+  }
+  requireAllAnswer(set, found);
+}
+
+/** The same if they need not have a key yet. */
+export function requireAllAnswer({ participants }: CustodianSet, found: AccountDescription): void {
+  if (found.absence?.name === "TokenRejectedError") {
+    throw found.absence;
+  }
+  if (participants.some(({ id }) => ["silent", "faulty"].includes(healthOf(found, id)))) {
+    throw ProblemError.of("custody.tooFewForChange");
+  }
+}
+
+/** Throws if the custodians would refuse to delete this key. */
+export async function requireOnlyKey(custody: CustodianClient, recovered: RecoverResult): Promise<void> {
+  const found = await custody.describe();
+  requireAllUp(custody.custodians, found);
+  if (found.record?.id !== recovered.record.id || (await recovered.settlement).leftovers.some(({ isHeld }) => isHeld)) {
+    throw ProblemError.of("custody.severalKeys");
   }
 }
 

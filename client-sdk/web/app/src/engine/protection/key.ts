@@ -1,8 +1,9 @@
 import { hintsAfterWrong } from "@custodian/client/custody";
+import { fileOf } from "../key-file.js";
 import { ProblemError, problemOf } from "../problem.js";
-import { isMadeByApp } from "../root.js";
+import { isSameKey } from "../root.js";
 import type { HeldKey } from "../session.js";
-import { type Locked, stageOf } from "../stage.js";
+import { type Locked, lockedStage } from "../stage.js";
 import { type Holders, holdersOf } from "./holders.js";
 
 /** What a person can do with their key at the custodians. It needs no vault. */
@@ -11,15 +12,15 @@ export class Key {
 
   /** It costs no attempt. */
   async holders(): Promise<Holders> {
-    const { custody, recovered } = this.key;
-    return holdersOf(custody.custodians, await custody.describe(), recovered.record);
+    const { custody, lastRecovery } = this.key;
+    return holdersOf(custody.custodians, await custody.describe(), lastRecovery?.record);
   }
 
   /** The attempts and the wait as they are now. */
   async attempts(): Promise<Locked> {
     const found = await (await this.key.account.custody()).describe();
-    const stage = stageOf(found, undefined, Date.now());
-    if (stage.name !== "locked") {
+    const stage = lockedStage(found, Date.now());
+    if (!stage) {
       throw found.absence ?? ProblemError.of("custody.noKey");
     }
     return stage;
@@ -32,7 +33,7 @@ export class Key {
 
   async download(secret: string): Promise<File> {
     await this.confirm(secret);
-    return fileOf(this.key.recovered.privateKey, "key");
+    return fileOf(this.key.root, "key");
   }
 
   /**
@@ -64,9 +65,8 @@ export class Key {
 
   /** Recovers the key that this tab has. Another tab may have put it under another secret. */
   async #recover(secret: string): Promise<void> {
-    const { account, custody, recovered: held } = this.key;
-    const accept = (key: Uint8Array): boolean =>
-      key.length === held.privateKey.length && key.every((byte, at) => byte === held.privateKey[at]);
+    const { account, custody, root } = this.key;
+    const accept = (key: Uint8Array): boolean => isSameKey(key, root);
     const recovered = await custody.recover(secret, { ...account.reporting, accept });
     await recovered.settlement;
     if (!recovered.isAccepted) {
@@ -75,11 +75,6 @@ export class Key {
     }
     this.key.keep(recovered);
   }
-}
-
-/** Only the app's own keys are known to be text. */
-export function fileOf(key: Uint8Array, name: string): File {
-  return new File([key as Uint8Array<ArrayBuffer>], isMadeByApp(key) ? `${name}.txt` : name);
 }
 
 /** Adds to a wrong secret what may be wrong with it. */

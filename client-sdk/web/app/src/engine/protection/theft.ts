@@ -1,6 +1,7 @@
+import { fileOf } from "../key-file.js";
 import { ProblemError } from "../problem.js";
 import type { Session } from "../session.js";
-import { fileOf, withHints } from "./key.js";
+import { withHints } from "./key.js";
 import { unfinishedMark } from "./theft-mark.js";
 import type { TheftStep } from "./theft-rule.js";
 import { type TheftChoice, TheftWalk } from "./theft-walk.js";
@@ -15,7 +16,10 @@ export class Theft {
 
   async isUnfinished(): Promise<boolean> {
     const { key, vault, account } = this.session;
-    const { contentType, record, leftovers } = key.recovered;
+    if (!key.lastRecovery) {
+      return vault.isRootChanging;
+    }
+    const { contentType, record, leftovers } = key.lastRecovery;
     if (vault.isRootChanging || (await account.device.read()).stolen === record.id) {
       return true;
     }
@@ -33,9 +37,9 @@ export class Theft {
     return this.#walk.choice;
   }
 
-  /** The key that {@link begin} replaces. */
+  /** The key that {@link begin} or a move replaces. */
   presentKey(): File {
-    return fileOf(this.session.key.recovered.privateKey, FORMER_KEY);
+    return fileOf(this.session.key.root, FORMER_KEY);
   }
 
   /** The key that {@link goOn} destroys. */

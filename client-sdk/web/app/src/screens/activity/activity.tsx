@@ -14,7 +14,7 @@ import {
 import { type ReactNode, useState } from "react";
 import type { Story } from "../../engine/activity/activity.js";
 import type { Entry, EntryKind } from "../../engine/activity/entries.js";
-import { engine } from "../../page/engine.js";
+import { engine, useTopic } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
 import { texts } from "../../page/language.js";
 import { useOnce } from "../../page/work.js";
@@ -42,7 +42,10 @@ const useTexts = texts({
     verified: "Verified",
     partly: "Not all of this is verified",
     signed: (count: number, all: number) => `This device has checked the signatures of ${count} of ${all} custodians.`,
+    signedByService: (count: number, all: number) =>
+      `This device has checked the signatures of ${count} of ${all} servers that keep your key.`,
     vaultSigned: "It has checked those of the vault.",
+    onlyVaultSigned: "This device has checked the signatures of the vault.",
     vaultUnsigned: "It could not check the vault's word.",
     silent: (names: string) => `No answer came from ${names}, so their part is missing for now.`,
     faulty: (names: string) => `The list of ${names} is not in order, and is left out.`,
@@ -61,7 +64,10 @@ const useTexts = texts({
     verified: "Geprüft",
     partly: "Nicht alles hier ist geprüft",
     signed: (count: number, all: number) => `Dieses Gerät hat die Signaturen von ${count} der ${all} Verwahrer geprüft.`,
+    signedByService: (count: number, all: number) =>
+      `Dieses Gerät hat die Signaturen von ${count} der ${all} Server geprüft, die Ihren Schlüssel hüten.`,
     vaultSigned: "Die des Tresors hat es geprüft.",
+    onlyVaultSigned: "Dieses Gerät hat die Signaturen des Tresors geprüft.",
     vaultUnsigned: "Die Angaben des Tresors konnte es nicht prüfen.",
     silent: (names: string) => `Von ${names} kam keine Antwort. Dieser Teil fehlt vorerst.`,
     faulty: (names: string) => `Die Liste von ${names} ist fehlerhaft und fehlt hier.`,
@@ -71,6 +77,8 @@ const useTexts = texts({
 const LOOKS: Partial<Record<EntryKind, readonly [LucideIcon, Tone?]>> = {
   "key.attempt": [TriangleAlert, "warning"],
   "key.recovered": [LockKeyholeOpen],
+  "service.attempt": [TriangleAlert, "warning"],
+  "service.recovered": [LockKeyholeOpen],
   "key.destroyedByOperator": [TriangleAlert, "danger"],
   "vault.put": [FilePlus],
   "vault.removed": [Trash2],
@@ -109,10 +117,12 @@ export function Activity(): ReactNode {
 function Verification({ story: { custodians, isVaultSigned } }: { story: Story }): ReactNode {
   const t = useTexts();
   const { list } = useFormats();
-  const isWhole = isVaultSigned && custodians && custodians.signed === custodians.all;
+  const level = useTopic("level");
+  const isWhole = isVaultSigned && (custodians ? custodians.signed === custodians.all : level === "own");
   return (
     <Notice tone={isWhole ? "good" : "warning"} title={isWhole ? t.verified : t.partly}>
-      {custodians && t.signed(custodians.signed, custodians.all)} {isVaultSigned ? t.vaultSigned : t.vaultUnsigned}{" "}
+      {custodians && (level === "service" ? t.signedByService : t.signed)(custodians.signed, custodians.all)}{" "}
+      {isVaultSigned ? (custodians ? t.vaultSigned : t.onlyVaultSigned) : t.vaultUnsigned}{" "}
       {custodians && custodians.silent.length > 0 && t.silent(list(custodians.silent))}{" "}
       {custodians && custodians.faulty.length > 0 && t.faulty(list(custodians.faulty))}
     </Notice>

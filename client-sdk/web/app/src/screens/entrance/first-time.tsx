@@ -1,36 +1,104 @@
 import { KeyRound } from "lucide-react";
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
+import { download } from "../../page/download.js";
 import { engine } from "../../page/engine.js";
 import { texts } from "../../page/language.js";
+import { useSite } from "../../page/site.js";
 import { useAction } from "../../page/work.js";
+import { type Level, LEVELS } from "../../settings/levels.js";
+import { Button } from "../../ui/button.js";
+import { Checkbox } from "../../ui/fields.js";
 import { Gate } from "../../ui/gate.js";
+import { OldLoginNotice, ProblemNotice } from "../../ui/problem-notice.js";
 import { CantGetIn } from "../later.js";
+import { LevelChoice } from "../levels/level-choice.js";
+import { LEVEL_ICONS, useLevelTexts } from "../levels/level-texts.js";
+import { NewKeyFile } from "../levels/new-key-file.js";
 import { NewSecret } from "./new-secret.js";
 import { RequestWaits } from "./request-waits.js";
 
 const useTexts = texts({
   en: {
+    who: "Who should keep your key?",
+    why: "One key opens your vault. Later you can move it to a choice further down, and keep all your things.",
     title: "Choose your secret",
     lead: "Several custodians each keep a part of your vault's key. Your secret puts the parts together, on any device. They never see it.",
+    spare: "Also download my key, as a spare",
     create: "Create my vault",
+    other: "Choose differently",
   },
   de: {
+    who: "Wer soll Ihren Schlüssel hüten?",
+    why: "Ein Schlüssel öffnet Ihren Tresor. Später können Sie zu einer Wahl weiter unten wechseln und Ihre ganze Ablage behalten.",
     title: "Wählen Sie Ihr Geheimnis",
     lead: "Mehrere Verwahrer hüten je einen Teil Ihres Tresorschlüssels. Ihr Geheimnis setzt die Teile zusammen, auf jedem Gerät. Die Verwahrer sehen es nie.",
+    spare: "Meinen Schlüssel auch als Ersatz herunterladen",
     create: "Tresor anlegen",
+    other: "Anders wählen",
   },
 });
 
 export function FirstTime(): ReactNode {
   const t = useTexts();
+  const { settings } = useSite();
+  const levels = LEVELS.filter((level) => settings.levels.includes(level));
+  const [level, setLevel] = useState(levels.length === 1 ? levels[0] : undefined);
+  return level ? (
+    <AtLevel level={level} onOther={levels.length > 1 ? () => setLevel(undefined) : undefined} />
+  ) : (
+    <Gate isWide icon={KeyRound} title={t.who} lead={t.why}>
+      <RequestWaits />
+      <LevelChoice levels={levels} onChosen={setLevel} />
+    </Gate>
+  );
+}
+
+function AtLevel({ level, onOther }: { level: Level; onOther: (() => void) | undefined }): ReactNode {
+  const t = useTexts();
+  const words = useLevelTexts()[level];
   const action = useAction();
+  const [wantsSpare, setWantsSpare] = useState(false);
+
+  function begin(work: () => Promise<void>): void {
+    action.run(async () => {
+      await work();
+      if (wantsSpare) {
+        const file = await engine().rescue.keyFile();
+        download(file, file.name);
+      }
+    });
+  }
   if (action.problem?.kind === "custody.severalKeys") {
     return <CantGetIn reason="remains" />;
   }
+  const hasSecret = level === "custodians";
   return (
-    <Gate icon={KeyRound} title={t.title} lead={t.lead}>
+    <Gate
+      icon={hasSecret ? KeyRound : LEVEL_ICONS[level]}
+      title={hasSecret ? t.title : words.title}
+      lead={hasSecret ? t.lead : words.choice}
+    >
       <RequestWaits />
-      <NewSecret label={t.create} action={action} onChosen={(secret) => action.run(() => engine().entrance.begin(secret))} />
+      {level !== "own" && (
+        <Checkbox isChecked={wantsSpare} onChange={setWantsSpare}>
+          {t.spare}
+        </Checkbox>
+      )}
+      {level === "service" && (
+        <>
+          {action.problem ? <ProblemNotice problem={action.problem} /> : <OldLoginNotice />}
+          <Button look="primary" isPending={action.isRunning} onPress={() => begin(() => engine().waysIn.beginWithService())}>
+            {t.create}
+          </Button>
+        </>
+      )}
+      {hasSecret && <NewSecret label={t.create} action={action} onChosen={(secret) => begin(() => engine().entrance.begin(secret))} />}
+      {level === "own" && <NewKeyFile make={() => engine().waysIn.newKeyFile()} onBack={(file) => engine().waysIn.beginWithFile(file)} />}
+      {onOther && (
+        <Button look="quiet" isDisabled={action.isRunning} onPress={onOther}>
+          {t.other}
+        </Button>
+      )}
     </Gate>
   );
 }

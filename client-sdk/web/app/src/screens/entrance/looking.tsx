@@ -1,12 +1,14 @@
 import { CloudOff } from "lucide-react";
-import { type ReactNode, useEffect } from "react";
+import { type ReactNode, Suspense, useEffect } from "react";
 import type { Problem } from "../../engine/problem.js";
 import { lock } from "../../page/engine.js";
 import { texts } from "../../page/language.js";
+import { useSite } from "../../page/site.js";
 import { Button } from "../../ui/button.js";
 import { Gate } from "../../ui/gate.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
 import { CustodyProgress } from "../../ui/progress.js";
+import { KeyFileInstead } from "../later.js";
 
 const useTexts = texts({
   en: { looking: "One moment", unknown: "We cannot look for your key right now", retry: "Try again" },
@@ -24,6 +26,7 @@ export function Looking(): ReactNode {
 /** The servers did not say whether the person has a key. So the app must not offer to make one. */
 export function Unknown({ problem }: { problem: Problem }): ReactNode {
   const t = useTexts();
+  const { levels } = useSite().settings;
   useEffect(() => {
     addEventListener("online", lock);
     return () => removeEventListener("online", lock);
@@ -34,6 +37,7 @@ export function Unknown({ problem }: { problem: Problem }): ReactNode {
       <Button look="primary" onPress={lock}>
         {t.retry}
       </Button>
+      <Suspense>{levels.includes("own") && ["custody.tooFew", "serviceFails"].includes(problem.kind) && <KeyFileInstead />}</Suspense>
     </Gate>
   );
 }

@@ -16,6 +16,9 @@ const useTexts = texts({
     key: "Your key, safe even if you lose your phone",
     private: "Everything is encrypted on your device. The servers cannot read it.",
     back: "On a new device, your sign-in and your secret bring it all back.",
+    choose: "Everything is encrypted on your device. You choose who keeps the key.",
+    kept: (name: string) => `Everything is encrypted on your device. ${name} keeps the key, and can open your vault.`,
+    backAnyhow: "On a new device, you get it all back.",
     consent: "You decide who sees what, and for how long.",
     signIn: "Sign in",
     firstTime: "New here? The same button gets you started.",
@@ -30,6 +33,9 @@ const useTexts = texts({
     key: "Ihr Schlüssel ist sicher, auch wenn Ihr Handy weg ist",
     private: "Alles wird auf Ihrem Gerät verschlüsselt. Die Server können es nicht lesen.",
     back: "Auf einem neuen Gerät bringen Anmeldung und Geheimnis alles zurück.",
+    choose: "Alles wird auf Ihrem Gerät verschlüsselt. Sie wählen, wer den Schlüssel hütet.",
+    kept: (name: string) => `Alles wird auf Ihrem Gerät verschlüsselt. ${name} hütet den Schlüssel und kann Ihren Tresor öffnen.`,
+    backAnyhow: "Auf einem neuen Gerät bekommen Sie alles zurück.",
     consent: "Sie bestimmen, wer was sieht und wie lange.",
     signIn: "Anmelden",
     firstTime: "Neu hier? Mit demselben Knopf geht es los.",
@@ -46,7 +52,10 @@ export function SignIn({ refusal }: { refusal?: Problem }): ReactNode {
   const t = useTexts();
   const { settings, login, user } = useSite();
   const { run, isRunning, problem } = useAction();
-  const points = [[EyeOff, t.private] as const, [LifeBuoy, t.back] as const, ...(settings.vault ? [[Handshake, t.consent] as const] : [])];
+  const { levels } = settings;
+  const holding = !levels.includes("service") ? t.private : levels.length > 1 ? t.choose : t.kept(settings.name);
+  const back = levels.every((level) => level === "custodians") ? t.back : t.backAnyhow;
+  const points = [[EyeOff, holding] as const, [LifeBuoy, back] as const, ...(settings.vault ? [[Handshake, t.consent] as const] : [])];
   return (
     <Gate {...(user ? { icon: LogIn, title: t.again, lead: t.ended } : { title: settings.vault ? t.vault : t.key })}>
       {!user && <Points points={points} />}

@@ -2,6 +2,7 @@ import type { ReactNode } from "react";
 import { isRequest, useFragment, useRoute } from "../../page/route.js";
 import { GateBanners } from "../../ui/gate.js";
 import { Toast } from "../../ui/toast.js";
+import { LevelLine } from "../levels/level-line.js";
 import { UnfinishedBanner } from "../protection/unfinished-banner.js";
 import { Request } from "../request/request.js";
 import { Transfers } from "../things/transfers.js";
@@ -16,6 +17,7 @@ export function Inside(): ReactNode {
   const { screen: Shown } = PLACES[place];
   const banners = (
     <>
+      <LevelLine />
       <Banners />
       <UnfinishedBanner />
     </>

@@ -35,7 +35,13 @@ export function KeepKey(): ReactNode {
     </Gate>
   ) : (
     <Gate icon={FileKey} title={t.title} lead={t.lead}>
-      <KeyFileChoice onChosen={setFile} />
+      <KeyFileChoice
+        onFile={(chosen) =>
+          engine()
+            .rescue.checkKey(chosen)
+            .then(() => setFile(chosen))
+        }
+      />
     </Gate>
   );
 }

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from "react";
-import { engine } from "../../page/engine.js";
+import { engine, useTopic } from "../../page/engine.js";
 import { texts } from "../../page/language.js";
 import { signOut, useSite } from "../../page/site.js";
 import { useAction, useOnce } from "../../page/work.js";
@@ -9,12 +9,12 @@ import { Checkbox } from "../../ui/fields.js";
 import { Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
 import { CustodyProgress } from "../../ui/progress.js";
-import { AskSecret } from "./ask-secret.js";
+import { Confirm } from "./confirm.js";
 
 const useTexts = texts({
   en: {
     warning: "This cannot be undone",
-    what: "All your things are deleted, all sharing ends, and the custodians destroy your key. If you use that key for anything else, download it first.",
+    what: "All your things are deleted, all sharing ends, and whoever keeps your key for you destroys it. If you use that key for anything else, download it first.",
     export: "Export first",
     spare: "Download the key",
     next: "Continue",
@@ -31,7 +31,7 @@ const useTexts = texts({
   },
   de: {
     warning: "Das lässt sich nicht rückgängig machen",
-    what: "Ihre ganze Ablage wird gelöscht, alle Freigaben enden, und die Verwahrer vernichten Ihren Schlüssel. Nutzen Sie ihn noch für anderes, laden Sie ihn vorher herunter.",
+    what: "Ihre ganze Ablage wird gelöscht, alle Freigaben enden, und wer Ihren Schlüssel für Sie hütet, vernichtet ihn. Nutzen Sie ihn noch für anderes, laden Sie ihn vorher herunter.",
     export: "Erst exportieren",
     spare: "Schlüssel herunterladen",
     next: "Weiter",
@@ -51,15 +51,11 @@ const useTexts = texts({
 export function DeleteAll(): ReactNode {
   const t = useTexts();
   const [isConfirmed, setIsConfirmed] = useState(false);
-
-  async function confirm(secret: string): Promise<void> {
-    await engine().key.confirm(secret);
-    setIsConfirmed(true);
-  }
+  const hasSpare = useTopic("level") !== "own";
   const waysOut = (
     <>
       <LinkButton href="#/protection/export">{t.export}</LinkButton>
-      <LinkButton href="#/protection/spare">{t.spare}</LinkButton>
+      {hasSpare && <LinkButton href="#/protection/spare">{t.spare}</LinkButton>}
     </>
   );
   return (
@@ -67,7 +63,7 @@ export function DeleteAll(): ReactNode {
       <Notice tone="danger" title={t.warning} actions={!isConfirmed && waysOut}>
         {t.what}
       </Notice>
-      {isConfirmed ? <LastStep /> : <AskSecret label={t.next} onSecret={confirm} />}
+      {isConfirmed ? <LastStep /> : <Confirm label={t.next} onConfirmed={() => setIsConfirmed(true)} />}
     </>
   );
 }

@@ -1,7 +1,8 @@
 import type { ReactNode } from "react";
 import { download } from "../../page/download.js";
-import { engine } from "../../page/engine.js";
+import { engine, useTopic } from "../../page/engine.js";
 import { texts } from "../../page/language.js";
+import { Button } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 import { AskSecret } from "./ask-secret.js";
 
@@ -21,8 +22,8 @@ const useTexts = texts({
 /** The content of a card. It needs no vault. */
 export function DownloadKey({ onDone }: { onDone: () => void }): ReactNode {
   const t = useTexts();
-  async function save(secret: string): Promise<void> {
-    const file = await engine().key.download(secret);
+  const hasSecret = useTopic("level") === "custodians";
+  function save(file: File): void {
     download(file, file.name);
     onDone();
   }
@@ -31,7 +32,13 @@ export function DownloadKey({ onDone }: { onDone: () => void }): ReactNode {
       <Notice tone="warning" title={t.warning}>
         {t.keep}
       </Notice>
-      <AskSecret label={t.download} onSecret={save} />
+      {hasSecret ? (
+        <AskSecret label={t.download} onSecret={(secret) => engine().key.download(secret).then(save)} />
+      ) : (
+        <Button look="primary" onPress={() => void engine().rescue.keyFile().then(save)}>
+          {t.download}
+        </Button>
+      )}
     </>
   );
 }

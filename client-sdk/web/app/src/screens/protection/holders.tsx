@@ -7,11 +7,10 @@ import { useOnce } from "../../page/work.js";
 import { Button, LinkButton } from "../../ui/button.js";
 import { Badge, Notice, type Tone } from "../../ui/notice.js";
 import { Loaded } from "../../ui/problem-notice.js";
-import { Row, Rows, Section } from "../../ui/screen.js";
+import { Row, Rows } from "../../ui/screen.js";
 
 const useTexts = texts({
   en: {
-    title: "Who holds my key",
     how: (needed: number, all: number) =>
       `Your key is split among ${all} custodians. Any ${needed} of them give it back, together with your sign-in and your secret. ` +
       `If ${needed} of them conspired, they could guess at your secret without limit. So it must be hard to guess. You also trust whoever runs this website, because you type the secret here.`,
@@ -26,7 +25,6 @@ const useTexts = texts({
     finish: "Unlock with the newest secret that you chose. If this note stays, or you forgot that secret, use “My device was stolen”.",
   },
   de: {
-    title: "Wer meinen Schlüssel hat",
     how: (needed: number, all: number) =>
       `Ihr Schlüssel ist auf ${all} Verwahrer verteilt. Beliebige ${needed} geben ihn zurück, zusammen mit Ihrer Anmeldung und Ihrem Geheimnis. ` +
       `Würden sich ${needed} verschwören, könnten sie Ihr Geheimnis unbegrenzt raten. Es muss also schwer zu erraten sein. Sie vertrauen auch dem Betreiber dieser Website, denn Sie geben es hier ein.`,
@@ -50,27 +48,25 @@ const useTexts = texts({
 
 const TONES: Record<Health, Tone> = { keeps: "good", lacks: "warning", silent: "warning", faulty: "danger" };
 
-export function WhoHolds(): ReactNode {
+export function Custodians(): ReactNode {
   const t = useTexts();
   const holders = useOnce(() => engine().key.holders());
   return (
-    <Section title={t.title}>
-      <Loaded query={holders}>
-        {(found) => (
-          <div className="holders stack">
-            <p className="muted">{t.how(found.threshold, found.parts)}</p>
-            <Advice holders={found} onCheck={holders.retry} />
-            <Rows>
-              {found.custodians.map(({ id, operator, region, health }) => (
-                <Row key={id} icon={Landmark} title={<bdi>{operator}</bdi>} detail={<bdi>{region}</bdi>}>
-                  <Badge tone={TONES[health]}>{t.health[health]}</Badge>
-                </Row>
-              ))}
-            </Rows>
-          </div>
-        )}
-      </Loaded>
-    </Section>
+    <Loaded query={holders}>
+      {(found) => (
+        <div className="holders stack">
+          <p className="muted">{t.how(found.threshold, found.parts)}</p>
+          <Advice holders={found} onCheck={holders.retry} />
+          <Rows>
+            {found.custodians.map(({ id, operator, region, health }) => (
+              <Row key={id} icon={Landmark} title={<bdi>{operator}</bdi>} detail={<bdi>{region}</bdi>}>
+                <Badge tone={TONES[health]}>{t.health[health]}</Badge>
+              </Row>
+            ))}
+          </Rows>
+        </div>
+      )}
+    </Loaded>
   );
 }
 

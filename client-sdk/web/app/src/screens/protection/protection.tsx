@@ -1,16 +1,18 @@
 import { FileArchive, FileKey, RectangleEllipsis, ShieldAlert, Trash2 } from "lucide-react";
 import type { ReactNode } from "react";
-import { engine } from "../../page/engine.js";
+import { engine, useTopic } from "../../page/engine.js";
 import { texts } from "../../page/language.js";
 import { useRoute } from "../../page/route.js";
+import type { Level } from "../../settings/levels.js";
 import { Row, Rows, Screen, Section } from "../../ui/screen.js";
 import { toast } from "../../ui/toast.js";
+import { Move } from "../levels/move.js";
+import { LeaveCustodians, WhoHolds } from "../levels/my-level.js";
 import { AskSecret } from "./ask-secret.js";
 import { ChangeSecret } from "./change-secret.js";
 import { DeleteAll } from "./delete-all.js";
 import { DownloadKey } from "./download-key.js";
 import { ExportAll } from "./export-all.js";
-import { WhoHolds } from "./holders.js";
 import "./protection.css";
 import { Stolen } from "./stolen/stolen.js";
 import { leaveTask, Task } from "./task.js";
@@ -19,14 +21,15 @@ const useTexts = texts({
   en: {
     title: "Protection",
     key: "Your secret and your key",
+    keyAlone: "Your key",
     data: "Your data",
     secret: "Change the secret",
     secretWhy: "Your key and your things stay as they are.",
     spare: "Keep a spare key",
-    spareWhy: "A file that gets you back in if you forget your secret.",
+    spareWhy: "A file that gets you back in if the usual way fails.",
     downloaded: "Your key is in your downloads",
     stolen: "My device was stolen",
-    stolenWhy: "Lock the thief out with a new key and a new secret.",
+    stolenWhy: "Lock the thief out with a new key.",
     export: "Export everything",
     exportWhy: "All your things in one zip file.",
     delete: "Delete my vault",
@@ -38,14 +41,15 @@ const useTexts = texts({
   de: {
     title: "Schutz",
     key: "Ihr Geheimnis und Ihr Schlüssel",
+    keyAlone: "Ihr Schlüssel",
     data: "Ihre Daten",
     secret: "Geheimnis ändern",
     secretWhy: "Ihr Schlüssel und Ihre Ablage bleiben, wie sie sind.",
     spare: "Ersatzschlüssel sichern",
-    spareWhy: "Eine Datei, die Ihnen hilft, wenn Sie Ihr Geheimnis vergessen.",
+    spareWhy: "Eine Datei, die Ihnen hilft, wenn der übliche Weg versagt.",
     downloaded: "Ihr Schlüssel liegt in Ihren Downloads",
     stolen: "Mein Gerät wurde gestohlen",
-    stolenWhy: "Sperren Sie den Dieb mit neuem Schlüssel und neuem Geheimnis aus.",
+    stolenWhy: "Sperren Sie den Dieb mit einem neuen Schlüssel aus.",
     export: "Alles exportieren",
     exportWhy: "Ihre ganze Ablage in einer Zip-Datei.",
     delete: "Tresor löschen",
@@ -56,9 +60,17 @@ const useTexts = texts({
   },
 });
 
+/** The tasks that make no sense at a level. */
+const LACKING: Record<Level, readonly string[]> = {
+  service: ["secret", "renew", "leave"],
+  custodians: ["leave"],
+  own: ["secret", "renew", "spare"],
+};
+
 export function Protection(): ReactNode {
   const t = useTexts();
-  const [, task] = useRoute();
+  const [, route = ""] = useRoute();
+  const task = LACKING[useTopic("level")].includes(route) ? "" : route;
 
   function end(message: string): void {
     toast(message);
@@ -101,6 +113,10 @@ export function Protection(): ReactNode {
       );
     case "stolen":
       return <Stolen />;
+    case "move":
+      return <Move />;
+    case "leave":
+      return <LeaveCustodians />;
     default:
       return <Overview />;
   }
@@ -108,12 +124,13 @@ export function Protection(): ReactNode {
 
 function Overview(): ReactNode {
   const t = useTexts();
+  const level = useTopic("level");
   return (
     <Screen title={t.title}>
-      <Section title={t.key}>
+      <Section title={level === "custodians" ? t.key : t.keyAlone}>
         <Rows>
-          <Row icon={RectangleEllipsis} title={t.secret} detail={t.secretWhy} href="#/protection/secret" />
-          <Row icon={FileKey} title={t.spare} detail={t.spareWhy} href="#/protection/spare" />
+          {level === "custodians" && <Row icon={RectangleEllipsis} title={t.secret} detail={t.secretWhy} href="#/protection/secret" />}
+          {level !== "own" && <Row icon={FileKey} title={t.spare} detail={t.spareWhy} href="#/protection/spare" />}
           <Row icon={ShieldAlert} tone="warning" title={t.stolen} detail={t.stolenWhy} href="#/protection/stolen" />
         </Rows>
       </Section>

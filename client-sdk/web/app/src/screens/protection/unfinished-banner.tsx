@@ -1,8 +1,9 @@
 import type { ReactNode } from "react";
-import { engine } from "../../page/engine.js";
+import { engine, useTopic } from "../../page/engine.js";
 import { texts } from "../../page/language.js";
 import { useRoute } from "../../page/route.js";
-import { useQuery } from "../../page/work.js";
+import { useSite } from "../../page/site.js";
+import { useOnce, useQuery } from "../../page/work.js";
 import { LinkButton } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 
@@ -11,22 +12,41 @@ const useTexts = texts({
     title: "Your key is not fully replaced yet",
     why: "Nothing of yours is lost. But until you finish, the former key may still work, and you may be unable to change things.",
     finish: "Finish now",
+    wasMoving: "I was moving to a key file",
   },
   de: {
     title: "Ihr Schlüssel ist noch nicht ganz ersetzt",
     why: "Nichts ist verloren. Aber bis zum Abschluss gilt der frühere Schlüssel vielleicht noch, und Sie können womöglich nichts ändern.",
     finish: "Jetzt abschließen",
+    wasMoving: "Ich wollte zur Schlüsseldatei wechseln",
   },
 });
 
-/** Leads to the walk after a theft while it is unfinished, or while two roots open the vault. */
+/** Leads to a move, or to the walk after a theft, while that is unfinished. Two roots alone do not tell which of them it was. */
 export function UnfinishedBanner(): ReactNode {
   const t = useTexts();
-  const isAtWalk = useRoute().join("/") === "protection/stolen";
-  const { data: isUnfinished } = useQuery(async () => !isAtWalk && engine().theft.isUnfinished(), String(isAtWalk));
+  const level = useTopic("level");
+  const { levels } = useSite().settings;
+  const isAtWalk = ["protection/stolen", "protection/move"].includes(useRoute().join("/"));
+  // If this fails, the next opening tries again.
+  useOnce(() => engine().moves.tidy());
+  const { data: walks = [] } = useQuery(async () => (isAtWalk ? [] : findWalks()), String(isAtWalk));
+
+  async function findWalks(): Promise<string[]> {
+    const { unfinished } = await engine().moves.state();
+    if (unfinished === "lastSteps" || level !== "custodians") {
+      return unfinished ? ["move"] : [];
+    }
+    return (await engine().theft.isUnfinished()) ? ["stolen", ...(unfinished && levels.includes("own") ? ["move"] : [])] : [];
+  }
+  const links = walks.map((walk, at) => (
+    <LinkButton key={walk} href={`#/protection/${walk}`}>
+      {at === 0 ? t.finish : t.wasMoving}
+    </LinkButton>
+  ));
   return (
-    isUnfinished && (
-      <Notice tone="warning" title={t.title} actions={<LinkButton href="#/protection/stolen">{t.finish}</LinkButton>}>
+    links.length > 0 && (
+      <Notice tone="warning" title={t.title} actions={links}>
         {t.why}
       </Notice>
     )

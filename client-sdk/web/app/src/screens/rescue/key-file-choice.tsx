@@ -1,7 +1,6 @@
 import { FileKey } from "lucide-react";
 import type { ReactNode } from "react";
 import { FileTrigger } from "react-aria-components";
-import { engine } from "../../page/engine.js";
 import { texts } from "../../page/language.js";
 import { useAction } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
@@ -9,22 +8,27 @@ import { ProblemNotice } from "../../ui/problem-notice.js";
 
 const useTexts = texts({ en: { choose: "Choose the key file" }, de: { choose: "Schlüsseldatei wählen" } });
 
-/** Only the worker reads the file. */
-export function KeyFileChoice({ onChosen }: { onChosen: (file: File) => void }): ReactNode {
+interface KeyFileChoiceProps {
+  /** Its problem is shown. Only the worker may read the file. */
+  readonly onFile: (file: File) => Promise<unknown>;
+  /** For a screen on which this is not the main button. */
+  readonly label?: string;
+}
+
+export function KeyFileChoice({ onFile, label }: KeyFileChoiceProps): ReactNode {
   const t = useTexts();
   const { run, isRunning, problem } = useAction();
-  async function check(file: File | undefined): Promise<void> {
+  function take(file: File | undefined): void {
     if (file) {
-      await engine().rescue.checkKey(file);
-      onChosen(file);
+      run(() => onFile(file));
     }
   }
   return (
     <>
       <ProblemNotice problem={problem} />
-      <FileTrigger onSelect={(files) => run(() => check(files?.[0]))}>
-        <Button look="primary" icon={FileKey} isPending={isRunning}>
-          {t.choose}
+      <FileTrigger onSelect={(files) => take(files?.[0])}>
+        <Button look={label ? "plain" : "primary"} icon={FileKey} isPending={isRunning}>
+          {label ?? t.choose}
         </Button>
       </FileTrigger>
     </>

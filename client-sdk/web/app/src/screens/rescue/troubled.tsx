@@ -5,11 +5,13 @@ import type { Rescue } from "../../engine/rescue.js";
 import { download } from "../../page/download.js";
 import { engine, lock } from "../../page/engine.js";
 import { texts } from "../../page/language.js";
+import { useSite } from "../../page/site.js";
 import { useAction } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
 import { FormDialog } from "../../ui/dialog.js";
 import { Gate } from "../../ui/gate.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
+import { KeyFileInstead } from "../levels/ways-in.js";
 import { CantGetIn } from "./cant-get-in.js";
 
 type Question = Record<"button" | "title" | "text", string>;
@@ -22,7 +24,7 @@ interface Texts extends Record<"title" | "lead" | "retry" | "undo" | "reset" | "
 const useTexts = texts<Texts>({
   en: {
     title: "Your vault does not open",
-    lead: "Your secret was right, and your key is back.",
+    lead: "Your key is back, but something is in the way.",
     retry: "Try again",
     reset: "Your vault was reset",
     resetAdvice:
@@ -46,7 +48,7 @@ const useTexts = texts<Texts>({
   },
   de: {
     title: "Ihr Tresor öffnet sich nicht",
-    lead: "Ihr Geheimnis war richtig, und Ihr Schlüssel ist zurück.",
+    lead: "Ihr Schlüssel ist zurück, aber etwas steht im Weg.",
     retry: "Erneut versuchen",
     reset: "Ihr Tresor wurde zurückgesetzt",
     resetAdvice:
@@ -73,6 +75,7 @@ const useTexts = texts<Texts>({
 /** The key is back, and the vault does not open. */
 export function Troubled({ problem }: { problem: Problem }): ReactNode {
   const t = useTexts();
+  const { levels } = useSite().settings;
   const action = useAction();
   const [shown, setShown] = useState<"question" | "otherWays">();
   const question = t.questions[problem.kind];
@@ -90,6 +93,7 @@ export function Troubled({ problem }: { problem: Problem }): ReactNode {
       {question && <Button onPress={() => setShown("question")}>{question.button}</Button>}
       {(problem.kind === "vault.wrongRoot" || problem.kind === "key.tooShort") && (
         <>
+          {levels.includes("own") && <KeyFileInstead />}
           <Button onPress={() => action.run(async () => download(await engine().rescue.keyFile(), "private.key"))}>{t.download}</Button>
           <Button onPress={() => setShown("otherWays")}>{t.otherWays}</Button>
         </>

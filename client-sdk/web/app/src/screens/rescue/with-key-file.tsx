@@ -11,13 +11,13 @@ import { KeyFileChoice } from "./key-file-choice.js";
 const useTexts = texts({
   en: {
     title: "Use your key file",
-    lead: "The file stays on this device. Afterwards the custodians keep its key for you, under a new secret.",
+    lead: "The file stays on this device. If custodians kept its key, they do so again afterwards, under a new secret.",
     secret: "Choose a new secret",
     keep: "Keep my key",
   },
   de: {
     title: "Schlüsseldatei verwenden",
-    lead: "Die Datei bleibt auf diesem Gerät. Danach hüten die Verwahrer den Schlüssel für Sie, unter einem neuen Geheimnis.",
+    lead: "Die Datei bleibt auf diesem Gerät. Haben Verwahrer den Schlüssel gehütet, tun sie das danach wieder, unter einem neuen Geheimnis.",
     secret: "Wählen Sie ein neues Geheimnis",
     keep: "Schlüssel verwahren",
   },
@@ -27,6 +27,15 @@ export function WithKeyFile({ back }: { back: ReactNode }): ReactNode {
   const t = useTexts();
   const [file, setFile] = useState<File>();
   const action = useAction();
+
+  async function take(chosen: File): Promise<void> {
+    if (await engine().waysIn.isForCustodians(chosen)) {
+      await engine().rescue.checkKey(chosen);
+      setFile(chosen);
+    } else {
+      await engine().waysIn.openWithFile(chosen);
+    }
+  }
   return file ? (
     <Gate icon={KeyRound} title={t.secret}>
       <FreshStart>
@@ -37,7 +46,7 @@ export function WithKeyFile({ back }: { back: ReactNode }): ReactNode {
     </Gate>
   ) : (
     <Gate icon={FileKey} title={t.title} lead={t.lead}>
-      <KeyFileChoice onChosen={setFile} />
+      <KeyFileChoice onFile={take} />
       {back}
     </Gate>
   );

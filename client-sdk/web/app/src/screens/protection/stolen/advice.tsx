@@ -1,6 +1,7 @@
 /** What only the person can do, before the walk and after it. */
 import { FileLock, Handshake, History, KeyRound, LogOut, MonitorSmartphone, Undo2, UserCheck } from "lucide-react";
 import type { ReactNode } from "react";
+import { useTopic } from "../../../page/engine.js";
 import { useFormats } from "../../../page/formats.js";
 import { texts } from "../../../page/language.js";
 import { useSite } from "../../../page/site.js";
@@ -18,6 +19,7 @@ const useTexts = texts({
     provider: (host: string, time: string) =>
       `At ${host}, change your password and sign out everywhere. The thief may stay signed in here for up to ${time} all the same, so come back at once.`,
     replaces: "You choose a new secret. Your things stay.",
+    replacesKey: "Your things stay.",
     ends: "All sharing ends. You can share again afterwards.",
     resumes: "If it is interrupted, you can finish on any device.",
     next: "Continue",
@@ -38,6 +40,7 @@ const useTexts = texts({
     provider: (host: string, time: string) =>
       `Ändern Sie bei ${host} Ihr Passwort und melden Sie sich überall ab. Der Dieb kann hier trotzdem noch bis zu ${time} angemeldet bleiben. Kommen Sie also gleich zurück.`,
     replaces: "Sie wählen ein neues Geheimnis. Ihre Ablage bleibt.",
+    replacesKey: "Ihre Ablage bleibt.",
     ends: "Alle Freigaben enden. Danach können Sie wieder teilen.",
     resumes: "Nach einer Unterbrechung können Sie auf jedem Gerät weitermachen.",
     next: "Weiter",
@@ -57,6 +60,7 @@ const useTexts = texts({
 export function Beforehand({ onNext }: { onNext: () => void }): ReactNode {
   const t = useTexts();
   const { duration } = useFormats();
+  const hasSecret = useTopic("level") === "custodians";
   const { issuer, lives } = loginOf(useSite().settings);
   return (
     <Task title={t.title} lead={t.lead}>
@@ -65,7 +69,7 @@ export function Beforehand({ onNext }: { onNext: () => void }): ReactNode {
       </Notice>
       <Points
         points={[
-          [KeyRound, t.replaces],
+          [KeyRound, hasSecret ? t.replaces : t.replacesKey],
           [Handshake, t.ends],
           [Undo2, t.resumes],
         ]}

@@ -26,7 +26,8 @@ const useTexts = texts({
     agree: "I use that other key for nothing else.",
     destroy: "Go on, and destroy it",
     keep: "Save your former key",
-    why: "This app did not make it, so other files or programs may need it. The custodians will destroy it. Wherever else you use it, revoke it: the thief has it too.",
+    why: "This app did not make it, so other files or programs may need it. Its holders will destroy it.",
+    revoke: "Wherever else you use it, revoke it: the thief has it too.",
     download: "Download the former key",
     saved: "I have the file in a safe place.",
     again: "It was offered as a file when this began. If you no longer have that, type your secret from before the theft.",
@@ -51,7 +52,8 @@ const useTexts = texts({
     agree: "Ich nutze diesen anderen Schlüssel für nichts sonst.",
     destroy: "Weiter und ihn vernichten",
     keep: "Sichern Sie Ihren früheren Schlüssel",
-    why: "Diese App hat ihn nicht erzeugt, andere Dateien oder Programme könnten ihn also brauchen. Die Verwahrer werden ihn vernichten. Widerrufen Sie ihn überall, wo Sie ihn sonst nutzen: Der Dieb hat ihn auch.",
+    why: "Diese App hat ihn nicht erzeugt, andere Dateien oder Programme könnten ihn also brauchen. Wer ihn hütet, wird ihn vernichten.",
+    revoke: "Widerrufen Sie ihn überall, wo Sie ihn sonst nutzen: Der Dieb hat ihn auch.",
     download: "Früheren Schlüssel herunterladen",
     saved: "Ich habe die Datei an einem sicheren Ort.",
     again: "Er wurde zu Beginn als Datei angeboten. Haben Sie sie nicht mehr, geben Sie Ihr Geheimnis von vor dem Diebstahl ein.",
@@ -92,7 +94,7 @@ export function GiveUpUnseen({ onAgreed, onOtherSecret }: { onAgreed: () => void
 }
 
 /** A page cannot see whether a download arrived. So the person must download the key, and then say that they have it. */
-export function KeepPresentKey({ onKept }: { onKept: () => void }): ReactNode {
+export function KeepPresentKey({ isStolen = true, onKept }: { isStolen?: boolean; onKept: () => void }): ReactNode {
   const t = useTexts();
   const { run, problem } = useAction();
   const [isOffered, setIsOffered] = useState(false);
@@ -103,7 +105,7 @@ export function KeepPresentKey({ onKept }: { onKept: () => void }): ReactNode {
     setIsOffered(true);
   }
   return (
-    <Task title={t.keep} lead={t.why}>
+    <Task title={t.keep} lead={isStolen ? `${t.why} ${t.revoke}` : t.why}>
       <ProblemNotice problem={problem} />
       <Button look={isOffered ? "plain" : "primary"} icon={Download} onPress={() => run(save)}>
         {t.download}
@@ -124,7 +126,7 @@ export function KeepFormerKey({ onKept }: { onKept: () => void }): ReactNode {
     setIsAsking(false);
   }
   return (
-    <Task title={t.keep} lead={t.why}>
+    <Task title={t.keep} lead={`${t.why} ${t.revoke}`}>
       <p>{t.again}</p>
       {isAsking ? (
         <FormerSecret onSecret={save} />

@@ -1,11 +1,7 @@
-import { Circle, CircleAlert, CircleCheck, LoaderCircle } from "lucide-react";
 import type { ReactNode } from "react";
-import type { Problem } from "../../../engine/problem.js";
 import type { TheftStep } from "../../../engine/protection/theft-rule.js";
 import { texts } from "../../../page/language.js";
-import { Button } from "../../../ui/button.js";
-import { ProblemNotice } from "../../../ui/problem-notice.js";
-import { Progress } from "../../../ui/progress.js";
+import { StepList, type StepListProps } from "../step-list.js";
 import { Task } from "../task.js";
 
 const useTexts = texts({
@@ -15,8 +11,6 @@ const useTexts = texts({
     broken: "Your key is not fully replaced yet",
     goOn: (isNew: boolean) =>
       `Nothing of yours is lost, but the stolen key may still work. Go on with your ${isNew ? "new" : "former"} secret, here or on another device.`,
-    again: "Go on",
-    count: (number: number, all: number) => `Step ${number} of ${all}`,
     steps: {
       settleOnPresent: "Clear away the interrupted try",
       withdraw: "End all sharing",
@@ -34,8 +28,6 @@ const useTexts = texts({
     broken: "Ihr Schlüssel ist noch nicht ganz ersetzt",
     goOn: (isNew: boolean) =>
       `Nichts ist verloren, aber der gestohlene Schlüssel gilt vielleicht noch. Machen Sie mit Ihrem ${isNew ? "neuen" : "früheren"} Geheimnis weiter, hier oder auf einem anderen Gerät.`,
-    again: "Weitermachen",
-    count: (number: number, all: number) => `Schritt ${number} von ${all}`,
     steps: {
       settleOnPresent: "Den unterbrochenen Versuch aufräumen",
       withdraw: "Alle Freigaben beenden",
@@ -49,36 +41,13 @@ const useTexts = texts({
   },
 });
 
-interface StepsProps {
-  readonly steps: readonly TheftStep[];
-  /** The one that has begun last. */
-  readonly step: TheftStep | undefined;
-  readonly problem: Problem | undefined;
-  readonly onAgain: () => void;
-}
-
-export function Steps({ steps, step, problem, onAgain }: StepsProps): ReactNode {
+export function Steps(props: Omit<StepListProps<TheftStep>, "names">): ReactNode {
   const t = useTexts();
-  const now = step ? steps.indexOf(step) : 0;
-  const present = problem ? <CircleAlert className="failed" /> : <LoaderCircle className="spinner" />;
+  const { steps, step, problem } = props;
+  const isDeposited = step !== undefined && steps.indexOf(step) > steps.indexOf("deposit");
   return (
-    <Task title={problem ? t.broken : t.running} lead={problem ? t.goOn(now > steps.indexOf("deposit")) : t.stay}>
-      <ol className="walk-steps">
-        {steps.map((name, at) => (
-          <li key={name} aria-current={at === now ? "step" : undefined}>
-            {at === now ? present : at < now ? <CircleCheck className="taken" /> : <Circle />}
-            {t.steps[name]}
-          </li>
-        ))}
-      </ol>
-      <ProblemNotice problem={problem} />
-      {problem ? (
-        <Button look="primary" onPress={onAgain}>
-          {t.again}
-        </Button>
-      ) : (
-        <Progress label={t.count(now + 1, steps.length)} share={now / steps.length} />
-      )}
+    <Task title={problem ? t.broken : t.running} lead={problem ? t.goOn(isDeposited) : t.stay}>
+      <StepList names={t.steps} {...props} />
     </Task>
   );
 }

@@ -3,11 +3,12 @@ import { proxy } from "comlink";
 import { type ReactNode, useState } from "react";
 import type { TheftPlan, TheftStep } from "../../../engine/protection/theft-rule.js";
 import type { TheftChoice } from "../../../engine/protection/theft-walk.js";
-import { engine } from "../../../page/engine.js";
+import { engine, useTopic } from "../../../page/engine.js";
 import { texts } from "../../../page/language.js";
 import { useAction, useOnce } from "../../../page/work.js";
 import { Button } from "../../../ui/button.js";
 import { NewSecret } from "../../entrance/new-secret.js";
+import { Move } from "../../levels/move.js";
 import { AskSecret } from "../ask-secret.js";
 import { isSameSecret } from "../change-secret.js";
 import { Task } from "../task.js";
@@ -50,11 +51,12 @@ interface Found {
 
 export function Stolen(): ReactNode {
   const [phase, setPhase] = useState<"beforehand" | "secret" | Found | "done">("beforehand");
+  const hasSecret = useTopic("level") === "custodians";
   switch (phase) {
     case "beforehand":
       return <Beforehand onNext={() => setPhase("secret")} />;
     case "secret":
-      return <PresentSecret onFound={setPhase} />;
+      return hasSecret ? <PresentSecret onFound={setPhase} /> : <Move isAfterTheft />;
     case "done":
       return <Afterwards />;
     default:

@@ -1,0 +1,110 @@
+import type { Account } from "../account.js";
+import { type Entrance, loadVaultClient } from "../entrance.js";
+import { keyIn, NewKeyFile } from "../key-file.js";
+import { ProblemError } from "../problem.js";
+import { isBeingReplaced } from "../protection/theft-mark.js";
+import { drawRoot, madeFor } from "../root.js";
+import { atService, describeAt, withRecovered } from "./at-service.js";
+
+/** The ways into a vault that need no secret: the service's key, and a key file. */
+export class WaysIn {
+  readonly #newFile = new NewKeyFile();
+
+  constructor(
+    private readonly account: Account,
+    private readonly entrance: Entrance,
+  ) {}
+
+  /** A crash before the enrolment leaves nothing. After it, the login opens as usual. */
+  async beginWithService(): Promise<void> {
+    const { account } = this;
+    return account.inTurn(async () => {
+      await this.#requireNew();
+      // This browser may remember the level of a vault that was deleted elsewhere.
+      await account.device.note({ level: "service" });
+      const root = drawRoot("service");
+      await atService(account.serviceOrThrow().enroll(root)).finally(() => root.fill(0));
+      await this.#recover();
+    });
+  }
+
+  async openWithService(): Promise<void> {
+    return this.account.inTurn(async () => {
+      // Another device may have moved up since the screen was drawn.
+      const isAllowed = (await this.entrance.findStage()).name === "service" || (await this.isMoveBrokenOff());
+      return isAllowed ? this.#recover() : this.entrance.look();
+    });
+  }
+
+  /** Only then may somebody who has a key with the custodians use the service's key. The vault can only be read with it. */
+  async isMoveBrokenOff(): Promise<boolean> {
+    const { account } = this;
+    const service = await account.serviceUnlessLeft();
+    return (
+      service !== undefined &&
+      (await (await loadVaultClient()).describe(account.vaultOptionsOrThrow())).isRootChanging &&
+      (await describeAt(service)).record !== undefined
+    );
+  }
+
+  async newKeyFile(): Promise<File> {
+    return this.#newFile.offer(() => drawRoot("own"));
+  }
+
+  /** Nothing is stored before the key has come back from its file. */
+  async beginWithFile(file: Blob): Promise<void> {
+    return this.account.inTurn(async () => {
+      await this.#requireNew();
+      const root = await this.#newFile.takeBack(file);
+      this.#newFile.forget();
+      await this.entrance.hold({ root, level: "own", isFromHolder: true, mayBeginVault: true });
+    });
+  }
+
+  async openWithFile(file: Blob): Promise<void> {
+    const root = await keyIn(file);
+    try {
+      if (!(await this.entrance.fitsVault(root))) {
+        throw ProblemError.of("key.other");
+      }
+      await this.account.busy(() => this.entrance.enterWith(root, { isFile: true }));
+    } finally {
+      root.fill(0);
+    }
+  }
+
+  /** Custodians would add nothing to a key that the service knows, and would lower the level of one that only the person has. */
+  async isForCustodians(file: Blob): Promise<boolean> {
+    const key = await keyIn(file);
+    const level = madeFor(key) ?? "custodians";
+    key.fill(0);
+    return level === "custodians" && this.account.firstCustody !== undefined;
+  }
+
+  forget(): void {
+    this.#newFile.forget();
+  }
+
+  /** Another tab or device may have been faster. */
+  async #requireNew(): Promise<void> {
+    if ((await this.entrance.findStage()).name !== "new") {
+      await this.entrance.look();
+      throw ProblemError.of("cancelled");
+    }
+  }
+
+  async #recover(): Promise<void> {
+    const { account, entrance } = this;
+    const service = account.serviceOrThrow();
+    const { leftovers } = await describeAt(service);
+    const choosing = leftovers.length > 0 ? { accept: (key: Uint8Array) => entrance.fitsVault(key) } : {};
+    const held = await withRecovered(service, choosing, async (recovered) => {
+      if ((await recovered.settlement).missingAt.length > 0) {
+        // Nobody is asked to look after the service's nodes. If this fails, the next opening tries again.
+        await service.renew(recovered).catch(() => undefined);
+      }
+      return { root: recovered.privateKey.slice(), mayBeginVault: !isBeingReplaced(recovered) };
+    });
+    await entrance.hold({ ...held, level: "service", isFromHolder: true });
+  }
+}

@@ -1,0 +1,39 @@
+import type { ReactNode } from "react";
+import { engine, useTopic } from "../../page/engine.js";
+import { texts } from "../../page/language.js";
+import { useOnce } from "../../page/work.js";
+import { Button } from "../../ui/button.js";
+import { Loaded } from "../../ui/problem-notice.js";
+import { KeyFileChoice } from "../rescue/key-file-choice.js";
+import { AskSecret } from "./ask-secret.js";
+
+const useTexts = texts({
+  en: { show: "First show that you have your present key file." },
+  de: { show: "Zeigen Sie zuerst, dass Sie Ihre jetzige Schlüsseldatei haben." },
+});
+
+/** Asks again for what opened the vault: the secret, or the key file. Somebody who came by a passkey may have lost the file. */
+export function Confirm({ label, onConfirmed }: { label: string; onConfirmed: () => void }): ReactNode {
+  const t = useTexts();
+  const level = useTopic("level");
+  const state = useOnce(() => engine().moves.state());
+  if (level === "custodians") {
+    return <AskSecret label={label} onSecret={(secret) => engine().key.confirm(secret).then(onConfirmed)} />;
+  }
+  return (
+    <Loaded query={state}>
+      {({ isFromHolder }) =>
+        level === "own" && isFromHolder ? (
+          <>
+            <p>{t.show}</p>
+            <KeyFileChoice onFile={(file) => engine().moves.confirmFile(file).then(onConfirmed)} />
+          </>
+        ) : (
+          <Button look="primary" onPress={onConfirmed}>
+            {label}
+          </Button>
+        )
+      }
+    </Loaded>
+  );
+}
