@@ -10,10 +10,10 @@ usage() {
   cat <<'TXT'
 deploy/demo.sh [--port N] [--settings FILE] [--no-build] [--ready-file FILE]
 
-Starts five custodians, a vault, a login server with trial accounts, the web app and the sample bank, and prints their addresses. Only
-this machine can reach them. Ctrl-C stops them, and deletes all that they have stored.
+Starts five custodians, a vault, a node of the vault's operator, a login server with trial accounts, the web app and the sample bank,
+and prints their addresses. Only this machine can reach them. Ctrl-C stops them, and deletes all that they have stored.
 
-  --port N            the app's port. The demo also takes the nine ports after it. By default it picks ten free ones
+  --port N            the app's port. The demo also takes the ten ports after it. By default it picks eleven free ones
   --settings FILE     JSON with settings of the app to change, such as name and accent; see docs/operators/web-app.md
   --no-build          install and build nothing, and run what the last build made
   --ready-file FILE   when everything answers, write the addresses to this file, as JSON
@@ -31,7 +31,7 @@ while [ $# -gt 0 ]; do
   case "$1" in
     --port)
       port=${2:-}
-      [[ $port =~ ^[1-9][0-9]{3,4}$ ]] && [ "$port" -ge 1024 ] && [ "$port" -le 65526 ] || fail "--port must be 1024 to 65526"
+      [[ $port =~ ^[1-9][0-9]{3,4}$ ]] && [ "$port" -ge 1024 ] && [ "$port" -le 65525 ] || fail "--port must be 1024 to 65525"
       shift 2
       ;;
     --settings)
@@ -76,10 +76,9 @@ step "installing what is missing and building; the first time takes some minutes
 require_built
 took "servers, app and bank are built"
 
-step "setting up five custodians, each with its own HSM token, and a vault"
+step "setting up five custodians and the service's node, each with its own HSM token, and a vault"
 make_authorities
-for i in 1 2 3 4 5; do
-  name=$(node_name "$i")
+for name in $(for i in 1 2 3 4 5; do node_name "$i"; done) keys.acme; do
   make_node "$name"
   SOFTHSM2_CONF="$work/$name/softhsm2.conf" "$custodian" log keys --json --config "$work/$name/node.json" >"$work/$name/log-keys.json"
 done

@@ -1,9 +1,11 @@
 import { expect, test } from "vitest";
 import { entriesOf } from "../src/engine/activity/entries.js";
-import { drawRoot, isMadeByApp } from "../src/engine/root.js";
+import { isOfService, replacing } from "../../sdk/src/vault/formats/root.js";
+import { drawRoot, isMadeByApp, madeFor, rootInFile } from "../src/engine/root.js";
 import { stageWithoutCustodians } from "../src/engine/stage.js";
 import { accentsOf, contrastOf } from "../src/page/accent.js";
 import { formatsOf } from "../src/page/formats.js";
+import { LEVELS } from "../src/settings/levels.js";
 import { parseSettings } from "../src/settings/settings.js";
 
 const SETTINGS = { name: "Acme", custodians: {}, login: {} };
@@ -14,6 +16,11 @@ test.each<[object, string]>([
   [{ accent: "blue" }, "accent should be a colour"],
   [{ help: "javascript:alert(1)" }, "help should be an https address"],
   [{ stretching: { memory_kib: 8, iterations: 1, parallelism: 1 } }, "stretching.memory_kib should be a whole number from 19456"],
+  [{ levels: [] }, "levels should be a list with at least one level"],
+  [{ levels: ["Service"] }, 'levels.0 should be "service", "custodians" or "own"'],
+  [{ levels: ["service"], vault: {} }, "service should be there"],
+  [{ custodians: undefined }, "custodians should be there"],
+  [{ levels: ["own"] }, "vault should be there"],
   [{ trail: true }, "trail should be left out"],
 ])("ParseSettings_AWrongField_IsNamed: %j", (fields, message) => {
   expect(() => parseSettings({ ...SETTINGS, ...fields })).toThrow(message);
@@ -27,6 +34,30 @@ test.each<[string, object | undefined, string]>([
   ["an account that is set aside", { hasAccount: true, resetTime: new Date(1000) }, "new"],
 ])("Stage_WithoutARecord_IsNewOnlyWithoutAVaultInUse: %s", (_, vault, name) => {
   expect(stageWithoutCustodians(undefined, vault as any, 1000).name).toBe(name);
+});
+
+test.each([
+  [{ record: {}, isExhausted: false }, "service"],
+  [{ record: {}, isExhausted: true }, "keyless"],
+  [{ record: undefined }, "keyless"],
+])("Stage_WithoutCustodians_IsTheServicesOnlyWhileThatCanGiveTheKey: %j", (service, name) => {
+  expect(stageWithoutCustodians(service as any, { hasAccount: true } as any, 1000).name).toBe(name);
+});
+
+test.each(LEVELS)("DrawRoot_ForALevel_SaysWhichAlsoToTheSdk: %s", (level) => {
+  expect([madeFor(drawRoot(level)), isOfService(drawRoot(level))]).toEqual([level, level === "service"]);
+});
+
+test.each<[string, (text: string) => Buffer]>([
+  ["as it was", (text) => Buffer.from(text)],
+  ["with a mark and CRLF", (text) => Buffer.from(`\uFEFF${text.replaceAll("\n", "\r\n")}`)],
+  ["in UTF-16", (text) => Buffer.from(`\uFEFF${text}`, "utf16le")],
+  ["without its last line end", (text) => Buffer.from(text.trim())],
+  ["among blanks", (text) => Buffer.from(`\n  ${text} \n\n`)],
+])("KeyFile_OfTheAppSaved %s_GivesTheSameRootAndLeavesOtherKeysAlone", (_, saved) => {
+  const root = replacing(drawRoot("own"), "A".repeat(43));
+  const other = new Uint8Array(saved("-----BEGIN PRIVATE KEY-----\nAAAA\n"));
+  expect([rootInFile(new Uint8Array(saved(Buffer.from(root).toString()))), rootInFile(other)]).toEqual([root, other]);
 });
 
 test("DrawRoot_Twice_GivesTwoTextsWith256BitsThatTheAppKnowsAgain", () => {

@@ -8,7 +8,17 @@ import { APP_CLIENT, SCOPE, serveLogin } from "./login/provider.js";
 import { serveGuide } from "./pages/guide.js";
 import { makeBank } from "./servers/bank.js";
 import type { Program } from "./servers/program.js";
-import { type Custodian, findCustodians, findVault, OPERATORS, type Server, SET_ID, THRESHOLD } from "./servers/realm.js";
+import {
+  type Custodian,
+  findCustodians,
+  findService,
+  findVault,
+  OPERATORS,
+  type Server,
+  SERVICE_SET_ID,
+  SET_ID,
+  THRESHOLD,
+} from "./servers/realm.js";
 import { checkSettings } from "./site/files.js";
 
 export interface TrialPlan {
@@ -37,7 +47,7 @@ export interface Addresses {
   readonly folder: string;
 }
 
-type Ports = [app: Port, bank: Port, guide: Port, login: Port, vault: Port, ...custodians: Port[]];
+type Ports = [app: Port, bank: Port, guide: Port, login: Port, vault: Port, service: Port, ...custodians: Port[]];
 
 /** All that the demo runs. */
 export class Trial {
@@ -50,25 +60,26 @@ export class Trial {
   /** Waits until everything answers. */
   async start(): Promise<Addresses> {
     const { folder } = this.plan;
-    const ports = (this.#ports = (await openPorts(5 + OPERATORS.length, this.plan.port)) as Ports);
-    const [app, bank, guide, login, vaultPort, ...custodianPorts] = ports;
+    const ports = (this.#ports = (await openPorts(6 + OPERATORS.length, this.plan.port)) as Ports);
+    const [app, bank, guide, login, ...serverPorts] = ports;
     const [clientSecret, staffPassword] = [randomBytes(32).toString("hex"), randomBytes(8).toString("hex")];
     login.serve(serveLogin({ issuer: login.origin, app: app.origin, guide: guide.origin, bankSecret: clientSecret }));
 
     const issuer = { issuer: login.origin, client_ids: [APP_CLIENT] };
-    // Seven servers start at once, perhaps on a slow machine.
+    // Eight servers start at once, perhaps on a slow machine.
     const common = { web: { origins: [app.origin] }, limits: { call_wait_s: 120, handshake_s: 120, headers_s: 120 } };
     const custodians = findCustodians(folder, this.plan.node, { ...common, issuers: [issuer] });
+    const service = findService(folder, this.plan.node, { ...common, issuers: [issuer] });
     // The bank has access tokens. A trial's folder may be on a small disk.
     const vault = findVault(folder, this.plan.vault, {
       ...common,
       issuers: [{ ...issuer, access_tokens: true }],
       quota: { reserve_mib: 64 },
     });
-    const settings = checkSettings({ ...settingsOf(ports, vault, custodians), ...this.plan.settings });
+    const settings = checkSettings({ ...settingsOf(ports, vault, service, custodians), ...this.plan.settings });
     const authority = readFileSync(join(folder, "ca.pem"), "utf8");
-    const servers = [vault, ...custodians];
-    [vaultPort, ...custodianPorts].forEach((port, at) => port.serve(proxyTo(() => servers[at]?.program.address, authority)));
+    const servers = [vault, service, ...custodians];
+    serverPorts.forEach((port, at) => port.serve(proxyTo(() => servers[at]?.program.address, authority)));
     await Promise.all(servers.map(({ program }) => this.#run(program)));
 
     // The bank listens by itself.
@@ -99,14 +110,18 @@ export class Trial {
 }
 
 /** The app's settings.json. */
-function settingsOf([, , , login, vaultPort, ...custodianPorts]: Ports, vault: Server, custodians: readonly Custodian[]): object {
+function settingsOf(ports: Ports, vault: Server, service: Server, custodians: readonly Custodian[]): object {
+  const [, , , login, vaultPort, servicePort, ...custodianPorts] = ports;
+  const own = { node_id: service.id, region: "eu-west", operator: "Acme", address: servicePort.origin };
   const nodes = custodians.map(({ id, region, operator }, at) => ({ node_id: id, region, operator, address: custodianPorts[at]?.origin }));
   return {
     name: "Acme Vault",
     trial: true,
+    levels: ["service", "custodians", "own"],
+    service: { set_id: SERVICE_SET_ID, threshold: 1, nodes: [own] },
     custodians: { set_id: SET_ID, threshold: THRESHOLD, nodes },
     login: { issuer: login.origin, client_id: APP_CLIENT, scope: SCOPE, bound: true },
     vault: { vault_id: vault.id, address: vaultPort.origin },
-    log_keys: Object.fromEntries([vault, ...custodians].flatMap(({ logKeys }) => Object.entries(logKeys))),
+    log_keys: Object.fromEntries([vault, service, ...custodians].flatMap(({ logKeys }) => Object.entries(logKeys))),
   };
 }

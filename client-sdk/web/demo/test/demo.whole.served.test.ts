@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { type Browser, chromium } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { chooseLevel } from "../../app/test/harness/levels.js";
 import { SECRET } from "../../app/test/harness/person.js";
 import { Tab } from "../../app/test/harness/tab.js";
 import { CustodianLogKeys } from "../../sdk/src/custody/index.js";
@@ -54,8 +55,13 @@ test("Demo_NewUser_MakesAVaultAndOpensItAgainWithoutTwoCustodians", async () => 
   expect(demo.output.match(/http:\/\/localhost:\d+/g)).toEqual([demo.app, demo.bank, demo.guide]);
   const phone = await openOnNewDevice(demo.app);
   await signInAs(phone, "Anna Lindqvist");
-  await phone.chooseSecret(SECRET, "Create my vault");
-  await phone.seesHeading("My things");
+  await phone.press(/^Acme Vault keeps my key/);
+  await phone.press("Create my vault");
+  await phone.press("Protection");
+  await phone.press(/^Change who keeps my key/);
+  await chooseLevel(phone, "Custodians keep my key");
+  await phone.chooseSecret(SECRET, "Move my key");
+  await phone.seesHeading("You have a new key");
 
   const guide = await openOnNewDevice(demo.guide);
   await guide.press("Stop: Alder Trust");

@@ -28,6 +28,7 @@ test("Firefox_NewUser_StoresAPassportAnswersTheBankAndHasAllBackInAFreshProfile"
   await first.visit(demo.app);
   await first.press("Sign in");
   await first.press("Anna Lindqvist");
+  await first.press("Custodians keep my key");
   await first.fill("New secret", SECRET);
   await first.press("Continue");
   await first.fill("Type the secret once more", SECRET);

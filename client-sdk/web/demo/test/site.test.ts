@@ -144,6 +144,10 @@ test("MakeSite_WrongField_IsNamedAndNothingIsWritten", async () => {
   expect(existsSync(join(folder, "wrong"))).toBe(false);
 });
 
+test("MakeSite_ServiceWithTheSetOfTheCustodians_IsRefused", () => {
+  expect(() => checkSettings({ ...settings(), service: settings().custodians })).toThrow("service.set_id");
+});
+
 test.each(["$host.example", 'a"b.example'])("MakeSite_AddressThatNginxWouldMisread_IsRefused: %s", (host) => {
   const files = filesOf({ ...settings(), vault: { vault_id: "vault", address: `https://${host}` } });
 

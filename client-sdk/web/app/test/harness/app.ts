@@ -10,14 +10,15 @@ import { Tab } from "./tab.js";
 /** Less than a test's own limit, so that a failure names the step. */
 const PATIENCE_MS = Number(process.env.TESTS_PATIENCE_S ?? 200) * 1000;
 
-export function useApp() {
+/** @param changes They change the usual settings for all tests of the file. */
+export function useApp(changes: object = {}) {
   let site: Awaited<ReturnType<typeof serveApp>>;
   let browser: Browser;
   const complaints: string[] = [];
 
   const app = {
     /** A test may change them. The next one starts with the usual ones. */
-    settings: usualSettings() as Record<string, any>,
+    settings: { ...usualSettings(), ...changes } as Record<string, any>,
 
     /** The files that browsers have loaded, by their paths. */
     served: new Map<string, string | Buffer>(),
@@ -67,7 +68,7 @@ export function useApp() {
       }
       await profile.close();
     }
-    app.settings = usualSettings();
+    app.settings = { ...usualSettings(), ...changes };
     expect(complaints.splice(0)).toEqual([]);
   });
 

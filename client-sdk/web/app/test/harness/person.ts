@@ -1,6 +1,6 @@
 import { mkdir, mkdtemp, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { CustodianClient, type CustodianClientOptions, CustodianSet } from "../../../sdk/src/custody/index.js";
+import { CustodianClient, type CustodianClientOptions, CustodianSet, ServiceCustody } from "../../../sdk/src/custody/index.js";
 import { CustodianLogin, OpenIdTokens } from "../../../sdk/src/login/index.js";
 import { VaultClient, type VaultOptions, VaultPlace } from "../../../sdk/src/vault/index.js";
 import { logInAt } from "../../../sdk/test/harness/person-at-provider.js";
@@ -22,6 +22,10 @@ export class Person {
   async custody(options: Partial<CustodianClientOptions> = {}, set: object = realm.set): Promise<CustodianClient> {
     const tokens = (await this.tokens()).forNodes();
     return new CustodianClient(CustodianSet.parse(set, { trust: "browser" }), { ...tokens, stretching: CHEAP, ...PATIENT, ...options });
+  }
+
+  async service(): Promise<ServiceCustody> {
+    return new ServiceCustody(CustodianSet.parse(realm.service, { trust: "browser" }), { ...(await this.tokens()).forNodes(), ...PATIENT });
   }
 
   async vaultOptions(): Promise<VaultOptions> {

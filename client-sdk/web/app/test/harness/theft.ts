@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { VaultClient } from "../../../sdk/src/vault/index.js";
+import { VaultClient, type VaultItem } from "../../../sdk/src/vault/index.js";
 import { drawRoot } from "../../src/engine/root.js";
 import { Person, SECRET } from "./person.js";
 import type { Tab } from "./tab.js";
@@ -17,7 +17,27 @@ export function breakAt(point: string): (method: string) => boolean {
   return (method) => (isReached ||= point === (method === "Change" ? `Change ${++changes}` : method));
 }
 
+/** Cuts the network from a call on, as if the device had died. */
+export async function dieAt({ page }: Tab, point: string): Promise<void> {
+  const isReached = breakAt(point);
+  await page
+    .context()
+    .route(/\/custodian\.[\w.]+\/\w+$/, (route) =>
+      isReached(route.request().url().split("/").at(-1)!) ? route.abort() : route.fallback(),
+    );
+}
+
 let reader: Promise<string> | undefined;
+
+export async function shareWithBen(vault: VaultClient, item: VaultItem): Promise<void> {
+  const contact = await vault.contacts.add("Ben", await (reader ??= new Person("ben").settleIn().then((his) => his.contacts.invitation())));
+  await vault.shares.share(
+    item,
+    contact,
+    { purpose: "A present", controller: "Ben", text: "Ben may read it." },
+    new Date(Date.now() + 86_400_000),
+  );
+}
 
 /** A person who has stored and shared something, and whose root a thief has. */
 export class Victim {
@@ -32,16 +52,7 @@ export class Victim {
     const vault = await person.settleIn(root);
     const item = await vault.put("1990-04-17", { name: "Date of birth" });
     await vault.put("Alex Example", { name: "Name" });
-    const contact = await vault.contacts.add(
-      "Ben",
-      await (reader ??= new Person("ben").settleIn().then((his) => his.contacts.invitation())),
-    );
-    await vault.shares.share(
-      item,
-      contact,
-      { purpose: "A present", controller: "Ben", text: "Ben may read it." },
-      new Date(Date.now() + 86_400_000),
-    );
+    await shareWithBen(vault, item);
     return new Victim(person, root, await vault.contacts.invitation());
   }
 
@@ -73,12 +84,7 @@ export async function typeSecret(tab: Tab, secret: string): Promise<void> {
 /** Chooses the new secret, and cuts the network at a call. Afterwards the network works again. */
 export async function breakWalk(tab: Tab, point: string): Promise<void> {
   await tab.seesHeading("Choose a new secret");
-  const isReached = breakAt(point);
-  await tab.page
-    .context()
-    .route(/\/custodian\.[\w.]+\/\w+$/, (route) =>
-      isReached(route.request().url().split("/").at(-1)!) ? route.abort() : route.fallback(),
-    );
+  await dieAt(tab, point);
   await tab.chooseSecret(NEW_SECRET, "Replace my key");
   await tab.seesHeading("Your key is not fully replaced yet");
   await tab.page.context().unrouteAll();

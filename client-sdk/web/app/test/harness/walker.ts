@@ -17,7 +17,7 @@ export async function look(person: Person, secret: string, line = new Line()): P
   const recovered = await custody.recover(secret);
   await recovered.settlement;
   const vault = await VaultClient.open(recovered.privateKey, { ...(await person.vaultOptions()), fetch: line.fetch });
-  return TheftWalk.look(new HeldKey(undefined as never, custody as never, recovered as never), vault as never, secret);
+  return TheftWalk.look(new HeldKey({ publish: unwatched } as never, custody as never, recovered as never), vault as never, secret);
 }
 
 /** @param reached How many servers still get the call at which the device dies. */

@@ -43,13 +43,17 @@ function guidePage(words: Words, { app, bank, staffPassword, custodians }: Guide
         <a class="button" href="${app}/" target="_blank">${words.openApp}</a>
       </section>
       <section>
-        <h2>2. ${words.answer}</h2>
+        <h2>2. ${words.move}</h2>
+        <p>${words.moveHow}</p>
+      </section>
+      <section>
+        <h2>3. ${words.answer}</h2>
         <p>${words.answerHow}</p>
         <a class="button" href="${bank}/" target="_blank">${words.openBank}</a>
         <p class="quiet"><a href="${bank}/staff" target="_blank">${words.staff}</a> ${words.password} <code>${staffPassword}</code></p>
       </section>
       <section id="custodians">
-        <h2>3. ${words.lose}</h2>
+        <h2>4. ${words.lose}</h2>
         <p>${words.loseHow}</p>
         <form class="list" method="post" action="/">${custodians.map((custodian) => custodianRow(words, custodian))}</form>
         <p class="${running < THRESHOLD ? "problem" : "quiet"}" role="status">

@@ -13,7 +13,10 @@ const ENGLISH = {
   openBank: "Open the bank",
   whatToTry: "What to try",
   store: "Store a passport",
-  storeHow: "Sign in with a trial account, and choose a secret. Then add your passport: any picture will do.",
+  storeHow: "Sign in with a trial account, and let Acme Vault keep your key. Then add your passport: any picture will do.",
+  move: "Trust Acme less",
+  moveHow:
+    "Under “Protection”, hand your key to the custodians, and choose a secret. There you can also add a passkey, if your device has one.",
   answer: "Answer the bank",
   answerHow:
     "Open an account there. Choose “Open my app”, because a phone cannot reach this trial. Afterwards, the app shows what the bank has read.",
@@ -26,7 +29,7 @@ const ENGLISH = {
   stop: "Stop",
   start: "Start",
   running: (count: number, all: number): string => `Running: ${count} of ${all}.`,
-  enough: "That is enough to get a key back. A new account or a new secret needs all five.",
+  enough: "That is enough to get a key back. A new secret needs all five.",
   tooFew: "A key comes back only when three run. Nothing is lost.",
 };
 
@@ -46,7 +49,10 @@ const GERMAN: Words = {
   whatToTry: "Zum Ausprobieren",
   store: "Einen Reisepass speichern",
   storeHow:
-    "Melden Sie sich mit einem Testkonto an und wählen Sie ein Geheimnis. Fügen Sie dann Ihren Pass hinzu: Ein beliebiges Bild genügt.",
+    "Melden Sie sich mit einem Testkonto an und lassen Sie Acme Vault Ihren Schlüssel hüten. Fügen Sie dann Ihren Pass hinzu: Ein beliebiges Bild genügt.",
+  move: "Acme weniger vertrauen",
+  moveHow:
+    "Übergeben Sie Ihren Schlüssel unter „Schutz“ den Verwahrern, und wählen Sie ein Geheimnis. Dort können Sie auch einen Passkey hinzufügen, wenn Ihr Gerät das kann.",
   answer: "Der Bank antworten",
   answerHow:
     "Eröffnen Sie dort ein Konto. Wählen Sie „Open my app“, denn ein Telefon erreicht diesen Test nicht. Danach zeigt die App, was die Bank gelesen hat.",
@@ -60,7 +66,7 @@ const GERMAN: Words = {
   stop: "Stoppen",
   start: "Starten",
   running: (count, all) => `In Betrieb: ${count} von ${all}.`,
-  enough: "Das genügt, um einen Schlüssel zurückzuholen. Ein neues Konto oder ein neues Geheimnis braucht alle fünf.",
+  enough: "Das genügt, um einen Schlüssel zurückzuholen. Ein neues Geheimnis braucht alle fünf.",
   tooFew: "Ein Schlüssel kommt erst zurück, wenn drei laufen. Nichts ist verloren.",
 };
 

@@ -1,4 +1,4 @@
-/** The custodians and the vault that deploy/demo.sh has set up in a folder. */
+/** The nodes and the vault that deploy/demo.sh has set up in a folder. */
 import { readdirSync, writeFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -6,6 +6,7 @@ import { readJsonFile } from "../site/files.js";
 import { Program } from "./program.js";
 
 export const SET_ID = "demo";
+export const SERVICE_SET_ID = "demo-service";
 export const THRESHOLD = 3;
 export const VAULT_ID = "vault.example";
 
@@ -28,12 +29,23 @@ export interface Custodian extends Server {
 export function findCustodians(folder: string, file: string, settings: object): Custodian[] {
   const names = readdirSync(folder).filter((name) => name.startsWith("node-"));
   return names.sort().map((id, at) => ({
-    id,
+    ...findNode(folder, id, file, settings),
     operator: OPERATORS[at] ?? id,
     region: id.slice(id.indexOf(".") + 1),
+  }));
+}
+
+/** The one node with which the vault's operator keeps keys itself. */
+export function findService(folder: string, file: string, settings: object): Server {
+  return findNode(folder, "keys.acme", file, { ...settings, sets: [SERVICE_SET_ID] });
+}
+
+function findNode(folder: string, id: string, file: string, settings: object): Server {
+  return {
+    id,
     program: serverIn(join(folder, id), { name: id, file, config: "node.json", settings }),
     logKeys: readJsonFile(join(folder, id, "log-keys.json")),
-  }));
+  };
 }
 
 export function findVault(folder: string, file: string, settings: object): Server {

@@ -7,10 +7,12 @@ import type { TestProject } from "vitest/node";
 import { APP, makeCertificates, startNode, startProvider, startVault } from "./servers.js";
 
 export interface Realm {
-  /** It has ca.pem, custodians.json, vault.json, log-keys.json and vault-keys.json. */
+  /** It has ca.pem, custodians.json, service.json, vault.json, log-keys.json and vault-keys.json. */
   readonly folder: string;
   /** Three of five. */
   readonly set: { set_id: string; threshold: number; nodes: { node_id: string; address: string }[] };
+  /** Two of the first three nodes, as a service's own. */
+  readonly service: Realm["set"] & { allow_dominant_operator: true };
   readonly vault: { vault_id: string; address: string };
   /** The issuer of bound logins. Its clients are `custody` and `web`. */
   readonly provider: string;
@@ -44,7 +46,7 @@ export default async function setup(project: TestProject) {
   const settings = { issuers, web: { origins: [APP] }, limits: { call_wait_s: 120, handshake_s: 120, headers_s: 120 } };
   const starts = await Promise.allSettled([
     startVault(folder, "vault", settings),
-    ...NODES.map((name) => startNode(folder, name, { ...settings, sets: ["test-set"] })),
+    ...NODES.map((name) => startNode(folder, name, { ...settings, sets: ["test-set", "test-service"] })),
   ]);
   const servers = starts.flatMap((start) => (start.status === "fulfilled" ? [start.value] : []));
   async function teardown() {
@@ -66,13 +68,24 @@ export default async function setup(project: TestProject) {
     ca_file: "ca.pem",
   }));
   const set = { set_id: "test-set", threshold: 3, nodes };
+  const own = nodes.slice(0, 3).map((node) => ({ ...node, operator: "Acme" }));
+  const service = { set_id: "test-service", threshold: 2, allow_dominant_operator: true as const, nodes: own };
   const vault = { vault_id: "vault", address: vaultServer!.address, ca_file: "ca.pem" };
   await write("custodians.json", set);
+  await write("service.json", service);
   await write("vault.json", vault);
   await write("log-keys.json", nodeServers.map(({ logKeys }) => logKeys).join(""));
   await write("vault-keys.json", vaultServer!.logKeys);
   // The processes of the tests start later, and read this.
   process.env.NODE_EXTRA_CA_CERTS = join(folder, "ca.pem");
-  project.provide("realm", { folder, set, vault, provider: provider.address, issuer: ISSUER, issuerKey: await exportJWK(privateKey) });
+  project.provide("realm", {
+    folder,
+    set,
+    service,
+    vault,
+    provider: provider.address,
+    issuer: ISSUER,
+    issuerKey: await exportJWK(privateKey),
+  });
   return teardown;
 }

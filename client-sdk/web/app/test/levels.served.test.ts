@@ -1,0 +1,86 @@
+import { expect, test } from "vitest";
+import { VaultClient } from "../../sdk/src/vault/index.js";
+import { drawRoot } from "../src/engine/root.js";
+import { useApp } from "./harness/app.js";
+import { ALL_LEVELS, chooseLevel, finishMove, keyFile, Mover, saveNewKey, SERVICE_LINE } from "./harness/levels.js";
+import { Person, SECRET } from "./harness/person.js";
+import { dieAt } from "./harness/theft.js";
+import { choose, downloaded, file } from "./harness/things.js";
+
+const app = useApp(ALL_LEVELS);
+
+test("OwnKey_OnlyAfterItsFileCameBack_BeginsAVaultThatAnEditedCopyOpens", async () => {
+  const [person, tab] = [new Person(), await app.newDevice()];
+  await tab.visit();
+  await tab.signIn(person);
+  await tab.seesHeading("Who should keep your key?");
+  await tab.inspect("levels");
+  await tab.press(/^Only I keep my key/);
+  const { content } = await downloaded(tab, "Download my key");
+  await choose(tab, "Choose the key file", keyFile(drawRoot("own")));
+  await tab.sees("That is not the new key file");
+  await tab.inspect("own-first-time");
+  expect((await VaultClient.describe(await person.vaultOptions())).hasAccount).toBe(false);
+  await choose(tab, "Choose the key file", keyFile(content));
+  await tab.sees("Only you keep your key");
+
+  await tab.press("Lock");
+  await tab.seesHeading("Unlock your vault");
+  await choose(
+    tab,
+    "Choose the key file",
+    file("key.txt", Buffer.from(`\uFEFF${String(content).replaceAll("\n", "\r\n")}\r\n`, "utf16le")),
+  );
+  await tab.sees("Only you keep your key");
+  expect([await (await person.custody()).describe(), await (await person.service()).describe()]).toMatchObject([
+    { record: undefined },
+    { record: undefined },
+  ]);
+});
+
+test("Move_BrokenOffAfterTheDeposit_AsksANewBrowserForTheSecretAndNeverOffersTheService", async () => {
+  const mover = await Mover.at("service");
+  const first = await mover.enter(await app.newDevice(), "#/protection/move");
+  await first.sees(SERVICE_LINE);
+  await chooseLevel(first, "Custodians keep my key");
+  await dieAt(first, "Change 3");
+  await first.chooseSecret(SECRET, "Move my key");
+  await first.seesHeading("Your key is not fully replaced yet");
+  await first.inspect("move-broken");
+
+  const second = await (await app.newDevice()).enter(mover.person);
+  await finishMove(second);
+  await mover.expectMovedTo((await (await mover.person.custody()).recover(SECRET)).privateKey);
+  const service = await mover.person.service();
+  expect((await service.describe()).record).toBeUndefined();
+
+  // The operator brings the record back.
+  await service.enroll(mover.root);
+  const third = await app.newDevice();
+  await third.visit();
+  await third.signIn(mover.person);
+  await third.seesHeading("Unlock your vault");
+  await third.press("I can't get in");
+  await third.sees("I have my key as a file");
+  expect(await third.page.getByText(/I was moving|Open my vault/).count()).toBe(0);
+});
+
+test("Browser_ThatSawTheMoveToAKeyFile_IgnoresARecordThatTheServiceBringsBack", async () => {
+  const mover = await Mover.at("service");
+  const tab = await mover.enter(await app.newDevice(), "#/protection");
+  await tab.press(/^Change who keeps my key/);
+  await tab.press(/^Only I keep my key/);
+  await tab.sees("Acme Vault could have copied what you have stored until now");
+  await tab.inspect("move-beforehand");
+  await tab.press("Continue");
+  const root = await saveNewKey(tab);
+  await tab.press("Replace my key");
+  await tab.seesHeading("You have a new key");
+  await tab.inspect("move-done");
+  await mover.expectMovedTo(root);
+
+  await (await mover.person.service()).enroll(mover.root);
+  await tab.press("Lock");
+  await tab.sees("Your key file opens it");
+  await tab.inspect("own-unlock");
+});

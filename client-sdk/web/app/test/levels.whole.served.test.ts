@@ -1,0 +1,218 @@
+import { expect, test } from "vitest";
+import { VaultClient } from "../../sdk/src/vault/index.js";
+import { realm } from "../../sdk/test/harness/user.js";
+import { useApp } from "./harness/app.js";
+import { ALL_LEVELS, chooseLevel, finishMove, keyFile, Mover, saveNewKey, SERVICE_LINE } from "./harness/levels.js";
+import { Person, SECRET } from "./harness/person.js";
+import type { Tab } from "./harness/tab.js";
+import { dieAt, NEW_SECRET } from "./harness/theft.js";
+import { choose, downloaded, eventually } from "./harness/things.js";
+
+const app = useApp(ALL_LEVELS);
+
+/** The Changes of a move: end the sharing, add the root, settle on it, replace the keys. */
+const [WITHDRAW, ADD_ROOT, SETTLE, REPLACE_KEYS] = ["Change 1", "Change 2", "Change 3", "Change 4"];
+
+const recordAt = async (holder: Promise<{ describe(): Promise<{ record: unknown }> }>) => (await (await holder).describe()).record;
+
+async function signedIn(person: Person): Promise<Tab> {
+  const tab = await app.newDevice();
+  await tab.visit();
+  await tab.signIn(person);
+  return tab;
+}
+
+async function diesOnTheWayToCustodians(point: string): Promise<Mover> {
+  const mover = await Mover.at("service");
+  const tab = await mover.enter(await app.newDevice(), "#/protection/move");
+  await chooseLevel(tab, "Custodians keep my key");
+  await tab.page.getByLabel("New secret").waitFor();
+  await dieAt(tab, point);
+  await tab.chooseSecret(SECRET, "Move my key");
+  await tab.seesHeading("Your key is not fully replaced yet");
+  return mover;
+}
+
+/** From the choice of a level to the last button. */
+async function askForFile(tab: Tab, { level }: Mover): Promise<Uint8Array> {
+  await chooseLevel(tab, "Only I keep my key");
+  if (level === "custodians") {
+    await tab.trySecret(SECRET, "Continue");
+  }
+  const root = await saveNewKey(tab);
+  await tab.sees("Your new key file works");
+  return root;
+}
+
+test.each([WITHDRAW, ADD_ROOT, "Prepare", "Deposit"])("MoveToCustodians_BrokenOffAt %s_BeginsAgainInAFreshProfile", async (point) => {
+  const mover = await diesOnTheWayToCustodians(point);
+
+  const tab = await mover.enter(await app.newDevice(), "#/protection/move");
+  if (!point.startsWith("Change")) {
+    await tab.press("Begin again");
+  }
+  await chooseLevel(tab, "Custodians keep my key");
+  await tab.chooseSecret(NEW_SECRET, "Move my key");
+  await tab.seesHeading("You have a new key");
+
+  await mover.expectMovedTo((await (await mover.person.custody()).recover(NEW_SECRET)).privateKey);
+  expect(await recordAt(mover.person.service())).toBeUndefined();
+});
+
+test.each(["Activate", "Evaluate", SETTLE, REPLACE_KEYS, "Delete"])(
+  "MoveToCustodians_BrokenOffAt %s_GoesOnInAFreshProfile",
+  async (point) => {
+    const mover = await diesOnTheWayToCustodians(point);
+
+    const tab = await (await app.newDevice()).enter(mover.person);
+    if (point !== "Delete") {
+      await finishMove(tab);
+    }
+
+    await eventually(() => recordAt(mover.person.service())).toBeUndefined();
+    await mover.expectMovedTo((await (await mover.person.custody()).recover(SECRET)).privateKey);
+  },
+);
+
+test("MoveToCustodians_WhoseSecretIsForgottenHalfway_BeginsAgainWithTheServicesKey", async () => {
+  const mover = await diesOnTheWayToCustodians(SETTLE);
+
+  const tab = await signedIn(mover.person);
+  await tab.press("I can't get in");
+  await tab.press(/^I was moving my key/);
+  await tab.press("Finish now");
+  await tab.seesHeading("A change of your key was interrupted");
+  await tab.press("Begin again");
+  await chooseLevel(tab, "Custodians keep my key");
+  await tab.sees("Number of this fresh start");
+  await tab.chooseSecret(NEW_SECRET, "Move my key");
+  await tab.seesHeading("You have a new key");
+
+  await mover.expectMovedTo((await (await mover.person.custody()).forRestart(1).recover(NEW_SECRET)).privateKey);
+  await tab.press("Lock");
+  await tab.unlock(NEW_SECRET);
+});
+
+test("Move_UndoneWithTheServicesKey_LetsThePersonStoreAgain", async () => {
+  const mover = await diesOnTheWayToCustodians("Prepare");
+
+  const tab = await mover.enter(await app.newDevice());
+  await tab.press("Finish now");
+  await tab.control("Keep my key as it was").waitFor();
+  await tab.inspect("move-interrupted");
+  await tab.press("Keep my key as it was");
+  await tab.sees("Your key stays as it was");
+  await tab.inspect("protection-service");
+
+  await (await VaultClient.open(mover.root, await mover.person.vaultOptions())).put("more", { name: "More" });
+});
+
+const TO_FILE = (["service", "custodians"] as const).flatMap((level) =>
+  [WITHDRAW, ADD_ROOT, SETTLE, REPLACE_KEYS, "Delete"].map((point) => [level, point] as const),
+);
+
+test.each(TO_FILE)("MoveToAFile_From %s, broken off at %s_GoesOnInAFreshProfile", async (level, point) => {
+  const mover = await Mover.at(level);
+  const first = await mover.enter(await app.newDevice(), "#/protection/move");
+  let root = await askForFile(first, mover);
+  await dieAt(first, point);
+  await first.press("Replace my key");
+  await first.seesHeading("Your key is not fully replaced yet");
+
+  const tab = await mover.enter(await app.newDevice(), "#/protection/move");
+  if ([WITHDRAW, ADD_ROOT].includes(point)) {
+    root = await askForFile(tab, mover);
+    await tab.press("Replace my key");
+  } else {
+    await choose(tab, point === SETTLE ? "Go on with the new key file" : "Use my key file instead", keyFile(root));
+    await (point === "Delete" ? tab.sees("Only you keep your key") : tab.press("Finish"));
+  }
+  if (point !== "Delete") {
+    await tab.seesHeading("You have a new key");
+  }
+  if (level === "custodians" && ![WITHDRAW, ADD_ROOT].includes(point)) {
+    await tab.visit("#/protection");
+    await tab.press("Destroy the former key");
+    await tab.trySecret(SECRET, "Destroy the former key");
+    await tab.sees("Your former key is destroyed");
+  }
+
+  await eventually(() => recordAt(level === "service" ? mover.person.service() : mover.person.custody())).toBeUndefined();
+  await mover.expectMovedTo(root);
+});
+
+test.each([undefined, "Deposit", SETTLE, "Retire"])("Theft_AtTheService_GivesItANewKey; broken off at %s", async (point) => {
+  async function walk(tab: Tab, isAnew: boolean): Promise<void> {
+    await tab.sees("First secure your sign-in");
+    await tab.press("Continue");
+    if (isAnew) {
+      await tab.press("Begin again");
+    }
+    await tab.press("Replace my key");
+  }
+  const mover = await Mover.at("service");
+  let tab = await mover.enter(await app.newDevice(), "#/protection/stolen");
+  await tab.sees(SERVICE_LINE);
+  await dieAt(tab, point ?? "no call");
+  await walk(tab, false);
+  if (point) {
+    await tab.seesHeading("Your key is not fully replaced yet");
+    tab = await mover.enter(await app.newDevice(), point === "Deposit" ? "#/protection/stolen" : "");
+  }
+  if (point === "Deposit") {
+    await walk(tab, true);
+  }
+  await (point === SETTLE ? finishMove(tab) : point === "Retire" ? tab.sees("Date of birth") : tab.seesHeading("You have a new key"));
+
+  await mover.expectMovedTo((await (await mover.person.service()).recover()).privateKey);
+});
+
+test("Theft_OfAKeyFile_NeedsThatFileAndGivesANewOne", async () => {
+  const mover = await Mover.at("own");
+  const tab = await mover.enter(await app.newDevice(), "#/protection/stolen");
+  await tab.press("Continue");
+  await tab.sees("First show that you have your present key file");
+  await choose(tab, "Choose the key file", keyFile(mover.root));
+  const root = await saveNewKey(tab);
+  await tab.press("Replace my key");
+  await tab.seesHeading("You have a new key");
+
+  await mover.expectMovedTo(root);
+  await tab.press("Activity");
+  await tab.sees("This device has checked the signatures of the vault");
+});
+
+test.each(["service", "own"] as const)("Delete_AtTheLevel %s_LeavesNeitherVaultNorKey", async (level) => {
+  const mover = await Mover.at(level);
+  const tab = await mover.enter(await app.newDevice(), "#/protection/delete");
+  await tab.sees("This cannot be undone");
+  await (level === "own" ? choose(tab, "Choose the key file", keyFile(mover.root)) : tab.press("Continue"));
+  await tab.page.getByLabel("I understand").check();
+  await tab.press("Delete everything");
+  await tab.seesHeading("Your vault is deleted");
+
+  expect((await VaultClient.describe(await mover.person.vaultOptions())).hasAccount).toBe(false);
+  expect(await recordAt(mover.person.service())).toBeUndefined();
+});
+
+test("Service_AsTheOnlyLevel_NeedsNoCustodiansAndItsSpareOpensWhileItIsDown", async () => {
+  Object.assign(app.settings, { levels: ["service"], custodians: undefined });
+  const tab = await signedIn(new Person());
+  await tab.page.getByLabel("Also download my key").check();
+  await tab.inspect("service-first-time");
+  const { content } = await downloaded(tab, "Create my vault");
+  await tab.press("Activity");
+  await tab.sees("servers that keep your key");
+
+  await tab.press("Lock");
+  await tab.sees("Welcome back");
+  await tab.inspect("service-open");
+  for (const { address } of realm.service.nodes) {
+    await tab.page.context().route(`${address}/**`, (route) => route.abort());
+  }
+  await tab.press("Open my vault");
+  await tab.sees("The service that keeps your key did not do that");
+  await choose(tab, "Use my key file instead", keyFile(content));
+  await tab.page.getByRole("navigation").waitFor();
+  await tab.sees(SERVICE_LINE);
+});

@@ -1,0 +1,29 @@
+import { expect, test } from "vitest";
+import { toBase64Url } from "../../src/base/base64.js";
+import { bytesOf } from "../../src/base/bytes.js";
+import { isOfService, replacedBy, replacing } from "../../src/vault/formats/root.js";
+import { Draws } from "../harness/draws.js";
+
+const THUMBPRINT = "gmI_xh-GQetSZGjRGbssu7fnBq8Uxorewq9lCMjEFL8";
+
+test("Mark_OnAnyRoot_IsReadBackAndKeepsItsBytes", () => {
+  const draws = new Draws("roots");
+  for (let round = 0; round < 100; round++) {
+    const [root, signing] = [draws.bytes(32 + draws.below(200)), toBase64Url(draws.bytes(32))];
+    const marked = replacing(root, signing);
+
+    expect([replacedBy(root), replacedBy(marked), isOfService(marked)]).toEqual([undefined, signing, false]);
+    expect(marked.subarray(0, root.length)).toEqual(root);
+    expect(replacedBy(marked.subarray(0, draws.below(marked.length)))).toBeUndefined();
+  }
+});
+
+test.each([
+  [`key\nReplaces the keys of ${THUMBPRINT}\n`, THUMBPRINT],
+  [`Replaces the keys of ${THUMBPRINT}\n`, undefined],
+  [`key\nReplaces the keys of ${THUMBPRINT}`, undefined],
+  [`key\nReplaces the keys of ${THUMBPRINT.replace("_", "/")}\n`, undefined],
+  [`key\nReplaces the keys of ${THUMBPRINT}\nmore\n`, undefined],
+])("Mark_OnlyAsTheWholeLastLine_Counts: %j", (root, signing) => {
+  expect(replacedBy(bytesOf(root))).toBe(signing);
+});
