@@ -21,6 +21,8 @@ const useTexts = texts({
   en: {
     who: "Who should keep your key?",
     why: "One key opens your vault. Later you can move it to a choice further down, and keep all your things.",
+    advice: "Not sure? Take the custodians.",
+    trust: "With every choice, you also trust this website while you use it.",
     title: "Choose your secret",
     lead: "Several custodians each keep a part of your vault's key. Your secret puts the parts together, on any device. They never see it.",
     spare: "Also download my key, as a spare",
@@ -30,6 +32,8 @@ const useTexts = texts({
   de: {
     who: "Wer soll Ihren Schlüssel hüten?",
     why: "Ein Schlüssel öffnet Ihren Tresor. Später können Sie zu einer Wahl weiter unten wechseln und Ihre ganze Ablage behalten.",
+    advice: "Unsicher? Nehmen Sie die Verwahrer.",
+    trust: "Bei jeder Wahl vertrauen Sie auch dieser Website, solange Sie sie nutzen.",
     title: "Wählen Sie Ihr Geheimnis",
     lead: "Mehrere Verwahrer hüten je einen Teil Ihres Tresorschlüssels. Ihr Geheimnis setzt die Teile zusammen, auf jedem Gerät. Die Verwahrer sehen es nie.",
     spare: "Meinen Schlüssel auch als Ersatz herunterladen",
@@ -49,6 +53,9 @@ export function FirstTime(): ReactNode {
     <Gate isWide icon={KeyRound} title={t.who} lead={t.why}>
       <RequestWaits />
       <LevelChoice levels={levels} onChosen={setLevel} />
+      <p className="muted small">
+        {levels.includes("custodians") && t.advice} {t.trust}
+      </p>
     </Gate>
   );
 }
