@@ -21,7 +21,7 @@ public enum VaultEvent : byte
     /// <summary>The account has new public keys. The first Change brings the first ones.</summary>
     KeysChanged = 6,
 
-    /// <summary>A Change brought only a new keyring, for example after a contact was added.</summary>
+    /// <summary>A Change brought only a new keyring, for example after a contact was added. Or a passkey was added or removed.</summary>
     KeyringChanged = 7,
 
     /// <summary>The owner deleted the account's data.</summary>

@@ -11,8 +11,8 @@ namespace Custodian.Vault.Protocol;
 /// <param name="Attribute">The attribute, if the event is about one.</param>
 /// <param name="Version">The attribute's version; 0 if the event is about none.</param>
 /// <param name="Signed">
-/// Hash of the JWS that the event is about: manifest, grant, withdrawal or the reader's request. For other events of an owner, the hash of
-/// the Change. Empty if the vault itself acted.
+/// Hash of the JWS that the event is about: manifest, grant, withdrawal, the reader's request, a slot or its removal. For other events of an
+/// owner, the hash of the Change. Empty if the vault itself acted.
 /// </param>
 /// <param name="Login">SHA-256 of the access token without its signature, 32 bytes. Empty if the vault or its operator acted.</param>
 /// <param name="Previous">The number of the account's entry before this one; 0 for the first.</param>

@@ -13,7 +13,8 @@ internal sealed class VaultService(
     AccountFlow accounts,
     HistoryFlow history,
     ReceivedFlow received,
-    GetGrantFlow grant
+    GetGrantFlow grant,
+    SlotFlow slots
 ) : IServiceMethodProvider<VaultService>
 {
     internal const string FullName = "custodian.vault.v1.Vault";
@@ -41,6 +42,9 @@ internal sealed class VaultService(
         );
         table.Add(new CallRoute<GetGrantRequest, GetGrantResponse>("GetGrant", GetGrantRequest.Parser, grant.ExecuteAsync));
         table.Add(new CallRoute<DismissRequest, DismissResponse>("Dismiss", DismissRequest.Parser, accounts.DismissAsync));
+        table.Add(new CallRoute<PutSlotRequest, PutSlotResponse>("PutSlot", PutSlotRequest.Parser, slots.PutAsync));
+        table.Add(new CallRoute<GetSlotsRequest, GetSlotsResponse>("GetSlots", GetSlotsRequest.Parser, slots.GetAsync));
+        table.Add(new CallRoute<RemoveSlotRequest, RemoveSlotResponse>("RemoveSlot", RemoveSlotRequest.Parser, slots.RemoveAsync));
     }
 
     private static ChangeRequest? ParseChange(ArraySegment<byte> bytes) =>

@@ -43,6 +43,7 @@ internal static class VaultServices
         services.AddSingleton<HistoryFlow>();
         services.AddSingleton<ReceivedFlow>();
         services.AddSingleton<GetGrantFlow>();
+        services.AddSingleton<SlotFlow>();
         services.AddSingleton<VaultService>();
         services.AddSingleton<IServiceMethodProvider<VaultService>>(provider => provider.GetRequiredService<VaultService>());
     }

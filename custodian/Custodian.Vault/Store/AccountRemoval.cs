@@ -21,6 +21,7 @@ internal sealed class AccountRemoval(VaultStore store, TimeProvider time)
     /// <summary>The tables, and how to find an account's rows in them: key, length, and file if there is one.</summary>
     private static readonly (string Table, string Rows)[] Parts =
     [
+        (SlotTable.Name, "SELECT id, length(slot), '' FROM slots WHERE account = ?1"),
         ("uploads", $"SELECT id, 0, file FROM uploads WHERE row = {Row}"),
         ("asks", $"SELECT id, length(ask), '' FROM asks WHERE owner = {Row}"),
         ("versions", "SELECT id, bytes - size, file FROM versions WHERE account = ?1 ORDER BY counter"),
@@ -99,7 +100,8 @@ internal sealed class AccountRemoval(VaultStore store, TimeProvider time)
             return false;
         }
 
-        if (!Parts.Any(part => DeleteSome(sql, events, part.Table, part.Rows, account)))
+        IEnumerable<(string Table, string Rows)> parts = Parts.Where(part => part.Table != SlotTable.Name || SlotTable.Exists(sql));
+        if (!parts.Any(part => DeleteSome(sql, events, part.Table, part.Rows, account)))
         {
             sql.Run("DELETE FROM removed_accounts WHERE id = ?1", account);
             return false;

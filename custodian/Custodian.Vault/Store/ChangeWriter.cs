@@ -78,6 +78,11 @@ internal sealed class ChangeWriter(
 
         ChangeTable.Add(sql, head.Id, ready.Change.Counter, ready.Signed);
         WriteKeyrings(head, ready);
+        if (SlotRule.AreEndedBy(ready.Accepted, ready.Head))
+        {
+            SlotTable.DeleteAll(sql, head.Id);
+        }
+
         WriteItems(head, ready);
         CheckQuota(head);
     }

@@ -203,4 +203,16 @@ internal static class VaultPostgresTables
         );
         {SharedTables.Script}
         """;
+
+    /// <summary>Changes schema 5 to schema 6.</summary>
+    internal const string Step6 = """
+        CREATE TABLE slots (
+          id BIGINT PRIMARY KEY,
+          account BIGINT NOT NULL REFERENCES accounts (id),
+          hash BYTEA NOT NULL,
+          counter BIGINT NOT NULL,
+          slot BYTEA NOT NULL
+        );
+        CREATE UNIQUE INDEX slots_of_account ON slots (account, hash);
+        """;
 }

@@ -21,6 +21,7 @@ namespace Custodian.Vault.Service.Store;
 /// it from being used twice. <c>first</c> is the number of the first event in the same group, and <c>entry</c> a key of <c>log</c>.
 /// <c>ended_grants</c> has the grants of deleted accounts (<see cref="EndedGrantTable"/>). A row of <c>own_answers</c> counts in the
 /// <c>bytes</c> of its grant, and is deleted with it.</para>
+/// <para><c>slots.hash</c> is a slot's id (<see cref="SlotTable"/>). Slots do not count for the quota: an account has few.</para>
 /// </remarks>
 internal static class VaultSchema
 {
@@ -29,6 +30,9 @@ internal static class VaultSchema
 
     /// <summary>The first schema with the table <c>grant_events</c>.</summary>
     internal const int WithGrantEvents = 5;
+
+    /// <summary>The first schema with the table <c>slots</c>.</summary>
+    internal const int WithSlots = 6;
 
     /// <summary>All migrations in order.</summary>
     internal static ImmutableArray<Migration> Migrations { get; } =
@@ -227,6 +231,20 @@ internal static class VaultSchema
             CREATE INDEX asks_of_id ON asks (ask_id);
             """,
             VaultPostgresTables.Schema5
+        ),
+        new(
+            6,
+            """
+            CREATE TABLE slots (
+              id INTEGER PRIMARY KEY,
+              account INTEGER NOT NULL REFERENCES accounts (id),
+              hash BLOB NOT NULL,
+              counter INTEGER NOT NULL,
+              slot BLOB NOT NULL
+            ) STRICT;
+            CREATE UNIQUE INDEX slots_of_account ON slots (account, hash);
+            """,
+            VaultPostgresTables.Step6
         ),
     ];
 

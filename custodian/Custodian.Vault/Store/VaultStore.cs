@@ -48,7 +48,7 @@ internal sealed partial class VaultStore : ServerStore
                 VaultSchema.Upgrade(sql);
             }
 
-            if (!sql.HasTablesOf(VaultSchema.Migrations))
+            if (!VaultSchema.Current.Describes(sql))
             {
                 LogOtherTables(logger, options.Name);
             }

@@ -1,0 +1,52 @@
+namespace Custodian.Vault.Protocol;
+
+/// <summary>The root under one passkey, as far as the vault needs to know it (docs/spec/passkeys.md, section 2).</summary>
+/// <param name="Id">The hash of the payload. The hash of the JWS would not do: anybody can turn an ECDSA signature into a second one.</param>
+/// <param name="Change">The hash of the Change that was the last one when the slot was signed.</param>
+internal sealed record Slot(ObjectHash Id, ObjectHash Change)
+{
+    internal const string Type = "vault-slot+jws";
+    internal const string RootType = "vault-root+jwe";
+
+    /// <summary>The longest JWS. It is ASCII, so this counts bytes and characters.</summary>
+    internal const int MaxLength = 32 * 1024;
+
+    private const int MinCredentialBytes = 16;
+    private const int MaxCredentialBytes = 1023;
+    private const int SaltBytes = 32;
+    private const int MaxNameLength = 100;
+
+    /// <exception cref="VaultFormatException">It is no slot of this account, or not signed by this key.</exception>
+    internal static Slot Verify(string jws, VaultAccount account, PublicJwk owner)
+    {
+        byte[] payload =
+            jws.Length <= MaxLength ? Jws.Verify(Type, jws, owner) : throw new VaultFormatException("slot", $"at most {MaxLength} bytes");
+        return Jws.Read(payload, "slot", fields =>
+        {
+            if (VaultAccount.Read(fields) != account)
+            {
+                throw fields.Wrong("sub", "the account of the access token");
+            }
+
+            CheckPasskey(fields);
+            return new Slot(ObjectHash.Of(payload), fields.Hash("change"));
+        });
+    }
+
+    /// <summary>Checks the form of the fields that only devices use.</summary>
+    private static void CheckPasskey(JsonFields fields)
+    {
+        if (fields.Bytes("credential").Length is < MinCredentialBytes or > MaxCredentialBytes)
+        {
+            throw fields.Wrong("credential", $"{MinCredentialBytes} to {MaxCredentialBytes} bytes in base64url");
+        }
+
+        fields.Bytes("salt", SaltBytes);
+        fields.Text("name", MaxNameLength);
+        fields.Time("time");
+        if (JoseHeader.ReadEncrypted(fields.Text("root", MaxLength), RootType) != new JoseHeader(DirectJwe.Algorithm, null, null))
+        {
+            throw fields.Wrong("root", "encrypted under a symmetric key");
+        }
+    }
+}
