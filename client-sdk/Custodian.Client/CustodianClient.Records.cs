@@ -311,7 +311,7 @@ public sealed partial class CustodianClient
     {
         try
         {
-            return NewSecret.Normalise(secret, _core.Options.AllowWeakSecret);
+            return _core.Options.IsOfService ? Normalise(secret) : NewSecret.Normalise(secret, _core.Options.AllowWeakSecret);
         }
         catch
         {

@@ -132,6 +132,9 @@ public sealed class CustodianClientOptions
     /// <summary>Where the client logs. Default nowhere. No secret, token, share or account name is ever logged.</summary>
     public ILoggerFactory LoggerFactory { get; set; } = NullLoggerFactory.Instance;
 
+    /// <summary>Whether the client belongs to a <see cref="ServiceCustody"/>, and so may enrol under the public secret.</summary>
+    internal bool IsOfService { get; set; }
+
     /// <summary>Stretches a secret. Tests exchange it, for a device with little memory.</summary>
     internal Func<SecretBytes, StretchParameters, CancellationToken, SecretBytes> Stretch { get; set; } = UserSecret.Stretch;
 

@@ -35,4 +35,7 @@ public enum VaultCause
 
     /// <summary>The website that the request names was not reached. The same link may work soon.</summary>
     DomainUnreachable,
+
+    /// <summary>The account still has the keys that its root replaces. See <see cref="VaultClient.HasFormerKeys"/>.</summary>
+    FormerKeys,
 }

@@ -10,6 +10,16 @@ public sealed partial class VaultClient
     public bool IsRootChanging => _session.State.IsRootChanging;
 
     /// <summary>
+    /// Whether the account still has the keys that its root replaces (keys.md section 2): a move to another holder has not finished, or the
+    /// vault shows older data. The former holder knows these keys. So every change fails with <see cref="VaultCause.FormerKeys"/>, except
+    /// <see cref="SettleRootAsync"/> and then <see cref="ReplaceKeysAsync"/>.
+    /// </summary>
+    public bool HasFormerKeys => _session.HasFormerKeys;
+
+    /// <summary>Whether answers to a business say that the operator keeps the root. See <see cref="VaultOptions.IsKeyHeldByPlatform"/>.</summary>
+    public bool IsKeyHeldByPlatform => _session.Holder == KeyHolder.Platform;
+
+    /// <summary>
     /// Whether a root opens the account, as far as this device knows. Does not ask the vault. Ask this before the custodians get
     /// another private key: if the new one does not open the account, first call <see cref="ChangeRootAsync"/> with it. Otherwise the vault
     /// is lost with the last device that has the former one.

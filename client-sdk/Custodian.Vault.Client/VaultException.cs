@@ -23,7 +23,10 @@ public enum VaultFailure
     /// <summary>The root does not open this account.</summary>
     WrongRoot,
 
-    /// <summary>Another device is changing the root. This one can read; recover the new root to change anything.</summary>
+    /// <summary>
+    /// Another device is changing the root. This one can read; recover the new root to change anything. See also
+    /// <see cref="VaultCause.FormerKeys"/>.
+    /// </summary>
     RootIsChanging,
 
     /// <summary>
@@ -142,6 +145,16 @@ public sealed class VaultException : Exception
         new(cause == VaultCause.DomainUnreachable ? VaultFailure.Unavailable : VaultFailure.RequestRefused, message, inner)
         {
             Cause = cause,
+        };
+
+    /// <summary>The account still has the keys that its root replaces.</summary>
+    internal static VaultException FormerKeys() =>
+        new(
+            VaultFailure.RootIsChanging,
+            "a move to this root has not finished: the vault still has keys that the former holder knows, so it can only be read"
+        )
+        {
+            Cause = VaultCause.FormerKeys,
         };
 
     /// <summary>The app's token cannot be sent.</summary>

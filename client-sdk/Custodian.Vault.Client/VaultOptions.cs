@@ -68,6 +68,12 @@ public sealed record VaultOptions
     public bool AllowUnconfirmedContacts { get; init; }
 
     /// <summary>
+    /// Whether the app's operator keeps the root, as with <see cref="ServiceCustody"/>, and so could sign for the user. Answers to a business
+    /// then say <c>holder: "platform"</c>. Default false: they say so only if the root's first line names a service.
+    /// </summary>
+    public bool IsKeyHeldByPlatform { get; init; }
+
+    /// <summary>
     /// Whether <see cref="VaultClient.OpenRequestAsync"/> takes a request from <c>localhost</c> with a port, and reads its contact file over
     /// plain http. Set it only for trials: any program on the device could ask. Default false.
     /// </summary>

@@ -97,7 +97,7 @@ public sealed class UnsupportedSecretException : CustodyException
     /// Whether the secret is refused only because it is hard to type again or easy to guess:
     /// <see cref="CustodianClientOptions.AllowWeakSecret"/> takes it.
     /// </summary>
-    public bool IsWeak => Problem >= SecretProblem.HiddenCharacter;
+    public bool IsWeak => Problem is >= SecretProblem.HiddenCharacter and not SecretProblem.Public;
 
     private static string Text(SecretProblem problem) =>
         problem switch
@@ -111,6 +111,7 @@ public sealed class UnsupportedSecretException : CustodyException
             SecretProblem.TooShort => $"the secret has fewer than {EasyGuess.ShortestLength} characters",
             SecretProblem.Sequence => "the secret is a sequence, which is guessed first",
             SecretProblem.Common => "the secret is one of the 1,000 commonest passwords",
+            SecretProblem.Public => "the secret is the public text that a service uses in place of one",
             _ => "the secret cannot be used",
         };
 }

@@ -1,11 +1,19 @@
+using System.Text;
+
 namespace Custodian.Client.Secrets;
 
 /// <summary>
 /// Prepares the secret of a new record: leaves out an editor's byte-order mark, and refuses characters that people cannot type again.
+/// It always refuses <see cref="Public"/>, so that nobody has a service's level without knowing it.
 /// </summary>
 internal static class NewSecret
 {
+    /// <summary>Stands in for the secret at a service's own nodes (keys.md section 1).</summary>
+    internal const string Public = "custodian/v1 the service keeps this key";
+
     private const char ByteOrderMark = '\uFEFF';
+
+    private static readonly byte[] s_public = Encoding.UTF8.GetBytes(Public);
 
     /// <summary>The secret in its one form on all devices, for the caller to dispose.</summary>
     /// <param name="secret">The text that the user typed. The caller zeroes it.</param>
@@ -15,7 +23,11 @@ internal static class NewSecret
     {
         ReadOnlySpan<char> text = WithoutMark(secret);
         SecretBytes utf8 = CustodianClient.Normalise(text);
-        if (allowWeak || Weakness(text, utf8) is not { } refused)
+        UnsupportedSecretException? refused =
+            utf8.FixedTimeEquals(s_public) ? new(SecretProblem.Public)
+            : allowWeak ? null
+            : Weakness(text, utf8);
+        if (refused is null)
         {
             return utf8;
         }

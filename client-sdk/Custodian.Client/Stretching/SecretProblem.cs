@@ -40,4 +40,7 @@ public enum SecretProblem
 
     /// <summary>It is one of the 1,000 commonest passwords. Refused as <see cref="HiddenCharacter"/> is.</summary>
     Common,
+
+    /// <summary>It is the public text that <see cref="ServiceCustody"/> uses in place of a secret. Always refused for new records.</summary>
+    Public,
 }

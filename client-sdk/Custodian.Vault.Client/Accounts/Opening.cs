@@ -46,7 +46,7 @@ internal static class Opening
         CancellationToken cancellation
     )
     {
-        var session = new VaultSession(options, Keyring.DeriveKey(root.Span, options.Vault));
+        var session = new VaultSession(options, Keyring.DeriveKey(root.Span, options.Vault), RootLines.Of(root.Span));
         try
         {
             session.Account = await session.Calls.AccountAsync(cancellation).ConfigureAwait(false);
@@ -102,7 +102,7 @@ internal static class Opening
     /// changed, the Change that settles it withdraws them.
     /// </summary>
     private static Task EndBroughtBackAsync(VaultSession session, CancellationToken cancellation) =>
-        session.State.IsRootChanging || !session.State.BroughtBack.Any() ? Task.CompletedTask : session.ChangeAsync(_ => { }, cancellation);
+        session.IsReadOnly || !session.State.BroughtBack.Any() ? Task.CompletedTask : session.ChangeAsync(_ => { }, cancellation);
 
     private static VaultException NoAccount() => new(VaultFailure.NotFound, "the vault has no account that this root opens");
 
@@ -136,9 +136,9 @@ internal static class Opening
             return;
         }
 
-        // Any Change ends a reset.
+        // Any Change ends a reset. With former keys and one root, settling is a Change that is allowed and drops nothing.
         await (
-            session.State.IsRootChanging && isRecovered
+            (session.State.IsRootChanging ? isRecovered : session.HasFormerKeys)
                 ? RootChange.SettleAsync(session, root, cancellation)
                 : session.ChangeAsync(_ => { }, cancellation)
         ).ConfigureAwait(false);

@@ -17,9 +17,11 @@ internal static class RootChange
             async key =>
             {
                 await session.ReadNewestAsync(cancellation).ConfigureAwait(false);
+                RequireReplacedKeys(session, key);
                 if (!session.State.IsRootChanging)
                 {
                     using var draft = ChangeDraft.Next(session.State, session.Key, session.Account, session.NowMs);
+                    RequireNamed(RootLines.Of(root.Span), draft.Keyring);
                     if (!await Delivery.TrySendAsync(session, draft.Sign(key, session.Key), cancellation).ConfigureAwait(false))
                     {
                         throw Overtaken();
@@ -30,7 +32,7 @@ internal static class RootChange
 
                 try
                 {
-                    await GoOnWithAsync(session, key, cancellation).ConfigureAwait(false);
+                    await GoOnWithAsync(session, key, RootLines.Of(root.Span), cancellation).ConfigureAwait(false);
                 }
                 catch (VaultException other) when (other.Failure == VaultFailure.WrongRoot)
                 {
@@ -49,7 +51,7 @@ internal static class RootChange
             async key =>
             {
                 await session.ReadNewestAsync(cancellation).ConfigureAwait(false);
-                await GoOnWithAsync(session, key, cancellation).ConfigureAwait(false);
+                await GoOnWithAsync(session, key, RootLines.Of(recovered.Span), cancellation).ConfigureAwait(false);
                 session.ForgetFormerKey();
                 await session.ChangeInTurnAsync(ForgetKeyrings, cancellation, isSettling: true).ConfigureAwait(false);
             },
@@ -62,6 +64,28 @@ internal static class RootChange
             VaultFailure.RootIsChanging,
             "the root is being changed; first recover it, open the vault with the recovered root, and settle on it"
         );
+
+    /// <summary>A further root would not name the former keys, so devices would store things under them. The same call may come again.</summary>
+    private static void RequireReplacedKeys(VaultSession session, byte[] key)
+    {
+        bool isRepeated = session.State.IsRootChanging && CryptographicOperations.FixedTimeEquals(key, session.Key);
+        if (session.HasFormerKeys && !isRepeated)
+        {
+            throw VaultException.FormerKeys();
+        }
+    }
+
+    /// <summary>The former holder may have replaced the keys that the new root names. The move would then seem finished.</summary>
+    private static void RequireNamed(RootLines next, Keyring keyring)
+    {
+        if (next.Replaces is not null && !next.Names(keyring))
+        {
+            throw new VaultException(
+                VaultFailure.Outdated,
+                "the new root was made to replace other keys than the vault has; use a fresh one"
+            );
+        }
+    }
 
     private static VaultException Overtaken() =>
         new(VaultFailure.Contended, "another device changed the account at the same time; try again");
@@ -104,7 +128,7 @@ internal static class RootChange
     /// If this key opens the account, makes it the session's key. The present key becomes the former one. Key and state change together,
     /// after the whole account was read.
     /// </summary>
-    private static async Task GoOnWithAsync(VaultSession session, byte[] key, CancellationToken cancellation)
+    private static async Task GoOnWithAsync(VaultSession session, byte[] key, RootLines lines, CancellationToken cancellation)
     {
         if (CryptographicOperations.FixedTimeEquals(key, session.Key))
         {
@@ -118,6 +142,6 @@ internal static class RootChange
             throw Overtaken();
         }
 
-        session.GoOnWith(key, state, answer);
+        session.GoOnWith(key, lines, state, answer);
     }
 }

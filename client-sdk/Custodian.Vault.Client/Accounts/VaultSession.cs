@@ -15,13 +15,14 @@ internal sealed class VaultSession : IDisposable
     private byte[]? _formerKey;
 
     // Replaced as a whole, because other threads read it at any time.
-    private volatile Opened _opened;
+    private volatile OpenedAccount _opened;
 
     /// <summary>A session that has read nothing yet.</summary>
     /// <param name="options">The vault's address, and the client's settings.</param>
     /// <param name="key">The key of the keyring. The session zeroes it.</param>
-    internal VaultSession(VaultOptions options, byte[] key) =>
-        (Options, Calls, _opened) = (options, new VaultCalls(options), new Opened(new DeviceState(), key));
+    /// <param name="lines">What the root says.</param>
+    internal VaultSession(VaultOptions options, byte[] key, RootLines lines) =>
+        (Options, Calls, _opened) = (options, new VaultCalls(options), new OpenedAccount(new DeviceState(), key, lines));
 
     internal VaultOptions Options { get; }
 
@@ -39,6 +40,14 @@ internal sealed class VaultSession : IDisposable
     /// <summary>The key of the keyring.</summary>
     internal byte[] Key => _opened.Key;
 
+    /// <summary>See <see cref="VaultClient.HasFormerKeys"/>.</summary>
+    internal bool HasFormerKeys => _opened.HasFormerKeys();
+
+    /// <summary>Whether a change of the root or a move must end before anything else changes.</summary>
+    internal bool IsReadOnly => State.IsRootChanging || HasFormerKeys;
+
+    internal KeyHolder Holder => Options.IsKeyHeldByPlatform || _opened.Lines.IsOfService ? KeyHolder.Platform : KeyHolder.User;
+
     /// <summary>The grants and asks of others, from the vault's last answer.</summary>
     internal OpenAnswer Received { get; private set; } = new();
 
@@ -55,12 +64,10 @@ internal sealed class VaultSession : IDisposable
     internal long NowMs => Calls.Clock.NowMs;
 
     /// <summary>The keyring; the caller disposes it.</summary>
-    internal Keyring OpenKeyring() => Open(_opened);
+    internal Keyring OpenKeyring() => _opened.OpenKeyring();
 
     /// <summary>The same; null if the account was deleted.</summary>
-    internal Keyring? FindKeyring() => _opened is { State.Keyring.Length: > 0 } opened ? Open(opened) : null;
-
-    private static Keyring Open(Opened opened) => Keyring.Open(opened.State.Keyring, opened.Key);
+    internal Keyring? FindKeyring() => _opened is { State.Keyring.Length: > 0 } opened ? opened.OpenKeyring() : null;
 
     /// <summary>Reads the newest changes of the account.</summary>
     internal Task SynchroniseAsync(CancellationToken cancellation) => InTurnAsync(() => ReadNewestAsync(cancellation), cancellation);
@@ -163,6 +170,11 @@ internal sealed class VaultSession : IDisposable
                     ? ChangeDraft.First(State, Account, Options.ReadingKeyBits, NowMs)
                     : ChangeDraft.Next(State, Key, Account, NowMs);
             await draw(draft).ConfigureAwait(false);
+            if (!isSettling && _opened.Lines.Names(draft.Keyring))
+            {
+                throw VaultException.FormerKeys();
+            }
+
             if (!isSettling && _formerKey is null)
             {
                 RequireSettledRoot();
@@ -191,10 +203,10 @@ internal sealed class VaultSession : IDisposable
     /// <summary>
     /// Replaces key and state together, after a whole answer was read with the new key. The present key becomes the former one.
     /// </summary>
-    internal void GoOnWith(byte[] key, DeviceState state, OpenAnswer answer)
+    internal void GoOnWith(byte[] key, RootLines lines, DeviceState state, OpenAnswer answer)
     {
         ForgetFormerKey();
-        (_formerKey, _opened, Received) = (Key, new Opened(state, key), answer.WithoutChanges());
+        (_formerKey, _opened, Received) = (Key, new OpenedAccount(state, key, lines), answer.WithoutChanges());
         Save();
     }
 
@@ -286,7 +298,4 @@ internal sealed class VaultSession : IDisposable
             StoreError = error;
         }
     }
-
-    /// <summary>A state and the key of its keyring.</summary>
-    private sealed record Opened(DeviceState State, byte[] Key);
 }

@@ -109,7 +109,7 @@ internal sealed class AnsweringFlow(VaultSession session, ContactFlow contacts, 
         foreach (Part part in parts)
         {
             IEnumerable<int> all = parts.Select(other => other.Index);
-            Give(draft, part, Answer.Make(request.Signed, part.Index, all, draft.Keyring.Signing.Public, code, KeyHolder.User), keys);
+            Give(draft, part, Answer.Make(request.Signed, part.Index, all, draft.Keyring.Signing.Public, code, session.Holder), keys);
         }
     }
 

@@ -97,7 +97,7 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
         Contact contact = ContactFlow.Find(keyring, owner);
         AccountKeys keys = await contacts.KeysAsync(contact, cancellation).ConfigureAwait(false);
         var ask = new Ask(session.Account, contact.Account, kind, consent.At(session.NowMs), session.NowMs);
-        if (keys.Counter > contact.Counter && !session.State.IsRootChanging)
+        if (keys.Counter > contact.Counter && !session.IsReadOnly)
         {
             await session.ChangeAsync(draft => ContactFlow.Remember(draft, keys), cancellation).ConfigureAwait(false);
         }

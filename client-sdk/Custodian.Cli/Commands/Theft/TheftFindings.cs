@@ -30,5 +30,8 @@ internal sealed record TheftFindings(TheftMark? Mark, ImmutableArray<RecordId> H
     /// </summary>
     internal TheftMark? Unfinished => Mark is { } mark && Held.Contains(mark.Former) ? mark : null;
 
+    /// <summary>Whether the key is from a move that has not replaced the vault's keys yet. The vault takes no further root until then.</summary>
+    internal bool HasFormerKeys { get; init; }
+
     internal bool OpensVault => Vault is VaultFinding.OneRoot or VaultFinding.TwoRoots;
 }

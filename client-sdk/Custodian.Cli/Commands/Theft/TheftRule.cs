@@ -12,6 +12,7 @@ internal static class TheftRule
     internal static ImmutableArray<TheftStep> Steps(TheftFindings found)
     {
         TheftStep[] settle = found.Vault == VaultFinding.TwoRoots ? [SettleVault] : [];
+        TheftStep[] finishMove = found.HasFormerKeys ? [ReplaceKeys] : [];
         return (found.Unfinished, found.Vault) switch
         {
             (_, VaultFinding.Closed) or ({ HasVault: true }, VaultFinding.None) => [],
@@ -20,6 +21,7 @@ internal static class TheftRule
             [
                 KeepFormerKey,
                 .. settle,
+                .. finishMove,
                 WithdrawGrants,
                 AddNewRoot,
                 Deposit,

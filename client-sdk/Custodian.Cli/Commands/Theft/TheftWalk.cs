@@ -40,7 +40,10 @@ internal sealed class TheftWalk : IDisposable
         _newKey = _choices.Key.IsGiven(_call.Parsed.CommandResult) ? _choices.Key.ReadKey(_call) : NewKey.Make();
         AccountDescription account = await _custody.BeginAsync(cancellation);
         ImmutableArray<RecordId> held = [.. account.Attempts.Select(held => held.Record.Id).Where(id => id != Present.Record.Id)];
-        TheftFindings found = new(TheftMark.Parse(Present.ContentType), held, await OpenAsync(vault, cancellation));
+        TheftFindings found = new(TheftMark.Parse(Present.ContentType), held, await OpenAsync(vault, cancellation))
+        {
+            HasFormerKeys = _vault?.HasFormerKeys == true,
+        };
         if (found.Unfinished is not null && !await _secrets.IsPresentNewAsync(Present.Record, cancellation))
         {
             found = found with { Mark = null };
@@ -98,6 +101,7 @@ internal sealed class TheftWalk : IDisposable
 
         (_vault, bool hasAccount) = await vault.OpenAsync(Present, cancellation);
         return _vault is null ? (hasAccount ? VaultFinding.Closed : VaultFinding.None)
+            : _vault.IsKeyHeldByPlatform ? throw ServiceOpening.OnlyInTheApp()
             : _vault.IsRootChanging ? VaultFinding.TwoRoots
             : VaultFinding.OneRoot;
     }
@@ -121,6 +125,11 @@ internal sealed class TheftWalk : IDisposable
         if (isRoot)
         {
             using var root = VaultRoot.Of(name, key);
+            if (root.IsOfService)
+            {
+                throw ServiceOpening.OnlyInTheApp();
+            }
+
             NewRoot.RequireSecret(_call.Caller, name, root.Bytes);
         }
     }

@@ -54,6 +54,13 @@ internal static class VaultFailures
                 message,
                 "compress the file, or split it into parts and store each; removing other things does not help"
             ),
+            VaultCause.FormerKeys => new(
+                ExitCode.Conflict,
+                "root_is_changing",
+                message,
+                "open your vault in the app, and finish the move there; or run custody vault change-root --finish FILE with this key's file, "
+                    + "and --own-root if you keep it yourself. If you saw the move finish, the vault shows older data: tell the makers of the app"
+            ),
             _ => OfRequest(cause, message),
         };
 
@@ -135,7 +142,7 @@ internal static class VaultFailures
                 ExitCode.Conflict,
                 "root_is_changing",
                 message,
-                "if custody stolen was interrupted, run it again; else run custody recover recovered.pem, and then custody vault change-root "
+                "if the app was changing your key, finish there; if custody stolen was interrupted, run it again; else run custody recover recovered.pem, and then custody vault change-root "
                     + "--finish recovered.pem"
             ),
             VaultFailure.NotFound => new(ExitCode.NoRecord, "not_found", message),

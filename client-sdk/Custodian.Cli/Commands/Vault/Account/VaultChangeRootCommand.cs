@@ -17,6 +17,7 @@ internal static class VaultChangeRootCommand
         The last step is refused while your custodians keep another key. If you keep the root yourself, add --own-root to it.
 
         With --stolen, the last step also replaces every key in the vault, and ends all permissions. Your contacts need your new invitation then.
+        It does the same without --stolen if it finishes a move that the app began. If a service keeps your key, only the app can change it.
         """;
 
     private const string Confirm = "the thief may have changed your contacts: before you share, add each one's invitation again\n";
@@ -43,6 +44,11 @@ internal static class VaultChangeRootCommand
         VaultCommandRunner.Attach(command, environment, access, async (call, cancellation) =>
         {
             using var root = VaultRoot.Read(call.Parsed.GetRequiredValue(key));
+            if (call.Client.IsKeyHeldByPlatform || root.IsOfService)
+            {
+                throw ServiceOpening.OnlyInTheApp();
+            }
+
             await (
                 call.Parsed.GetValue(finish)
                     ? FinishAsync(call, access, root, call.Parsed.GetValue(stolen), call.Parsed.GetValue(ownRoot), cancellation)
@@ -94,12 +100,13 @@ internal static class VaultChangeRootCommand
         KeepPlace(call, root.Name);
         await call.Client.SettleRootAsync(root.Bytes, cancellation);
         Remember(call, access.Vault(call.Caller).Place.Id, root, isOwn, isKept);
-        if (isStolen)
+        bool isReplacing = isStolen || call.Client.HasFormerKeys;
+        if (isReplacing)
         {
             await call.Client.ReplaceKeysAsync(cancellation);
         }
 
-        ReportFinished(call, isFormer, isStolen);
+        ReportFinished(call, isFormer, isReplacing);
     }
 
     private static CommandFailedException StolenKey(string path) =>

@@ -37,7 +37,8 @@ internal static class VaultSetupCommand
         {
             string? rootPath = parsed.GetValue(root);
             using VaultRoot? given = rootPath is null ? null : VaultRoot.Read(rootPath);
-            SavedVault vault = Load(environment, parsed.GetValue(file), rootPath) with { IsOwnRoot = parsed.GetValue(ownRoot) };
+            bool isOwn = parsed.GetValue(ownRoot) || (given is not null && IsWithoutCustodians(environment, given));
+            SavedVault vault = Load(environment, parsed.GetValue(file), rootPath) with { IsOwnRoot = isOwn };
             SavedVault.RefuseCustodian(environment, vault.Place);
             Keep(new Caller(parsed, environment, reporter), vault, given);
             Report(reporter, vault, isServed: SavedSetup.Find(environment)?.Current.Parse().Login?.IsBound == true);
@@ -50,6 +51,10 @@ internal static class VaultSetupCommand
         path is not null ? SavedVault.Load(path, rootPath)
         : SavedVault.Find(environment) is { } present ? new SavedVault(present.Text, present.Certificates, Path.GetFullPath(rootPath!))
         : throw CommandFailedException.Usage("this device has no vault yet", "also name the vault's file, which comes with the app");
+
+    /// <summary>Whether the app has made the root for a level without custodians, and none are known to keep a copy.</summary>
+    private static bool IsWithoutCustodians(CommandEnvironment environment, VaultRoot root) =>
+        (root.IsMadeForOwner || root.IsOfService) && RootWatch.OfLastUser(environment).LastKey?.Opens(root.Bytes) != true;
 
     /// <summary>Does not ask the vault. If it has no account yet, the first command that opens it checks the root again.</summary>
     private static void Keep(Caller caller, SavedVault vault, VaultRoot? root)

@@ -37,24 +37,35 @@ internal static class VaultUndoResetCommand
             Caller caller = new(parsed, environment, reporter);
             await using TokenSource tokens = access.Tokens(caller);
             VaultOptions options = access.Options(caller, tokens);
-            using VaultRoot root = await access.RootAsync(caller, cancellation);
-            if (parsed.GetValue(recovered) && !parsed.GetValue(ownRoot))
-            {
-                await access.Custody(caller).RequireKeptAsync(root, cancellation);
-            }
 
-            async Task<VaultClient> UndoAsync(byte[] spelling)
+            async Task<VaultClient> UndoAsync(byte[] spelling, bool isRecovered)
             {
                 if (!parsed.GetValue(yes) && await VaultClient.IsReplacedAsync(spelling, options, cancellation))
                 {
                     await AskAsync(caller, cancellation);
                 }
 
-                return await VaultClient.UndoResetAsync(spelling, options, root.IsKept || parsed.GetValue(recovered), cancellation);
+                return await VaultClient.UndoResetAsync(spelling, options, isRecovered, cancellation);
             }
 
-            VaultOpening opening = new(caller, options, root);
-            using VaultClient client = await tokens.AtVaultAsync(options.Vault, () => opening.OpenAsync(UndoAsync), cancellation);
+            async Task<VaultClient> UndoWithRootAsync()
+            {
+                using VaultRoot root = await access.RootAsync(caller, cancellation);
+                if (parsed.GetValue(recovered) && !parsed.GetValue(ownRoot))
+                {
+                    await access.Custody(caller).RequireKeptAsync(root, cancellation);
+                }
+
+                bool isRecovered = root.IsKept || parsed.GetValue(recovered);
+                VaultOpening opening = new(caller, options, root);
+                return await tokens.AtVaultAsync(options.Vault, () => opening.OpenAsync(key => UndoAsync(key, isRecovered)), cancellation);
+            }
+
+            // The service's root must not drop a second one here: the person may be moving up.
+            using VaultClient client = access.NamesService(parsed)
+                ? await access.OpenAtServiceAsync(caller, tokens, options, key => UndoAsync(key, isRecovered: false), cancellation)
+                : await UndoWithRootAsync();
+            ServiceOpening.Warn(reporter, client);
             RestoredVault.WarnOfLoss(reporter, client);
             int count = client.List().Count;
             reporter.Result(

@@ -26,6 +26,13 @@ internal sealed class VaultAccess
         "the private key that your custodians keep for you. By default the file that you enrolled or recovered; without that, they are asked"
     );
 
+    private readonly Option<string> _service = new(ServiceSet.OptionName)
+    {
+        Description =
+            "if a service keeps your key: its set file. No secret is needed: the service, and anybody with your login, can open your vault",
+        HelpName = "FILE",
+    };
+
     private readonly Option<bool> _restored = new(RestoredName)
     {
         Description =
@@ -51,6 +58,14 @@ internal sealed class VaultAccess
         command.Add(_root);
         command.Add(Caller.SecretStdinOption("if the custodians are asked: read your secret from standard input, one line"));
         _custodians.AddTo(command, isFirst: false);
+        command.Add(_service);
+        string[] others = [RootName, Caller.SecretStdinName, "--set", "--started-over"];
+        command.RefuseIf(
+            result =>
+                result.GetResult(_service) is not null
+                && command.Options.Any(option => others.Contains(option.Name) && result.GetResult(option) is { Implicit: false }),
+            $"{ServiceSet.OptionName} goes with none of {string.Join(", ", others)}"
+        );
     }
 
     /// <summary>For a command that has the options of the custodians already, and gets the root from them.</summary>
@@ -63,12 +78,20 @@ internal sealed class VaultAccess
     /// <summary>Whether the command line names a vault.</summary>
     internal bool NamesVault(ParseResult parsed) => parsed.GetValue(_vault) is not null;
 
+    /// <summary>Whether the command line says that a service keeps the root.</summary>
+    internal bool NamesService(ParseResult parsed) => parsed.GetValue(_service) is not null;
+
     /// <summary>The files that a command reads, from the command line or from <c>custody vault setup</c>.</summary>
     internal static IEnumerable<NamedFile> Inputs(ParseResult parsed, CommandEnvironment environment)
     {
         if (parsed.GetValue<string>(VaultName) is { } vault)
         {
             yield return new NamedFile(VaultName, vault);
+        }
+
+        if (parsed.GetValue<string>(ServiceSet.OptionName) is { } service)
+        {
+            yield return new NamedFile(ServiceSet.OptionName, service);
         }
 
         string?[] roots = [parsed.GetValue<string>(RootName), SavedVault.Find(environment)?.RootPath, SavedKeyFile.Find(environment)];
@@ -84,9 +107,43 @@ internal sealed class VaultAccess
     internal async Task<VaultClient> OpenAsync(Caller caller, TokenSource tokens, CancellationToken cancellation)
     {
         VaultOptions options = Options(caller, tokens) with { AllowUnconfirmedContacts = caller.IsScript };
+        if (NamesService(caller.Parsed))
+        {
+            // Only the app begins a vault at this level. The service may still keep a key of somebody who has moved up.
+            VaultOptions existing = options with { CreateAccount = false };
+            return await OpenAtServiceAsync(
+                caller,
+                tokens,
+                options,
+                key => VaultClient.OpenAsync(key, existing, cancellation),
+                cancellation
+            );
+        }
+
         using VaultRoot root = await RootAsync(caller, cancellation);
         VaultOpening opening = new(caller, options, root);
         return await tokens.AtVaultAsync(options.Vault, () => opening.OpenOrBeginAsync(Custody(caller), cancellation), cancellation);
+    }
+
+    /// <summary>Opens the account with the root that the service of the command line keeps.</summary>
+    /// <exception cref="CommandFailedException">The service gives no key that opens it.</exception>
+    internal async Task<VaultClient> OpenAtServiceAsync(
+        Caller caller,
+        TokenSource tokens,
+        VaultOptions options,
+        Func<byte[], Task<VaultClient>> open,
+        CancellationToken cancellation
+    )
+    {
+        string path = caller.Parsed.GetRequiredValue(_service);
+        await using ClientInput service = ServiceSet.Read(caller, path, _custodians.FindTokens(caller), Vault(caller).Place);
+        return await ServiceOpening.OpenAsync(
+            caller,
+            service,
+            options.SubjectClaim,
+            root => tokens.AtVaultAsync(options.Vault, () => open(root), cancellation),
+            cancellation
+        );
     }
 
     /// <summary>The root, from its file or from the custodians, for the caller to dispose.</summary>
@@ -103,14 +160,19 @@ internal sealed class VaultAccess
     /// <exception cref="CommandFailedException">Nobody is logged in.</exception>
     internal TokenSource Tokens(Caller caller)
     {
-        (ParseResult parsed, CommandEnvironment environment, Reporter reporter) = caller;
+        (_, CommandEnvironment environment, Reporter reporter) = caller;
         VaultPlace place = Vault(caller).Place;
         if (_custodians.FindTokens(caller) is { } given)
         {
             return given;
         }
 
-        CustodianLogin? login = SavedSetup.Required(environment, parsed.CommandResult.Command).Current.Parse().Login;
+        SavedSetup setup = SavedSetup.Find(environment)
+            ?? throw CommandFailedException.Usage(
+                "custody is not set up on this device",
+                "custody setup ADDRESS, with the address that you got from the app; if the app has no custodians, name token files with --tokens"
+            );
+        CustodianLogin? login = setup.Current.Parse().Login;
         return SavedLogin.Find(environment, login?.With(NodeId.Parse(place.Id.Value), place.Login), reporter);
     }
 
@@ -161,6 +223,7 @@ internal sealed class VaultAccess
             LogKeys = LogKeys is null ? null : LogKeyFiles.OfVault(environment, parsed.GetValue(LogKeys)),
             DiscardStore = parsed.GetValue(_restored),
             UploadFolder = StateFolder.Of(environment)?[$"vaults/{place.Id}.uploads"],
+            IsKeyHeldByPlatform = NamesService(parsed),
             AllowLocalRequests = AllowsLocalRequests is not null && parsed.GetValue(AllowsLocalRequests),
             NewWebHandler = environment.NewWebHandler,
             TimeProvider = environment.Time,

@@ -22,6 +22,7 @@ internal static class VaultCommandRunner
             Caller caller = new(parsed, environment, reporter);
             await using TokenSource tokens = access.Tokens(caller);
             using VaultClient client = await access.OpenAsync(caller, tokens, cancellation);
+            ServiceOpening.Warn(reporter, client);
             WarnOfReset(reporter, client);
             WarnOfClock(reporter, client.Now, environment.Time.GetUtcNow());
             RestoredVault.WarnOfLoss(reporter, client);

@@ -60,7 +60,7 @@ internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoo
                 "use your latest secret"
             );
         }
-        else if (!root.IsRecovered && SavedVault.Find(caller.Environment)?.IsOwnRoot != true)
+        else if (!root.IsRecovered && !root.IsMadeForOwner && SavedVault.Find(caller.Environment)?.IsOwnRoot != true)
         {
             NewRoot.RequireKept(caller, root.Name, root.Bytes, _watch.LastKey);
         }
@@ -82,7 +82,17 @@ internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoo
             return;
         }
 
-        _watch.NoteRoot(vault.Id, opened, isOnlyOne: !client.IsRootChanging && vault.Stores.Length == 1);
+        bool isOnlyOne = !client.IsRootChanging && vault.Stores.Length == 1;
+        if (isOnlyOne && root.IsMadeForOwner && _watch.LastKey?.Opens(opened) != true)
+        {
+            // The person has left the custodians in the app.
+            _watch.Forget(vault.Id);
+        }
+        else
+        {
+            _watch.NoteRoot(vault.Id, opened, isOnlyOne);
+        }
+
         if (_watch.Ties is var ties && ties.Of(vault.Id)?.State == RootState.Parted && !client.IsRootChanging)
         {
             RootReport.Warn(caller.Reporter, [vault], ties, ties.Record);

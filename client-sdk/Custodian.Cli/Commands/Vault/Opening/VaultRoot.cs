@@ -1,5 +1,6 @@
 using Custodian.Cli.Secrets;
 using Custodian.Cli.State;
+using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.Commands.Vault.Opening;
 
@@ -37,6 +38,12 @@ internal sealed class VaultRoot : IDisposable
 
     /// <summary>Whether it is from <see cref="SavedKeyFile"/>, so that the person has not named it.</summary>
     internal bool IsRemembered { get; private init; }
+
+    /// <summary>Whether it was made for a service, also if a program has changed its line ends.</summary>
+    internal bool IsOfService => Spellings.Any(spelling => RootLines.Of(spelling).IsOfService);
+
+    /// <summary>Whether the app has made it for a person who keeps it alone.</summary>
+    internal bool IsMadeForOwner => Spellings.Any(spelling => RootLines.Of(spelling).IsOwn);
 
     /// <summary>The exact bytes.</summary>
     internal byte[] Bytes => _spellings.All[0];
