@@ -116,7 +116,8 @@ output_of() { echo "$root/tests/Custodian.$1.Tests/bin/Release/net10.0"; }
 # Lints the Python files of this list, and checks their format. Add each new file to it.
 check_python() {
   local files=("$here/python/check_retirement.py" "$here/python/custodian_protocol/retiring.py")
-  files+=("$here"/python/{check_consent,consent_vectors,verify_receipt}.py "$here"/python/custodian_vault/{answer,fields,request}.py)
+  files+=("$here"/python/{check_consent,check_slot,consent_vectors,verify_receipt}.py)
+  files+=("$here"/python/custodian_vault/{answer,fields,request,slot}.py)
   /usr/bin/black --quiet --check --diff --line-length 140 "${files[@]}"
   /usr/bin/flake8 --max-line-length 140 --extend-ignore E203 "${files[@]}"
 }

@@ -34,11 +34,14 @@ public sealed class OperatingTests : IDisposable
         Assert.Equal(1, await _folder.RunAsync("backup", "--to", _folder.At("backup")));
         Directory.Delete(_folder.At("data/content"), recursive: true);
         Stored second;
+        string slot;
         await using (ServedVault vault = await ServedVault.StartAsync(_folder, null, [.. Shared, key]))
         {
             var anna = new Device(vault.ClientFor("anna"), _anna) { Counter = _first!.Counter, Last = _first.Last };
             Assert.Equal(first.Ciphertext, (await anna.ReadAsync(first.Attribute)).Content);
             second = await anna.PutAsync(RandomNumberGenerator.GetBytes(100_000));
+            slot = await anna.AddSlotAsync();
+            await anna.RemoveSlotAsync(await anna.AddSlotAsync());
             Assert.Equal(1, await RunAsync(["move", "--to", "sqlite"]));
         }
 
@@ -48,6 +51,7 @@ public sealed class OperatingTests : IDisposable
         var device = new Device(back.ClientFor("anna"), _anna);
         Assert.Equal(first.Ciphertext, (await device.ReadAsync(first.Attribute)).Content);
         Assert.Equal(second.Ciphertext, (await device.ReadAsync(second.Attribute)).Content);
+        Assert.Equal([slot], (await device.GetSlotsAsync()).Slots);
     }
 
     [Fact]

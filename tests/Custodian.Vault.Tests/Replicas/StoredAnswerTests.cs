@@ -73,6 +73,26 @@ public sealed class StoredAnswerTests : TwoReplicasTests
     }
 
     [Fact]
+    public async Task Answers_AboutASlotThatNoCheckpointCovers_NeedAWrite()
+    {
+        Device laptop = At(_second, _anna);
+        string slot = "";
+
+        await WithoutWritesAsync(_first, async () =>
+        {
+            string removed = await laptop.AddSlotAsync();
+            await laptop.RemoveSlotAsync(removed);
+            slot = await laptop.AddSlotAsync();
+            await AssertNeedsWriteAsync(() => _anna.PutSlotAsync(slot));
+            await AssertNeedsWriteAsync(() => _anna.RemoveSlotAsync(removed));
+            await AssertNeedsWriteAsync(_anna.GetSlotsAsync);
+        });
+
+        await _first.WaitForCheckpointAsync();
+        await WithoutWritesAsync(_first, async () => Assert.Equal([slot], (await _anna.GetSlotsAsync()).Slots));
+    }
+
+    [Fact]
     public async Task History_NextPageAtAReplicaWithAnOlderCheckpoint_IsRefusedInsteadOfCut()
     {
         var next = new HistoryRequest { VaultId = Person.Vault.Value, Before = 1000 };
