@@ -107,6 +107,26 @@ test("Move_UndoneWithTheServicesKey_LetsThePersonStoreAgain", async () => {
   await (await VaultClient.open(mover.root, await mover.person.vaultOptions())).put("more", { name: "More" });
 });
 
+test("Move_FailedAndLeftForAnotherScreen_FinishesNothingWithTheFormerKey", async () => {
+  const mover = await Mover.at("service");
+  const tab = await mover.enter(await app.newDevice(), "#/protection/move");
+  const root = await askForFile(tab, mover);
+  await dieAt(tab, SETTLE);
+  await tab.press("Replace my key");
+  await tab.seesHeading("Your key is not fully replaced yet");
+  await tab.page.context().unrouteAll();
+
+  await tab.press("My things");
+  await tab.press("Finish now");
+  await tab.press("Continue");
+  await tab.press("Open my vault");
+  await choose(tab, "Go on with the new key file", keyFile(root));
+  await tab.press("Finish");
+  await tab.seesHeading("You have a new key");
+
+  await mover.expectMovedTo(root);
+});
+
 const TO_FILE = (["service", "custodians"] as const).flatMap((level) =>
   [WITHDRAW, ADD_ROOT, SETTLE, REPLACE_KEYS, "Delete"].map((point) => [level, point] as const),
 );

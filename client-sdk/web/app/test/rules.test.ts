@@ -44,6 +44,17 @@ test.each([
   expect(stageWithoutCustodians(service as any, { hasAccount: true } as any, 1000).name).toBe(name);
 });
 
+test("Stage_AfterAFreshStartOrBesideALockedRecord_DoesNotOfferTheService", () => {
+  const locked: any = { record: {}, isExhausted: true };
+  expect(
+    [
+      [undefined, 0],
+      [undefined, 1],
+      [locked, 0],
+    ].map(([service, restart]) => stageWithoutCustodians(service, undefined, 0, restart)),
+  ).toMatchObject([true, false, false].map((mayUseService) => ({ name: "new", mayUseService })));
+});
+
 test.each(LEVELS)("DrawRoot_ForALevel_SaysWhichAlsoToTheSdk: %s", (level) => {
   expect([madeFor(drawRoot(level)), isOfService(drawRoot(level))]).toEqual([level, level === "service"]);
 });

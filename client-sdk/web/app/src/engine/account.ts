@@ -5,10 +5,11 @@ import { type Servers, serversOf } from "../settings/servers.js";
 import type { Settings } from "../settings/settings.js";
 import { fetchInWorker } from "./contact-file.js";
 import { Device } from "./device.js";
+import { NewKeyFile } from "./key-file.js";
 import { ProblemError } from "./problem.js";
 import type { Publish } from "./topics.js";
 
-/** The way from this browser to the servers, for the one person who is signed in. It has no key. */
+/** The way from this browser to the servers, for the one person who is signed in. It has no key that opens anything. */
 export class Account {
   readonly servers: Servers;
   readonly device: Device;
@@ -18,6 +19,8 @@ export class Account {
   /** The client for the person's first key. One who has started over has theirs under a number. */
   readonly firstCustody: CustodianClient | undefined;
   readonly service: ServiceCustody | undefined;
+  /** The key that the person is about to take as a file. */
+  readonly newKeyFile = new NewKeyFile();
   /** Tells the page how far the custodians are. */
   readonly reporting: CallOptions = { progress: ({ stage, done, total }) => this.publish("step", { name: stage, done, total }) };
 

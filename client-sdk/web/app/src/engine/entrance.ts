@@ -129,7 +129,8 @@ export class Entrance {
           throw ProblemError.of("key.tooShort");
         }
         account.publish("step", { name: "opening", done: 0, total: 1 });
-        const holder = key.level === "service" ? "platform" : "user";
+        // The SDK knows the service's roots of this app by itself, and so notices when the person moves up.
+        const holder = key.level === "service" && madeFor(key.root) !== "service" ? "platform" : "user";
         const vault = await opener(key.root, { ...account.vaultOptions, holder, createAccount: key.mayBeginVault });
         this.#session?.dispose();
         this.#session = new Session(key, vault);
@@ -151,6 +152,7 @@ export class Entrance {
   forget(): void {
     this.#session?.dispose();
     this.#key?.dispose();
+    this.account.newKeyFile.forget();
     this.#key = this.#session = this.#secret = undefined;
   }
 
@@ -170,7 +172,7 @@ export class Entrance {
     }
     const service = restart === 0 ? await account.serviceUnlessLeft() : undefined;
     const vault = vaultOptions && loadVaultClient().then((client) => client.describe(vaultOptions));
-    return stageWithoutCustodians(...(await Promise.all([service && describeAt(service), vault])), Date.now());
+    return stageWithoutCustodians(...(await Promise.all([service && describeAt(service), vault])), Date.now(), restart);
   }
 
   async #recover(secret: string): Promise<void> {

@@ -15,7 +15,7 @@ export type ProblemKind =
   | `secret.${SecretProblem}`
   | `custody.${(typeof CUSTODY)[keyof typeof CUSTODY]}`
   | `vault.${VaultFailure | Exclude<VaultCause, "other" | "tokenRejected">}`
-  | `key.${"tooShort" | "empty" | "other" | "notNew" | "stillNeeded"}`;
+  | `key.${"tooShort" | "empty" | "other" | "notNew" | "noSpare" | "stillNeeded"}`;
 
 export interface Problem {
   readonly kind: ProblemKind;

@@ -69,6 +69,8 @@ export class HeldKey {
   /** Goes on with a newer recovery, such as after a change of the secret, or with a new root. */
   keep(source: RecoverResult | BareRoot, custody = this.#custody): void {
     this.dispose();
+    // It would name keys that may be gone now.
+    this.account.newKeyFile.forget();
     [this.#source, this.#custody] = [source, custody];
     this.account.publish("level", this.level);
   }

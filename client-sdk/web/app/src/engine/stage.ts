@@ -7,8 +7,7 @@ export type Stage =
   | { readonly name: "looking" }
   /** The servers did not say what they hold. */
   | { readonly name: "unknown"; readonly problem: Problem }
-  /** The person has neither a key nor a vault. Only here may the app make a root. */
-  | { readonly name: "new" }
+  | New
   /** The person has a vault, and nobody else keeps its key. */
   | { readonly name: "keyless" }
   /** The service keeps the key, and the custodians keep none. */
@@ -19,6 +18,13 @@ export type Stage =
   /** The key is back, and the vault does not open. */
   | { readonly name: "troubled"; readonly problem: Problem }
   | { readonly name: "open" };
+
+/** The person has neither a key nor a vault. Only here may the app make a root. */
+export interface New {
+  readonly name: "new";
+  /** False after a fresh start, because the custodians keep an earlier key, and if the service keeps a locked one. */
+  readonly mayUseService: boolean;
+}
 
 export interface Locked {
   readonly name: "locked";
@@ -38,11 +44,16 @@ export interface Locked {
  * @param service Undefined if it was not asked.
  * @param vault Undefined if the app has no vault.
  */
-export function stageWithoutCustodians(service: AccountDescription | undefined, vault: VaultDescription | undefined, now: number): Stage {
+export function stageWithoutCustodians(
+  service: AccountDescription | undefined,
+  vault: VaultDescription | undefined,
+  now: number,
+  restart = 0,
+): Stage {
   if (service?.record && !service.isExhausted) {
     return { name: "service" };
   }
-  return { name: vault && isInUse(vault, now) ? "keyless" : "new" };
+  return vault && isInUse(vault, now) ? { name: "keyless" } : { name: "new", mayUseService: restart === 0 && !service?.record };
 }
 
 /** Undefined if the custodians keep no key. */

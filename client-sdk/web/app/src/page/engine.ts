@@ -48,7 +48,7 @@ export function startEngine(settings: Settings, user: OpenIdUser): void {
       worker.onerror = null;
       // A worker's memory is not wiped when it ends. So it zeroes its keys first, unless it hangs.
       const end = (): void => worker.terminate();
-      Promise.all([remote.entrance.forget(), remote.waysIn.forget()]).then(end, end);
+      remote.entrance.forget().then(end, end);
       setTimeout(end, 2000);
     },
   };

@@ -55,7 +55,7 @@ function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
       case "unknown":
         return stage.problem.kind === "login.ended" ? <SignIn refusal={refusal} /> : <Unknown problem={stage.problem} />;
       case "new":
-        return vault ? <FirstTime /> : <KeepKey />;
+        return vault ? <FirstTime stage={stage} /> : <KeepKey />;
       case "service":
         return <WithService />;
       case "locked":

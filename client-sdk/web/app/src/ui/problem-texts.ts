@@ -36,6 +36,7 @@ export const useProblemTexts = texts<Record<ProblemKind, readonly [string, strin
     "custody.tooLarge": ["That file is too large for a key", "Choose the key's own file. It has a few kilobytes."],
     "custody.memory": ["This device has too little free memory", "Close other tabs, or use another device. This try was not counted."],
     "key.tooShort": ["That key cannot open a vault", "It is too short. A vault's key has at least 32 bytes."],
+    "key.noSpare": ["There is no spare of this key", "Another program made it. “My device was stolen” gives you a new one, with a spare."],
     "key.notNew": ["That is not the new key file", "Choose the file that you have just downloaded, or download it again."],
     "key.stillNeeded": ["That key stays with the custodians", "It opens your vault, or another program has stored it and may need it."],
     "key.empty": ["That file is empty", "Choose the file that has your key."],
@@ -137,6 +138,10 @@ export const useProblemTexts = texts<Record<ProblemKind, readonly [string, strin
     "custody.tooLarge": ["Diese Datei ist zu groß für einen Schlüssel", "Wählen Sie die Schlüsseldatei selbst. Sie hat wenige Kilobyte."],
     "custody.memory": ["Dieses Gerät hat zu wenig freien Speicher", "Schließen Sie andere Tabs. Dieser Versuch wurde nicht gezählt."],
     "key.tooShort": ["Dieser Schlüssel kann keinen Tresor öffnen", "Er ist zu kurz. Der Schlüssel eines Tresors hat mindestens 32 Byte."],
+    "key.noSpare": [
+      "Von diesem Schlüssel gibt es keinen Ersatz",
+      "Ein anderes Programm hat ihn erzeugt. Unter „Mein Gerät wurde gestohlen“ bekommen Sie einen neuen.",
+    ],
     "key.notNew": [
       "Das ist nicht die neue Schlüsseldatei",
       "Wählen Sie die Datei, die Sie gerade heruntergeladen haben, oder laden Sie sie erneut herunter.",

@@ -2,6 +2,7 @@ import { expect } from "vitest";
 import { VaultClient } from "../../../sdk/src/vault/index.js";
 import { Line, VAULT } from "../../../sdk/test/harness/line.js";
 import { realm } from "../../../sdk/test/harness/user.js";
+import { NewKeyFile } from "../../src/engine/key-file.js";
 import { TheftWalk } from "../../src/engine/protection/theft-walk.js";
 import { HeldKey } from "../../src/engine/session.js";
 import { type Person, SECRET } from "./person.js";
@@ -17,7 +18,11 @@ export async function look(person: Person, secret: string, line = new Line()): P
   const recovered = await custody.recover(secret);
   await recovered.settlement;
   const vault = await VaultClient.open(recovered.privateKey, { ...(await person.vaultOptions()), fetch: line.fetch });
-  return TheftWalk.look(new HeldKey({ publish: unwatched } as never, custody as never, recovered as never), vault as never, secret);
+  return TheftWalk.look(
+    new HeldKey({ publish: unwatched, newKeyFile: new NewKeyFile() } as never, custody as never, recovered as never),
+    vault as never,
+    secret,
+  );
 }
 
 /** @param reached How many servers still get the call at which the device dies. */

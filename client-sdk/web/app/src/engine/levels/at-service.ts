@@ -19,12 +19,12 @@ export async function describeAt(service: ServiceCustody): Promise<AccountDescri
 export async function withRecovered<T>(
   service: ServiceCustody,
   options: RecoverOptions,
-  use: (recovered: RecoverResult) => T | Promise<T>,
+  work: (recovered: RecoverResult) => T | Promise<T>,
 ): Promise<T> {
   const recovered = await atService(service.recover(options));
   try {
     await recovered.settlement;
-    return await atService(Promise.resolve(use(recovered)));
+    return await atService(Promise.resolve(work(recovered)));
   } finally {
     recovered.dispose();
   }

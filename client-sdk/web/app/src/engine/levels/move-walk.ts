@@ -11,7 +11,7 @@ export type MoveStep = (typeof MOVE_STEPS)[number];
 export type OnStep = (step: MoveStep) => void;
 
 export interface NewHolder {
-  deposit(root: Uint8Array): Promise<void>;
+  deposit(root: Uint8Array): Promise<unknown>;
   /** Gets the root back. The holder zeroes it later. */
   recover(): Promise<Uint8Array>;
 }

@@ -1,17 +1,18 @@
 import type { CustodianClient, RecoverResult } from "@custodian/client/custody";
+import { VaultClient } from "@custodian/client/vault";
 import type { Level } from "../../settings/levels.js";
-import { keyIn, NewKeyFile } from "../key-file.js";
-import { ProblemError } from "../problem.js";
+import { fileOf, keyIn } from "../key-file.js";
+import { ProblemError, problemOf } from "../problem.js";
 import { requireAllAnswer, requireOnlyKey } from "../protection/holders.js";
 import { withHints } from "../protection/key.js";
-import { drawRoot, isMadeByApp, isSameKey } from "../root.js";
+import { drawRoot, isMadeByApp, isSameKey, madeFor } from "../root.js";
 import type { Session } from "../session.js";
 import { atService, deleteAt, describeAt, withRecovered } from "./at-service.js";
 import { finishMove, move, type NewHolder, type OnStep } from "./move-walk.js";
 
 export interface MoveState {
-  /** `lastSteps`: this tab has the new root. `twoRoots`: it has the former one. */
-  readonly unfinished: "lastSteps" | "twoRoots" | undefined;
+  /** `lastSteps`: this tab has the new root. `twoRoots`: it has the former one. `failed`: it must lock to find out. */
+  readonly unfinished: "lastSteps" | "twoRoots" | "failed" | undefined;
   /** Whether the present key may open more than this vault. Then the person must have its file before the first step. */
   readonly mustKeepFormer: boolean;
   /** Whether the key came from its holder, and not from a passkey or a spare file. */
@@ -20,14 +21,15 @@ export interface MoveState {
 
 /** Moving up, and a new key after a theft for those who have no custodians. At the custodians' level, call `key.confirm` first. */
 export class Moves {
-  readonly #newFile = new NewKeyFile();
+  /** After a failed move, the vault's client may have another root than the held key. Nothing may be decided with either. */
+  #hasFailed = false;
 
   constructor(private readonly session: Session) {}
 
   state(): MoveState {
     const { vault, key } = this.session;
     return {
-      unfinished: vault.hasFormerKeys ? "lastSteps" : vault.isRootChanging ? "twoRoots" : undefined,
+      unfinished: this.#hasFailed ? "failed" : vault.hasFormerKeys ? "lastSteps" : vault.isRootChanging ? "twoRoots" : undefined,
       mustKeepFormer: key.level !== "own" && !isMadeByApp(key.root),
       isFromHolder: key.isFromHolder,
     };
@@ -70,20 +72,19 @@ export class Moves {
   }
 
   async newKeyFile(): Promise<File> {
-    return this.#newFile.offer(() => this.#draw("own"));
+    return this.session.account.newKeyFile.offer(() => this.#draw("own"));
   }
 
   /** Throws unless this is the file of {@link newKeyFile}. */
   async checkNewFile(file: Blob): Promise<void> {
-    (await this.#newFile.takeBack(file)).fill(0);
+    (await this.session.account.newKeyFile.takeBack(file)).fill(0);
   }
 
   async toFile(file: Blob, onStep: OnStep): Promise<void> {
     const { key } = this.session;
     return this.#run(async () => {
       const former = key.level === "custodians" ? await this.#onlyRecord() : undefined;
-      const next = await this.#newFile.takeBack(file);
-      this.#newFile.forget();
+      const next = await this.session.account.newKeyFile.takeBack(file);
       const holder: NewHolder = { deposit: () => Promise.resolve(), recover: () => Promise.resolve(next) };
       // The tab goes on with the former key until the custodians have destroyed it, because only its recovery can do that.
       await this.#move(next, onStep, holder, async () => {
@@ -102,10 +103,11 @@ export class Moves {
     const { account, key } = this.session;
     const service = account.serviceOrThrow();
     return this.#run(async () => {
+      await this.#requireNoCustodians();
       await atService(describeAt(service).then((found) => requireAllAnswer(service.custodians, found)));
       const next = await this.#draw("service");
       await this.#move(next, onStep, {
-        deposit: () => this.#withServiceKey(key.root, async (former) => void (await service.add(former, next))),
+        deposit: () => this.#withServiceKey(key.root, (former) => service.add(former, next)),
         recover: () =>
           this.#withServiceKey(next, ({ privateKey }) => {
             key.keep({ root: privateKey.slice(), level: "service", isFromHolder: true, mayBeginVault: false });
@@ -130,11 +132,7 @@ export class Moves {
   async stay(): Promise<void> {
     const { account, key, vault } = this.session;
     return this.#run(async () => {
-      if (key.level === "custodians") {
-        await this.#onlyRecord();
-      } else if (!(await this.mayStay())) {
-        throw ProblemError.of("custody.hasKey");
-      }
+      await (key.level === "custodians" ? this.#onlyRecord() : this.#requireNoCustodians());
       await vault.settleRoot(key.root);
       await account.device.note({ level: key.level });
     });
@@ -146,15 +144,37 @@ export class Moves {
     if (key.level !== "service" || !key.isFromHolder) {
       return key.level === "custodians";
     }
-    return !account.firstCustody || (await account.firstCustody.describe()).absence?.name === "RecordNotFoundError";
+    const found = await account.firstCustody?.describe();
+    if (found?.absence && found.absence.name !== "RecordNotFoundError") {
+      throw found.absence;
+    }
+    return !found?.record;
   }
 
-  /** Deletes a key that a crash has left with the service. It needs no question, because that key opens nothing any more. */
+  /** Deletes a key that a crash has left with the service. It needs no question, because that key opens nothing. */
   async tidy(): Promise<void> {
     const { account, key, vault } = this.session;
-    if (account.service && key.level !== "service" && vault.hasReplacedKeys) {
-      await account.inTurn(() => this.#leaveService());
+    const { service } = account;
+    if (!service || key.level === "service" || !vault.hasReplacedKeys || !(await describeAt(service)).record) {
+      return;
     }
+    // The key may also be that of another vault of this person, which a reset has set aside.
+    const options = { ...account.vaultOptionsOrThrow(), store: undefined, createAccount: false };
+    const opensNothing = ({ privateKey }: RecoverResult): Promise<boolean> =>
+      VaultClient.open(privateKey, options).then(
+        (opened) => (opened.dispose(), false),
+        (thrown: unknown) => problemOf(thrown).kind === "vault.wrongRoot",
+      );
+    await account.inTurn(async () => (await withRecovered(service, {}, opensNothing)) && deleteAt(service));
+  }
+
+  /** Only the first line of a spare file tells that the service knows its key. */
+  spareOfService(): File {
+    const { root } = this.session.key;
+    if (madeFor(root) !== "service") {
+      throw ProblemError.of("key.noSpare");
+    }
+    return fileOf(root, "key");
   }
 
   /** Whether the custodians keep a key, although only the person should have one. */
@@ -187,6 +207,9 @@ export class Moves {
   async #run(work: () => Promise<void>): Promise<void> {
     return this.session.account.inTurn(() =>
       this.session.change(async (vault) => {
+        if (this.#hasFailed) {
+          throw ProblemError.of("custody.changed");
+        }
         await vault.refresh();
         await work();
       }),
@@ -200,7 +223,14 @@ export class Moves {
 
   async #move(next: Uint8Array, onStep: OnStep, holder: NewHolder, release = (): Promise<void> => this.#release()): Promise<void> {
     const { vault, key } = this.session;
-    return move(vault, { former: key.root, next }, holder, release, onStep).finally(() => next.fill(0));
+    try {
+      await move(vault, { former: key.root, next }, holder, release, onStep);
+    } catch (thrown) {
+      this.#hasFailed = true;
+      throw thrown;
+    } finally {
+      next.fill(0);
+    }
   }
 
   /** A key with the custodians needs its secret, so {@link leaveCustodians} destroys that one. */
@@ -234,18 +264,24 @@ export class Moves {
     }
   }
 
+  async #requireNoCustodians(): Promise<void> {
+    if (!(await this.mayStay())) {
+      throw ProblemError.of("custody.hasKey");
+    }
+  }
+
   async #onlyRecord(): Promise<RecoverResult> {
     const { custody, recovered } = this.session.key;
     await requireOnlyKey(custody, recovered);
     return recovered;
   }
 
-  async #withServiceKey<T>(root: Uint8Array, use: (recovered: RecoverResult) => T | Promise<T>): Promise<T> {
+  async #withServiceKey<T>(root: Uint8Array, work: (recovered: RecoverResult) => T | Promise<T>): Promise<T> {
     return withRecovered(this.session.account.serviceOrThrow(), { accept: (key) => isSameKey(key, root) }, (recovered) => {
       if (!recovered.isAccepted) {
         throw ProblemError.of("serviceFails");
       }
-      return use(recovered);
+      return work(recovered);
     });
   }
 }

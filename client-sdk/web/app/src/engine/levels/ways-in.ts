@@ -1,15 +1,14 @@
 import type { Account } from "../account.js";
 import { type Entrance, loadVaultClient } from "../entrance.js";
-import { keyIn, NewKeyFile } from "../key-file.js";
+import { keyIn } from "../key-file.js";
 import { ProblemError } from "../problem.js";
 import { isBeingReplaced } from "../protection/theft-mark.js";
 import { drawRoot, madeFor } from "../root.js";
+import type { New } from "../stage.js";
 import { atService, describeAt, withRecovered } from "./at-service.js";
 
 /** The ways into a vault that need no secret: the service's key, and a key file. */
 export class WaysIn {
-  readonly #newFile = new NewKeyFile();
-
   constructor(
     private readonly account: Account,
     private readonly entrance: Entrance,
@@ -19,7 +18,9 @@ export class WaysIn {
   async beginWithService(): Promise<void> {
     const { account } = this;
     return account.inTurn(async () => {
-      await this.#requireNew();
+      if (!(await this.#requireNew()).mayUseService) {
+        throw ProblemError.of("serviceFails");
+      }
       // This browser may remember the level of a vault that was deleted elsewhere.
       await account.device.note({ level: "service" });
       const root = drawRoot("service");
@@ -48,15 +49,14 @@ export class WaysIn {
   }
 
   async newKeyFile(): Promise<File> {
-    return this.#newFile.offer(() => drawRoot("own"));
+    return this.account.newKeyFile.offer(() => drawRoot("own"));
   }
 
   /** Nothing is stored before the key has come back from its file. */
   async beginWithFile(file: Blob): Promise<void> {
     return this.account.inTurn(async () => {
       await this.#requireNew();
-      const root = await this.#newFile.takeBack(file);
-      this.#newFile.forget();
+      const root = await this.account.newKeyFile.takeBack(file);
       await this.entrance.hold({ root, level: "own", isFromHolder: true, mayBeginVault: true });
     });
   }
@@ -81,16 +81,14 @@ export class WaysIn {
     return level === "custodians" && this.account.firstCustody !== undefined;
   }
 
-  forget(): void {
-    this.#newFile.forget();
-  }
-
   /** Another tab or device may have been faster. */
-  async #requireNew(): Promise<void> {
-    if ((await this.entrance.findStage()).name !== "new") {
+  async #requireNew(): Promise<New> {
+    const stage = await this.entrance.findStage();
+    if (stage.name !== "new") {
       await this.entrance.look();
       throw ProblemError.of("cancelled");
     }
+    return stage;
   }
 
   async #recover(): Promise<void> {

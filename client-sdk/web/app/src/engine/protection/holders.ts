@@ -44,7 +44,8 @@ export function holdersOf(set: CustodianSet, found: AccountDescription, known: R
   if (found.absence && found.absence.name !== "TooFewNodesError") {
     throw found.absence;
   }
-  const { threshold, participants } = found.record ?? known ?? { ...set, participants: set.participants.map(({ id }) => id) };
+  const { threshold, participants } = found.record ??
+    known ?? { threshold: set.threshold, participants: set.participants.map(({ id }) => id) };
   return {
     parts: participants.length,
     threshold,

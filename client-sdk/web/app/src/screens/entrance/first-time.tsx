@@ -1,5 +1,6 @@
 import { KeyRound } from "lucide-react";
 import { type ReactNode, useState } from "react";
+import type { New } from "../../engine/stage.js";
 import { download } from "../../page/download.js";
 import { engine } from "../../page/engine.js";
 import { texts } from "../../page/language.js";
@@ -42,10 +43,11 @@ const useTexts = texts({
   },
 });
 
-export function FirstTime(): ReactNode {
+export function FirstTime({ stage }: { stage: New }): ReactNode {
   const t = useTexts();
   const { settings } = useSite();
-  const levels = LEVELS.filter((level) => settings.levels.includes(level));
+  const offered = LEVELS.filter((level) => settings.levels.includes(level));
+  const levels = offered.filter((level) => level !== "service" || stage.mayUseService || offered.length === 1);
   const [level, setLevel] = useState(levels.length === 1 ? levels[0] : undefined);
   return level ? (
     <AtLevel level={level} onOther={levels.length > 1 ? () => setLevel(undefined) : undefined} />

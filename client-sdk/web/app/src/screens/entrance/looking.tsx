@@ -26,7 +26,7 @@ export function Looking(): ReactNode {
 /** The servers did not say whether the person has a key. So the app must not offer to make one. */
 export function Unknown({ problem }: { problem: Problem }): ReactNode {
   const t = useTexts();
-  const { levels } = useSite().settings;
+  const { levels, service } = useSite().settings;
   useEffect(() => {
     addEventListener("online", lock);
     return () => removeEventListener("online", lock);
@@ -37,7 +37,9 @@ export function Unknown({ problem }: { problem: Problem }): ReactNode {
       <Button look="primary" onPress={lock}>
         {t.retry}
       </Button>
-      <Suspense>{levels.includes("own") && ["custody.tooFew", "serviceFails"].includes(problem.kind) && <KeyFileInstead />}</Suspense>
+      <Suspense>
+        {(levels.includes("own") || service) && ["custody.tooFew", "serviceFails"].includes(problem.kind) && <KeyFileInstead />}
+      </Suspense>
     </Gate>
   );
 }

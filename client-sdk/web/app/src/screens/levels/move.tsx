@@ -47,7 +47,13 @@ export function Move({ isAfterTheft = false }: { isAfterTheft?: boolean }): Reac
   return (
     <Loaded query={state}>
       {(found) =>
-        found.unfinished === "lastSteps" ? (
+        found.unfinished === "failed" ? (
+          <Task title={t.broken} lead={t.nothingLost}>
+            <Button look="primary" onPress={lock}>
+              {t.next}
+            </Button>
+          </Task>
+        ) : found.unfinished === "lastSteps" ? (
           <Task title={t.last} lead={t.rest}>
             <LastButton label={t.finish} action={action} onPress={() => walk((onStep) => engine().moves.finish(onStep))} />
           </Task>
@@ -70,7 +76,9 @@ interface QuestionsProps {
 function Questions({ found, isAfterTheft, action, walk, onNewKey }: QuestionsProps): ReactNode {
   const t = useMoveTexts();
   const level = useTopic("level");
-  const above = levelsAbove(level, useSite().settings.levels);
+  // What was interrupted may have been the walk after a theft, which keeps the level.
+  const mayRenew = useOnce(async () => level === "service" && found.unfinished && engine().moves.mayStay()).data;
+  const targets = [...(mayRenew ? [level] : []), ...levelsAbove(level, useSite().settings.levels)];
   const [isAnew, setIsAnew] = useState(!found.unfinished);
   const [chosen, setChosen] = useState<Level>();
   const [isTold, setIsTold] = useState(isAfterTheft);
@@ -84,7 +92,7 @@ function Questions({ found, isAfterTheft, action, walk, onNewKey }: QuestionsPro
   if (!target) {
     return (
       <Task title={t.title} lead={t.lead}>
-        {above.length > 0 ? <LevelChoice levels={above} onChosen={setChosen} /> : <p>{t.highest}</p>}
+        {targets.length > 0 ? <LevelChoice levels={targets} onChosen={setChosen} /> : <p>{t.highest}</p>}
       </Task>
     );
   }

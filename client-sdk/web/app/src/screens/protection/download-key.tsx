@@ -2,8 +2,10 @@ import type { ReactNode } from "react";
 import { download } from "../../page/download.js";
 import { engine, useTopic } from "../../page/engine.js";
 import { texts } from "../../page/language.js";
+import { useAction } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
+import { ProblemNotice } from "../../ui/problem-notice.js";
 import { AskSecret } from "./ask-secret.js";
 
 const useTexts = texts({
@@ -23,6 +25,7 @@ const useTexts = texts({
 export function DownloadKey({ onDone }: { onDone: () => void }): ReactNode {
   const t = useTexts();
   const hasSecret = useTopic("level") === "custodians";
+  const { run, problem } = useAction();
   function save(file: File): void {
     download(file, file.name);
     onDone();
@@ -32,10 +35,11 @@ export function DownloadKey({ onDone }: { onDone: () => void }): ReactNode {
       <Notice tone="warning" title={t.warning}>
         {t.keep}
       </Notice>
+      <ProblemNotice problem={problem} />
       {hasSecret ? (
         <AskSecret label={t.download} onSecret={(secret) => engine().key.download(secret).then(save)} />
       ) : (
-        <Button look="primary" onPress={() => void engine().rescue.keyFile().then(save)}>
+        <Button look="primary" onPress={() => run(() => engine().moves.spareOfService().then(save))}>
           {t.download}
         </Button>
       )}

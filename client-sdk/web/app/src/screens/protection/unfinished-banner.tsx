@@ -34,7 +34,7 @@ export function UnfinishedBanner(): ReactNode {
 
   async function findWalks(): Promise<string[]> {
     const { unfinished } = await engine().moves.state();
-    if (unfinished === "lastSteps" || level !== "custodians") {
+    if (unfinished === "lastSteps" || unfinished === "failed" || level !== "custodians") {
       return unfinished ? ["move"] : [];
     }
     return (await engine().theft.isUnfinished()) ? ["stolen", ...(unfinished && levels.includes("own") ? ["move"] : [])] : [];
