@@ -59,7 +59,7 @@ internal static partial class PostgresRules
         string found = $"{connected} connected for '{facts.StandbyNames}'";
         return connected < wanted ? new(Needed, found, Unfit, "no write is answered; start the standbys, and check their application_name")
             : connected == wanted ? new(Needed, found, Weaker, "if one of them fails, no write is answered; add another standby")
-            : new(Needed, found, Good, $"promote the one that has received the most log; with another one, {loss}");
+            : new(Needed, found, Good, $"at a failover, promote the one that has received the most log; with another one, {loss}");
     }
 
     private static DatabaseFinding JudgeTimeouts(PostgresFacts facts)

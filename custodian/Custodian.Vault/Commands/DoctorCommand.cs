@@ -8,6 +8,7 @@ using Custodian.Server.Tls;
 using Custodian.Server.Tokens;
 using Custodian.Vault.Service.Contents;
 using Custodian.Vault.Service.Host;
+using Custodian.Vault.Service.Log;
 
 namespace Custodian.Vault.Service.Commands;
 
@@ -49,6 +50,7 @@ internal static class DoctorCommand
                     .. await CheckIssuersAsync(configuration, cancellation),
                     .. CheckDatabase(configuration.Database),
                     .. await CheckBucketAsync(configuration, cancellation),
+                    .. await CheckBelongingAsync(configuration, cancellation),
                 ];
                 Terminal.Print(parsed.GetValue(options.Json), new { CanServe = parts.All(part => part.IsGood), Parts = parts }, text =>
                     Write(parts, text)
@@ -156,6 +158,36 @@ internal static class DoctorCommand
         catch (Exception unusable) when (unusable is BucketException or OperatorException)
         {
             return [new Part(Needed, IsGood: false, unusable.Message)];
+        }
+    }
+
+    /// <summary>After <c>init</c> or <c>move</c>, a replica must have the key of the log and the bucket that belong to its database.</summary>
+    internal static async Task<Part[]> CheckBelongingAsync(VaultConfiguration configuration, CancellationToken cancellation)
+    {
+        const string Needed = "this vault's key and bucket";
+        DatabaseOptions database = configuration.Database;
+        try
+        {
+            if (!database.IsShared || !database.Exists())
+            {
+                return [];
+            }
+
+            using LogKey key = configuration.LoadLogKey();
+            using BucketContents bucket = configuration.OpenBucket()!;
+            using Sql sql = database.OpenReader();
+            key.RequireStored(sql);
+            await BucketClaim.RequireAsync(bucket, VaultDatabase.ReadIdentity(sql), cancellation);
+            return [new Part(Needed, IsGood: true, $"both belong to {database.Name}")];
+        }
+        catch (Exception foreign) when (foreign is BucketException or OperatorException)
+        {
+            return [new Part(Needed, IsGood: false, foreign.Message)];
+        }
+        catch (StorageException)
+        {
+            // The parts of the database say why.
+            return [];
         }
     }
 

@@ -146,6 +146,26 @@ public sealed class OperatingTests : IDisposable
         Assert.Contains("contents:s3:", part.Found, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Doctor_KeyOrPrefixOfAnotherVault_IsUnfitAndNamesTheSetting()
+    {
+        await PutAsync();
+        Assert.Empty(await CheckAsync());
+        Assert.Equal(0, await RunAsync(["move", "--to", "postgres"]));
+        LogKey.Make(_folder.At("other.key"));
+
+        Assert.True((await CheckAsync()).Single().IsGood);
+        foreach (string wrong in (string[])[$"log:key_file={_folder.At("other.key")}", $"contents:s3:prefix={Guid.NewGuid():n}/"])
+        {
+            DoctorCommand.Part part = (await CheckAsync(wrong)).Single();
+            Assert.False(part.IsGood);
+            Assert.Contains(wrong.Split('=')[0], part.Found, StringComparison.Ordinal);
+        }
+
+        Task<DoctorCommand.Part[]> CheckAsync(params string[] settings) =>
+            DoctorCommand.CheckBelongingAsync(_folder.Load([.. Shared, .. settings]), CancellationToken.None);
+    }
+
     /// <summary>A table without a number as its key would be moved in one page.</summary>
     [Fact]
     public void Tables_OfAVault_AllHaveANumberAsKey() => Assert.All(_folder.Database.ListTables(), table => Assert.NotNull(table.Key));

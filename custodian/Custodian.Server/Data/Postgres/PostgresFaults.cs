@@ -43,12 +43,14 @@ internal static class PostgresFaults
                 $"has a certificate that is not trusted or not for this name; check {Section}:ca_file and {Section}:hosts",
             CryptographicException or { InnerException: CryptographicException } or UnauthorizedAccessException or FileNotFoundException =>
                 $"needs a file that cannot be read as PEM; check {Section}:certificate, {Section}:key and {Section}:ca_file",
+            ArgumentException { ParamName: "privateKey" } or { InnerException: ArgumentException { ParamName: "privateKey" } } =>
+                $"needs the key of the client's certificate; check {Section}:certificate and {Section}:key",
             _ when Says(failure, "No password") =>
                 $"asks for a password; set {Section}:password_file, or load the credential 'postgres-password'",
             _ when Says(failure, "No SSL") => $"offers no TLS; set ssl = on there, or name its Unix socket in {Section}:hosts",
             { InnerException: IOException { InnerException: not (null or SocketException) } } =>
                 $"ends the TLS handshake; check {Section}:certificate",
-            _ => $"does not answer as PostgreSQL ({WordsOf(failure)}); check {Section}:hosts",
+            _ => $"does not answer as PostgreSQL ({WordsOf(failure)}); check {Section}:hosts, and any {Section}:certificate",
         };
 
     /// <summary>A failure that the driver found itself.</summary>

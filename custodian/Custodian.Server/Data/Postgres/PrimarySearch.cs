@@ -35,7 +35,7 @@ internal static class PrimarySearch
                     return (source, connection);
                 }
 
-                reasons.Add($"{host} is a standby; {PostgresSettings.Section}:hosts must name the primary, too");
+                reasons.Add($"{host} is a standby; the primary must run, and {PostgresSettings.Section}:hosts must name it");
             }
             catch (Exception failure)
             {
