@@ -30,6 +30,9 @@ internal sealed class CustodyWithVault : IDisposable
     /// <summary>Makes the way to web servers. By default it is the system's.</summary>
     internal Func<HttpMessageHandler>? Web { get; set; }
 
+    /// <summary>The nodes of a service that keeps the root, and the token for each. By default the root is in a file.</summary>
+    internal (CustodianSet Set, Func<string, string> Token)? Service { get; init; }
+
     /// <summary>Whether commands work as hard as for a person.</summary>
     internal bool IsAtFullCost { get; init; }
 
@@ -60,18 +63,23 @@ internal sealed class CustodyWithVault : IDisposable
     internal async Task<(int Status, string Output, string Messages)> SayAsync(string[] arguments, string input = "")
     {
         using Console console = new() { IsAtFullCost = IsAtFullCost };
+        string[] root = Service?.Set is { } set
+            ? ["--service", Folder.Write("service.json", AppRoots.SetFile(set.Id.Value, set.Nodes))]
+            : ["--root", Folder["root.key"]];
+        JsonObject tokens = new() { [_vault.Vault.Value] = await _vault.Token(default) };
+        foreach (CustodianNode node in Service?.Set.Nodes ?? [])
+        {
+            tokens[node.Id.Value] = Service!.Value.Token(node.Id.Value);
+        }
+
         int status = await CustodyCommand.RunAsync(
-            ["vault", .. arguments, "--vault", Folder["vault.json"], "--root", Folder["root.key"], "--tokens-env", "TOKENS"],
+            ["vault", .. arguments, "--vault", Folder["vault.json"], .. root, "--tokens-env", "TOKENS"],
             console.CommandEnvironment(
                 input,
                 TerminalPath,
                 _vault.TimeProvider,
                 web: Web,
-                variables:
-                [
-                    ("XDG_STATE_HOME", _state),
-                    ("TOKENS", new JsonObject { [_vault.Vault.Value] = await _vault.Token(default) }.ToJsonString()),
-                ]
+                variables: [("XDG_STATE_HOME", _state), ("TOKENS", tokens.ToJsonString())]
             ) with
             {
                 IsOutputRedirected = IsOutputRedirected,
