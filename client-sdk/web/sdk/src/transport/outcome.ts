@@ -38,6 +38,8 @@ export interface NodeOutcome {
   /** For developers and operators, in English. */
   readonly explanation: string;
   readonly refusal?: NodeRefusal;
+  /** The server is older than this call. */
+  readonly isUnknownCall?: true;
   /** What the app's own code threw. */
   readonly cause?: unknown;
 }
@@ -74,6 +76,8 @@ export function outcomeOf(error: ConnectError): NodeOutcome {
       return { condition: "timedOut", explanation: "it did not answer in time" };
     case Code.Unavailable:
       return { condition: "unreachable", explanation: "it cannot be reached: check the network, its certificate, and its web:origins" };
+    case Code.Unimplemented:
+      return { ...faulty(`it does not know this call: ${printable(error.rawMessage)}`), isUnknownCall: true };
     default:
       return faulty(`its answer is none of the protocol: ${printable(error.rawMessage)}`);
   }

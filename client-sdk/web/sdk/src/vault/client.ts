@@ -19,6 +19,7 @@ import { Contacts } from "./sharing/contacts.js";
 import { Requests } from "./sharing/requests.js";
 import type { GrantId } from "./sharing/results.js";
 import { Shares } from "./sharing/shares.js";
+import { Slots } from "./slots/slots.js";
 
 /**
  * A person's vault: documents and personal data, encrypted on the device. The vault's operator can read nothing.
@@ -43,6 +44,7 @@ export class VaultClient {
   readonly shares: Shares;
   readonly asks: Asks;
   readonly requests: Requests;
+  readonly slots: Slots;
   readonly #session: Session;
 
   private constructor(session: Session) {
@@ -51,6 +53,7 @@ export class VaultClient {
     this.shares = new Shares(session);
     this.asks = new Asks(session);
     this.requests = new Requests(session);
+    this.slots = new Slots(session);
   }
 
   /**

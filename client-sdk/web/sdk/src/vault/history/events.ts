@@ -2,16 +2,21 @@
 import type { VaultEntry } from "../../log/entry.js";
 import { type DeviceState, type GivenGrant, nameOf } from "../account/device-state.js";
 import { itemOf } from "../flows/listing.js";
-import type { User } from "../formats/forms.js";
+import type { Hash, User } from "../formats/forms.js";
 import type { GrantId, VaultContact } from "../sharing/results.js";
+import type { VaultSlot } from "../slots/results.js";
 import type { VaultEvent, VaultHistoryEvent } from "./results.js";
 
-/** @param entries Newest first, as the result. */
+/**
+ * @param entries Newest first, as the result.
+ * @param slots By the hashes of their JWS.
+ */
 export function describeEntries(
   entries: readonly VaultEntry[],
   isCutOff: boolean,
   state: Pick<DeviceState, "given" | "versions">,
   contactOf: (user: User) => VaultContact,
+  slots: ReadonlyMap<Hash, VaultSlot> = new Map(),
 ): VaultHistoryEvent[] {
   const versions = new Map(state.versions.map((held) => [nameOf(held), held]));
   const grants = new GrantsOverTime(state.given);
@@ -36,6 +41,7 @@ export function describeEntries(
       item: held && itemOf(held),
       other: others.get(entry.other),
       grants: about?.map(({ grant }) => grant.id) ?? [],
+      slot: entry.event === "keyringChanged" ? slots.get(entry.signed) : undefined,
       isOwnReading: entry.event !== "read" || (isUnexplained && isCutOff) ? undefined : isUnexplained,
     };
   });

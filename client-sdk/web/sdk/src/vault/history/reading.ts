@@ -6,8 +6,11 @@ import { addOlderPages } from "../../log/pages.js";
 import type { PlacedEntry } from "../../log/tree.js";
 import { attemptTimeoutOf } from "../../transport/server.js";
 import type { Session } from "../account/session.js";
-import { contradiction } from "../errors.js";
+import { contradiction, VaultError } from "../errors.js";
+import { type Hash, hashOf } from "../formats/forms.js";
 import { describeContact } from "../sharing/contact-rules.js";
+import type { VaultSlot } from "../slots/results.js";
+import { slotOf, verifiedSlots } from "../slots/slots.js";
 import { describeEntries, lastReadings } from "./events.js";
 import type { VaultHistory } from "./results.js";
 
@@ -17,8 +20,20 @@ export async function readHistory(session: Session, signal?: AbortSignal): Promi
     throw thrown instanceof LogFault ? contradiction(thrown.message) : thrown;
   });
   const keyring = await session.openKeyring();
-  const events = describeEntries(entries, isCutOff, session.state, (user) => describeContact(keyring, user));
+  const slots = await slotsByHash(session, signal);
+  const events = describeEntries(entries, isCutOff, session.state, (user) => describeContact(keyring, user), slots);
   return { events, lastRead: lastReadings(events), isSigned, isCutOff };
+}
+
+/** After a restore, a vault can refuse its slots and still show its log. */
+async function slotsByHash(session: Session, signal?: AbortSignal): Promise<Map<Hash, VaultSlot>> {
+  const slots = await verifiedSlots(session, signal).catch((thrown: unknown) => {
+    if (thrown instanceof VaultError) {
+      return [];
+    }
+    throw thrown;
+  });
+  return new Map(slots.map((held) => [hashOf(held.jws), slotOf(held)]));
 }
 
 async function readLog({ calls, account }: Session, signal?: AbortSignal): Promise<AccountLog<VaultEntry>> {

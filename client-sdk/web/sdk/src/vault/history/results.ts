@@ -1,6 +1,7 @@
 import type { VaultEntry } from "../../log/entry.js";
 import type { AttributeId, VaultItem } from "../results.js";
 import type { GrantId, VaultContact } from "../sharing/results.js";
+import type { VaultSlot } from "../slots/results.js";
 
 /** The events of vault.md, section 10. */
 export type VaultEvent = Exclude<VaultEntry["event"], "logContinued">;
@@ -21,6 +22,8 @@ export interface VaultHistoryEvent {
    * reader read this version at that time.
    */
   readonly grants: readonly GrantId[];
+  /** For `keyringChanged`: the slot that was added or renamed then, if the vault still has it. */
+  readonly slot?: VaultSlot;
   /** For a reading: true if the user read something of others, false if a reader read the user's. Undefined if the history is too short to tell. */
   readonly isOwnReading: boolean | undefined;
 }

@@ -1,0 +1,34 @@
+import { Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
+import { Calls } from "../account/calls.js";
+import { VaultError } from "../errors.js";
+import { isSameAccount } from "../formats/forms.js";
+import { type HeldSlot, LONGEST_SLOT, MOST_SLOTS, readSlot } from "../formats/slot.js";
+import type { VaultOptions } from "../options.js";
+import type { FoundSlots } from "./results.js";
+
+/** Room for the slots of 16 accounts. */
+const LONGEST_ANSWER = 16 * MOST_SLOTS * LONGEST_SLOT;
+
+/**
+ * Lists the user's slots, oldest first. It needs only the login. It is no method of `VaultClient`, so that a first screen can load it alone.
+ * @throws {VaultError}
+ */
+export async function findSlots(options: VaultOptions): Promise<FoundSlots> {
+  const calls = new Calls(options);
+  const { slots, older } = await fetchSlots(calls);
+  const sealedOf = (held: HeldSlot[]): FoundSlots["slots"] => held.map(({ credential, salt, root }) => ({ credential, salt, root }));
+  return { owner: await calls.account(), slots: sealedOf(slots), older: sealedOf(older) };
+}
+
+/** Leaves out what is no slot of this account: one bad slot must not keep the others from opening. */
+export async function fetchSlots(calls: Calls, signal?: AbortSignal): Promise<Record<"slots" | "older", HeldSlot[]>> {
+  const account = await calls.account();
+  const { slots, older } = await calls.unary(Vault.method.getSlots, {}, { limit: LONGEST_ANSWER, signal }).catch((thrown: unknown) => {
+    if (thrown instanceof VaultError && thrown.outcome?.isUnknownCall) {
+      return { slots: [], older: [] };
+    }
+    throw thrown;
+  });
+  const own = (all: string[]): HeldSlot[] => all.flatMap((jws) => readSlot(jws) ?? []).filter((slot) => isSameAccount(slot, account));
+  return { slots: own(slots), older: own(older) };
+}

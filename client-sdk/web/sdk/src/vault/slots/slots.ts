@@ -1,0 +1,132 @@
+import { equalBytes, zero } from "../../base/bytes.js";
+import { FieldError } from "../../base/json.js";
+import { Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
+import type { PasskeyTouch } from "../../passkey/ceremonies.js";
+import { sealRoot } from "../../passkey/sealing.js";
+import { rootIsChanging, type Session, type Turn } from "../account/session.js";
+import { isFailure, VaultError } from "../errors.js";
+import { moment } from "../formats/forms.js";
+import { SignedKind } from "../formats/jose.js";
+import { keyOfRoot } from "../formats/keyring.js";
+import { type HeldSlot, LONGEST_SLOT, readSlot, Slot, SlotRemoval } from "../formats/slot.js";
+import { fetchSlots } from "./finding.js";
+import type { VaultSlot } from "./results.js";
+
+const MOST_ROUNDS = 20;
+
+/** @internal */
+export const signedSlots = new SignedKind("slot", Slot);
+/** @internal */
+export const slotRemovals = new SignedKind("slot-removal", SlotRemoval);
+
+type Content = Pick<Slot, "credential" | "salt" | "root" | "name" | "time">;
+
+/**
+ * The account's root under the user's passkeys. The vault keeps 16 slots, and gives them to the login. So whoever has a passkey and the
+ * login needs no custodians. A change of the root deletes all slots.
+ */
+export class Slots {
+  readonly #session: Session;
+
+  /** @internal */
+  constructor(session: Session) {
+    this.#session = session;
+  }
+
+  /** Oldest first. It has only slots that the account's key has signed. The vault can leave one out, or show one that was removed. */
+  async list(): Promise<VaultSlot[]> {
+    return (await verifiedSlots(this.#session)).map(slotOf);
+  }
+
+  /**
+   * Stores the root under a passkey, and zeroes the touch's output. Do that only after the root has come back from its holder once.
+   * @param root The one with which the vault is open.
+   * @param name 1 to 100 characters. The vault's operator can read it.
+   */
+  async add(root: Uint8Array, touch: PasskeyTouch, name: string): Promise<VaultSlot> {
+    const session = this.#session;
+    const sealed = await sealRoot(root, touch, session.account);
+    const key = keyOfRoot(root, session.account.vault);
+    const adding = session.inTurn((turn) => {
+      if (!equalBytes(key, turn.key)) {
+        throw new VaultError("wrongRoot", "a slot takes only the root with which the vault is open");
+      }
+      // After a move, the operator could show such a slot again, and with it the account whose keys it knows.
+      if (session.isOfService) {
+        throw new RangeError("root should be one that no service keeps");
+      }
+      return this.#put(turn, () => Promise.resolve({ ...sealed, name, time: session.calls.now }));
+    });
+    return adding.finally(() => zero(key));
+  }
+
+  /** Stores a copy with the new name, and then removes the slot. So it needs room for one more, and a crash in between leaves both. */
+  async rename(id: string, name: string): Promise<VaultSlot> {
+    const renamed = await this.#session.inTurn((turn) =>
+      this.#put(turn, async () => {
+        const slot = (await verifiedSlots(this.#session)).find((held) => held.id === id);
+        if (!slot) {
+          throw new VaultError("notFound", "the vault has no such slot");
+        }
+        // The vault never takes a removed slot again. With the next millisecond, a former name still makes a new slot.
+        return { credential: slot.credential, salt: slot.salt, root: slot.root, name, time: slot.time + 1 };
+      }),
+    );
+    await this.remove(id);
+    return renamed;
+  }
+
+  /** The vault no longer gives the slot out. A copy of it still opens with the passkey, until the root changes. */
+  async remove(id: string): Promise<void> {
+    const session = this.#session;
+    await session.refresh();
+    const removal = await slotRemovals.sign({ v: 1, ...session.account, slot: id }, (await session.openKeyring()).signing);
+    await session.calls.unary(Vault.method.removeSlot, { removal }).catch(withDoubt);
+  }
+
+  /** A slot names the last Change. So it is signed again if another device was faster. */
+  async #put(turn: Turn, contentOf: () => Promise<Content>): Promise<VaultSlot> {
+    const session = this.#session;
+    for (let round = 0; round < MOST_ROUNDS; round++) {
+      await turn.refresh();
+      if (session.isReadOnly) {
+        throw rootIsChanging();
+      }
+      const { signing } = await session.openKeyring();
+      const change = session.state.lastChange ?? "";
+      const slot = readSlot(await signedSlots.sign({ v: 1, ...session.account, change, ...(await contentOf()) }, signing));
+      if (!slot) {
+        throw new FieldError("slot", `at most ${LONGEST_SLOT} bytes, with its root`);
+      }
+      try {
+        await session.calls.unary(Vault.method.putSlot, { slot: slot.jws });
+        return slotOf(slot);
+      } catch (thrown) {
+        if (!isFailure(thrown, "contended")) {
+          withDoubt(thrown);
+        }
+      }
+    }
+    throw new VaultError("contended", `other devices changed the account ${MOST_ROUNDS} times in a row; try again`);
+  }
+}
+
+/** @internal */
+export async function verifiedSlots(session: Session, signal?: AbortSignal): Promise<HeldSlot[]> {
+  const { slots } = await fetchSlots(session.calls, signal);
+  const { signing } = await session.openKeyring();
+  const areSigned = await Promise.all(slots.map(({ jws }) => signedSlots.isSignedBy(jws, signing)));
+  return slots.filter((_, at) => areSigned[at]);
+}
+
+/** @internal */
+export function slotOf({ id, credential, salt, root, name, time }: HeldSlot): VaultSlot {
+  return { id, credential, salt, root, name, added: moment(time) };
+}
+
+/** If the vault's answer was lost, it may have done the call. */
+function withDoubt(thrown: unknown): never {
+  throw isFailure(thrown, "unavailable")
+    ? new VaultError(thrown.failure, thrown.message, { outcome: thrown.outcome, mayHaveChanged: true })
+    : thrown;
+}
