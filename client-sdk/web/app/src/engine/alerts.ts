@@ -21,9 +21,11 @@ export class Alerts {
 
   /** It waits for the slow custodians of the last unlocking. */
   async ofCustody(): Promise<CustodyAlerts> {
-    const { lastRecovery: recovered } = this.session.key;
+    const { lastRecovery: recovered, level } = this.session.key;
     if (!recovered) {
-      return { foreignAttempts: 0, liars: [] };
+      // A person who unlocks with a passkey must hear of a thief's guesses too.
+      const found = level === "custodians" ? await this.session.key.custody.describe() : undefined;
+      return { foreignAttempts: found ? mostAtOneNode(found.foreignAttempts) : 0, liars: [] };
     }
     const { custody } = this.session.key;
     const { foreignAttempts, faulty } = await recovered.settlement;

@@ -12,6 +12,10 @@ interface Notes {
   readonly level?: Level;
   /** The record whose key the person has reported as stolen. */
   readonly stolen?: string;
+  /** When the right secret was last typed, in Unix ms. */
+  readonly secretTyped?: number;
+  /** When the person last put off the question for the secret, in Unix ms. */
+  readonly practicePutOff?: number;
 }
 
 const MOST_ATTEMPTS = 2000;

@@ -7,6 +7,7 @@ import { carryProblems } from "./bridge.js";
 import { Entrance, loadVaultClient } from "./entrance.js";
 import type { Features } from "./features.js";
 import { WaysIn } from "./levels/ways-in.js";
+import { PasskeyUnlocking } from "./passkeys/unlocking.js";
 import { Rescue } from "./rescue.js";
 import type { Publish } from "./topics.js";
 
@@ -19,6 +20,7 @@ export interface Engine extends Features {
   };
   readonly entrance: Entrance;
   readonly waysIn: WaysIn;
+  readonly withPasskey: PasskeyUnlocking;
   readonly rescue: Rescue;
 }
 
@@ -31,7 +33,10 @@ const engine: Partial<Engine> = {
         const { featuresOfKey, featuresOfVault } = await import("./features.js");
         Object.assign(engine, featuresOfKey(key), session && featuresOfVault(session));
       });
-      Object.assign(engine, { entrance, waysIn: new WaysIn(account, entrance), rescue: new Rescue(account, entrance) });
+      const withPasskey = new PasskeyUnlocking(account, entrance);
+      // If the vault fails, the person has the other ways in, and they say what is wrong.
+      withPasskey.look().catch(() => undefined);
+      Object.assign(engine, { entrance, withPasskey, waysIn: new WaysIn(account, entrance), rescue: new Rescue(account, entrance) });
     },
     async warmUp() {
       await Promise.all([import("./features.js"), loadVaultClient()]);

@@ -42,7 +42,11 @@ export class Entrance {
   async look(): Promise<void> {
     this.forget();
     this.#show({ name: "looking" });
-    this.#show(await this.findStage().catch((thrown: unknown) => ({ name: "unknown", problem: problemOf(thrown) }) as const));
+    const stage = await this.findStage().catch((thrown: unknown) => ({ name: "unknown", problem: problemOf(thrown) }) as const);
+    // A passkey may have been faster than the custodians.
+    if (!this.#key) {
+      this.#show(stage);
+    }
   }
 
   /** Shows the attempts and the wait as they are now, unless the key has come back meanwhile. */

@@ -2,6 +2,8 @@
 import { Activity } from "./activity/activity.js";
 import { Alerts } from "./alerts.js";
 import { Moves } from "./levels/moves.js";
+import { Passkeys } from "./passkeys/passkeys.js";
+import { Practice } from "./passkeys/practice.js";
 import { Deletion } from "./protection/deletion.js";
 import { Export } from "./protection/export.js";
 import { Key } from "./protection/key.js";
@@ -29,6 +31,8 @@ export function featuresOfVault(session: Session) {
     deletion: new Deletion(session, transfers),
     export: new Export(session),
     moves: new Moves(session),
+    passkeys: new Passkeys(session),
+    practice: new Practice(session),
     requests: new Requests(session),
     shares: new Shares(session),
     theft: new Theft(session),

@@ -1,6 +1,7 @@
 /** Turns whatever was thrown into a few plain facts. Only these cross from the worker to the page. */
 import type { NodeOutcome, SecretHint, SecretProblem, WrongSecretError } from "@custodian/client/custody";
 import type { LoginFailure } from "@custodian/client/login";
+import type { PasskeyFailure } from "@custodian/client/passkey";
 import type { VaultCause, VaultError, VaultFailure } from "@custodian/client/vault";
 
 export type ProblemKind =
@@ -12,6 +13,7 @@ export type ProblemKind =
   | "serviceFails"
   | "fileUnreadable"
   | `login.${LoginFailure}`
+  | `passkey.${PasskeyFailure | "otherOutput" | "removed" | "tooMany"}`
   | `secret.${SecretProblem}`
   | `custody.${(typeof CUSTODY)[keyof typeof CUSTODY]}`
   | `vault.${VaultFailure | Exclude<VaultCause, "other" | "tokenRejected">}`
@@ -80,6 +82,8 @@ function kindByName(error: Error): ProblemKind {
       return "cancelled";
     case "LoginError":
       return `login.${(error as Error & { failure: LoginFailure }).failure}`;
+    case "PasskeyError":
+      return `passkey.${(error as Error & { failure: PasskeyFailure }).failure}`;
     case "UnsupportedSecretError":
       return `secret.${(error as Error & { problem: SecretProblem }).problem}`;
     case "TokenRejectedError":

@@ -1,6 +1,7 @@
 /** What the worker tells the page unasked. The page always has the last value of each topic. */
 import type { CustodyStage } from "@custodian/client/custody";
 import type { Level } from "../settings/levels.js";
+import type { PasskeyOffer } from "./passkeys/unlocking.js";
 import type { Stage } from "./stage.js";
 import type { TransferList } from "./things/transfers.js";
 
@@ -14,6 +15,7 @@ export interface Topics {
   readonly revision: number;
   /** How many operations are running that the user should not break off. */
   readonly busy: number;
+  readonly passkeys?: PasskeyOffer;
   readonly transfers?: TransferList;
 }
 

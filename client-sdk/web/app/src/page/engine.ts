@@ -19,7 +19,7 @@ let running: { readonly remote: RemoteEngine; stop(): void; restart(): void } | 
 
 carryProblems();
 
-/** Every call is a promise, and fails with a `ProblemError`. Only `entrance`, `waysIn` and `rescue` are there before the key is back. */
+/** Every call is a promise, and fails with a `ProblemError`. Only `entrance`, the ways in and `rescue` are there before the key is back. */
 export function engine(): RemoteEngine {
   if (!running) {
     throw new TypeError("nobody is signed in");

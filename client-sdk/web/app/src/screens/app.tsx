@@ -11,6 +11,7 @@ import { Looking, Unknown } from "./entrance/looking.js";
 import { SignIn, SignInForOtherTab } from "./entrance/sign-in.js";
 import { Unlock } from "./entrance/unlock.js";
 import { FirstTime, Inside, KeepKey, KeyIsBack, Keyless, loadInside, Troubled, WithService } from "./later.js";
+import { OrPasskey } from "./passkeys/or-passkey.js";
 
 interface AppProps {
   /** Whether the provider has just sent the person back. */
@@ -46,7 +47,8 @@ function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
     addEventListener("input", load, { once: true });
     return () => removeEventListener("input", load);
   }, []);
-  return <Suspense fallback={<Looking />}>{screenOf()}</Suspense>;
+  const screen = <Suspense fallback={<Looking />}>{screenOf()}</Suspense>;
+  return hasKey || stage.name === "endangered" ? screen : <OrPasskey>{screen}</OrPasskey>;
 
   function screenOf(): ReactNode {
     switch (stage.name) {

@@ -15,6 +15,9 @@ const useTexts = texts({
 /** Banners that every gate inside shows above its heading. */
 export const GateBanners = createContext<ReactNode>(null);
 
+/** Another way on, which every gate inside shows at its end. */
+export const GateEnd = createContext<ReactNode>(null);
+
 interface GateProps {
   readonly icon?: LucideIcon;
   readonly tone?: Tone;
@@ -51,6 +54,7 @@ export function Gate({ icon: Icon, tone, title, heading, lead, isWide = false, h
           {lead && <p className="muted">{lead}</p>}
         </div>
         {children}
+        {use(GateEnd)}
       </main>
       <footer>
         {site?.user && !hasOnlyKey && (

@@ -12,6 +12,7 @@ export type EntryKind =
   | `key.${Exclude<HistoryEventKind, (typeof UNTOLD)[number]>}`
   | `vault.${Exclude<VaultEvent, "keyringChanged">}`
   | "vault.readByMe"
+  | "vault.passkey"
   | `service.${(typeof OF_SERVICE)[number]}`;
 
 export interface Entry {
@@ -58,11 +59,11 @@ function ofKey({ time, kind, isFromThisDevice, nodes }: HistoryEvent, isOfServic
 }
 
 function ofVault(
-  { time, event, item, version, other, grants, isOwnReading }: VaultHistoryEvent,
+  { time, event, item, version, other, grants, slot, isOwnReading }: VaultHistoryEvent,
   domains: ReadonlyMap<string, string>,
 ): Entry[] {
   if (event === "keyringChanged") {
-    return [];
+    return slot ? [{ time, kind: "vault.passkey", thing: slot.name }] : [];
   }
   const domain = grants.map((grant) => domains.get(grant)).find(Boolean);
   const kind = isOwnReading ? "vault.readByMe" : (`vault.${event}` as const);

@@ -1,6 +1,7 @@
 import {
   Eye,
   FilePlus,
+  Fingerprint,
   History,
   KeyRound,
   LockKeyholeOpen,
@@ -86,6 +87,7 @@ const LOOKS: Partial<Record<EntryKind, readonly [LucideIcon, Tone?]>> = {
   "vault.withdrawn": [ShieldOff],
   "vault.read": [Eye],
   "vault.readByMe": [Eye],
+  "vault.passkey": [Fingerprint],
   "vault.resetAsked": [TriangleAlert, "danger"],
   "vault.setAside": [TriangleAlert, "danger"],
 };

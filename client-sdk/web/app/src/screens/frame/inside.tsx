@@ -3,6 +3,7 @@ import { isRequest, useFragment, useRoute } from "../../page/route.js";
 import { GateBanners } from "../../ui/gate.js";
 import { Toast } from "../../ui/toast.js";
 import { LevelLine } from "../levels/level-line.js";
+import { PasskeyBanners } from "../passkeys/banners.js";
 import { UnfinishedBanner } from "../protection/unfinished-banner.js";
 import { Request } from "../request/request.js";
 import { Transfers } from "../things/transfers.js";
@@ -20,6 +21,7 @@ export function Inside(): ReactNode {
       <LevelLine />
       <Banners />
       <UnfinishedBanner />
+      <PasskeyBanners />
     </>
   );
   return (

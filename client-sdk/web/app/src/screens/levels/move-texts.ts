@@ -42,7 +42,7 @@ export const useMoveTexts = texts({
     done: "You have a new key",
     contacts: "Confirm each contact anew. Until then you cannot share with them.",
     share: "Send your contacts your new link, and share again what they should still read.",
-    former: "A key file or a passkey from before no longer works.",
+    former: "A key file or a passkey from before no longer works. Delete former passkeys on your devices, and add one anew.",
     files: "Your files were not encrypted anew. For a very important one: download it, delete it here, and add it again.",
     toThings: "Go to my things",
   },
@@ -87,7 +87,8 @@ export const useMoveTexts = texts({
     done: "Sie haben einen neuen Schlüssel",
     contacts: "Bestätigen Sie jeden Kontakt neu. Bis dahin können Sie nichts mit ihnen teilen.",
     share: "Senden Sie Ihren Kontakten Ihren neuen Link, und teilen Sie erneut, was sie weiter lesen sollen.",
-    former: "Eine Schlüsseldatei oder ein Passkey von früher gilt nicht mehr.",
+    former:
+      "Eine Schlüsseldatei oder ein Passkey von früher gilt nicht mehr. Löschen Sie frühere Passkeys auf Ihren Geräten, und fügen Sie neu einen hinzu.",
     files: "Ihre Dateien wurden nicht neu verschlüsselt. Ist eine sehr wichtig: herunterladen, hier löschen und neu hinzufügen.",
     toThings: "Zur Ablage",
   },

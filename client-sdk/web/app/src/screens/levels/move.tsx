@@ -10,6 +10,7 @@ import { type Level, levelsAbove } from "../../settings/levels.js";
 import { Button } from "../../ui/button.js";
 import { Loaded, OldLoginNotice, ProblemNotice } from "../../ui/problem-notice.js";
 import { NewSecret } from "../entrance/new-secret.js";
+import { useForgettingPasskeys } from "../passkeys/former.js";
 import { Confirm } from "../protection/confirm.js";
 import { StepList } from "../protection/step-list.js";
 import { KeepPresentKey } from "../protection/stolen/questions.js";
@@ -32,6 +33,7 @@ export function Move({ isAfterTheft = false }: { isAfterTheft?: boolean }): Reac
   const [round, setRound] = useState(0);
   const state = useOnce(() => engine().moves.state(), String(round));
   const walk: Walk = (work) => action.run(() => work(proxy((begun: MoveStep) => setStep(begun))).then(() => setIsDone(true)));
+  useForgettingPasskeys(isDone);
 
   if (isDone) {
     return <Afterwards />;

@@ -4,6 +4,7 @@ import { texts } from "../../page/language.js";
 import { useOnce } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
 import { Loaded } from "../../ui/problem-notice.js";
+import { ConfirmWithPasskey } from "../passkeys/confirm.js";
 import { KeyFileChoice } from "../rescue/key-file-choice.js";
 import { AskSecret } from "./ask-secret.js";
 
@@ -12,7 +13,7 @@ const useTexts = texts({
   de: { show: "Zeigen Sie zuerst, dass Sie Ihre jetzige Schlüsseldatei haben." },
 });
 
-/** Asks again for what opened the vault: the secret, or the key file. Somebody who came by a passkey may have lost the file. */
+/** Asks again for what opened the vault: the secret, the key file, or the passkey of somebody who has no secret. */
 export function Confirm({ label, onConfirmed }: { label: string; onConfirmed: () => void }): ReactNode {
   const t = useTexts();
   const level = useTopic("level");
@@ -28,6 +29,8 @@ export function Confirm({ label, onConfirmed }: { label: string; onConfirmed: ()
             <p>{t.show}</p>
             <KeyFileChoice onFile={(file) => engine().moves.confirmFile(file).then(onConfirmed)} />
           </>
+        ) : level === "own" ? (
+          <ConfirmWithPasskey onConfirmed={onConfirmed} />
         ) : (
           <Button look="primary" onPress={onConfirmed}>
             {label}

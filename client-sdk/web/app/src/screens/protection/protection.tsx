@@ -8,6 +8,9 @@ import { Row, Rows, Screen, Section } from "../../ui/screen.js";
 import { toast } from "../../ui/toast.js";
 import { Move } from "../levels/move.js";
 import { LeaveCustodians, WhoHolds } from "../levels/my-level.js";
+import { AddPasskey } from "../passkeys/add.js";
+import { ForgotSecret, PractiseSecret } from "../passkeys/practice.js";
+import { PasskeySection } from "../passkeys/section.js";
 import { AskSecret } from "./ask-secret.js";
 import { ChangeSecret } from "./change-secret.js";
 import { DeleteAll } from "./delete-all.js";
@@ -62,9 +65,9 @@ const useTexts = texts({
 
 /** The tasks that make no sense at a level. */
 const LACKING: Record<Level, readonly string[]> = {
-  service: ["secret", "renew", "leave"],
+  service: ["secret", "renew", "leave", "practise", "forgot"],
   custodians: ["leave"],
-  own: ["secret", "renew", "spare"],
+  own: ["secret", "renew", "spare", "practise"],
 };
 
 export function Protection(): ReactNode {
@@ -117,6 +120,12 @@ export function Protection(): ReactNode {
       return <Move />;
     case "leave":
       return <LeaveCustodians />;
+    case "passkey":
+      return <AddPasskey />;
+    case "practise":
+      return <PractiseSecret />;
+    case "forgot":
+      return <ForgotSecret />;
     default:
       return <Overview />;
   }
@@ -134,6 +143,7 @@ function Overview(): ReactNode {
           <Row icon={ShieldAlert} tone="warning" title={t.stolen} detail={t.stolenWhy} href="#/protection/stolen" />
         </Rows>
       </Section>
+      <PasskeySection />
       <WhoHolds />
       <Section title={t.data}>
         <Rows>

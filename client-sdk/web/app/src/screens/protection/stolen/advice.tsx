@@ -1,5 +1,5 @@
 /** What only the person can do, before the walk and after it. */
-import { FileLock, Handshake, History, KeyRound, LogOut, MonitorSmartphone, Undo2, UserCheck } from "lucide-react";
+import { FileLock, Fingerprint, Handshake, History, KeyRound, LogOut, MonitorSmartphone, Undo2, UserCheck } from "lucide-react";
 import type { ReactNode } from "react";
 import { useTopic } from "../../../page/engine.js";
 import { useFormats } from "../../../page/formats.js";
@@ -30,6 +30,7 @@ const useTexts = texts({
     contacts: "Confirm each contact anew, because the thief may have changed them. Until then you cannot share with them.",
     share: "Send your contacts your new link, and share again what they should still read.",
     devices: "On your other devices, unlock with the new secret. A spare key from before no longer works: download a new one.",
+    passkeys: "Passkeys from before no longer work. Delete them on your devices, and add one anew under Protection.",
     files: "Your files were not encrypted anew. For a very important one: download it, delete it here, and add it again.",
     toContacts: "Go to Contacts",
   },
@@ -52,6 +53,7 @@ const useTexts = texts({
     share: "Senden Sie Ihren Kontakten Ihren neuen Link, und teilen Sie erneut, was sie weiter lesen sollen.",
     devices:
       "Entsperren Sie Ihre anderen Geräte mit dem neuen Geheimnis. Ein alter Ersatzschlüssel gilt nicht mehr: Sichern Sie einen neuen.",
+    passkeys: "Frühere Passkeys gelten nicht mehr. Löschen Sie sie auf Ihren Geräten, und fügen Sie unter „Schutz“ neu einen hinzu.",
     files: "Ihre Dateien wurden nicht neu verschlüsselt. Ist eine sehr wichtig: herunterladen, hier löschen und neu hinzufügen.",
     toContacts: "Zu den Kontakten",
   },
@@ -93,6 +95,7 @@ export function Afterwards(): ReactNode {
           [UserCheck, t.contacts],
           [Handshake, t.share],
           [MonitorSmartphone, t.devices],
+          [Fingerprint, t.passkeys],
           [FileLock, t.files],
         ]}
       />

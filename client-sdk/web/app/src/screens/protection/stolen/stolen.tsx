@@ -9,6 +9,7 @@ import { useAction, useOnce } from "../../../page/work.js";
 import { Button } from "../../../ui/button.js";
 import { NewSecret } from "../../entrance/new-secret.js";
 import { Move } from "../../levels/move.js";
+import { useForgettingPasskeys } from "../../passkeys/former.js";
 import { AskSecret } from "../ask-secret.js";
 import { isSameSecret } from "../change-secret.js";
 import { Task } from "../task.js";
@@ -52,6 +53,7 @@ interface Found {
 export function Stolen(): ReactNode {
   const [phase, setPhase] = useState<"beforehand" | "secret" | Found | "done">("beforehand");
   const hasSecret = useTopic("level") === "custodians";
+  useForgettingPasskeys(phase === "done");
   switch (phase) {
     case "beforehand":
       return <Beforehand onNext={() => setPhase("secret")} />;

@@ -1,0 +1,48 @@
+import type { PasskeyInput, PasskeyTouch } from "@custodian/client/passkey";
+import { findSlots } from "@custodian/client/vault";
+import type { Account } from "../account.js";
+import type { Entrance } from "../entrance.js";
+import { ProblemError } from "../problem.js";
+
+/** The passkeys that may open the vault. Only the vault vouches for them. */
+export interface PasskeyOffer {
+  readonly inputs: readonly PasskeyInput[];
+  /** False if all of them belong to a vault that a reset has replaced. The person may have given that one up. */
+  readonly isFirstChoice: boolean;
+  /** Whether the other way in is a key file, as far as this browser knows. */
+  readonly hasKeyFile: boolean;
+}
+
+/** The way in with one touch. It needs the vault alone, so it works while the custodians are down or refuse. */
+export class PasskeyUnlocking {
+  constructor(
+    private readonly account: Account,
+    private readonly entrance: Entrance,
+  ) {}
+
+  /** Tells the page if the person has passkeys. */
+  async look(): Promise<void> {
+    const { account } = this;
+    const { slots = [], older = [] } = account.vaultOptions ? await findSlots(account.vaultOptions) : {};
+    const inputs = [...older, ...slots].map(({ credential, salt }) => ({ credential, salt }));
+    if (inputs.length > 0) {
+      const hasKeyFile = !account.firstCustody || (await account.device.read()).level === "own";
+      account.publish("passkeys", { inputs, isFirstChoice: slots.length > 0, hasKeyFile });
+    }
+  }
+
+  async unlock(touch: PasskeyTouch): Promise<void> {
+    return this.account.busy(async () => this.entrance.enterWith(await this.#rootOf(touch))).finally(() => touch.output.fill(0));
+  }
+
+  /** It asks the vault again, because the person may have removed the passkey since this tab was locked. */
+  async #rootOf(touch: PasskeyTouch): Promise<Uint8Array> {
+    const [found, { openRoot }] = await Promise.all([findSlots(this.account.vaultOptionsOrThrow()), import("./opening.js")]);
+    const slots = [...found.older, ...found.slots].filter(({ credential }) => credential === touch.credential);
+    const root = await openRoot(slots, touch, found.owner);
+    if (!root) {
+      throw ProblemError.of(slots.length > 0 ? "passkey.otherOutput" : "passkey.removed");
+    }
+    return root;
+  }
+}

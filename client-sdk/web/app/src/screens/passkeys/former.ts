@@ -1,0 +1,17 @@
+import { forgetPasskey } from "@custodian/client/passkey";
+import { useEffect } from "react";
+import { engine } from "../../page/engine.js";
+import { useOnce } from "../../page/work.js";
+
+/**
+ * For a walk that gives the vault a new key, and so ends all passkeys. It lists them when the walk's screen appears, and tells the browser
+ * to forget them when the walk is done.
+ */
+export function useForgettingPasskeys(isDone: boolean): void {
+  const { data: former } = useOnce(() => engine().passkeys.list());
+  useEffect(() => {
+    if (isDone) {
+      former?.forEach(({ credential }) => void forgetPasskey(credential));
+    }
+  }, [isDone, former]);
+}

@@ -1,0 +1,81 @@
+/** Chromium's virtual authenticator. It belongs to one tab, and stays through reloads. An exported passkey would lose its PRF. */
+import type { CDPSession } from "playwright-core";
+import { APP } from "../../../sdk/test/harness/servers.js";
+import type { Tab } from "./tab.js";
+
+export class Authenticator {
+  private constructor(
+    private readonly tab: Tab,
+    private readonly cdp: CDPSession,
+    private readonly authenticatorId: string,
+  ) {}
+
+  /** It answers every prompt at once, as a person whose fingerprint fits. A tab can have only one that is `internal`. */
+  static async of(tab: Tab, { hasPrf = true, transport = "internal" as "internal" | "usb" } = {}): Promise<Authenticator> {
+    const cdp = await tab.page.context().newCDPSession(tab.page);
+    await cdp.send("WebAuthn.enable");
+    const { authenticatorId } = await cdp.send("WebAuthn.addVirtualAuthenticator", {
+      options: {
+        protocol: "ctap2",
+        ctap2Version: "ctap2_1",
+        transport,
+        hasPrf,
+        hasResidentKey: true,
+        hasUserVerification: true,
+        isUserVerified: true,
+      },
+    });
+    return new Authenticator(tab, cdp, authenticatorId);
+  }
+
+  /** The id of each passkey, and that of its user. */
+  async passkeys(): Promise<{ credential: string; user: string | undefined }[]> {
+    const { credentials } = await this.cdp.send("WebAuthn.getCredentials", { authenticatorId: this.authenticatorId });
+    return credentials.map((one) => ({ credential: Buffer.from(one.credentialId, "base64").toString("base64url"), user: one.userHandle }));
+  }
+
+  /** The person deletes all their passkeys. */
+  async deletePasskeys(): Promise<void> {
+    await this.cdp.send("WebAuthn.clearCredentials", { authenticatorId: this.authenticatorId });
+  }
+
+  /** Whether the person's fingerprint or PIN fits. */
+  async verifiesUser(isUserVerified: boolean): Promise<void> {
+    await this.cdp.send("WebAuthn.setUserVerified", { authenticatorId: this.authenticatorId, isUserVerified });
+  }
+
+  /** Until the next reload, each passkey gives another output for the same salt, as some do over a QR code. */
+  async giveOtherOutputs(): Promise<void> {
+    await this.tab.page.evaluate(() => {
+      const get = navigator.credentials.get.bind(navigator.credentials);
+      navigator.credentials.get = (options) => {
+        Object.values(options!.publicKey!.extensions!.prf!.evalByCredential!).forEach(({ first }) => ((first as Uint8Array)[0]! ^= 1));
+        return get(options);
+      };
+    });
+  }
+
+  /** Deletes all that the app and the provider have stored, as Safari does after a week, and loads the app anew. The passkeys stay. */
+  async clearSite(): Promise<void> {
+    const { page } = this.tab;
+    await page.evaluate(() => sessionStorage.clear());
+    await page.goto(`${APP}/icon.svg`);
+    await this.cdp.send("Storage.clearDataForOrigin", { origin: APP, storageTypes: "all" });
+    await page.context().clearCookies();
+    await this.tab.visit();
+  }
+}
+
+/** From any screen of an open vault whose key has come back from its holder. */
+export async function addPasskey(tab: Tab, name = "My phone"): Promise<void> {
+  await tab.press("Protection");
+  await tab.press(/^Add a passkey/);
+  await tab.fill("Name of the passkey", name);
+  await tab.press("Create the passkey");
+  await tab.control(`Remove ${name}`).waitFor();
+}
+
+export async function unlockWithPasskey(tab: Tab): Promise<void> {
+  await tab.press("Unlock with a passkey");
+  await tab.page.getByRole("navigation").waitFor();
+}
