@@ -52,7 +52,7 @@ test("Move_WithAllThatTheOperatorEverHad_OpensNothingThatIsStoredAfterwards", as
   expect((await loot(next, traffic)).size).toBe(2);
 });
 
-test.each(MOVE_STEPS.filter((step) => step !== "recover"))("Move_BrokenOffBefore %s_GoesOnWithWhicheverRootOpens", async (point) => {
+test.each(MOVE_STEPS.filter((step) => step !== "recover"))("Move_BrokenOffBeforeAStep_GoesOnWithWhicheverRootOpens: %s", async (point) => {
   const mover = await Mover.at("own");
   const open = async (root: Uint8Array) => VaultClient.open(root, await mover.person.vaultOptions());
   const first = await open(mover.root);
