@@ -67,6 +67,24 @@ public sealed class FormerKeysTests : VaultUserTests
         Assert.Equal((VaultFailure.Outdated, false), (refused.Failure, _anna.IsRootChanging));
     }
 
+    [Fact]
+    public async Task UndoReset_BeforeTheKeysAreReplaced_EndsTheResetAndStillOnlyReads()
+    {
+        await _anna.ChangeRootAsync(_root);
+        await _anna.SettleRootAsync(_root);
+        int applied = _people.Vault.Script.AppliedChanges;
+        _people.Vault.Script.Open = honest =>
+        {
+            OpenResponse[] messages = [.. honest];
+            messages[0].State.ResetMs = _people.Vault.Script.AppliedChanges == applied ? People.Tomorrow.ToUnixTimeMilliseconds() : 0;
+            return messages;
+        };
+
+        using VaultClient undone = await VaultClient.UndoResetAsync(_root, _people.Vault.OptionsFor("anna"));
+
+        Assert.Equal((applied + 1, true), (_people.Vault.Script.AppliedChanges, undone.HasFormerKeys));
+    }
+
     private async Task AssertRefusedAsync(Func<Task> change)
     {
         int applied = _people.Vault.Script.AppliedChanges;

@@ -19,6 +19,8 @@ internal static class StolenCommand
 
         Afterwards, confirm each of your contacts anew, and share again what they should still read: see custody vault contact. On your other
         devices, get the new key with custody recover.
+
+        If a service keeps your key, this command cannot replace it: press "My device was stolen" in the app.
         """;
 
     private static readonly InterruptionHint Interrupted = new(

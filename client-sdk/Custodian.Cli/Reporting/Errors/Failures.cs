@@ -94,7 +94,8 @@ internal static class Failures
         (string message, string hint) = remains.IsEmpty
             ? (
                 "no key is enrolled for this account",
-                "check that you logged in as the user who enrolled, and that the set file is that of the same app"
+                "check that you logged in as the user who enrolled, and that the set file is that of the same app; if a service or only you "
+                    + "keep the key of your vault, custody vault takes --service or --root"
             )
             : (
                 $"the key was deleted, but a part of it that nobody can use is still at {NodeReport.Join(remains)}",
