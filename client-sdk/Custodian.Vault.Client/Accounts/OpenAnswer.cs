@@ -70,6 +70,9 @@ internal sealed class OpenAnswer
     /// <summary>Whether the vault sent this object.</summary>
     internal bool Has(ObjectHash hash) => _objects.ContainsKey(hash);
 
+    /// <summary>Whether this Change is among those of the answer.</summary>
+    internal bool Has(ObjectHash? change) => change is not null && Changes.Any(jws => ObjectHash.Of(jws) == change);
+
     /// <summary>Frees the Changes and their objects, once they were read. On a new device they can be 100 MB.</summary>
     internal OpenAnswer WithoutChanges()
     {

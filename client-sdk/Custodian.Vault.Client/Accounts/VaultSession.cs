@@ -135,11 +135,11 @@ internal sealed class VaultSession : IDisposable
         DeviceState known = State;
         OpenAnswer answer = await Calls.OpenAsync(known.Keyring.Length == 0 ? 0 : known.Index.Counter, cancellation).ConfigureAwait(false);
         State = Read(known, answer);
-        bool hasSent = Has(answer, sent);
+        bool hasSent = answer.Has(sent);
         if (Discarded is { } before)
         {
             // If the vault has the last Change that this device saw, it has lost nothing.
-            (Lost, Discarded) = (Has(answer, before.Index.LastChange) ? null : VaultLoss.Find(before, State, Key), null);
+            (Lost, Discarded) = (answer.Has(before.Index.LastChange) ? null : VaultLoss.Find(before, State, Key), null);
         }
 
         Received = answer.WithoutChanges();
@@ -266,9 +266,6 @@ internal sealed class VaultSession : IDisposable
             "your vault was reset with your login, and another one has taken its place; yours is still there and can be brought back"
         );
     }
-
-    private static bool Has(OpenAnswer answer, ObjectHash? change) =>
-        change is not null && answer.Changes.Any(jws => ObjectHash.Of(jws) == change);
 
     private bool IsAside(OpenAnswer answer) => answer.State.ResetMs > 0 && answer.State.ResetMs <= NowMs;
 
