@@ -1,13 +1,16 @@
 #!/usr/bin/env bash
 # Tests that the custody of the second release can handle the grants that answer a request. Anna answers a bank with this source's custody,
 # at this source's vault. The released program then lists these grants, withdraws one, and shows the history, on her device and on a new
-# one. If you name the built program custody of that release, the script does not build it.
+# one. Last, it opens a vault that the web app has moved up and given a passkey.
+# If you name the built program custody of that release, the script does not build it.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(dirname "$here")
 # shellcheck source=../deploy/prerequisites.sh
 . "$root/deploy/prerequisites.sh"
-install_prerequisites
+# shellcheck source=tools.sh
+. "$here/tools.sh"
+install_tools
 released=ff55629
 
 work=$(mktemp -d) pids=()
@@ -90,4 +93,8 @@ vault "$new" anna-phone receipt Birth --out receipt.json >/dev/null
 grep -q '"withdrawal"' receipt.json || fail "the receipt lacks the withdrawal"
 "$new" vault receipt verify receipt.json --keys keys.json >/dev/null
 for device in anna-phone anna-new; do shows '"withdrawn"' vault "$old" "$device" history --keys keys.json --json; done
-echo "the custody of $released lists and withdraws the grants of an answer, and shows their history"
+
+cd "$root/client-sdk/web"
+npm run --silent build
+TESTS_RELEASED_CUSTODY="$old" npx vitest run app/test/lifetime.served.test.ts --reporter dot
+echo "the custody of $released handles the grants of an answer, and a vault that has moved up and has a passkey"

@@ -3,7 +3,7 @@
 // A client asks with the client_credentials grant, resource=https://custody.acme.example/<node_id> and scope=custody. The clients are
 // CLIENTS, a JSON object { client_id: client_secret } in the environment.
 // People log in at the client "custody" with any name and password, on the provider's own pages. The client "custodian" is all that
-// a bound login needs. With RESOURCE_INDICATORS=off, the provider knows nothing of nodes.
+// a bound login needs. With RESOURCE_INDICATORS=off, the provider knows nothing of nodes. SIGNING_KEY may hold its private JWK.
 import { generateKeyPairSync, randomBytes } from 'node:crypto';
 import { createServer } from 'node:http';
 import Provider, { errors } from 'oidc-provider';
@@ -72,7 +72,7 @@ server.listen(0, '127.0.0.1', () => {
   const provider = new Provider(issuer, {
     clients: [custody, custodian, web, ...Object.entries(JSON.parse(process.env.CLIENTS)).map(client)],
     clientDefaults: { id_token_signed_response_alg: 'ES256' },
-    jwks: { keys: [signingKey()] },
+    jwks: { keys: [process.env.SIGNING_KEY ? JSON.parse(process.env.SIGNING_KEY) : signingKey()] },
     cookies: { keys: [randomBytes(32).toString('hex')] },
     scopes: ['openid', 'offline_access', 'custody', 'other'],
     claims: { openid: ['sub'], email: ['email'] },

@@ -18,6 +18,7 @@ export interface Realm {
   readonly provider: string;
   /** The issuer of access tokens. */
   readonly issuer: string;
+  /** The key of both issuers. */
   readonly issuerKey: JWK;
 }
 
@@ -36,12 +37,13 @@ export default async function setup(project: TestProject) {
     writeFile(join(folder, name), typeof value === "string" ? value : JSON.stringify(value));
   const { privateKey, publicKey } = await generateKeyPair("ES256", { extractable: true });
   await write("jwks.json", { keys: [{ ...(await exportJWK(publicKey)), kid: "test", alg: "ES256" }] });
+  const issuerKey = await exportJWK(privateKey);
   await makeCertificates(folder);
 
-  const provider = await startProvider();
+  const provider = await startProvider({ ...issuerKey, kid: "test", alg: "ES256", use: "sig" });
   const issuers = [
     { issuer: ISSUER, jwks_file: "../jwks.json" },
-    { issuer: provider.address, client_ids: ["custody", "web"] },
+    { issuer: provider.address, client_ids: ["custody", "web"], access_tokens: true },
   ];
   const settings = { issuers, web: { origins: [APP] }, limits: { call_wait_s: 120, handshake_s: 120, headers_s: 120 } };
   const starts = await Promise.allSettled([
@@ -85,7 +87,7 @@ export default async function setup(project: TestProject) {
     vault,
     provider: provider.address,
     issuer: ISSUER,
-    issuerKey: await exportJWK(privateKey),
+    issuerKey,
   });
   return teardown;
 }

@@ -51,8 +51,8 @@ export async function startVault(parent: string, name: string, settings: object)
 }
 
 /** The certified provider of the C# tests. It knows nothing of nodes, and takes any name and password. Its address is its issuer. */
-export async function startProvider(): Promise<Omit<RunningServer, "logKeys">> {
-  const env = { ...process.env, CLIENTS: "{}", RESOURCE_INDICATORS: "off" };
+export async function startProvider(key: object): Promise<Omit<RunningServer, "logKeys">> {
+  const env = { ...process.env, CLIENTS: "{}", RESOURCE_INDICATORS: "off", SIGNING_KEY: JSON.stringify(key) };
   const provider = spawn(process.execPath, [join(ROOT, "tests/oidc-provider/provider.mjs")], { env, stdio: ["ignore", "pipe", "ignore"] });
   const ended = once(provider, "exit");
   for await (const address of createInterface(provider.stdout)) {

@@ -16,8 +16,12 @@ export const PATIENT = { attemptTimeoutMs: 120_000, patienceMs: 120_000, slowNod
 
 /** A user whom no other test knows. */
 export class User {
-  readonly subject = crypto.randomUUID();
   readonly #tokens = new Map<string, Promise<string>>();
+
+  constructor(
+    readonly subject: string = crypto.randomUUID(),
+    private readonly issuer = realm.issuer,
+  ) {}
 
   /** An access token for a node, or for the vault. */
   token(server: string): Promise<string> {
@@ -25,7 +29,7 @@ export class User {
       this.#tokens.get(server) ??
       new SignJWT({ scope: server === realm.vault.vault_id ? "vault" : "custody" })
         .setProtectedHeader({ alg: "ES256", kid: "test" })
-        .setIssuer(realm.issuer)
+        .setIssuer(this.issuer)
         .setSubject(this.subject)
         .setAudience(server)
         .setIssuedAt()
@@ -58,9 +62,9 @@ export class User {
 }
 
 /** Runs the command `custody` in a folder of {@link User.home}. Throws unless it succeeds. */
-export async function custody(home: string, command: string[], input = ""): Promise<string> {
+export async function custody(home: string, command: string[], input = "", program = PROGRAMS.custody): Promise<string> {
   const env = { ...process.env, HOME: home, XDG_STATE_HOME: home, XDG_CONFIG_HOME: home, CUSTODY_TIMEOUT: "120" };
-  const running = run(PROGRAMS.custody, [...command, "--tokens", "tokens"], { cwd: home, env });
+  const running = run(program, [...command, "--tokens", "tokens"], { cwd: home, env });
   running.child.stdin!.end(input);
   return (await running).stdout;
 }
