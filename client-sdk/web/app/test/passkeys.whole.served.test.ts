@@ -47,10 +47,6 @@ test("Passkeys_TwoAreAddedRenamedAndRemoved_EachHasItsOwnUserAndOnePromptServesB
   await tab.press("Rename");
   await tab.control("Remove New phone").waitFor();
   await tab.press("Lock");
-  await phone.verifiesUser(false);
-  await tab.press("Unlock with a passkey");
-  await tab.sees("No passkey was used");
-  await phone.verifiesUser(true);
   await unlockWithPasskey(tab);
 
   await tab.press("Activity");
@@ -80,6 +76,16 @@ test("Unlock_ThePasskeyWasRemovedWhileTheTabWasLocked_StaysLocked", async () => 
   await tab.press("Unlock with a passkey");
 
   await tab.sees("That passkey no longer opens your vault");
+});
+
+test("Unlock_TheAuthenticatorDoesNotVerifyTheUser_StaysLocked", async () => {
+  const { tab, authenticator } = await withPasskey(await app.newDevice());
+  await tab.press("Lock");
+  await authenticator.refuseUser();
+
+  await tab.press("Unlock with a passkey");
+
+  await tab.sees("No passkey was used");
 });
 
 test("Unlock_ThePasskeyGivesAnotherOutput_AsksForTheSecretAndAddsASecondSlot", async () => {
@@ -184,11 +190,11 @@ test("Unlock_AThiefOfTheLoginHasLockedTheSecret_OpensAndStartsOverWithTheSameKey
   await tab.press("Choose a new secret");
   await tab.page.getByLabel("Number of this fresh start").selectOption("4");
   await tab.inspect("forgot-secret");
-  await authenticator.verifiesUser(false);
+  await authenticator.giveOtherOutputs();
   await tab.chooseSecret(NEW_SECRET, "Keep my key");
-  await tab.sees("No passkey was used");
+  await tab.sees("That passkey answers differently here");
   expect((await custody.forRestart(4).describe()).record).toBeUndefined();
-  await authenticator.verifiesUser(true);
+  await authenticator.giveOtherOutputs();
   await tab.press("Keep my key");
   await tab.sees("Your new secret is stored");
 

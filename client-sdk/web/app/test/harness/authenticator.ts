@@ -39,12 +39,12 @@ export class Authenticator {
     await this.cdp.send("WebAuthn.clearCredentials", { authenticatorId: this.authenticatorId });
   }
 
-  /** Whether the person's fingerprint or PIN fits. */
-  async verifiesUser(isUserVerified: boolean): Promise<void> {
-    await this.cdp.send("WebAuthn.setUserVerified", { authenticatorId: this.authenticatorId, isUserVerified });
+  /** The fingerprint no longer fits. After one prompt, the authenticator stays blocked. */
+  async refuseUser(): Promise<void> {
+    await this.cdp.send("WebAuthn.setUserVerified", { authenticatorId: this.authenticatorId, isUserVerified: false });
   }
 
-  /** Until the next reload, each passkey gives another output for the same salt, as some do over a QR code. */
+  /** Until the next reload, each passkey gives another output for the same salt, as some do over a QR code. A second call undoes it. */
   async giveOtherOutputs(): Promise<void> {
     await this.tab.page.evaluate(() => {
       const get = navigator.credentials.get.bind(navigator.credentials);
@@ -68,7 +68,7 @@ export class Authenticator {
 
 /** From any screen of an open vault whose key has come back from its holder. */
 export async function addPasskey(tab: Tab, name = "My phone"): Promise<void> {
-  await tab.press("Protection");
+  await tab.page.getByRole("navigation").getByRole("link", { name: "Protection" }).click();
   await tab.press(/^Add a passkey/);
   await tab.fill("Name of the passkey", name);
   await tab.press("Create the passkey");
