@@ -4,13 +4,15 @@ import { addingOf, isPracticeDue, passkeysOf } from "../src/engine/passkeys/rule
 const DAY = 86_400_000;
 
 test.each([
-  ["custodians", true, "now"],
-  ["custodians", false, "afterSecret"],
-  ["own", true, "now"],
-  ["own", false, "afterKeyFile"],
-  ["service", true, "never"],
-] as const)("AddPasskey_At %s, back from the holder: %s_IsOffered %s", (level, isFromHolder, adding) => {
-  expect(addingOf({ level, isFromHolder })).toBe(adding);
+  ["custodians", true, 4, "now"],
+  ["custodians", true, 5, "afterSecret"],
+  ["custodians", false, 0, "afterSecret"],
+  ["own", true, 4, "now"],
+  ["own", true, 5, "afterKeyFile"],
+  ["own", false, 0, "afterKeyFile"],
+  ["service", true, 0, "never"],
+] as const)("AddPasskey_At %s, back from the holder: %s, %i minutes ago_IsOffered %s", (level, isFromHolder, minutes, adding) => {
+  expect(addingOf({ level, isFromHolder, since: 0 }, minutes * 60_000)).toBe(adding);
 });
 
 test.each([

@@ -19,6 +19,7 @@ export interface BareRoot {
 export class HeldKey {
   #source: RecoverResult | BareRoot;
   #custody: CustodianClient | undefined;
+  #since = Date.now();
 
   /** @param custody Undefined if the app has no custodians. */
   constructor(
@@ -40,6 +41,11 @@ export class HeldKey {
 
   get isFromHolder(): boolean {
     return this.#bare.isFromHolder;
+  }
+
+  /** When the key last came back, in Unix ms. */
+  get since(): number {
+    return this.#since;
   }
 
   get mayBeginVault(): boolean {
@@ -68,6 +74,7 @@ export class HeldKey {
 
   /** Goes on with a newer recovery, such as after a change of the secret, or with a new root. */
   keep(source: RecoverResult | BareRoot, custody = this.#custody): void {
+    this.#since = Date.now();
     this.dispose();
     // It would name keys that may be gone now.
     this.account.newKeyFile.forget();

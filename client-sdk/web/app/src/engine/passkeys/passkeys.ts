@@ -15,7 +15,7 @@ export class Passkeys {
   }
 
   adding(): Adding {
-    return addingOf(this.session.key);
+    return addingOf(this.session.key, Date.now());
   }
 
   /** Makes the person show that they have a passkey. An open tab alone must not be enough to change or destroy the key. */
@@ -33,7 +33,7 @@ export class Passkeys {
     }
   }
 
-  /** For a person who has unlocked with a passkey, and whose key is in a file. */
+  /** The same for a person whose key is in a file. The key has then come back from its holder. */
   async confirmFile(file: Blob): Promise<void> {
     const { key } = this.session;
     const root = await keyIn(file);
@@ -46,7 +46,8 @@ export class Passkeys {
 
   async add(touch: PasskeyTouch, name: string): Promise<void> {
     try {
-      if (this.adding() !== "now") {
+      // The time counts until the form appears. The person may take longer over it.
+      if (!this.session.key.isFromHolder) {
         throw ProblemError.of("custody.changed");
       }
       await this.session.change((vault) => withRoom(vault.slots.add(this.session.key.root, touch, name)));

@@ -7,7 +7,7 @@ const useTexts = texts({
   de: { label: "Name des Passkeys", hint: "Etwa „Mein Handy“. Der Dienst kann diesen Namen lesen." },
 });
 
-export function NameField(props: { value: string; onChange: (name: string) => void }): ReactNode {
+export function NameField(props: { value: string; onChange: (name: string) => void; autoFocus?: boolean }): ReactNode {
   const t = useTexts();
-  return <Field autoFocus label={t.label} hint={t.hint} maxLength={100} {...props} />;
+  return <Field label={t.label} hint={t.hint} maxLength={100} {...props} />;
 }

@@ -113,7 +113,7 @@ function RenameDialog({ passkey, onClose }: PasskeyDialogProps): ReactNode {
   const rename = (): Promise<void> => engine().passkeys.rename(passkey.credential, name.trim());
   return (
     <FormDialog title={t.renameTitle} action={t.rename} isDisabled={!name.trim()} onSubmit={rename} onClose={onClose}>
-      <NameField value={name} onChange={setName} />
+      <NameField autoFocus value={name} onChange={setName} />
     </FormDialog>
   );
 }
