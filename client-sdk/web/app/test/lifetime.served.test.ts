@@ -55,6 +55,6 @@ test("Person_FromTheServiceToCustodiansAndALostPasskey_HasThePassportInAppAndCom
   await released("get", "passport.png", "--out", "back.png");
   expect(await readFile(join(home, "back.png"))).toEqual(PASSPORT);
   // A history that has the last event also has the move and the passkey.
-  await released("put", "--text", "1990-04-17", "--name", "Birthday");
-  await eventually(() => released("history", "--keys", join(realm.folder, "vault-keys.json"), "--json")).toContain("Birthday");
+  await released("put", "back.png", "--name", "Second copy");
+  await eventually(() => released("history", "--keys", join(realm.folder, "vault-keys.json"), "--json")).toContain("Second copy");
 });
