@@ -3,7 +3,7 @@ using System.Reflection;
 namespace Custodian.Client.Tests.Client;
 
 /// <summary>A service keeps a key under the public secret of keys.md.</summary>
-public sealed class ServiceCustodyTests : IAsyncLifetime
+public sealed class ServiceCustodyTests : IAsyncLifetime, IAsyncDisposable
 {
     private const string PublicSecret = "custodian/v1 the service keeps this key";
 
@@ -18,7 +18,9 @@ public sealed class ServiceCustodyTests : IAsyncLifetime
         _service = new ServiceCustody(_set.Custodians(), options);
     }
 
-    public async Task DisposeAsync()
+    Task IAsyncLifetime.DisposeAsync() => DisposeAsync().AsTask();
+
+    public async ValueTask DisposeAsync()
     {
         await _service.DisposeAsync();
         await _set.DisposeAsync();

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Custodian.Protocol;
 
 namespace Custodian.Vault.Tests.Formats;
 

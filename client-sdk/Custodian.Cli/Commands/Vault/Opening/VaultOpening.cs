@@ -51,6 +51,12 @@ internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoo
 
     private async Task<VaultClient> BeginAsync(CancellationToken cancellation)
     {
+        if (root.IsOfService)
+        {
+            // The service may have deleted this key with the former vault.
+            throw new CommandFailedException(ExitCode.NoRecord, "not_found", "you have no vault yet", "make it in the app");
+        }
+
         NewRoot.RequireSecret(caller, root.Name, root.Bytes);
         if (root is { IsRecovered: true, IsKept: false })
         {
