@@ -1,18 +1,16 @@
 import { expect, test } from "vitest";
-import { addingOf, isPracticeDue, passkeysOf } from "../src/engine/passkeys/rules.js";
+import { isPracticeDue, mayChangePasskeys, passkeysOf } from "../src/engine/passkeys/rules.js";
 
 const DAY = 86_400_000;
 
 test.each([
-  ["custodians", true, 4, "now"],
-  ["custodians", true, 5, "afterSecret"],
-  ["custodians", false, 0, "afterSecret"],
-  ["own", true, 4, "now"],
-  ["own", true, 5, "afterKeyFile"],
-  ["own", false, 0, "afterKeyFile"],
-  ["service", true, 0, "never"],
-] as const)("AddPasskey_At %s, back from the holder: %s, %i minutes ago_IsOffered %s", (level, isFromHolder, minutes, adding) => {
-  expect(addingOf({ level, isFromHolder, since: 0 }, minutes * 60_000)).toBe(adding);
+  ["custodians", true, true],
+  ["custodians", false, false],
+  ["own", true, true],
+  ["own", false, false],
+  ["service", true, false],
+] as const)("Passkeys_AboveTheServiceAndBackFromTheHolder_MayChange: %s, %s", (level, isFromHolder, may) => {
+  expect(mayChangePasskeys({ level, isFromHolder })).toBe(may);
 });
 
 test.each([

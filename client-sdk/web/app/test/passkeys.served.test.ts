@@ -4,6 +4,7 @@ import { useApp } from "./harness/app.js";
 import { Authenticator, unlockWithPasskey } from "./harness/authenticator.js";
 import { countSlots, NAMED_CUSTODIANS, withPasskey } from "./harness/passkey-holder.js";
 import { Person, SECRET } from "./harness/person.js";
+import { eventually } from "./harness/things.js";
 
 const app = useApp(NAMED_CUSTODIANS);
 
@@ -51,6 +52,7 @@ test("AddPasskey_TheAuthenticatorHasNoPrf_SaysSoAndStoresNothing", async () => {
   await person.settleIn();
   const authenticator = await Authenticator.of(tab, { hasPrf: false });
   await tab.enter(person, "#/protection/passkey");
+  await tab.trySecret(SECRET, "Continue");
 
   await tab.fill("Name of the passkey", "Old phone");
   await tab.press("Create the passkey");
@@ -58,5 +60,5 @@ test("AddPasskey_TheAuthenticatorHasNoPrf_SaysSoAndStoresNothing", async () => {
   await tab.sees("This kind of passkey cannot open a vault");
   await tab.inspect("add-passkey");
   expect(await countSlots(person)).toBe(0);
-  while ((await authenticator.passkeys()).length > 0);
+  await eventually(() => authenticator.passkeys()).toEqual([]);
 });

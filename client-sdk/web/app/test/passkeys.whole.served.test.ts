@@ -5,11 +5,11 @@ import { drawRoot } from "../src/engine/root.js";
 import { useApp } from "./harness/app.js";
 import { addPasskey, Authenticator, unlockWithPasskey } from "./harness/authenticator.js";
 import { ALL_LEVELS, keyFile, Mover } from "./harness/levels.js";
-import { ageSlot, countSlots, NAMED_CUSTODIANS, withPasskey } from "./harness/passkey-holder.js";
+import { ageSlot, copySlot, countSlots, NAMED_CUSTODIANS, withPasskey } from "./harness/passkey-holder.js";
 import { SECRET } from "./harness/person.js";
 import type { Tab } from "./harness/tab.js";
 import { NEW_SECRET, typeSecret } from "./harness/theft.js";
-import { choose } from "./harness/things.js";
+import { choose, eventually } from "./harness/things.js";
 
 const app = useApp(NAMED_CUSTODIANS);
 
@@ -58,12 +58,46 @@ test("Passkeys_TwoAreAddedRenamedAndRemoved_EachHasItsOwnUserAndOnePromptServesB
 
   await tab.press("Protection");
   await tab.press("Remove New phone");
+  await tab.sees("First type your secret");
+  await tab.inspect("remove-passkey-secret");
+  await tab.trySecret(SECRET, "Continue");
   await tab.sees("Only “My device was stolen” makes such a copy useless");
   await tab.inspect("remove-passkey");
   await tab.press("Remove");
   await tab.sees("The passkey is removed");
   expect(await countSlots(person)).toBe(1);
-  while ((await phone.passkeys()).length > 0);
+  await eventually(() => phone.passkeys()).toEqual([]);
+});
+
+test("AddPasskey_TheSecondPromptFails_RepeatsOnlyThatOne", async () => {
+  const [person, tab] = [new Person(), await app.newDevice()];
+  await person.settleIn();
+  const authenticator = await Authenticator.of(tab);
+  await tab.enter(person, "#/protection/passkey");
+  await tab.trySecret(SECRET, "Continue");
+  await tab.page.evaluate(() => {
+    navigator.credentials.get = () => {
+      Reflect.deleteProperty(navigator.credentials, "get");
+      return Promise.reject(new DOMException("no gesture", "NotAllowedError"));
+    };
+  });
+
+  await tab.fill("Name of the passkey", "My phone");
+  await tab.press("Create the passkey");
+  await tab.press("Use the new passkey");
+
+  await tab.control("Remove My phone").waitFor();
+  expect([(await authenticator.passkeys()).length, await countSlots(person)]).toEqual([1, 1]);
+});
+
+test("Unlock_TheVaultListsALaterSlotWithAnotherSalt_StillOpens", async () => {
+  const { tab, person, root } = await withPasskey(await app.newDevice());
+  await copySlot(person, root, () => ({ salt: "A".repeat(43) }));
+
+  await tab.press("Lock");
+
+  await unlockWithPasskey(tab);
+  expect(await countSlots(person)).toBe(2);
 });
 
 test("Unlock_ThePasskeyWasRemovedWhileTheTabWasLocked_StaysLocked", async () => {
@@ -125,7 +159,7 @@ test("Theft_OfSomebodyWithAPasskey_EndsItsSlotAndTellsTheBrowser", async () => {
   await tab.sees("Passkeys from before no longer work");
   expect(await findSlots(await person.vaultOptions())).toMatchObject({ slots: [], older: [] });
   while ((await authenticator.passkeys()).length > 0);
-  await addPasskey(tab, "New phone");
+  await addPasskey(tab, "New phone", NEW_SECRET);
   await tab.press("Lock");
   await unlockWithPasskey(tab);
 });
@@ -249,12 +283,12 @@ test("Passkey_WithAKeyFile_OpensAndAsksForTheFileBeforeAnotherIsAdded", async ()
   Object.assign(app.settings, ALL_LEVELS);
   const [mover, tab] = [await Mover.at("own"), await app.newDevice()];
   await Authenticator.of(tab);
-  await addPasskey(await mover.enter(tab));
+  await addPasskey(await mover.enter(tab), "My phone", keyFile(mover.root));
   await tab.press("Lock");
 
   await tab.control("Use my key file instead").waitFor();
   await unlockWithPasskey(tab);
-  await tab.press(/^My device was stolen/);
+  await tab.press(/^I lost my key file/);
   await tab.press("Continue");
   await tab.sees("First show that you have your passkey or your key file");
   await tab.inspect("confirm-with-passkey");

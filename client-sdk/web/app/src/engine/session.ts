@@ -19,7 +19,6 @@ export interface BareRoot {
 export class HeldKey {
   #source: RecoverResult | BareRoot;
   #custody: CustodianClient | undefined;
-  #since = Date.now();
 
   /** @param custody Undefined if the app has no custodians. */
   constructor(
@@ -41,11 +40,6 @@ export class HeldKey {
 
   get isFromHolder(): boolean {
     return this.#bare.isFromHolder;
-  }
-
-  /** When the key last came back, in Unix ms. */
-  get since(): number {
-    return this.#since;
   }
 
   get mayBeginVault(): boolean {
@@ -74,7 +68,6 @@ export class HeldKey {
 
   /** Goes on with a newer recovery, such as after a change of the secret, or with a new root. */
   keep(source: RecoverResult | BareRoot, custody = this.#custody): void {
-    this.#since = Date.now();
     this.dispose();
     // It would name keys that may be gone now.
     this.account.newKeyFile.forget();

@@ -1,7 +1,9 @@
 /** Chromium's virtual authenticator. It belongs to one tab, and stays through reloads. An exported passkey would lose its PRF. */
 import type { CDPSession } from "playwright-core";
 import { APP } from "../../../sdk/test/harness/servers.js";
+import { SECRET } from "./person.js";
 import type { Tab } from "./tab.js";
+import { choose, type file } from "./things.js";
 
 export class Authenticator {
   private constructor(
@@ -66,10 +68,11 @@ export class Authenticator {
   }
 }
 
-/** From any screen of an open vault whose key has come back from its holder. */
-export async function addPasskey(tab: Tab, name = "My phone"): Promise<void> {
+/** From any screen of an open vault. It gives the secret, or else the key file. */
+export async function addPasskey(tab: Tab, name = "My phone", holder: string | ReturnType<typeof file> = SECRET): Promise<void> {
   await tab.page.getByRole("navigation").getByRole("link", { name: "Protection" }).click();
   await tab.press(/^Add a passkey/);
+  await (typeof holder === "string" ? tab.trySecret(holder, "Continue") : choose(tab, "Choose the key file", holder));
   await tab.fill("Name of the passkey", name);
   await tab.press("Create the passkey");
   await tab.control(`Remove ${name}`).waitFor();

@@ -32,8 +32,13 @@ export async function countSlots(person: Person): Promise<number> {
 
 /** Stores a copy of the first slot that was added so many days earlier. */
 export async function ageSlot(person: Person, root: Uint8Array, days: number): Promise<void> {
+  return copySlot(person, root, ({ time }) => ({ time: time - days * 86_400_000 }));
+}
+
+/** Stores a copy of the first slot, with other fields. */
+export async function copySlot(person: Person, root: Uint8Array, change: (slot: { time: number }) => object): Promise<void> {
   const session = await open(root, await person.vaultOptions());
   const slot = signedSlots.readUnverified((await verifiedSlots(session))[0]!.jws);
-  const aged = await signedSlots.sign({ ...slot, time: slot.time - days * 86_400_000 }, (await session.openKeyring()).signing);
-  await session.calls.unary(Vault.method.putSlot, { slot: aged });
+  const copy = await signedSlots.sign({ ...slot, ...change(slot) }, (await session.openKeyring()).signing);
+  await session.calls.unary(Vault.method.putSlot, { slot: copy });
 }

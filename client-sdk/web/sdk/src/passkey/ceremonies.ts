@@ -45,6 +45,20 @@ export function canUsePasskeys(): boolean {
  * @throws {PasskeyError}
  */
 export async function createPasskey(options: NewPasskeyOptions): Promise<PasskeyTouch> {
+  const made = await makePasskey(options);
+  try {
+    return await touchPasskey([made], options);
+  } catch (thrown) {
+    await forgetPasskey(made.credential, options);
+    throw thrown;
+  }
+}
+
+/**
+ * Only the first prompt of {@link createPasskey}, for a page that lets the user repeat the second one.
+ * @throws {PasskeyError}
+ */
+export async function makePasskey(options: NewPasskeyOptions): Promise<PasskeyInput> {
   const { appName, userName, exclude = [], rpId = location.hostname, signal } = options;
   const publicKey: PublicKeyCredentialCreationOptions = {
     rp: { id: rpId, name: appName },
@@ -57,22 +71,18 @@ export async function createPasskey(options: NewPasskeyOptions): Promise<Passkey
     extensions: { prf: {} },
   };
   const credential = idOf(await prompt(() => navigator.credentials.create({ publicKey, signal }), signal));
-  try {
-    return await touchPasskey([{ credential, salt: toBase64Url(randomBytes(32)) }], options);
-  } catch (thrown) {
-    await forgetPasskey(credential, options);
-    throw thrown;
-  }
+  return { credential, salt: toBase64Url(randomBytes(32)) };
 }
 
 /**
  * Asks for any one of the passkeys, in one prompt.
- * @param inputs Slots or sealed roots. If several have one credential, the salt of the last one counts.
+ * @param inputs Slots or sealed roots. If several have one credential, the salt of the first one counts. So list `older` slots first: a
+ * thief who has reset the vault can name the same credential with another salt.
  * @throws {PasskeyError}
  */
 export async function touchPasskey(inputs: readonly PasskeyInput[], options: PasskeyOptions = {}): Promise<PasskeyTouch> {
   const { rpId = location.hostname, signal } = options;
-  const salts = new Map(inputs.map(({ credential, salt }) => [credential, salt]));
+  const salts = new Map(inputs.toReversed().map(({ credential, salt }) => [credential, salt]));
   if (salts.size === 0) {
     throw new RangeError("inputs should name at least one passkey");
   }

@@ -13,6 +13,7 @@ export {
   canUsePasskeys,
   createPasskey,
   forgetPasskey,
+  makePasskey,
   type NewPasskeyOptions,
   type PasskeyInput,
   type PasskeyOptions,

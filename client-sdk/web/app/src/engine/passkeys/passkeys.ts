@@ -4,7 +4,7 @@ import { keyIn } from "../key-file.js";
 import { ProblemError, problemOf } from "../problem.js";
 import { isSameKey } from "../root.js";
 import type { Session } from "../session.js";
-import { type Adding, addingOf, type Passkey, passkeysOf } from "./rules.js";
+import { mayChangePasskeys, type Passkey, passkeysOf } from "./rules.js";
 
 /** The person's passkeys. The page runs the prompts, and transfers each touch. */
 export class Passkeys {
@@ -14,8 +14,8 @@ export class Passkeys {
     return passkeysOf(await this.session.vault.slots.list());
   }
 
-  adding(): Adding {
-    return addingOf(this.session.key, Date.now());
+  mayChange(): boolean {
+    return mayChangePasskeys(this.session.key);
   }
 
   /** Makes the person show that they have a passkey. An open tab alone must not be enough to change or destroy the key. */
@@ -46,8 +46,7 @@ export class Passkeys {
 
   async add(touch: PasskeyTouch, name: string): Promise<void> {
     try {
-      // The time counts until the form appears. The person may take longer over it.
-      if (!this.session.key.isFromHolder) {
+      if (!this.mayChange()) {
         throw ProblemError.of("custody.changed");
       }
       await this.session.change((vault) => withRoom(vault.slots.add(this.session.key.root, touch, name)));
@@ -66,6 +65,9 @@ export class Passkeys {
 
   /** It removes every slot of the passkey. */
   async remove(credential: string): Promise<void> {
+    if (!this.mayChange()) {
+      throw ProblemError.of("custody.changed");
+    }
     return this.session.change(async (vault) => {
       for (const { id } of await this.#slotsOf(credential)) {
         await vault.slots.remove(id);

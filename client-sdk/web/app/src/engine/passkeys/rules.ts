@@ -3,7 +3,6 @@ import type { PasskeyInput } from "@custodian/client/passkey";
 import type { VaultSlot } from "@custodian/client/vault";
 import type { Level } from "../../settings/levels.js";
 
-const RECENT_MS = 5 * 60_000;
 const DAY_MS = 86_400_000;
 const WEEK_MS = 7 * DAY_MS;
 const QUARTER_MS = 91 * DAY_MS;
@@ -13,18 +12,9 @@ export interface Passkey extends PasskeyInput {
   readonly added: Date;
 }
 
-/** `now`, or what the person must show first. */
-export type Adding = "now" | "afterSecret" | "afterKeyFile" | "never";
-
-/**
- * A passkey must never be the only way in, so the key must have come back from its holder. That must be recent: otherwise anybody at an
- * open tab could leave with the key.
- */
-export function addingOf({ level, isFromHolder, since }: { level: Level; isFromHolder: boolean; since: number }, now: number): Adding {
-  if (level === "service") {
-    return "never";
-  }
-  return isFromHolder && Math.abs(now - since) < RECENT_MS ? "now" : level === "own" ? "afterKeyFile" : "afterSecret";
+/** A passkey must never be the only way in. So the key must have come back from its holder before one is added or removed. */
+export function mayChangePasskeys({ level, isFromHolder }: { level: Level; isFromHolder: boolean }): boolean {
+  return level !== "service" && isFromHolder;
 }
 
 /**

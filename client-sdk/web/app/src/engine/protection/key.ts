@@ -26,6 +26,10 @@ export class Key {
     return stage;
   }
 
+  hasTypedSecret(): boolean {
+    return this.key.lastRecovery !== undefined;
+  }
+
   /** Makes the person show that they know the secret. An open tab alone must not be enough to change or destroy the key. */
   async confirm(secret: string): Promise<void> {
     return this.key.account.inTurn(() => withHints(secret, this.#recover(secret)));
@@ -74,6 +78,8 @@ export class Key {
       throw ProblemError.of("custody.changed");
     }
     this.key.keep(recovered);
+    // After a passkey, this is the first time that the number has proved right.
+    await account.rememberRestart().catch(() => undefined);
   }
 }
 

@@ -34,7 +34,7 @@ export const useMoveTexts = texts({
     rest: "Your new key works. Until the former one is gone, you can only read your things.",
     finish: "Finish",
     interrupted: "A change of your key was interrupted",
-    readOnly: "Nothing is lost. Until you decide, you can only read your things.",
+    readOnly: "Nothing is lost. Until you decide, you can only read your things. Whatever you choose, add your passkeys anew afterwards.",
     hasFile: "Go on with the new key file",
     anew: "Begin again",
     undo: "Keep my key as it was",
@@ -79,7 +79,8 @@ export const useMoveTexts = texts({
     rest: "Ihr neuer Schlüssel funktioniert. Bis der frühere weg ist, können Sie Ihre Ablage nur lesen.",
     finish: "Abschließen",
     interrupted: "Ein Wechsel Ihres Schlüssels wurde unterbrochen",
-    readOnly: "Nichts ist verloren. Bis Sie sich entscheiden, können Sie Ihre Ablage nur lesen.",
+    readOnly:
+      "Nichts ist verloren. Bis Sie sich entscheiden, können Sie Ihre Ablage nur lesen. Passkeys müssen Sie danach in jedem Fall neu hinzufügen.",
     hasFile: "Mit der neuen Schlüsseldatei weitermachen",
     anew: "Neu beginnen",
     undo: "Schlüssel lassen, wie er war",

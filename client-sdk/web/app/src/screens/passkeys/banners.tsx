@@ -18,7 +18,8 @@ const useTexts = texts({
     practise: "Type it now",
     later: "Ask me in a week",
     lost: "Your secret no longer works",
-    lostWhy: "Without your passkey, you could not get in. If you made no wrong attempts, also change the password of your sign-in.",
+    lostWhy:
+      "Unless you have started over before, only your passkey gets you in. If you made no wrong attempts, also change the password of your sign-in.",
     choose: "Choose a new secret",
     second: (name: ReactNode) => <>Make {name} work here too</>,
     secondWhy: "Use the passkey once more, in the same way as before.",
@@ -32,7 +33,8 @@ const useTexts = texts({
     practise: "Jetzt eingeben",
     later: "In einer Woche fragen",
     lost: "Ihr Geheimnis gilt nicht mehr",
-    lostWhy: "Ohne Ihren Passkey kämen Sie nicht hinein. Waren die Fehlversuche nicht Ihre, ändern Sie auch das Passwort Ihrer Anmeldung.",
+    lostWhy:
+      "Falls Sie nicht schon neu begonnen haben, kommen Sie nur mit Ihrem Passkey hinein. Waren die Fehlversuche nicht Ihre, ändern Sie auch das Passwort Ihrer Anmeldung.",
     choose: "Neues Geheimnis wählen",
     second: (name: ReactNode) => <>{name} auch hier einrichten</>,
     secondWhy: "Verwenden Sie den Passkey noch einmal, auf demselben Weg wie vorhin.",
@@ -84,7 +86,7 @@ function SecretStanding(): ReactNode {
 /** The offer takes the passkey from the verified list. So the vault cannot get the key sealed for a passkey that it has named itself. */
 function SecondSlot({ credential }: { credential: string }): ReactNode {
   const t = useTexts();
-  const [adding, present] = useOnce(() => Promise.all([engine().passkeys.adding(), engine().passkeys.list()])).data ?? [];
+  const [mayAdd, present] = useOnce(() => Promise.all([engine().passkeys.mayChange(), engine().passkeys.list()])).data ?? [];
   const passkey = present?.find((one) => one.credential === credential);
   const { run, isRunning, problem } = useAction();
 
@@ -93,7 +95,7 @@ function SecondSlot({ credential }: { credential: string }): ReactNode {
     otherOutput.set(undefined);
     toast(t.ready);
   }
-  if (!passkey || adding !== "now") {
+  if (!passkey || !mayAdd) {
     return null;
   }
   const actions = (

@@ -4,12 +4,12 @@ import type { ReactNode } from "react";
 import { engine } from "../../page/engine.js";
 import { texts } from "../../page/language.js";
 import { useAction, useOnce } from "../../page/work.js";
-import { Button, LinkButton } from "../../ui/button.js";
-import { Notice } from "../../ui/notice.js";
+import { LinkButton } from "../../ui/button.js";
 import { Loaded } from "../../ui/problem-notice.js";
 import { toast } from "../../ui/toast.js";
 import { NewSecret } from "../entrance/new-secret.js";
 import { AskSecret } from "../protection/ask-secret.js";
+import { EarlierStarts } from "../protection/earlier-starts.js";
 import { leaveTask, Task } from "../protection/task.js";
 import { FreshStart } from "../rescue/fresh-start.js";
 import { handOver } from "./touch.js";
@@ -27,9 +27,6 @@ const useTexts = texts({
     keep: "Keep my key",
     kept: "Your new secret is stored",
     noPasskey: "This needs a passkey, and you have none. Lock, and press “I can't get in”.",
-    earlier: "Have you started over before?",
-    earlierAdvice: "Then pick that number, and unlock with its secret. Pick only a number that you wrote down yourself.",
-    name: (number: number) => `Fresh start ${number}`,
   },
   de: {
     practise: "Geheimnis üben",
@@ -43,9 +40,6 @@ const useTexts = texts({
     keep: "Schlüssel verwahren",
     kept: "Ihr neues Geheimnis ist gespeichert",
     noPasskey: "Dazu braucht es einen Passkey, und Sie haben keinen. Sperren Sie, und wählen Sie „Ich komme nicht hinein“.",
-    earlier: "Haben Sie schon einmal neu begonnen?",
-    earlierAdvice: "Dann wählen Sie diese Nummer und entsperren mit ihrem Geheimnis. Wählen Sie nur eine, die Sie selbst notiert haben.",
-    name: (number: number) => `Neubeginn ${number}`,
   },
 });
 
@@ -62,7 +56,6 @@ export function PractiseSecret(): ReactNode {
       <LinkButton look="quiet" href="#/protection/forgot">
         {t.forgot}
       </LinkButton>
-      <EarlierStarts />
     </Task>
   );
 }
@@ -97,25 +90,5 @@ export function ForgotSecret(): ReactNode {
         }
       </Loaded>
     </Task>
-  );
-}
-
-/** A passkey opens the vault also in a browser that does not know the number of a fresh start. */
-function EarlierStarts(): ReactNode {
-  const t = useTexts();
-  const { kept = [], present = 0 } = useOnce(() => engine().rescue.keys()).data ?? {};
-  const choices = kept
-    .filter(({ number }) => number > present)
-    .map(({ number }) => (
-      <Button key={number} onPress={() => void engine().rescue.choose(number)}>
-        {t.name(number)}
-      </Button>
-    ));
-  return (
-    choices.length > 0 && (
-      <Notice title={t.earlier} actions={choices}>
-        {t.earlierAdvice}
-      </Notice>
-    )
   );
 }

@@ -5,14 +5,15 @@ import type { Passkey } from "../../engine/passkeys/rules.js";
 import { engine, useTopic } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
 import { texts } from "../../page/language.js";
-import { useQuery } from "../../page/work.js";
-import { IconButton } from "../../ui/button.js";
-import { FormDialog } from "../../ui/dialog.js";
+import { useOnce, useQuery } from "../../page/work.js";
+import { Button, IconButton } from "../../ui/button.js";
+import { Dialog, FormDialog } from "../../ui/dialog.js";
 import { Loaded } from "../../ui/problem-notice.js";
 import { Row, Rows, Section } from "../../ui/screen.js";
 import { toast } from "../../ui/toast.js";
 import { NameField } from "./name-field.js";
 import "./passkeys.css";
+import { ShowHolder } from "./show-holder.js";
 
 const useTexts = texts({
   en: {
@@ -26,6 +27,8 @@ const useTexts = texts({
     cannotAdd: "This browser has no passkeys.",
     forgot: "I forgot my secret",
     forgotWhy: "Choose a new one with your passkey.",
+    lostFile: "I lost my key file",
+    lostFileWhy: "Get a new key with your passkey.",
     added: (date: string) => `Added on ${date}`,
     renameOne: (name: string) => `Rename ${name}`,
     renameTitle: "Rename the passkey",
@@ -35,6 +38,7 @@ const useTexts = texts({
     removeEffect: "The app no longer unlocks with this passkey. Also delete it on the device that has it.",
     noRevoking: "If somebody has used it, they may have a copy of your key. Only “My device was stolen” makes such a copy useless.",
     remove: "Remove",
+    cancel: "Cancel",
     removed: "The passkey is removed",
   },
   de: {
@@ -47,6 +51,8 @@ const useTexts = texts({
     addWhy: "Mit einer Berührung, Ihrem Gesicht oder der PIN Ihres Geräts entsperren.",
     cannotAdd: "Dieser Browser kennt keine Passkeys.",
     forgot: "Ich habe mein Geheimnis vergessen",
+    lostFile: "Ich habe meine Schlüsseldatei verloren",
+    lostFileWhy: "Holen Sie sich mit Ihrem Passkey einen neuen Schlüssel.",
     forgotWhy: "Wählen Sie mit Ihrem Passkey ein neues.",
     added: (date: string) => `Hinzugefügt am ${date}`,
     renameOne: (name: string) => `${name} umbenennen`,
@@ -57,6 +63,7 @@ const useTexts = texts({
     removeEffect: "Die App entsperrt dann nicht mehr mit diesem Passkey. Löschen Sie ihn auch auf dem Gerät, das ihn hat.",
     noRevoking: "Wer ihn benutzt hat, kann eine Kopie Ihres Schlüssels haben. Nur „Mein Gerät wurde gestohlen“ macht sie wertlos.",
     remove: "Entfernen",
+    cancel: "Abbrechen",
     removed: "Der Passkey ist entfernt",
   },
 });
@@ -94,6 +101,9 @@ function List({ level }: { level: "custodians" | "own" }): ReactNode {
             {canUse && all.length > 0 && level === "custodians" && (
               <Row icon={LifeBuoy} title={t.forgot} detail={t.forgotWhy} href="#/protection/forgot" />
             )}
+            {canUse && all.length > 0 && level === "own" && (
+              <Row icon={LifeBuoy} title={t.lostFile} detail={t.lostFileWhy} href="#/protection/move" />
+            )}
           </Rows>
         )}
       </Loaded>
@@ -120,13 +130,28 @@ function RenameDialog({ passkey, onClose }: PasskeyDialogProps): ReactNode {
 
 function RemoveDialog({ passkey, onClose }: PasskeyDialogProps): ReactNode {
   const t = useTexts();
+  const { data: mayRemove, retry } = useOnce(() => engine().passkeys.mayChange());
+  const title = t.removeTitle(<bdi>{passkey.name}</bdi>);
+
   async function remove(): Promise<void> {
     await engine().passkeys.remove(passkey.credential);
     void forgetPasskey(passkey.credential);
     toast(t.removed);
   }
+  if (!mayRemove) {
+    return (
+      mayRemove === false && (
+        <Dialog title={title} onClose={onClose}>
+          <ShowHolder onShown={retry} />
+          <Button look="quiet" onPress={onClose}>
+            {t.cancel}
+          </Button>
+        </Dialog>
+      )
+    );
+  }
   return (
-    <FormDialog title={t.removeTitle(<bdi>{passkey.name}</bdi>)} action={t.remove} isDangerous onSubmit={remove} onClose={onClose}>
+    <FormDialog title={title} action={t.remove} isDangerous onSubmit={remove} onClose={onClose}>
       <p>{t.removeEffect}</p>
       <p>{t.noRevoking}</p>
     </FormDialog>

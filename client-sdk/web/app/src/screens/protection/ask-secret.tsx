@@ -3,6 +3,7 @@ import { engine } from "../../page/engine.js";
 import { useAction, useOnce } from "../../page/work.js";
 import { Loaded, OldLoginNotice } from "../../ui/problem-notice.js";
 import { SecretForm } from "../entrance/secret-form.js";
+import { EarlierStarts } from "./earlier-starts.js";
 
 interface AskSecretProps {
   /** The words on the button. */
@@ -29,6 +30,7 @@ export function AskSecret({ label, onSecret }: AskSecretProps): ReactNode {
       <Loaded query={attempts}>
         {(data) => <SecretForm attempts={data} label={label} action={action} onSubmit={(secret) => action.run(() => submit(secret))} />}
       </Loaded>
+      {!action.isRunning && <EarlierStarts />}
     </>
   );
 }
