@@ -2,13 +2,14 @@ import { expect, test } from "vitest";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { Authenticator, unlockWithPasskey } from "./harness/authenticator.js";
+import { longTest } from "./harness/long.js";
 import { countSlots, NAMED_CUSTODIANS, withPasskey } from "./harness/passkey-holder.js";
 import { Person, SECRET } from "./harness/person.js";
 import { eventually } from "./harness/things.js";
 
 const app = useApp(NAMED_CUSTODIANS);
 
-test("Passkey_AfterTheStorageWasClearedAndWithoutCustodians_OpensWithOneTouchAndTheSecretOutlivesIt", async () => {
+longTest("Passkey_AfterTheStorageWasClearedAndWithoutCustodians_OpensWithOneTouchAndTheSecretOutlivesIt", async () => {
   const { tab, person, authenticator } = await withPasskey(await app.newDevice());
   await tab.inspect("passkeys");
   await authenticator.clearSite();

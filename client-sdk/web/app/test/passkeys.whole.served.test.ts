@@ -6,7 +6,7 @@ import { useApp } from "./harness/app.js";
 import { addPasskey, Authenticator, unlockWithPasskey } from "./harness/authenticator.js";
 import { ALL_LEVELS, keyFile, Mover } from "./harness/levels.js";
 import { ageSlot, copySlot, countSlots, NAMED_CUSTODIANS, withPasskey } from "./harness/passkey-holder.js";
-import { SECRET } from "./harness/person.js";
+import { Person, SECRET } from "./harness/person.js";
 import type { Tab } from "./harness/tab.js";
 import { NEW_SECRET, typeSecret } from "./harness/theft.js";
 import { choose, eventually } from "./harness/things.js";
@@ -142,6 +142,7 @@ test("Unlock_ThePasskeyGivesAnotherOutput_AsksForTheSecretAndAddsASecondSlot", a
   await tab.page.reload();
   await unlockWithPasskey(tab);
   await tab.press("Remove My phone");
+  await tab.trySecret(SECRET, "Continue");
   await tab.press("Remove");
   await tab.sees("The passkey is removed");
   expect(await countSlots(person)).toBe(0);
