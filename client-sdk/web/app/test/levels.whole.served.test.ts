@@ -40,7 +40,7 @@ async function askForFile(tab: Tab, { level }: Mover): Promise<Uint8Array> {
     await tab.trySecret(SECRET, "Continue");
   }
   const root = await saveNewKey(tab);
-  await tab.sees("Your new key file works");
+  await tab.sees("Your new key is in key.txt");
   return root;
 }
 
@@ -151,7 +151,12 @@ test.each(TO_FILE)("MoveToAFile_From %s, broken off at %s_GoesOnInAFreshProfile"
     await tab.seesHeading("You have a new key");
   }
   if (level === "custodians" && ![WITHDRAW, ADD_ROOT].includes(point)) {
-    await tab.visit("#/protection");
+    if (point === "Delete") {
+      await tab.press("Lock");
+      await tab.press("I have a key file");
+      await choose(tab, "Choose the key file", keyFile(root));
+      await tab.visit("#/protection");
+    }
     await tab.press("Destroy the former key");
     await tab.trySecret(SECRET, "Destroy the former key");
     await tab.sees("Your former key is destroyed");

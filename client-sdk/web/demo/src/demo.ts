@@ -16,9 +16,10 @@ function announce(addresses: Addresses): void {
   A bank:        ${bank}
   What to try:   ${guide}
 
-  1. Open the app, sign in with a trial account, choose a secret, and store any picture as your passport.
-  2. Open an account at the bank. You answer from the app, with one consent.
-  3. Stop two custodians on the page "What to try". Then get everything back in a private window.
+  1. Open the app, sign in with a trial account, let Acme Vault keep your key, and store any picture as your passport.
+  2. Under "Protection", hand your key to the custodians, and add a passkey.
+  3. Open an account at the bank. You answer from the app, with one consent.
+  4. Stop two custodians on the page "What to try". Then get everything back in a private window.
 
 Ctrl-C ends the demo, and deletes all that you stored.
 `);

@@ -27,7 +27,8 @@ export class NewKeyFile {
   /** Gives the same key each time, so that every download works. */
   async offer(draw: () => Uint8Array | Promise<Uint8Array>): Promise<File> {
     this.#root ??= await draw();
-    return fileOf(this.#root, `vault-key-${new Date().toISOString().slice(0, 10)}`);
+    // A move that begins again has another key. The newest name then tells which file counts.
+    return fileOf(this.#root, `vault-key-${new Date().toISOString().slice(0, 19).replace(/[T:]/g, "-")}`);
   }
 
   /** The caller zeroes it. */

@@ -44,7 +44,7 @@ export const useEntryTexts = texts<EntryTexts>({
         </>
       ),
       "vault.readByMe": "You read something that was shared with you",
-      "vault.keysChanged": "Your vault got its keys: at its start, or with a new key",
+      "vault.keysChanged": "Your vault got new keys",
       "vault.passkey": (name) => <>A passkey was added or renamed: {name}</>,
       "vault.deleted": "Your vault was deleted",
       "vault.resetAsked": "Somebody asked to reset your vault",
@@ -86,7 +86,7 @@ export const useEntryTexts = texts<EntryTexts>({
         </>
       ),
       "vault.readByMe": "Sie haben etwas gelesen, das mit Ihnen geteilt wurde",
-      "vault.keysChanged": "Ihr Tresor bekam seine Schlüssel: zu Beginn oder mit einem neuen Schlüssel",
+      "vault.keysChanged": "Ihr Tresor bekam neue Schlüssel",
       "vault.passkey": (name) => <>Ein Passkey wurde hinzugefügt oder umbenannt: {name}</>,
       "vault.deleted": "Ihr Tresor wurde gelöscht",
       "vault.resetAsked": "Jemand wollte Ihren Tresor zurücksetzen",

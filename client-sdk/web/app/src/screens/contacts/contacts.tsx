@@ -23,7 +23,7 @@ const useTexts = texts({
     begin: "Ask somebody for their link and add it here. Then give them yours. A business that sends you a request needs no link.",
     doubt: "Confirm your contacts anew",
     doubtWhy:
-      "Your keys were replaced, and a thief could have changed this list before. You can share nothing with a marked contact until you add their link again. A business is confirmed when you answer its next request.",
+      "Your keys were replaced, and whoever had the former ones could have changed this list. You can share nothing with a marked contact until you add their link again. A business is confirmed when you answer its next request.",
     unconfirmed: "Not confirmed",
     confirm: "Confirm",
     confirmOne: (name: string) => `Confirm ${name}`,
@@ -39,7 +39,7 @@ const useTexts = texts({
       "Bitten Sie jemanden um seinen Link und fügen Sie ihn hier hinzu. Geben Sie dann Ihren weiter. Ein Unternehmen, das Ihnen eine Anfrage sendet, braucht keinen Link.",
     doubt: "Bestätigen Sie Ihre Kontakte neu",
     doubtWhy:
-      "Ihre Schlüssel wurden ersetzt, und ein Dieb könnte diese Liste vorher geändert haben. Mit markierten Kontakten können Sie erst wieder teilen, wenn Sie ihren Link erneut hinzufügen. Ein Unternehmen bestätigen Sie mit der Antwort auf seine nächste Anfrage.",
+      "Ihre Schlüssel wurden ersetzt, und wer die früheren hatte, könnte diese Liste geändert haben. Mit markierten Kontakten können Sie erst wieder teilen, wenn Sie ihren Link erneut hinzufügen. Ein Unternehmen bestätigen Sie mit der Antwort auf seine nächste Anfrage.",
     unconfirmed: "Nicht bestätigt",
     confirm: "Bestätigen",
     confirmOne: (name: string) => `${name} bestätigen`,

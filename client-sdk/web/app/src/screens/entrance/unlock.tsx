@@ -8,7 +8,7 @@ import { useAction } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
 import { Gate } from "../../ui/gate.js";
 import { Notice } from "../../ui/notice.js";
-import { CantGetIn } from "../later.js";
+import { CantGetIn, Keyless } from "../later.js";
 import { RequestWaits } from "./request-waits.js";
 import { SecretForm } from "./secret-form.js";
 import { SignIn } from "./sign-in.js";
@@ -20,6 +20,7 @@ const useTexts = texts({
     restart: (number: number) => `Type the secret of fresh start ${number}.`,
     unlock: "Unlock",
     getBack: "Get my key back",
+    keyFile: "I have a key file",
     cantGetIn: "I can't get in",
     foreign: (count: number) => `${count === 1 ? "One attempt" : `${count} attempts`} came from another device`,
     foreignAdvice: "If that was not you, somebody has your sign-in. Change its password.",
@@ -30,6 +31,7 @@ const useTexts = texts({
     restart: (number: number) => `Geben Sie das Geheimnis von Neubeginn ${number} ein.`,
     unlock: "Entsperren",
     getBack: "Meinen Schlüssel zurückholen",
+    keyFile: "Ich habe eine Schlüsseldatei",
     cantGetIn: "Ich komme nicht hinein",
     foreign: (count: number) => `${count === 1 ? "Ein Versuch kam" : `${count} Versuche kamen`} von einem anderen Gerät`,
     foreignAdvice: "Wenn Sie das nicht waren, kennt jemand Ihre Anmeldung. Ändern Sie deren Passwort.",
@@ -38,17 +40,18 @@ const useTexts = texts({
 
 export function Unlock({ stage }: { stage: Locked }): ReactNode {
   const t = useTexts();
-  const { vault } = useSite().settings;
+  const { vault, levels } = useSite().settings;
   const action = useAction();
-  const [needsHelp, setNeedsHelp] = useState(false);
+  const [way, setWay] = useState<"help" | "keyFile">();
   if (useIsLoginTooOld() && !action.isRunning) {
     return <SignIn />;
   }
   if (stage.isExhausted) {
     return <CantGetIn reason="exhausted" />;
   }
-  if (needsHelp) {
-    return <CantGetIn reason="asked" onBack={() => setNeedsHelp(false)} />;
+  if (way) {
+    const back = (): void => setWay(undefined);
+    return way === "help" ? <CantGetIn reason="asked" onBack={back} /> : <Keyless onBack={back} />;
   }
   return (
     <Gate icon={LockKeyhole} title={vault ? t.vault : t.key} lead={stage.restart > 0 && t.restart(stage.restart)}>
@@ -65,7 +68,12 @@ export function Unlock({ stage }: { stage: Locked }): ReactNode {
         onTyping={() => void engine().entrance.recount()}
         onSubmit={(secret) => action.run(() => engine().entrance.unlock(secret))}
       />
-      <Button look="quiet" isDisabled={action.isRunning} onPress={() => setNeedsHelp(true)}>
+      {levels.includes("own") && (
+        <Button look="quiet" isDisabled={action.isRunning} onPress={() => setWay("keyFile")}>
+          {t.keyFile}
+        </Button>
+      )}
+      <Button look="quiet" isDisabled={action.isRunning} onPress={() => setWay("help")}>
         {t.cantGetIn}
       </Button>
     </Gate>

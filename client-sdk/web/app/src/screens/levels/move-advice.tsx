@@ -14,6 +14,7 @@ import { leaveTask, Task } from "../protection/task.js";
 import { KeyFileChoice } from "../rescue/key-file-choice.js";
 import { useLevelTexts } from "./level-texts.js";
 import { useMoveTexts } from "./move-texts.js";
+import { LeftWithCustodians } from "./my-level.js";
 
 export function Beforehand({ target, onNext }: { target: Level; onNext: () => void }): ReactNode {
   const t = useMoveTexts();
@@ -22,7 +23,7 @@ export function Beforehand({ target, onNext }: { target: Level; onNext: () => vo
   const copied = useTopic("level") === "service" ? [[Eye, t.copied(name)] as const] : [];
   return (
     <Task title={title} lead={choice}>
-      <Points points={[[FolderLock, t.stays], [Handshake, t.ends], ...copied, [Undo2, t.resumes]]} />
+      <Points points={[[FolderLock, t.stays], [Handshake, t.ends], [FileKey, t.stopWorking], ...copied, [Undo2, t.resumes]]} />
       <Button look="primary" onPress={onNext}>
         {t.next}
       </Button>
@@ -34,6 +35,7 @@ export function Afterwards(): ReactNode {
   const t = useMoveTexts();
   return (
     <Task title={t.done}>
+      <LeftWithCustodians />
       <Points
         points={[
           [UserCheck, t.contacts],

@@ -103,7 +103,7 @@ function Questions({ found, isAfterTheft, action, walk, onNewKey }: QuestionsPro
   }
   if (!isConfirmed) {
     return (
-      <Task title={t.replace}>
+      <Task title={t.replace} lead={level === "custodians" ? t.confirm : undefined}>
         <Confirm label={t.next} onConfirmed={() => setIsConfirmed(true)} />
       </Task>
     );
@@ -149,7 +149,7 @@ function ToFile({ action, walk }: Pick<QuestionsProps, "action" | "walk">): Reac
     <Task title={t.file} lead={t.keepBoth}>
       {file ? (
         <>
-          <p>{t.ready}</p>
+          <p>{t.ready(file.name)}</p>
           <LastButton label={t.replace} action={action} onPress={() => walk((onStep) => engine().moves.toFile(file, onStep))} />
         </>
       ) : (

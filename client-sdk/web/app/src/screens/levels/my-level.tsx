@@ -17,18 +17,20 @@ import { useMoveTexts } from "./move-texts.js";
 
 const useTexts = texts({
   en: {
-    title: "Who holds my key",
+    title: "Who keeps my key",
     moveWhy: "Trust fewer people, and keep all your things.",
     left: "The custodians still keep a key of yours",
-    leftWhy: "If it is your former key, it opens nothing that you store now. Its secret destroys it.",
+    leftWhy:
+      "If it is your former key, it opens nothing that you store now. Until its secret destroys it, the app asks you for that secret first.",
     destroy: "Destroy the former key",
     destroyed: "Your former key is destroyed",
   },
   de: {
-    title: "Wer meinen Schlüssel hat",
+    title: "Wer meinen Schlüssel hütet",
     moveWhy: "Weniger Menschen vertrauen und die ganze Ablage behalten.",
     left: "Die Verwahrer haben noch einen Schlüssel von Ihnen",
-    leftWhy: "Ist es Ihr früherer Schlüssel, öffnet er nichts, was Sie jetzt speichern. Sein Geheimnis vernichtet ihn.",
+    leftWhy:
+      "Ist es Ihr früherer Schlüssel, öffnet er nichts, was Sie jetzt speichern. Bis Sie ihn mit seinem Geheimnis vernichten, fragt die App zuerst danach.",
     destroy: "Früheren Schlüssel vernichten",
     destroyed: "Ihr früherer Schlüssel ist vernichtet",
   },
@@ -40,14 +42,9 @@ export function WhoHolds(): ReactNode {
   const { title, choice } = useLevelTexts()[level];
   const moving = useMoveTexts();
   const canMove = levelsAbove(level, useSite().settings.levels).length > 0;
-  const isLeft = useOnce(() => engine().moves.isLeftWithCustodians()).data;
   return (
     <Section title={t.title}>
-      {isLeft && (
-        <Notice tone="warning" title={t.left} actions={<LinkButton href="#/protection/leave">{t.destroy}</LinkButton>}>
-          {t.leftWhy}
-        </Notice>
-      )}
+      <LeftWithCustodians />
       {(canMove || level !== "custodians") && (
         <Rows>
           {level !== "custodians" && <Row icon={LEVEL_ICONS[level]} title={title} detail={choice} />}
@@ -56,6 +53,17 @@ export function WhoHolds(): ReactNode {
       )}
       {level === "custodians" && <Custodians />}
     </Section>
+  );
+}
+
+export function LeftWithCustodians(): ReactNode {
+  const t = useTexts();
+  return (
+    useOnce(() => engine().moves.isLeftWithCustodians()).data && (
+      <Notice tone="warning" title={t.left} actions={<LinkButton href="#/protection/leave">{t.destroy}</LinkButton>}>
+        {t.leftWhy}
+      </Notice>
+    )
   );
 }
 

@@ -21,6 +21,7 @@ const useTexts = texts({
     title: "Unlock your vault",
     stays: "Your key file opens it. The file stays on this device.",
     instead: "Use my key file instead",
+    back: "Back",
     cantGetIn: "I can't get in",
   },
   de: {
@@ -29,6 +30,7 @@ const useTexts = texts({
     title: "Tresor entsperren",
     stays: "Ihre Schlüsseldatei öffnet ihn. Die Datei bleibt auf diesem Gerät.",
     instead: "Stattdessen die Schlüsseldatei verwenden",
+    back: "Zurück",
     cantGetIn: "Ich komme nicht hinein",
   },
 });
@@ -52,8 +54,8 @@ export function WithService(): ReactNode {
   );
 }
 
-/** The person has a vault, and nobody else keeps its key. */
-export function Keyless(): ReactNode {
+/** The person has a vault, and nobody else keeps its key. Or they have chosen the key file over the secret, and can go back. */
+export function Keyless({ onBack }: { onBack?: () => void }): ReactNode {
   const t = useTexts();
   const { levels, custodians } = useSite().settings;
   const [needsHelp, setNeedsHelp] = useState(false);
@@ -67,8 +69,8 @@ export function Keyless(): ReactNode {
     <Gate icon={FileKey} title={t.title} lead={t.stays}>
       <RequestWaits />
       <KeyFileChoice onFile={(file) => engine().waysIn.openWithFile(file)} />
-      <Button look="quiet" onPress={() => setNeedsHelp(true)}>
-        {t.cantGetIn}
+      <Button look="quiet" onPress={onBack ?? (() => setNeedsHelp(true))}>
+        {onBack ? t.back : t.cantGetIn}
       </Button>
     </Gate>
   );

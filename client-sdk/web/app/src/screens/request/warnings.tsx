@@ -18,8 +18,8 @@ const useTexts = texts<Record<RequestWarning, readonly [string, string, string]>
       "The business has confirmed the change to me",
     ],
     unconfirmedContact: [
-      "You have not confirmed this business since the theft",
-      "The thief may have added it to your contacts. Read its address at the top once more.",
+      "You have not confirmed this business since you got a new key",
+      "Whoever had your former key could have added it to your contacts. Read its address at the top once more.",
       "This is the business that I mean",
     ],
     tick: "Confirm this, or decline the request.",
@@ -36,8 +36,8 @@ const useTexts = texts<Record<RequestWarning, readonly [string, string, string]>
       "Das Unternehmen hat mir den Wechsel bestätigt",
     ],
     unconfirmedContact: [
-      "Sie haben dieses Unternehmen seit dem Diebstahl nicht bestätigt",
-      "Der Dieb könnte es zu Ihren Kontakten hinzugefügt haben. Lesen Sie oben noch einmal seine Adresse.",
+      "Sie haben dieses Unternehmen seit Ihrem neuen Schlüssel nicht bestätigt",
+      "Wer Ihren früheren Schlüssel hatte, könnte es zu Ihren Kontakten hinzugefügt haben. Lesen Sie oben noch einmal seine Adresse.",
       "Dieses Unternehmen meine ich",
     ],
     tick: "Bestätigen Sie dies, oder lehnen Sie die Anfrage ab.",
