@@ -27,6 +27,10 @@ test("MarkedRoot_WhenTheVaultShowsANewDeviceTheFormerKeys_StoresNothing", async 
   await vault.put("more", { name: "More" });
 });
 
+test("MarkRoot_ThatIsTooShort_IsRefused", async () => {
+  await expect((await opened()).vault.markRoot(randomBytes(31))).rejects.toThrow("at least 32");
+});
+
 test("ChangeRoot_AfterTheKeysChangedSinceTheMark_IsRefused", async () => {
   const { vault, otherDevice } = await opened();
   const root = await vault.markRoot(randomBytes(32));

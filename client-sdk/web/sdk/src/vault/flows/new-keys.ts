@@ -15,7 +15,8 @@ import { drawPoint, thumbprintOf } from "../formats/keys.js";
 import { replacing } from "../formats/root.js";
 
 export async function markRoot(session: Session, root: Uint8Array): Promise<Uint8Array> {
-  await session.refresh();
+  // The mark would make a root that is too short long enough.
+  await withRoot(session, root, () => session.refresh());
   return replacing(root, thumbprintOf((await session.openKeyring()).signing));
 }
 
