@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.Intrinsics.X86;
 
 namespace Custodian.Client.Stretching;
 
@@ -18,28 +19,31 @@ internal readonly record struct Argon2Position(int Pass, int Slice)
 internal sealed unsafe class Argon2Lane
 {
     /// <summary>Blocks of scratch that an instance needs.</summary>
-    internal const int ScratchBlocks = 4;
+    internal const int ScratchBlocks = 5;
 
     private const int TypeId = 2;
+    private const int CacheLineWords = 8;
 
     private readonly Argon2Cost _cost;
     private readonly Argon2Memory _memory;
-    private readonly delegate* <ulong*, ulong*, ulong*, ulong*, bool, void> _mix;
+    private readonly BlockMixer _mixer;
     private readonly ulong* _scratch;
     private readonly ulong* _zero;
     private readonly ulong* _counter;
     private readonly ulong* _addresses;
+    private readonly ulong* _addressScratch;
 
     /// <summary>Fills in <paramref name="memory"/>, with its blocks from <paramref name="scratch"/> on for intermediate values.</summary>
     internal Argon2Lane(Argon2Cost cost, Argon2Memory memory, int scratch, BlockMixing mixing)
     {
         _cost = cost;
         _memory = memory;
-        _mix = BlockMixer.For(mixing);
+        _mixer = new BlockMixer(mixing);
         _scratch = memory.Block(scratch);
         _zero = memory.Block(scratch + 1);
         _counter = memory.Block(scratch + 2);
         _addresses = memory.Block(scratch + 3);
+        _addressScratch = memory.Block(scratch + 4);
         new Span<ulong>(_zero, Argon2Memory.BlockWords).Clear();
     }
 
@@ -55,19 +59,42 @@ internal sealed unsafe class Argon2Lane
             StartAddresses(position, lane);
         }
 
+        bool accumulate = position.Pass > 0;
+        ulong* previous = _memory.Block(laneStart + (segmentStart + first == 0 ? _cost.LaneLength : segmentStart + first) - 1);
+        ulong* reference = Fetch(position, lane, first, position.IsDataIndependent ? NextAddress(first, first) : previous[0]);
         for (int i = first; i < _cost.SegmentLength; i++)
         {
-            int column = segmentStart + i;
-            ulong* previous = _memory.Block(laneStart + (column == 0 ? _cost.LaneLength : column) - 1);
-            ulong choice = position.IsDataIndependent ? NextAddress(i, first) : previous[0];
-            ulong* reference = _memory.Block(Reference(position, lane, i, choice));
-            _mix(previous, reference, _memory.Block(laneStart + column), _scratch, position.Pass > 0);
+            ulong* target = _memory.Block(laneStart + segmentStart + i);
+            _mixer.Begin(previous, reference, _scratch);
+            ulong choice = position.IsDataIndependent
+                ? NextAddress(i + 1, first)
+                : _scratch[0] ^ previous[0] ^ reference[0] ^ (accumulate ? target[0] : 0);
+
+            // After the segment's last block, nobody reads this one.
+            ulong* next = Fetch(position, lane, i + 1, choice);
+            _mixer.Finish(previous, reference, target, _scratch, accumulate);
+            previous = target;
+            reference = next;
         }
+    }
+
+    /// <summary>Finds a reference block, and lets the processor load it into its cache.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private ulong* Fetch(Argon2Position position, int lane, int indexInSegment, ulong choice)
+    {
+        ulong* block = _memory.Block(Reference(position, lane, indexInSegment, choice));
+        for (int word = 0; Sse.IsSupported && word < Argon2Memory.BlockWords; word += CacheLineWords)
+        {
+            Sse.Prefetch0(block + word);
+        }
+
+        return block;
     }
 
     /// <summary>
     /// The reference block's index in memory, for the two 32-bit halves of <paramref name="choice"/> (RFC 9106 section 3.4.2).
     /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private int Reference(Argon2Position position, int lane, int indexInSegment, ulong choice)
     {
         int referenceLane = position is { Pass: 0, Slice: 0 } ? lane : (int)((choice >> 32) % (uint)_cost.Parallelism);
@@ -105,8 +132,8 @@ internal sealed unsafe class Argon2Lane
         if (index == 0 || indexInSegment == first)
         {
             _counter[6]++;
-            _mix(_zero, _counter, _addresses, _scratch, false);
-            _mix(_zero, _addresses, _addresses, _scratch, false);
+            _mixer.Mix(_zero, _counter, _addresses, _addressScratch, false);
+            _mixer.Mix(_zero, _addresses, _addresses, _addressScratch, false);
         }
 
         return _addresses[index];

@@ -7,7 +7,7 @@ namespace Custodian.Client.Stretching;
 /// The working memory of one run: blocks of 1 KiB outside the garbage collector's reach, aligned for vector loads. Dispose overwrites
 /// all of it with zeros before it goes back; what is read from it after a crash is the operating system's to erase.
 /// </summary>
-internal sealed unsafe class Argon2Memory : IDisposable
+internal sealed unsafe partial class Argon2Memory : IDisposable
 {
     /// <summary>64-bit words in a block.</summary>
     internal const int BlockWords = 128;
@@ -15,7 +15,8 @@ internal sealed unsafe class Argon2Memory : IDisposable
     /// <summary>Bytes in a block.</summary>
     internal const int BlockSize = BlockWords * sizeof(ulong);
 
-    private const nuint Alignment = 64;
+    private const nuint HugePage = 2 << 20;
+    private const int AdviseHugePages = 14;
 
     private readonly nuint _size;
     private ulong* _words;
@@ -25,7 +26,13 @@ internal sealed unsafe class Argon2Memory : IDisposable
     internal Argon2Memory(int blocks)
     {
         _size = (nuint)blocks * BlockSize;
-        _words = (ulong*)NativeMemory.AlignedAlloc(_size, Alignment);
+        _words = (ulong*)NativeMemory.AlignedAlloc(_size, HugePage);
+
+        // With small pages, page faults and address translation take a third of a run. If Linux has no huge pages, it uses small ones.
+        if (OperatingSystem.IsLinux())
+        {
+            _ = Advise(_words, _size, AdviseHugePages);
+        }
     }
 
     /// <summary>The words of one block.</summary>
@@ -68,4 +75,8 @@ internal sealed unsafe class Argon2Memory : IDisposable
             _words = null;
         }
     }
+
+    [LibraryImport("libc", EntryPoint = "madvise")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static partial int Advise(void* address, nuint length, int advice);
 }

@@ -9,9 +9,9 @@ internal static unsafe class BlockMixerPortable
     private const int RowWords = 16;
     private const int Rows = 8;
 
-    /// <summary>target = G(previous, reference), exclusive-or the former target when <paramref name="accumulate"/>.</summary>
+    /// <inheritdoc cref="BlockMixer.Begin"/>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    internal static void Mix(ulong* previous, ulong* reference, ulong* target, ulong* scratch, bool accumulate)
+    internal static void Begin(ulong* previous, ulong* reference, ulong* scratch)
     {
         for (int i = 0; i < Argon2Memory.BlockWords; i++)
         {
@@ -23,7 +23,14 @@ internal static unsafe class BlockMixerPortable
             Permute(scratch + i * RowWords, 2);
         }
 
-        for (int i = 0; i < Rows; i++)
+        Permute(scratch, RowWords);
+    }
+
+    /// <inheritdoc cref="BlockMixer.Finish"/>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    internal static void Finish(ulong* previous, ulong* reference, ulong* target, ulong* scratch, bool accumulate)
+    {
+        for (int i = 1; i < Rows; i++)
         {
             Permute(scratch + i * 2, RowWords);
         }

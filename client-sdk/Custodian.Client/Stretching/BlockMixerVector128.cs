@@ -18,9 +18,9 @@ internal static unsafe class BlockMixerVector128
 
     private static Vector128<byte> RotateBy16 => Vector128.Create((byte)2, 3, 4, 5, 6, 7, 0, 1, 10, 11, 12, 13, 14, 15, 8, 9);
 
-    /// <summary>target = G(previous, reference), exclusive-or the former target when <paramref name="accumulate"/>.</summary>
+    /// <inheritdoc cref="BlockMixer.Begin"/>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    internal static void Mix(ulong* previous, ulong* reference, ulong* target, ulong* scratch, bool accumulate)
+    internal static void Begin(ulong* previous, ulong* reference, ulong* scratch)
     {
         for (int i = 0; i < Argon2Memory.BlockWords; i += 2)
         {
@@ -32,7 +32,14 @@ internal static unsafe class BlockMixerVector128
             Permute(scratch + i * RowWords, 2);
         }
 
-        for (int i = 0; i < Rows; i++)
+        Permute(scratch, RowWords);
+    }
+
+    /// <inheritdoc cref="BlockMixer.Finish"/>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    internal static void Finish(ulong* previous, ulong* reference, ulong* target, ulong* scratch, bool accumulate)
+    {
+        for (int i = 1; i < Rows; i++)
         {
             Permute(scratch + i * 2, RowWords);
         }

@@ -26,16 +26,23 @@ internal static unsafe class BlockMixerVector256
         get => Vector256.Create(Vector128.Create((byte)2, 3, 4, 5, 6, 7, 0, 1, 10, 11, 12, 13, 14, 15, 8, 9));
     }
 
-    /// <summary>target = G(previous, reference), exclusive-or the former target when <paramref name="accumulate"/>.</summary>
+    /// <inheritdoc cref="BlockMixer.Begin"/>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    internal static void Mix(ulong* previous, ulong* reference, ulong* target, ulong* scratch, bool accumulate)
+    internal static void Begin(ulong* previous, ulong* reference, ulong* scratch)
     {
         for (int row = 0; row < Argon2Memory.BlockWords; row += 2 * RowWords)
         {
             MixRows(previous + row, reference + row, scratch + row);
         }
 
-        for (int column = 0; column < RowWords; column += 4)
+        MixColumns(scratch);
+    }
+
+    /// <inheritdoc cref="BlockMixer.Finish"/>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    internal static void Finish(ulong* previous, ulong* reference, ulong* target, ulong* scratch, bool accumulate)
+    {
+        for (int column = 4; column < RowWords; column += 4)
         {
             MixColumns(scratch + column);
         }

@@ -15,9 +15,22 @@ internal enum BlockMixing
     Vector256,
 }
 
-/// <summary>The compression function G of Argon2 (RFC 9106 section 3.5), by the instructions the machine has.</summary>
-internal static unsafe class BlockMixer
+/// <summary>
+/// The compression function G of Argon2 (RFC 9106 section 3.5) over blocks of 128 words, by the instructions the machine has. It has two
+/// parts, because the first word of a result chooses the next reference block. That block can arrive in the cache during the second part.
+/// </summary>
+internal readonly unsafe struct BlockMixer(BlockMixing mixing)
 {
+    private readonly delegate* <ulong*, ulong*, ulong*, void> _begin =
+        mixing == BlockMixing.Vector256 ? &BlockMixerVector256.Begin
+        : mixing == BlockMixing.Vector128 ? &BlockMixerVector128.Begin
+        : &BlockMixerPortable.Begin;
+
+    private readonly delegate* <ulong*, ulong*, ulong*, ulong*, bool, void> _finish =
+        mixing == BlockMixing.Vector256 ? &BlockMixerVector256.Finish
+        : mixing == BlockMixing.Vector128 ? &BlockMixerVector128.Finish
+        : &BlockMixerPortable.Finish;
+
     /// <summary>The fastest that this machine has.</summary>
     internal static BlockMixing Best =>
         IsSupported(BlockMixing.Vector256) ? BlockMixing.Vector256
@@ -34,11 +47,20 @@ internal static unsafe class BlockMixer
         };
 
     /// <summary>
-    /// The function <c>(previous, reference, target, scratch, accumulate)</c>, over blocks of 128 words:
-    /// target = G(previous, reference), exclusive-or the former target when accumulating.
+    /// Does the first part of G(previous, reference). Afterwards, the first word of <paramref name="scratch"/> has its final value.
     /// </summary>
-    internal static delegate* <ulong*, ulong*, ulong*, ulong*, bool, void> For(BlockMixing mixing) =>
-        mixing == BlockMixing.Vector256 ? &BlockMixerVector256.Mix
-        : mixing == BlockMixing.Vector128 ? &BlockMixerVector128.Mix
-        : &BlockMixerPortable.Mix;
+    internal void Begin(ulong* previous, ulong* reference, ulong* scratch) => _begin(previous, reference, scratch);
+
+    /// <summary>
+    /// Does the rest. Then the target is scratch ^ previous ^ reference, exclusive-or the former target if <paramref name="accumulate"/>.
+    /// </summary>
+    internal void Finish(ulong* previous, ulong* reference, ulong* target, ulong* scratch, bool accumulate) =>
+        _finish(previous, reference, target, scratch, accumulate);
+
+    /// <summary>Does both parts.</summary>
+    internal void Mix(ulong* previous, ulong* reference, ulong* target, ulong* scratch, bool accumulate)
+    {
+        Begin(previous, reference, scratch);
+        Finish(previous, reference, target, scratch, accumulate);
+    }
 }

@@ -62,7 +62,7 @@ public sealed unsafe class BlockMixerTests
     {
         using var memory = new Argon2Memory(4);
         blocks.CopyTo(new Span<ulong>(memory.Block(0), 4 * Words));
-        BlockMixer.For(mixing)(memory.Block(0), memory.Block(1), memory.Block(target), memory.Block(3), accumulate);
+        new BlockMixer(mixing).Mix(memory.Block(0), memory.Block(1), memory.Block(target), memory.Block(3), accumulate);
         return new Span<ulong>(memory.Block(target), Words).ToArray();
     }
 }

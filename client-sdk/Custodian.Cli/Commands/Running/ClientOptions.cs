@@ -79,6 +79,7 @@ internal sealed class ClientOptions
     /// <exception cref="CustodianSetException">The set is not usable.</exception>
     internal async Task<ClientInput> ReadAsync(Caller caller, bool isLoginNeeded, CancellationToken cancellation)
     {
+        SystemRoots.ReadAhead();
         ClientInput input = caller.Parsed.GetValue(_set) is { } path
             ? ReadFiles(path, caller, isLoginNeeded)
             : await ReadSetupAsync(caller, cancellation);

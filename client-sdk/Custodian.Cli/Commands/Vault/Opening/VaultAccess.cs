@@ -160,6 +160,7 @@ internal sealed class VaultAccess
     /// <exception cref="CommandFailedException">Nobody is logged in.</exception>
     internal TokenSource Tokens(Caller caller)
     {
+        SystemRoots.ReadAhead();
         (_, CommandEnvironment environment, Reporter reporter) = caller;
         VaultPlace place = Vault(caller).Place;
         if (_custodians.FindTokens(caller) is { } given)
