@@ -4,19 +4,20 @@ set -euo pipefail
 
 usage() {
   cat <<'TXT'
-tests/bench.sh [--only NAME]...
+tests/bench.sh [--runs N] [--only NAME]...
 
 Measures Custodian and comparable programs on this machine, alternately in each round. Prints a Markdown table of medians, spreads and
 ratios. Writes them to bench.json beside README.md, with the machine and the versions. If it runs as root, it installs the other programs
 from Debian packages, and SeaweedFS from conda-forge. If a program is missing, its rows say that they were skipped. It takes about
 twenty-five minutes, and 3 GB of disk while it runs. Nothing else should run at the same time.
 
+  --runs N      measure everything N times, and then print the median of the runs with their range; docs/performance.md needs 3
   --only NAME   run only this benchmark; can be repeated:
                   saturated   Evaluate with 64 callers against the bare module, and whole recoveries against tang
                   evaluate    Evaluate on an idle node, against its parts
                   deposit     Prepare and Deposit with 64 callers, against the bare module and bare commits
                   recovery    from the secret to the key at simulated round trips
-                  command     custody recover against clevis decrypt
+                  command     custody recover, native and on .NET, against clevis decrypt
                   argon2id    against the argon2 command and two packages
                   shamir      split and combine against libgfshare
                   scale       a million accounts against a thousand
@@ -36,6 +37,7 @@ TXT
 }
 
 only=()
+runs=1
 is_narrowed=
 wants_browser=
 while [ $# -gt 0 ]; do
@@ -44,6 +46,11 @@ while [ $# -gt 0 ]; do
       [ $# -ge 2 ] || { usage >&2; exit 2; }
       is_narrowed=yes
       if [ "$2" = browser ]; then wants_browser=yes; else only+=(--only "$2"); fi
+      shift 2
+      ;;
+    --runs)
+      [[ ${2:-} =~ ^[1-9][0-9]*$ ]] || { usage >&2; exit 2; }
+      runs=$2
       shift 2
       ;;
     --help | -h) usage; exit 0 ;;
@@ -80,7 +87,7 @@ start_servers() {
 }
 
 measure_programs() {
-  local peers gfshare=()
+  local peers programs=()
   mapfile -t peers < <(lacking argon2:argon2 /usr/include/libgfshare.h:libgfshare-dev cc:gcc /usr/include/stdio.h:libc6-dev \
     /usr/libexec/tangd:tang-common clevis:clevis socat:socat curl:curl age:age)
   # If need_packages cannot install them, it ends its shell. So it runs in a subshell.
@@ -91,26 +98,31 @@ measure_programs() {
 
   if [ -e /usr/include/libgfshare.h ] && command -v cc >/dev/null 2>&1; then
     cc -O2 -o "$folder/gfshare" "$here/Custodian.Benchmarks/peers/gfshare.c" -lgfshare
-    gfshare=(--gfshare "$folder/gfshare")
+    programs+=(--gfshare "$folder/gfshare")
   fi
 
   echo "building" >&2
   quiet_build "$here/Custodian.Benchmarks"
+  if wants command && "$root/deploy/native.sh" --out "$folder" >/dev/null; then programs+=(--native "$folder/custody"); fi
   start_servers >&2
-  "$here/Custodian.Benchmarks/bin/Release/net10.0/Custodian.Benchmarks" compare "${only[@]}" "${gfshare[@]}" --json "$root/bench.json"
+  "$here/Custodian.Benchmarks/bin/Release/net10.0/Custodian.Benchmarks" compare --runs "$runs" "${only[@]}" "${programs[@]}" \
+    --json "$root/bench.json"
 }
 
 measure_browser() {
-  local web="$root/client-sdk/web" missing
+  local web="$root/client-sdk/web" missing run
   mapfile -t missing < <(lacking node:nodejs npm:npm chromium:chromium)
   need_packages "${missing[@]}"
   install_npm_packages "$here/oidc-provider"
   install_npm_packages "$web"
   echo "building the servers and the app" >&2
   quiet_build "$root/deploy/vault.slnf"
-  (cd "$web" && npm run --silent build && BENCH_ROWS="$folder/rows" npx vitest run --config vitest.bench.config.ts --reporter dot) >&2
-  printf '\n| in Chromium | measured | goal |\n|---|---|---|\n'
-  cat "$folder/rows"
+  (cd "$web" && npm run --silent build) >&2
+  for run in $(seq "$runs"); do
+    (cd "$web" && BENCH_ROWS="$folder/rows-$run" npx vitest run --config vitest.bench.config.ts --reporter dot) >&2
+    printf '\n| in Chromium, run %s | measured | goal |\n|---|---|---|\n' "$run"
+    cat "$folder/rows-$run"
+  done
 }
 
 [ -n "$is_narrowed" ] && [ ${#only[@]} -eq 0 ] || measure_programs

@@ -16,50 +16,64 @@ internal static class CommandBenchmark
     private const string Secret = "correct horse battery staple";
     private const string Plain = "what is kept";
 
-    internal static IEnumerable<Row> Run() => RunAsync().GetAwaiter().GetResult();
+    /// <param name="native">The native program; null if there is none.</param>
+    internal static IEnumerable<Row> Run(string? native) => RunAsync(native).GetAwaiter().GetResult();
 
-    private static async Task<IEnumerable<Row>> RunAsync()
+    private static async Task<IEnumerable<Row>> RunAsync(string? native)
     {
-        var whole = new Comparison(
-            "recover, command",
-            "ms",
-            "`custody recover`, five nodes, Argon2id over 64 MiB included",
-            "`clevis decrypt`, three of five `tang` servers",
-            Reach: 1
-        );
+        (string? Program, Comparison Row)[] programs = [(native, NewRow("native", 0.6)), (Programs.Custody, NewRow("on .NET", 1.3))];
         await using Realm realm = await Realm.StartAsync(Servers);
         string subject = realm.NewSubject(),
             key = realm.NewKey(),
-            tokens = realm.WriteTokens(subject),
-            output = realm.NewFile("recovered");
+            tokens = realm.WriteTokens(subject);
         Expect.Success(await realm.CustodyAsync(subject, Secret, "enroll", "--key", key));
         using TangServers? servers = TangServers.Start(Servers);
         string? locked = servers is null ? null : await servers.LockAsync(Needed, Plain);
         for (int round = -1; round < Rounds && locked is not null; round++)
         {
-            double ours = await Clock.TimeAsync(async () =>
-                Expect.Success(await realm.CustodyWithAsync(Secret, null, "recover", "--out", output, "--force", "--tokens", tokens))
-            );
-            if (!File.ReadAllBytes(output).AsSpan().SequenceEqual(File.ReadAllBytes(key)))
+            double theirs = Decrypt(locked);
+            foreach ((string? program, Comparison row) in programs.Where(p => p.Program is not null))
             {
-                throw new InvalidOperationException("custody recover gives another key back");
-            }
-
-            string? opened = null;
-            double theirs = Clock.Time(() => opened = Machine.Output("clevis", locked, "decrypt"));
-            if (opened != Plain)
-            {
-                throw new InvalidOperationException($"clevis decrypt gives another secret back: {opened}");
-            }
-
-            if (round >= 0)
-            {
-                whole.Add(ours / 1000, theirs / 1000);
+                double ours = await RecoverAsync(program!, realm, tokens, key);
+                if (round >= 0)
+                {
+                    row.Add(ours / 1000, theirs / 1000);
+                }
             }
         }
 
-        whole.Note = whole.IsSkipped ? "clevis, tang or socat is missing" : null;
-        return [whole];
+        foreach ((_, Comparison row) in programs.Where(p => p.Row.IsSkipped))
+        {
+            row.Note = locked is null ? "clevis, tang or socat is missing" : "the native program is missing";
+        }
+
+        return programs.Select(p => p.Row);
+    }
+
+    private static Comparison NewRow(string build, double goal) =>
+        new(
+            $"recover, command {build}",
+            "ms",
+            "`custody recover`, five nodes over TLS, Argon2id over 64 MiB included",
+            "`clevis decrypt`, three of five `tang` servers, without TLS and without a secret",
+            goal
+        );
+
+    private static async Task<double> RecoverAsync(string program, Realm realm, string tokens, string key)
+    {
+        string output = realm.NewFile("recovered");
+        string[] command = ["recover", "--out", output, "--force", "--tokens", tokens, "--set", realm.SetFile, "--secret-stdin"];
+        double took = await Clock.TimeAsync(async () => Expect.Success(await ChildProcess.RunAsync(program, command, input: Secret)));
+        return File.ReadAllBytes(output).AsSpan().SequenceEqual(File.ReadAllBytes(key))
+            ? took
+            : throw new InvalidOperationException("custody recover gives another key back");
+    }
+
+    private static double Decrypt(string locked)
+    {
+        string? opened = null;
+        double took = Clock.Time(() => opened = Machine.Output("clevis", locked, "decrypt"));
+        return opened == Plain ? took : throw new InvalidOperationException($"clevis decrypt gives another secret back: {opened}");
     }
 
     /// <summary>Tang servers that listen on loopback. socat starts a process for every connection, as systemd does.</summary>

@@ -6,7 +6,9 @@ using Custodian.Benchmarks;
 // missing, its row says that it was skipped.
 Patient.SwitchOff();
 string? gfshare = null,
+    native = null,
     json = null;
+int runs = 1;
 List<string> only = [];
 bool isUnderstood = args is ["compare", ..] && args.Length % 2 == 1;
 for (int i = 1; isUnderstood && i < args.Length; i += 2)
@@ -15,6 +17,12 @@ for (int i = 1; isUnderstood && i < args.Length; i += 2)
     {
         case "--gfshare":
             gfshare = args[i + 1];
+            break;
+        case "--native":
+            native = args[i + 1];
+            break;
+        case "--runs":
+            isUnderstood = int.TryParse(args[i + 1], out runs) && runs > 0;
             break;
         case "--json":
             json = args[i + 1];
@@ -36,7 +44,7 @@ for (int i = 1; isUnderstood && i < args.Length; i += 2)
     ("deposit", DepositBenchmark.Run),
     ("replicas", ReplicasBenchmark.Run),
     ("recovery", RecoveryBenchmark.Run),
-    ("command", CommandBenchmark.Run),
+    ("command", () => CommandBenchmark.Run(native)),
     ("argon2id", Argon2idBenchmark.Run),
     ("shamir", () => ShamirBenchmark.Run(gfshare)),
     ("scale", ScaleBenchmark.Run),
@@ -57,13 +65,13 @@ if (args is ["isolation", .. var rest])
 if (!isUnderstood || only.Exists(name => !benchmarks.Any(b => b.Name == name)))
 {
     Console.Error.WriteLine(
-        $"usage: compare [--only {string.Join('|', benchmarks.Select(b => b.Name))}]... [--gfshare PROGRAM] [--json FILE]"
+        $"usage: compare [--only {string.Join('|', benchmarks.Select(b => b.Name))}]..."
     );
+    Console.Error.WriteLine("               [--runs N] [--gfshare PROGRAM] [--native PROGRAM] [--json FILE]");
     Console.Error.WriteLine("       isolation [sessions [rounds]]   operations through the HSM's process against the bare module");
     return 2;
 }
 
-Console.WriteLine(Row.Head);
 JsonArray rows = [];
 JsonObject whole = new()
 {
@@ -71,20 +79,33 @@ JsonObject whole = new()
     ["versions"] = Machine.Versions("softhsm2", "argon2", "libgfshare2", "tang-common", "clevis", "age", "nginx"),
     ["rows"] = rows,
 };
-foreach ((string name, Func<IEnumerable<Row>> run) in benchmarks.Where(b => only.Count == 0 || only.Contains(b.Name)))
+for (int run = 1; run <= runs; run++)
 {
-    Console.Error.WriteLine($"measuring {name}");
-    foreach (Row row in run())
+    Console.WriteLine(Row.Head);
+    foreach ((string name, Func<IEnumerable<Row>> measure) in benchmarks.Where(b => only.Count == 0 || only.Contains(b.Name)))
     {
-        Console.WriteLine(row.Text());
-        rows.Add(row.ToJson());
+        Console.Error.WriteLine($"measuring {name}");
+        foreach (Row row in measure())
+        {
+            Console.WriteLine(row.Text());
+            JsonObject result = row.ToJson();
+            result["run"] = run;
+            rows.Add(result);
+        }
+
+        // The file is written after each benchmark, so that a later failure loses no results.
+        if (json is not null)
+        {
+            File.WriteAllText(json, whole.ToJsonString(new JsonSerializerOptions { WriteIndented = true }) + "\n");
+        }
     }
 
-    // The file is written after each benchmark, so that a later failure loses no results.
-    if (json is not null)
-    {
-        File.WriteAllText(json, whole.ToJsonString(new JsonSerializerOptions { WriteIndented = true }) + "\n");
-    }
+    Console.WriteLine();
+}
+
+if (runs > 1)
+{
+    Console.WriteLine(Runs.Table(rows));
 }
 
 return 0;

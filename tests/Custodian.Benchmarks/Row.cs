@@ -20,7 +20,7 @@ internal abstract record Row
     internal abstract JsonObject ToJson();
 
     /// <summary>Three digits are enough for the precision of such machines.</summary>
-    private protected static string Number(double value) =>
+    internal static string Number(double value) =>
         value.ToString(
             Math.Abs(value) switch
             {
