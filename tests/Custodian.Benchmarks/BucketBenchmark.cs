@@ -15,7 +15,7 @@ namespace Custodian.Benchmarks;
 /// </summary>
 internal static class BucketBenchmark
 {
-    private const int Rounds = 7;
+    private const int Rounds = 5;
     private const int Megabytes = 200;
     private const int SmallMegabytes = Megabytes / 10;
 

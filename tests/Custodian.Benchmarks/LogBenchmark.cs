@@ -11,7 +11,7 @@ internal static class LogBenchmark
 {
     private const int People = 64;
     private const int AttemptsEach = 50;
-    private const int Rounds = 21;
+    private const int Rounds = 9;
     private const int Accounts = 1_000;
     private const int Entries = 1_000_000;
     private const int Starts = 5;

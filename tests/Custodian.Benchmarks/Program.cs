@@ -64,9 +64,7 @@ if (args is ["isolation", .. var rest])
 
 if (!isUnderstood || only.Exists(name => !benchmarks.Any(b => b.Name == name)))
 {
-    Console.Error.WriteLine(
-        $"usage: compare [--only {string.Join('|', benchmarks.Select(b => b.Name))}]..."
-    );
+    Console.Error.WriteLine($"usage: compare [--only {string.Join('|', benchmarks.Select(b => b.Name))}]...");
     Console.Error.WriteLine("               [--runs N] [--gfshare PROGRAM] [--native PROGRAM] [--json FILE]");
     Console.Error.WriteLine("       isolation [sessions [rounds]]   operations through the HSM's process against the bare module");
     return 2;
