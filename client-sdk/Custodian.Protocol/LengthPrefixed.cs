@@ -10,13 +10,21 @@ namespace Custodian.Protocol;
 /// </summary>
 internal sealed class LengthPrefixed
 {
-    private readonly ArrayBufferWriter<byte> _bytes = new(256);
+    private const int UsualRoom = 256;
+
+    private readonly ArrayBufferWriter<byte> _bytes;
 
     /// <summary>Starts with an ASCII label, written without a length.</summary>
-    internal LengthPrefixed(string label) => _bytes.Write(Encoding.ASCII.GetBytes(label));
+    /// <param name="label">The label; empty for none.</param>
+    /// <param name="longFields">The length of its long fields in bytes, if it is known. Then the buffer need not grow.</param>
+    internal LengthPrefixed(string label = "", int longFields = 0)
+    {
+        _bytes = new(UsualRoom + longFields);
+        _bytes.Write(Encoding.ASCII.GetBytes(label));
+    }
 
-    /// <summary>Starts empty.</summary>
-    internal LengthPrefixed() { }
+    /// <summary>The bytes so far, without a copy.</summary>
+    internal ReadOnlySpan<byte> Span => _bytes.WrittenSpan;
 
     internal LengthPrefixed Raw(ReadOnlySpan<byte> bytes)
     {

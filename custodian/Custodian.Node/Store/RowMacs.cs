@@ -36,7 +36,7 @@ internal static class RowMacs
     internal static byte[] OfRecord(NodeSecrets secrets, ReadOnlySpan<byte> account, RecordColumns record) =>
         Mac(
             secrets,
-            new LengthPrefixed("custodian/store/1 records")
+            new LengthPrefixed("custodian/store/1 records", record.Charges.Length + record.SealedPart.Length)
                 .Lp(account)
                 .Lp(record.RecordId)
                 .U8(record.State)
@@ -111,5 +111,5 @@ internal static class RowMacs
     private static bool IsKept(ReadOnlySpan<byte> mac, ReadOnlySpan<byte> kept) =>
         kept.Length is KeptSize or Size && AreEqual(mac[..kept.Length], kept);
 
-    private static byte[] Mac(NodeSecrets secrets, LengthPrefixed covered) => HMACSHA256.HashData(secrets.RowKey, covered.ToArray());
+    private static byte[] Mac(NodeSecrets secrets, LengthPrefixed covered) => HMACSHA256.HashData(secrets.RowKey, covered.Span);
 }
