@@ -28,7 +28,7 @@ internal sealed class Callers : IDisposable
     internal async Task<(double Time, double Processor)> EvaluateAsync(int times, Func<double> processor)
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(times, MaxAttempts);
-        SoloRecord.Attempt[][] attempts = [.. _records.Select(r => Enumerable.Range(0, times).Select(_ => r.NewAttempt()).ToArray())];
+        SoloRecord.Attempt[][] attempts = [.. _records.Select(record => AttemptsAt(record, times))];
         ulong[] last = new ulong[_records.Count];
         (double Time, double Processor) measured = await MeasureAsync(times, processor, async (person, time) =>
             last[person] = (await _records[person].EvaluateAsync(attempts[person][time])).Sequence
@@ -50,6 +50,13 @@ internal sealed class Callers : IDisposable
             SoloRecord.Attempt attempt = record.NewAttempt();
             await record.ConfirmAsync(attempt, (await record.EvaluateAsync(attempt)).Sequence);
         });
+
+    /// <summary>The attempts share one point, because blinding takes as long as evaluating. The node does the same work for each.</summary>
+    private static SoloRecord.Attempt[] AttemptsAt(SoloRecord record, int times)
+    {
+        SoloRecord.Attempt first = record.NewAttempt();
+        return [.. Enumerable.Range(0, times).Select(_ => first with { Id = AttemptId.Draw() })];
+    }
 
     private async Task<(double Time, double Processor)> MeasureAsync(int times, Func<double> processor, Func<int, int, Task> act)
     {

@@ -11,13 +11,14 @@ namespace Custodian.Benchmarks;
 internal static class DepositBenchmark
 {
     private const int Connections = 64;
+    private const int WarmUps = 2;
     private const int Rounds = 7;
     private const int Users = 1200;
     private const int RowsPerCommit = 64;
     private const int RowSize = 1500;
-    private const double LeastRate = 0.7;
 
     private static readonly TimeSpan BareRound = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan CommitRound = TimeSpan.FromSeconds(0.25);
 
     internal static IEnumerable<Row> Run() => RunAsync().GetAwaiter().GetResult();
 
@@ -28,14 +29,14 @@ internal static class DepositBenchmark
             "µs",
             $"{Connections} connections, each user once, callers on the same processors",
             "bare module on every processor: make, derive, wrap, seal",
-            Reach: 1 / LeastRate
+            Reach: 1.4
         );
         var deposit = new Comparison(
             "deposit, saturated: from one to the next",
             "µs",
             "the same",
             $"the slower of the bare module (open, unwrap, seal) and of bare commits of {RowsPerCommit} rows",
-            Reach: 1 / LeastRate
+            Reach: 1.4
         );
         await using Realm realm = await Realm.StartAsync(1);
         NodeProcess node = realm.Nodes[0];
@@ -47,17 +48,17 @@ internal static class DepositBenchmark
         Sample making = new(),
             adopting = new(),
             committing = new();
-        for (int round = -1; round < Rounds; round++)
+        for (int round = 0; round < WarmUps; round++)
+        {
+            await EnrolAsync(realm, node, callers);
+        }
+
+        for (int round = 0; round < Rounds; round++)
         {
             (double make, _) = bare.Saturate(BareRound, bare.Prepare);
             (double adopt, _) = bare.Saturate(BareRound, bare.Adopt);
             double row = Bare(commits);
             (double preparing, double depositing) = await EnrolAsync(realm, node, callers);
-            if (round < 0)
-            {
-                continue;
-            }
-
             making.Add(make);
             adopting.Add(adopt);
             committing.Add(row);
@@ -136,7 +137,7 @@ internal static class DepositBenchmark
     {
         int rows = 0;
         long started = Stopwatch.GetTimestamp();
-        for (; Stopwatch.GetElapsedTime(started) < BareRound; rows += RowsPerCommit)
+        for (; Stopwatch.GetElapsedTime(started) < CommitRound; rows += RowsPerCommit)
         {
             commits.Commit(RowsPerCommit);
         }

@@ -9,8 +9,10 @@ namespace Custodian.Benchmarks;
 /// </summary>
 internal static class EvaluateBenchmark
 {
-    private const int WarmUp = 300;
-    private const int Rounds = 1500;
+    /// <summary>.NET compiles a new process's code again during about its first thousand calls.</summary>
+    internal const int WarmUp = 1200;
+
+    private const int Rounds = 1000;
     private const int AttemptsPerRun = 50;
 
     internal static IEnumerable<Row> Run() => [RunAsync().GetAwaiter().GetResult()];

@@ -7,9 +7,10 @@ namespace Custodian.Benchmarks;
 internal static class SaturatedBenchmark
 {
     private const int People = 64;
-    private const int Rounds = 9;
+    private const int WarmUps = 2;
+    private const int Rounds = 7;
     private const int AttemptsEach = 50;
-    private const int RecoveriesEach = 20;
+    private const int RecoveriesEach = 10;
     private const int TangCalls = 100;
 
     private static readonly TimeSpan BareRound = TimeSpan.FromSeconds(1);
@@ -23,7 +24,7 @@ internal static class SaturatedBenchmark
             "µs",
             $"node and HSM process, {People} callers over TLS, each with account and token",
             "bare module: open, unwrap, derive",
-            Reach: 1.3
+            Reach: 1.15
         );
         var rate = new Comparison(
             "evaluate, saturated: from one to the next",
@@ -46,22 +47,22 @@ internal static class SaturatedBenchmark
         using Callers callers = await Callers.EnrolAsync(realm, node, People);
         HsmHostProcess host = await HsmHostProcess.OfAsync(node);
         double NodesProcessor() => ProcessorTime.Of(node.Process.Id, host.Id);
-        for (int round = -1; round < Rounds; round++)
+        for (int round = 0; round < WarmUps; round++)
+        {
+            await callers.EvaluateAsync(AttemptsEach, NodesProcessor);
+            await callers.RecoverAsync(RecoveriesEach, NodesProcessor);
+        }
+
+        for (int round = 0; round < Rounds; round++)
         {
             (double Time, double Processor) module = bare.Saturate(BareRound, session => bare.Do(session, HsmWork.Evaluate));
             (double Time, double Processor) ours = await callers.EvaluateAsync(AttemptsEach, NodesProcessor);
             (_, double recovering) = await callers.RecoverAsync(RecoveriesEach, NodesProcessor);
-            double? theirs = tang is null ? null : Recoveries(tang);
-            if (round < 0)
-            {
-                continue;
-            }
-
             processor.Add(ours.Processor, module.Processor);
             rate.Add(ours.Time, module.Time);
-            if (theirs is { } peer)
+            if (tang is not null)
             {
-                recovery.Add(recovering, peer);
+                recovery.Add(recovering, Recoveries(tang));
             }
         }
 

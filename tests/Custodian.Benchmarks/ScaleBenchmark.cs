@@ -12,8 +12,8 @@ internal static class ScaleBenchmark
     private const int Few = 1_000;
     private const int Many = 1_000_000;
     private const int Starts = 5;
-    private const int WarmUp = 100;
-    private const int RoundsEach = 300;
+    private const int WarmUp = EvaluateBenchmark.WarmUp;
+    private const int Rounds = 1000;
 
     internal static IEnumerable<Row> Run() => RunAsync().GetAwaiter().GetResult();
 
@@ -28,7 +28,7 @@ internal static class ScaleBenchmark
         var memory = new Statement(
             "memory, many accounts",
             "MB",
-            $"node and HSM process, resident, after {WarmUp + RoundsEach:#,##0} evaluations",
+            $"node and HSM process, resident, after {WarmUp + Rounds:#,##0} evaluations",
             AtMost: 300
         );
         var disk = new Statement("disk", "B", $"database for each account, {many}");
@@ -38,27 +38,28 @@ internal static class ScaleBenchmark
         await SeededAccounts.SeedAsync(realm, small, Few);
         await SeededAccounts.SeedAsync(realm, large, Many);
         disk.Add((double)new FileInfo(large.DatabaseFile).Length / Many);
-        await Unlimited.StartAsync(small);
         for (int i = 0; i < Starts; i++)
         {
             start.Add(await Clock.TimeAsync(() => Unlimited.StartAsync(large)) / 1e6);
-            using RawCaller few = new(small.Address, realm.CaFile, () => null),
-                all = new(large.Address, realm.CaFile, () => null);
-            for (int round = -WarmUp; round < RoundsEach; round++)
-            {
-                double ofFew = await EvaluateAsync(realm, small, few, Few),
-                    ofMany = await EvaluateAsync(realm, large, all, Many);
-                if (round >= 0)
-                {
-                    evaluate.Add(ofMany, ofFew);
-                }
-            }
-
-            HsmHostProcess host = await HsmHostProcess.OfAsync(large);
-            memory.Add(MemoryBenchmark.ResidentMegabytes(large.Process.Id) + MemoryBenchmark.ResidentMegabytes(host.Id));
             await large.StopAsync();
         }
 
+        // Both processes must be equally old, because a new one is slower until .NET has compiled its code again.
+        await Task.WhenAll(realm.Nodes.Select(Unlimited.StartAsync));
+        using RawCaller few = new(small.Address, realm.CaFile, () => null),
+            all = new(large.Address, realm.CaFile, () => null);
+        for (int round = -WarmUp; round < Rounds; round++)
+        {
+            double ofFew = await EvaluateAsync(realm, small, few, Few),
+                ofMany = await EvaluateAsync(realm, large, all, Many);
+            if (round >= 0)
+            {
+                evaluate.Add(ofMany, ofFew);
+            }
+        }
+
+        HsmHostProcess host = await HsmHostProcess.OfAsync(large);
+        memory.Add(MemoryBenchmark.ResidentMegabytes(large.Process.Id) + MemoryBenchmark.ResidentMegabytes(host.Id));
         return [evaluate, start, memory, disk];
     }
 
