@@ -30,6 +30,7 @@ internal static class Connections
                     https.ServerCertificate = certificate.Certificate;
                     https.ServerCertificateChain = certificate.Intermediates;
                 }));
+            LargeBlocks.EndAt(endpoint);
         });
     }
 

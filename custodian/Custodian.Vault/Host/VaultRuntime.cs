@@ -6,6 +6,7 @@ using Custodian.Server.Log;
 using Custodian.Vault.Service.Calls;
 using Custodian.Vault.Service.Contents;
 using Custodian.Vault.Service.Log;
+using Microsoft.AspNetCore.Connections;
 
 namespace Custodian.Vault.Service.Host;
 
@@ -66,6 +67,7 @@ internal sealed partial class VaultRuntime(VaultConfiguration configuration, Vau
 
     internal override void AddTo(IServiceCollection services)
     {
+        services.AddSingleton<IMemoryPoolFactory<byte>, LargeBlocks>();
         services.AddSingleton(Store.Database.Options.Clock);
         services.AddSingleton(Store);
         services.AddSingleton<ServerStore>(Store);
