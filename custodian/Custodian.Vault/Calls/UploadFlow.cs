@@ -212,7 +212,7 @@ internal sealed partial class UploadFlow(
         CancellationToken end
     )
     {
-        await using var file = new ArrivingContent(store.Contents.OpenUpload(upload.File));
+        await using var file = new ArrivingContent(store.Contents.OpenUpload(upload.File), willBeSynced: store.Whole is ContentFolder);
         bool goesOn = file.Length == offset;
         while (goesOn && await request.ReadAsync(end) is { } part)
         {

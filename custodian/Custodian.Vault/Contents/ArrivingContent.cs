@@ -11,11 +11,13 @@ internal sealed class ArrivingContent : IAsyncDisposable
 {
     private readonly Stream _file;
     private readonly IncrementalHash? _digest;
+    private readonly bool _willBeSynced;
 
     /// <param name="file">Has the bytes of earlier calls. It is disposed with this object.</param>
-    internal ArrivingContent(Stream file)
+    /// <param name="willBeSynced">False if the file only waits for a bucket. Then the disk may never have to write it.</param>
+    internal ArrivingContent(Stream file, bool willBeSynced = false)
     {
-        _file = file;
+        (_file, _willBeSynced) = (file, willBeSynced);
         _digest = file.Seek(0, SeekOrigin.End) == 0 ? IncrementalHash.CreateHash(HashAlgorithmName.SHA256) : null;
     }
 
@@ -27,6 +29,10 @@ internal sealed class ArrivingContent : IAsyncDisposable
         Task written = _file.WriteAsync(data, CancellationToken.None).AsTask();
         _digest?.AppendData(data.Span);
         await written;
+        if (_willBeSynced && _file is FileStream onDisk)
+        {
+            EarlyWriting.Appended(onDisk, data.Length);
+        }
     }
 
     /// <summary>Checks the hash of all bytes. If it is wrong, empties the file.</summary>
