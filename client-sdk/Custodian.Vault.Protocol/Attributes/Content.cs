@@ -101,31 +101,18 @@ internal static class Content
         CancellationToken cancellation = default
     )
     {
-        long size = ciphertext.Length;
-        var sink = new PaddedSink(data, PaddedLength(size));
-        byte[] segment = new byte[SegmentCipher.SegmentSize];
-        byte[] plaintext = Pinned.Bytes(SegmentCipher.SegmentSize);
-        try
+        var sink = new PaddedSink(data, PaddedLength(ciphertext.Length));
+        byte[] header = new byte[SegmentCipher.HeaderSize];
+        await ciphertext.ReadExactlyAsync(header, cancellation).ConfigureAwait(false);
+        using var cipher = SegmentCipher.Read(header, key, vault, attribute);
+        await using var reader = new SegmentReader(ciphertext, cipher, cancellation);
+        while (!reader.IsAtEnd)
         {
-            await ciphertext.ReadExactlyAsync(segment.AsMemory(0, SegmentCipher.HeaderSize), cancellation).ConfigureAwait(false);
-            using var cipher = SegmentCipher.Read(segment.AsSpan(0, SegmentCipher.HeaderSize), key, vault, attribute);
-            for (long done = SegmentCipher.HeaderSize; done < size; )
-            {
-                int length = (int)Math.Min(cipher.Room + SegmentCipher.TagSize, size - done);
-                done += length;
-                await ciphertext.ReadExactlyAsync(segment.AsMemory(0, length), cancellation).ConfigureAwait(false);
-                Memory<byte> opened = plaintext.AsMemory(0, length - SegmentCipher.TagSize);
-                cipher.Decrypt(segment.AsSpan(0, length), opened.Span, isLast: done == size);
-                await sink.WriteAsync(opened, cancellation).ConfigureAwait(false);
-                progress?.Report(done);
-            }
+            await sink.WriteAsync(await reader.ReadAsync().ConfigureAwait(false), cancellation).ConfigureAwait(false);
+            progress?.Report(reader.Done);
+        }
 
-            await sink.EndAsync(cancellation).ConfigureAwait(false);
-        }
-        finally
-        {
-            CryptographicOperations.ZeroMemory(plaintext);
-        }
+        await sink.EndAsync(cancellation).ConfigureAwait(false);
     }
 
     /// <summary>The length of data and padding in a ciphertext of this size, in bytes.</summary>

@@ -69,6 +69,35 @@ public sealed class ContentTests
         Assert.Equal(whole, ciphertext.ToArray());
     }
 
+    [Fact]
+    public async Task Decrypt_SecondSegmentIsChanged_WritesOnlyTheFirst()
+    {
+        byte[] data = new Draws("content").Bytes(3 << 20);
+        (byte[] ciphertext, _) = await EncryptAsync(data);
+        ciphertext[(1 << 20) + 100] ^= 1;
+        using var written = new MemoryStream();
+
+        await Assert.ThrowsAsync<VaultFormatException>(() =>
+            Content.DecryptAsync(new MemoryStream(ciphertext), written, Key, Person.Vault, Attribute)
+        );
+
+        Assert.Equal(data[..First], written.ToArray());
+    }
+
+    [Theory]
+    [InlineData(typeof(IOException))]
+    [InlineData(typeof(OperationCanceledException))]
+    public async Task Decrypt_EndsInTheMiddle_ZeroesThePlaintext(Type failure)
+    {
+        (byte[] ciphertext, _) = await EncryptAsync(new Draws("content").Bytes(4 << 20));
+        using var data = new FailingDestination((Exception)Activator.CreateInstance(failure)!);
+
+        await Assert.ThrowsAsync(failure, () => Content.DecryptAsync(new MemoryStream(ciphertext), data, Key, Person.Vault, Attribute));
+
+        Assert.Equal(2, data.Seen.Count);
+        Assert.All(data.Seen, plaintext => Assert.False(plaintext.Span.ContainsAnyExcept((byte)0)));
+    }
+
     private static async Task<(byte[] Ciphertext, EncryptedContent Encrypted)> EncryptAsync(byte[] data)
     {
         using var ciphertext = new MemoryStream();
@@ -82,6 +111,18 @@ public sealed class ContentTests
         using var data = new MemoryStream();
         await Content.DecryptAsync(new MemoryStream(ciphertext), data, key ?? Key, Person.Vault, attribute ?? Attribute);
         return data.ToArray();
+    }
+
+    /// <summary>Remembers the buffers that it gets, and fails the second write.</summary>
+    private sealed class FailingDestination(Exception failure) : MemoryStream
+    {
+        internal List<ReadOnlyMemory<byte>> Seen { get; } = [];
+
+        public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
+        {
+            Seen.Add(buffer);
+            return Seen.Count < 2 ? ValueTask.CompletedTask : throw failure;
+        }
     }
 
     /// <summary>Gives at most 1000 bytes for each read, as a network does.</summary>
