@@ -11,8 +11,7 @@ internal static class TransferBenchmark
     private const int Rounds = 7;
     private const int Megabytes = 128;
 
-    // 60 % of the speed takes 1 / 0.6 of the time.
-    private const double Goal = 1.67;
+    private const double Goal = 1.4;
 
     internal static IEnumerable<Row> Run() => RunAsync().GetAwaiter().GetResult();
 

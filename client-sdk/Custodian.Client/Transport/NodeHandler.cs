@@ -8,6 +8,9 @@ namespace Custodian.Client.Transport;
 /// </summary>
 internal static class NodeHandler
 {
+    // HTTP/2's default.
+    private const int UsualWindow = 65_535;
+
     // A connection gets new calls for so long. So they go where the node's name points now.
     private static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(5);
 
@@ -18,19 +21,30 @@ internal static class NodeHandler
     /// <summary>
     /// The gRPC side. It resends nothing by itself, and refuses answers of more than <paramref name="maxAnswerSize"/> bytes.
     /// </summary>
-    internal static GrpcChannel OpenChannel(Uri address, NodeDialer dialer, TimeSpan connectTimeout, int maxAnswerSize) =>
+    /// <param name="address">The server.</param>
+    /// <param name="dialer">Makes the connections.</param>
+    /// <param name="connectTimeout">How long one connection may take.</param>
+    /// <param name="maxAnswerSize">The longest message of an answer, in bytes.</param>
+    /// <param name="window">How much of an answer the server may send at first before it is read, in bytes.</param>
+    internal static GrpcChannel OpenChannel(
+        Uri address,
+        NodeDialer dialer,
+        TimeSpan connectTimeout,
+        int maxAnswerSize,
+        int window = UsualWindow
+    ) =>
         GrpcChannel.ForAddress(
             address,
             new GrpcChannelOptions
             {
-                HttpHandler = Create(dialer, connectTimeout),
+                HttpHandler = Create(dialer, connectTimeout, window),
                 DisposeHttpClient = true,
                 MaxReceiveMessageSize = maxAnswerSize,
                 MaxRetryAttempts = 1,
             }
         );
 
-    internal static SocketsHttpHandler Create(NodeDialer dialer, TimeSpan connectTimeout) =>
+    internal static SocketsHttpHandler Create(NodeDialer dialer, TimeSpan connectTimeout, int window = UsualWindow) =>
         new()
         {
             ConnectTimeout = connectTimeout,
@@ -39,6 +53,7 @@ internal static class NodeHandler
             KeepAlivePingDelay = PingAfter,
             KeepAlivePingTimeout = PingTimeout,
             KeepAlivePingPolicy = HttpKeepAlivePingPolicy.WithActiveRequests,
+            InitialHttp2StreamWindowSize = window,
             EnableMultipleHttp2Connections = true,
             UseCookies = false,
             AllowAutoRedirect = false,

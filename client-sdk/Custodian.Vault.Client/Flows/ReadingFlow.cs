@@ -51,7 +51,7 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
         Opened? opened = null;
         try
         {
-            await using ArrivingCiphertext ciphertext = new(Ciphertext.Create());
+            using ArrivingCiphertext ciphertext = new(Ciphertext.Create);
             await session
                 .Calls.DownloadAsync(
                     request,

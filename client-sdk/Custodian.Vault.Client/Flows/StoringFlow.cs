@@ -44,7 +44,7 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
     /// <summary>Reads one of the owner's versions.</summary>
     internal async Task GetAsync(VaultItem item, Stream destination, IProgress<VaultProgress>? progress, CancellationToken cancellation)
     {
-        await using ArrivingCiphertext ciphertext = new(Ciphertext.Create());
+        using ArrivingCiphertext ciphertext = new(Ciphertext.Create);
         using AttributeKey key = await Newest
             .UseAsync(session, () => DownloadAsync(item, ciphertext, progress, cancellation), cancellation)
             .ConfigureAwait(false);

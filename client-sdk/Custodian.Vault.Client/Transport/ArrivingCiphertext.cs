@@ -1,55 +1,48 @@
 namespace Custodian.Vault.Transport;
 
 /// <summary>A ciphertext that arrives in parts. It is hashed at the same time, so that nothing reads it only for that.</summary>
-internal sealed class ArrivingCiphertext(FileStream file) : IAsyncDisposable
+/// <param name="create">Makes an empty file that disappears when it is closed.</param>
+internal sealed class ArrivingCiphertext(Func<FileStream> create) : IDisposable
 {
+    private readonly FileQueue _files = new(create);
     private readonly IncrementalHash _hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
 
     /// <summary>How much has arrived, in bytes.</summary>
-    internal long Length { get; private set; }
+    internal long Length => _files.Length;
 
     /// <summary>Begins anew.</summary>
     internal void Clear()
     {
-        file.SetLength(0);
+        _files.Clear();
         _ = _hash.GetHashAndReset();
-        Length = 0;
     }
 
-    /// <summary>Keeps a part. Nothing cancels this, because file and hash must have the same bytes if the download goes on.</summary>
+    /// <summary>Keeps a part. The write only reaches the system's cache, so a change of threads would cost more than it does.</summary>
     /// <exception cref="TemporaryFileException">The disk is full.</exception>
-    internal async Task AppendAsync(ReadOnlyMemory<byte> part)
+    internal void Append(ReadOnlySpan<byte> part)
     {
         try
         {
-            Task written = file.WriteAsync(part, CancellationToken.None).AsTask();
-            _hash.AppendData(part.Span);
-            await written.ConfigureAwait(false);
+            _files.Write(part);
         }
-        catch (IOException error)
+        catch (IOException error) when (error is not TemporaryFileException)
         {
-            throw TemporaryFileException.Of(Path.GetDirectoryName(file.Name)!, error);
+            throw TemporaryFileException.Of(_files.Folder, error);
         }
 
-        Length += part.Length;
+        _hash.AppendData(part);
     }
 
-    /// <summary>The whole ciphertext, from its beginning, if it has the hash that the owner signed.</summary>
+    /// <summary>The whole ciphertext, if it has the hash that the owner signed. It can be read once.</summary>
     /// <exception cref="VaultException">The vault sent another content.</exception>
-    internal Stream Read(ObjectHash expected)
-    {
-        if (!ObjectHash.TryRead(_hash.GetCurrentHash(), out ObjectHash found) || found != expected)
-        {
-            throw new VaultException(VaultFailure.Untrustworthy, "the vault sent another content than the one that its owner signed");
-        }
+    internal Stream Read(ObjectHash expected) =>
+        ObjectHash.TryRead(_hash.GetCurrentHash(), out ObjectHash found) && found == expected
+            ? _files
+            : throw new VaultException(VaultFailure.Untrustworthy, "the vault sent another content than the one that its owner signed");
 
-        file.Position = 0;
-        return file;
-    }
-
-    public ValueTask DisposeAsync()
+    public void Dispose()
     {
         _hash.Dispose();
-        return file.DisposeAsync();
+        _files.Dispose();
     }
 }

@@ -75,10 +75,11 @@ internal static class Transfer
     }
 
     /// <exception cref="VaultException">The vault's answer begins with another message.</exception>
-    internal static async Task<ReadStart> ReadStartAsync(IAsyncStreamReader<ReadResponse> answers, StallGuard guard) =>
-        await answers.MoveNext(guard.Token).ConfigureAwait(false) && answers.Current.Start is { } start
-            ? start
-            : throw new VaultException(VaultFailure.Untrustworthy, "the vault's answer does not begin with the manifest");
+    internal static async Task<ReadStart> ReadStartAsync(IAsyncStreamReader<DownloadPart> answers, StallGuard guard)
+    {
+        using DownloadPart? first = await answers.MoveNext(guard.Token).ConfigureAwait(false) ? answers.Current : null;
+        return first?.Start ?? throw new VaultException(VaultFailure.Untrustworthy, "the vault's answer does not begin with the manifest");
+    }
 
     /// <summary>Sends the rest of the ciphertext.</summary>
     /// <returns>How many bytes the vault has.</returns>
@@ -137,15 +138,15 @@ internal static class Transfer
     {
         long before = ciphertext.Length;
         request.Offset = (ulong)before;
-        using AsyncServerStreamingCall<ReadResponse> read = call.Stub.Read(request, call.Options);
+        using AsyncServerStreamingCall<DownloadPart> read = call.Read(request);
         long size = accept(await ReadStartAsync(read.ResponseStream, call.Guard).ConfigureAwait(false));
         try
         {
             while (ciphertext.Length < size && await read.ResponseStream.MoveNext(call.Guard.Token).ConfigureAwait(false))
             {
                 call.Guard.Moved();
-                ByteString data = read.ResponseStream.Current.Data;
-                await ciphertext.AppendAsync(data.Memory).ConfigureAwait(false);
+                using DownloadPart part = read.ResponseStream.Current;
+                ciphertext.Append(part.Data.Span);
                 progress?.Report(ciphertext.Length);
             }
         }

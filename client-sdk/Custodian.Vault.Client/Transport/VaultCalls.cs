@@ -121,7 +121,7 @@ internal sealed partial class VaultCalls(VaultOptions options) : IDisposable
         return _connection.CallAsync(
             async call =>
             {
-                using var read = call.Stub.Read(request, call.Options);
+                using var read = call.Read(request);
                 return await Transfer.ReadStartAsync(read.ResponseStream, call.Guard).ConfigureAwait(false);
             },
             cancellation

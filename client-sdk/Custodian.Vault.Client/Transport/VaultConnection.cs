@@ -8,10 +8,15 @@ using Stub = Custodian.Vault.Protocol.Wire.Vault.VaultClient;
 
 namespace Custodian.Vault.Transport;
 
-/// <summary>One attempt of a call: the stub, the headers with the token, and the guard that ends it if nothing moves.</summary>
-internal sealed record VaultCall(Stub Stub, Metadata Headers, StallGuard Guard)
+/// <summary>One attempt of a call: the channel, the headers with the token, and the guard that ends it if nothing moves.</summary>
+internal sealed record VaultCall(CallInvoker Invoker, Metadata Headers, StallGuard Guard)
 {
     internal CallOptions Options => new(Headers, cancellationToken: Guard.Token);
+
+    internal Stub Stub => new(Invoker);
+
+    internal AsyncServerStreamingCall<DownloadPart> Read(ReadRequest request) =>
+        Invoker.AsyncServerStreamingCall(DownloadPart.Read, host: null, Options, request);
 }
 
 /// <summary>
@@ -22,10 +27,13 @@ internal sealed class VaultConnection : IDisposable
     // Enough for the Change after a theft, which names every attribute, in an account with the most attributes.
     private const int MaxAnswerSize = 16 << 20;
 
+    // .NET widens the window by itself only on a long line. With its first 64 KiB, vault and device wait for each other in turns.
+    private const int Window = 1 << 20;
+
     private readonly VaultOptions _options;
     private readonly GrpcChannel _channel;
     private readonly ResiliencePipeline _pipeline;
-    private readonly Stub _stub;
+    private readonly CallInvoker _invoker;
 
     internal VaultConnection(VaultOptions options)
     {
@@ -34,8 +42,8 @@ internal sealed class VaultConnection : IDisposable
         CustodianClientOptions transport = options.Transport;
         var dialer = new NodeDialer(options.Server, DeviceNetwork.OfSystem, options.TimeProvider);
         _pipeline = NodePipeline.Create(transport);
-        _channel = NodeHandler.OpenChannel(options.Address, dialer, options.ConnectTimeout, MaxAnswerSize);
-        _stub = new Stub(_channel);
+        _channel = NodeHandler.OpenChannel(options.Address, dialer, options.ConnectTimeout, MaxAnswerSize, Window);
+        _invoker = _channel.CreateCallInvoker();
     }
 
     internal VaultTokens Tokens { get; }
@@ -91,7 +99,7 @@ internal sealed class VaultConnection : IDisposable
         using var guard = new StallGuard(_options.SilenceTimeout, _options.TimeProvider, cancellation);
         try
         {
-            return await call(new VaultCall(_stub, headers, guard)).ConfigureAwait(false);
+            return await call(new VaultCall(_invoker, headers, guard)).ConfigureAwait(false);
         }
         catch (Exception failure) when (guard.HasStalled && !cancellation.IsCancellationRequested)
         {

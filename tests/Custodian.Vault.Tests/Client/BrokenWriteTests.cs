@@ -1,7 +1,8 @@
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Transport;
 using Grpc.Core;
-using Stub = Custodian.Vault.Protocol.Wire.Vault.VaultClient;
+using Grpc.Core.Interceptors;
+using Grpc.Net.Client;
 
 namespace Custodian.Vault.Tests.Client;
 
@@ -10,7 +11,14 @@ public sealed class BrokenWriteTests : IDisposable
 {
     private readonly StallGuard _guard = new(Timeout.InfiniteTimeSpan, TimeProvider.System, CancellationToken.None);
 
-    public void Dispose() => _guard.Dispose();
+    // It never connects: BreakingVault takes the call.
+    private readonly GrpcChannel _channel = GrpcChannel.ForAddress("https://127.0.0.1");
+
+    public void Dispose()
+    {
+        _guard.Dispose();
+        _channel.Dispose();
+    }
 
     [Theory]
     [InlineData(0)]
@@ -34,18 +42,33 @@ public sealed class BrokenWriteTests : IDisposable
 
     private Task<ulong> SendAsync(Stream ciphertext, int goodWrites) =>
         Transfer
-            .SendAsync(new VaultCall(new BreakingVault(goodWrites), [], _guard), new UploadStart(), ciphertext, progress: null)
+            .SendAsync(
+                new VaultCall(_channel.Intercept(new BreakingVault(goodWrites)), [], _guard),
+                new UploadStart(),
+                ciphertext,
+                progress: null
+            )
             .WaitAsync(Patience.Limit);
 
     /// <summary>Fails a write, and holds the response back until the request has ended.</summary>
-    private sealed class BreakingVault(int goodWrites) : Stub, IClientStreamWriter<UploadRequest>
+    private sealed class BreakingVault(int goodWrites) : Interceptor, IClientStreamWriter<UploadRequest>
     {
         private readonly TaskCompletionSource<UploadResponse> _response = new();
 
         public WriteOptions? WriteOptions { get; set; }
 
-        public override AsyncClientStreamingCall<UploadRequest, UploadResponse> Upload(CallOptions options) =>
-            new(this, _response.Task, Task.FromResult(Metadata.Empty), () => Status.DefaultCancelled, () => Metadata.Empty, () => { });
+        public override AsyncClientStreamingCall<TRequest, TResponse> AsyncClientStreamingCall<TRequest, TResponse>(
+            ClientInterceptorContext<TRequest, TResponse> context,
+            AsyncClientStreamingCallContinuation<TRequest, TResponse> continuation
+        ) =>
+            new(
+                (IClientStreamWriter<TRequest>)(object)this,
+                (Task<TResponse>)(Task)_response.Task,
+                Task.FromResult(Metadata.Empty),
+                () => Status.DefaultCancelled,
+                () => Metadata.Empty,
+                () => { }
+            );
 
         public Task WriteAsync(UploadRequest message) => goodWrites-- > 0 ? Task.CompletedTask : Task.FromException(new IOException());
 
