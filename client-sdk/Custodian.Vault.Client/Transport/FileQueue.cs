@@ -48,7 +48,12 @@ internal sealed class FileQueue : Stream
             _files.Dequeue().Dispose();
         }
 
-        _last.SetLength(0);
+        // When a file was cut to no bytes, ext4 writes it to the disk as it is closed. A new file is spared that.
+        if (_last.Position > 0)
+        {
+            _last.SetLength(0);
+        }
+
         _length = 0;
     }
 
