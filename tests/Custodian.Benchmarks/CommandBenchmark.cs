@@ -6,7 +6,8 @@ namespace Custodian.Benchmarks;
 
 /// <summary>
 /// Compares <c>custody recover</c>, as a whole process with five nodes on loopback, with <c>clevis decrypt</c> and five tang servers. Both
-/// need three of five. Tang asks for no user secret, so it does not run Argon2id.
+/// need three of five. Tang asks for no user secret, so it does not run Argon2id. The program on .NET is that of a build, which is compiled
+/// ahead for this machine. The packaged .NET tool is not.
 /// </summary>
 internal static class CommandBenchmark
 {

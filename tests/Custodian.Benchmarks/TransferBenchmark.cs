@@ -17,7 +17,11 @@ internal static class TransferBenchmark
 
     private static async Task<IEnumerable<Row>> RunAsync()
     {
-        Comparison stored = NewRow("vault: upload a file", "hashed and synced to the disk", "`curl` to nginx, synced too");
+        Comparison stored = NewRow(
+            "vault: upload a file",
+            "after its encryption, hashed and synced to the disk",
+            "`curl` to nginx, synced too"
+        );
         Comparison fetched = NewRow("vault: fetch a file", "checked and decrypted", "`curl` from nginx");
         await using Realm realm = await Realm.StartAsync(1);
         string file = realm.NewFile("file"),

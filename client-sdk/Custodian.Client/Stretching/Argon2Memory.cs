@@ -27,11 +27,9 @@ internal sealed unsafe partial class Argon2Memory : IDisposable
     {
         _size = (nuint)blocks * BlockSize;
         _words = (ulong*)NativeMemory.AlignedAlloc(_size, HugePage);
-
-        // With small pages, page faults and address translation take a third of a run. If Linux has no huge pages, it uses small ones.
         if (OperatingSystem.IsLinux())
         {
-            _ = Advise(_words, _size, AdviseHugePages);
+            AskForHugePages();
         }
     }
 
@@ -73,6 +71,19 @@ internal sealed unsafe partial class Argon2Memory : IDisposable
             Erase();
             NativeMemory.AlignedFree(_words);
             _words = null;
+        }
+    }
+
+    /// <summary>With small pages, page faults and address translation take a third of a run.</summary>
+    private void AskForHugePages()
+    {
+        try
+        {
+            _ = Advise(_words, _size, AdviseHugePages);
+        }
+        catch (DllNotFoundException)
+        {
+            // A program that is linked statically cannot load libc. Small pages give the same result.
         }
     }
 

@@ -101,7 +101,7 @@ internal static class Content
         CancellationToken cancellation = default
     )
     {
-        var sink = new PaddedSink(data, PaddedLength(ciphertext.Length));
+        using var sink = new PaddedSink(data, PaddedLength(ciphertext.Length));
         byte[] header = new byte[SegmentCipher.HeaderSize];
         await ciphertext.ReadExactlyAsync(header, cancellation).ConfigureAwait(false);
         using var cipher = SegmentCipher.Read(header, key, vault, attribute);

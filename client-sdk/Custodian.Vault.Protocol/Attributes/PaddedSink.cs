@@ -5,7 +5,7 @@ namespace Custodian.Vault.Protocol;
 /// </summary>
 /// <param name="data">Gets the data.</param>
 /// <param name="paddedLength">The number of bytes that will be written, with padding.</param>
-internal sealed class PaddedSink(Stream data, long paddedLength)
+internal sealed class PaddedSink(Stream data, long paddedLength) : IDisposable
 {
     private readonly byte[] _lastBlock = Pinned.Bytes(PaddedText.Block);
     private long _written;
@@ -29,6 +29,7 @@ internal sealed class PaddedSink(Stream data, long paddedLength)
         }
 
         await data.WriteAsync(_lastBlock.AsMemory(0, length), cancellation).ConfigureAwait(false);
-        CryptographicOperations.ZeroMemory(_lastBlock);
     }
+
+    public void Dispose() => CryptographicOperations.ZeroMemory(_lastBlock);
 }

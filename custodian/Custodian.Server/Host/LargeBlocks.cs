@@ -10,8 +10,8 @@ namespace Custodian.Server.Host;
 /// a TLS record of each.
 /// </summary>
 /// <remarks>
-/// Only the socket and TLS get large blocks, and an idle connection holds none. Calls keep Kestrel's own: a connection can have a hundred
-/// calls, and a single byte makes each of them hold a block.
+/// Only the socket and TLS get large blocks. An idle connection holds none, and one with an unfinished request can hold one. Calls keep
+/// Kestrel's own: a connection can have a hundred calls, and a single byte makes each of them hold a block.
 /// </remarks>
 internal sealed class LargeBlocks : IMemoryPoolFactory<byte>
 {
