@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text.Json;
+using Custodian.Client;
 
 namespace Custodian.Benchmarks;
 
@@ -12,6 +13,8 @@ namespace Custodian.Benchmarks;
 internal static class CommandBenchmark
 {
     private const int Rounds = 15;
+    private const int WarmUpUsers = 15;
+    private const int RecoveriesEach = 10;
     private const int Needed = 3;
     private const int Servers = 5;
     private const string Secret = "correct horse battery staple";
@@ -28,6 +31,7 @@ internal static class CommandBenchmark
             key = realm.NewKey(),
             tokens = realm.WriteTokens(subject);
         Expect.Success(await realm.CustodyAsync(subject, Secret, "enroll", "--key", key));
+        await WarmAsync(realm, key);
         using TangServers? servers = TangServers.Start(Servers);
         string? locked = servers is null ? null : await servers.LockAsync(Needed, Plain);
         for (int round = -1; round < Rounds && locked is not null; round++)
@@ -49,6 +53,22 @@ internal static class CommandBenchmark
         }
 
         return programs.Select(p => p.Row);
+    }
+
+    /// <summary>New nodes compile their code again, on the command's processors. Real nodes have done that long before.</summary>
+    private static async Task WarmAsync(Realm realm, string key)
+    {
+        for (int user = 0; user < WarmUpUsers; user++)
+        {
+            string subject = realm.NewSubject();
+            await realm.EnrolAsync(subject, Secret, key);
+            for (int recovery = 0; recovery < RecoveriesEach; recovery++)
+            {
+                await using CustodianClient device = realm.Client(subject);
+                using RecoverResult recovered = await device.RecoverAsync(Secret);
+                await recovered.Settlement;
+            }
+        }
     }
 
     private static Comparison NewRow(string build, double goal) =>
