@@ -39,22 +39,27 @@ internal sealed record Exploration(
 /// ended.</para>
 /// <para>These end states cover every instant. Take the nodes' accounts at some instant, and let each running client die there, after the
 /// calls that it has completed. That is an end state with the same accounts. So the promises are checked in end states only.</para>
+/// <para>The largest searches take hundreds of millions of steps. So a step only looks numbers up, and allocates nothing.</para>
 /// </remarks>
 internal sealed class Explorer(World world, ClientModel client)
 {
     private const int Bits = Interned.Bits;
+    private const uint Mask = (1 << Bits) - 1;
 
     private readonly PossibleOutcomes _possible = new(world, client);
     private readonly Interned<Stage> _stages = new(s => s.Key);
     private readonly Interned<Memory> _memories = new(m => m.Key);
     private readonly Dictionary<Local, int> _localNumbers = [];
     private readonly List<Local> _locals = [];
+
+    /// <summary>For each local, a bit for each device that still has a call for that node.</summary>
+    private readonly List<int> _pending = [];
     private readonly HashSet<UInt128> _seen = [];
     private readonly List<(UInt128 State, int Parent, string? Told)> _states = [];
     private readonly Dictionary<string, int> _ends = [];
     private readonly HashSet<string> _calls = [];
     private readonly Dictionary<(int Local, int Device, int Stage), Outcome[]> _outcomes = [];
-    private readonly Dictionary<(int Stage, UInt128 Memories), ClientOutcome[]> _advanced = [];
+    private readonly Dictionary<UInt128, ClientOutcome[]> _advanced = [];
     private long _steps;
 
     /// <summary>
@@ -68,11 +73,12 @@ internal sealed class Explorer(World world, ClientModel client)
     internal Exploration Run(int[] accounts, DeviceOperation[] deviceOperations, Func<int[], Stage[], string?> broken)
     {
         Begin(accounts, deviceOperations);
+        (int[] stages, int[] locals) = (new int[deviceOperations.Length], new int[world.Nodes]);
+        Predicate<int> isEnded = stage => _stages[stage].IsEnded;
         for (int i = 0; i < _states.Count; i++)
         {
-            (int[] stages, int[] locals) = Unpack(_states[i].State, deviceOperations.Length);
-            bool isAsked = IsPlain || Array.TrueForAll(stages, s => _stages[s].IsEnded);
-            if (isAsked && broken([.. locals.Select(l => _locals[l].Account)], [.. stages.Select(s => _stages[s])]) is { } promise)
+            Unpack(_states[i].State, stages, locals);
+            if ((IsPlain || Array.TrueForAll(stages, isEnded)) && broken(AccountsOf(locals), StagesOf(stages)) is { } promise)
             {
                 return new Exploration(_states.Count, _steps, $"{promise}\n{Trace(i, deviceOperations.Length)}", _ends, _calls);
             }
@@ -92,97 +98,124 @@ internal sealed class Explorer(World world, ClientModel client)
         foreach (int device in Enumerable.Range(0, deviceOperations.Length))
         {
             ClientOutcome[] outcomes = ClientOutcomes(begun[device].Stage, begun[device].At);
-            roots = [.. roots.SelectMany(_ => outcomes, (root, outcome) => After(root.Stages, root.Locals, device, outcome))];
+            roots =
+            [
+                .. roots.SelectMany(
+                    _ => outcomes,
+                    (root, outcome) =>
+                    {
+                        (int[] Stages, int[] Locals) next = ([.. root.Stages], [.. root.Locals]);
+                        Apply(outcome, device, next.Stages, next.Locals);
+                        return next;
+                    }
+                ),
+            ];
         }
 
         roots.ForEach(r => Add(Pack(r.Stages, r.Locals), -1, null));
     }
 
+    private int[] AccountsOf(int[] locals) => Array.ConvertAll(locals, local => _locals[local].Account);
+
+    private Stage[] StagesOf(int[] stages) => Array.ConvertAll(stages, stage => _stages[stage]);
+
+    /// <summary>Tries the next calls; the remarks of the class say which.</summary>
     private void Expand(int from, int[] stages, int[] locals)
     {
-        foreach ((int device, int node) in IsPlain ? Pending(stages, locals) : Persistent(stages, locals))
-        {
-            foreach (Outcome outcome in Outcomes(locals[node], device, stages[device]))
-            {
-                Step(from, stages, locals, device, node, outcome);
-            }
-        }
-    }
-
-    private IEnumerable<(int Device, int Node)> Pending(int[] stages, int[] locals) =>
-        from device in Enumerable.Range(0, stages.Length)
-        from node in Enumerable.Range(0, locals.Length)
-        where (node == 0 || locals[node] != locals[node - 1]) && IsPending(locals[node], device)
-        select (device, node);
-
-    /// <summary>The calls to try now; see the remarks of the class.</summary>
-    private IEnumerable<(int Device, int Node)> Persistent(int[] stages, int[] locals)
-    {
-        int shared = stages.Length > 1 ? Array.FindIndex(locals, l => IsPending(l, 0) && IsPending(l, 1)) : -1;
+        int shared = FirstPending(locals, devices: 0b11);
         for (int device = 0; device < stages.Length; device++)
         {
-            int node = shared >= 0 ? shared : FirstPending(locals, device);
-            if (node >= 0)
+            int chosen = shared >= 0 ? shared : FirstPending(locals, 1 << device);
+            for (int node = 0; node < locals.Length; node++)
             {
-                yield return (device, node);
+                bool isTried = IsPlain
+                    ? (node == 0 || locals[node] != locals[node - 1]) && IsPending(locals[node], 1 << device)
+                    : node == chosen;
+                foreach (Outcome outcome in isTried ? Outcomes(locals[node], device, stages[device]) : [])
+                {
+                    Step(from, stages, locals, device, node, outcome);
+                }
             }
         }
     }
 
-    private int FirstPending(int[] locals, int device) => Array.FindIndex(locals, l => IsPending(l, device));
+    /// <summary>The first node for which all these devices have a call, or -1.</summary>
+    private int FirstPending(ReadOnlySpan<int> locals, int devices)
+    {
+        for (int node = 0; node < locals.Length; node++)
+        {
+            if (IsPending(locals[node], devices))
+            {
+                return node;
+            }
+        }
 
-    private bool IsPending(int local, int device) => !_memories[_locals[local].Of(device)].Todo.IsEmpty;
+        return -1;
+    }
+
+    private bool IsPending(int local, int devices) => (_pending[local] & devices) == devices;
 
     private void Step(int from, int[] stages, int[] locals, int device, int node, Outcome outcome)
     {
         _steps++;
-        int[] next = [.. locals];
-        next[node] = Number(_locals[next[node]].With(outcome.Account, device, outcome.Memory));
-        if (FirstPending(next, device) >= 0)
+        Span<int> called = stackalloc int[locals.Length];
+        locals.CopyTo(called);
+        called[node] = outcome.Local;
+        if (FirstPending(called, 1 << device) >= 0)
         {
-            Add(Pack([.. stages], next), from, outcome.Told);
+            Add(Pack(stages, called), from, outcome.Told);
             return;
         }
 
-        foreach (ClientOutcome advanced in Advance(stages[device], Array.ConvertAll(next, l => _locals[l].Of(device))))
+        Span<int> nextStages = stackalloc int[stages.Length];
+        Span<int> nextLocals = stackalloc int[locals.Length];
+        stages.CopyTo(nextStages);
+        foreach (ClientOutcome advanced in Advance(stages[device], called, device))
         {
-            (int[] nextStages, int[] nextLocals) = After(stages, next, device, advanced);
+            called.CopyTo(nextLocals);
+            Apply(advanced, device, nextStages, nextLocals);
             Add(Pack(nextStages, nextLocals), from, outcome.Told);
         }
     }
 
-    private (int[] Stages, int[] Locals) After(int[] stages, int[] locals, int device, ClientOutcome outcome)
+    /// <summary>Puts a device's decision into a state.</summary>
+    private void Apply(ClientOutcome outcome, int device, Span<int> stages, Span<int> locals)
     {
-        int[] nextStages = [.. stages];
-        nextStages[device] = outcome.Stage;
-        int[] nextLocals = new int[locals.Length];
+        stages[device] = outcome.Stage;
         for (int i = 0; i < locals.Length; i++)
         {
             Local local = _locals[locals[i]];
-            nextLocals[i] = Number(local.With(local.Account, device, outcome.Memories[i]));
+            locals[i] = Number(local.With(local.Account, device, outcome.Memories[i]));
         }
-
-        return (nextStages, nextLocals);
     }
 
     /// <summary>The client's decisions after a round, and the possible outcomes of its next round.</summary>
-    private ClientOutcome[] Advance(int stage, int[] memories)
+    private ClientOutcome[] Advance(int stage, ReadOnlySpan<int> locals, int device)
     {
-        UInt128 key = 0;
-        Array.ForEach(memories, m => key = (key << Bits) | (UInt128)(uint)m);
-        if (!_advanced.TryGetValue((stage, key), out ClientOutcome[]? advanced))
+        UInt128 key = (uint)stage;
+        foreach (int local in locals)
         {
-            (Stage next, Memory[] at) = client.Advance(_stages[stage], [.. memories.Select(m => _memories[m])]);
-            if (next.IsEnded && !_stages[stage].IsCrashing)
-            {
-                string end = $"{next.Device} {next.Step}";
-                _ends[end] = _ends.GetValueOrDefault(end) + 1;
-            }
+            key = (key << Bits) | (uint)_locals[local].Of(device);
+        }
 
-            _advanced[(stage, key)] = advanced = ClientOutcomes(next, at);
+        if (!_advanced.TryGetValue(key, out ClientOutcome[]? advanced))
+        {
+            _advanced[key] = advanced = Decide(_stages[stage], locals.ToArray(), device);
         }
 
         return advanced;
+    }
+
+    private ClientOutcome[] Decide(Stage stage, int[] locals, int device)
+    {
+        (Stage next, Memory[] at) = client.Advance(stage, [.. locals.Select(local => _memories[_locals[local].Of(device)])]);
+        if (next.IsEnded && !stage.IsCrashing)
+        {
+            string end = $"{next.Device} {next.Step}";
+            _ends[end] = _ends.GetValueOrDefault(end) + 1;
+        }
+
+        return ClientOutcomes(next, at);
     }
 
     private ClientOutcome[] ClientOutcomes(Stage stage, Memory[] at) =>
@@ -197,14 +230,22 @@ internal sealed class Explorer(World world, ClientModel client)
     {
         if (!_outcomes.TryGetValue((local, device, stage), out Outcome[]? outcomes))
         {
-            (int account, Memory memory) = (_locals[local].Account, _memories[_locals[local].Of(device)]);
-            _calls.Add($"{_stages[stage].Step} {memory.Todo[0].Kind}");
-            _outcomes[(local, device, stage)] = outcomes = [
-                .. _possible.Of(account, memory, _stages[stage]).Select(c => new Outcome(c.Account, _memories.Number(c.Memory), c.Told)),
-            ];
+            _outcomes[(local, device, stage)] = outcomes = Call(_locals[local], device, _stages[stage]);
         }
 
         return outcomes;
+    }
+
+    private Outcome[] Call(Local local, int device, Stage stage)
+    {
+        Memory memory = _memories[local.Of(device)];
+        _calls.Add($"{stage.Step} {memory.Todo[0].Kind}");
+        return
+        [
+            .. _possible
+                .Of(local.Account, memory, stage)
+                .Select(c => new Outcome(Number(local.With(c.Account, device, _memories.Number(c.Memory))), c.Told)),
+        ];
     }
 
     private void Add(UInt128 state, int parent, string? told)
@@ -215,38 +256,56 @@ internal sealed class Explorer(World world, ClientModel client)
         }
     }
 
-    private int Number(Local place)
+    /// <summary>Locals get the same number if they differ only in charges that no device can confirm any more.</summary>
+    private int Number(Local exact)
     {
-        Local local = place with { Account = world.Forget(place.Account, !_memories[place.First].Claims, !_memories[place.Second].Claims) };
-        if (!_localNumbers.TryGetValue(local, out int number))
+        if (_localNumbers.TryGetValue(exact, out int number))
+        {
+            return number;
+        }
+
+        (Memory first, Memory second) = (_memories[exact.First], _memories[exact.Second]);
+        Local local = exact with { Account = world.Forget(exact.Account, !first.Claims, !second.Claims) };
+        if (!_localNumbers.TryGetValue(local, out number))
         {
             _localNumbers[local] = number = _locals.Count;
             _locals.Add(local);
+            _pending.Add((first.Todo.IsEmpty ? 0 : 0b01) | (second.Todo.IsEmpty ? 0 : 0b10));
             Interned.RequireRoom(number);
         }
 
-        return number;
+        return _localNumbers[exact] = number;
     }
 
-    /// <summary>The stages come first. They are numbered from 1, because 0 marks an empty place.</summary>
-    private static UInt128 Pack(int[] stages, int[] locals)
+    /// <summary>The stages come first. They are numbered from 1, because 0 marks an empty place. Sorts the locals.</summary>
+    private static UInt128 Pack(ReadOnlySpan<int> stages, Span<int> locals)
     {
-        Array.Sort(locals);
+        locals.Sort();
         UInt128 packed = 0;
-        Array.ForEach(stages, s => packed = (packed << Bits) | (UInt128)(uint)(s + 1));
-        Array.ForEach(locals, l => packed = (packed << Bits) | (UInt128)(uint)l);
+        foreach (int stage in stages)
+        {
+            packed = (packed << Bits) | (uint)(stage + 1);
+        }
+
+        foreach (int local in locals)
+        {
+            packed = (packed << Bits) | (uint)local;
+        }
+
         return packed;
     }
 
-    private (int[] Stages, int[] Locals) Unpack(UInt128 packed, int devices)
+    private static void Unpack(UInt128 packed, int[] stages, int[] locals)
     {
-        int[] numbers = new int[devices + world.Nodes];
-        for (int i = numbers.Length - 1; i >= 0; i--, packed >>= Bits)
+        for (int i = locals.Length - 1; i >= 0; i--, packed >>= Bits)
         {
-            numbers[i] = (int)(packed & ((1 << Bits) - 1));
+            locals[i] = (int)(packed & Mask);
         }
 
-        return ([.. numbers[..devices].Select(n => n - 1)], numbers[devices..]);
+        for (int i = stages.Length - 1; i >= 0; i--, packed >>= Bits)
+        {
+            stages[i] = (int)(packed & Mask) - 1;
+        }
     }
 
     private string Trace(int state, int devices)
@@ -263,13 +322,14 @@ internal sealed class Explorer(World world, ClientModel client)
 
     private string Words(int state, int devices)
     {
-        (int[] stages, int[] locals) = Unpack(_states[state].State, devices);
+        (int[] stages, int[] locals) = (new int[devices], new int[world.Nodes]);
+        Unpack(_states[state].State, stages, locals);
         return string.Join(' ', locals.Select(l => world.Name(_locals[l].Account)))
             + "; "
             + string.Join(", ", stages.Select(s => _stages[s]).Select(s => $"{s.Device} ({s.Operation}) {s.Step}"));
     }
 
-    private sealed record Outcome(int Account, int Memory, string Told);
+    private sealed record Outcome(int Local, string Told);
 
     private sealed record ClientOutcome(int Stage, int[] Memories);
 
