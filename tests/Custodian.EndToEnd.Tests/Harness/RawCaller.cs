@@ -10,6 +10,11 @@ namespace Custodian.EndToEnd.Tests.Harness;
 /// <summary>Calls one node directly, with any token, without the SDK's retries and checks.</summary>
 internal sealed class RawCaller : IDisposable
 {
+    private static readonly Marshaller<byte[]> Unchanged = Marshallers.Create<byte[]>(
+        (bytes, context) => context.Complete(bytes),
+        context => context.PayloadAsNewBuffer()
+    );
+
     private readonly GrpcChannel _channel;
     private readonly Func<string?> _token;
 
@@ -69,6 +74,13 @@ internal sealed class RawCaller : IDisposable
         var policy = new X509ChainPolicy { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck };
         policy.CustomTrustStore.AddRange(roots);
         return new SslClientAuthenticationOptions { CertificateChainPolicy = policy, EnabledSslProtocols = SslProtocols.Tls13 };
+    }
+
+    /// <summary>Sends these bytes as the request of a call. Returns the bytes of the answer.</summary>
+    internal async Task<byte[]> CallAsync(string service, string call, byte[] request)
+    {
+        var method = new Method<byte[], byte[]>(MethodType.Unary, service, call, Unchanged, Unchanged);
+        return await _channel.CreateCallInvoker().AsyncUnaryCall(method, null, new CallOptions(Headers), request);
     }
 
     public void Dispose() => _channel.Dispose();

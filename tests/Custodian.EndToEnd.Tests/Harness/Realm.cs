@@ -120,12 +120,8 @@ internal sealed class Realm : IAsyncDisposable
     internal RawCaller CallerFor(NodeProcess node, string subject) =>
         new(AddressOf(node), CaFile, () => Issuer.TokenFor(node.NodeId, subject)) { Subject = subject };
 
-    /// <summary>
-    /// Parts of the warnings and errors that the tests of this realm cause in the nodes' logs. A busy machine alone causes the first two:
-    /// Kestrel's timer is late, or a reader of the database is slow.
-    /// </summary>
-    internal ConcurrentBag<string> Expected { get; } =
-    ["the heartbeat has been running for", "destroyed key material stays in the write-ahead log for now"];
+    /// <summary>Parts of the warnings and errors that the tests of this realm cause in the nodes' logs.</summary>
+    internal ConcurrentBag<string> Expected { get; } = [.. BusyMachine.Warnings];
 
     /// <summary>
     /// Changes the address of a node in the set file, so that clients use a server in front of it. Null restores the former address.

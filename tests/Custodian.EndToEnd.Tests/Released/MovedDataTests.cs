@@ -109,7 +109,7 @@ public sealed class MovedDataTests : IAsyncLifetime
 
         string passport = _release[$"passport {place}"];
         await AnnaAsync(place, ["get", "Passport", "--out", passport]);
-        Assert.Equal(ReleasedDataTests.PassportSha256, Convert.ToHexStringLower(SHA256.HashData(await File.ReadAllBytesAsync(passport))));
+        Assert.Equal(SecondReleaseTests.PassportSha256, Convert.ToHexStringLower(SHA256.HashData(await File.ReadAllBytesAsync(passport))));
         Assert.Equal("1 High Street", await AnnaAsync("anna", ["get", "Address", "--version", "1"]));
         Assert.True(
             (bool)

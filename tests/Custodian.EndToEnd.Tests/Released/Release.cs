@@ -1,12 +1,14 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Security.Cryptography.X509Certificates;
+using System.Text.RegularExpressions;
 
 namespace Custodian.EndToEnd.Tests.Released;
 
 /// <summary>
 /// Runs today's programs on a copy of what a release stored. Their clocks show a time just after that, because asks and grants expire.
 /// </summary>
-internal sealed class Release : IAsyncDisposable
+internal sealed partial class Release : IAsyncDisposable
 {
     private const string VaultName = "vault.example";
 
@@ -14,13 +16,16 @@ internal sealed class Release : IAsyncDisposable
     private readonly List<ChildProcess> _servers = [];
     private readonly TokenIssuer _issuer;
 
+    /// <summary>Today's address for each one that the release knew.</summary>
+    private readonly ConcurrentDictionary<string, string> _addresses = [];
+
     private Release(string commit, DateTimeOffset time)
     {
         long ahead = time.ToUnixTimeSeconds() - TimeProvider.System.GetUtcNow().ToUnixTimeSeconds();
         _issuer = new TokenIssuer { Name = "https://login.vault.example", Ahead = TimeSpan.FromSeconds(ahead) };
         Copy(Repository.PathOf($"tests/Custodian.EndToEnd.Tests/Released/{commit}"));
         Write("issuer/jwks.json", _issuer.Jwks);
-        Certify(time);
+        Certify();
         foreach (string node in Nodes)
         {
             Write($"nodes/{node}/softhsm2.conf", $"directories.tokendir = {this[$"nodes/{node}/tokens"]}\nlog.level = ERROR\n");
@@ -53,7 +58,8 @@ internal sealed class Release : IAsyncDisposable
         {
             foreach (JsonNode? node in set["nodes"]!.AsArray())
             {
-                node!["address"] = serving.GetValueOrDefault((string)node["node_id"]!) ?? $"https://{NodeProcess.FreeAddress()}";
+                string address = serving.GetValueOrDefault((string)node!["node_id"]!) ?? $"https://{NodeProcess.FreeAddress()}";
+                node["address"] = _addresses[(string)node["address"]!] = address;
             }
         });
     }
@@ -66,7 +72,27 @@ internal sealed class Release : IAsyncDisposable
             vault["quota"] = new JsonObject { ["reserve_mib"] = 0 };
         });
         string address = await ServeAsync(Programs.Vault, "vault/vault.json");
+        if (File.Exists(this["vault.json"]))
+        {
+            _addresses[(string)Read("vault.json")["address"]!] = address;
+        }
+
         Write("vault.json", $$"""{ "vault_id": "{{VaultName}}", "address": "{{address}}", "ca_file": "ca.pem" }""");
+    }
+
+    /// <summary>Puts today's addresses, certificate and folder into what <c>custody setup</c> has kept on a device.</summary>
+    internal void UpdateSetup(string device)
+    {
+        string state = this[$"devices/{device}/custody"];
+        string certificate = File.ReadAllText(this["ca.pem"]).Replace("\n", @"\n", StringComparison.Ordinal);
+        foreach (
+            string file in (string[])
+                [$"{state}/setup.json", $"{state}/vault.json", .. Directory.GetFiles(state, "key-file.txt", SearchOption.AllDirectories)]
+        )
+        {
+            string text = Address().Replace(File.ReadAllText(file), address => _addresses[address.Value]);
+            File.WriteAllText(file, Certificate().Replace(text, certificate).Replace("@FOLDER@", _folder, StringComparison.Ordinal));
+        }
     }
 
     /// <summary>Changes the settings of a node, or with null those of the vault.</summary>
@@ -84,23 +110,42 @@ internal sealed class Release : IAsyncDisposable
     /// <param name="device">A folder in <c>devices</c>. If there is none of this name, the device is new.</param>
     /// <param name="user">The subject of the tokens.</param>
     /// <param name="input">The standard input.</param>
-    internal Task<ProcessOutcome> CustodyAsync(string device, string user, string[] command, string? input = null)
-    {
-        foreach (JsonNode? node in JsonNode.Parse(File.ReadAllText(this["custodians.json"]))!["nodes"]!.AsArray())
-        {
-            string name = (string)node!["node_id"]!;
-            Write($"tokens/{name}.jwt", _issuer.TokenFor(name, user));
-        }
-
-        return OnDeviceAsync(device, [.. command, "--set", this["custodians.json"]], input);
-    }
+    internal Task<ProcessOutcome> CustodyAsync(string device, string user, string[] command, string? input = null) =>
+        AsSetUpAsync(device, user, [.. command, "--set", this["custodians.json"]], input);
 
     /// <summary>Runs a command of <c>custody vault</c>. See <see cref="CustodyAsync"/>.</summary>
     /// <param name="root">The file with the user's root secret.</param>
-    internal Task<ProcessOutcome> CustodyVaultAsync(string device, string user, string root, string[] command, string? input = null)
+    internal Task<ProcessOutcome> CustodyVaultAsync(string device, string user, string root, string[] command, string? input = null) =>
+        AsSetUpAsync(device, user, ["vault", .. command, "--vault", this["vault.json"], "--root", this[root]], input);
+
+    /// <summary>Runs a command of <c>custody</c>, and adds only the user's tokens. See <see cref="CustodyAsync"/>.</summary>
+    internal Task<ProcessOutcome> AsSetUpAsync(string device, string user, string[] command, string? input = null)
     {
-        Write($"tokens/{VaultName}.jwt", _issuer.TokenFor(VaultName, user, claims => claims["scope"] = "vault"));
-        return OnDeviceAsync(device, ["vault", .. command, "--vault", this["vault.json"], "--root", this[root]], input);
+        Write($"tokens/{VaultName}.jwt", VaultTokenFor(user));
+        foreach (string node in Read("custodians.json")["nodes"]!.AsArray().Select(node => (string)node!["node_id"]!))
+        {
+            Write($"tokens/{node}.jwt", _issuer.TokenFor(node, user));
+        }
+
+        return OfflineAsync(device, [.. command, "--tokens", this["tokens/{node_id}.jwt"]], input);
+    }
+
+    /// <summary>Runs a command of <c>custody</c>, and adds nothing.</summary>
+    internal async Task<ProcessOutcome> OfflineAsync(string device, string[] command, string? input = null)
+    {
+        await using ChildProcess custody = Start([$"XDG_STATE_HOME={this[$"devices/{device}"]}", Programs.Custody, .. command], input);
+        return await custody.WaitAsync();
+    }
+
+    /// <summary>Makes a call whose request has only the vault's name, which is field 15. Returns the bytes of the answer.</summary>
+    internal async Task<byte[]> CallVaultAsync(string user, string call)
+    {
+        using var caller = new RawCaller((string)Read("vault.json")["address"]!, this["ca.pem"], () => VaultTokenFor(user));
+        return await caller.CallAsync(
+            "custodian.vault.v1.Vault",
+            call,
+            [(15 << 3) | 2, (byte)VaultName.Length, .. Encoding.ASCII.GetBytes(VaultName)]
+        );
     }
 
     /// <summary>The output of a command, which must have succeeded.</summary>
@@ -113,9 +158,9 @@ internal sealed class Release : IAsyncDisposable
         foreach (ChildProcess server in _servers.ToArray())
         {
             string[] lines = Expect.Success(await server.WaitAsync()).All.Split('\n', StringSplitOptions.RemoveEmptyEntries);
-
-            // On a busy machine, Kestrel warns that its timer is late.
-            Assert.All(lines, line => Assert.Matches("\"LogLevel\":\"Information\"|the heartbeat has been running for", line));
+            Assert.All(lines.Where(line => !BusyMachine.Explains(line)), line =>
+                Assert.Contains("\"LogLevel\":\"Information\"", line, StringComparison.Ordinal)
+            );
             _servers.Remove(server);
             await server.DisposeAsync();
         }
@@ -148,14 +193,7 @@ internal sealed class Release : IAsyncDisposable
     private ChildProcess Operate(string program, string configuration, string[] command) =>
         Start([$"SOFTHSM2_CONF={Beside(configuration, "softhsm2.conf")}", program, .. command, "--config", this[configuration]]);
 
-    private async Task<ProcessOutcome> OnDeviceAsync(string device, string[] command, string? input)
-    {
-        await using ChildProcess custody = Start(
-            [$"XDG_STATE_HOME={this[$"devices/{device}"]}", Programs.Custody, .. command, "--tokens", this["tokens/{node_id}.jwt"]],
-            input
-        );
-        return await custody.WaitAsync();
-    }
+    private string VaultTokenFor(string user) => _issuer.TokenFor(VaultName, user, claims => claims["scope"] = "vault");
 
     /// <param name="line">Environment variables, a program and its arguments.</param>
     private ChildProcess Start(string[] line, string? input = null) =>
@@ -174,15 +212,15 @@ internal sealed class Release : IAsyncDisposable
         }
     }
 
-    /// <summary>Gives all servers one certificate that is valid at this time, and makes the clients trust it.</summary>
-    private void Certify(DateTimeOffset time)
+    /// <summary>Gives all servers one certificate that is valid whatever a clock shows, and makes the clients trust it.</summary>
+    private void Certify()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest("CN=server", key, HashAlgorithmName.SHA256);
         var names = new SubjectAlternativeNameBuilder();
         names.AddIpAddress(IPAddress.Loopback);
         request.CertificateExtensions.Add(names.Build());
-        using X509Certificate2 certificate = request.CreateSelfSigned(time.AddDays(-1), time.AddDays(365));
+        using X509Certificate2 certificate = request.CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch.AddYears(200));
         Write("ca.pem", certificate.ExportCertificatePem());
         foreach (string server in Nodes.Select(node => $"nodes/{node}").Append("vault"))
         {
@@ -192,10 +230,12 @@ internal sealed class Release : IAsyncDisposable
 
     private void Edit(string name, Action<JsonObject> change)
     {
-        JsonObject json = JsonNode.Parse(File.ReadAllText(this[name]))!.AsObject();
+        JsonObject json = Read(name);
         change(json);
         Write(name, json.ToJsonString());
     }
+
+    private JsonObject Read(string name) => JsonNode.Parse(File.ReadAllText(this[name]))!.AsObject();
 
     private void Write(string name, string text) => File.WriteAllText(Place(name), text);
 
@@ -211,4 +251,10 @@ internal sealed class Release : IAsyncDisposable
 
         return this[name];
     }
+
+    [GeneratedRegex(@"https://127\.0\.0\.1:\d+")]
+    private static partial Regex Address();
+
+    [GeneratedRegex("-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----")]
+    private static partial Regex Certificate();
 }

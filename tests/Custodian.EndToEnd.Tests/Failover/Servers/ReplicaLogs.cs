@@ -39,7 +39,10 @@ internal static class ReplicaLogs
         ];
         Array.ForEach(warnings, output.WriteLine);
         Fail("a secret of a connection was written", all.Where(line => ContainsAny(line, secrets)));
-        Fail("replicas logged what the test did not expect", warnings.Where(line => !ContainsAny(line, expected)));
+        Fail(
+            "replicas logged what the test did not expect",
+            warnings.Where(line => !ContainsAny(line, expected) && !BusyMachine.Explains(line))
+        );
     }
 
     private static bool IsWarning(string line) =>

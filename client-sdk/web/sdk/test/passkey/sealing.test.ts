@@ -1,8 +1,12 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { decodeJwt } from "jose";
 import { expect, test } from "vitest";
 import { toBase64Url } from "../../src/base/base64.js";
 import { bytesOf, randomBytes } from "../../src/base/bytes.js";
 import { createPasskey, FieldError, openRoot, parseSealedRoot, sealRoot } from "../../src/passkey/index.js";
 import { Draws } from "../harness/draws.js";
+import { ROOT } from "../harness/repository.js";
 import { drawPasskey } from "./touches.js";
 
 const OWNER = { vault: "vault-1", iss: "https://login.example", sub: "alex" };
@@ -16,6 +20,16 @@ test.each([32, 4095, 4096])("SealRoot_Of %i bytes, stored as JSON_OpensAndZeroes
 
   expect(await openRoot([parseSealedRoot(stored)], second, OWNER)).toEqual(root);
   expect([first.output, second.output]).toEqual([ZEROS, ZEROS]);
+});
+
+test("OpenRoot_ASlotOfTheThirdRelease_GivesItsRoot", async () => {
+  const stored = (name: string) => readFileSync(join(ROOT, "tests/Custodian.EndToEnd.Tests/Released/469ac0ce", name));
+  const { vault, iss, sub, credential, salt, root } = decodeJwt<any>(stored("clara-slot.jws").toString());
+  const touch = { rpId: "app.example", credential, salt, output: new Uint8Array(32).fill(3) };
+
+  const opened = await openRoot([parseSealedRoot({ credential, salt, root })], touch, { vault, iss, sub });
+
+  expect(opened).toEqual(Uint8Array.from(stored("clara-root.key")));
 });
 
 test("SealRoot_WithATouchThatWasUsed_RefusesTheKeyOfZeros", async () => {

@@ -3,7 +3,7 @@ using static Custodian.EndToEnd.Tests.Released.Release;
 namespace Custodian.EndToEnd.Tests.Released;
 
 /// <summary>Data that the programs of commit ff55629 stored. Every later version must open it. README.md describes the data.</summary>
-public sealed class ReleasedDataTests : IAsyncLifetime
+public sealed class SecondReleaseTests : IAsyncLifetime
 {
     internal const string PassportSha256 = "bd9e45d213c3b66234fc710cbdf67bfb0c5dd2938c8e74e4f3450f527a36f8ce";
 
