@@ -61,7 +61,7 @@ test("Move_BrokenOffAfterTheDeposit_AsksANewBrowserForTheSecretAndNeverOffersThe
   await third.signIn(mover.person);
   await third.seesHeading("Unlock your vault");
   await third.press("I can't get in");
-  await third.sees("I have my key as a file");
+  await third.page.locator("[aria-busy=false]").getByText("I have my key as a file").waitFor();
   expect(await third.page.getByText(/I was moving|Open my vault/).count()).toBe(0);
 });
 

@@ -82,7 +82,7 @@ export function CantGetIn({ reason, onBack }: { reason: Reason; onBack?: () => v
   const t = useTexts();
   const { help, custodians } = useSite().settings;
   const [way, setWay] = useState<Exclude<Way, "moving">>();
-  const isMoving = useOnce(() => engine().waysIn.isMoveBrokenOff()).data ?? false;
+  const { data: isMoving, problem } = useOnce(() => engine().waysIn.isMoveBrokenOff());
   const opening = useAction();
   const back = (
     <Button look="quiet" onPress={way ? () => setWay(undefined) : onBack}>
@@ -116,6 +116,7 @@ export function CantGetIn({ reason, onBack }: { reason: Reason; onBack?: () => v
         <Gate icon={LifeBuoy} title={t.reasons[reason][0]} lead={t.reasons[reason][1]}>
           <ProblemNotice problem={opening.problem} />
           <Options
+            isLoading={isMoving === undefined && !problem}
             options={ways.map((name) => ({
               icon: ICONS[name],
               title: t.ways[name][0],

@@ -10,9 +10,10 @@ export interface Option {
 }
 
 /** The ways on, of which the person picks one. */
-export function Options({ options }: { options: readonly Option[] }): ReactNode {
+/** @param isLoading Whether more options may come. */
+export function Options({ options, isLoading }: { options: readonly Option[]; isLoading?: boolean }): ReactNode {
   return (
-    <ul className="card rows">
+    <ul className="card rows" aria-busy={isLoading}>
       {options.map(({ icon: Icon, title, detail, onPress }) => (
         <li key={title}>
           <button type="button" className="row option" onClick={onPress}>
