@@ -4,7 +4,7 @@ import { afterAll, afterEach, beforeAll, expect, onTestFinished } from "vitest";
 import { launchOptions, startBrowser } from "../../../sdk/test/harness/browser.js";
 import { APP } from "../../../sdk/test/harness/servers.js";
 import { DESKTOP } from "./inspection.js";
-import { serveApp, usualSettings } from "./site.js";
+import { BUILT, serveApp, usualSettings } from "./site.js";
 import { Tab } from "./tab.js";
 
 /** Less than a test's own limit, so that a failure names the step. */
@@ -19,6 +19,9 @@ export function useApp(changes: object = {}) {
   const app = {
     /** A test may change them. The next one starts with the usual ones. */
     settings: { ...usualSettings(), ...changes } as Record<string, any>,
+
+    /** The folder of the app's files. A test may serve another version. */
+    built: BUILT,
 
     /** The files that browsers have loaded, by their paths. */
     served: new Map<string, string | Buffer>(),
@@ -57,7 +60,11 @@ export function useApp(changes: object = {}) {
   }
 
   beforeAll(async () => {
-    site = await serveApp(() => app.settings, app.served);
+    site = await serveApp(
+      () => app.settings,
+      app.served,
+      () => app.built,
+    );
     browser = await chromium.launch(launchOptions(site));
   });
 
@@ -69,6 +76,7 @@ export function useApp(changes: object = {}) {
       await profile.close();
     }
     app.settings = { ...usualSettings(), ...changes };
+    app.built = BUILT;
     expect(complaints.splice(0)).toEqual([]);
   });
 

@@ -1,7 +1,7 @@
 /** Makes and starts real nodes and vaults on loopback. */
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdir, open, readFile, writeFile } from "node:fs/promises";
+import { mkdir, open, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout } from "node:timers/promises";
@@ -13,11 +13,15 @@ export const run = promisify(execFile);
 /** The one origin that the servers and the provider allow. Nothing listens there: the browser maps it to a test's own web server. */
 export const APP = "http://localhost:5173";
 
+const CONFIG = ["--config", "server.json"];
+
 export interface RunningServer {
   readonly address: string;
   /** What `log keys --json` prints. */
   readonly logKeys: string;
   stop(): Promise<void>;
+  /** Stops it. Then another program serves the same folder at the same address. */
+  replace(program: string): Promise<void>;
 }
 
 /** Writes ca.pem, and one certificate for all servers on loopback: tls.pem and tls.key. */
@@ -33,7 +37,7 @@ export async function makeCertificates(folder: string): Promise<void> {
 }
 
 /** @param settings They are added to the usual ones. Paths in them start at a folder inside `parent`. */
-export async function startNode(parent: string, name: string, settings: object): Promise<RunningServer> {
+export async function startNode(parent: string, name: string, settings: object, program = PROGRAMS.node): Promise<RunningServer> {
   const folder = join(parent, name);
   await mkdir(join(folder, "tokens"), { recursive: true });
   await writeFile(
@@ -42,16 +46,16 @@ export async function startNode(parent: string, name: string, settings: object):
   );
   await writeFile(join(folder, "pin"), crypto.randomUUID(), { mode: 0o600 });
   const hsm = { module: "/usr/lib/softhsm/libsofthsm2.so", token: "custodian", pin_file: "pin" };
-  return start(PROGRAMS.node, folder, { node_id: name, hsm, ...settings }, ["--make-token"]);
+  return start(program, folder, { node_id: name, hsm, ...settings }, ["--make-token"]);
 }
 
-export async function startVault(parent: string, name: string, settings: object): Promise<RunningServer> {
+export async function startVault(parent: string, name: string, settings: object, program = PROGRAMS.vault): Promise<RunningServer> {
   await mkdir(join(parent, name));
-  return start(PROGRAMS.vault, join(parent, name), { vault_id: name, ...settings }, []);
+  return start(program, join(parent, name), { vault_id: name, ...settings }, []);
 }
 
 /** The certified provider of the C# tests. It knows nothing of nodes, and takes any name and password. Its address is its issuer. */
-export async function startProvider(key: object): Promise<Omit<RunningServer, "logKeys">> {
+export async function startProvider(key: object): Promise<Pick<RunningServer, "address" | "stop">> {
   const env = { ...process.env, CLIENTS: "{}", RESOURCE_INDICATORS: "off", SIGNING_KEY: JSON.stringify(key) };
   const provider = spawn(process.execPath, [join(ROOT, "tests/oidc-provider/provider.mjs")], { env, stdio: ["ignore", "pipe", "ignore"] });
   const ended = once(provider, "exit");
@@ -70,19 +74,34 @@ async function stop(server: ChildProcess, ended: Promise<unknown>): Promise<void
 async function start(program: string, folder: string, settings: object, init: string[]): Promise<RunningServer> {
   const usual = { listen: "127.0.0.1:0", data: "data", tls: { certificate: "../tls.pem", key: "../tls.key" } };
   await writeFile(join(folder, "server.json"), JSON.stringify({ ...usual, ...settings }));
-  const options = { cwd: folder, env: { ...process.env, SOFTHSM2_CONF: join(folder, "softhsm2.conf") } };
-  const config = ["--config", "server.json"];
-  await run(program, ["init", ...init, ...config], options);
-  const logKeys = (await run(program, ["log", "keys", "--json", ...config], options)).stdout;
+  await run(program, ["init", ...init, ...CONFIG], optionsIn(folder));
+  const logKeys = (await run(program, ["log", "keys", "--json", ...CONFIG], optionsIn(folder))).stdout;
+  let serving = await serve(program, folder);
+  return {
+    address: serving.address,
+    logKeys,
+    stop: () => serving.stop(),
+    async replace(other) {
+      await serving.stop();
+      serving = await serve(other, folder, "--override", `listen=${new URL(serving.address).host}`);
+    },
+  };
+}
+
+async function serve(program: string, folder: string, ...flags: string[]): Promise<Pick<RunningServer, "address" | "stop">> {
+  await rm(join(folder, "address"), { force: true });
   const log = await open(join(folder, "serve.log"), "a");
-  const server = spawn(program, ["serve", "--ready-file", "address", ...config], { ...options, stdio: ["ignore", log.fd, log.fd] });
+  const server = spawn(program, ["serve", "--ready-file", "address", ...CONFIG, ...flags], {
+    ...optionsIn(folder),
+    stdio: ["ignore", log.fd, log.fd],
+  });
   const ended = once(server, "exit");
   await log.close();
-  return {
-    address: await addressOf(server, folder),
-    logKeys,
-    stop: () => stop(server, ended),
-  };
+  return { address: await addressOf(server, folder), stop: () => stop(server, ended) };
+}
+
+function optionsIn(folder: string) {
+  return { cwd: folder, env: { ...process.env, SOFTHSM2_CONF: join(folder, "softhsm2.conf") } };
 }
 
 async function addressOf(server: ChildProcess, folder: string): Promise<string> {

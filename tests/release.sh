@@ -1,0 +1,35 @@
+#!/usr/bin/env bash
+# tests/release.sh COMMIT: builds the programs of a released commit, unless it has done so before. Prints their folder in artifacts/. That
+# has node/ and custody/, and also vault/ and app/ if the release has them.
+set -euo pipefail
+root=$(dirname "$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)")
+# shellcheck source=../deploy/prerequisites.sh
+. "$root/deploy/prerequisites.sh"
+
+commit=${1:?name a released commit}
+folder="$root/artifacts/releases/$commit"
+[ ! -d "$folder" ] || { echo "$folder"; exit 0; }
+git -C "$root" cat-file -e "$commit^{commit}" 2>/dev/null || {
+  echo "this copy of the repository lacks the commit $commit; in a shallow clone, run: git fetch --unshallow" >&2
+  exit 1
+}
+
+echo "building the release $commit" >&2
+source=$(mktemp -d)
+trap 'rm -rf "$source"' EXIT
+git -C "$root" archive "$commit" | tar -x -C "$source"
+rm -rf "$folder.new"
+mkdir -p "$folder.new"
+for program in node:custodian/Custodian.Node custody:client-sdk/Custodian.Cli vault:custodian/Custodian.Vault; do
+  [ -d "$source/${program#*:}" ] || continue
+  # Compiling ahead would take longer than it saves in the few starts of a test.
+  quiet_build "$source/${program#*:}" -p:PublishReadyToRun=false
+  mv "$source/${program#*:}/bin/Release/net10.0" "$folder.new/${program%%:*}"
+done
+if [ -d "$source/client-sdk/web/app" ]; then
+  install_npm_packages "$source/client-sdk/web"
+  (cd "$source/client-sdk/web" && npm run --silent build --workspace sdk --workspace app) >&2
+  mv "$source/client-sdk/web/app/dist" "$folder.new/app"
+fi
+mv "$folder.new" "$folder"
+echo "$folder"
