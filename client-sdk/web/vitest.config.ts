@@ -3,8 +3,10 @@ import { defineConfig } from "vitest/config";
 /** As `Patience.Limit` of the C# tests: no test may need a fast machine. */
 const PATIENCE_MS = 240_000;
 
-/** As `Effort=Long` of the C# tests. They are left out, because a skipped test fails a run. */
-const LEFT_OUT = process.env.TESTS_EFFORT === "whole" ? [] : ["**/*.whole.served.test.ts"];
+/** As `Effort=Long` and `Effort=All` of the C# tests. They are left out, because a skipped test fails a run. */
+const LONG = ["**/*.whole.served.test.ts"];
+const ALL = ["app/test/!(lifetime).served.test.ts", "sdk/test/browser/**", "demo/test/site.test.ts"];
+const LEFT_OUT = { whole: [], short: [...LONG, ...ALL] }[process.env.TESTS_EFFORT ?? ""] ?? LONG;
 
 export default defineConfig({
   test: {
@@ -16,7 +18,7 @@ export default defineConfig({
     // A browser waits for its servers half of the time.
     maxWorkers: 2,
     projects: [
-      { extends: true, test: { name: "alone", include: ["*/test/**/*.test.ts"], exclude: ["**/*.served.test.ts"] } },
+      { extends: true, test: { name: "alone", include: ["*/test/**/*.test.ts"], exclude: ["**/*.served.test.ts", ...LEFT_OUT] } },
       {
         extends: true,
         test: {

@@ -7,13 +7,13 @@ internal static class Mutants
     /// Returns copies with one or more changes each: flipped bits, changed, removed, inserted or repeated bytes, and a truncated end.
     /// </summary>
     /// <param name="good">The valid bytes.</param>
-    /// <param name="count">The number of copies.</param>
+    /// <param name="rounds">One for each copy; see <see cref="Effort.Rounds"/>.</param>
     /// <param name="purpose">See <see cref="Draws"/>.</param>
     /// <param name="mostChanges">The highest number of changes in one copy.</param>
-    internal static IEnumerable<byte[]> Of(byte[] good, int count, string purpose, int mostChanges = 4)
+    internal static IEnumerable<byte[]> Of(byte[] good, IEnumerable<int> rounds, string purpose, int mostChanges = 4)
     {
         var draws = new Draws(purpose);
-        for (int i = 0; i < count; i++)
+        foreach (int _ in rounds)
         {
             byte[] bytes = good;
             for (int changes = draws.Between(1, mostChanges); changes > 0 && bytes.Length > 0; changes--)
@@ -25,9 +25,16 @@ internal static class Mutants
         }
     }
 
+    /// <summary>The same with a fixed number of copies.</summary>
+    internal static IEnumerable<byte[]> Of(byte[] good, int count, string purpose, int mostChanges = 4) =>
+        Of(good, Enumerable.Range(0, count), purpose, mostChanges);
+
     /// <summary>The same for a text. Its characters must be below U+0100.</summary>
-    internal static IEnumerable<string> OfText(string good, int count, string purpose) =>
-        Of(System.Text.Encoding.Latin1.GetBytes(good), count, purpose).Select(System.Text.Encoding.Latin1.GetString);
+    internal static IEnumerable<string> OfText(string good, IEnumerable<int> rounds, string purpose) =>
+        Of(System.Text.Encoding.Latin1.GetBytes(good), rounds, purpose).Select(System.Text.Encoding.Latin1.GetString);
+
+    /// <summary>The same with a fixed number of copies.</summary>
+    internal static IEnumerable<string> OfText(string good, int count, string purpose) => OfText(good, Enumerable.Range(0, count), purpose);
 
     private static byte[] Change(byte[] bytes, Draws draws)
     {

@@ -4,6 +4,7 @@ using static Custodian.Protocol.Wire.RecordState;
 namespace Custodian.Client.Tests.Cli;
 
 /// <summary>A change of the secret from "old" to "new" was interrupted. Tests the messages of <c>custody</c> after that.</summary>
+[Trait("Effort", "All")]
 public sealed class InterruptedChangeCommandsTests : CustodyTests
 {
     [Fact]

@@ -58,7 +58,7 @@ public sealed class KeyFileTests
     public void Recognise_RawKeys_AreTakenForNothingElse()
     {
         Draws draws = new("raw keys");
-        for (int i = 0; i < Effort.Times(50_000, 5_000_000); i++)
+        foreach (int i in Effort.Rounds(50_000, 5_000_000))
         {
             byte[] key = draws.Bytes(draws.Pick([16, 32, 64, 256]));
             key[0] = (byte)(i % 256);
@@ -70,7 +70,7 @@ public sealed class KeyFileTests
     [MemberData(nameof(Samples))]
     public void Recognise_DamagedFile_GivesSomeAnswer(string path)
     {
-        foreach (byte[] mutant in Mutants.Of(File.ReadAllBytes(path), Effort.Times(200, 20_000), Path.GetFileName(path)))
+        foreach (byte[] mutant in Mutants.Of(File.ReadAllBytes(path), Effort.Rounds(200, 20_000), Path.GetFileName(path)))
         {
             Assert.True(Enum.IsDefined(KeyFile.Recognise(mutant)));
         }

@@ -49,7 +49,7 @@ public sealed class OwnerKeyFileTests : IDisposable
     public void Parse_Mutated_IsNoOwnerKeyOrIsWrittenAsItStands()
     {
         string good = $"custody-owner-key-v1 {Convert.ToBase64String(Draws.Bytes("owner", 32))}\n";
-        foreach (string mutant in Mutants.OfText(good, Effort.Times(10_000, 1_000_000), "owner key file"))
+        foreach (string mutant in Mutants.OfText(good, Effort.Rounds(10_000, 1_000_000), "owner key file"))
         {
             using SecretBytes? key = OwnerKeyFile.Parse(Encoding.Latin1.GetBytes(mutant));
             if (key is not null)

@@ -28,7 +28,7 @@ public sealed class PlainTextTests
     public void IsIn_RandomKey_IsFalse()
     {
         Draws draws = new("random keys in text");
-        for (int i = 0; i < Effort.Times(10_000, 1_000_000); i++)
+        foreach (int _ in Effort.Rounds(10_000, 1_000_000))
         {
             byte[] key = draws.Bytes(draws.Pick([32, 64, 256]));
             Assert.All(

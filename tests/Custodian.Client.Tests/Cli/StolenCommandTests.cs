@@ -25,6 +25,9 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
 
     public static TheoryData<string> EveryPoint => [.. Points];
 
+    /// <summary>The new root is lost, or the new record is at only three nodes. The long run has every point.</summary>
+    public static TheoryData<string> SomePoints => Effort.IsWhole ? EveryPoint : ["Change 2", "Deposit 3"];
+
     [Fact]
     public async Task Stolen_AtATerminal_AsksForTwoSecretsAndLeavesTheThiefNothing()
     {
@@ -65,17 +68,10 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
         Assert.DoesNotContain("warning", await other.DoAsync("", "vault", "list"), StringComparison.Ordinal);
     }
 
-    /// <summary>The new root is lost; the new record is only at three nodes; the former record is all that is left.</summary>
     [Theory]
-    [InlineData("Change 2")]
-    [InlineData("Deposit 3")]
-    [InlineData("Change 3")]
+    [MemberData(nameof(SomePoints))]
+    [Trait("Effort", "All")]
     public Task Stolen_BrokenOff_GoesOnOnAnotherDevice(string point) => BreakOffAndGoOnAsync(point, isFresh: true);
-
-    [Theory]
-    [Trait("Effort", "Long")]
-    [MemberData(nameof(EveryPoint))]
-    public Task Stolen_BrokenOffAtEveryStep_GoesOnOnAnotherDevice(string point) => BreakOffAndGoOnAsync(point, isFresh: true);
 
     [Theory]
     [Trait("Effort", "Long")]
@@ -83,6 +79,7 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
     public Task Stolen_BrokenOffAtEveryStep_GoesOnOnTheSameDevice(string point) => BreakOffAndGoOnAsync(point, isFresh: false);
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Stolen_GoesOnWithoutACopyOfThePersonsOwnKey_SavesThatKeyFirst()
     {
         using Theft theft = await Theft.CommitAsync(Device, isOwnKey: true);
@@ -120,6 +117,7 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Stolen_TheNewSecretOfABrokenRunIsForgotten_BeginsAgainOnlyIfThatRecordMayGo()
     {
         using Theft theft = await Theft.CommitAsync(Device);
@@ -138,6 +136,7 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Stolen_TwiceWithoutAVault_ReplacesTheKeyEachTimeAndKeepsEveryFile()
     {
         (string first, string second) = (Device.Key("first"), Device.Key("second"));

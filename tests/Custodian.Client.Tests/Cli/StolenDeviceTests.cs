@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 namespace Custodian.Client.Tests.Cli;
 
 /// <summary>Runs the commands with which docs/people/vault.md changes the root, line by line, as after a theft.</summary>
+[Trait("Effort", "All")]
 public sealed partial class StolenDeviceTests : IAsyncLifetime, IDisposable
 {
     private readonly CustodyAtHome _home = new();

@@ -3,6 +3,7 @@ using Custodian.Cli.Commands.Theft;
 namespace Custodian.Client.Tests.Cli;
 
 /// <summary>Tests <c>custody stolen</c> with its options, and with records and devices that it has not prepared itself.</summary>
+[Trait("Effort", "All")]
 public sealed class StolenOddStateTests : DeviceWithVaultTests
 {
     private string NewFile => Device.Folder["new.pem"];

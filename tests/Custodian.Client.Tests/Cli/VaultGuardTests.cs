@@ -1,6 +1,7 @@
 namespace Custodian.Client.Tests.Cli;
 
 /// <summary>The key that the custodians keep and the root of the vault never part in silence.</summary>
+[Trait("Effort", "All")]
 public sealed class VaultGuardTests : DeviceWithVaultTests
 {
     private const string Kept = "\"test-vault\":\"kept\"";

@@ -14,7 +14,7 @@ namespace Custodian.Client.Tests;
 /// </summary>
 public sealed class ParserMutationTests
 {
-    private static int Rounds => Effort.Times(2_000, 20_000);
+    private static IEnumerable<int> Rounds => Effort.Rounds(2_000, 20_000);
 
     [Fact]
     public void Describe_MutatedAnswer_IsReadOrFaulty()
@@ -52,7 +52,9 @@ public sealed class ParserMutationTests
         );
         EvaluateResponse honest = EvaluateResponse.Parser.ParseFrom(good);
         List<bool> wasRead = [];
-        foreach (EvaluateResponse answer in Parsed(EvaluateResponse.Parser, Mutations(good, Rounds / 4, "answers to Evaluate")))
+        foreach (
+            EvaluateResponse answer in Parsed(EvaluateResponse.Parser, Mutations(good, Effort.Rounds(500, 5_000), "answers to Evaluate"))
+        )
         {
             wasRead.Add(AnswerCheck.WhyFaulty(answer, record.Header, SampleRecord.Node(1), SampleRecord.Account) is null);
             if (wasRead[^1])
@@ -160,7 +162,7 @@ public sealed class ParserMutationTests
     }
 
     /// <summary>First flips one bit in each byte. So every field is changed alone, whatever the length of a new signature is.</summary>
-    private static IEnumerable<byte[]> Mutations(byte[] good, int rounds, string purpose) =>
+    private static IEnumerable<byte[]> Mutations(byte[] good, IEnumerable<int> rounds, string purpose) =>
         good.Select(byte[] (value, place) => [.. good[..place], (byte)(value ^ 1), .. good[(place + 1)..]])
             .Concat(Mutants.Of(good, rounds, purpose));
 }

@@ -96,7 +96,7 @@ public sealed class SignedNoteTests
     public void Parse_MutatedNotes_NeverThrowAndNeverCount()
     {
         NoteKey key = Key(GoKey);
-        foreach (string mutant in Mutants.OfText(GoNote, Effort.Times(500, 50_000), "log/notes"))
+        foreach (string mutant in Mutants.OfText(GoNote, Effort.Rounds(500, 50_000), "log/notes"))
         {
             if (SignedNote.TryParse(Encoding.UTF8.GetBytes(mutant), out SignedNote? note) && key.HasSigned(note))
             {
@@ -108,7 +108,7 @@ public sealed class SignedNoteTests
     [Fact]
     public void Parse_MutatedKeys_NeverThrowAndComeBackAsWritten()
     {
-        foreach (string mutant in Mutants.OfText(GoKey, Effort.Times(500, 50_000), "log/keys"))
+        foreach (string mutant in Mutants.OfText(GoKey, Effort.Rounds(500, 50_000), "log/keys"))
         {
             if (NoteKey.TryParse(mutant, out NoteKey? key))
             {

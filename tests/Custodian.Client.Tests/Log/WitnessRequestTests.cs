@@ -55,7 +55,7 @@ public sealed class WitnessRequestTests
     public void Parse_AnyBytes_IsRefusedOrReadsAsItWasWritten()
     {
         byte[] good = Encoding.UTF8.GetBytes($"old 12\n{Hash}\n{Hash}\n\n{Note}");
-        foreach (byte[] body in Mutants.Of(good, Effort.Times(2000, 100_000), "witness requests"))
+        foreach (byte[] body in Mutants.Of(good, Effort.Rounds(2000, 100_000), "witness requests"))
         {
             if (WitnessRequest.TryParse(body, out WitnessRequest? request, out _))
             {

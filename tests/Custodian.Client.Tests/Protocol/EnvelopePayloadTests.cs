@@ -57,10 +57,10 @@ public sealed class EnvelopePayloadTests
     {
         using EnvelopePayload original = Payload(new("payload"), 40, "application/octet-stream", "test key", 2);
         byte[] good = original.Serialize();
-        int accepted = 0;
-        int rounds = Effort.Times(10_000, 100_000);
-        foreach (byte[] mutated in Mutants.Of(good, rounds, "payload mutations", mostChanges: 1))
+        (int accepted, int rounds) = (0, 0);
+        foreach (byte[] mutated in Mutants.Of(good, Effort.Rounds(10_000, 100_000), "payload mutations", mostChanges: 1))
         {
+            rounds++;
             if (EnvelopePayload.TryParse(mutated, out EnvelopePayload? payload))
             {
                 AssertReadsAsGenerated(payload, mutated);

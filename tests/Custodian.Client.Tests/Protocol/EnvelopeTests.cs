@@ -90,7 +90,7 @@ public sealed class EnvelopeTests
     public void TryOpen_RandomMutations_AreFalseUnlessNothingChanged()
     {
         byte[] envelope = Case.Hex("envelope");
-        foreach (byte[] mutated in Mutants.Of(envelope, Effort.Times(5_000, 50_000), "envelope mutations", mostChanges: 1))
+        foreach (byte[] mutated in Mutants.Of(envelope, Effort.Rounds(5_000, 50_000), "envelope mutations", mostChanges: 1))
         {
             Assert.Equal(mutated.AsSpan().SequenceEqual(envelope), TryOpen(mutated, out _));
         }

@@ -9,10 +9,10 @@ public sealed class HeaderMalleabilityTests
     [Fact]
     public void TryParse_RandomMutations_AreRefusedOrAreTheirOwnOnlySerialisation()
     {
-        int accepted = 0;
-        int rounds = Effort.Times(2_000, 60_000);
-        foreach (byte[] mutated in Mutants.Of(Good, rounds, "header mutations", mostChanges: 1))
+        (int accepted, int rounds) = (0, 0);
+        foreach (byte[] mutated in Mutants.Of(Good, Effort.Rounds(2_000, 60_000), "header mutations", mostChanges: 1))
         {
+            rounds++;
             if (Header.TryParse(mutated, out Header? header, out FieldFault? fault))
             {
                 Assert.Equal(mutated, Rebuild(header).Bytes);
@@ -32,9 +32,9 @@ public sealed class HeaderMalleabilityTests
     public void TryParse_RandomBytes_AreRefused()
     {
         Draws random = new("random headers");
-        for (int i = 0; i < Effort.Times(1_000, 50_000); i++)
+        foreach (int round in Effort.Rounds(1_000, 50_000))
         {
-            Assert.False(Header.TryParse(random.Bytes(random.Next(3000)), out _, out _));
+            Assert.False(Header.TryParse(random.Bytes(random.Next(3000)), out _, out _), $"seed {Effort.Seed}, round {round}");
         }
     }
 

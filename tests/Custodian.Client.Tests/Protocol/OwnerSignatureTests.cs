@@ -141,7 +141,7 @@ public sealed class OwnerSignatureTests
     {
         Draws random = new("hostile");
         (byte[] publicKey, byte[] message, byte[] signature) = Signed();
-        for (int i = 0; i < Effort.Times(500, 5_000); i++)
+        foreach (int _ in Effort.Rounds(500, 5_000))
         {
             Assert.False(OwnerSignature.Verify(random.Bytes(33), message, signature));
             Assert.False(OwnerSignature.Verify(publicKey, message, random.Bytes(64)));

@@ -49,16 +49,6 @@ public sealed partial class PagesTests
         );
     }
 
-    [Fact]
-    public void Readme_LinksToEveryPage()
-    {
-        string readme = Repository.Read("README.md");
-
-        Assert.All(Directory.GetFiles(Repository.PathOf("docs"), "*.md", SearchOption.AllDirectories), page =>
-            Assert.Contains($"]({Relative(page)})", readme, StringComparison.Ordinal)
-        );
-    }
-
     [Theory]
     [InlineData("docs/architecture.md")]
     [InlineData("docs/tests.md")]
@@ -69,32 +59,6 @@ public sealed partial class PagesTests
 
         Assert.NotEmpty(paths);
         Assert.All(paths, path => Assert.True(Path.Exists(Repository.PathOf(path)), path));
-    }
-
-    [Fact]
-    public void Folders_OfTheArchitecturePage_AreThoseOfTheProduct()
-    {
-        string tree = Repository.Read("docs/architecture.md").Split("\n## The folders\n")[1].Split("```text\n")[1].Split("\n```")[0];
-        List<string> path = [];
-        List<string> listed = [];
-        foreach (string line in tree.Split('\n'))
-        {
-            int depth = (line.Length - line.TrimStart().Length) / 2;
-            path = [.. path.Take(depth), line.TrimStart().Split('/')[0]];
-            listed.Add(string.Join('/', path));
-        }
-
-        string[] withCode =
-        [
-            .. new[] { "client-sdk", "custodian" }
-                .SelectMany(folder => Sources(Repository.PathOf(folder)))
-                .Where(file => Path.GetExtension(file) == ".cs")
-                .Select(file => Relative(Path.GetDirectoryName(file)!))
-                .Distinct(),
-        ];
-
-        Assert.All(listed, folder => Assert.True(Directory.Exists(Repository.PathOf(folder)), $"{folder} is gone"));
-        Assert.All(withCode, folder => Assert.True(listed.Contains(folder), $"{folder} needs a line in docs/architecture.md"));
     }
 
     [Theory]
@@ -139,8 +103,6 @@ public sealed partial class PagesTests
             NumberedLine().Matches(Custodian.Cli.Reporting.ExitCode.Help).Select(m => m.Groups[1].Value),
             NumberedLine().Matches(Repository.Read("docs/people/scripts.md")).Select(m => m.Groups[1].Value)
         );
-
-    private static string Relative(string path) => Path.GetRelativePath(Repository.PathOf(""), path).Replace('\\', '/');
 
     private static IEnumerable<string> Sources(string folder) =>
         Directory

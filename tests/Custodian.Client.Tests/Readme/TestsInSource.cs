@@ -37,7 +37,7 @@ internal sealed partial class TestsInSource
     }
 
     /// <summary>
-    /// Whether <c>tests/run.sh</c> runs a test that the citation names. Tests with the trait Effort=Long run only in long.sh.
+    /// Whether <c>tests/run.sh --all</c> runs a test that the citation names. Tests with the trait Effort=Long run only in long.sh.
     /// </summary>
     internal bool RunsEachTime(string citation)
     {

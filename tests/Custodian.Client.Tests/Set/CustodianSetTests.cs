@@ -219,7 +219,7 @@ public sealed class CustodianSetTests
     {
         string good = Json(set => set["nodes"]![0]!["spki_sha256"] = new JsonArray(Pin));
         int refused = 0;
-        foreach (string mutant in Mutants.OfText(good, Effort.Times(5_000, 500_000), "set file"))
+        foreach (string mutant in Mutants.OfText(good, Effort.Rounds(5_000, 500_000), "set file"))
         {
             try
             {

@@ -7,6 +7,7 @@ namespace Custodian.EndToEnd.Tests.Attacks;
 /// Sends the same attempt many times at once while the HSM is full. Some calls are answered and some are refused. No call may be answered
 /// without a charge, or charged without an answer.
 /// </summary>
+[Trait("Effort", "All")]
 public sealed class OverloadedAttemptTests(ITestOutputHelper output)
 {
     private const int Max = 100;
@@ -59,7 +60,7 @@ public sealed class OverloadedAttemptTests(ITestOutputHelper output)
 
         // Now the calls race. The machine decides which are refused, and the charge must be right in any case.
         uint charged = 1;
-        for (int round = 0; round < Effort.Times(2, 50); round++)
+        foreach (int round in Effort.Rounds(2, 50))
         {
             SoloRecord.Attempt attempt = record.NewAttempt();
             Task[] others = [.. Enumerable.Range(0, 3 * Copies).Select(_ => PrepareAsync(realm, caller, attempt))];

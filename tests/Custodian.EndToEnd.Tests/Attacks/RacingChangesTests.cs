@@ -29,7 +29,7 @@ public sealed class RacingChangesTests(AttackedNodes nodes, ITestOutputHelper ou
     [Fact]
     public async Task ChangeSecret_TwoDevicesAtOnceAndOneLiarBetween_ASecretThatWasPromisedRecovers()
     {
-        for (int round = 0; round < Effort.Times(2, 60); round++)
+        foreach (int round in Effort.Rounds(2, 60))
         {
             List<string> script = [$"seed {Effort.Seed}, round {round}"];
             try

@@ -9,6 +9,7 @@ namespace Custodian.EndToEnd.Tests.Attacks;
 /// whichever other nodes answer.
 /// </summary>
 [Collection(AttackedNodes.Collection)]
+[Trait("Effort", "All")]
 public sealed class SingleGuessTests(AttackedNodes nodes)
 {
     private const int Liar = 1;

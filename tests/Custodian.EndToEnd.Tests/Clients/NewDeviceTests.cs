@@ -8,6 +8,7 @@ namespace Custodian.EndToEnd.Tests.Clients;
 /// A person at a terminal, with five real nodes and a real login server. The person types only the commands that docs/people shows.
 /// </summary>
 [Collection(LoginServer.Collection)]
+[Trait("Effort", "All")]
 public sealed class NewDeviceTests(LoginServer server) : IAsyncLifetime
 {
     private const string Secret = "four words make sense";

@@ -7,6 +7,7 @@ namespace Custodian.EndToEnd.Tests.Clients;
 /// shows that the document is complete and that both clients follow it.
 /// </summary>
 [Collection(FiveNodes.Collection)]
+[Trait("Effort", "All")]
 public sealed class PythonClientTests(FiveNodes five)
 {
     private const string Secret = "Ökonomie №4 ﬁne";

@@ -8,6 +8,7 @@ namespace Custodian.EndToEnd.Tests.Concurrency;
 /// Sixty-four callers use one record. Each sends its own attempt until it is answered or finally refused, while the node is killed.
 /// Without a Confirm, exactly max_attempts of them may get an evaluation.
 /// </summary>
+[Trait("Effort", "All")]
 public sealed class ManyCallersTests(ITestOutputHelper output)
 {
     private const int Callers = 64;
@@ -20,7 +21,7 @@ public sealed class ManyCallersTests(ITestOutputHelper output)
         NodeProcess node = realm.Nodes[0];
         using RawCaller first = Caller(realm, node);
         using SoloRecord record = await SoloRecord.EnrolAsync(first, realm.SetId, node.NodeId, realm.Issuer.Name, "many", maxAttempts: Max);
-        for (int run = 0; run < Effort.Times(1, 10); run++)
+        foreach (int _ in Effort.Rounds(1, 10))
         {
             await RunAsync(realm, node, record);
         }

@@ -45,7 +45,7 @@ public sealed class ManyUsersTests(AttackedNodes nodes, ITestOutputHelper output
     public async Task Enrol_TwoDevicesAtOnce_OneWinsAndTheOtherIsToldWhy()
     {
         var draws = new Draws("two devices enrolling at once");
-        for (int round = 0; round < Effort.Times(3, 60); round++)
+        foreach (int round in Effort.Rounds(3, 60))
         {
             CustodyStage stage = draws.Pick(Stages);
             string script = $"seed {Effort.Seed}, round {round}: the second device begins when the first is {stage}";

@@ -6,6 +6,7 @@ namespace Custodian.EndToEnd.Tests.Failover;
 
 /// <summary>A promotion by the rule loses nothing, and the replicas go on by themselves.</summary>
 [Collection(RegionFactAttribute.Collection)]
+[Trait("Effort", "All")]
 public sealed class PromotionTests(ITestOutputHelper output)
 {
     [RegionFact]

@@ -35,6 +35,7 @@ public sealed class CrashMatrixTests(ThreeNodesThatCrash three, ITestOutputHelpe
     }
 
     [FakeClockFact]
+    [Trait("Effort", "All")]
     public async Task AnyOperation_NodeKilledAtEveryPoint_LosesNothingThatWasPromised()
     {
         var failures = new ConcurrentQueue<string>();
@@ -52,6 +53,7 @@ public sealed class CrashMatrixTests(ThreeNodesThatCrash three, ITestOutputHelpe
     }
 
     [FakeClockFact]
+    [Trait("Effort", "All")]
     public async Task AnyCommand_KilledBySigkillAtAPoint_LosesNothingThatWasPromised()
     {
         var failures = new ConcurrentQueue<string>();

@@ -39,8 +39,8 @@ public sealed class OddInputTests(FiveNodes five)
         new('\ufdfa', 20_000),
     ];
 
-    /// <summary>The tokens that an app may return for a node.</summary>
-    private static readonly Func<string, string, string?>[] Tokens =
+    /// <summary>What an app may return for a node in place of its token. None of these gives the key.</summary>
+    private static readonly Func<string, string, string?>[] BadTokens =
     [
         (_, _) => null,
         (_, _) => "",
@@ -48,7 +48,6 @@ public sealed class OddInputTests(FiveNodes five)
         (_, _) => "a.b.c",
         (_, _) => new string('a', 3_000_000),
         (_, good) => good + "\r\nx: y",
-        (_, good) => "\n" + good,
         (_, good) => good.Replace(".", ".\n", StringComparison.Ordinal),
         (_, good) => good + "\u20ac",
         (_, good) => good + "\0",
@@ -57,6 +56,12 @@ public sealed class OddInputTests(FiveNodes five)
         (_, _) => throw new InvalidOperationException("no"),
         (_, _) => throw new OperationCanceledException(),
         (_, _) => throw new FormatException("odd"),
+    ];
+
+    /// <summary>These do: blanks around a token do not count, and one of five nodes may go without a token.</summary>
+    private static readonly Func<string, string, string?>[] UsableTokens =
+    [
+        (_, good) => "\n" + good,
         (node, good) => node.Contains('1', StringComparison.Ordinal) ? null : good,
     ];
 
@@ -134,7 +139,7 @@ public sealed class OddInputTests(FiveNodes five)
         }
 
         Assert.True(secrets[true].Count() > 10, "too few of the secrets can be used");
-        foreach (string secret in secrets[true].OrderBy(_ => draws.Next(int.MaxValue)).Take(Effort.Times(3, 200)))
+        foreach ((_, string secret) in Effort.Rounds(3, 200).Zip(secrets[true].OrderBy(_ => draws.Next(int.MaxValue))))
         {
             Assert.All(await UseAsync(device, secret), thrown => Assert.Null(thrown));
             Assert.All(await UseAsync(device, secret, isEnrolling: false), thrown => Assert.IsType<RecordNotFoundException>(thrown));
@@ -161,7 +166,7 @@ public sealed class OddInputTests(FiveNodes five)
     {
         string subject = Realm.NewSubject();
         await Realm.EnrolAsync(subject, Secret, Realm.NewKey());
-        foreach (Func<string, string, string?> odd in Tokens)
+        foreach ((int index, Func<string, string, string?> odd) in BadTokens.Concat(UsableTokens).Index())
         {
             await using CustodianClient device = Realm.Client(subject, o =>
             {
@@ -169,6 +174,7 @@ public sealed class OddInputTests(FiveNodes five)
                 o.Token = (node, _) => ValueTask.FromResult(odd(node.Value, Realm.Issuer.TokenFor(node.Value, subject))!);
             });
             Exception? failure = await OnlyAsync("CustodianClient.RecoverAsync", () => device.RecoverAsync(Secret));
+            Assert.True(failure is null == UsableTokens.Contains(odd), $"token {index}: {failure?.Message ?? "the key came back"}");
             Assert.DoesNotContain(((failure as CustodyException)?.Nodes.Values ?? []), n => n.Condition == NodeCondition.Faulty);
         }
     }
@@ -290,7 +296,7 @@ public sealed class OddInputTests(FiveNodes five)
         await Realm.EnrolAsync(subject, Secret, Realm.NewKey());
         var draws = new Draws("odd/disposed");
         Type[] ended = [typeof(OperationCanceledException), typeof(ObjectDisposedException)];
-        for (int i = 0; i < Effort.Times(6, 60); i++)
+        foreach (int _ in Effort.Rounds(6, 60))
         {
             using var cancellation = new CancellationTokenSource();
             CustodianClient device = Realm.Client(subject);

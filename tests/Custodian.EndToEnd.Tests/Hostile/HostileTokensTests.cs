@@ -113,12 +113,14 @@ public sealed class HostileTokensTests : IDisposable
     {
         string good = _attacked.Realm.Issuer.TokenFor(_attacked.Node.NodeId, "a forger");
         List<string> taken = [];
-        string[] mutants =
-        [
-            .. Mutants.OfText(good, Effort.Times(300, 30_000), "hostile/tokens").Where(t => t.All(c => c is > ' ' and < '\x7f')),
-        ];
-        foreach (string mutant in mutants)
+        int sent = 0;
+        foreach (
+            string mutant in Mutants
+                .OfText(good, Effort.Rounds(300, 30_000), "hostile/tokens")
+                .Where(t => t.All(c => c is > ' ' and < '\x7f'))
+        )
         {
+            sent++;
             if (await SendAsync(mutant, $"seed {Effort.Seed}, {mutant}") == "OK")
             {
                 taken.Add(mutant);
@@ -126,7 +128,7 @@ public sealed class HostileTokensTests : IDisposable
         }
 
         Assert.All(taken, t => Assert.Equal(PartsOf(good), PartsOf(t)));
-        Assert.InRange(taken.Count, 0, mutants.Length / 20);
+        Assert.InRange(taken.Count, 0, sent / 20);
         Assert.Equal("OK", await SendAsync(good, "the good one"));
     }
 

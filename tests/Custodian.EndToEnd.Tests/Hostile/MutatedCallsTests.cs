@@ -7,11 +7,6 @@ namespace Custodian.EndToEnd.Tests.Hostile;
 [Collection(AttackedNode.Collection)]
 public sealed class MutatedCallsTests(AttackedNode attacked, ITestOutputHelper output)
 {
-    private static readonly Marshaller<byte[]> Raw = Marshallers.Create<byte[]>(
-        (bytes, context) => context.Complete(bytes),
-        context => context.PayloadAsNewBuffer()
-    );
-
     public static TheoryData<string> Names => [.. ValidCall.Names];
 
     [Theory]
@@ -29,7 +24,7 @@ public sealed class MutatedCallsTests(AttackedNode attacked, ITestOutputHelper o
         );
         IMessage valid = ValidCall.Of(name, record, attacked.Realm.SetId);
         var mutator = new Mutator(new Draws($"hostile/{name}"));
-        Mutation[] mutations = [.. Enumerable.Range(0, Effort.Times(60, 5000)).Select(_ => mutator.Mutate(valid))];
+        IEnumerable<Mutation> mutations = Effort.Rounds(60, 5000).Select(_ => mutator.Mutate(valid));
         var reasons = new ConcurrentDictionary<string, int>();
 
         await Parallel.ForEachAsync(mutations, new ParallelOptions { MaxDegreeOfParallelism = 8 }, async (mutation, _) =>
@@ -44,10 +39,9 @@ public sealed class MutatedCallsTests(AttackedNode attacked, ITestOutputHelper o
     /// <summary>Sends a message. Returns the reason of the refusal, or OK.</summary>
     private static async Task<string> SendAsync(RawCaller caller, string name, Mutation mutation)
     {
-        var method = new Method<byte[], byte[]>(MethodType.Unary, "custodian.v1.Custody", name, Raw, Raw);
         try
         {
-            await caller.Channel.CreateCallInvoker().AsyncUnaryCall(method, null, new CallOptions(caller.Headers), mutation.Bytes);
+            await caller.CallAsync("custodian.v1.Custody", name, mutation.Bytes);
             return "OK";
         }
         catch (RpcException refused)

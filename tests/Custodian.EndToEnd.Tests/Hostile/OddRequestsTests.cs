@@ -114,7 +114,7 @@ public sealed class OddRequestsTests : IDisposable
         );
         var broken = new HashSet<string>();
         var draws = new Draws("hostile/frames");
-        for (int i = 0; i < Effort.Times(100, 20_000); i++)
+        foreach (int i in Effort.Rounds(100, 20_000))
         {
             string call = draws.Pick(ValidCall.Names);
             byte[] message = ValidCall.Of(call, record, _attacked.Realm.SetId).ToByteArray();

@@ -4,6 +4,7 @@ namespace Custodian.EndToEnd.Tests.Node;
 /// Tests what a clone of a node's token is worth, and what its lack costs. <c>custodian doctor</c> recognises a clone; no key leaves a
 /// token for that.
 /// </summary>
+[Trait("Effort", "All")]
 public sealed class CloneTests
 {
     [Fact]

@@ -6,6 +6,7 @@ using Xunit.Abstractions;
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>Everything that a node has answered must be on its disk. One fsync must serve many callers.</summary>
+[Trait("Effort", "All")]
 public sealed partial class DurabilityTests(DurabilityTests.OpenNode open, ITestOutputHelper output)
     : IClassFixture<DurabilityTests.OpenNode>
 {

@@ -9,6 +9,7 @@ namespace Custodian.EndToEnd.Tests.Node;
 /// A node with a full disk must report that, lose nothing that it has confirmed, and still answer calls that only read. It must recover
 /// when there is room again.
 /// </summary>
+[Trait("Effort", "All")]
 public sealed class FullDiskTests
 {
     private const int RoomInPages = 40;

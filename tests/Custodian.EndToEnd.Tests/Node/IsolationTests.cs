@@ -4,6 +4,7 @@ namespace Custodian.EndToEnd.Tests.Node;
 /// The HSM's process dies, hangs or loses its token while the node goes on. The node must give no wrong answer and need no restart. It must
 /// charge only evaluated attempts.
 /// </summary>
+[Trait("Effort", "All")]
 public sealed class IsolationTests
 {
     private const int Callers = 8;

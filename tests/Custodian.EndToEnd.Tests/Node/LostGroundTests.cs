@@ -6,6 +6,7 @@ namespace Custodian.EndToEnd.Tests.Node;
 /// <summary>
 /// A node loses something that it depends on: the token's files, pages of the database, the file system, or its newest state.
 /// </summary>
+[Trait("Effort", "All")]
 public sealed class LostGroundTests
 {
     [Fact]

@@ -3,6 +3,7 @@ using System.Net;
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>Tests the metrics that a node gives to Prometheus and to a collector.</summary>
+[Trait("Effort", "All")]
 public sealed class MetricsTests(MetricsTests.MeasuredNode measured) : IClassFixture<MetricsTests.MeasuredNode>
 {
     private const string AllDeposits = "method=\"Deposit\",le=\"+Inf\"";
@@ -128,7 +129,7 @@ public sealed class MetricsTests(MetricsTests.MeasuredNode measured) : IClassFix
         Assert.Equal(0, (await MetricsPage.ReadAsync(node))["custodian_issuer_keys"]);
     }
 
-    /// <summary>Gives a vault a schema and a prefix of its own at the servers that tests/run.sh has started.</summary>
+    /// <summary>Gives a vault a schema and a prefix of its own at the servers that tests/run.sh --all has started.</summary>
     private static void OnSharedServers(JsonObject vault)
     {
         string postgres = Environment.GetEnvironmentVariable("TESTS_POSTGRES")!;

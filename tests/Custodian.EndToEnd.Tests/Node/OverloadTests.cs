@@ -8,6 +8,7 @@ namespace Custodian.EndToEnd.Tests.Node;
 /// A real node gets more calls than it can serve. It must refuse the excess at once and serve the others as fast as before. One user's
 /// flood must not lock other users out. The HSM is slow on purpose, so that it is the bottleneck and not this machine.
 /// </summary>
+[Trait("Effort", "All")]
 public sealed class OverloadTests(ITestOutputHelper output)
 {
     /// <summary>How long a call may wait for a place at the HSM, in milliseconds.</summary>

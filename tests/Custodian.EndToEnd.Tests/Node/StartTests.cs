@@ -4,6 +4,7 @@ namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>Tests the errors that keep a node from starting, and their messages.</summary>
 [Collection(SingleNode.Collection)]
+[Trait("Effort", "All")]
 public sealed class StartTests(SingleNode one)
 {
     [Fact]

@@ -4,6 +4,7 @@ namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>A vault whose log nodes witness notices that its database was put back.</summary>
 [Collection(WitnessedNodes.Collection)]
+[Trait("Effort", "All")]
 public sealed class VaultWitnessTests(WitnessedNodes nodes)
 {
     [Fact]

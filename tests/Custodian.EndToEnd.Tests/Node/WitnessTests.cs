@@ -86,14 +86,14 @@ public sealed class WitnessTests(WitnessedNodes nodes, ITestOutputHelper output)
 
     /// <summary>
     /// Puts an older database back. The node must refuse Evaluate until its operator accepts the loss. After that, each record has one
-    /// attempt. The long run does this a hundred times, and prints for docs/performance.md how soon the node noticed it.
+    /// attempt. The long run does this up to a hundred times, and prints for docs/performance.md how soon the node noticed it.
     /// </summary>
     private async Task AssertNoticedAsync(NodeProcess node, Func<NodeProcess, string, Task> putBackAsync)
     {
         using SoloUser user = await SoloUser.EnrolAsync(Realm, node);
         string older = Realm.NewFile("older.db");
         List<double> seconds = [];
-        for (int i = 0; i < Effort.Times(1, 100); i++)
+        foreach (int _ in Effort.Rounds(1, 100))
         {
             WitnessedNodes.CopyDatabase(node.DatabaseFile, older);
             await WitnessedNodes.ReadyAsync(node);

@@ -22,6 +22,7 @@ public sealed class ScannerTests(SingleNode one)
     ];
 
     [ProgramFact("sslscan")]
+    [Trait("Effort", "All")]
     public async Task Scan_OfANode_FindsStrongTlsAloneAndNoRenegotiation()
     {
         int seconds = (int)Patience.Limit.TotalSeconds;

@@ -98,7 +98,7 @@ public sealed class JwksFileTests : IDisposable
         string good = TestKeys.Jwks("a", "b");
         Assert.Equal(2, Jwks.Parse(good).Count);
         int refused = 0;
-        foreach (string mutant in Mutants.OfText(good, Effort.Times(4_000, 400_000), "jwks"))
+        foreach (string mutant in Mutants.OfText(good, Effort.Rounds(4_000, 400_000), "jwks"))
         {
             try
             {

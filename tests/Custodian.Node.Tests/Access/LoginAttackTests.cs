@@ -161,7 +161,7 @@ public sealed class LoginAttackTests : IDisposable
     public async Task Check_MutantsOfALogin_AreRefusedWithoutThrowing()
     {
         string token = _node.Draft().Sign();
-        foreach (string mutant in Mutants.OfText(token, Effort.Times(200, 20_000), "login/check").Where(m => m.Trim() != token))
+        foreach (string mutant in Mutants.OfText(token, Effort.Rounds(200, 20_000), "login/check").Where(m => m.Trim() != token))
         {
             Assert.Null((await _node.DecideAsync(mutant)).Caller);
         }

@@ -41,7 +41,7 @@ public sealed class LoginTokenTests
         var draws = new Draws("login/round trip");
         string[] pieces = ["a", "\"", "\\", "\0", "\n", "é", "+", ".", "\u2028", "\U0001F511"];
         string Text() => string.Concat(Enumerable.Range(0, draws.Between(1, 30)).Select(_ => draws.Pick(pieces)));
-        for (int i = 0; i < Effort.Times(20, 2000); i++)
+        foreach (int _ in Effort.Rounds(20, 2000))
         {
             using LoginKey key = KeyOf(draws);
             var claims = new LoginClaims(
@@ -67,7 +67,7 @@ public sealed class LoginTokenTests
         string good = Signed(Claims);
         string[] padded = [good + "==", good + "\n", good.Insert(good.Length - 8, " "), good + "."];
 
-        Assert.All(Mutants.OfText(good, Effort.Times(500, 100_000), "login/text").Where(mutant => mutant != good).Concat(padded), mutant =>
+        Assert.All(Mutants.OfText(good, Effort.Rounds(500, 100_000), "login/text").Where(mutant => mutant != good).Concat(padded), mutant =>
             Assert.False(LoginToken.Read(mutant)?.Token?.IsSigned() ?? false)
         );
     }
@@ -79,7 +79,7 @@ public sealed class LoginTokenTests
     {
         string[] parts = Signed(Claims).Split('.');
         foreach (
-            byte[] json in Mutants.Of(Base64Url.DecodeFromChars(parts[part]), Effort.Times(500, 100_000), "login/json", mostChanges: 2)
+            byte[] json in Mutants.Of(Base64Url.DecodeFromChars(parts[part]), Effort.Rounds(500, 100_000), "login/json", mostChanges: 2)
         )
         {
             parts[part] = Base64Url.EncodeToString(json);

@@ -8,7 +8,6 @@ namespace Custodian.Node.Tests.Api;
 /// <summary>Tests refusals as a caller sees them: the reason and the field. Nothing may be stored, charged or logged.</summary>
 public abstract class CustodyRefusalTests(TestNode node, Carrier carrier) : IClassFixture<TestNode>, IDisposable
 {
-    [Trait("Database", "Both")]
     public sealed class OverGrpc(TestNode node) : CustodyRefusalTests(node, Carrier.Grpc);
 
     public sealed class OverWeb(TestNode node) : CustodyRefusalTests(node, Carrier.WebOverHttp2);
@@ -71,12 +70,13 @@ public abstract class CustodyRefusalTests(TestNode node, Carrier carrier) : ICla
 
     [Theory]
     [MemberData(nameof(AllMethods))]
+    [Trait("Effort", "All")]
     public async Task Call_MutatedRequest_IsAnsweredOrRefusedButNeverAFault(string method)
     {
         TestUser user = node.NewUser(carrier);
         ClientRecord record = await user.EnrolAsync(maxAttempts: 100);
         byte[] valid = RequestFaults.Valid(method, record).ToByteArray();
-        foreach (byte[] mutated in Mutants.Of(valid, Effort.Times(200, 2_000), $"requests of {method}"))
+        foreach (byte[] mutated in Mutants.Of(valid, Effort.Rounds(200, 2_000), $"requests of {method}"))
         {
             Refused? refused = await Refused.IfAsync(RawCall(user, method, mutated));
 
@@ -154,6 +154,7 @@ public abstract class CustodyRefusalTests(TestNode node, Carrier carrier) : ICla
     }
 
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Deposit_OtherShareUnderAStoredId_IsRecordConflict()
     {
         TestUser user = node.NewUser(carrier);
@@ -209,6 +210,7 @@ public abstract class CustodyRefusalTests(TestNode node, Carrier carrier) : ICla
     }
 
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Deposit_PendingInTheWay_SaysWhenToComeAgain()
     {
         TestUser user = node.NewUser(carrier);
@@ -240,6 +242,7 @@ public abstract class CustodyRefusalTests(TestNode node, Carrier carrier) : ICla
     }
 
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Deposit_LargestEnvelope_IsStoredAndAnswered()
     {
         TestUser user = node.NewUser(carrier);

@@ -45,7 +45,7 @@ public sealed class ForeignPartTests(TestNode node) : IClassFixture<TestNode>
     public async Task Evaluate_PartWithAnyBitFlipped_IsRefusedRefundedAndLoggedOnce()
     {
         var draws = new Draws("flipped bits of a sealed part");
-        for (int i = 0; i < Effort.Times(12, 500); i++)
+        foreach (int _ in Effort.Rounds(12, 500))
         {
             TestUser user = node.NewUser();
             ClientRecord record = user.NewRecord();

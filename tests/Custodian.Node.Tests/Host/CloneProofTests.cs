@@ -4,6 +4,7 @@ using Net.Pkcs11Interop.Common;
 
 namespace Custodian.Node.Tests.Host;
 
+[Trait("Effort", "All")]
 public sealed class CloneProofTests : IDisposable
 {
     private readonly NodeOnDisk _node = new();

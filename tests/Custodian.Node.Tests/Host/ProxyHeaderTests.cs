@@ -76,7 +76,7 @@ public sealed class ProxyHeaderTests
     {
         foreach (byte[] good in (byte[][])[Hex(OverIPv4), Hex(OverIPv6), "PROXY TCP6 2001:db8::1 2001:db8::9 56324 443\r\n"u8.ToArray()])
         {
-            foreach (byte[] mutant in Mutants.Of(good, Effort.Times(5000, 200_000), nameof(ProxyHeaderTests)))
+            foreach (byte[] mutant in Mutants.Of(good, Effort.Rounds(5000, 200_000), nameof(ProxyHeaderTests)))
             {
                 try
                 {

@@ -72,6 +72,7 @@ public sealed class ResealingTests : SealedNodeTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Watch_RecordsChangedAndDestroyedMeanwhile_KeepsEveryChange()
     {
         // This is more than the store reads in one page.

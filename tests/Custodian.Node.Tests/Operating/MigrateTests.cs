@@ -8,6 +8,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Custodian.Node.Tests.Operating;
 
 /// <summary>A rolling upgrade. This program is the older one; the newer one has a further step in its schema.</summary>
+[Trait("Effort", "All")]
 public sealed class MigrateTests : IDisposable
 {
     private static readonly int Former = NodeSchema.Current.Newest;

@@ -7,6 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Custodian.Node.Tests.Operating;
 
 /// <summary>An operator uses <c>custodian</c> with PostgreSQL.</summary>
+[Trait("Effort", "All")]
 public sealed class OperatingCommandTests : IDisposable
 {
     private readonly NodeOnDisk _node = new();

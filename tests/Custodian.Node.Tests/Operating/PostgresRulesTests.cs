@@ -54,6 +54,7 @@ public sealed class PostgresRulesTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public void Examine_RoleWithWeakSettings_SeesWhichOfThemTheDriverReplaces()
     {
         using var folder = new TemporaryFolder();

@@ -8,8 +8,6 @@ namespace Custodian.Node.Tests.Storage;
 /// </summary>
 public sealed class StoredBytesTests
 {
-    private static int Rounds => Effort.Times(4_000, 400_000);
-
     [Fact]
     public void Body_Mutated_IsRefusedOrEncodesToTheSameBytes()
     {
@@ -67,12 +65,13 @@ public sealed class StoredBytesTests
     private static void Holds(byte[] good, string purpose, Func<byte[], byte[]> again)
     {
         Assert.Equal(good, again(good));
-        int refused = 0;
-        foreach (byte[] mutant in Mutants.Of(good, Rounds, purpose))
+        (int read, int refused) = (0, 0);
+        foreach (byte[] mutant in Mutants.Of(good, Effort.Rounds(4_000, 400_000), purpose).Where(m => !m.SequenceEqual(good)))
         {
             try
             {
                 Assert.Equal(mutant, again(mutant));
+                read++;
             }
             catch (FormatException)
             {
@@ -80,6 +79,6 @@ public sealed class StoredBytesTests
             }
         }
 
-        Assert.InRange(refused, 1, Rounds);
+        Assert.True(read > 0 && refused > 0, $"{read} mutants were read and {refused} refused, so they miss the checks");
     }
 }

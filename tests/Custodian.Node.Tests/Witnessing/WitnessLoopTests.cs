@@ -13,7 +13,6 @@ using Microsoft.Extensions.Logging;
 namespace Custodian.Node.Tests.Witnessing;
 
 /// <summary>One peer witnesses a node's log. The databases and the HSM are real, and only the network is simulated.</summary>
-[Trait("Database", "Both")]
 public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
 {
     private static readonly NodeId Peer = NodeId.Parse("node-b.example");
@@ -64,6 +63,7 @@ public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
 
     /// <summary>If a node is restored to a time before the rotation, it knows only the older key as its own.</summary>
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Run_AfterARotation_ThePeerKeepsWhatTheOlderKeySignedToo()
     {
         await _node.RotateAuditAsync();
@@ -155,6 +155,7 @@ public sealed class WitnessLoopTests : IAsyncLifetime, IDisposable
 
     /// <summary>Only Evaluate waits for the peers. Users can read the log as it was before the start.</summary>
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Run_PeerIsAwayAfterAStart_ShowsTheCheckpointFromBefore()
     {
         await _node.AddAsync();

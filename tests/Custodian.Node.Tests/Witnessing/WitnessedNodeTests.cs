@@ -11,7 +11,6 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Custodian.Node.Tests.Witnessing;
 
 /// <summary>A node with one peer, over TLS on the node's own port.</summary>
-[Trait("Database", "Both")]
 public sealed class WitnessedNodeTests : IDisposable
 {
     private static readonly Uri Add = new("witness/add-checkpoint", UriKind.Relative);
@@ -105,6 +104,7 @@ public sealed class WitnessedNodeTests : IDisposable
 
     /// <summary>Somebody who cuts a node off from its peers must not hide that by restarting it.</summary>
     [Fact]
+    [Trait("Database", "Both")]
     public async Task Age_RestartedEveryMinuteWhileThePeerIsSilent_GoesOnCounting()
     {
         using var node = new TestNode { Witnesses = Of(answers: 1) };

@@ -5,6 +5,7 @@ using Custodian.Pkcs11.Tests.Isolation;
 namespace Custodian.Pkcs11.Tests.Faults;
 
 /// <summary>Tests which error classes make the supervisor replace the process that holds the module, and what a caller sees then.</summary>
+[Trait("Effort", "All")]
 public sealed class IsolatedErrorClassTests : HostTests
 {
     private static readonly (Function At, string Name)[] EveryCall =

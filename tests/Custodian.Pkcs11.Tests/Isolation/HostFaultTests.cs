@@ -4,6 +4,7 @@ namespace Custodian.Pkcs11.Tests.Isolation;
 /// Tests a process that fails in the middle of many calls. It is killed and reported once. Each of its calls gets a correct answer or
 /// fails, and the next process serves.
 /// </summary>
+[Trait("Effort", "All")]
 public sealed class HostFaultTests : HostTests
 {
     private const int Callers = 16;

@@ -4,6 +4,7 @@ using static Net.Pkcs11Interop.Common.CKA;
 namespace Custodian.Pkcs11.Tests.Isolation;
 
 /// <summary>Tests failures that keep a process from becoming ready, at the first start and at later ones.</summary>
+[Trait("Effort", "All")]
 public sealed class HostStartTests : HostTests
 {
     [Fact]

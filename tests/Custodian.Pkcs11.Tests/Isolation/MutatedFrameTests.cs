@@ -75,6 +75,7 @@ public sealed class MutatedFrameTests
                 Open.ToFrame(),
                 Refresh.WriteAnswer(new FrameBuffer(FrameKind.Done), Keys),
                 Sign.WriteAnswer(new FrameBuffer(FrameKind.Done), new HsmSignature(1, new byte[64])),
+                new FrameBuffer(FrameKind.Done),
             ],
             frame => ReadWhole(frame, Prepare),
             frame => ReadWhole(frame, Evaluate),
@@ -97,11 +98,12 @@ public sealed class MutatedFrameTests
         fields.End();
     }
 
-    // Every reader reads every frame.
+    // Every reader reads every frame. Each must take some mutants and refuse some, or the mutants have not reached its checks.
     private static void Mutate(string purpose, FrameBuffer[] frames, params Action<Frame>[] readers)
     {
         var draws = new Draws("mutated " + purpose);
-        for (var round = 0; round < Effort.Times(3000, 300_000); round++)
+        HashSet<(int Reader, bool IsRead)> outcomes = [];
+        foreach (var _ in Effort.Rounds(3000, 300_000))
         {
             var frameAsSent = draws.Pick(frames);
             frameAsSent.Number(1);
@@ -111,33 +113,33 @@ public sealed class MutatedFrameTests
                 bytes[draws.Next(bytes.Length)] = (byte)draws.Next(256);
             }
             using var input = new FrameInput(new MemoryStream(bytes));
-            while (TryRead(input, out var frame))
+            while (!frameAsSent.Span.SequenceEqual(bytes) && TryRead(input, out var frame))
             {
-                foreach (var read in readers)
-                {
-                    Refusable(() => read(frame));
-                }
+                outcomes.UnionWith(readers.Select((read, index) => (index, IsRead(() => read(frame)))));
             }
         }
+        Assert.Equal(Enumerable.Range(0, readers.Length).SelectMany(reader => new[] { (reader, false), (reader, true) }), outcomes.Order());
     }
 
     private static bool TryRead(FrameInput input, out Frame frame)
     {
         var (isRead, next) = (false, default(Frame));
-        Refusable(() => isRead = input.TryRead(out next));
+        var isWhole = IsRead(() => isRead = input.TryRead(out next));
         frame = next;
-        return isRead;
+        return isWhole && isRead;
     }
 
-    private static void Refusable(Action read)
+    private static bool IsRead(Action read)
     {
         try
         {
             read();
+            return true;
         }
         catch (MalformedFrameException)
         {
             // The reader refused the frame by name. Any other exception fails the test.
+            return false;
         }
     }
 }

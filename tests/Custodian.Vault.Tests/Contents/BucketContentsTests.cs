@@ -6,6 +6,7 @@ using Custodian.Vault.Service.Contents;
 namespace Custodian.Vault.Tests.Contents;
 
 /// <summary>Whole contents in a bucket of a real S3 server, and what the operator reads when a setting is wrong.</summary>
+[Trait("Effort", "All")]
 public sealed class BucketContentsTests : WholeContentsContract
 {
     private readonly S3Settings _settings;

@@ -4,15 +4,15 @@ using Custodian.Vault.Service.Contents;
 namespace Custodian.Vault.Tests.Contents;
 
 /// <summary>
-/// Gives a test a prefix of its own in the S3 server that tests/run.sh has started. The prefix follows from a path, so the same path finds
-/// the same objects again.
+/// Gives a test a prefix of its own in the S3 server that tests/run.sh --all has started. The prefix follows from a path, so the same path
+/// finds the same objects again.
 /// </summary>
 internal static class TestBucket
 {
     /// <summary>The server's folder.</summary>
     internal static string Folder =>
         Environment.GetEnvironmentVariable("TESTS_S3")
-        ?? throw new InvalidOperationException("this test needs the S3 that tests/run.sh starts");
+        ?? throw new InvalidOperationException("this test needs the S3 that tests/run.sh --all starts");
 
     internal static string Read(string file) => File.ReadAllText(Path.Combine(Folder, file));
 

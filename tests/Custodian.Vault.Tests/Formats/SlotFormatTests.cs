@@ -12,6 +12,7 @@ public sealed class SlotFormatTests
     private readonly JsonNode _vector = JsonNode.Parse(File.ReadAllText(VectorFile))!;
 
     [PythonFact]
+    [Trait("Effort", "All")]
     public void Vector_OfASlot_IsReadByPython() => PythonScript.Run("check_slot.py", "read", VectorFile);
 
     [Fact]

@@ -9,6 +9,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Custodian.Vault.Tests.Replicas;
 
 /// <summary>Replicas get the program that knows slots, and the operator runs <c>migrate</c> later.</summary>
+[Trait("Effort", "All")]
 public sealed class RollingUpgradeTests : IAsyncLifetime, IDisposable
 {
     private const int Former = VaultSchema.WithSlots - 1;

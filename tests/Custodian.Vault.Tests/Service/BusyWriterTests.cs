@@ -84,6 +84,7 @@ public sealed class BusyWriterTests() : ServedVaultTests("limits:account_writes_
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task DeletedAccount_WithMuchInIt_IsRemovedInShortWrites()
     {
         Stored passport = await _anna.PutAsync(RandomNumberGenerator.GetBytes(100));

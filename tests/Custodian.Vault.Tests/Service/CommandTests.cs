@@ -127,6 +127,7 @@ public sealed class CommandTests : IDisposable
     [InlineData(0)]
     [LongData(1)]
     [InlineData(-1)]
+    [Trait("Effort", "All")]
     public async Task Restore_OwnNewestDataWithALostPageOfTheLog_ServesEverybody(int leaf)
     {
         string database = Path.Combine(_folder.Data, "vault.db");

@@ -12,6 +12,7 @@ namespace Custodian.Vault.Tests.Service;
 /// The vault is killed when it enters a system call that makes data durable. After a restart, the same calls are sent again. Then all data
 /// must be stored exactly once.
 /// </summary>
+[Trait("Effort", "All")]
 public sealed class CrashTests(ITestOutputHelper output) : IDisposable
 {
     /// <summary>

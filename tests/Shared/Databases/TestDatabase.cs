@@ -8,8 +8,8 @@ using Npgsql;
 namespace Custodian.Testing;
 
 /// <summary>
-/// Gives a test a schema of its own in the PostgreSQL that tests/run.sh has started. The schema's name follows from a path, so the same path
-/// finds the same data again.
+/// Gives a test a schema of its own in the PostgreSQL that tests/run.sh --all has started. The schema's name follows from a path, so
+/// the same path finds the same data again.
 /// </summary>
 internal static partial class TestDatabase
 {
@@ -19,7 +19,7 @@ internal static partial class TestDatabase
     /// <summary>The server's folder, with its socket and the files <c>port</c>, <c>ca.pem</c> and <c>password</c>.</summary>
     internal static string Folder =>
         Environment.GetEnvironmentVariable("TESTS_POSTGRES")
-        ?? throw new InvalidOperationException("this test needs the PostgreSQL that tests/run.sh starts");
+        ?? throw new InvalidOperationException("this test needs the PostgreSQL that tests/run.sh --all starts");
 
     internal static int Port => int.Parse(File.ReadAllText(Path.Combine(Folder, "port")), CultureInfo.InvariantCulture);
 

@@ -5,12 +5,10 @@ import { SECRET } from "./harness/person.js";
 import { NEW_SECRET, THIRD_SECRET, Victim } from "./harness/theft.js";
 import { brokenOff, finish, look, NODES, unwatched } from "./harness/walker.js";
 
+// theft.whole.served.test.ts has the other points.
 test.each([
-  ["Change 1", 0, "former"],
   ["Change 2", 0, "former"],
   ["Deposit", realm.set.threshold, "new"],
-  ["Evaluate", 0, "former"],
-  ["Change 4", 0, "new"],
   ["Retire", 1, "new"],
 ] as const)("Walk_BrokenOffAt %s, which reached %i_EndsWithThe %s secret", async (point, reached, secret) => {
   await finish(await brokenOff(point, reached), secret);

@@ -28,13 +28,16 @@ test.each(CHANGING)("Walk_InABrowserBrokenOffAt %s_EndsAfterAReload", async (poi
 });
 
 test.each([
+  ["Change 1", 0, "former"],
   ["Change 1", 1, "former"],
   ["Change 2", 1, "former"],
   ["Activate", 0, "new"],
   ["Activate", 1, "new"],
+  ["Evaluate", 0, "former"],
   ["Evaluate", threshold, "new"],
   ["Change 3", 0, "former"],
   ["Change 3", 1, "new"],
+  ["Change 4", 0, "new"],
   ["Change 4", 1, "new"],
 ] as const)("Walk_BrokenOffAt %s, which reached %i_EndsWithThe %s secret", async (point, reached, secret) => {
   await finish(await brokenOff(point, reached), secret);

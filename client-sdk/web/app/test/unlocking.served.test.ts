@@ -1,9 +1,8 @@
 import { fromBinary, toBinary } from "@bufbuild/protobuf";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import { concat, u32, u8 } from "../../sdk/src/base/bytes.js";
 import { EvaluateResponseSchema } from "../../sdk/src/generated/custodian/v1/messages_pb.js";
 import { VaultClient } from "../../sdk/src/vault/index.js";
-import { APP, startNode } from "../../sdk/test/harness/servers.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { drawRoot } from "../src/engine/root.js";
 import { useApp } from "./harness/app.js";
@@ -13,33 +12,22 @@ import { choose, file } from "./harness/things.js";
 
 const app = useApp();
 
-/** A node that only one test uses, so that the test can end it. */
-async function ownNode(name: string) {
-  const node_id = `${name}-${crypto.randomUUID().slice(0, 8)}`;
-  const issuers = [{ issuer: realm.provider, client_ids: ["web"] }];
-  const server = await startNode(realm.folder, node_id, { issuers, web: { origins: [APP] }, sets: [realm.set.set_id] });
-  onTestFinished(server.stop);
-  return { server, entry: { node_id, region: name, operator: name, address: server.address, ca_file: "ca.pem" } };
-}
-
 test("Unlock_TwoNodesHaveDied_GivesAFreshProfileEverythingBack", async () => {
-  const own = await Promise.all([ownNode("north"), ownNode("south")]);
-  const set = { ...realm.set, nodes: [...realm.set.nodes.slice(0, 3), ...own.map(({ entry }) => entry)] };
-  app.settings.custodians = set;
-  const [person, root] = [new Person(), drawRoot()];
-  await (await person.custody({}, set)).enroll(root, SECRET);
-  const vault = await VaultClient.open(root, await person.vaultOptions());
-  await vault.put("C01X00T47", { name: "Passport number" });
-  await Promise.all(own.map(({ server }) => server.stop()));
+  const person = new Person();
+  await (await person.settleIn()).put("C01X00T47", { name: "Passport number" });
+  const tab = await app.newDevice();
+  for (const { address } of realm.set.nodes.slice(3)) {
+    await tab.page.context().route(`${address}/**`, (route) => route.abort("connectionrefused"));
+  }
 
-  const tab = await (await app.newDevice()).enter(person);
+  await tab.enter(person);
   await tab.page.getByText("Passport number").click();
   await tab.sees("C01X00T47");
 
   await tab.press("Activity");
   await tab.sees("Not all of this is verified");
   await tab.sees("3 of 5 custodians");
-  await tab.sees("No answer came from north and south");
+  await tab.sees("No answer came from node-4 and node-5");
 });
 
 test("Unlock_WrongSecrets_ShowsAttemptsAndTheWaitAlsoOnAnotherDevice", async () => {
