@@ -56,8 +56,7 @@ build_all() {
   local missing
   mapfile -t missing < <(lacking node:nodejs npm:npm)
   install_prerequisites "${missing[@]}"
-  printf '20.19\n%s\n' "$(node --print process.versions.node)" | sort --version-sort --check=quiet ||
-    fail "the app needs Node.js 20.19 or later, as in Debian 13; this is $(node --version)"
+  need_node
   install_npm_packages "$web"
   (cd "$web" && npm run --silent build) >"$work/web.log" 2>&1 || { tail -n 40 "$work/web.log" >&2; fail "the web app does not build"; }
   build "$root/deploy/vault.slnf"

@@ -3,8 +3,9 @@
 
 # Installs these Debian packages. Without root, prints the command that installs them. If they are not installed, ends the script.
 need_packages() {
-  local missing=("$@")
-  [ ${#missing[@]} -eq 0 ] && return 0
+  [ $# -gt 0 ] || return 0
+  local missing
+  mapfile -t missing < <(printf '%s\n' "$@" | sort -u)
   if [ "$(id -u)" -ne 0 ]; then
     echo "missing Debian packages: ${missing[*]}; run this and start again:" >&2
     echo "  sudo apt-get update && sudo apt-get install -y --no-install-recommends ${missing[*]}" >&2
@@ -38,6 +39,13 @@ need_sdk() {
     echo "the .NET 10 SDK is missing; install it first, it is not in Debian" >&2
     exit 1
   fi
+}
+
+# Debian 12 has an older Node.js.
+need_node() {
+  printf '20.19\n%s\n' "$(node --print process.versions.node)" | sort --version-sort --check=quiet && return
+  echo "the web app needs Node.js 20.19 or later, as in Debian 13; this is $(node --version)" >&2
+  exit 1
 }
 
 # Installs the software that nodes and tests need: SoftHSM, ICU (the Unicode library behind NFKC) and openssl. The .NET SDK must be there.
@@ -102,12 +110,17 @@ install_npm_packages() {
   cp "$folder/package-lock.json" "$folder/node_modules/.installed"
 }
 
+# Without analyzers, a build is much faster. These are the switches with which Visual Studio leaves them out. They let the next build with
+# analyzers compile again, so it misses no warning.
+without_analyzers=(-p:OptimizeImplicitlyTriggeredBuild=true -p:IsImplicitlyTriggeredBuild=true)
+with_analyzers=(-p:IsImplicitlyTriggeredBuild=false)
+
 # Builds without leaving a compiler or build server behind.
 quiet_build() {
   local log status=0
   log=$(mktemp)
   # With TieredPGO, .NET counts the calls of the compiler's methods, which takes a third of the processor time of a build.
-  MSBUILDDISABLENODEREUSE=1 DOTNET_TieredPGO=0 dotnet build "$@" -c Release -v q -nologo >"$log" 2>&1 || status=$?
+  MSBUILDDISABLENODEREUSE=1 DOTNET_TieredPGO=0 dotnet build "${without_analyzers[@]}" "$@" -c Release -v q -nologo >"$log" 2>&1 || status=$?
   # One compiler server for all projects saves a third of the time. It would keep running for ten minutes, so stop it.
   dotnet build-server shutdown --vbcscompiler >/dev/null 2>&1 || true
   if [ "$status" -ne 0 ]; then

@@ -5,11 +5,11 @@
 
 fail() { echo "failed: $*" >&2; exit 1; }
 
-# Ends the script with success if it does not run as root.
+# Ends the script if it does not run as root. The exit status 77 tells tests/long.sh that the stage was skipped.
 need_root() {
   [ "$(id -u)" -eq 0 ] && return
   echo "$(basename "$0") needs root, so it is skipped"
-  exit 0
+  exit 77
 }
 
 # make_root FOLDER PACKAGE...: makes a root file system in a folder, with these packages added.

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds the container images on a clean root file system, because a registry may be out of reach. Then starts servers in them, with the
-# files and variables of the Kubernetes manifests: a single node, and two replicas each of a node and of a vault. Takes ten minutes. If you
-# name the files of both packages, it uses these instead of building them.
+# files and variables of the Kubernetes manifests: a single node, and two replicas each of a node and of a vault. If you name the files
+# of both packages, it uses these instead of building them.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 deploy="$here/../deploy"
@@ -10,7 +10,8 @@ deploy="$here/../deploy"
 # shellcheck source=tools.sh
 . "$here/tools.sh"
 need_root
-mapfile -t missing < <(lacking debootstrap:debootstrap buildah:buildah openssl:openssl curl:curl /usr/lib/python3/dist-packages/yaml:python3-yaml)
+mapfile -t missing < <(lacking debootstrap:debootstrap buildah:buildah openssl:openssl curl:curl npm:npm \
+  /usr/lib/python3/dist-packages/yaml:python3-yaml)
 need_packages "${missing[@]}"
 
 work=$(mktemp -d)
@@ -27,11 +28,9 @@ end() {
 }
 trap end EXIT
 
-if command -v npm >/dev/null && cp -r "$here/kubernetes" "$work/check" && npm install --prefix "$work/check" --no-audit --no-fund >/dev/null 2>&1; then
-  for manifest in "$deploy"/kubernetes*.yaml; do node "$work/check/check.mjs" "$manifest"; done
-else
-  echo "the manifests were not checked against their schema: npm or its registry is missing"
-fi
+cp -r "$here/kubernetes" "$work/check"
+npm install --prefix "$work/check" --no-audit --no-fund --silent
+for manifest in "$deploy"/kubernetes*.yaml; do node "$work/check/check.mjs" "$manifest"; done
 
 start_shared_server postgres "$work/postgres"
 start_shared_server s3 "$work/s3"

@@ -2,7 +2,7 @@
 # Tests that the custody of the second release can handle the grants that answer a request. Anna answers a bank with this source's custody,
 # at this source's vault. The released program then lists these grants, withdraws one, and shows the history, on her device and on a new
 # one. Last, it opens a vault that the web app has moved up and given a passkey.
-# If you name the built program custody of that release, the script does not build it.
+# If you name the built program custody of that release, the script builds nothing.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(dirname "$here")
@@ -10,7 +10,7 @@ root=$(dirname "$here")
 . "$root/deploy/prerequisites.sh"
 # shellcheck source=tools.sh
 . "$here/tools.sh"
-install_tools
+install_tools short
 released=ff55629
 
 work=$(mktemp -d) pids=()
@@ -26,12 +26,9 @@ server="$root/custodian/Custodian.Vault/bin/Release/net10.0/custodian-vault" new
 if [ $# -eq 1 ]; then
   old=$(realpath "$1")
 else
-  echo "building both releases"
-  mkdir "$work/old"
-  git -C "$root" archive "$released" | tar -x -C "$work/old"
-  quiet_build "$work/old/client-sdk/Custodian.Cli"
-  old="$work/old/client-sdk/Custodian.Cli/bin/Release/net10.0/custody"
+  old=$("$here/release.sh" "$released")/custody/custody
   quiet_build "$root/deploy/vault.slnf"
+  (cd "$root/client-sdk/web" && npm run --silent build)
 fi
 
 # await FILE: waits until the newest server has written this file.
@@ -95,6 +92,5 @@ grep -q '"withdrawal"' receipt.json || fail "the receipt lacks the withdrawal"
 for device in anna-phone anna-new; do shows '"withdrawn"' vault "$old" "$device" history --keys keys.json --json; done
 
 cd "$root/client-sdk/web"
-npm run --silent build
 TESTS_RELEASED_CUSTODY="$old" npx vitest run app/test/lifetime.served.test.ts --reporter dot
 echo "the custody of $released handles the grants of an answer, and a vault that has moved up and has a passkey"

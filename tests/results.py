@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 """Sums up the results of tests/run.sh. Exit status 0 only if every part ended well, and every test passed or may be skipped.
 
-Arguments: the folder, the filter's text or "", and the parts that were to run. The folder has PART/PART.trx or PART.xml for each part,
-and PART.status with the exit status and the seconds of each part that has ended. The part Node.Postgres is the second pass of Node.
+The folder has PART/PART.trx or PART.xml for each part, and PART.status with the exit status and the seconds of each part that has ended.
+The part Node.Postgres is the second pass of Node.
 """
+import argparse
 import glob
 import os
 import re
@@ -12,9 +13,9 @@ import xml.etree.ElementTree as xml
 
 # A test may be skipped for these reasons only. In a container, even root may be unable to mount a small or a failing disk.
 MAY_SKIP = ["needs root"]
-# For root, tests/tools.sh installs these programs. So if one is missing, the run fails.
+# Without root, tests/tools.sh may be unable to download these programs.
 if os.geteuid() != 0:
-    MAY_SKIP += ["needs node and npm", "needs promtool", "needs nginx"]
+    MAY_SKIP += ["needs promtool", "needs nginx"]
 SLOWEST = 10
 NAMESPACE = {"t": "http://microsoft.com/schemas/VisualStudio/TeamTest/2010"}
 
@@ -31,6 +32,17 @@ def tests_of(folder, part):
             message = " ".join(text.strip() for text in result.itertext() if text.strip())
             name = result.get("testName").removeprefix("Custodian.")
             yield name, result.get("outcome"), seconds(result.get("duration", "0:0:0")), message
+
+
+def failed_cleanups(folder, part):
+    """Yields the name and the message of each fixture whose disposal failed. The console shows only the type of such an exception."""
+    for file in glob.glob(f"{glob.escape(folder)}/{part}/{part}.trx"):
+        summary = xml.parse(file).find("t:ResultSummary", NAMESPACE)
+        output = re.sub(r"(?m)^\[xUnit\.net [\d:.]+\] +", "", summary.findtext("t:Output/t:StdOut", "", NAMESPACE))
+        for text in summary.iterfind("t:RunInfos/t:RunInfo/t:Text", NAMESPACE):
+            if failure := re.search(r"\[(.* Cleanup Failure .*)\] (\S+)$", re.sub(r"^\[xUnit[^]]*\]", "", text.text)):
+                messages = re.findall(rf"(?ms)^{re.escape(failure[2])} : .*?(?=^Stack Trace:|\Z)", output)
+                yield f"{part}: {failure[1]}", "".join(messages)
 
 
 def web_tests_of(folder, part, is_filtered):
@@ -54,16 +66,25 @@ def unfinished(folder, part):
     return sorted(name.removeprefix("Custodian.") for name in names)
 
 
+def ending_of(folder, part):
+    """The exit status and the seconds of a part; None if it did not run to its end."""
+    if not os.path.exists(f"{folder}/{part}.status"):
+        return None
+    with open(f"{folder}/{part}.status", encoding="utf-8") as file:
+        return tuple(map(int, file.read().split()))
+
+
 def results_of(folder, part, is_filtered):
     """The tests of a part. A part that ended badly always has one that failed."""
-    if not os.path.exists(f"{folder}/{part}.status"):
+    ending = ending_of(folder, part)
+    if ending is None:
         return [(f"{part} (it did not run to its end)", "Failed", 0, "")]
-    with open(f"{folder}/{part}.status", encoding="utf-8") as file:
-        status, took = map(int, file.read().split())
+    status, took = ending
     if part == "Packages":
         return [("tests/packages.sh", "Passed" if status == 0 else "Failed", took, "")]
     tests = [*tests_of(folder, part), *web_tests_of(folder, part, is_filtered)]
     tests += [(f"{name} (it hung, or its process crashed)", "Failed", 0, "") for name in unfinished(folder, part)]
+    tests += [(f"{name}\n{message}", "Failed", 0, "") for name, message in failed_cleanups(folder, part)]
     if part.endswith(".Postgres"):
         tests = [(f"{name} (over PostgreSQL)", *rest) for name, *rest in tests]
     if status != 0 and all(outcome != "Failed" for _, outcome, _, _ in tests):
@@ -73,10 +94,25 @@ def results_of(folder, part, is_filtered):
     return tests
 
 
-def main(folder, text, *parts):
-    tests = [test for part in dict.fromkeys(parts) for test in results_of(folder, part, is_filtered=text != "")]
+def print_times(folder, by_part, installing, building, everything):
+    rows = [("installing", installing, ""), ("building", building, "")]
+    rows += [(part, (ending_of(folder, part) or (0, 0))[1], f"{len(tests):6} tests") for part, tests in by_part.items()]
+    print("the time of each part; up to three run at once:")
+    for name, took, count in [*rows, ("everything", everything, "")]:
+        print(f"  {name:14} {took // 60:3} min {took % 60:2} s {count}".rstrip())
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("folder")
+    parser.add_argument("--parts", nargs="+", required=True, help="the parts that were to run")
+    parser.add_argument("--seconds", nargs=3, type=int, required=True, help="of the installation, of the build, and of the whole run")
+    parser.add_argument("--filtered", action="store_true", help="a filter chose the tests")
+    run = parser.parse_args()
+    by_part = {part: results_of(run.folder, part, run.filtered) for part in run.parts}
+    tests = [test for of_part in by_part.values() for test in of_part]
     if not tests:
-        print("no test matches")
+        print("no test matches; tests/run.sh --all and tests/long.sh have more")
         return 1
     skipped = [(name, reason) for name, outcome, _, reason in tests if outcome == "NotExecuted"]
     failed = [name for name, outcome, _, _ in tests if outcome not in ("Passed", "NotExecuted")]
@@ -89,8 +125,9 @@ def main(folder, text, *parts):
         print(f"failed: {test}")
     for test in forbidden:
         print(f"must not be skipped: {test}")
+    print_times(run.folder, by_part, *run.seconds)
     print(f"{passed} passed, {len(failed)} failed, {len(skipped)} skipped")
     return 0 if passed > 0 and not failed and not forbidden else 1
 
 
-sys.exit(main(*sys.argv[1:]))
+sys.exit(main())

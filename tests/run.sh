@@ -4,20 +4,23 @@ set -euo pipefail
 
 usage() {
   cat <<'TXT'
-tests/run.sh  [PART...] [--filter TEXT]    the same cases on every run; long searches test only a sample; takes minutes
-tests/long.sh [PART...] [--filter TEXT]    complete searches with a new seed, and tests that run only here; takes more than an hour
+tests/run.sh [--all] [PART...] [--filter TEXT]... [--except TEXT]... [--no-build]
 
-Installs what is missing, builds once, and runs the tests. Ends with "N passed, N failed, N skipped". Exit status 0 only if none failed.
-A run that fails keeps its logs and results, and says where.
+Installs what is missing, builds once, and runs the same cases on every run. Ends with the time of each part, and with
+"N passed, N failed, N skipped". Exit status 0 only if none failed. A run that fails keeps its logs and results, and says where.
+tests/long.sh has the complete searches.
 
-  PART             builds and tests only this: client, vault, node, model, pkcs11, endtoend, web or packages.
-                   Node and vault each run the tests of store, log and calls twice: over SQLite and over PostgreSQL
-  --filter TEXT    runs only the tests with this text in their namespace, class or name
+  --all            adds the slower tests, and those with PostgreSQL, S3 and the programs of other makers. Without a PART or a TEXT,
+                   it also runs the linters and formatters
+  PART             builds and tests only this: client, vault, node, model, pkcs11, endtoend, web or packages. The last one needs --all
+  --filter TEXT    runs only the tests with one of these texts in their namespace, class or name; in the part web, in their name
+  --except TEXT    leaves out the tests with one of these texts there
+  --no-build       tests what the last build made
   --help           this text
 
-  TESTS_SEED=N     the seed of the samples. Default 1; long.sh draws one. Set the printed seed to repeat a failure.
-  TESTS_TZ=ZONE    the time zone of the tests. Default UTC.
-  TESTS_LOCALE=L   their locale. Default C.UTF-8.
+  TESTS_SEED=N     the seed of the samples. Default 1
+  TESTS_TZ=ZONE    the time zone of the tests. Default UTC
+  TESTS_LOCALE=L   their locale. Default C.UTF-8
 TXT
 }
 
@@ -39,14 +42,17 @@ part_named() {
   refuse "there is no part $1"
 }
 
-parts=()
-text=
+# The effort is short, all or whole. Only tests/long.sh asks for the last.
+[ "${TESTS_EFFORT:-}" = whole ] || TESTS_EFFORT=short
+parts=() wanted=() unwanted=() builds=yes
 while [ $# -gt 0 ]; do
   case "$1" in
     --help | -h) usage; exit 0 ;;
-    --filter)
-      [[ "${2:-}" =~ ^[[:alnum:]_.]+$ ]] || refuse "--filter needs a part of a test's name"
-      text=$2
+    --all) [ "$TESTS_EFFORT" = whole ] || TESTS_EFFORT=all ;;
+    --no-build) builds= ;;
+    --filter | --except)
+      [[ "${2:-}" =~ ^[[:alnum:]_.]+$ ]] || refuse "$1 needs a part of a test's name"
+      if [ "$1" = --filter ]; then wanted+=("$2"); else unwanted+=("$2"); fi
       shift
       ;;
     -*) refuse "there is no option $1" ;;
@@ -54,17 +60,21 @@ while [ $# -gt 0 ]; do
   esac
   shift
 done
-is_everything=
-[ ${#parts[@]} -gt 0 ] || [ -n "$text" ] || is_everything=yes
-[ ${#parts[@]} -gt 0 ] || parts=("${all_parts[@]}")
-# The packages are one test without a name, so no filter matches them.
-[ -z "$text" ] || mapfile -t parts < <(printf '%s\n' "${parts[@]}" | grep -vx Packages)
 
 has() { [[ " ${parts[*]} " == *" $1 "* ]]; }
+is_short() { [ "$TESTS_EFFORT" = short ]; }
+is_whole() { [ "$TESTS_EFFORT" = whole ]; }
 
+texts="${wanted[*]}${unwanted[*]}"
+is_everything=
+[ ${#parts[@]} -gt 0 ] || [ -n "$texts" ] || is_everything=yes
+! has Packages || ! is_short || refuse "the part packages needs --all"
+[ ${#parts[@]} -gt 0 ] || parts=("${all_parts[@]}")
+# The packages are one test without a name, so no filter matches them.
+if is_short || [ ${#wanted[@]} -gt 0 ]; then mapfile -t parts < <(printf '%s\n' "${parts[@]}" | grep -vx Packages); fi
 # The second pass of a project is a part of its own.
-! has Node || parts+=(Node.Postgres)
-! has Vault || parts+=(Vault.Postgres)
+is_short || ! has Node || parts+=(Node.Postgres)
+is_short || ! has Vault || parts+=(Vault.Postgres)
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(dirname "$here")
@@ -72,17 +82,27 @@ root=$(dirname "$here")
 . "$root/deploy/prerequisites.sh"
 # shellcheck source=tools.sh
 . "$here/tools.sh"
+# shellcheck source=build.sh
+. "$here/build.sh"
 
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 TZ=UTC LC_ALL=C.UTF-8
-export TESTS_SEED=${TESTS_SEED:-1} TESTS_EFFORT=${TESTS_EFFORT:-part}
+export TESTS_SEED=${TESTS_SEED:-1} TESTS_EFFORT
 unset TESTS_DATABASE
-echo "seed $TESTS_SEED, $TESTS_EFFORT"
+echo "seed $TESTS_SEED, effort $TESTS_EFFORT"
 
 # A test counts as hung if no test of its project has begun or ended for this long. This is more than Patience.Limit, because a test that
 # gives up by itself tells more.
 hung_after=5min
-filter="FullyQualifiedName~${text:-Custodian}"
-if [ "$TESTS_EFFORT" = whole ]; then hung_after=90min; else filter+='&Effort!=Long'; fi
+! is_whole || hung_after=30min
+
+# The chosen tests, as a filter of `dotnet test` and as a pattern of Vitest.
+either() { (IFS='|' && echo "$*"); }
+filter=FullyQualifiedName~Custodian
+[ ${#wanted[@]} -eq 0 ] || filter="($(either "${wanted[@]/#/FullyQualifiedName~}"))"
+for text in "${unwanted[@]}"; do filter+="&FullyQualifiedName!~$text"; done
+is_whole || filter+='&Effort!=Long'
+! is_short || filter+='&Effort!=All'
+pattern="^${unwanted:+(?!.*($(either "${unwanted[@]}")))}.*($(either "${wanted[@]}"))"
 
 results=$(mktemp -d -t custodian-results.XXXXXX)
 # Builds and tests leave folders in TMPDIR.
@@ -111,68 +131,6 @@ trap end EXIT
 trap 'exit 130' INT
 trap 'exit 143' TERM
 
-output_of() { echo "$root/tests/Custodian.$1.Tests/bin/Release/net10.0"; }
-
-# Lints the Python files of this list, and checks their format. Add each new file to it.
-check_python() {
-  local files=("$here/python/check_retirement.py" "$here/python/custodian_protocol/retiring.py")
-  files+=("$here"/python/{check_consent,check_slot,consent_vectors,verify_receipt}.py)
-  files+=("$here"/python/custodian_vault/{answer,fields,request,slot}.py)
-  /usr/bin/black --quiet --check --diff --line-length 140 "${files[@]}"
-  /usr/bin/flake8 --max-line-length 140 --extend-ignore E203 "${files[@]}"
-}
-
-# Builds the code for the browser, which checks its types. Then lints it, and checks its format.
-build_web() {
-  (cd "$root/client-sdk/web" && npm run --silent build && npm run --silent lint)
-}
-
-# Builds the solution, while the formatter checks it and the code for the browser is built.
-build_everything() {
-  check_python
-  build_web >"$TMPDIR/web.log" 2>&1 &
-  local web=$!
-  (cd "$root" && dotnet tool restore && dotnet csharpier check .) >"$TMPDIR/format.log" 2>&1 &
-  local formatter=$!
-  quiet_build "$root/Custodian.sln"
-  wait "$formatter" || {
-    head -n 20 "$TMPDIR/format.log"
-    echo "the code is not formatted; run: dotnet tool restore && dotnet csharpier format ."
-    exit 1
-  }
-  wait "$web" || {
-    head -n 40 "$TMPDIR/web.log"
-    echo "client-sdk/web does not build, or is not formatted; there, run: npm run format && npm run build && npm run lint"
-    exit 1
-  }
-}
-
-build_parts() {
-  local part
-  for part in "${parts[@]}"; do
-    case $part in
-      Packages | *.Postgres) ;;
-      Web) build_web; quiet_build "$root/deploy/vault.slnf" ;;
-      *) quiet_build "$root/tests/Custodian.$part.Tests" ;;
-    esac
-  done
-  ! has Pkcs11 || quiet_build "$root/custodian/Custodian.Node"
-}
-
-# The build compiles the libraries of each program to this machine's code. The tests of a part get these copies from the programs that were
-# built with it, and then need not compile them again.
-take_compiled_libraries() {
-  local part=$1 program library tests
-  shift
-  has "$part" || return 0
-  tests=$(output_of "$part")
-  for program in "$@"; do
-    for library in "$root/$program"/bin/Release/net10.0/*.dll; do
-      [ ! -e "$tests/${library##*/}" ] || cp "$library" "$tests"
-    done
-  done
-}
-
 # Runs the tests of a part with these variables, unless another lane has taken it. Then prints its results in one piece, with the messages
 # of failures.
 run() {
@@ -188,7 +146,7 @@ run() {
   )
   [ "$part" != Packages ] || command=(timeout --verbose 15m "$here/packages.sh")
   [ "$part" != Web ] || command=(
-    "$root/client-sdk/web/node_modules/.bin/vitest" run --root "$root/client-sdk/web" --testNamePattern "$text"
+    "$root/client-sdk/web/node_modules/.bin/vitest" run --root "$root/client-sdk/web" --testNamePattern "$pattern"
     --reporter dot --reporter junit --outputFile.junit "$results/$part.xml"
   )
   env TZ="${TESTS_TZ:-$TZ}" LC_ALL="${TESTS_LOCALE:-$LC_ALL}" DOTNET_CLI_UI_LANGUAGE=en "$@" "${command[@]}" >"$log" 2>&1 &
@@ -198,7 +156,7 @@ run() {
   wait "$running" || status=$?
   echo "$status $((SECONDS - started))" >"$results/$part.status"
   {
-    echo "$part took $((SECONDS - started)) s"
+    echo "$part has ended"
     grep -vE '^(Test run for|A total of|Results File|VSTest version|Starting test|No test matches|Data collector .*All tests finished|$)' \
       "$log" || true
   } >"$TMPDIR/$part.told"
@@ -214,7 +172,8 @@ lane() {
   run Web "${usual[@]}" NO_COLOR=1
   run Node "${usual[@]}"
   # Most devices have no AVX-512, so the SDK's tests run without it. The end-to-end tests use it if the machine has it.
-  run Client "${usual[@]}" DOTNET_EnableAVX512=0
+  # They compute much, and load new code all the time. So .NET must count calls at once, and collect garbage less often.
+  run Client "${usual[@]}" DOTNET_EnableAVX512=0 DOTNET_TC_CallCountingDelayMs=0 DOTNET_GCgen0size=4000000
   run Pkcs11 "${usual[@]}"
   run Packages
   run Vault "${usual[@]}"
@@ -224,22 +183,21 @@ lane() {
   run Model "${usual[@]}" DOTNET_TC_CallCountThreshold=1E
 }
 
-install_tools
-# Each test has a schema of its own, and connections of its own.
-if has Node || has Vault || has EndToEnd; then
+install_tools "$TESTS_EFFORT"
+! is_whole || ! has EndToEnd || install_glewlwyd
+! is_whole || ! has Web || install_other_browsers
+if ! is_short && { has Node || has Vault || has EndToEnd; } || { is_whole && has Web; }; then
+  # Each test has a schema of its own, and connections of its own.
   start_shared_server postgres "$memory/postgres" 'max_connections = 800' 'max_locks_per_transaction = 256' 'max_wal_size = 128MB'
+  if has Vault || has EndToEnd || has Web; then start_shared_server s3 "$memory/s3"; fi
 fi
-if has Vault || has EndToEnd; then start_shared_server s3 "$memory/s3"; fi
+installed=$SECONDS
 
-echo "building"
-started=$SECONDS
-if [ -n "$is_everything" ]; then build_everything; else build_parts; fi
-take_compiled_libraries Client client-sdk/Custodian.Cli
-take_compiled_libraries Vault client-sdk/Custodian.Cli custodian/Custodian.Vault
-take_compiled_libraries Node custodian/Custodian.Node
-take_compiled_libraries Pkcs11 custodian/Custodian.Node
-take_compiled_libraries EndToEnd client-sdk/Custodian.Cli custodian/Custodian.Node
-echo "built in $((SECONDS - started)) s"
+if [ -n "$builds" ]; then
+  echo "building"
+  if [ -z "$is_everything" ]; then build_parts "${parts[@]}"; elif is_short; then build_everything; else build_and_lint_everything; fi
+fi
+built=$SECONDS
 await_shared_servers
 
 # Some features of .NET make a server faster over hours, but only slow down processes that live for seconds. .NET compiles a method again
@@ -249,7 +207,6 @@ export DOTNET_TC_CallCountThreshold=300 DOTNET_TieredPGO=0 DOTNET_EnableWriteXor
 export DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0
 
 echo "testing"
-started=$SECONDS
 # Many tests wait for something. So it takes three lanes to keep two processors busy.
 for _ in 1 2 3; do
   lane &
@@ -264,5 +221,4 @@ wait "${lanes[@]}" || true
 lanes=()
 for server in "${!shared_servers[@]}"; do cp "$server/log" "$results/${server##*/}-server.log"; done
 
-echo "tested in $((SECONDS - started)) s; all took $((SECONDS / 60)) min $((SECONDS % 60)) s"
-python3 "$here/results.py" "$results" "$text" "${parts[@]}"
+python3 "$here/results.py" "$results" ${texts:+--filtered} --seconds "$installed" "$((built - installed))" "$SECONDS" --parts "${parts[@]}"

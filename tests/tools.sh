@@ -1,5 +1,5 @@
-# Sourced by tests/run.sh, after deploy/prerequisites.sh: installs the programs that the tests need. It does so before the build, so that no
-# test waits for a registry, and the build sees the same machine on every run.
+# Sourced by tests/run.sh and others, after deploy/prerequisites.sh: installs the programs that the tests need. It does so before the
+# build, so that no test waits for a registry, and the build sees the same machine on every run.
 # shellcheck shell=bash
 
 tests=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -10,22 +10,17 @@ tests=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=../deploy/s3.sh
 . "$tests/../deploy/s3.sh"
 
-# Root gets every Debian package. Another user is told which ones are missing.
-install_debian_packages() {
-  local missing
-  mapfile -t missing < <(lacking softhsm2-util:softhsm2 python3:python3 argon2:argon2 strace:strace sslscan:sslscan gcore:gdb \
-    /usr/lib/python3/dist-packages/grpc:python3-grpcio /usr/lib/python3/dist-packages/cryptography:python3-cryptography \
-    /usr/lib/python3/dist-packages/argon2:python3-argon2 /usr/lib/x86_64-linux-gnu/libsoftokn3.so:libnss3 \
-    cc:gcc /usr/include/dlfcn.h:libc6-dev /usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1:libfaketime zbarimg:zbar-tools \
-    /usr/bin/go:golang-go /usr/share/gocode/src/golang.org/x/mod/sumdb/tlog:golang-golang-x-mod-dev node:nodejs npm:npm \
-    /usr/bin/black:black /usr/bin/flake8:flake8 chromium:chromium)
-  if [ "$(id -u)" -eq 0 ]; then
-    install_prerequisites "${missing[@]}"
-  else
-    install_prerequisites
-    [ ${#missing[@]} -eq 0 ] || echo "not installed, so their tests are skipped, and a whole run may fail for that: ${missing[*]}"
-  fi
-}
+# The Debian packages of every run, and the further ones of --all. Each is "command:package" or "/file:package".
+short_packages=(
+  softhsm2-util:softhsm2 node:nodejs npm:npm chromium:chromium python3:python3 strace:strace cc:gcc /usr/include/dlfcn.h:libc6-dev
+  /usr/lib/x86_64-linux-gnu/libsoftokn3.so:libnss3 /usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1:libfaketime
+)
+further_packages=(
+  argon2:argon2 sslscan:sslscan gcore:gdb zbarimg:zbar-tools curl:curl /usr/bin/black:black /usr/bin/flake8:flake8
+  /usr/lib/python3/dist-packages/grpc:python3-grpcio /usr/lib/python3/dist-packages/cryptography:python3-cryptography
+  /usr/lib/python3/dist-packages/argon2:python3-argon2
+  /usr/bin/go:golang-go /usr/share/gocode/src/golang.org/x/mod/sumdb/tlog:golang-golang-x-mod-dev
+)
 
 # Installing these packages would start a server. So their programs are unpacked into a folder, which joins the PATH.
 unpack_servers() {
@@ -52,21 +47,22 @@ unpack_glewlwyd() {
 
 # Only tests/long.sh logs in at Glewlwyd.
 install_glewlwyd() {
-  local folder=$1 package missing
+  local folder="$artifacts/glewlwyd" package missing
   [ -s "$folder/libraries" ] || unpack_glewlwyd "$folder"
   mapfile -t missing < <(lacking chromium:chromium sqlite3:sqlite3)
   while read -r package; do
     [[ $(dpkg -s "$package" 2>/dev/null) == *'ok installed'* ]] || missing+=("$package")
   done <"$folder/libraries"
   need_packages "${missing[@]}"
+  install_npm_packages "$tests/glewlwyd"
 }
 
-# Only tests/long.sh runs the app in Firefox. Debian has no geckodriver, so that comes from conda-forge.
-install_firefox() {
-  local folder=$1 missing
-  mapfile -t missing < <(lacking firefox-esr:firefox-esr)
+# Only tests/long.sh runs the app in Firefox and WebKit. Debian has no geckodriver, so that comes from conda-forge.
+install_other_browsers() {
+  local missing
+  mapfile -t missing < <(lacking firefox-esr:firefox-esr WebKitWebDriver:webkit2gtk-driver xvfb-run:xvfb xauth:xauth)
   need_packages "${missing[@]}"
-  need_conda_program geckodriver geckodriver "$folder" https://github.com/mozilla/geckodriver/releases
+  need_conda_program geckodriver geckodriver "$artifacts/geckodriver" https://github.com/mozilla/geckodriver/releases
 }
 
 # The folders of the servers that all tests share, each with the id of the tests/server.sh that runs it.
@@ -100,14 +96,15 @@ stop_shared_servers() {
   done
 }
 
+# install_tools EFFORT: with short, installs only what tests/run.sh needs without --all. A user who is not root gets one command that
+# installs the missing Debian packages.
 install_tools() {
-  install_debian_packages
-  unpack_servers
+  local packages=("${short_packages[@]}") missing
+  [ "$1" = short ] || packages+=("${further_packages[@]}")
+  mapfile -t missing < <(lacking "${packages[@]}")
+  install_prerequisites "${missing[@]}"
+  need_node
+  [ "$1" = short ] || unpack_servers
   install_npm_packages "$tests/oidc-provider"
   install_npm_packages "$(dirname "$tests")/client-sdk/web"
-  if [ "${TESTS_EFFORT:-}" = whole ]; then
-    install_glewlwyd "$(dirname "$tests")/artifacts/glewlwyd"
-    install_npm_packages "$tests/glewlwyd"
-    install_firefox "$(dirname "$tests")/artifacts/geckodriver"
-  fi
 }

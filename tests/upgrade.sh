@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Tests the steps of docs/operators/upgrading.md. Three nodes of the first release keep a user's key. The script upgrades them to this
-# source one at a time, and rolls one of them back with the backup from before the upgrade. Takes five minutes. If you name two folders with
-# the built programs custodian and custody of the first release, it does not build them.
+# source one at a time, and rolls one of them back with the backup from before the upgrade. If you name two folders with the built
+# programs custodian and custody of the first release, it builds nothing.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(dirname "$here")
@@ -24,11 +24,8 @@ new_node="$root/custodian/Custodian.Node/bin/Release/net10.0/custodian" new_clie
 if [ $# -eq 2 ]; then
   old_node="$1/custodian" old_client="$2/custody"
 else
-  echo "building both releases"
-  mkdir "$work/old"
-  git -C "$root" archive "$released" | tar -x -C "$work/old"
-  quiet_build "$work/old/deploy/quickstart.slnf"
-  old_node="$work/old/custodian/Custodian.Node/bin/Release/net10.0/custodian" old_client="$work/old/client-sdk/Custodian.Cli/bin/Release/net10.0/custody"
+  old=$("$here/release.sh" "$released")
+  old_node="$old/node/custodian" old_client="$old/custody/custody"
   quiet_build "$root/deploy/quickstart.slnf"
 fi
 

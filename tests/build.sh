@@ -1,0 +1,79 @@
+# Sourced by tests/run.sh and tests/long.sh, after tests/tools.sh: builds what the tests run, and lints it.
+# shellcheck shell=bash disable=SC2154
+
+output_of() { echo "$root/tests/Custodian.$1.Tests/bin/Release/net10.0"; }
+
+# Lints the Python files of this list, and checks their format. Add each new file to it.
+lint_python() {
+  local files=("$tests/results.py" "$tests/python/check_retirement.py" "$tests/python/custodian_protocol/retiring.py")
+  files+=("$tests"/python/{check_consent,check_slot,consent_vectors,verify_receipt}.py)
+  files+=("$tests"/python/custodian_vault/{answer,fields,request,slot}.py)
+  /usr/bin/black --quiet --check --diff --line-length 140 "${files[@]}"
+  /usr/bin/flake8 --max-line-length 140 --extend-ignore E203 "${files[@]}"
+}
+
+# The build checks the types, too.
+build_web() { (cd "$root/client-sdk/web" && npm run --silent build); }
+
+lint_web() { (cd "$root/client-sdk/web" && npm run --silent lint); }
+
+check_format() { (cd "$root" && dotnet tool restore && dotnet csharpier check .); }
+
+# await_job ID LOG ADVICE: ends the script if a background job has failed.
+await_job() {
+  wait "$1" && return
+  head -n 40 "$2"
+  echo "$3"
+  exit 1
+}
+
+# Builds the solution and the code for browsers.
+build_everything() {
+  build_web >"$TMPDIR/web.log" 2>&1 &
+  local web=$!
+  quiet_build "$root/Custodian.sln"
+  await_job "$web" "$TMPDIR/web.log" "client-sdk/web does not build"
+  take_compiled_libraries Client Vault Node Pkcs11 EndToEnd
+}
+
+# The same with all linters and formatters.
+build_and_lint_everything() {
+  lint_python
+  { build_web && lint_web; } >"$TMPDIR/web.log" 2>&1 &
+  local web=$!
+  check_format >"$TMPDIR/format.log" 2>&1 &
+  local formatter=$!
+  quiet_build "$root/Custodian.sln" "${with_analyzers[@]}"
+  await_job "$formatter" "$TMPDIR/format.log" "the code is not formatted; run: dotnet tool restore && dotnet csharpier format ."
+  await_job "$web" "$TMPDIR/web.log" \
+    "client-sdk/web does not build, or is not formatted; there, run: npm run format && npm run build && npm run lint"
+  take_compiled_libraries Client Vault Node Pkcs11 EndToEnd
+}
+
+# Builds only these parts, without linters.
+build_parts() {
+  local part
+  for part in "$@"; do
+    case $part in
+      Packages | *.Postgres) ;;
+      Web) build_web; quiet_build "$root/deploy/vault.slnf" ;;
+      Pkcs11) quiet_build "$tests/Custodian.$part.Tests"; quiet_build "$root/custodian/Custodian.Node" ;;
+      *) quiet_build "$tests/Custodian.$part.Tests" ;;
+    esac
+  done
+  take_compiled_libraries "$@"
+}
+
+# The build compiles the libraries of each program to this machine's code. The tests of these parts get those copies, and then need not
+# compile them again.
+take_compiled_libraries() {
+  local part program library cli=client-sdk/Custodian.Cli node=custodian/Custodian.Node
+  local -A programs=([Client]=$cli [Vault]="$cli custodian/Custodian.Vault" [Node]=$node [Pkcs11]=$node [EndToEnd]="$cli $node")
+  for part in "$@"; do
+    for program in ${programs[$part]:-}; do
+      for library in "$root/$program"/bin/Release/net10.0/*.dll; do
+        [ ! -e "$(output_of "$part")/${library##*/}" ] || cp "$library" "$(output_of "$part")"
+      done
+    done
+  done
+}

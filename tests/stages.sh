@@ -1,0 +1,103 @@
+# Sourced by tests/long.sh: its stages, in their order. If a stage grows past 20 minutes, split it.
+# shellcheck shell=bash disable=SC2154
+
+stages=()
+declare -A description command earlier
+
+# script NAME DESCRIPTION COMMAND: a stage that runs one of the functions at the end of this file.
+script() {
+  stages+=("$1")
+  description[$1]=$2 command[$1]=$3
+}
+
+# tests NAME DESCRIPTION [TEXT...]: a stage with tests of one part of tests/run.sh. The first word of its name is the part. It has the
+# tests with one of the texts in their names, unless an earlier stage has them. The last stage of each part has no text, and so has all
+# other tests. That way, each test is in exactly one stage.
+tests() {
+  local part=${1%%-*} texts=("${@:3}")
+  script "$1" "$2" "run_whole $part ${texts[*]/#/--filter } ${earlier[$part]:-}"
+  earlier[$part]+=" ${texts[*]/#/--except }"
+}
+
+tests client "the SDK and custody, with their parsers under mutated input"
+tests node "a node's code, over SQLite and PostgreSQL"
+tests vault "the vault, also killed at each durable step"
+tests pkcs11 "the HSM's code, with every error of every call"
+
+tests model-changes "every state of two devices that change or delete a key" TwoDevices_EveryFault
+tests model-given "the same, if the second device has the new secret" ChangeAndOneGivenItsNewRecord
+tests model-browser "every state of the browser's client" BrowserStateTests
+tests model-rest "the other states of clients, witnesses and the store"
+
+tests endtoend-crashes "clients and nodes killed at every call" CrashMatrixTests
+tests endtoend-hostile "floods, slow connections and mutated calls" .Hostile.
+tests endtoend-attacks "lying nodes, thieves and races" .Attacks. .Concurrency.
+tests endtoend-promotions "replicas, while a standby of PostgreSQL is promoted" .Failover.PromotionTests
+tests endtoend-failover "replicas, while they, PostgreSQL and S3 are killed, frozen and put back" .Failover.
+tests endtoend-node "what operators do, and what befalls a node" Tests.Node.
+tests endtoend-rest "what users do, broken connections, secrets in memory, and released data"
+
+tests web-browsers "the main story in Firefox and WebKit" OtherBrowser_
+script web-release "this version goes on with a release's browser profile and PostgreSQL" web_release
+earlier[web]+=" --except Release_Filled"
+tests web-moves "moves to another holder of the key, and the steps after a theft, broken off at each step" Move Walk_
+tests web-rest "passkeys, the demo, and the other stories in Chromium"
+
+tests packages "the packages for .NET, and the sample bank built on them"
+script quickstarts "deploy/quickstart.sh and deploy/vault.sh, also with replicas" quickstarts
+script upgrade "nodes of the first release, upgraded one at a time and rolled back" upgrade
+script released-custody "the custody of the second release, at today's vault" released_custody
+script native "custody as a native program" native
+script debian "the Debian packages under systemd; needs root" debian
+script container "the container images, with the Kubernetes manifests; needs root" container
+
+run_whole() { TESTS_EFFORT=whole bash "$here/run.sh" --no-build "$@"; }
+
+web_release() {
+  "$here/release.sh" 469ac0ce
+  run_whole web --filter Release_Filled
+}
+
+quickstarts() {
+  local script
+  for script in quickstart.sh vault.sh; do
+    bash "$root/deploy/$script"
+    bash "$root/deploy/$script" --postgres
+  done
+}
+
+upgrade() {
+  local old
+  old=$("$here/release.sh" 9385c39)
+  bash "$here/upgrade.sh" "$old/node" "$old/custody"
+}
+
+released_custody() {
+  local old
+  old=$("$here/release.sh" ff55629)
+  bash "$here/released-custody.sh" "$old/custody/custody"
+}
+
+# Three stages need the Debian packages. The first of them builds both.
+build_packages() {
+  packages="$work/packages"
+  [ -e "$packages"/custodian_*.deb ] || "$root/deploy/package.sh" --out "$packages"
+  [ -e "$packages"/custodian-vault_*.deb ] || "$root/deploy/package.sh" --vault --out "$packages"
+}
+
+native() {
+  build_packages
+  dpkg-deb --extract "$packages"/custodian_*.deb "$packages/files"
+  bash "$here/native.sh" "$packages/files/usr/bin/custody"
+}
+
+# with_packages SCRIPT: without root, the script says that it is skipped, and needs no package.
+with_packages() {
+  [ "$(id -u)" -eq 0 ] || exec bash "$here/$1"
+  build_packages
+  bash "$here/$1" "$packages"/custodian_*.deb "$packages"/custodian-vault_*.deb
+}
+
+debian() { with_packages debian.sh; }
+
+container() { with_packages container.sh; }
