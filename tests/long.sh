@@ -8,16 +8,16 @@ tests/long.sh [STAGE...] [--no-build]    runs these stages; without a name, all 
 tests/long.sh --list                     names the stages, and says what each one tests
 tests/long.sh [PART...] --filter TEXT    runs only these tests, as a stage would; see tests/run.sh --help
 
-The stages make the complete searches, with a new seed, and run the tests that tests/run.sh leaves out. A stage takes at most
-20 minutes on two processors. After a stage has failed, the next one runs. The run ends with a table, and with the command that repeats
-the stages that have not passed. Exit status 0 only if every stage has passed.
+The stages make the complete searches, with a new seed, and run the tests that tests/run.sh leaves out. Each is sized to take less
+than 20 minutes on two processors. After a stage has failed, the next one runs. The run ends with a table, and with the command that
+repeats the stages that have not passed. Exit status 0 only if every stage has passed.
 
   STAGE              a name from --list. Its first word, such as web, stands for all stages that begin with it
-  --no-build         tests what the last build made
+  --no-build         does not build the solution and the web app first
   --help             this text
 
   TESTS_SEED=N       repeats the seed of an earlier run
-  TESTS_SEARCH_S=N   the seconds after which a random search ends. Default 15
+  TESTS_SEARCH_S=N   a random search ends after so many seconds, or after its highest number of rounds. Default 15
 TXT
 }
 
@@ -31,7 +31,7 @@ root=$(dirname "$here")
 # shellcheck source=stages.sh
 . "$here/stages.sh"
 
-export TESTS_SEED=${TESTS_SEED:-$RANDOM}
+export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 TESTS_SEED=${TESTS_SEED:-$RANDOM}
 [[ " $* " != *" --filter "* ]] || TESTS_EFFORT=whole exec bash "$here/run.sh" "$@"
 
 chosen=() builds=yes
@@ -84,7 +84,7 @@ run_stage() {
 
 row_of() {
   local stage=$1 took=${seconds[$1]:-0} last=
-  [ -z "${result[$stage]:-}" ] || last=$(grep -v '^logs and results are in' "$work/$stage.log" | tail -n 1 | cut -c 1-100)
+  [ -z "${result[$stage]:-}" ] || last=$(sed '/^logs and results are in/d' "$work/$stage.log" | tail -n 1 | cut -c 1-100)
   printf '  %-22s %-8s %3d min %2d s  %s\n' "$stage" "${result[$stage]:-not run}" $((took / 60)) $((took % 60)) "$last"
 }
 
@@ -102,14 +102,15 @@ end() {
   echo "  TESTS_SEED=$TESTS_SEED tests/long.sh ${left[*]}"
   exit 1
 }
-trap end EXIT
+
 trap 'exit 130' INT
 trap 'exit 143' TERM
-
-echo "seed $TESTS_SEED; the logs are in $work"
+trap 'rm -rf "$work"' EXIT
 if [ -n "$builds" ]; then
   install_tools all
   echo "building"
   TMPDIR=$work build_everything
 fi
+trap end EXIT
+echo "seed $TESTS_SEED; the logs are in $work"
 for stage in "${chosen[@]}"; do run_stage "$stage"; done

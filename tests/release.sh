@@ -14,6 +14,7 @@ git -C "$root" cat-file -e "$commit^{commit}" 2>/dev/null || {
   exit 1
 }
 
+export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1
 echo "building the release $commit" >&2
 source=$(mktemp -d)
 trap 'rm -rf "$source"' EXIT

@@ -45,13 +45,13 @@ def failed_cleanups(folder, part):
                 yield f"{part}: {failure[1]}", "".join(messages)
 
 
-def web_tests_of(folder, part, is_filtered):
-    """The same from a report of Vitest. It calls the tests that a filter leaves out skipped."""
+def web_tests_of(folder, part, pattern):
+    """The same from a report of Vitest. It also calls the tests skipped whose names do not match the pattern."""
     for file in glob.glob(f"{glob.escape(folder)}/{part}.xml"):
         for case in xml.parse(file).iter("testcase"):
             is_skipped = case.find("skipped") is not None
             outcome = "Failed" if case.find("failure") is not None else "NotExecuted" if is_skipped else "Passed"
-            if not (is_skipped and is_filtered):
+            if not is_skipped or re.search(pattern, case.get("name")):
                 yield f"{case.get('classname')}: {case.get('name')}", outcome, float(case.get("time", "0")), ""
 
 
@@ -74,7 +74,7 @@ def ending_of(folder, part):
         return tuple(map(int, file.read().split()))
 
 
-def results_of(folder, part, is_filtered):
+def results_of(folder, part, pattern):
     """The tests of a part. A part that ended badly always has one that failed."""
     ending = ending_of(folder, part)
     if ending is None:
@@ -82,14 +82,14 @@ def results_of(folder, part, is_filtered):
     status, took = ending
     if part == "Packages":
         return [("tests/packages.sh", "Passed" if status == 0 else "Failed", took, "")]
-    tests = [*tests_of(folder, part), *web_tests_of(folder, part, is_filtered)]
+    tests = [*tests_of(folder, part), *web_tests_of(folder, part, pattern)]
     tests += [(f"{name} (it hung, or its process crashed)", "Failed", 0, "") for name in unfinished(folder, part)]
     tests += [(f"{name}\n{message}", "Failed", 0, "") for name, message in failed_cleanups(folder, part)]
     if part.endswith(".Postgres"):
         tests = [(f"{name} (over PostgreSQL)", *rest) for name, *rest in tests]
     if status != 0 and all(outcome != "Failed" for _, outcome, _, _ in tests):
         tests.append((f"{part} (it ended with status {status}; see {part}.log)", "Failed", 0, ""))
-    if not tests and not is_filtered:
+    if not tests and not pattern:
         tests.append((f"{part} (it has no results; see {part}.log)", "Failed", 0, ""))
     return tests
 
@@ -107,9 +107,9 @@ def main():
     parser.add_argument("folder")
     parser.add_argument("--parts", nargs="+", required=True, help="the parts that were to run")
     parser.add_argument("--seconds", nargs=3, type=int, required=True, help="of the installation, of the build, and of the whole run")
-    parser.add_argument("--filtered", action="store_true", help="a filter chose the tests")
+    parser.add_argument("--pattern", default="", help="if filters chose the tests, the pattern that Vitest got")
     run = parser.parse_args()
-    by_part = {part: results_of(run.folder, part, run.filtered) for part in run.parts}
+    by_part = {part: results_of(run.folder, part, run.pattern) for part in run.parts}
     tests = [test for of_part in by_part.values() for test in of_part]
     if not tests:
         print("no test matches; tests/run.sh --all and tests/long.sh have more")

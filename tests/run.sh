@@ -10,11 +10,11 @@ Installs what is missing, builds once, and runs the same cases on every run. End
 "N passed, N failed, N skipped". Exit status 0 only if none failed. A run that fails keeps its logs and results, and says where.
 tests/long.sh has the complete searches.
 
-  --all            adds the slower tests, and those with PostgreSQL, S3 and the programs of other makers. Without a PART or a TEXT,
-                   it also runs the linters and formatters
+  --all            adds the slower tests, and those that need PostgreSQL, S3 or third-party programs. If it is the only argument,
+                   the linters and formatters run too
   PART             builds and tests only this: client, vault, node, model, pkcs11, endtoend, web or packages. The last one needs --all
   --filter TEXT    runs only the tests with one of these texts in their namespace, class or name; in the part web, in their name
-  --except TEXT    leaves out the tests with one of these texts there
+  --except TEXT    leaves out the tests that --filter TEXT would choose
   --no-build       tests what the last build made
   --help           this text
 
@@ -69,6 +69,7 @@ texts="${wanted[*]}${unwanted[*]}"
 is_everything=
 [ ${#parts[@]} -gt 0 ] || [ -n "$texts" ] || is_everything=yes
 ! has Packages || ! is_short || refuse "the part packages needs --all"
+! has Packages || [ ${#wanted[@]} -eq 0 ] || refuse "the part packages takes no --filter"
 [ ${#parts[@]} -gt 0 ] || parts=("${all_parts[@]}")
 # The packages are one test without a name, so no filter matches them.
 if is_short || [ ${#wanted[@]} -gt 0 ]; then mapfile -t parts < <(printf '%s\n' "${parts[@]}" | grep -vx Packages); fi
@@ -221,4 +222,5 @@ wait "${lanes[@]}" || true
 lanes=()
 for server in "${!shared_servers[@]}"; do cp "$server/log" "$results/${server##*/}-server.log"; done
 
-python3 "$here/results.py" "$results" ${texts:+--filtered} --seconds "$installed" "$((built - installed))" "$SECONDS" --parts "${parts[@]}"
+python3 "$here/results.py" "$results" ${texts:+--pattern "$pattern"} \
+  --seconds "$installed" "$((built - installed))" "$SECONDS" --parts "${parts[@]}"

@@ -1,5 +1,5 @@
 # Sourced by tests/long.sh: its stages, in their order. If a stage grows past 20 minutes, split it.
-# shellcheck shell=bash disable=SC2154
+# shellcheck shell=bash disable=SC2034,SC2154
 
 stages=()
 declare -A description command earlier
@@ -25,7 +25,7 @@ tests vault "the vault, also killed at each durable step"
 tests pkcs11 "the HSM's code, with every error of every call"
 
 tests model-changes "every state of two devices that change or delete a key" TwoDevices_EveryFault
-tests model-given "the same, if the second device has the new secret" ChangeAndOneGivenItsNewRecord
+tests model-given "every state of a change, while a second device uses the new secret" ChangeAndOneGivenItsNewRecord
 tests model-browser "every state of the browser's client" BrowserStateTests
 tests model-rest "the other states of clients, witnesses and the store"
 
@@ -34,7 +34,7 @@ tests endtoend-hostile "floods, slow connections and mutated calls" .Hostile.
 tests endtoend-attacks "lying nodes, thieves and races" .Attacks. .Concurrency.
 tests endtoend-promotions "replicas, while a standby of PostgreSQL is promoted" .Failover.PromotionTests
 tests endtoend-failover "replicas, while they, PostgreSQL and S3 are killed, frozen and put back" .Failover.
-tests endtoend-node "what operators do, and what befalls a node" Tests.Node.
+tests endtoend-node "the operators' commands, and faults of a node's disk and HSM" Tests.Node.
 tests endtoend-rest "what users do, broken connections, secrets in memory, and released data"
 
 tests web-browsers "the main story in Firefox and WebKit" OtherBrowser_
@@ -81,8 +81,8 @@ released_custody() {
 # Three stages need the Debian packages. The first of them builds both.
 build_packages() {
   packages="$work/packages"
-  [ -e "$packages"/custodian_*.deb ] || "$root/deploy/package.sh" --out "$packages"
-  [ -e "$packages"/custodian-vault_*.deb ] || "$root/deploy/package.sh" --vault --out "$packages"
+  compgen -G "$packages/custodian_*.deb" || "$root/deploy/package.sh" --out "$packages"
+  compgen -G "$packages/custodian-vault_*.deb" || "$root/deploy/package.sh" --vault --out "$packages"
 }
 
 native() {

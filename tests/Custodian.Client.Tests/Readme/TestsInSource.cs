@@ -39,7 +39,7 @@ internal sealed partial class TestsInSource
     /// <summary>
     /// Whether <c>tests/run.sh --all</c> runs a test that the citation names. Tests with the trait Effort=Long run only in long.sh.
     /// </summary>
-    internal bool RunsEachTime(string citation)
+    internal bool RunsInCi(string citation)
     {
         string[] parts = citation.Split('.');
         return _tests.Any(t => !t.IsLong && (t.Class == citation || (t.Method == parts[^1] && (parts.Length == 1 || t.Class == parts[0]))));

@@ -44,8 +44,8 @@ public sealed partial class ThreatModelTests
     }
 
     [Fact]
-    public void Passages_ThatCiteTests_CiteOneThatEveryRunHas() =>
-        Assert.Empty(s_page.Where(p => p.Citations.Any() && !p.Citations.Any(s_tests.RunsEachTime)).Select(p => $"{p.Section}: {p.Text}"));
+    public void Passages_ThatCiteTests_CiteOneThatCiRuns() =>
+        Assert.Empty(s_page.Where(p => p.Citations.Any() && !p.Citations.Any(s_tests.RunsInCi)).Select(p => $"{p.Section}: {p.Text}"));
 
     [Fact]
     public void ResidualRisks_ThatPassagesName_AreListed()
@@ -87,11 +87,11 @@ public sealed partial class ThreatModelTests
     [InlineData("", "", true)]
     [InlineData("[Trait(\"Effort\", \"Long\")]", "", false)]
     [InlineData("", "[Trait(\"Effort\", \"Long\")]", false)]
-    public void RunsEachTime_ClassOrMethodIsLong_IsFalse(string ofClass, string ofMethod, bool expected)
+    public void RunsInCi_ClassOrMethodIsLong_IsFalse(string ofClass, string ofMethod, bool expected)
     {
         string source = $"{ofClass}\npublic sealed class SomeTests\n{{\n    [Fact]\n    {ofMethod}\n    public void A_Fact_Passes()\n";
 
-        Assert.Equal(expected, new TestsInSource([source]).RunsEachTime("A_Fact_Passes"));
+        Assert.Equal(expected, new TestsInSource([source]).RunsInCi("A_Fact_Passes"));
     }
 
     [Theory]

@@ -58,7 +58,7 @@ public sealed class OddInputTests(FiveNodes five)
         (_, _) => throw new FormatException("odd"),
     ];
 
-    /// <summary>These do: blanks around a token do not count, and one of five nodes may go without a token.</summary>
+    /// <summary>Odd tokens that give the key. Blanks around a token do not count, and one of five nodes may lack its token.</summary>
     private static readonly Func<string, string, string?>[] UsableTokens =
     [
         (_, good) => "\n" + good,

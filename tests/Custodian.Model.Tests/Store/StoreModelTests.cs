@@ -14,6 +14,7 @@ namespace Custodian.Model.Tests.Store;
 public sealed class StoreModelTests(ITestOutputHelper output)
 {
     private const int MostRows = 40;
+    private const int MostBatches = 30;
 
     /// <summary>The fixed script and the long run must produce all of these results, or they would prove too little.</summary>
     private static readonly string[] s_common =
@@ -58,14 +59,29 @@ public sealed class StoreModelTests(ITestOutputHelper output)
     public void AnyScript_StoreAndReference_AgreeOnAnswersAccountsAndAuditLog()
     {
         ConcurrentDictionary<string, int> answers = [];
-        int scripts = Effort.Times(4, 3000);
-        Findings findings = Check(scripts, Flaw.None, answer => answers.AddOrUpdate(answer, 1, (_, before) => before + 1));
-        output.WriteLine($"seed {Effort.Seed}: {scripts} scripts, {answers.Values.Sum()} steps");
+        IEnumerable<string> missing = s_common.Concat(s_rare).Where(answer => !answers.ContainsKey(answer));
+
+        // When its time is over, the long run goes on until it has seen every result.
+        IEnumerable<int> further = Enumerable.Range(MostBatches, MostBatches).TakeWhile(_ => Effort.IsWhole && missing.Any());
+        foreach (int batch in Effort.Rounds(1, MostBatches).Concat(further))
+        {
+            Findings findings = Check(
+                Effort.Times(4, 100),
+                Flaw.None,
+                answer => answers.AddOrUpdate(answer, 1, (_, before) => before + 1),
+                batch
+            );
+            Assert.True(
+                findings.Difference is null,
+                $"seed {Effort.Seed}, batch {batch}, script {findings.Tests}:\n{findings.Script}\n{findings.Difference}"
+            );
+        }
+
+        output.WriteLine($"seed {Effort.Seed}: {answers.Values.Sum()} steps");
         output.WriteLine(string.Join("; ", answers.OrderBy(a => a.Key, StringComparer.Ordinal).Select(a => $"{a.Key} {a.Value}")));
-        Assert.True(findings.Difference is null, $"seed {Effort.Seed}, script {findings.Tests}:\n{findings.Script}\n{findings.Difference}");
         if (Effort.IsWhole)
         {
-            Assert.Empty(s_common.Concat(s_rare).Except(answers.Keys));
+            Assert.Empty(missing);
         }
     }
 
@@ -109,14 +125,16 @@ public sealed class StoreModelTests(ITestOutputHelper output)
         Assert.InRange(findings.Script!.Steps.Length, 1, atMost);
     }
 
-    private static Findings Check(int scripts, Flaw flaw, Action<string> answered)
+    private static Findings Check(int scripts, Flaw flaw, Action<string> answered, int batch = 0)
     {
         Findings findings = new();
         Config config = Config
             .Quick.WithMaxTest(scripts)
             .WithStartSize(MostRows / 4)
             .WithEndSize(MostRows)
-            .WithReplay(FSharpOption<Replay>.Some(new Replay(new Rnd((ulong)Effort.Seed, 1UL), FSharpOption<int>.None)))
+            .WithReplay(
+                FSharpOption<Replay>.Some(new Replay(new Rnd((ulong)Effort.Seed + ((ulong)batch << 32), 1UL), FSharpOption<int>.None))
+            )
             .WithRunner(findings);
         FsCheck.Check.One(
             config,

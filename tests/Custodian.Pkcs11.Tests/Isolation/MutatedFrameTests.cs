@@ -113,9 +113,15 @@ public sealed class MutatedFrameTests
                 bytes[draws.Next(bytes.Length)] = (byte)draws.Next(256);
             }
             using var input = new FrameInput(new MemoryStream(bytes));
-            while (!frameAsSent.Span.SequenceEqual(bytes) && TryRead(input, out var frame))
+            while (TryRead(input, out var frame))
             {
-                outcomes.UnionWith(readers.Select((read, index) => (index, IsRead(() => read(frame)))));
+                (int, bool)[] ofFrame = [.. readers.Select((read, index) => (index, IsRead(() => read(frame))))];
+
+                // A change of the frame's head alone does not count, unless the frame has nothing else.
+                if (frame.Payload.IsEmpty || !frame.Payload.Span.SequenceEqual(frameAsSent.Payload.Span))
+                {
+                    outcomes.UnionWith(ofFrame);
+                }
             }
         }
         Assert.Equal(Enumerable.Range(0, readers.Length).SelectMany(reader => new[] { (reader, false), (reader, true) }), outcomes.Order());

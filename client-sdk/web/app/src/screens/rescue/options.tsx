@@ -9,8 +9,7 @@ export interface Option {
   readonly onPress: () => void;
 }
 
-/** The ways on, of which the person picks one. */
-/** @param isLoading Whether more options may come. */
+/** The ways on, of which the person picks one. With `isLoading`, more of them may still come. */
 export function Options({ options, isLoading }: { options: readonly Option[]; isLoading?: boolean }): ReactNode {
   return (
     <ul className="card rows" aria-busy={isLoading}>
