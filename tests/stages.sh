@@ -40,7 +40,8 @@ tests endtoend-rest "what users do, broken connections, secrets in memory, and r
 tests web-browsers "the main story in Firefox and WebKit" OtherBrowser_
 script web-release "this version goes on with a release's browser profile and PostgreSQL" web_release
 earlier[web]+=" --except Release_Filled"
-tests web-moves "moves to another holder of the key, and the steps after a theft, broken off at each step" Move Walk_
+tests web-theft "the steps after a theft, broken off at each one" Walk_
+tests web-moves "moves to another holder of the key, broken off at each step" Move
 tests web-rest "passkeys, the demo, and the other stories in Chromium"
 
 tests packages "the packages for .NET, and the sample bank built on them"

@@ -52,12 +52,14 @@ test.concurrent.each([
   ["Activate", threshold],
 ])("Walk_LeftPendingAt %s, which reached %i_BeginsAgainAfterTheNodesWait", async (point, reached) => {
   const victim = await brokenOff(point, reached);
-  const walk = await look(victim.person, SECRET);
-  await walk.begin(THIRD_SECRET, unwatched).catch(async (refusal: EnrollmentRefusedError) => {
+  const begin = async () => (await look(victim.person, SECRET)).begin(THIRD_SECRET, unwatched);
+  async function waitAndBegin(refusal: EnrollmentRefusedError): Promise<void> {
     expect(refusal).toMatchObject({ name: "EnrollmentRefusedError", retryAfterMs: expect.any(Number) });
     await setTimeout(refusal.retryAfterMs);
-    await (await look(victim.person, SECRET)).begin(THIRD_SECRET, unwatched);
-  });
+    await begin();
+  }
+  // A refused attempt may leave its own PENDING record at fewer than t nodes. That one is younger, so a second wait may follow.
+  await begin().catch(waitAndBegin).catch(waitAndBegin);
   await victim.expectSafe(THIRD_SECRET);
 });
 
