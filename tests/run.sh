@@ -165,7 +165,8 @@ run() {
 }
 
 # Each process that uses TLS reads the system's root certificates, which takes a quarter of a node's start. No test needs them.
-rootless=(SSL_CERT_FILE=/dev/null SSL_CERT_DIR=/dev/null)
+mkdir "$TMPDIR/no-roots"
+rootless=(SSL_CERT_FILE=/dev/null SSL_CERT_DIR="$TMPDIR/no-roots")
 
 # Each lane goes through these parts. Those that run one test at a time come early, so that none of them is left for the end.
 lane() {

@@ -22,7 +22,8 @@ tests() {
 tests client "the SDK and custody, with their parsers under mutated input"
 tests node "a node's code, over SQLite and PostgreSQL"
 tests vault "the vault, also killed at each durable step"
-tests pkcs11 "the HSM's code, with every error of every call"
+tests pkcs11-memory "the memory of a node and of its HSM's process, over 200,000 evaluations" HostMemoryTests
+tests pkcs11-rest "the HSM's code, with every error of every call"
 
 tests model-changes "every state of two devices that change or delete a key" TwoDevices_EveryFault
 tests model-given "every state of a change, while a second device uses the new secret" ChangeAndOneGivenItsNewRecord
@@ -34,14 +35,17 @@ tests endtoend-hostile "floods, slow connections and mutated calls" .Hostile.
 tests endtoend-attacks "lying nodes, thieves and races" .Attacks. .Concurrency.
 tests endtoend-promotions "replicas, while a standby of PostgreSQL is promoted" .Failover.PromotionTests
 tests endtoend-failover "replicas, while they, PostgreSQL and S3 are killed, frozen and put back" .Failover.
-tests endtoend-node "the operators' commands, and faults of a node's disk and HSM" Tests.Node.
+tests endtoend-hsm "an HSM that is killed, stopped and starved under load" HsmWeatherTests IsolationTests
+tests endtoend-keys "a node's keys: rotated, adopted, retired and cloned" KeyLifeTests KeyAdoptionTests CloneTests
+tests endtoend-node "the operators' other commands, overload, and faults of a node's disk" Tests.Node.
 tests endtoend-rest "what users do, broken connections, secrets in memory, and released data"
 
 tests web-browsers "the main story in Firefox and WebKit" OtherBrowser_
 script web-release "this version goes on with a release's browser profile and PostgreSQL" web_release
 earlier[web]+=" --except Release_Filled"
 tests web-theft "the steps after a theft, broken off at each one" Walk_
-tests web-moves "moves to another holder of the key, broken off at each step" Move
+tests web-moves "moves to another holder of the key, broken off at each step" Move_ MoveTo
+tests web-large "large and many files, and the site's reproducible build" File_Of250 Transfer_TenTimes Drop_TwoHundred MakeSite_InAnother
 tests web-rest "passkeys, the demo, and the other stories in Chromium"
 
 tests packages "the packages for .NET, and the sample bank built on them"

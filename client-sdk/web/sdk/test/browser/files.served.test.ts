@@ -19,6 +19,7 @@ beforeAll(async () => {
   site = await serveLab();
   browser = await startBrowser(site);
   [page, otherTab] = [browser.pages()[0]!, await browser.newPage()];
+  await page.goto(APP);
 });
 
 afterEach(() => page.evaluate(async () => ((await navigator.storage.getDirectory()) as any).remove({ recursive: true })));
