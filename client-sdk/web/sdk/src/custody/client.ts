@@ -8,7 +8,7 @@ import { AccountQuery, ownAttempts } from "./flows/account-query.js";
 import { Enrolment } from "./flows/enrolment.js";
 import { readHistory } from "./flows/history.js";
 import { payloadFor, withFormerRecords } from "./flows/new-record.js";
-import type { OpenedRecord } from "./flows/opened-record.js";
+import { OpenedRecord } from "./flows/opened-record.js";
 import { Operation, type Settings } from "./flows/operation.js";
 import { Recovery } from "./flows/recovery.js";
 import { deleteAll, retire } from "./flows/removal.js";
@@ -16,6 +16,7 @@ import { stateForChange, usualState } from "./flows/usual-state.js";
 import type { AccountHistory } from "./history/results.js";
 import type { CallOptions, CustodianClientOptions, EnrollOptions, RecoverOptions, RemoveOptions, ReplaceOptions } from "./options.js";
 import { type Header, isStretchingCost, MOST_ATTEMPTS } from "./protocol/header.js";
+import type { SigningKey } from "./protocol/signatures.js";
 import type { RecoverResult } from "./recover-result.js";
 import type { AccountDescription, CheckResult, EnrollResult, RecordId, RemovalResult } from "./results.js";
 import { throwIfWeak } from "./secrets/advice.js";
@@ -68,7 +69,7 @@ export class CustodianClient {
 
   /** Lists what happened to the user's key, from the logs of all nodes. It costs no attempt. Events of the last seconds may be missing. */
   async history(options: CallOptions = {}): Promise<AccountHistory> {
-    return readHistory(this.#begin(options));
+    return readHistory(this.begin(options));
   }
 
   /**
@@ -78,7 +79,7 @@ export class CustodianClient {
   async enroll(key: Uint8Array, secret: string, options: EnrollOptions = {}): Promise<EnrollResult> {
     return this.#withNew(key, secret, options, async (copy, typed) => {
       const payload = payloadFor(copy, options);
-      const operation = this.#begin(options);
+      const operation = this.begin(options);
       return Enrolment.run(operation, await usualState(operation), payload, typed);
     });
   }
@@ -111,7 +112,7 @@ export class CustodianClient {
   /** Keeps the same key under another secret. */
   async changeSecret(oldSecret: string, newSecret: string, options: ReplaceOptions = {}): Promise<EnrollResult> {
     // A new secret that is refused must cost no attempt.
-    this.#newSecret(newSecret).dispose();
+    this.newSecret(newSecret).dispose();
     return this.#withRecovered(oldSecret, options, (recovered) => this.replace(recovered, recovered.privateKey, newSecret, options));
   }
 
@@ -137,7 +138,7 @@ export class CustodianClient {
 
   /** Destroys leftover records for good, such as one that `keepFormerRecord` kept. Every node must have the recovered one in effect. */
   async retire(recovered: RecoverResult, records: readonly RecordId[], options: CallOptions = {}): Promise<RemovalResult> {
-    return recovered.use((opened) => retire(this.#begin(options), opened, records));
+    return recovered.use((opened) => retire(this.begin(options), opened, records));
   }
 
   /**
@@ -146,7 +147,7 @@ export class CustodianClient {
    * @throws {SeveralKeysError} Also with `giveUp`, if a newer record is in effect. Give that one up in {@link renew}, and recover again.
    */
   async delete(recovered: RecoverResult, options: RemoveOptions = {}): Promise<RemovalResult> {
-    return recovered.use((opened) => deleteAll(this.#begin(options), opened, options.giveUp));
+    return recovered.use((opened) => deleteAll(this.begin(options), opened, options.giveUp));
   }
 
   /**
@@ -169,12 +170,41 @@ export class CustodianClient {
     return new Map(all.filter(([, { absence }]) => absence?.name !== "RecordNotFoundError"));
   }
 
-  #begin(options: CallOptions): Operation {
+  /**
+   * Replaces a record whose owner key is known. The caller vouches that it holds this key.
+   * @internal
+   */
+  async replaceAsOwner(
+    owner: { header: Header; key: SigningKey },
+    key: Uint8Array,
+    secret: string,
+    options: CallOptions,
+  ): Promise<EnrollResult> {
+    return this.#withNew(key, secret, options, (copy, typed) =>
+      using(new OpenedRecord(owner.header, payloadFor(copy.slice(), {}), owner.key, typed), (opened) =>
+        this.#change(opened, copy, typed, options),
+      ),
+    );
+  }
+
+  /** @internal */
+  begin(options: CallOptions): Operation {
     return new Operation(this.custodians, this.#settings, options);
   }
 
+  /**
+   * Throws unless a new record may have this secret.
+   * @internal
+   */
+  newSecret(secret: string): TypedSecret {
+    if (!this.#settings.allowWeakSecret) {
+      throwIfWeak(secret);
+    }
+    return new TypedSecret(secret);
+  }
+
   async #look(options: CallOptions): Promise<{ view: AccountView; account: AccountDescription }> {
-    const operation = this.#begin(options);
+    const operation = this.begin(options);
     const view = await new AccountQuery(operation).decided(this.#settings.slowNodeGraceMs);
     options.signal?.throwIfAborted();
     return { view, account: describe(view, await ownAttempts(operation), operation.outcomes) };
@@ -183,7 +213,7 @@ export class CustodianClient {
   /** @param expected The secret is stretched for this record while the nodes tell what they hold now. */
   #recover(secret: string, options: RecoverOptions, expected?: Header): Promise<RecoverResult> {
     return using(new TypedSecret(secret), (typed) => {
-      const recovery = new Recovery(this.#begin(options), typed, options);
+      const recovery = new Recovery(this.begin(options), typed, options);
       if (expected) {
         // The recovery meets a failure of this itself.
         typed.stretchedFor(expected, options.signal).catch(() => undefined);
@@ -198,7 +228,7 @@ export class CustodianClient {
 
   async #change(former: OpenedRecord, key: Uint8Array, secret: TypedSecret, options: ReplaceOptions): Promise<EnrollResult> {
     const payload = payloadFor(key, options, former.payload);
-    const operation = this.#begin(options);
+    const operation = this.begin(options);
     const view = await stateForChange(operation, former, options.giveUp);
     return Enrolment.run(operation, view, withFormerRecords(payload, former, view), secret, {
       record: former,
@@ -219,16 +249,9 @@ export class CustodianClient {
     if (![options.label, options.contentType].every((text) => isWellFormed(text ?? ""))) {
       throw new TypeError("label and contentType should have no half of a character");
     }
-    const typed = this.#newSecret(secret);
+    const typed = this.newSecret(secret);
     const copy = new Uint8Array(key);
     return using(typed, () => work(copy, typed)).finally(() => zero(copy));
-  }
-
-  #newSecret(secret: string): TypedSecret {
-    if (!this.#settings.allowWeakSecret) {
-      throwIfWeak(secret);
-    }
-    return new TypedSecret(secret);
   }
 }
 

@@ -19,49 +19,50 @@ export type ServiceCustodyOptions = Omit<CustodianClientOptions, "stretching" | 
  * user an attempt there.
  */
 export class ServiceCustody {
-  readonly #client: CustodianClient;
+  /** @internal */
+  readonly client: CustodianClient;
 
   constructor(
     /** The service's nodes. */
     readonly custodians: CustodianSet,
     options: ServiceCustodyOptions,
   ) {
-    this.#client = new CustodianClient(custodians, { ...options, stretching: CHEAPEST, maxAttempts: MOST_ATTEMPTS, allowWeakSecret: true });
+    this.client = new CustodianClient(custodians, { ...options, stretching: CHEAPEST, maxAttempts: MOST_ATTEMPTS, allowWeakSecret: true });
   }
 
   async describe(options: CallOptions = {}): Promise<AccountDescription> {
-    return this.#client.describe(options);
+    return this.client.describe(options);
   }
 
   /** Every opening is in it. */
   async history(options: CallOptions = {}): Promise<AccountHistory> {
-    return this.#client.history(options);
+    return this.client.history(options);
   }
 
   /** @throws {AlreadyEnrolledError} */
   async enroll(key: Uint8Array, options: CallOptions = {}): Promise<EnrollResult> {
-    return this.#client.enroll(key, PUBLIC_SECRET, options);
+    return this.client.enroll(key, PUBLIC_SECRET, options);
   }
 
   /** @throws {RecordNotFoundError | TooFewNodesError | LockedError} */
   async recover(options: Omit<RecoverOptions, "tryOlderRecords"> = {}): Promise<RecoverResult> {
-    return this.#client.recover(PUBLIC_SECRET, { ...options, tryOlderRecords: true });
+    return this.client.recover(PUBLIC_SECRET, { ...options, tryOlderRecords: true });
   }
 
   /** Makes the record anew, for nodes that lack it. */
   async renew(recovered: RecoverResult, options: CallOptions = {}): Promise<EnrollResult> {
-    return this.#client.renew(recovered, PUBLIC_SECRET, options);
+    return this.client.renew(recovered, PUBLIC_SECRET, options);
   }
 
   /** Keeps another key beside the recovered one, until {@link retireOthers}. It gives up all further keys. */
   async add(recovered: RecoverResult, key: Uint8Array, options: CallOptions = {}): Promise<EnrollResult> {
     const giveUp = await othersBeside(recovered);
-    return this.#client.replace(recovered, key, PUBLIC_SECRET, { ...options, keepFormerRecord: true, giveUp });
+    return this.client.replace(recovered, key, PUBLIC_SECRET, { ...options, keepFormerRecord: true, giveUp });
   }
 
   /** Destroys every key that was there beside the recovered one. */
   async retireOthers(recovered: RecoverResult, options: CallOptions = {}): Promise<RemovalResult> {
-    return this.#client.retire(recovered, await othersBeside(recovered), options);
+    return this.client.retire(recovered, await othersBeside(recovered), options);
   }
 
   /**
@@ -71,7 +72,7 @@ export class ServiceCustody {
   async delete(options: CallOptions = {}): Promise<RemovalResult> {
     const newest = await this.recover(options);
     try {
-      return await this.#client.delete(newest, { ...options, giveUp: await othersBeside(newest) });
+      return await this.client.delete(newest, { ...options, giveUp: await othersBeside(newest) });
     } finally {
       newest.dispose();
     }

@@ -85,6 +85,11 @@ export class VaultClient {
     return new VaultClient(await undoReset(root, options, isRecovered));
   }
 
+  /** @internal */
+  get session(): Session {
+    return this.#session;
+  }
+
   /** When a reset sets the account aside. Show it to the user: somebody else may have their login. */
   get resetTime(): Date | undefined {
     return dateOf(this.#session.told.state.resetMs);
@@ -220,7 +225,7 @@ export class VaultClient {
     return dropAll(this.#session);
   }
 
-  /** Ends every grant. After a theft, this is the first step. */
+  /** Ends every grant. */
   async withdrawAll(): Promise<void> {
     return this.#session.change((draft) => draft.withdraw(inForce(draft.state)));
   }
@@ -253,8 +258,8 @@ export class VaultClient {
   }
 
   /**
-   * Replaces every key of the account, and ends all grants. After a theft, call it once the new root is settled. It cannot take back
-   * anything that the thief has read.
+   * Replaces every key of the account, and ends all grants. After a theft, call `replaceKey` of `@custodian/client/new-key`, which takes
+   * this step and all others.
    */
   async replaceKeys(): Promise<void> {
     return replaceKeys(this.#session);

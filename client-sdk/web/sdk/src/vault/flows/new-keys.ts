@@ -24,7 +24,7 @@ export async function markRoot(session: Session, root: Uint8Array): Promise<Uint
  * Until a recovery has returned one of the two roots, both open the account: nobody can be sure which one the custodians keep.
  * @param staying A root that its holder has just returned. The new root takes the place of any other one, in the same Change.
  */
-export async function changeRoot(session: Session, root: Uint8Array, staying?: Uint8Array): Promise<void> {
+export async function changeRoot(session: Session, root: Uint8Array, staying?: Uint8Array, { endsSharing = false } = {}): Promise<void> {
   return withRoot(session, root, (next) =>
     session.inTurn(async (turn) => {
       await turn.refresh();
@@ -33,13 +33,15 @@ export async function changeRoot(session: Session, root: Uint8Array, staying?: U
       }
       const seen = staying && session.state.lastChange;
       if (staying || !session.state.isRootChanging) {
-        await turn.change(({ state, signing }) => {
+        await turn.change((draft) => {
+          const { state, signing } = draft;
           if (session.hasFormerKeys || (state.isRootChanging && state.lastChange !== seen)) {
             throw rootIsChanging();
           }
           if (next.replaces && next.replaces !== thumbprintOf(signing)) {
             throw new VaultError("outdated", "the account has got other keys since the root was marked; mark a new one");
           }
+          draft.withdraw(endsSharing ? inForce(state) : []);
         }, next.key);
       }
       await turn.switchTo(next).catch((thrown: unknown) => {
@@ -50,7 +52,7 @@ export async function changeRoot(session: Session, root: Uint8Array, staying?: U
   );
 }
 
-export async function settleRoot(session: Session, recovered: Uint8Array): Promise<void> {
+export async function settleRoot(session: Session, recovered: Uint8Array, { endsSharing = false } = {}): Promise<void> {
   return withRoot(session, recovered, (root) =>
     session.inTurn(async (turn) => {
       await turn.refresh();
@@ -62,9 +64,33 @@ export async function settleRoot(session: Session, recovered: Uint8Array): Promi
           throw rootIsChanging();
         }
         draft.forgetsKeyrings = true;
+        draft.withdraw(endsSharing ? inForce(draft.state) : []);
       });
     }),
   );
+}
+
+/**
+ * Withdraws all grants, unless two roots open the account: a Change by this device would drop the other one.
+ * @returns Whether nobody can read a grant now.
+ */
+export async function endSharing(session: Session): Promise<boolean> {
+  try {
+    await session.inTurn((turn) =>
+      turn.change((draft) => {
+        if (draft.state.isRootChanging) {
+          throw rootIsChanging();
+        }
+        draft.withdraw(inForce(draft.state));
+      }),
+    );
+    return true;
+  } catch (thrown) {
+    if (isFailure(thrown, "rootIsChanging")) {
+      return session.told.state.paused || inForce(session.state).length === 0;
+    }
+    throw thrown;
+  }
 }
 
 /** Reads the whole account, so that the vault cannot lie about it. */

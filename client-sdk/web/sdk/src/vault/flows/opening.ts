@@ -1,5 +1,6 @@
+import { toBase64Url } from "../../base/base64.js";
 import { zero } from "../../base/bytes.js";
-import { Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
+import { type AccountState, Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
 import { Calls } from "../account/calls.js";
 import { send } from "../account/delivery.js";
 import { broughtBack, discard, NO_ACCOUNT, openState } from "../account/device-state.js";
@@ -7,29 +8,52 @@ import { changeAfter, findOlder } from "../account/older-account.js";
 import { OpenAnswer } from "../account/open-answer.js";
 import { factsOf, rootIsChanging, Session } from "../account/session.js";
 import { contradiction, fromVault, isFailure, VaultError } from "../errors.js";
+import { keyOfRoot, keyrings } from "../formats/keyring.js";
+import { SHORTEST_ROOT } from "../formats/root.js";
 import type { VaultOptions } from "../options.js";
 import type { VaultDescription } from "../results.js";
 import { dateOf } from "./listing.js";
 import { findLoss } from "./loss.js";
 
+/** How a key stands to accounts that the vault shows. */
+type Fit = "none" | "closed" | "opened";
+
 export async function describe(options: VaultOptions): Promise<VaultDescription> {
-  return new Calls(options).stream(
-    Vault.method.open,
-    () => ({ withoutGrants: true }),
-    async (messages) => {
-      for await (const { part } of messages) {
-        if (part.case === "state") {
-          return {
-            hasAccount: part.value.keyrings.length > 0,
-            isRootChanging: part.value.keyrings.length > 1,
-            resetTime: dateOf(part.value.resetMs),
-          };
-        }
-      }
-      throw contradiction("its answer has no state");
-    },
-    { limit: Infinity },
-  );
+  const { keyrings, resetMs } = await askState(new Calls(options));
+  return { hasAccount: keyrings.length > 0, isRootChanging: keyrings.length > 1, resetTime: dateOf(resetMs) };
+}
+
+/**
+ * Tries a key at the keyrings that the vault shows, and reads no item.
+ * @returns `present` is the newest account, also while a reset has set it aside. `older` are those that it has replaced.
+ */
+export async function accountsOpenedBy(root: Uint8Array, options: VaultOptions): Promise<{ present: Fit; older: Fit }> {
+  const calls = new Calls(options);
+  const answer = await OpenAnswer.ask(calls, Math.max(0, Number((await askState(calls)).counter) - 1));
+  const present = await fromVault(() => Promise.resolve(answer.state.keyrings.map((hash) => answer.find(toBase64Url(hash)))));
+  const older = answer.older.flatMap((account) => account.keyrings.map((bytes) => new TextDecoder().decode(bytes)));
+  const key = root.length >= SHORTEST_ROOT ? keyOfRoot(root, options.vault.id) : undefined;
+  const fitOf = async (sealed: string[]): Promise<Fit> => {
+    const isOpened = key && (await Promise.all(sealed.map((keyring) => keyrings.isUnder(keyring, key)))).includes(true);
+    return isOpened ? "opened" : sealed.length > 0 ? "closed" : "none";
+  };
+  try {
+    return { present: await fitOf(present), older: await fitOf(older) };
+  } finally {
+    zero(key);
+  }
+}
+
+/** Undefined if this key opens no account. It begins none. */
+export async function openIfFitting(root: Uint8Array, options: VaultOptions): Promise<Session | undefined> {
+  try {
+    return root.length < SHORTEST_ROOT ? undefined : await open(root, { ...options, createAccount: false });
+  } catch (thrown) {
+    if (isFailure(thrown, "wrongRoot") || isFailure(thrown, "notFound")) {
+      return undefined;
+    }
+    throw thrown;
+  }
 }
 
 export async function open(root: Uint8Array, options: VaultOptions): Promise<Session> {
@@ -71,6 +95,22 @@ export async function undoReset(root: Uint8Array, options: VaultOptions, isRecov
       }),
     );
   });
+}
+
+async function askState(calls: Calls): Promise<AccountState> {
+  return calls.stream(
+    Vault.method.open,
+    () => ({ withoutGrants: true }),
+    async (messages) => {
+      for await (const { part } of messages) {
+        if (part.case === "state") {
+          return part.value;
+        }
+      }
+      throw contradiction("its answer has no state");
+    },
+    { limit: Infinity },
+  );
 }
 
 async function begin(root: Uint8Array, options: VaultOptions, work: (session: Session) => Promise<void>): Promise<Session> {

@@ -7,10 +7,10 @@ import { FieldError, wholeNumber } from "../../base/json.js";
 import { ACCOUNT, type Account, binary, Hash, hashOf, isSameAccount, listOf, words } from "./forms.js";
 import { orNothing, SealedKind, SignedKind } from "./jose.js";
 import { PrivateKey, PrivatePoint, PublicKey, PublicPoint, thumbprintOf } from "./keys.js";
+import { SHORTEST_ROOT } from "./root.js";
 
 export const MOST_KEYS = 100;
 
-const SHORTEST_ROOT = 32;
 const MOST_CONTACTS = 10_000;
 
 const Own = binary(32);

@@ -2,6 +2,9 @@
 import { bytesOf, equalBytes } from "../../base/bytes.js";
 import type { Hash } from "./forms.js";
 
+/** In bytes. A shorter key opens no vault. */
+export const SHORTEST_ROOT = 32;
+
 const OF_SERVICE = bytesOf("The key of a vault, which a service keeps. Show it to nobody, and do not edit it.\n");
 const REPLACES = bytesOf("\nReplaces the keys of ");
 const THUMBPRINT = 43;

@@ -2,7 +2,7 @@
 import * as v from "valibot";
 import { fromBase64Url, isBase64Url } from "../../base/base64.js";
 import { FieldError, readFile, textThat } from "../../base/json.js";
-import { ACCOUNT, binary, Hash, hashOf, Time, words } from "./forms.js";
+import { ACCOUNT, binary, Hash, hashOf, Id, Time, VaultName, words } from "./forms.js";
 
 export const MOST_SLOTS = 16;
 
@@ -22,8 +22,11 @@ export const Slot = v.strictObject({
   root: SEALED_ROOT.root,
 });
 export const SlotRemoval = v.strictObject({ v: v.literal(1), ...ACCOUNT, slot: Hash });
+/** The slot with the owner key of the custodians' record (new-key.md, section 7). */
+export const OwnerSlot = v.strictObject({ v: v.literal(1), ...ACCOUNT, change: Hash, set: VaultName, record: Id, key: SEALED_ROOT.root });
 
 export type Slot = v.InferOutput<typeof Slot>;
+export type OwnerSlot = v.InferOutput<typeof OwnerSlot>;
 
 export interface HeldSlot extends Slot {
   /** The hash of the payload. That of the JWS would not do: anybody can turn a signature into a second valid one. */
@@ -33,12 +36,21 @@ export interface HeldSlot extends Slot {
 
 /** Checks neither header nor signature. Undefined if the payload is no slot. */
 export function readSlot(jws: string): HeldSlot | undefined {
+  return readPayload(Slot, jws);
+}
+
+/** The same for the slot with the owner key. */
+export function readOwnerSlot(jws: string): OwnerSlot | undefined {
+  return readPayload(OwnerSlot, jws);
+}
+
+function readPayload<T>(form: v.GenericSchema<unknown, T>, jws: string): (T & Pick<HeldSlot, "id" | "jws">) | undefined {
   if (jws.length > LONGEST_SLOT || !hasParts(jws, 3)) {
     return undefined;
   }
   const payload = fromBase64Url(jws.split(".")[1] ?? "");
   try {
-    return { ...readFile(Slot, new TextDecoder().decode(payload)), id: hashOf(payload), jws };
+    return { ...readFile(form, new TextDecoder().decode(payload)), id: hashOf(payload), jws };
   } catch (thrown) {
     if (thrown instanceof FieldError) {
       return undefined;

@@ -2,7 +2,7 @@ import { Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
 import { Calls } from "../account/calls.js";
 import { VaultError } from "../errors.js";
 import { isSameAccount } from "../formats/forms.js";
-import { type HeldSlot, LONGEST_SLOT, MOST_SLOTS, readSlot } from "../formats/slot.js";
+import { type HeldSlot, LONGEST_SLOT, MOST_SLOTS, type OwnerSlot, readOwnerSlot, readSlot } from "../formats/slot.js";
 import type { VaultOptions } from "../options.js";
 import type { FoundSlots } from "./results.js";
 
@@ -21,14 +21,19 @@ export async function findSlots(options: VaultOptions): Promise<FoundSlots> {
 }
 
 /** Leaves out what is no slot of this account: one bad slot must not keep the others from opening. */
-export async function fetchSlots(calls: Calls, signal?: AbortSignal): Promise<Record<"slots" | "older", HeldSlot[]>> {
+export async function fetchSlots(
+  calls: Calls,
+  signal?: AbortSignal,
+): Promise<Record<"slots" | "older", HeldSlot[]> & { ownerKey?: OwnerSlot }> {
   const account = await calls.account();
-  const { slots, older } = await calls.unary(Vault.method.getSlots, {}, { limit: LONGEST_ANSWER, signal }).catch((thrown: unknown) => {
-    if (thrown instanceof VaultError && thrown.outcome?.isUnknownCall) {
-      return { slots: [], older: [] };
-    }
-    throw thrown;
-  });
+  const { slots, older, ownerKey } = await calls
+    .unary(Vault.method.getSlots, {}, { limit: LONGEST_ANSWER, signal })
+    .catch((thrown: unknown) => {
+      if (thrown instanceof VaultError && thrown.outcome?.isUnknownCall) {
+        return { slots: [], older: [], ownerKey: "" };
+      }
+      throw thrown;
+    });
   const own = (all: string[]): HeldSlot[] => all.flatMap((jws) => readSlot(jws) ?? []).filter((slot) => isSameAccount(slot, account));
-  return { slots: own(slots), older: own(older) };
+  return { slots: own(slots), older: own(older), ownerKey: readOwnerSlot(ownerKey) };
 }

@@ -1,0 +1,54 @@
+/** A key that a former holder still keeps, because a walk was broken off before its last step. */
+import type { LeftoverRecord } from "../custody/results.js";
+import { describe } from "../vault/flows/opening.js";
+import { NewKeyError } from "./errors.js";
+import type { FormerKeyOptions, NewKeyQuestions } from "./options.js";
+import { RecordHolder } from "./record-holder.js";
+import { SavedKeys } from "./saved-keys.js";
+import { fitsVault } from "./survey.js";
+
+/**
+ * Destroys the keys at a holder that do not open the user's present vault. If one of them opens another vault of the user, or a client
+ * did not make it, the user must save it first. A record without attempts stays, because nobody can open or destroy it.
+ * @returns False if the holder keeps the vault's present key. That one stays.
+ * @throws {NewKeyError | CustodyError | VaultError}
+ */
+export async function destroyFormerKey(options: FormerKeyOptions): Promise<boolean> {
+  return destroyFormerAt(options, new SavedKeys(options.ask, options.vault));
+}
+
+/** @internal */
+export async function destroyFormerAt(options: FormerKeyOptions, saved: SavedKeys): Promise<boolean> {
+  const { holder: kind, vault, ask } = options;
+  if (kind === "own" || !vault) {
+    throw new TypeError("vault should be given, and holder should be custodians or service");
+  }
+  const holder = RecordHolder.of(kind, options, saved);
+  try {
+    const { missing, canGiveBack, isLocked } = await holder.look();
+    if (missing.length > 0) {
+      throw new NewKeyError("nodesMissing", missing);
+    }
+    if (!canGiveBack || (isLocked && !options.recovered)) {
+      return true;
+    }
+    // Without an account, every key would look like a former one.
+    if (!(await describe(vault)).hasAccount) {
+      throw new NewKeyError("vaultMissing");
+    }
+    const { root, unopened } = await holder.giveBack((key) => fitsVault(key, vault));
+    const isPresent = await fitsVault(root, vault);
+    await giveUp(unopened, ask);
+    await (isPresent ? holder.destroyOthers() : holder.destroyAll());
+    return !isPresent;
+  } finally {
+    holder.dispose();
+  }
+}
+
+/** @internal */
+export async function giveUp(records: readonly LeftoverRecord[], ask: NewKeyQuestions): Promise<void> {
+  if (records.length > 0 && !(await ask.giveUpOthers?.(records))) {
+    throw new NewKeyError("declined");
+  }
+}

@@ -1,0 +1,77 @@
+import type { CustodianClient } from "../custody/client.js";
+import type { CallOptions } from "../custody/options.js";
+import type { RecoverResult } from "../custody/recover-result.js";
+import type { LeftoverRecord } from "../custody/results.js";
+import type { ServiceCustody } from "../custody/service-custody.js";
+import type { VaultOptions } from "../vault/options.js";
+import type { RootHolder } from "./roots.js";
+import type { NewKeyGoal, NewKeyStep } from "./rule.js";
+
+/** All servers at which the user's login counts. Leave out those that the app does not have. */
+export interface UserServers extends CallOptions {
+  readonly custodians?: CustodianClient;
+  readonly service?: ServiceCustody;
+  readonly vault?: VaultOptions;
+}
+
+/** A key that the user should have as a file. */
+export interface KeyToSave {
+  /** `former`: it is about to be destroyed, and older backups of the vault need it. `new`: a thief may still replace it at its holder. */
+  readonly which: "former" | "new";
+  /** If it is true and the user does not save the key, the walk stops. */
+  readonly isRequired: boolean;
+  /** Whether {@link read} asks for the former secret. The walk that was broken off has then offered this key already. */
+  readonly needsSecret: boolean;
+  /** Gives the key. The SDK zeroes it later. After a wrong secret, it may be called again. */
+  read(): Promise<Uint8Array>;
+}
+
+/** What a walk asks the user. To stop the walk, throw. */
+export interface NewKeyQuestions {
+  /**
+   * Asks for a secret of the custodians. `present` is the one that recovers now. After a broken walk, that is the new one if it works.
+   * A wrong secret ends the walk with a `WrongSecretError`.
+   */
+  readonly secret?: (which: "present" | "former" | "new") => string | Promise<string>;
+  /** Offers a key as a file. Returns whether the user has that file now. */
+  readonly saveKey: (key: KeyToSave) => boolean | Promise<boolean>;
+  /** For the holder `own`: has the user save the new key, and pick that file again. Returns the file's content, which the SDK zeroes. */
+  readonly newFile?: (key: Uint8Array) => Uint8Array | Promise<Uint8Array>;
+  /**
+   * The key seems to be from a walk that was broken off, but a thief who knows a secret can fake that. Returns whether the user chose this
+   * secret after the theft, and no device was stolen since. Default no: the walk begins again.
+   */
+  readonly isOwnWalk?: (stored: Date | undefined) => boolean | Promise<boolean>;
+  /** Returns whether the walk may destroy these records, which the secret does not open. Default no: the walk stops. */
+  readonly giveUpOthers?: (records: readonly LeftoverRecord[]) => boolean | Promise<boolean>;
+}
+
+export interface FormerKeyOptions extends UserServers {
+  /** Who keeps the key. */
+  readonly holder: RootHolder;
+  /** A recovery from the custodians that the user has just made. Without it, they are asked for the secret. The caller disposes it. */
+  readonly recovered?: RecoverResult;
+  readonly ask: NewKeyQuestions;
+}
+
+export interface NewKeyOptions extends FormerKeyOptions {
+  readonly goal: NewKeyGoal;
+  /** Who keeps the new key: `custodians` or `own`. Default: the present holder. */
+  readonly newHolder?: RootHolder;
+  /**
+   * The root that this device has, if any. With it, the walk ends all sharing before it asks a node. For the holder `own` it is needed,
+   * and must come from the user's file.
+   */
+  readonly root?: Uint8Array;
+  /** The new key, if the app makes its own. Default: one from `makeRoot`. */
+  readonly newKey?: Uint8Array;
+  /** Finishes a walk although the vault that it was changing is gone. Pass no `vault` with it. */
+  readonly leavesVaultOut?: boolean;
+  /**
+   * Gets the new key once it has come back from its holder, while the former one is still there. Keep it on the device, or move other data
+   * to it. After a crash it is called again. The SDK zeroes the key later.
+   */
+  readonly useNewKey?: (key: Uint8Array) => void | Promise<void>;
+  /** A step begins. */
+  readonly onStep?: (at: number, steps: readonly NewKeyStep[]) => void;
+}

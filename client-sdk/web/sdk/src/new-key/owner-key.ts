@@ -1,0 +1,116 @@
+/** The owner key of the custodians' record, kept in the vault for the day when the secret is forgotten (new-key.md, section 7). */
+import { p256 } from "@noble/curves/nist.js";
+import { toBase64Url } from "../base/base64.js";
+import { zero } from "../base/bytes.js";
+import { chosenRecord } from "../custody/account/choice.js";
+import { shortage } from "../custody/account/description.js";
+import { lacksAnswers, obstacles } from "../custody/account/destroying.js";
+import type { CustodianClient } from "../custody/client.js";
+import { RecordChangedError } from "../custody/errors.js";
+import { AccountQuery } from "../custody/flows/account-query.js";
+import type { CallOptions } from "../custody/options.js";
+import type { Header } from "../custody/protocol/header.js";
+import { SigningKey } from "../custody/protocol/signatures.js";
+import type { RecoverResult } from "../custody/recover-result.js";
+import { Calls } from "../vault/account/calls.js";
+import type { Session } from "../vault/account/session.js";
+import type { VaultClient } from "../vault/client.js";
+import { open } from "../vault/flows/opening.js";
+import { openOwnerSlot, type OwnerSlot, sealOwnerKey } from "../vault/formats/owner-slot.js";
+import type { VaultOptions } from "../vault/options.js";
+import { fetchSlots } from "../vault/slots/finding.js";
+import { putOwnerSlot } from "../vault/slots/owner-slot.js";
+import { madeFor } from "./roots.js";
+
+export interface ForgottenSecretOptions extends CallOptions {
+  readonly custodians: CustodianClient;
+  readonly vault: VaultOptions;
+  /** The key that the custodians keep, from a passkey or a spare file. Have the user show that again: an open tab is not enough. */
+  readonly root: Uint8Array;
+}
+
+/**
+ * Keeps the owner key of a recovered record in the vault, so that {@link changeForgottenSecret} works later. Call it after each recovery.
+ * Whoever has the root and the login can then replace or delete that record.
+ * @returns Whether the vault has it now. It does only if a client made the root for custodians, and no walk or change is unfinished.
+ */
+export async function keepOwnerKey(vault: VaultClient, recovered: RecoverResult): Promise<boolean> {
+  return storeOwnerKey(vault.session, recovered);
+}
+
+/**
+ * Whether {@link changeForgottenSecret} works now. If not, the user can start over with `forRestart`.
+ * @throws {TooFewNodesError} Both need every node.
+ */
+export async function canChangeForgottenSecret(options: ForgottenSecretOptions): Promise<boolean> {
+  const { owner } = await findOwner(options);
+  owner?.key.dispose();
+  return owner !== undefined;
+}
+
+/**
+ * Gives the user's key a new secret without the former one, which ends. It also cures a record that has no attempts left.
+ * @returns The recovery with the new secret, for the caller to dispose. Undefined if that failed: the secret is changed, and the next
+ * recovery finishes the change.
+ * @throws {RecordChangedError} The vault has no owner key for the present record, or the custodians keep a second one.
+ */
+export async function changeForgottenSecret(options: ForgottenSecretOptions, newSecret: string): Promise<RecoverResult | undefined> {
+  const { custodians, vault, root, progress, signal } = options;
+  const { owner, refusal } = await findOwner(options);
+  if (!owner) {
+    throw refusal;
+  }
+  const { record } = await custodians.replaceAsOwner(owner, root, newSecret, { progress, signal }).finally(() => owner.key.dispose());
+  const recovered = await custodians.recover(newSecret, { progress, record: record.id }).catch(() => undefined);
+  const session = recovered && (await open(root, { ...vault, createAccount: false }).catch(() => undefined));
+  if (session) {
+    await storeOwnerKey(session, recovered).catch(() => undefined);
+    session.dispose();
+  }
+  return recovered;
+}
+
+/**
+ * @param isAlone The caller has destroyed all other records since the recovery.
+ * @internal
+ */
+export async function storeOwnerKey(session: Session, recovered: RecoverResult, { isAlone = false } = {}): Promise<boolean> {
+  return recovered.use(async ({ header, owner, payload: { secret: root } }) => {
+    const { leftovers } = await recovered.settlement;
+    if (madeFor(root) !== "custodians" || session.isReadOnly || (!isAlone && leftovers.some(({ isHeld }) => isHeld))) {
+      return false;
+    }
+    const kept = await ownerIn((await fetchSlots(session.calls)).ownerKey, header, root);
+    kept?.dispose();
+    const place = { ...session.account, set: header.setId, record: toBase64Url(header.recordId) };
+    return kept !== undefined || putOwnerSlot(session, root, { ...place, key: await sealOwnerKey(owner.privateKey, root, place) });
+  });
+}
+
+async function findOwner({ custodians, vault, root, progress, signal }: ForgottenSecretOptions): Promise<{
+  owner?: { header: Header; key: SigningKey };
+  refusal: Error;
+}> {
+  const operation = custodians.begin({ progress, signal });
+  const [view, { ownerKey }] = await Promise.all([new AccountQuery(operation).whole(), fetchSlots(new Calls(vault), signal)]);
+  if (lacksAnswers(view)) {
+    const { participants } = view.set;
+    throw shortage(participants.length, participants.filter(({ id }) => !view.isSilent(id)).length, operation.outcomes);
+  }
+  const header = chosenRecord(view)?.header;
+  const isAlone = header && obstacles({ view, present: header, dispensable: [] }).length === 0;
+  const key = isAlone ? await ownerIn(ownerKey, header, root) : undefined;
+  return { owner: header && key && { header, key }, refusal: new RecordChangedError(operation.outcomes) };
+}
+
+/** The record's header vouches for the key, and the root for the slot. So the slot's signature does not matter here. */
+async function ownerIn(slot: OwnerSlot | undefined, header: Header, root: Uint8Array): Promise<SigningKey | undefined> {
+  const isOfRecord = slot?.set === header.setId && slot.record === toBase64Url(header.recordId);
+  const bytes = isOfRecord ? await openOwnerSlot(slot, root) : undefined;
+  const key = bytes && p256.utils.isValidSecretKey(bytes) ? new SigningKey(bytes) : undefined;
+  if (key?.owns(header)) {
+    return key;
+  }
+  zero(bytes);
+  return undefined;
+}

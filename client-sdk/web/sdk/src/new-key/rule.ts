@@ -1,0 +1,197 @@
+/**
+ * What is left of a walk to a new key (new-key.md, section 3). Pure. In doubt, the present key counts as stolen: one replacement too many
+ * does no harm. The former key goes last, so its holder always keeps a key that opens the vault.
+ */
+import type { RootHolder } from "./roots.js";
+
+export type NewKeyGoal =
+  /** Locks a thief out, and replaces the key. Call it again after a failure. */
+  | "theft"
+  /** Replaces the key, and gives the new one to another holder. */
+  | "move"
+  /** Takes the last steps of a walk that was broken off, while the vault `hasFormerKeys`. */
+  | "finish"
+  /** Leaves a vault that has two roots with the former one. */
+  | "undo";
+
+export type NewKeyStep = "prepare" | "addRoot" | "deposit" | "recover" | "useNewKey" | "settle" | "replaceKeys" | "destroyFormer";
+
+/** Why a walk does not go on. */
+export type NewKeyObstacle =
+  /** It needs every node. Go on later. */
+  | "nodesMissing"
+  /** The custodians keep another key. Move to them, under a free number of `forRestart`. */
+  | "custodiansKeepKey"
+  /** The service's record does not open. Pass a spare key as `root`, and name another holder. */
+  | "serviceLocked"
+  /** The key does not open the vault, or the file that came back is not the new key. */
+  | "wrongKey"
+  /** The walk needs a vault, and finds none. */
+  | "vaultMissing"
+  /** The root is the new one, or did not come from its holder, or the custodians keep a second one. */
+  | "cannotUndo"
+  /** The user has not saved a key that may still be needed, or has not given up other records. */
+  | "declined";
+
+/** @internal */
+export type Question = "presentKey" | "ownWalk" | "giveUpOthers" | "offerFormerKey" | "requireFormerKey";
+
+/**
+ * What the nodes show without a secret.
+ * @internal
+ */
+export interface NodeFindings {
+  /** Whether each node that the walk changes has answered, and after a theft has ended the logins. */
+  readonly isEveryNodeReady: boolean;
+  /** Whether the present key can be had now. */
+  readonly canGetKey: boolean;
+  /** Whether the present holder has a second record, as it has in the middle of a walk. */
+  readonly hasSeveralRecords: boolean;
+  /** If they are not the present holder: under the number that the new key would get, or under any if it stays with the service. */
+  readonly custodiansKeepKey: boolean;
+  readonly isServiceLocked: boolean;
+}
+
+/**
+ * What the present key shows.
+ * @internal
+ */
+export interface KeyFindings {
+  /** `closed`: the key does not open it. `leftOut`: the user has said that it does not matter. */
+  readonly vault: "none" | "leftOut" | "closed" | "oneRoot" | "twoRoots";
+  /** Whether the vault still has the keys that this root replaces. */
+  readonly hasFormerKeys: boolean;
+  readonly isFromHolder: boolean;
+  readonly isMade: boolean;
+  /** `opened`: this key opens an account that a reset has set aside. `closed`: there is one, and it does not. */
+  readonly olderVault: "none" | "closed" | "opened";
+  /** The mark of an unfinished walk in this key's record. */
+  readonly mark: { readonly hasVault: boolean; readonly wasMade: boolean } | null;
+  /** The answer to `ownWalk`; null before that question. */
+  readonly isOwnWalk: boolean | null;
+  /** Whether the holder has records that nobody has opened, apart from the one that the mark names. */
+  readonly hasOthers: boolean;
+}
+
+/** @internal */
+export interface Findings extends NodeFindings {
+  readonly goal: NewKeyGoal;
+  readonly holder: RootHolder;
+  readonly newHolder: RootHolder;
+  /** True also without a vault. */
+  readonly isSharingEnded: boolean;
+  /** Null before the question `presentKey`. */
+  readonly key: KeyFindings | null;
+}
+
+/**
+ * With an obstacle, it has nothing else. With the question `presentKey` or `ownWalk`, it has no steps yet.
+ * @internal
+ */
+export interface Plan {
+  readonly obstacle: NewKeyObstacle | null;
+  readonly questions: readonly Question[];
+  readonly steps: readonly NewKeyStep[];
+}
+
+const NEW_KEYS: readonly NewKeyStep[] = ["settle", "replaceKeys"];
+
+/** @internal */
+export function planOf(found: Findings): Plan {
+  const { goal, key } = found;
+  const obstacle = goal === "finish" ? null : obstacleAtNodes(found);
+  if (!key) {
+    // With the key, a walk after a theft can still end the sharing, or take its last steps.
+    const isKeyOfUse = goal === "theft" && found.canGetKey && (!found.isSharingEnded || found.hasSeveralRecords);
+    return obstacle && !isKeyOfUse ? stop(obstacle) : plan(["presentKey"], []);
+  }
+  if (key.vault === "closed") {
+    return stop("wrongKey");
+  }
+  if (goal === "theft" && found.newHolder === "custodians" && key.mark && key.isOwnWalk !== false) {
+    return key.isOwnWalk ? goingOn(key, key.mark) : plan(["ownWalk"], []);
+  }
+  if (obstacle) {
+    return stop(obstacle);
+  }
+  if (goal === "finish") {
+    return plan([], key.hasFormerKeys ? lastSteps(key) : []);
+  }
+  return goal === "undo" ? undoing(key) : whole(key, found.holder);
+}
+
+/**
+ * Whether a root may be destroyed (new-key.md, section 6).
+ * @internal
+ */
+export function mayDestroy(root: { isSaved: boolean; isMade: boolean; opensVault: boolean }): boolean {
+  return root.isSaved || (root.isMade && !root.opensVault);
+}
+
+function obstacleAtNodes({ holder, newHolder, isEveryNodeReady, custodiansKeepKey, isServiceLocked }: Findings): NewKeyObstacle | null {
+  if (!isEveryNodeReady) {
+    return "nodesMissing";
+  }
+  if (custodiansKeepKey && holder !== "custodians" && newHolder !== "own") {
+    return "custodiansKeepKey";
+  }
+  return isServiceLocked && newHolder === "service" ? "serviceLocked" : null;
+}
+
+function whole(key: KeyFindings, holder: RootHolder): Plan {
+  const keeping = holder === "own" ? [] : [questionForFormer(key.isMade && hasVault(key), key.olderVault === "opened")];
+  return plan(
+    [...(hasUnopened(key) ? (["giveUpOthers"] as const) : []), ...keeping],
+    // A further root would not name the keys that this one replaces.
+    [
+      ...(key.hasFormerKeys ? NEW_KEYS : []),
+      "prepare",
+      ...(hasVault(key) ? (["addRoot"] as const) : []),
+      "deposit",
+      "recover",
+      ...lastSteps(key),
+    ],
+  );
+}
+
+function goingOn(key: KeyFindings, mark: NonNullable<KeyFindings["mark"]>): Plan {
+  if (mark.hasVault && key.vault === "none") {
+    return stop("vaultMissing");
+  }
+  // The former key is not at hand, so it may open any older account.
+  const keeping = questionForFormer(mark.wasMade && mark.hasVault, key.olderVault !== "none");
+  return plan([...(key.hasOthers ? (["giveUpOthers"] as const) : []), keeping], lastSteps(key));
+}
+
+function undoing(key: KeyFindings): Plan {
+  if (key.vault !== "twoRoots") {
+    return key.hasFormerKeys ? stop("cannotUndo") : plan([], []);
+  }
+  return key.hasFormerKeys || !key.isFromHolder || hasUnopened(key) ? stop("cannotUndo") : plan([], ["settle"]);
+}
+
+/** Nothing shows whether a walk at the custodians has replaced the vault's keys already. So they are replaced again. */
+function lastSteps(key: KeyFindings): NewKeyStep[] {
+  return ["useNewKey", ...(hasVault(key) ? NEW_KEYS : []), "destroyFormer"];
+}
+
+/** @param isMade Whether a client made the key for this vault. */
+function questionForFormer(isMade: boolean, opensVault: boolean): Question {
+  return mayDestroy({ isSaved: false, isMade, opensVault }) ? "offerFormerKey" : "requireFormerKey";
+}
+
+function hasVault({ vault }: KeyFindings): boolean {
+  return vault === "oneRoot" || vault === "twoRoots";
+}
+
+function hasUnopened({ hasOthers, mark }: KeyFindings): boolean {
+  return hasOthers || mark !== null;
+}
+
+function plan(questions: readonly Question[], steps: readonly NewKeyStep[]): Plan {
+  return { obstacle: null, questions, steps };
+}
+
+function stop(obstacle: NewKeyObstacle): Plan {
+  return { obstacle, questions: [], steps: [] };
+}

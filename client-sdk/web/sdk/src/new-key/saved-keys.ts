@@ -1,0 +1,51 @@
+import { hashOf } from "../vault/formats/forms.js";
+import { accountsOpenedBy } from "../vault/flows/opening.js";
+import type { VaultOptions } from "../vault/options.js";
+import { NewKeyError } from "./errors.js";
+import type { KeyToSave, NewKeyQuestions } from "./options.js";
+import { madeFor } from "./roots.js";
+import { mayDestroy } from "./rule.js";
+
+/** Whether a key opens any account of this login that the vault shows, also one that a reset has set aside. Ask before you destroy a key. */
+export async function opensVault(key: Uint8Array, vault: VaultOptions): Promise<boolean> {
+  const { present, older } = await accountsOpenedBy(key, vault);
+  return present === "opened" || older === "opened";
+}
+
+/**
+ * The keys that the user has saved as files during one walk. Every root passes {@link release} before it is destroyed.
+ * @internal
+ */
+export class SavedKeys {
+  readonly #hashes = new Set<string>();
+
+  constructor(
+    private readonly ask: NewKeyQuestions,
+    private readonly vault: VaultOptions | undefined,
+  ) {}
+
+  /** @param source The key, or the way to it if that needs the former secret. */
+  async offer(
+    source: Uint8Array | (() => Promise<Uint8Array>),
+    { which, isRequired }: Pick<KeyToSave, "which" | "isRequired">,
+  ): Promise<void> {
+    let key = source instanceof Uint8Array ? source : undefined;
+    const read = async (): Promise<Uint8Array> => (key ??= source instanceof Uint8Array ? source : await source());
+    const isSaved = await this.ask.saveKey({ which, isRequired, needsSecret: !key, read });
+    if (isRequired && !isSaved) {
+      throw new NewKeyError("declined");
+    }
+    if (isSaved && key) {
+      this.#hashes.add(hashOf(key));
+    }
+  }
+
+  /** Returns once the root may be destroyed. */
+  async release(root: Uint8Array): Promise<void> {
+    const isSaved = this.#hashes.has(hashOf(root));
+    const isNeeded = !isSaved && (!this.vault || (await opensVault(root, this.vault)));
+    if (!mayDestroy({ isSaved, isMade: madeFor(root) !== undefined, opensVault: isNeeded })) {
+      await this.offer(root, { which: "former", isRequired: true });
+    }
+  }
+}

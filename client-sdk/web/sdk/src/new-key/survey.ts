@@ -1,0 +1,105 @@
+/** Gathers what the rule of the walk needs to know. It changes nothing. */
+import type { CustodianClient } from "../custody/client.js";
+import { CustodyError, DamagedRecordError, LockedError, RecordNotFoundError, WrongSecretError } from "../custody/errors.js";
+import type { NodeId } from "../custody/set.js";
+import type { Session } from "../vault/account/session.js";
+import { accountsOpenedBy, openIfFitting } from "../vault/flows/opening.js";
+import type { VaultOptions } from "../vault/options.js";
+import type { Holder, KeptRoot } from "./holder.js";
+import type { LockOut } from "./lock-out.js";
+import type { NewKeyOptions } from "./options.js";
+import { madeFor } from "./roots.js";
+import type { KeyFindings, NodeFindings } from "./rule.js";
+
+/** They are one object if the key stays with its holder. */
+export interface Holders {
+  readonly from: Holder;
+  readonly to: Holder;
+}
+
+export interface PresentKey extends KeptRoot {
+  readonly findings: KeyFindings;
+  /** The account that it opens, for the caller to dispose. */
+  readonly session: Session | undefined;
+  readonly isServiceLocked: boolean;
+}
+
+export async function lookAtNodes(
+  { goal, holder, newHolder = holder, custodians, root }: NewKeyOptions,
+  { from, to }: Holders,
+  lockOut: LockOut | undefined,
+): Promise<NodeFindings & { missing: NodeId[] }> {
+  const looking = from.look();
+  const [present, next] = await Promise.all([looking, from === to ? looking : to.look()]);
+  // A service that is gone must not keep anybody from leaving it.
+  const needed = holder === "custodians" ? [present, next] : [next];
+  const missing = new Set(
+    needed.flatMap(({ nodes, missing }) => [...missing, ...nodes.filter((id) => lockOut?.nodes.get(id) === "failed")]),
+  );
+  const staysAtService = newHolder === "service" && goal !== "finish" && missing.size === 0;
+  return {
+    missing: [...missing],
+    isEveryNodeReady: missing.size === 0,
+    canGetKey: present.canGiveBack || (holder === "service" && root !== undefined),
+    hasSeveralRecords: present.records > 1,
+    custodiansKeepKey: staysAtService ? await keepAnyKey(custodians) : from !== to && newHolder === "custodians" && next.records > 0,
+    isServiceLocked: holder === "service" && present.isLocked,
+  };
+}
+
+/** Gets the present key, and opens the vault with it. */
+export async function lookAtKey(options: NewKeyOptions, holder: Holder): Promise<PresentKey> {
+  const { vault, leavesVaultOut } = options;
+  const { kept, isFromHolder, isServiceLocked } = await presentKey(options, holder);
+  const { root, unfinished, unopened } = kept;
+  const { present = "none", older = "none" } = vault ? await accountsOpenedBy(root, vault) : {};
+  // For an account that another has replaced, this throws the failure that says so.
+  const session = vault && (await openIfFitting(root, vault));
+  const absent = leavesVaultOut ? "leftOut" : present === "none" ? "none" : "closed";
+  const findings: KeyFindings = {
+    vault: session ? (session.state.isRootChanging ? "twoRoots" : "oneRoot") : absent,
+    hasFormerKeys: session?.hasFormerKeys ?? false,
+    isFromHolder,
+    isMade: madeFor(root) !== undefined,
+    olderVault: older,
+    mark: unfinished ?? null,
+    isOwnWalk: null,
+    hasOthers: unopened.some(({ record }) => record.id !== unfinished?.former),
+  };
+  return { ...kept, findings, session, isServiceLocked };
+}
+
+/** False if the user's present account does not open with this key. */
+export async function fitsVault(key: Uint8Array, vault: VaultOptions | undefined): Promise<boolean> {
+  return !vault || (await accountsOpenedBy(key, vault)).present !== "closed";
+}
+
+/** Anybody with the login can lock or replace the service's record. So there, a spare key will do. */
+async function presentKey(
+  { holder: kind, newHolder = kind, root, vault }: NewKeyOptions,
+  holder: Holder,
+): Promise<{ kept: KeptRoot; isFromHolder: boolean; isServiceLocked: boolean }> {
+  const spare = kind === "service" && root ? { kept: { root, unopened: [] }, isFromHolder: false } : undefined;
+  try {
+    const kept = await holder.giveBack((key) => fitsVault(key, vault));
+    return { ...(spare && !(await fitsVault(kept.root, vault)) ? spare : { kept, isFromHolder: true }), isServiceLocked: false };
+  } catch (thrown) {
+    const isServiceLocked = [LockedError, WrongSecretError, DamagedRecordError].some((kind) => thrown instanceof kind);
+    const isNoLoss = isServiceLocked || thrown instanceof RecordNotFoundError || (thrown instanceof CustodyError && newHolder !== kind);
+    if (spare && isNoLoss) {
+      return { ...spare, isServiceLocked };
+    }
+    throw thrown;
+  }
+}
+
+/** No device would use the service's key while the custodians keep one, under whatever number. */
+async function keepAnyKey(custodians: CustodianClient | undefined): Promise<boolean> {
+  const [first, restarts] = await Promise.all([custodians?.describe(), custodians?.describeRestarts()]);
+  const all = [...(first ? [first] : []), ...(restarts?.values() ?? [])];
+  const unknown = all.find(({ absence }) => absence && !(absence instanceof RecordNotFoundError))?.absence;
+  if (unknown) {
+    throw unknown;
+  }
+  return all.some(({ record }) => record !== undefined);
+}

@@ -1,0 +1,240 @@
+import { equalBytes, zero } from "../base/bytes.js";
+import type { NodeId } from "../custody/set.js";
+import type { Session } from "../vault/account/session.js";
+import { changeRoot, endSharing, markRoot, replaceKeys, settleRoot } from "../vault/flows/new-keys.js";
+import { NewKeyError } from "./errors.js";
+import { destroyFormerAt, giveUp } from "./former-key.js";
+import { FileHolder, type Holder } from "./holder.js";
+import { type LockOut, lockOut } from "./lock-out.js";
+import type { NewKeyOptions } from "./options.js";
+import { storeOwnerKey } from "./owner-key.js";
+import { RecordHolder } from "./record-holder.js";
+import { madeFor, makeRoot, type RootHolder } from "./roots.js";
+import { type Findings, type NewKeyStep, type Plan, planOf } from "./rule.js";
+import { SavedKeys } from "./saved-keys.js";
+import { type Holders, lookAtKey, lookAtNodes, type PresentKey } from "./survey.js";
+
+/** The end of a walk. */
+export interface NewKey {
+  /** The key that counts now. Open the vault with it, and zero it. */
+  readonly key: Uint8Array;
+  /** After a theft: the servers that refuse the thief's login. */
+  readonly lockOut: LockOut | undefined;
+}
+
+/**
+ * Gives the user a new key, and treats the former one as stolen. With a vault, it also ends all sharing, replaces every key in the vault,
+ * and removes its passkeys. It cannot take back what a thief has read.
+ *
+ * ```ts
+ * const { key } = await replaceKey({ goal: "theft", holder: "custodians", custodians, vault, ask: { secret, saveKey } });
+ * ```
+ *
+ * It keeps no note of its progress. If it fails, nothing is lost: call it again, on this device or another one.
+ * @throws {NewKeyError | CustodyError | VaultError}
+ */
+export async function replaceKey(options: NewKeyOptions): Promise<NewKey> {
+  const { goal, holder, newHolder = holder } = options;
+  const mayStay = goal !== "move";
+  const mayMove = (goal === "move" || goal === "theft") && newHolder !== "service";
+  if (!(newHolder === holder ? mayStay : mayMove)) {
+    throw new RangeError(`newHolder should be ${mayStay ? "the present holder" : "another holder, and not the service"} for this goal`);
+  }
+  const walk = new Walk(options, newHolder);
+  try {
+    return await walk.run();
+  } catch (thrown) {
+    if (thrown instanceof NewKeyError) {
+      thrown.lockOut = walk.lockOut;
+    }
+    throw thrown;
+  } finally {
+    walk.dispose();
+  }
+}
+
+/** One try at the walk. It asks its questions first, and then takes the steps that the rule names (new-key.md, section 4). */
+class Walk {
+  lockOut: LockOut | undefined;
+  readonly #saved: SavedKeys;
+  readonly #holders: Holders;
+  #session: Session | undefined;
+  /** The root that its holder gave back last. */
+  #root: Uint8Array = new Uint8Array();
+  /** The new root, from `prepare` on. */
+  #next: Uint8Array = new Uint8Array();
+
+  constructor(
+    private readonly options: NewKeyOptions,
+    private readonly newHolder: RootHolder,
+  ) {
+    this.#saved = new SavedKeys(options.ask, options.vault);
+    const from = this.#holderOf(options.holder);
+    this.#holders = { from, to: newHolder === options.holder ? from : this.#holderOf(newHolder) };
+  }
+
+  async run(): Promise<NewKey> {
+    const { options } = this;
+    this.lockOut = options.goal === "theft" ? await lockOut(options) : undefined;
+    const { steps } = await this.#ask();
+    for (const [at, step] of steps.entries()) {
+      try {
+        options.signal?.throwIfAborted();
+        options.onStep?.(at, steps);
+        await this.#take(step);
+      } catch (thrown) {
+        await this.#offerNewKey(steps.slice(0, at));
+        throw thrown;
+      }
+    }
+    await this.#storeOwnerKey();
+    return { key: this.#root.slice(), lockOut: this.lockOut };
+  }
+
+  dispose(): void {
+    this.#session?.dispose();
+    this.#holders.from.dispose();
+    this.#holders.to.dispose();
+    zero(this.#next);
+  }
+
+  #holderOf(holder: RootHolder): Holder {
+    const { options } = this;
+    const isPresent = holder === options.holder;
+    return holder === "own"
+      ? new FileHolder(options.ask, isPresent ? options.root : undefined)
+      : RecordHolder.of(holder, isPresent ? options : { ...options, recovered: undefined }, this.#saved);
+  }
+
+  /** Finds out where things stand, and asks all questions but that for the new secret or file. */
+  async #ask(): Promise<Plan> {
+    const { options, newHolder } = this;
+    const { missing, ...atNodes } = await lookAtNodes(options, this.#holders, this.lockOut);
+    const known = {
+      ...atNodes,
+      goal: options.goal,
+      holder: options.holder,
+      newHolder,
+      isSharingEnded: this.lockOut?.isSharingEnded ?? false,
+    };
+    planOrStop({ ...known, key: null }, missing);
+
+    const present = await this.#getPresentKey();
+    const found = { ...known, isServiceLocked: known.isServiceLocked || present.isServiceLocked, key: present.findings };
+    const isAsked = planOrStop(found, missing).questions.includes("ownWalk");
+    const isOwnWalk = isAsked ? ((await options.ask.isOwnWalk?.(present.stored)) ?? false) : null;
+    const plan = planOrStop({ ...found, key: { ...found.key, isOwnWalk } }, missing);
+
+    const finished = isOwnWalk ? present.unfinished : undefined;
+    for (const question of plan.questions) {
+      if (question === "giveUpOthers") {
+        const others = present.unopened.filter(({ record }) => record.id !== finished?.former);
+        await giveUp(others, options.ask);
+      } else {
+        await this.#saved.offer(finished?.readFormer ?? present.root, { which: "former", isRequired: question === "requireFormerKey" });
+      }
+    }
+    return plan;
+  }
+
+  async #getPresentKey(): Promise<PresentKey> {
+    const present = await lookAtKey(this.options, this.#holders.from);
+    [this.#root, this.#session] = [present.root, present.session];
+    if (this.lockOut?.isSharingEnded === false && present.session) {
+      this.lockOut = { ...this.lockOut, isSharingEnded: await endSharing(present.session) };
+    }
+    return present;
+  }
+
+  async #take(step: NewKeyStep): Promise<unknown> {
+    const { to } = this.#holders;
+    switch (step) {
+      case "prepare":
+        return this.#prepare();
+      case "addRoot":
+        return changeRoot(this.#vault, this.#next, this.#root, { endsSharing: true });
+      case "deposit":
+        return to.deposit(this.#next, this.#marksRecord ? { hasVault: !!this.#session, wasMade: !!madeFor(this.#root) } : undefined);
+      case "recover":
+        return (this.#root = await to.recover());
+      case "useNewKey":
+        return this.#useNewKey();
+      case "settle":
+        return settleRoot(this.#vault, this.#root, { endsSharing: this.#vault.told.state.paused });
+      case "replaceKeys":
+        return replaceKeys(this.#vault);
+      case "destroyFormer":
+        return this.#destroyFormer();
+    }
+  }
+
+  get #vault(): Session {
+    if (!this.#session) {
+      throw new Error("the rule names this step only for an open vault");
+    }
+    return this.#session;
+  }
+
+  get #marksRecord(): boolean {
+    return this.options.holder === "custodians" && this.newHolder === "custodians";
+  }
+
+  async #prepare(): Promise<void> {
+    const { newKey } = this.options;
+    if (newKey && equalBytes(newKey, this.#root)) {
+      throw new RangeError("newKey should differ from the present key");
+    }
+    const plain = (this.#next = newKey ? new Uint8Array(newKey) : makeRoot(this.newHolder));
+    if (this.#session && !this.#marksRecord) {
+      this.#next = await markRoot(this.#session, plain);
+      zero(plain);
+    }
+    await this.#holders.to.prepare(this.#next);
+  }
+
+  /** The app gets a copy. If it zeroed the root itself, the walk would go on with zeros. */
+  async #useNewKey(): Promise<void> {
+    const copy = this.#root.slice();
+    try {
+      await this.options.useNewKey?.(copy);
+    } finally {
+      zero(copy);
+    }
+  }
+
+  async #destroyFormer(): Promise<void> {
+    const { options } = this;
+    const { from, to } = this.#holders;
+    if (options.goal !== "finish") {
+      return from === to ? to.destroyOthers() : from.destroyAll();
+    }
+    // The root does not say who kept the former one. Custodians need their secret, so the app asks the user about that key later.
+    if (options.service) {
+      await destroyFormerAt({ ...options, holder: "service", recovered: undefined }, this.#saved);
+    }
+  }
+
+  /** Once only the new root opens the vault, it must not depend on a record that the former owner key can replace. */
+  async #offerNewKey(taken: readonly NewKeyStep[]): Promise<void> {
+    const { goal, holder, signal } = this.options;
+    if (goal === "theft" && taken.includes("useNewKey") && holder === this.newHolder && holder !== "own" && !signal?.aborted) {
+      await this.#saved.offer(this.#root, { which: "new", isRequired: false });
+    }
+  }
+
+  /** The walk is done without it, and the next recovery tries again. */
+  async #storeOwnerKey(): Promise<void> {
+    const { to } = this.#holders;
+    if (this.#session && this.newHolder === "custodians" && to instanceof RecordHolder) {
+      await storeOwnerKey(this.#session, to.recovered, { isAlone: this.options.goal !== "finish" }).catch(() => undefined);
+    }
+  }
+}
+
+function planOrStop(found: Findings, missing: readonly NodeId[]): Plan {
+  const plan = planOf(found);
+  if (plan.obstacle) {
+    throw new NewKeyError(plan.obstacle, plan.obstacle === "nodesMissing" ? missing : []);
+  }
+  return plan;
+}
