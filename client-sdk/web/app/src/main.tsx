@@ -1,5 +1,6 @@
+import type { ReactNode } from "react";
 import { createRoot } from "react-dom/client";
-import { type Problem, problemOf } from "./engine/problem.js";
+import { type Problem, problemOf } from "./bridge/problem.js";
 import { accentsOf } from "./page/accent.js";
 import { missingParts } from "./page/browser.js";
 import { startEngine, stopEngine, unsavedNow } from "./page/engine.js";
@@ -17,14 +18,27 @@ import "./ui/layout.css";
 
 const root = createRoot(document.getElementById("app") ?? document.body);
 
-start().catch((thrown: unknown) => root.render(<Broken thrown={thrown} />));
+// Nothing is drawn before the catalogue is there, not even a failure. So no screen changes its language under the person's eyes.
+void Promise.allSettled([startLanguage(stop), start()]).then(([language, screen]) => {
+  if (language.status === "rejected") {
+    stop(language.reason);
+  } else if (screen.status === "rejected") {
+    stop(screen.reason);
+  } else {
+    root.render(screen.value);
+  }
+});
 
-async function start(): Promise<void> {
-  startLanguage();
+function stop(thrown: unknown): void {
+  stopEngine();
+  root.render(<Broken thrown={thrown} />);
+}
+
+/** Returns the first screen. */
+async function start(): Promise<ReactNode> {
   const missing = missingParts();
   if (missing.length > 0) {
-    root.render(<UnfitBrowser missing={missing} />);
-    return;
+    return <UnfitBrowser missing={missing} />;
   }
   carryOverReloads(unsavedNow);
   const settings = await loadSettings();
@@ -40,12 +54,12 @@ async function start(): Promise<void> {
   if (user && location.hash !== FOR_OTHER_TAB) {
     startEngine(settings, user);
   }
-  root.render(
+  return (
     <SiteContext value={{ settings, login, user }}>
       <Safety>
         <App isAnswered={isAnswered} refusal={refusal} />
       </Safety>
-    </SiteContext>,
+    </SiteContext>
   );
 }
 

@@ -9,7 +9,7 @@ import { realm } from "../../sdk/test/harness/user.js";
 import { namesIn, opened, textOf } from "../../sdk/test/vault/opened.js";
 import { friends, tomorrow, WORDS } from "../../sdk/test/vault/people.js";
 import { Export } from "../src/engine/protection/export.js";
-import { Requests } from "../src/engine/requests.js";
+import { Requests } from "../src/engine/sharing/requests.js";
 import { Shares } from "../src/engine/sharing/shares.js";
 import { unzip } from "./harness/zip.js";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { downloadName, FileNames } from "../src/engine/protection/file-names.js";
+import { downloadName, FileNames } from "../src/bridge/file-names.js";
 
 const DATA = "application/octet-stream";
 

@@ -173,7 +173,7 @@ test("Unlock_TheVaultIsSlow_NeitherDelaysNorMovesTheFieldForTheSecret", async ()
   await field.pressSequentially("wro");
   const place = await field.boundingBox();
 
-  const loaded = tab.page.waitForResponse(/\/assets\/unlock-[\w-]+\.js$/);
+  const loaded = tab.page.waitForResponse(/\/assets\/passkey-unlock-[\w-]+\.js$/);
   release();
   await tab.page.evaluate(`import("${(await loaded).url()}").then(() => new Promise(requestAnimationFrame))`);
   await field.pressSequentially("ng secret");

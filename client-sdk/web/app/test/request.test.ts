@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { VaultItem } from "../../sdk/src/vault/index.js";
-import { fewLines, oneLine } from "../src/screens/request/foreign-text.js";
-import { nameOf, propose } from "../src/screens/request/kinds.js";
+import { fewLines, oneLine } from "../src/parts/sharing/foreign-text.js";
+import { nameOf, propose } from "../src/parts/sharing/kinds.js";
 
 /** A later one is newer. A name with a full stop is that of a file. */
 function things(...names: string[]): VaultItem[] {

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { entriesOf } from "../src/engine/activity/entries.js";
 import { isOfService, replacing } from "../../sdk/src/vault/formats/root.js";
+import { stageWithoutCustodians } from "../src/bridge/stage.js";
+import { entriesOf } from "../src/engine/activity/entries.js";
 import { drawRoot, isMadeByApp, madeFor, rootInFile } from "../src/engine/root.js";
-import { stageWithoutCustodians } from "../src/engine/stage.js";
 import { accentsOf, contrastOf } from "../src/page/accent.js";
 import { formatsOf } from "../src/page/formats.js";
 import { LEVELS } from "../src/settings/levels.js";

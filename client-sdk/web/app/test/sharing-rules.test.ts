@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { entriesOf } from "../src/engine/sharing/entries.js";
 import { objectionToLink, objectionToName } from "../src/engine/sharing/naming.js";
-import { endAfter, endOfDay } from "../src/screens/shared/period.js";
+import { endAfter, endOfDay } from "../src/parts/sharing/period.js";
 
 const contact = (name: string, subject: string, isConfirmed = true) => ({ name, issuer: "https://login.example", subject, isConfirmed });
 const [BEN, DOUBTED, STRANGER] = [contact("Ben Müller", "ben"), contact("Mum", "doubted", false), contact("", "stranger")];

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { LeftoverRecord } from "../../sdk/src/custody/index.js";
-import { contentTypeOf, mayBeginVault, parseMark, unfinishedMark } from "../src/engine/protection/theft-mark.js";
-import { planOf, type TheftFindings } from "../src/engine/protection/theft-rule.js";
+import { planOf, type TheftFindings } from "../src/engine/new-key/theft-rule.js";
+import { contentTypeOf, mayBeginVault, parseMark, unfinishedMark } from "../src/engine/theft-mark.js";
 
 const FORMER = "0123456789abcdef0123456789abcdef";
 const OTHER = "f".repeat(32);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { FreeNames, tidy } from "../src/engine/things/names.js";
-import { dayOf, displayOf, MIB, textOf } from "../src/screens/things/content.js";
+import { dayOf, displayOf, MIB, textOf } from "../src/parts/things/content.js";
 import { searchIn } from "../src/screens/things/search.js";
 
 test.each([

@@ -1,16 +1,16 @@
 /** The worker that has the keys. The page sees only what the features return, and ends the worker to lock the app. */
 import type { OpenIdUser } from "@custodian/client/login";
 import { expose } from "comlink";
+import { carryProblems } from "../bridge/carry-problems.js";
+import type { Publish } from "../bridge/topics.js";
 import type { Settings } from "../settings/settings.js";
-import { Account } from "./account.js";
-import { carryProblems } from "./bridge.js";
-import { findClosedServers } from "./closed-servers.js";
-import { Entrance, loadVaultClient } from "./entrance.js";
+import { Account } from "./account/account.js";
+import { findClosedServers } from "./account/closed-servers.js";
+import { Entrance, loadVaultClient } from "./entrance/entrance.js";
+import { PasskeyUnlocking } from "./entrance/passkey-unlocking.js";
+import { Rescue } from "./entrance/rescue.js";
+import { WaysIn } from "./entrance/ways-in.js";
 import type { Features } from "./features.js";
-import { WaysIn } from "./levels/ways-in.js";
-import { PasskeyUnlocking } from "./passkeys/unlocking.js";
-import { Rescue } from "./rescue.js";
-import type { Publish } from "./topics.js";
 
 export interface Engine extends Features {
   readonly life: {

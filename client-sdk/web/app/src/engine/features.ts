@@ -1,16 +1,16 @@
 /** What the page can ask of the worker once the key is back. Each feature is a class whose methods take and return plain data. */
+import type { HeldKey, Session } from "./account/session.js";
 import { Activity } from "./activity/activity.js";
-import { Alerts } from "./alerts.js";
-import { Moves } from "./levels/moves.js";
+import { Alerts } from "./activity/alerts.js";
+import { Moves } from "./new-key/moves.js";
+import { Theft } from "./new-key/theft.js";
 import { Passkeys } from "./passkeys/passkeys.js";
 import { Practice } from "./passkeys/practice.js";
 import { Deletion } from "./protection/deletion.js";
 import { Export } from "./protection/export.js";
 import { Key } from "./protection/key.js";
-import { Theft } from "./protection/theft.js";
-import { Requests } from "./requests.js";
-import type { HeldKey, Session } from "./session.js";
 import { Contacts } from "./sharing/contacts.js";
+import { Requests } from "./sharing/requests.js";
 import { Shares } from "./sharing/shares.js";
 import { Things } from "./things/things.js";
 import { Transfers } from "./things/transfers.js";

@@ -1,6 +1,6 @@
 /** A browser gives a page no reason for a request that failed. These look for the two reasons that are not the person's connection. */
 import { useEffect, useState } from "react";
-import type { Problem, ProblemKind } from "../engine/problem.js";
+import type { Problem, ProblemKind } from "../bridge/problem.js";
 import { engine } from "./engine.js";
 
 const UNREACHED: readonly ProblemKind[] = [

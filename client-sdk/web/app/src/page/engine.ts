@@ -2,10 +2,10 @@
 import type { OpenIdUser } from "@custodian/client/login";
 import { type Remote, transfer, wrap } from "comlink";
 import { useSyncExternalStore } from "react";
-import { carryProblems } from "../engine/bridge.js";
+import { carryProblems } from "../bridge/carry-problems.js";
+import { problemOf } from "../bridge/problem.js";
+import { AT_FIRST, type Topics } from "../bridge/topics.js";
 import type { Engine } from "../engine/engine.js";
-import { problemOf } from "../engine/problem.js";
-import { AT_FIRST, type Topics } from "../engine/topics.js";
 import type { Settings } from "../settings/settings.js";
 import { hasDraft } from "./drafts.js";
 import { Store } from "./store.js";

@@ -1,6 +1,6 @@
 /** Hooks that run calls of the worker, and keep their state for a screen. */
 import { useEffect, useEffectEvent, useRef, useState } from "react";
-import { type Problem, problemOf } from "../engine/problem.js";
+import { type Problem, problemOf } from "../bridge/problem.js";
 import { useTopic } from "./engine.js";
 
 export interface Query<T> {

@@ -1,18 +1,19 @@
 import { type ReactNode, Suspense, useEffect, useSyncExternalStore } from "react";
 import { I18nProvider } from "react-aria-components";
-import type { Problem } from "../engine/problem.js";
+import type { Problem } from "../bridge/problem.js";
 import { mayNotBeSaved } from "../page/download.js";
-import { engine, useTopic } from "../page/engine.js";
+import { useTopic } from "../page/engine.js";
 import { useAutomaticLock, useLeaveWarning } from "../page/guards.js";
 import { useLocale } from "../page/language.js";
 import { FOR_OTHER_TAB } from "../page/login.js";
 import { useSite } from "../page/site.js";
 import { Endangered } from "./entrance/endangered.js";
+import { FirstTime, Keyless, WithService } from "./entrance/later.js";
 import { Looking, Unknown } from "./entrance/looking.js";
+import { OrPasskey } from "./entrance/or-passkey.js";
 import { SignIn, SignInForOtherTab } from "./entrance/sign-in.js";
 import { Unlock } from "./entrance/unlock.js";
-import { FirstTime, Inside, KeepKey, KeyIsBack, Keyless, loadInside, NotSaved, Troubled, WithService } from "./later.js";
-import { OrPasskey } from "./passkeys/or-passkey.js";
+import { Inside, KeepKey, KeyIsBack, NotSaved, Troubled, warmUp } from "./later.js";
 
 interface AppProps {
   /** Whether the provider has just sent the person back. */
@@ -45,12 +46,11 @@ function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
   useLeaveWarning();
   // The screens behind the secret load while the person types.
   useEffect(() => {
-    const load = (): void => void Promise.all([loadInside(), engine().life.warmUp()]).catch(() => undefined);
-    addEventListener("input", load, { once: true });
-    return () => removeEventListener("input", load);
+    addEventListener("input", warmUp, { once: true });
+    return () => removeEventListener("input", warmUp);
   }, []);
   const screen = <Suspense fallback={<Looking />}>{screenOf()}</Suspense>;
-  return hasKey || stage.name === "endangered" ? screen : <OrPasskey>{screen}</OrPasskey>;
+  return hasKey || stage.name === "endangered" ? screen : <OrPasskey onAsking={warmUp}>{screen}</OrPasskey>;
 
   function screenOf(): ReactNode {
     switch (stage.name) {

@@ -1,11 +1,17 @@
 /** The screens that load only when they are needed, so that the first one comes quickly. */
 import { createElement, type FunctionComponent, lazy, type ReactNode, useState } from "react";
+import { engine } from "../page/engine.js";
 
 let loaded: FunctionComponent | undefined;
 
-export async function loadInside(): Promise<{ default: FunctionComponent }> {
+async function loadInside(): Promise<{ default: FunctionComponent }> {
   loaded = (await import("./frame/inside.js")).Inside;
   return { default: loaded };
+}
+
+/** Loads the screens and the worker's code for the open vault, while the person is still unlocking it. */
+export function warmUp(): void {
+  Promise.all([loadInside(), engine().life.warmUp()]).catch(() => undefined);
 }
 
 const LazyInside = lazy(loadInside);
@@ -16,11 +22,6 @@ export function Inside(): ReactNode {
   return createElement(screen);
 }
 
-export const FirstTime = lazy(async () => ({ default: (await import("./entrance/first-time.js")).FirstTime }));
-export const WithService = lazy(async () => ({ default: (await import("./levels/ways-in.js")).WithService }));
-export const Keyless = lazy(async () => ({ default: (await import("./levels/ways-in.js")).Keyless }));
-export const KeyFileInstead = lazy(async () => ({ default: (await import("./levels/ways-in.js")).KeyFileInstead }));
-export const CantGetIn = lazy(async () => ({ default: (await import("./rescue/cant-get-in.js")).CantGetIn }));
 export const Troubled = lazy(async () => ({ default: (await import("./rescue/troubled.js")).Troubled }));
 export const KeepKey = lazy(async () => ({ default: (await import("./key-only/keep-key.js")).KeepKey }));
 export const KeyIsBack = lazy(async () => ({ default: (await import("./key-only/key-is-back.js")).KeyIsBack }));

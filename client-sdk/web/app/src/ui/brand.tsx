@@ -1,9 +1,8 @@
 import { Languages } from "lucide-react";
 import { type ReactNode, use } from "react";
-import { chooseLanguage, type Language, LANGUAGES, texts, useLanguage } from "../page/language.js";
+import { chooseLanguage, useLanguage, useBuiltInTexts } from "../page/language.js";
 import { SiteContext } from "../page/site.js";
-
-const useTexts = texts({ en: { language: "Language" }, de: { language: "Sprache" } });
+import { type Language, LANGUAGES } from "../texts/languages.js";
 
 /** The mark is a ring in three parts around a key that none of them touches. */
 export function Brand(): ReactNode {
@@ -22,12 +21,12 @@ export function Brand(): ReactNode {
 }
 
 export function LanguageChoice(): ReactNode {
-  const t = useTexts();
+  const t = useBuiltInTexts().languageChoice;
   return (
     <span className="language">
       <Languages />
       <select aria-label={t.language} value={useLanguage()} onChange={(event) => chooseLanguage(event.target.value as Language)}>
-        {Object.entries(LANGUAGES).map(([tag, name]) => (
+        {Object.entries(LANGUAGES).map(([tag, { name }]) => (
           <option key={tag} value={tag} lang={tag}>
             {name}
           </option>

@@ -2,17 +2,12 @@ import { type ReactNode, useState } from "react";
 import { Dialog as AriaDialog, Heading, Modal, ModalOverlay } from "react-aria-components";
 import { hasDraft } from "../page/drafts.js";
 import { useStayForDraft } from "../page/guards.js";
-import { texts } from "../page/language.js";
+import { useTexts } from "../page/language.js";
 import { useAction } from "../page/work.js";
 import { Button } from "./button.js";
 import { Form } from "./fields.js";
 import { Notice } from "./notice.js";
 import { ProblemNotice } from "./problem-notice.js";
-
-const useTexts = texts({
-  en: { cancel: "Cancel", unsaved: "What you typed is not saved yet. To drop it, press Cancel." },
-  de: { cancel: "Abbrechen", unsaved: "Ihre Eingabe ist noch nicht gespeichert. Um sie zu verwerfen, drücken Sie „Abbrechen“." },
-});
 
 interface DialogProps {
   readonly title: ReactNode;
@@ -45,7 +40,7 @@ interface FormDialogProps extends DialogProps {
 
 /** A question or a small form, with one button and "Cancel". Escape and Back drop nothing that the person has typed. */
 export function FormDialog({ title, onClose, children, action, isDangerous, isDisabled, onSubmit }: FormDialogProps): ReactNode {
-  const t = useTexts();
+  const t = useTexts().dialog;
   const { run, isRunning, problem } = useAction();
   const [hasStayed, setHasStayed] = useState(false);
   useStayForDraft(!isRunning, () => setHasStayed(true));

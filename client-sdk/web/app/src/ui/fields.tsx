@@ -1,14 +1,9 @@
 import { Eye, EyeOff } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import { FieldError, Input, Label, Text, TextArea, TextField, type TextFieldProps } from "react-aria-components";
-import { texts } from "../page/language.js";
+import { useTexts } from "../page/language.js";
 import { useSite } from "../page/site.js";
 import { IconButton } from "./button.js";
-
-const useTexts = texts({
-  en: { show: "Show the secret", hide: "Hide the secret" },
-  de: { show: "Geheimnis zeigen", hide: "Geheimnis verbergen" },
-});
 
 interface FieldProps extends Omit<TextFieldProps, "className" | "children"> {
   readonly label: string;
@@ -28,7 +23,7 @@ export function Field({ rows, ...props }: FieldProps & { /** For a text of sever
 
 /** A field for the secret. Nothing corrects or capitalises what the person types. */
 export function SecretField({ isNew = false, ...props }: FieldProps & { isNew?: boolean }): ReactNode {
-  const t = useTexts();
+  const t = useTexts().secretField;
   const [isShown, setIsShown] = useState(false);
   return (
     <>

@@ -1,16 +1,11 @@
 import type { LucideIcon } from "lucide-react";
 import { createContext, type ReactNode, use } from "react";
-import { texts } from "../page/language.js";
+import { useBuiltInTexts } from "../page/language.js";
 import { signOut, SiteContext } from "../page/site.js";
 import { Brand, LanguageChoice } from "./brand.js";
 import { Button } from "./button.js";
 import type { Tone } from "./notice.js";
 import { Title } from "./title.js";
-
-const useTexts = texts({
-  en: { signedInAs: "Signed in as", signOut: "Sign out" },
-  de: { signedInAs: "Angemeldet als", signOut: "Abmelden" },
-});
 
 /** Banners that every gate inside shows above its heading. */
 export const GateBanners = createContext<ReactNode>(null);
@@ -34,7 +29,7 @@ interface GateProps {
 
 /** A whole page with one decision, and no navigation. */
 export function Gate({ icon: Icon, tone, title, heading, lead, isWide = false, hasOnlyKey = false, children }: GateProps): ReactNode {
-  const t = useTexts();
+  const t = useBuiltInTexts().gate;
   const site = use(SiteContext);
   return (
     <div className="gate">

@@ -1,36 +1,13 @@
 import type { ReactNode } from "react";
-import type { Problem, ProblemKind } from "../engine/problem.js";
+import type { Problem, ProblemKind } from "../bridge/problem.js";
 import { useCause } from "../page/causes.js";
-import { texts } from "../page/language.js";
+import { useTexts } from "../page/language.js";
 import { FOR_OTHER_TAB } from "../page/login.js";
 import { useIsLoginTooOld, useSite } from "../page/site.js";
 import type { Query } from "../page/work.js";
 import { Button, LinkButton } from "./button.js";
 import { Notice } from "./notice.js";
-import { useProblemTexts } from "./problem-texts.js";
 import { Waiting } from "./progress.js";
-
-const useTexts = texts({
-  en: {
-    retry: "Try again",
-    signIn: "Sign in again",
-    reload: "Reload",
-    serversFault: "Your connection works, but a server does not let this app in. Nothing is lost. Please tell support.",
-    details: "Details for support",
-    help: "Get help",
-    mayHaveChanged: "It may have worked all the same. Look before you repeat it.",
-  },
-  de: {
-    retry: "Erneut versuchen",
-    signIn: "Erneut anmelden",
-    reload: "Neu laden",
-    serversFault:
-      "Ihre Verbindung funktioniert, aber ein Server lässt diese App nicht zu. Nichts ist verloren. Bitte sagen Sie es dem Support.",
-    details: "Angaben für den Support",
-    help: "Hilfe holen",
-    mayHaveChanged: "Vielleicht hat es trotzdem geklappt. Sehen Sie nach, bevor Sie es wiederholen.",
-  },
-});
 
 /** Only the operator can mend these. */
 const FOR_SUPPORT: readonly ProblemKind[] = [
@@ -46,8 +23,8 @@ const FOR_SUPPORT: readonly ProblemKind[] = [
 
 /** Says what went wrong, and what to do next. It draws nothing without a problem. */
 export function ProblemNotice({ problem: given, onRetry }: { problem: Problem | undefined; onRetry?: () => void }): ReactNode {
-  const t = useTexts();
-  const words = useProblemTexts();
+  const t = useTexts().problemNotice;
+  const words = useTexts().problems;
   const { help } = useSite().settings;
   const problem = useCause(given);
   if (!problem) {
@@ -94,14 +71,14 @@ export function ProblemNotice({ problem: given, onRetry }: { problem: Problem | 
 function SignInAgain(): ReactNode {
   return (
     <LinkButton href={FOR_OTHER_TAB} target="_blank">
-      {useTexts().signIn}
+      {useTexts().problemNotice.signIn}
     </LinkButton>
   );
 }
 
 /** Put this before a form that asks for the secret. It appears if the custodians would no longer take the login. */
 export function OldLoginNotice(): ReactNode {
-  const [title, nextStep] = useProblemTexts()["login.ended"];
+  const [title, nextStep] = useTexts().problems["login.ended"];
   return (
     useIsLoginTooOld() && (
       <Notice tone="warning" title={title} actions={<SignInAgain />}>

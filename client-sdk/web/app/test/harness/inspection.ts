@@ -47,8 +47,9 @@ async function show(page: Page, { size, theme, language }: (typeof LOOKS)[number
   await page.locator(".language select").evaluate((select: HTMLSelectElement, value) => {
     select.value = value;
     select.dispatchEvent(new Event("change", { bubbles: true }));
-    return new Promise(requestAnimationFrame);
   }, language);
+  await page.locator(`html[lang=${language}]`).waitFor();
+  await page.evaluate(() => new Promise(requestAnimationFrame));
 }
 
 async function violations(page: Page): Promise<string[]> {

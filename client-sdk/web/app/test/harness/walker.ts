@@ -2,9 +2,9 @@ import { expect } from "vitest";
 import { VaultClient } from "../../../sdk/src/vault/index.js";
 import { Line, VAULT } from "../../../sdk/test/harness/line.js";
 import { realm } from "../../../sdk/test/harness/user.js";
-import { NewKeyFile } from "../../src/engine/key-file.js";
-import { TheftWalk } from "../../src/engine/protection/theft-walk.js";
-import { HeldKey } from "../../src/engine/session.js";
+import { NewKeyFile } from "../../src/engine/account/key-file.js";
+import { HeldKey } from "../../src/engine/account/session.js";
+import { TheftWalk } from "../../src/engine/new-key/theft-walk.js";
 import { type Person, SECRET } from "./person.js";
 import { breakAt, NEW_SECRET, THIRD_SECRET, Victim } from "./theft.js";
 

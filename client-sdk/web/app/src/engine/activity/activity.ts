@@ -1,6 +1,6 @@
 import type { NodeCondition } from "@custodian/client/custody";
-import { type Problem, problemOf } from "../problem.js";
-import type { Session } from "../session.js";
+import { type Problem, problemOf } from "../../bridge/problem.js";
+import type { Session } from "../account/session.js";
 import { entriesOf, type Entry } from "./entries.js";
 
 export interface Story {

@@ -1,8 +1,8 @@
 import type { PasskeyTouch } from "@custodian/client/passkey";
-import { ProblemError } from "../problem.js";
+import { ProblemError } from "../../bridge/problem.js";
+import type { Session } from "../account/session.js";
 import { Key } from "../protection/key.js";
 import { madeFor } from "../root.js";
-import type { Session } from "../session.js";
 import { Passkeys } from "./passkeys.js";
 import { isPracticeDue } from "./rules.js";
 

@@ -1,9 +1,9 @@
 import { VaultClient } from "@custodian/client/vault";
-import { deleteAt, describeAt } from "../levels/at-service.js";
-import { ProblemError } from "../problem.js";
-import type { Session } from "../session.js";
+import { ProblemError } from "../../bridge/problem.js";
+import { deleteAt, describeAt } from "../account/at-service.js";
+import { requireOnlyKey } from "../account/holders.js";
+import type { Session } from "../account/session.js";
 import type { Transfers } from "../things/transfers.js";
-import { requireOnlyKey } from "./holders.js";
 
 /** Deletes the vault, and then the key. The other order could leave a vault that nobody can open or delete. */
 export class Deletion {

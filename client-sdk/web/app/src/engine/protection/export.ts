@@ -1,8 +1,8 @@
 import type { VaultClient, VaultItem } from "@custodian/client/vault";
 import { makeZip } from "client-zip";
-import { type Problem, problemOf } from "../problem.js";
-import type { Session } from "../session.js";
-import { FileNames } from "./file-names.js";
+import { FileNames } from "../../bridge/file-names.js";
+import { type Problem, problemOf } from "../../bridge/problem.js";
+import type { Session } from "../account/session.js";
 
 /** The names of the zip's two folders, in the person's language. */
 export interface ExportFolders {

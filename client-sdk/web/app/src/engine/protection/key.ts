@@ -1,10 +1,10 @@
-import { withHints } from "../hints.js";
-import { fileOf } from "../key-file.js";
-import { ProblemError } from "../problem.js";
+import { ProblemError } from "../../bridge/problem.js";
+import { type Locked, lockedStage } from "../../bridge/stage.js";
+import { withHints } from "../account/hints.js";
+import { type Holders, holdersOf } from "../account/holders.js";
+import { fileOf } from "../account/key-file.js";
+import type { HeldKey } from "../account/session.js";
 import { isSameKey } from "../root.js";
-import type { HeldKey } from "../session.js";
-import { type Locked, lockedStage } from "../stage.js";
-import { type Holders, holdersOf } from "./holders.js";
 
 /** What a person can do with their key at the custodians. It needs no vault. */
 export class Key {

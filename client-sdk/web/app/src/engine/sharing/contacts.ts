@@ -1,5 +1,5 @@
 import { FieldError, type VaultContact } from "@custodian/client/vault";
-import type { Session } from "../session.js";
+import type { Session } from "../account/session.js";
 import { accountOf, type Contact, type Objection, objectionToLink, objectionToName } from "./naming.js";
 
 /** The people and businesses with whom the person can share. */

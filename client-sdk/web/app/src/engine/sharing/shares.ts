@@ -9,8 +9,8 @@ import type {
   VaultProgress,
   VaultReceipt,
 } from "@custodian/client/vault";
-import { ProblemError } from "../problem.js";
-import type { Session } from "../session.js";
+import { ProblemError } from "../../bridge/problem.js";
+import type { Session } from "../account/session.js";
 import { entriesOf, type Entry } from "./entries.js";
 import { accountOf } from "./naming.js";
 

@@ -1,6 +1,6 @@
 import type { AttributeId, VaultItem, VaultQuota } from "@custodian/client/vault";
-import { ProblemError } from "../problem.js";
-import type { Session } from "../session.js";
+import { ProblemError } from "../../bridge/problem.js";
+import type { Session } from "../account/session.js";
 import { FreeNames } from "./names.js";
 
 /** As the command `custody` stores a text. */

@@ -1,30 +1,9 @@
-import type { TransferOptions, VaultItem, VaultStage } from "@custodian/client/vault";
-import { type Problem, type ProblemKind, problemOf } from "../problem.js";
-import type { Session } from "../session.js";
+import type { TransferOptions, VaultItem } from "@custodian/client/vault";
+import { type Problem, type ProblemKind, problemOf } from "../../bridge/problem.js";
+import type { Transfer } from "../../bridge/topics.js";
+import type { Session } from "../account/session.js";
 import { FreeNames, tidy } from "./names.js";
 import { Upload } from "./upload.js";
-
-export interface Transfer {
-  readonly id: number;
-  readonly name: string;
-  readonly size: number;
-  /** After `superseded` and `removed`, the person decides: the upload would undo something that they did later. */
-  readonly state: "queued" | VaultStage | "failed" | "superseded" | "removed";
-  /** Of the present stage. */
-  readonly percent: number;
-  readonly problem?: Problem;
-  readonly isUpload: boolean;
-  /** Whether it waits on this device, and so goes on after a reload. */
-  readonly isKept: boolean;
-}
-
-export interface TransferList {
-  readonly open: readonly Transfer[];
-  /** How many files were stored since the list was last empty. */
-  readonly stored: number;
-  /** Why all uploads wait. */
-  readonly hold: Problem | undefined;
-}
 
 export interface NewFile {
   readonly file: File;

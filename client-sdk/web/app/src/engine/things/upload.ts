@@ -1,5 +1,5 @@
 import type { AttributeId, TransferOptions, VaultCard, VaultClient, VaultItem, WaitingUpload } from "@custodian/client/vault";
-import { ProblemError, problemOf } from "../problem.js";
+import { ProblemError, problemOf } from "../../bridge/problem.js";
 
 interface Chosen {
   readonly file: Blob;

@@ -17,63 +17,15 @@ import type { Story } from "../../engine/activity/activity.js";
 import type { Entry, EntryKind } from "../../engine/activity/entries.js";
 import { engine, useTopic } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
-import { texts } from "../../page/language.js";
+import { useTexts } from "../../page/language.js";
 import { useOnce } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
 import { Notice, type Tone } from "../../ui/notice.js";
 import { Loaded, ProblemNotice } from "../../ui/problem-notice.js";
 import { Empty, Row, Rows, Screen, Section } from "../../ui/screen.js";
 import "./activity.css";
-import { useEntryTexts } from "./entry-texts.js";
 
 const AT_ONCE = 100;
-
-const useTexts = texts({
-  en: {
-    title: "Activity",
-    lead: "What happened to your key and your things. The last seconds may be missing.",
-    refresh: "Refresh",
-    more: "Show older",
-    cutOff: "There are older events, which are not shown here.",
-    empty: "Nothing yet",
-    emptyAdvice: "Every unlocking and every reading will appear here.",
-    thisDevice: "this browser",
-    otherDevice: "another device",
-    reported: (count: number, all: number) => `reported by ${count} of ${all} custodians`,
-    verified: "Verified",
-    partly: "Not all of this is verified",
-    signed: (count: number, all: number) => `This device has checked the signatures of ${count} of ${all} custodians.`,
-    signedByService: (count: number, all: number) =>
-      `This device has checked the signatures of ${count} of ${all} servers that keep your key.`,
-    vaultSigned: "It has checked those of the vault.",
-    onlyVaultSigned: "This device has checked the signatures of the vault.",
-    vaultUnsigned: "It could not check the vault's word.",
-    silent: (names: string) => `No answer came from ${names}, so their part is missing for now.`,
-    faulty: (names: string) => `The list of ${names} is not in order, and is left out.`,
-  },
-  de: {
-    title: "Verlauf",
-    lead: "Was mit Ihrem Schlüssel und Ihrer Ablage geschah. Die letzten Sekunden können fehlen.",
-    refresh: "Aktualisieren",
-    more: "Ältere zeigen",
-    cutOff: "Es gibt ältere Ereignisse, die hier nicht stehen.",
-    empty: "Noch nichts",
-    emptyAdvice: "Jedes Entsperren und jedes Lesen erscheint hier.",
-    thisDevice: "dieser Browser",
-    otherDevice: "anderes Gerät",
-    reported: (count: number, all: number) => `gemeldet von ${count} der ${all} Verwahrer`,
-    verified: "Geprüft",
-    partly: "Nicht alles hier ist geprüft",
-    signed: (count: number, all: number) => `Dieses Gerät hat die Signaturen von ${count} der ${all} Verwahrer geprüft.`,
-    signedByService: (count: number, all: number) =>
-      `Dieses Gerät hat die Signaturen von ${count} der ${all} Server geprüft, die Ihren Schlüssel hüten.`,
-    vaultSigned: "Die des Tresors hat es geprüft.",
-    onlyVaultSigned: "Dieses Gerät hat die Signaturen des Tresors geprüft.",
-    vaultUnsigned: "Die Angaben des Tresors konnte es nicht prüfen.",
-    silent: (names: string) => `Von ${names} kam keine Antwort. Dieser Teil fehlt vorerst.`,
-    faulty: (names: string) => `Die Liste von ${names} ist fehlerhaft und fehlt hier.`,
-  },
-});
 
 const LOOKS: Partial<Record<EntryKind, readonly [LucideIcon, Tone?]>> = {
   "key.attempt": [TriangleAlert, "warning"],
@@ -93,7 +45,7 @@ const LOOKS: Partial<Record<EntryKind, readonly [LucideIcon, Tone?]>> = {
 };
 
 export function Activity(): ReactNode {
-  const t = useTexts();
+  const t = useTexts().activity;
   const [round, setRound] = useState(0);
   const story = useOnce(() => engine().activity.read(), String(round));
   const refresh = (
@@ -117,7 +69,7 @@ export function Activity(): ReactNode {
 }
 
 function Verification({ story: { custodians, isVaultSigned } }: { story: Story }): ReactNode {
-  const t = useTexts();
+  const t = useTexts().activity;
   const { list } = useFormats();
   const level = useTopic("level");
   const isWhole = isVaultSigned && (custodians ? custodians.signed === custodians.all : level === "own");
@@ -132,7 +84,7 @@ function Verification({ story: { custodians, isVaultSigned } }: { story: Story }
 }
 
 function Days({ story: { entries, custodians, isCutOff } }: { story: Story }): ReactNode {
-  const t = useTexts();
+  const t = useTexts().activity;
   const { date } = useFormats();
   const [count, setCount] = useState(AT_ONCE);
   if (entries.length === 0) {
@@ -172,8 +124,8 @@ function Days({ story: { entries, custodians, isCutOff } }: { story: Story }): R
 
 /** @param all How many custodians there are. */
 function EntryRow({ entry, all }: { entry: Entry; all: number }): ReactNode {
-  const t = useTexts();
-  const { sentences, unknownThing, unknownOther } = useEntryTexts();
+  const t = useTexts().activity;
+  const { sentences, unknownThing, unknownOther } = useTexts().activityEntries;
   const { timeOfDay } = useFormats();
   const { kind, thing, other, isFromThisDevice, custodians = all } = entry;
   const sentence = sentences[kind === "vault.put" && entry.isNewVersion ? "newVersion" : kind];

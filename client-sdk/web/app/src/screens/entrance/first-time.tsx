@@ -1,50 +1,25 @@
 import { KeyRound } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import type { New } from "../../engine/stage.js";
+import type { New } from "../../bridge/stage.js";
 import { download } from "../../page/download.js";
 import { engine } from "../../page/engine.js";
-import { texts } from "../../page/language.js";
+import { useTexts } from "../../page/language.js";
 import { useSite } from "../../page/site.js";
 import { useAction } from "../../page/work.js";
+import { NewKeyFile } from "../../parts/key-file/new-key-file.js";
+import { LevelChoice } from "../../parts/levels/level-choice.js";
+import { LEVEL_ICONS, useLevelTexts } from "../../parts/levels/level-texts.js";
+import { NewSecret } from "../../parts/secret/new-secret.js";
 import { type Level, LEVELS } from "../../settings/levels.js";
 import { Button } from "../../ui/button.js";
 import { Checkbox } from "../../ui/fields.js";
 import { Gate } from "../../ui/gate.js";
 import { OldLoginNotice, ProblemNotice } from "../../ui/problem-notice.js";
-import { CantGetIn } from "../later.js";
-import { LevelChoice } from "../levels/level-choice.js";
-import { LEVEL_ICONS, useLevelTexts } from "../levels/level-texts.js";
-import { NewKeyFile } from "../levels/new-key-file.js";
-import { NewSecret } from "./new-secret.js";
+import { CantGetIn } from "../rescue/later.js";
 import { RequestWaits } from "./request-waits.js";
 
-const useTexts = texts({
-  en: {
-    who: "Who should keep your key?",
-    why: "One key opens your vault. Later you can move it to a choice further down, and keep all your things.",
-    advice: "Not sure? Take the custodians.",
-    trust: "With every choice, you also trust this website while you use it.",
-    title: "Choose your secret",
-    lead: "Several custodians each keep a part of your vault's key. Your secret puts the parts together, on any device. They never see it.",
-    spare: "Also download my key, as a spare",
-    create: "Create my vault",
-    other: "Choose differently",
-  },
-  de: {
-    who: "Wer soll Ihren Schlüssel hüten?",
-    why: "Ein Schlüssel öffnet Ihren Tresor. Später können Sie zu einer Wahl weiter unten wechseln und Ihre ganze Ablage behalten.",
-    advice: "Unsicher? Nehmen Sie die Verwahrer.",
-    trust: "Bei jeder Wahl vertrauen Sie auch dieser Website, solange Sie sie nutzen.",
-    title: "Wählen Sie Ihr Geheimnis",
-    lead: "Mehrere Verwahrer hüten je einen Teil Ihres Tresorschlüssels. Ihr Geheimnis setzt die Teile zusammen, auf jedem Gerät. Die Verwahrer sehen es nie.",
-    spare: "Meinen Schlüssel auch als Ersatz herunterladen",
-    create: "Tresor anlegen",
-    other: "Anders wählen",
-  },
-});
-
 export function FirstTime({ stage }: { stage: New }): ReactNode {
-  const t = useTexts();
+  const t = useTexts().firstTime;
   const { settings } = useSite();
   const offered = LEVELS.filter((level) => settings.levels.includes(level));
   const levels = offered.filter((level) => level !== "service" || stage.mayUseService || offered.length === 1);
@@ -63,7 +38,7 @@ export function FirstTime({ stage }: { stage: New }): ReactNode {
 }
 
 function AtLevel({ level, onOther }: { level: Level; onOther: (() => void) | undefined }): ReactNode {
-  const t = useTexts();
+  const t = useTexts().firstTime;
   const words = useLevelTexts()[level];
   const action = useAction();
   const [wantsSpare, setWantsSpare] = useState(false);

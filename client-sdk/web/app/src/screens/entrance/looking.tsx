@@ -1,23 +1,18 @@
 import { CloudOff } from "lucide-react";
 import { type ReactNode, Suspense, useEffect } from "react";
-import type { Problem } from "../../engine/problem.js";
+import type { Problem } from "../../bridge/problem.js";
 import { lock } from "../../page/engine.js";
-import { texts } from "../../page/language.js";
+import { useTexts } from "../../page/language.js";
 import { useSite } from "../../page/site.js";
 import { Button } from "../../ui/button.js";
 import { Gate } from "../../ui/gate.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
 import { CustodyProgress } from "../../ui/progress.js";
-import { KeyFileInstead } from "../later.js";
-
-const useTexts = texts({
-  en: { looking: "One moment", unknown: "We cannot look for your key right now", retry: "Try again" },
-  de: { looking: "Einen Moment", unknown: "Wir können Ihren Schlüssel gerade nicht suchen", retry: "Erneut versuchen" },
-});
+import { KeyFileInstead } from "./later.js";
 
 export function Looking(): ReactNode {
   return (
-    <Gate title={useTexts().looking}>
+    <Gate title={useTexts().looking.looking}>
       <CustodyProgress />
     </Gate>
   );
@@ -25,7 +20,7 @@ export function Looking(): ReactNode {
 
 /** The servers did not say whether the person has a key. So the app must not offer to make one. */
 export function Unknown({ problem }: { problem: Problem }): ReactNode {
-  const t = useTexts();
+  const t = useTexts().looking;
   const { levels, service } = useSite().settings;
   useEffect(() => {
     addEventListener("online", lock);

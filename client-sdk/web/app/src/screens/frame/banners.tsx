@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useState, useSyncExternalStore } from "react";
 import { engine } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
-import { texts } from "../../page/language.js";
+import { useTexts } from "../../page/language.js";
 import { dropped, NOTHING } from "../../page/unsaved.js";
 import { useAction, useOnce, useQuery } from "../../page/work.js";
 import { Button, LinkButton } from "../../ui/button.js";
@@ -10,47 +10,6 @@ import { ProblemNotice } from "../../ui/problem-notice.js";
 import { Lost } from "./lost.js";
 
 const REFRESH_MS = 5 * 60_000;
-
-const useTexts = texts({
-  en: {
-    foreign: (count: number) => `Another device tried ${count === 1 ? "a secret" : `${count} secrets`} without success`,
-    foreignAdvice: "If that was not you, somebody has your sign-in. Change its password.",
-    seeActivity: "See when",
-    itWasMe: "That was me",
-    liars: (names: string) => `Wrong answers came from ${names}`,
-    liarsAdvice: "Your key came back from the other custodians, and is safe. Please tell support.",
-    notStored: (count: number) => `${count === 1 ? "One file" : `${count} files`} may not have been stored`,
-    notSaved: "What you were typing was not saved",
-    notStoredAdvice: "The app was locked or reloaded first. Look at your things, and add what is missing.",
-    understood: "Understood",
-    reset: "Somebody has asked to reset your vault",
-    resetAdvice: (date: string) =>
-      `From ${date}, an empty vault can take its place. If that was not you, also change the password of your sign-in.`,
-    cancelReset: "Cancel the reset",
-    paused: "Your vault was restored from a backup",
-    pausedAdvice:
-      "Things that you stored after the backup are missing. Nobody can read what you share until you next change something. First check under Shared that you still want all of it.",
-  },
-  de: {
-    foreign: (count: number) => `Ein anderes Gerät hat ${count === 1 ? "ein Geheimnis" : `${count} Geheimnisse`} erfolglos versucht`,
-    foreignAdvice: "Wenn Sie das nicht waren, kennt jemand Ihre Anmeldung. Ändern Sie deren Passwort.",
-    seeActivity: "Wann war das?",
-    itWasMe: "Das war ich",
-    liars: (names: string) => `Falsche Antworten kamen von ${names}`,
-    liarsAdvice: "Ihr Schlüssel kam von den anderen Verwahrern zurück und ist sicher. Bitte sagen Sie es dem Support.",
-    notStored: (count: number) => `${count === 1 ? "Eine Datei wurde" : `${count} Dateien wurden`} vielleicht nicht gespeichert`,
-    notSaved: "Ihre letzte Eingabe wurde nicht gespeichert",
-    notStoredAdvice: "Die App wurde vorher gesperrt oder neu geladen. Sehen Sie in Ihrer Ablage nach und ergänzen Sie, was fehlt.",
-    understood: "Verstanden",
-    reset: "Jemand will Ihren Tresor zurücksetzen",
-    resetAdvice: (date: string) =>
-      `Ab dem ${date} kann ein leerer Tresor an seine Stelle treten. Waren das nicht Sie, ändern Sie auch das Passwort Ihrer Anmeldung.`,
-    cancelReset: "Zurücksetzen abbrechen",
-    paused: "Ihr Tresor wurde aus einer Sicherung wiederhergestellt",
-    pausedAdvice:
-      "Was Sie nach der Sicherung gespeichert haben, fehlt. Bis zu Ihrer nächsten Änderung kann niemand lesen, was Sie teilen. Prüfen Sie vorher unter „Geteilt“, ob Sie das alles noch wollen.",
-  },
-});
 
 /** What the person must know on every screen. */
 export function Banners(): ReactNode {
@@ -83,7 +42,7 @@ function Refreshing(): ReactNode {
 }
 
 function NotStored(): ReactNode {
-  const t = useTexts();
+  const t = useTexts().banners;
   const { files, hasDraft } = useSyncExternalStore(dropped.subscribe, dropped.get);
   const title = [files > 0 && t.notStored(files), hasDraft && t.notSaved].filter(Boolean).join(". ");
   return (
@@ -96,7 +55,7 @@ function NotStored(): ReactNode {
 }
 
 function OfCustody(): ReactNode {
-  const t = useTexts();
+  const t = useTexts().banners;
   const { list } = useFormats();
   const { foreignAttempts = 0, liars = [] } = useOnce(() => engine().alerts.ofCustody()).data ?? {};
   const [seen, setSeen] = useState({ attempts: false, liars: false });
@@ -130,7 +89,7 @@ function OfCustody(): ReactNode {
 }
 
 function OfVault(): ReactNode {
-  const t = useTexts();
+  const t = useTexts().banners;
   const { date } = useFormats();
   const { resetTime, isPaused, lost } = useQuery(() => engine().alerts.ofVault()).data ?? {};
   const { run, isRunning, problem } = useAction();

@@ -1,7 +1,7 @@
 import { Lock } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import { countUnkept, lockAllTabs, useTopic } from "../../page/engine.js";
-import { texts } from "../../page/language.js";
+import { useTexts } from "../../page/language.js";
 import { signOut, useSite } from "../../page/site.js";
 import { Brand, LanguageChoice } from "../../ui/brand.js";
 import { Button } from "../../ui/button.js";
@@ -9,28 +9,9 @@ import { FormDialog } from "../../ui/dialog.js";
 import "./frame.css";
 import { type Place, PLACES } from "./places.js";
 
-const useTexts = texts({
-  en: {
-    places: { things: "My things", shared: "Shared", contacts: "Contacts", activity: "Activity", protection: "Protection" },
-    lock: "Lock",
-    signOut: "Sign out",
-    busy: "Something is still running",
-    breaksOff: "Locking breaks it off. You can do it again after you unlock.",
-    lockAnyway: "Lock anyway",
-  },
-  de: {
-    places: { things: "Ablage", shared: "Geteilt", contacts: "Kontakte", activity: "Verlauf", protection: "Schutz" },
-    lock: "Sperren",
-    signOut: "Abmelden",
-    busy: "Es läuft noch etwas",
-    breaksOff: "Das Sperren bricht es ab. Nach dem Entsperren können Sie es wiederholen.",
-    lockAnyway: "Trotzdem sperren",
-  },
-});
-
 /** The navigation around a screen: beside it on a desktop, and below it on a phone. */
 export function Frame({ place, children }: { place: Place; children: ReactNode }): ReactNode {
-  const t = useTexts();
+  const t = useTexts().frame;
   const { login, user } = useSite();
   return (
     <div className="frame">
@@ -59,7 +40,7 @@ export function Frame({ place, children }: { place: Place; children: ReactNode }
 }
 
 function LockButton(): ReactNode {
-  const t = useTexts();
+  const t = useTexts().frame;
   const isBusy = useTopic("busy") + countUnkept(useTopic("transfers")) > 0;
   const [isAsking, setIsAsking] = useState(false);
   return (

@@ -2,14 +2,14 @@ import type { ReactNode } from "react";
 import { isRequest, useFragment, useRoute } from "../../page/route.js";
 import { GateBanners } from "../../ui/gate.js";
 import { Toast } from "../../ui/toast.js";
-import { LevelLine } from "../levels/level-line.js";
-import { PasskeyBanners } from "../passkeys/banners.js";
-import { UnfinishedBanner } from "../protection/unfinished-banner.js";
 import { Request } from "../request/request.js";
 import { Transfers } from "../things/transfers.js";
 import { Banners } from "./banners.js";
 import { Frame } from "./frame.js";
+import { LevelLine } from "./level-line.js";
+import { PasskeyBanners } from "./passkey-banners.js";
 import { placeOf, PLACES } from "./places.js";
+import { UnfinishedBanner } from "./unfinished-banner.js";
 
 /** Everything behind the secret. */
 export function Inside(): ReactNode {

@@ -4,51 +4,19 @@ import { type ReactNode, useState } from "react";
 import type { Missing } from "../../engine/protection/export.js";
 import { chooseTarget, download } from "../../page/download.js";
 import { engine } from "../../page/engine.js";
-import { texts } from "../../page/language.js";
+import { useTexts } from "../../page/language.js";
 import { useAction } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
-import { useProblemTexts } from "../../ui/problem-texts.js";
 import { Progress } from "../../ui/progress.js";
 import { toast } from "../../ui/toast.js";
 
 /** The file contents.json in the zip lists all. */
 const MOST_NAMED = 20;
 
-const useTexts = texts({
-  en: {
-    has: "It has your things with their earlier versions, and a list of your contacts and of what you shared. It has neither your key, nor your receipts, nor what others share with you.",
-    warning: "The file is not encrypted",
-    keep: "Anybody who gets it can read everything in it. Keep it in a safe place.",
-    export: "Save the zip file",
-    running: "Decrypting and packing…",
-    cancel: "Cancel",
-    done: "Your export is ready",
-    incomplete: (count: number) => (count === 1 ? "One file is missing in your export" : `${count} files are missing in your export`),
-    rest: "Everything else is in the zip file. Its file contents.json lists what is missing.",
-    version: "version",
-    file: "vault",
-    folders: { things: "My things", earlier: "Earlier versions" },
-  },
-  de: {
-    has: "Sie enthält Ihre Ablage mit früheren Versionen und eine Liste Ihrer Kontakte und Freigaben. Nicht enthalten sind Ihr Schlüssel, Ihre Nachweise und was andere mit Ihnen teilen.",
-    warning: "Die Datei ist nicht verschlüsselt",
-    keep: "Wer sie bekommt, kann alles darin lesen. Bewahren Sie sie sicher auf.",
-    export: "Zip-Datei speichern",
-    running: "Wird entschlüsselt und gepackt …",
-    cancel: "Abbrechen",
-    done: "Ihr Export ist fertig",
-    incomplete: (count: number) => (count === 1 ? "In Ihrem Export fehlt eine Datei" : `In Ihrem Export fehlen ${count} Dateien`),
-    rest: "Alles andere ist in der Zip-Datei. Darin nennt contents.json, was fehlt.",
-    version: "Version",
-    file: "Tresor",
-    folders: { things: "Ablage", earlier: "Frühere Versionen" },
-  },
-});
-
 export function ExportAll(): ReactNode {
-  const t = useTexts();
+  const t = useTexts().exportAll;
   const { run, isRunning, problem } = useAction();
   const [share, setShare] = useState(0);
   const [missing, setMissing] = useState<readonly Missing[]>([]);
@@ -102,8 +70,8 @@ export function ExportAll(): ReactNode {
 }
 
 function MissingNotice({ missing }: { missing: readonly Missing[] }): ReactNode {
-  const t = useTexts();
-  const words = useProblemTexts();
+  const t = useTexts().exportAll;
+  const words = useTexts().problems;
   return (
     <Notice tone="danger" title={t.incomplete(missing.length)}>
       <p>{t.rest}</p>

@@ -1,67 +1,24 @@
 import { FileArchive, FileKey, RectangleEllipsis, ShieldAlert, Trash2 } from "lucide-react";
 import type { ReactNode } from "react";
 import { engine, useTopic } from "../../page/engine.js";
-import { texts } from "../../page/language.js";
+import { useTexts } from "../../page/language.js";
 import { useRoute } from "../../page/route.js";
+import { AskSecret } from "../../parts/secret/ask-secret.js";
+import { ChangeSecret } from "../../parts/secret/change-secret.js";
+import { leaveTask, Task } from "../../parts/tasks/task.js";
 import type { Level } from "../../settings/levels.js";
 import { Row, Rows, Screen, Section } from "../../ui/screen.js";
 import { toast } from "../../ui/toast.js";
-import { Move } from "../levels/move.js";
-import { LeaveCustodians, WhoHolds } from "../levels/my-level.js";
-import { AddPasskey } from "../passkeys/add.js";
-import { ForgotSecret, PractiseSecret } from "../passkeys/practice.js";
-import { PasskeySection } from "../passkeys/section.js";
-import { AskSecret } from "./ask-secret.js";
-import { ChangeSecret } from "./change-secret.js";
+import { Move } from "../new-key/move.js";
+import { Stolen } from "../new-key/stolen.js";
 import { DeleteAll } from "./delete-all.js";
 import { DownloadKey } from "./download-key.js";
 import { ExportAll } from "./export-all.js";
+import { AddPasskey } from "./passkeys/add.js";
+import { ForgotSecret, PractiseSecret } from "./passkeys/practice.js";
+import { PasskeySection } from "./passkeys/section.js";
 import "./protection.css";
-import { Stolen } from "./stolen/stolen.js";
-import { leaveTask, Task } from "./task.js";
-
-const useTexts = texts({
-  en: {
-    title: "Protection",
-    key: "Your secret and your key",
-    keyAlone: "Your key",
-    data: "Your data",
-    secret: "Change the secret",
-    secretWhy: "Your key and your things stay as they are.",
-    spare: "Keep a spare key",
-    spareWhy: "A file that gets you back in if the usual way fails.",
-    downloaded: "Your key is in your downloads",
-    stolen: "My device was stolen",
-    stolenWhy: "Lock the thief out with a new key.",
-    export: "Export everything",
-    exportWhy: "All your things in one zip file.",
-    delete: "Delete my vault",
-    deleteWhy: "Destroy your things and your key for good.",
-    renew: "Renew the key",
-    renewWhy: "Every custodian gets a fresh part. Your secret and your things stay as they are.",
-    renewed: "Your key is renewed",
-  },
-  de: {
-    title: "Schutz",
-    key: "Ihr Geheimnis und Ihr Schlüssel",
-    keyAlone: "Ihr Schlüssel",
-    data: "Ihre Daten",
-    secret: "Geheimnis ändern",
-    secretWhy: "Ihr Schlüssel und Ihre Ablage bleiben, wie sie sind.",
-    spare: "Ersatzschlüssel sichern",
-    spareWhy: "Eine Datei, die Ihnen hilft, wenn der übliche Weg versagt.",
-    downloaded: "Ihr Schlüssel liegt in Ihren Downloads",
-    stolen: "Mein Gerät wurde gestohlen",
-    stolenWhy: "Sperren Sie den Dieb mit einem neuen Schlüssel aus.",
-    export: "Alles exportieren",
-    exportWhy: "Ihre ganze Ablage in einer Zip-Datei.",
-    delete: "Tresor löschen",
-    deleteWhy: "Ihre Ablage und Ihren Schlüssel endgültig vernichten.",
-    renew: "Schlüssel erneuern",
-    renewWhy: "Jeder Verwahrer erhält einen frischen Teil. Ihr Geheimnis und Ihre Ablage bleiben, wie sie sind.",
-    renewed: "Ihr Schlüssel ist erneuert",
-  },
-});
+import { LeaveCustodians, WhoHolds } from "./who-holds.js";
 
 /** The tasks that make no sense at a level. */
 const LACKING: Record<Level, readonly string[]> = {
@@ -71,7 +28,7 @@ const LACKING: Record<Level, readonly string[]> = {
 };
 
 export function Protection(): ReactNode {
-  const t = useTexts();
+  const t = useTexts().protection;
   const [, route = ""] = useRoute();
   const task = LACKING[useTopic("level")].includes(route) ? "" : route;
 
@@ -132,7 +89,7 @@ export function Protection(): ReactNode {
 }
 
 function Overview(): ReactNode {
-  const t = useTexts();
+  const t = useTexts().protection;
   const level = useTopic("level");
   return (
     <Screen title={t.title}>

@@ -2,22 +2,17 @@ import type { VaultItem } from "@custodian/client/vault";
 import type { ReactNode } from "react";
 import { engine } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
-import { texts } from "../../page/language.js";
+import { useTexts } from "../../page/language.js";
 import { useOnce } from "../../page/work.js";
-import { dayOf, textOf } from "../things/content.js";
+import { dayOf, textOf } from "../../parts/things/content.js";
 import type { Choice } from "./draft.js";
 
 /** In bytes. A longer text is shown by its name, like a file. */
 const LONGEST_SHOWN = 1000;
 
-const useTexts = texts({
-  en: { fromThings: "From my things" },
-  de: { fromThings: "Aus der Ablage" },
-});
-
 /** Shows what the business would get. */
 export function Chosen({ choice }: { choice: Exclude<Choice, { from: "typing" }> }): ReactNode {
-  const t = useTexts();
+  const t = useTexts().chosenThing;
   const { size } = useFormats();
   if (choice.from === "file") {
     return <Lines value={choice.file.name} detail={size(choice.file.size)} />;

@@ -3,9 +3,10 @@ import { Clock, Globe, Hand, Undo2 } from "lucide-react";
 import { type ReactNode, useEffect, useRef, useState } from "react";
 import { engine } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
-import { texts, useLanguage } from "../../page/language.js";
+import { useLanguage, useTexts } from "../../page/language.js";
 import { go } from "../../page/route.js";
 import { useAction } from "../../page/work.js";
+import { nameOf } from "../../parts/sharing/kinds.js";
 import { Button } from "../../ui/button.js";
 import { Gate, Points } from "../../ui/gate.js";
 import { Notice } from "../../ui/notice.js";
@@ -14,46 +15,9 @@ import { Progress } from "../../ui/progress.js";
 import { Section } from "../../ui/screen.js";
 import { toast } from "../../ui/toast.js";
 import { type Choice, type Draft, firstDraft, isMissing } from "./draft.js";
-import { nameOf } from "./kinds.js";
 import { Question } from "./question.js";
 import { Terms } from "./terms.js";
 import { Warnings } from "./warnings.js";
-
-const useTexts = texts({
-  en: {
-    title: "A request",
-    asks: "asks for your details",
-    checked: "The website at this address confirms that the request is its own. Read the address closely: only it says who asks.",
-    what: "What you share",
-    staysInVault: "What you add here also stays in your vault, for the next time.",
-    readFor: (domain: string, time: string) => `${domain} can read this for ${time}.`,
-    stop: "You can stop that at any time under “Shared”. What it has read by then stays with it.",
-    onlyIfExpected: "Agree only if you began this yourself, or expected this link.",
-    nothingChosen: "Tick at least one thing, or decline.",
-    agree: "Agree and share",
-    decline: "Decline",
-    declined: "Declined",
-    storing: "Storing your new things in your vault…",
-    sharing: "Sharing…",
-  },
-  de: {
-    title: "Eine Anfrage",
-    asks: "bittet um Ihre Angaben",
-    checked:
-      "Die Website unter dieser Adresse bestätigt, dass die Anfrage von ihr stammt. Lesen Sie die Adresse genau: Nur sie sagt, wer fragt.",
-    what: "Was Sie teilen",
-    staysInVault: "Was Sie hier ergänzen, bleibt für das nächste Mal auch in Ihrem Tresor.",
-    readFor: (domain: string, time: string) => `${domain} kann dies ${time} lang lesen.`,
-    stop: "Unter „Geteilt“ können Sie das jederzeit beenden. Was bis dahin gelesen wurde, bleibt dort.",
-    onlyIfExpected: "Stimmen Sie nur zu, wenn Sie dies selbst begonnen oder den Link erwartet haben.",
-    nothingChosen: "Wählen Sie mindestens eine Angabe, oder lehnen Sie ab.",
-    agree: "Zustimmen und teilen",
-    decline: "Ablehnen",
-    declined: "Abgelehnt",
-    storing: "Neues wird in Ihrem Tresor abgelegt …",
-    sharing: "Wird geteilt …",
-  },
-});
 
 interface ConsentProps {
   readonly request: OpenedRequest;
@@ -65,7 +29,7 @@ interface ConsentProps {
 
 /** Who asks, for what, why and how long; and the one button that agrees. */
 export function Consent({ request, things, onAnswered, onOutdated }: ConsentProps): ReactNode {
-  const t = useTexts();
+  const t = useTexts().consent;
   const formats = useFormats();
   const language = useLanguage();
   const [drafts, setDrafts] = useState(() => request.questions.map((question) => firstDraft(question, things)));

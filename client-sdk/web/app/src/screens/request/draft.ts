@@ -1,6 +1,6 @@
 /** What the person has chosen so far. A new text or file is stored only when they agree. Pure. */
 import type { RequestQuestion, VaultItem } from "@custodian/client/vault";
-import { propose } from "./kinds.js";
+import { propose } from "../../parts/sharing/kinds.js";
 
 export type Choice =
   | { readonly from: "vault"; readonly item: VaultItem }

@@ -2,25 +2,14 @@ import type { VaultItem } from "@custodian/client/vault";
 import { FolderOpen, Upload } from "lucide-react";
 import { type ReactNode, useEffect, useId, useRef, useState } from "react";
 import { FileTrigger } from "react-aria-components";
-import { texts, useLanguage } from "../../page/language.js";
+import { useLanguage, useTexts } from "../../page/language.js";
+import { type Entry, entryOf, nameOf } from "../../parts/sharing/kinds.js";
 import { Button } from "../../ui/button.js";
 import { Checkbox } from "../../ui/fields.js";
 import { Badge } from "../../ui/notice.js";
 import { Chosen } from "./chosen.js";
 import { type Choice, type Draft, isMissing, NO_CHOICE } from "./draft.js";
-import { type Entry, entryOf, nameOf } from "./kinds.js";
 import { ThingPicker } from "./thing-picker.js";
-
-const useTexts = texts({
-  en: { optional: "Optional", change: "Change", file: "Choose a file", things: "From my things", missing: "This still needs an answer." },
-  de: {
-    optional: "Freiwillig",
-    change: "Ändern",
-    file: "Datei wählen",
-    things: "Aus der Ablage",
-    missing: "Hier fehlt noch eine Antwort.",
-  },
-});
 
 interface QuestionProps {
   readonly draft: Draft;
@@ -32,7 +21,7 @@ interface QuestionProps {
 
 /** One question with its answer, or with the ways to give one. */
 export function Question({ draft, things, isChecked, onChange }: QuestionProps): ReactNode {
-  const t = useTexts();
+  const t = useTexts().question;
   const id = useId();
   const { kind, isOptional, isIncluded, choice } = draft;
   const name = nameOf(kind, useLanguage());

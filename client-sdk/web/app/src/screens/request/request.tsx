@@ -1,8 +1,8 @@
 import { MailQuestionMark, MailX } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import type { Problem, ProblemKind } from "../../engine/problem.js";
+import type { Problem, ProblemKind } from "../../bridge/problem.js";
 import { engine } from "../../page/engine.js";
-import { texts } from "../../page/language.js";
+import { useTexts } from "../../page/language.js";
 import { useFragment } from "../../page/route.js";
 import { useOnce, useQuery } from "../../page/work.js";
 import { LinkButton } from "../../ui/button.js";
@@ -12,23 +12,6 @@ import { Waiting } from "../../ui/progress.js";
 import { Answered } from "./answered.js";
 import { Consent } from "./consent.js";
 import "./request.css";
-
-const useTexts = texts({
-  en: {
-    title: "A request",
-    checking: "Checking who sent it…",
-    refused: "The request cannot be opened",
-    nothingShared: "Opening it has shared none of your things.",
-    toThings: "Go to my things",
-  },
-  de: {
-    title: "Eine Anfrage",
-    checking: "Der Absender wird geprüft …",
-    refused: "Die Anfrage lässt sich nicht öffnen",
-    nothingShared: "Durch das Öffnen wurde nichts aus Ihrer Ablage geteilt.",
-    toThings: "Zur Ablage",
-  },
-});
 
 /** With these, the same link would fail again. */
 const FINAL: readonly ProblemKind[] = [
@@ -70,7 +53,7 @@ function Unanswered({ link, onAnswered }: { link: string; onAnswered: (code: str
 
 /** It names no sender, because nothing has confirmed one. */
 function Unopened({ problem, onRetry }: { problem: Problem | undefined; onRetry: () => void }): ReactNode {
-  const t = useTexts();
+  const t = useTexts().request;
   return problem ? (
     <Gate icon={MailX} tone="danger" title={t.refused} lead={t.nothingShared}>
       <ProblemNotice problem={problem} onRetry={FINAL.includes(problem.kind) ? undefined : onRetry} />

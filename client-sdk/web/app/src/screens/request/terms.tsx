@@ -1,33 +1,12 @@
 import type { VaultConsent } from "@custodian/client/vault";
 import type { ReactNode } from "react";
 import { useFormats } from "../../page/formats.js";
-import { texts } from "../../page/language.js";
-import { fewLines, oneLine } from "./foreign-text.js";
-
-const useTexts = texts({
-  en: {
-    writes: "writes",
-    purpose: "What for",
-    controller: "Responsible",
-    kept: "Kept until",
-    notSaid: "Not said",
-    place: "Kept at",
-    withdraw: "To withdraw",
-  },
-  de: {
-    writes: "schreibt",
-    purpose: "Wofür",
-    controller: "Verantwortlich",
-    kept: "Aufbewahrt bis",
-    notSaid: "Keine Angabe",
-    place: "Speicherort",
-    withdraw: "Widerruf",
-  },
-});
+import { useTexts } from "../../page/language.js";
+import { fewLines, oneLine } from "../../parts/sharing/foreign-text.js";
 
 /** All words that the person agrees to. They stand in a box of their own, so that none passes for the app's. */
 export function Terms({ domain, terms }: { domain: string; terms: VaultConsent }): ReactNode {
-  const t = useTexts();
+  const t = useTexts().requestTerms;
   const formats = useFormats();
   const lines = [
     [t.purpose, terms.purpose],

@@ -2,23 +2,13 @@ import type { VaultItem } from "@custodian/client/vault";
 import { type ReactNode, useMemo, useState } from "react";
 import { Button as AriaButton } from "react-aria-components";
 import { useFormats } from "../../page/formats.js";
-import { texts } from "../../page/language.js";
+import { useTexts } from "../../page/language.js";
+import { lettersOf } from "../../parts/sharing/kinds.js";
 import { Button } from "../../ui/button.js";
 import { Dialog } from "../../ui/dialog.js";
 import { Field } from "../../ui/fields.js";
-import { lettersOf } from "./kinds.js";
 
 const MOST_SHOWN = 30;
-
-const useTexts = texts({
-  en: { search: "Search my things", none: "Nothing has that name.", more: "There are more. Search for a name.", cancel: "Cancel" },
-  de: {
-    search: "Ablage durchsuchen",
-    none: "Nichts hat diesen Namen.",
-    more: "Es gibt noch mehr. Suchen Sie nach einem Namen.",
-    cancel: "Abbrechen",
-  },
-});
 
 interface ThingPickerProps {
   readonly title: string;
@@ -28,7 +18,7 @@ interface ThingPickerProps {
 }
 
 export function ThingPicker({ title, things, onPick, onClose }: ThingPickerProps): ReactNode {
-  const t = useTexts();
+  const t = useTexts().thingPicker;
   const formats = useFormats();
   const [search, setSearch] = useState("");
   const names = useMemo(() => things.map(({ card }) => lettersOf(card.name + (card.file ?? ""))), [things]);

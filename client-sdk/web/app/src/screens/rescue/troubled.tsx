@@ -1,81 +1,23 @@
 import { ShieldAlert } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import type { Problem, ProblemKind } from "../../engine/problem.js";
-import type { Rescue } from "../../engine/rescue.js";
+import type { Problem } from "../../bridge/problem.js";
+import type { Rescue } from "../../engine/entrance/rescue.js";
 import { download } from "../../page/download.js";
 import { engine, lockAllTabs } from "../../page/engine.js";
-import { texts } from "../../page/language.js";
+import { useTexts } from "../../page/language.js";
 import { useSite } from "../../page/site.js";
 import { useAction } from "../../page/work.js";
+import { KeyFileInstead } from "../../parts/key-file/key-file-instead.js";
 import { Button } from "../../ui/button.js";
 import { FormDialog } from "../../ui/dialog.js";
 import { Gate } from "../../ui/gate.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
-import { KeyFileInstead } from "../levels/ways-in.js";
 import { CantGetIn } from "./cant-get-in.js";
 import { NoVault } from "./no-vault.js";
 
-type Question = Record<"button" | "title" | "text", string>;
-
-interface Texts extends Record<"title" | "lead" | "retry" | "undo" | "reset" | "resetAdvice" | "download" | "otherWays" | "lock", string> {
-  /** For the problems after which the person may choose to believe the vault. */
-  readonly questions: Partial<Record<ProblemKind, Question>>;
-}
-
-const useTexts = texts<Texts>({
-  en: {
-    title: "Your vault does not open",
-    lead: "Your key is back, but something is in the way.",
-    retry: "Try again",
-    reset: "Your vault was reset",
-    resetAdvice:
-      "Another vault has taken its place. Yours can come back with everything in it; the other one is then set aside, and deleted after a year. If this was not you, change the password of your sign-in.",
-    undo: "Bring my vault back",
-    download: "Download my key",
-    otherWays: "Other ways in",
-    lock: "Lock",
-    questions: {
-      "vault.lacksChanges": {
-        button: "Accept older data",
-        title: "Accept the vault's older data?",
-        text: "Do this only if support has told you that a backup was restored. Your latest changes are then gone, and the app lists what is missing.",
-      },
-      "vault.accountGone": {
-        button: "Begin an empty vault",
-        title: "Begin an empty vault?",
-        text: "Do this only if you deleted your vault yourself. Otherwise ask support first.",
-      },
-    },
-  },
-  de: {
-    title: "Ihr Tresor öffnet sich nicht",
-    lead: "Ihr Schlüssel ist zurück, aber etwas steht im Weg.",
-    retry: "Erneut versuchen",
-    reset: "Ihr Tresor wurde zurückgesetzt",
-    resetAdvice:
-      "Ein anderer steht an seiner Stelle. Ihrer kann mit allem Inhalt zurückkommen; der andere wird dann beiseitegelegt und nach einem Jahr gelöscht. Waren das nicht Sie, ändern Sie das Passwort Ihrer Anmeldung.",
-    undo: "Meinen Tresor zurückholen",
-    download: "Schlüssel herunterladen",
-    otherWays: "Andere Wege hinein",
-    lock: "Sperren",
-    questions: {
-      "vault.lacksChanges": {
-        button: "Ältere Daten annehmen",
-        title: "Die älteren Daten des Tresors annehmen?",
-        text: "Tun Sie das nur, wenn der Support sagt, dass eine Sicherung eingespielt wurde. Ihre letzten Änderungen sind dann weg, und die App nennt, was fehlt.",
-      },
-      "vault.accountGone": {
-        button: "Leeren Tresor anlegen",
-        title: "Einen leeren Tresor anlegen?",
-        text: "Tun Sie das nur, wenn Sie Ihren Tresor selbst gelöscht haben. Fragen Sie sonst zuerst den Support.",
-      },
-    },
-  },
-});
-
 /** The key is back, and the vault does not open. */
 export function Troubled({ problem }: { problem: Problem }): ReactNode {
-  const t = useTexts();
+  const t = useTexts().troubled;
   const { levels } = useSite().settings;
   const action = useAction();
   const [shown, setShown] = useState<"question" | "otherWays">();

@@ -3,29 +3,10 @@ import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
 import { FileTrigger } from "react-aria-components";
 import type { NewFile } from "../../engine/things/transfers.js";
 import { engine } from "../../page/engine.js";
-import { texts } from "../../page/language.js";
+import { useTexts } from "../../page/language.js";
 import { Button } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 import { filesIn, MOST_FILES } from "./dropped.js";
-
-const useTexts = texts({
-  en: {
-    drop: "Drop to store in your vault",
-    ok: "OK",
-    refused: "Nothing was added",
-    none: "That folder has no files.",
-    tooMany: `Add at most ${MOST_FILES} files at once, or pack them into one archive.`,
-    unreadable: "The browser cannot read all of that folder. Add its files one by one.",
-  },
-  de: {
-    drop: "Loslassen, um im Tresor zu speichern",
-    ok: "OK",
-    refused: "Es wurde nichts hinzugefügt",
-    none: "Dieser Ordner enthält keine Dateien.",
-    tooMany: `Fügen Sie höchstens ${MOST_FILES} Dateien auf einmal hinzu oder packen Sie sie in ein Archiv.`,
-    unreadable: "Der Browser kann nicht den ganzen Ordner lesen. Fügen Sie die Dateien einzeln hinzu.",
-  },
-});
 
 interface FileButtonProps {
   readonly look?: "primary";
@@ -55,7 +36,7 @@ export function addFiles(files: readonly File[]): void {
 
 /** While it is drawn, the whole window takes dropped files and folders. */
 export function DropArea(): ReactNode {
-  const t = useTexts();
+  const t = useTexts().addingFiles;
   const [refusal, setRefusal] = useState<"none" | "tooMany" | "unreadable">();
   function take(files: readonly NewFile[]): void {
     const why = files.length === 0 ? "none" : files.length > MOST_FILES ? "tooMany" : undefined;
@@ -69,7 +50,7 @@ export function DropArea(): ReactNode {
     <>
       {refusal && (
         <Notice tone="warning" title={t.refused} actions={<Button onPress={() => setRefusal(undefined)}>{t.ok}</Button>}>
-          {t[refusal]}
+          {refusal === "tooMany" ? t.tooMany(MOST_FILES) : t[refusal]}
         </Notice>
       )}
       {isOver && (

@@ -1,49 +1,17 @@
 import type { VaultItem } from "@custodian/client/vault";
 import { type ReactNode, useRef, useState } from "react";
 import { engine } from "../../page/engine.js";
-import { texts, useLanguage } from "../../page/language.js";
+import { useLanguage, useTexts } from "../../page/language.js";
 import { useOnce } from "../../page/work.js";
+import { dayOf, textOf } from "../../parts/things/content.js";
+import { inLanguage } from "../../texts/languages.js";
 import { Button } from "../../ui/button.js";
 import { Dialog, FormDialog } from "../../ui/dialog.js";
 import { Field } from "../../ui/fields.js";
 import { Loaded } from "../../ui/problem-notice.js";
 import { toast } from "../../ui/toast.js";
-import { dayOf, textOf } from "./content.js";
 import { isFact } from "./search.js";
 import { USUAL_FACTS, usualFact } from "./usual-facts.js";
-
-const useTexts = texts({
-  en: {
-    add: "Add a fact",
-    edit: "Edit",
-    rename: "Rename",
-    usual: "Usual facts",
-    what: "What is it?",
-    whatHint: "Choose one above, or type any other, such as “Tax number”.",
-    name: "Name",
-    value: "Details",
-    date: "Date",
-    save: "Save",
-    saved: "Saved",
-    cancel: "Cancel",
-    keepsOld: "This makes a new version. The former one stays until you delete it.",
-  },
-  de: {
-    add: "Angabe hinzufügen",
-    edit: "Bearbeiten",
-    rename: "Umbenennen",
-    usual: "Übliche Angaben",
-    what: "Worum geht es?",
-    whatHint: "Wählen Sie oben etwas aus oder tippen Sie etwas anderes, etwa „Steuernummer“.",
-    name: "Name",
-    value: "Inhalt",
-    date: "Datum",
-    save: "Speichern",
-    saved: "Gespeichert",
-    cancel: "Abbrechen",
-    keepsOld: "Dabei entsteht eine neue Version. Die frühere bleibt, bis Sie sie löschen.",
-  },
-});
 
 const LONGEST_NAME = 200;
 
@@ -53,7 +21,7 @@ interface Closable {
 
 /** @param items The dialog offers only the usual facts that are not among them. */
 export function AddFactDialog({ items, onClose }: Closable & { items: readonly VaultItem[] }): ReactNode {
-  const t = useTexts();
+  const t = useTexts().editDialogs;
   const language = useLanguage();
   const [name, setName] = useState("");
   const [text, setText] = useState("");
@@ -76,8 +44,13 @@ export function AddFactDialog({ items, onClose }: Closable & { items: readonly V
       {offered.length > 0 && (
         <div className="actions usual-facts" role="group" aria-label={t.usual}>
           {offered.map((fact) => (
-            <Button key={fact.name.en} icon={fact.icon} aria-pressed={usualFact(name) === fact} onPress={() => choose(fact.name[language])}>
-              {fact.name[language]}
+            <Button
+              key={fact.name.en}
+              icon={fact.icon}
+              aria-pressed={usualFact(name) === fact}
+              onPress={() => choose(inLanguage(fact.name, language))}
+            >
+              {inLanguage(fact.name, language)}
             </Button>
           ))}
         </div>
@@ -91,7 +64,7 @@ export function AddFactDialog({ items, onClose }: Closable & { items: readonly V
 }
 
 export function EditFactDialog(props: Closable & { item: VaultItem }): ReactNode {
-  const t = useTexts();
+  const t = useTexts().editDialogs;
   const { id, version } = props.item;
   const query = useOnce(async () => textOf(new Uint8Array(await (await engine().things.read(id, version)).arrayBuffer())));
   return query.data === undefined ? (
@@ -105,7 +78,7 @@ export function EditFactDialog(props: Closable & { item: VaultItem }): ReactNode
 }
 
 function FactForm({ item, former, onClose }: Closable & { item: VaultItem; former: string }): ReactNode {
-  const t = useTexts();
+  const t = useTexts().editDialogs;
   const [name, setName] = useState(item.card.name);
   const [text, setText] = useState(former);
   async function save(): Promise<void> {
@@ -124,7 +97,7 @@ function FactForm({ item, former, onClose }: Closable & { item: VaultItem; forme
 }
 
 function ValueField(props: { name: string; text: string; autoFocus?: boolean; onChange: (text: string) => void }): ReactNode {
-  const t = useTexts();
+  const t = useTexts().editDialogs;
   const { name, text, ...field } = props;
   const usual = usualFact(name)?.input ?? "lines";
   // A field must be able to show the text that is there.
@@ -136,7 +109,7 @@ function ValueField(props: { name: string; text: string; autoFocus?: boolean; on
 }
 
 export function RenameDialog({ item, onClose }: Closable & { item: VaultItem }): ReactNode {
-  const t = useTexts();
+  const t = useTexts().editDialogs;
   const [name, setName] = useState(item.card.name);
   async function save(): Promise<void> {
     if (name !== item.card.name) {

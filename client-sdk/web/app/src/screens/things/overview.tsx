@@ -3,7 +3,7 @@ import { ChevronRight, FolderLock, Plus, Search, SearchX, Upload } from "lucide-
 import { type ReactNode, useDeferredValue, useMemo, useState } from "react";
 import { engine } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
-import { texts } from "../../page/language.js";
+import { useTexts } from "../../page/language.js";
 import { useQuery } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
 import { Loaded } from "../../ui/problem-notice.js";
@@ -14,39 +14,6 @@ import { LongList } from "./long-list.js";
 import { searchIn } from "./search.js";
 import { iconOf, useWords } from "./words.js";
 
-const useTexts = texts({
-  en: {
-    addFiles: "Add files",
-    addFact: "Add a fact",
-    empty: "Your vault is ready",
-    emptyAdvice:
-      "Drop a file here, such as a photo of your passport, or add a fact, such as your address. This device encrypts it before it is sent.",
-    search: "Search",
-    count: (count: string) => (count === "1" ? "1 thing" : `${count} things`),
-    found: (count: string) => `${count} found`,
-    nothing: "Nothing found",
-    nothingAdvice: "The search looks at names, and not into files. Try fewer letters.",
-    showAll: "Show everything",
-    room: (used: string, limit: string) => `${used} of ${limit} used`,
-    old: (size: string) => `Old versions take ${size}`,
-  },
-  de: {
-    addFiles: "Dateien hinzufügen",
-    addFact: "Angabe hinzufügen",
-    empty: "Ihr Tresor ist bereit",
-    emptyAdvice:
-      "Ziehen Sie eine Datei hierher, etwa ein Foto Ihres Passes, oder fügen Sie eine Angabe wie Ihre Anschrift hinzu. Dieses Gerät verschlüsselt alles vor dem Senden.",
-    search: "Suchen",
-    count: (count: string) => (count === "1" ? "1 Eintrag" : `${count} Einträge`),
-    found: (count: string) => `${count} gefunden`,
-    nothing: "Nichts gefunden",
-    nothingAdvice: "Die Suche sieht die Namen an, nicht den Inhalt. Versuchen Sie es mit weniger Buchstaben.",
-    showAll: "Alles zeigen",
-    room: (used: string, limit: string) => `${used} von ${limit} belegt`,
-    old: (size: string) => `Alte Versionen belegen ${size}`,
-  },
-});
-
 interface OverviewProps {
   readonly search: string;
   readonly onSearch: (search: string) => void;
@@ -54,7 +21,7 @@ interface OverviewProps {
 }
 
 export function Overview(props: OverviewProps): ReactNode {
-  const t = useTexts();
+  const t = useTexts().thingsOverview;
   const query = useQuery(async () => ({ items: await engine().things.list(), room: await engine().things.room() }));
   const [isAdding, setIsAdding] = useState(false);
   const actions = (
@@ -87,7 +54,7 @@ export function Overview(props: OverviewProps): ReactNode {
 }
 
 function Found({ items, room, search, onSearch, lastOpened }: OverviewProps & { items: VaultItem[]; room?: VaultQuota }): ReactNode {
-  const t = useTexts();
+  const t = useTexts().thingsOverview;
   const words = useWords();
   const formats = useFormats();
   const typed = useDeferredValue(search);
@@ -144,7 +111,7 @@ function Found({ items, room, search, onSearch, lastOpened }: OverviewProps & { 
 }
 
 function Room({ used, limit, oldVersions }: VaultQuota): ReactNode {
-  const t = useTexts();
+  const t = useTexts().thingsOverview;
   const { size } = useFormats();
   const isTight = used > 0.8 * limit;
   return (

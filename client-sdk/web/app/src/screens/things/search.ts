@@ -1,6 +1,6 @@
 /** Orders and finds things by their names. Pure. */
 import type { VaultItem } from "@custodian/client/vault";
-import { essenceOf } from "./content.js";
+import { essenceOf } from "../../parts/things/content.js";
 
 export function isFact({ card }: VaultItem): boolean {
   return card.file === undefined && essenceOf(card.type) === "text/plain";

@@ -3,66 +3,29 @@ import { Download, FileQuestionMark, Pencil, Share2, Trash2, Upload } from "luci
 import { type ReactNode, useState } from "react";
 import type { Thing } from "../../engine/things/things.js";
 import { engine } from "../../page/engine.js";
-import { texts } from "../../page/language.js";
+import { useTexts } from "../../page/language.js";
 import { go } from "../../page/route.js";
 import { useQuery } from "../../page/work.js";
+import { displayOf } from "../../parts/things/content.js";
+import { Preview } from "../../parts/things/preview.js";
+import { MOST_IN_MEMORY, save } from "../../parts/things/saving.js";
 import { Button } from "../../ui/button.js";
 import { FormDialog } from "../../ui/dialog.js";
 import { Notice } from "../../ui/notice.js";
 import { Loaded } from "../../ui/problem-notice.js";
 import { Empty, Screen } from "../../ui/screen.js";
 import { toast } from "../../ui/toast.js";
-import { ShareDialog } from "../shared/share-dialog.js";
 import { DropArea, FileButton } from "./adding-files.js";
-import { displayOf } from "./content.js";
 import { EditFactDialog, RenameDialog } from "./edit-dialogs.js";
-import { Preview } from "./preview.js";
-import { MOST_IN_MEMORY, save } from "./saving.js";
 import { isFact } from "./search.js";
+import { ShareDialog } from "./share-dialog.js";
 import { Versions } from "./versions.js";
 import { useWords } from "./words.js";
-
-const useTexts = texts({
-  en: {
-    gone: "This is not in your vault",
-    goneAdvice: "It may have been deleted on another device.",
-    share: "Share",
-    download: "Download",
-    edit: "Edit",
-    rename: "Rename",
-    newVersion: "New version",
-    delete: "Delete",
-    shared: "You share this.",
-    sharedOld: "You share an earlier version of this. A new version is not shared by itself.",
-    seeShares: "See with whom",
-    deleteIt: "Delete this for good?",
-    withVersions: (count: number) => (count > 1 ? `All ${count} versions are deleted. ` : "") + "Nobody can bring it back.",
-    endsShares: "Those with whom you share it can no longer read it.",
-    deleted: "Deleted",
-  },
-  de: {
-    gone: "Das ist nicht in Ihrem Tresor",
-    goneAdvice: "Vielleicht wurde es auf einem anderen Gerät gelöscht.",
-    share: "Teilen",
-    download: "Herunterladen",
-    edit: "Bearbeiten",
-    rename: "Umbenennen",
-    newVersion: "Neue Version",
-    delete: "Löschen",
-    shared: "Sie teilen diesen Eintrag.",
-    sharedOld: "Sie teilen eine frühere Version. Eine neue Version wird nicht von selbst geteilt.",
-    seeShares: "Freigaben ansehen",
-    deleteIt: "Endgültig löschen?",
-    withVersions: (count: number) => (count > 1 ? `Alle ${count} Versionen werden gelöscht. ` : "") + "Niemand kann es zurückholen.",
-    endsShares: "Auch die Freigaben dafür enden.",
-    deleted: "Gelöscht",
-  },
-});
 
 type Asking = "share" | "edit" | "rename" | "delete";
 
 export function ThingPage({ id }: { id: string }): ReactNode {
-  const t = useTexts();
+  const t = useTexts().thing;
   const { title, nameOf, detailOf } = useWords();
   const query = useQuery(() => engine().things.find(id));
   // A dialog is about the thing as the person saw it, and stays if another tab changes or deletes that.
@@ -93,7 +56,7 @@ export function ThingPage({ id }: { id: string }): ReactNode {
 }
 
 function Details({ thing, onAsk }: { thing: Thing; onAsk: (about: Asking) => void }): ReactNode {
-  const t = useTexts();
+  const t = useTexts().thing;
   const { newest: item, sharedVersions } = thing;
   const { id, version, card, size } = item;
   return (
@@ -122,7 +85,7 @@ function Details({ thing, onAsk }: { thing: Thing; onAsk: (about: Asking) => voi
 }
 
 function Changes({ item, onAsk }: { item: VaultItem; onAsk: (about: Asking) => void }): ReactNode {
-  const t = useTexts();
+  const t = useTexts().thing;
   if (isFact(item) && displayOf(item.card.type, item.size) !== "tooLarge") {
     return (
       <Button icon={Pencil} onPress={() => onAsk("edit")}>
@@ -145,7 +108,7 @@ function Changes({ item, onAsk }: { item: VaultItem; onAsk: (about: Asking) => v
 }
 
 function Question({ about, thing, onClose }: { about: Asking; thing: Thing; onClose: () => void }): ReactNode {
-  const t = useTexts();
+  const t = useTexts().thing;
   const { newest: item, older, sharedVersions } = thing;
   const name = useWords().nameOf(item);
   async function remove(): Promise<void> {

@@ -1,9 +1,9 @@
 import { ChevronDown, ChevronUp, X } from "lucide-react";
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from "react";
-import type { Transfer, TransferList } from "../../engine/things/transfers.js";
+import type { Transfer, TransferList } from "../../bridge/topics.js";
 import { engine, useTopic } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
-import { texts } from "../../page/language.js";
+import { useTexts } from "../../page/language.js";
 import { useSite } from "../../page/site.js";
 import { Button, IconButton } from "../../ui/button.js";
 import { Badge, Notice } from "../../ui/notice.js";
@@ -11,49 +11,6 @@ import { ProblemNotice } from "../../ui/problem-notice.js";
 import { Progress } from "../../ui/progress.js";
 import { toast } from "../../ui/toast.js";
 import "./transfers.css";
-
-const useTexts = texts({
-  en: {
-    title: "Transfers",
-    count: (stored: number, total: number) => `${stored} of ${total} stored`,
-    stored: (count: number) => (count === 1 ? "The file is stored" : `${count} files are stored`),
-    more: (count: number) => `and ${count} more`,
-    stopped: "Stopped",
-    hide: "Hide the transfers",
-    show: "Show the transfers",
-    cancel: (name: string) => `Cancel ${name}`,
-    cancelAll: "Cancel all",
-    queued: "Waiting",
-    encrypting: "Encrypting",
-    uploading: "Uploading",
-    downloading: "Downloading",
-    decrypting: "Decrypting",
-    superseded: "Another version was stored meanwhile. Should this one become the newest?",
-    removed: "This upload broke off, and you have deleted the thing since. Should it be stored again?",
-    storeAnyway: "Store it",
-    discard: "Discard it",
-  },
-  de: {
-    title: "Übertragungen",
-    count: (stored: number, total: number) => `${stored} von ${total} gespeichert`,
-    stored: (count: number) => (count === 1 ? "Die Datei ist gespeichert" : `${count} Dateien sind gespeichert`),
-    more: (count: number) => `und ${count} weitere`,
-    stopped: "Angehalten",
-    hide: "Übertragungen verbergen",
-    show: "Übertragungen zeigen",
-    cancel: (name: string) => `${name} abbrechen`,
-    cancelAll: "Alle abbrechen",
-    queued: "Wartet",
-    encrypting: "Wird verschlüsselt",
-    uploading: "Wird hochgeladen",
-    downloading: "Wird heruntergeladen",
-    decrypting: "Wird entschlüsselt",
-    superseded: "Inzwischen wurde eine andere Version gespeichert. Soll diese die neueste werden?",
-    removed: "Das Hochladen brach ab, und Sie haben den Eintrag seither gelöscht. Soll er wieder gespeichert werden?",
-    storeAnyway: "Speichern",
-    discard: "Verwerfen",
-  },
-});
 
 const MOST_SHOWN = 4;
 const NONE: TransferList = { open: [], stored: 0, hold: undefined };
@@ -67,7 +24,7 @@ export function Transfers(): ReactNode {
 }
 
 function Panel({ open, stored, hold }: TransferList): ReactNode {
-  const t = useTexts();
+  const t = useTexts().transfers;
   const [isFolded, setIsFolded] = useState(false);
   const total = stored + open.filter(({ isUpload }) => isUpload).length;
   const shown = open.toSorted((one, other) => rankOf(one) - rankOf(other)).slice(0, MOST_SHOWN);
@@ -99,7 +56,7 @@ function Panel({ open, stored, hold }: TransferList): ReactNode {
 }
 
 function Line({ id, name, size, state, percent, problem, isUpload }: Transfer): ReactNode {
-  const t = useTexts();
+  const t = useTexts().transfers;
   const formats = useFormats();
   const retry = (): void => void engine().transfers.retry(id);
   return (
@@ -160,7 +117,7 @@ function useWaking(): void {
 }
 
 function useToastAtEnd({ open, stored }: TransferList): void {
-  const t = useTexts();
+  const t = useTexts().transfers;
   const finished = open.length === 0 ? stored : 0;
   const told = useRef(finished);
   const tell = useEffectEvent(() => toast(t.stored(finished)));

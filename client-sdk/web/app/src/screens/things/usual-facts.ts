@@ -1,9 +1,9 @@
 import { Cake, House, Landmark, type LucideIcon, Mail, Phone, UserRound } from "lucide-react";
-import type { Language } from "../../page/language.js";
+import type { ByLanguage } from "../../texts/languages.js";
 import { folded } from "./search.js";
 
 export interface UsualFact {
-  readonly name: Record<Language, string>;
+  readonly name: ByLanguage<string>;
   readonly icon: LucideIcon;
   readonly input: "text" | "lines" | "date" | "email" | "tel";
 }
@@ -19,7 +19,7 @@ export const USUAL_FACTS: readonly UsualFact[] = [
 
 const BY_NAME = new Map(USUAL_FACTS.flatMap((fact) => Object.values(fact.name).map((name) => [folded(name), fact])));
 
-/** The name may be in either language. */
+/** The name may be in any language. */
 export function usualFact(name: string): UsualFact | undefined {
   return BY_NAME.get(folded(name.trim()));
 }

@@ -4,48 +4,17 @@ import { type ReactNode, useState } from "react";
 import type { Thing } from "../../engine/things/things.js";
 import { engine } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
-import { texts } from "../../page/language.js";
+import { useTexts } from "../../page/language.js";
+import { Preview } from "../../parts/things/preview.js";
+import { save } from "../../parts/things/saving.js";
 import { Button, IconButton } from "../../ui/button.js";
 import { Dialog, FormDialog } from "../../ui/dialog.js";
 import { Badge } from "../../ui/notice.js";
 import { Row, Rows, Section } from "../../ui/screen.js";
 import { toast } from "../../ui/toast.js";
-import { Preview } from "./preview.js";
-import { save } from "./saving.js";
-
-const useTexts = texts({
-  en: {
-    title: "Earlier versions",
-    version: (number: number) => `Version ${number}`,
-    shared: "Shared",
-    show: (number: number) => `Show version ${number}`,
-    download: (number: number) => `Download version ${number}`,
-    deleteOne: (number: number) => `Delete version ${number}`,
-    deleteAll: "Delete all earlier versions",
-    forGood: "The newest version stays. Nobody can bring a deleted one back.",
-    endsShares: "Those with whom you share a deleted version can no longer read it.",
-    delete: "Delete",
-    deleted: "Deleted",
-    close: "Close",
-  },
-  de: {
-    title: "Frühere Versionen",
-    version: (number: number) => `Version ${number}`,
-    shared: "Geteilt",
-    show: (number: number) => `Version ${number} zeigen`,
-    download: (number: number) => `Version ${number} herunterladen`,
-    deleteOne: (number: number) => `Version ${number} löschen`,
-    deleteAll: "Alle früheren Versionen löschen",
-    forGood: "Die neueste Version bleibt. Eine gelöschte kann niemand zurückholen.",
-    endsShares: "Mit einer Version enden auch ihre Freigaben.",
-    delete: "Löschen",
-    deleted: "Gelöscht",
-    close: "Schließen",
-  },
-});
 
 export function Versions({ newest: { id }, older, sharedVersions }: Thing): ReactNode {
-  const t = useTexts();
+  const t = useTexts().versions;
   const formats = useFormats();
   const [shown, setShown] = useState<VaultItem>();
   const [doomed, setDoomed] = useState<{ title: string; versions: readonly number[] }>();
@@ -104,7 +73,7 @@ export function Versions({ newest: { id }, older, sharedVersions }: Thing): Reac
 }
 
 function VersionDialog({ item: { id, version, card, size }, onClose }: { item: VaultItem; onClose: () => void }): ReactNode {
-  const t = useTexts();
+  const t = useTexts().versions;
   return (
     <Dialog title={t.version(version)} onClose={onClose}>
       <Preview name={card.name} type={card.type} size={size} read={() => engine().things.read(id, version)} />

@@ -2,14 +2,9 @@
 import type { VaultItem } from "@custodian/client/vault";
 import { File, FileText, Image, type LucideIcon, StickyNote } from "lucide-react";
 import { useFormats } from "../../page/formats.js";
-import { texts } from "../../page/language.js";
+import { useTexts } from "../../page/language.js";
 import { isFact } from "./search.js";
 import { usualFact } from "./usual-facts.js";
-
-const useTexts = texts({
-  en: { title: "My things", unnamed: "Without a name", saved: "Saved on" },
-  de: { title: "Ablage", unnamed: "Ohne Namen", saved: "Gespeichert am" },
-});
 
 interface Words {
   readonly title: string;
@@ -19,7 +14,7 @@ interface Words {
 }
 
 export function useWords(): Words {
-  const t = useTexts();
+  const t = useTexts().things;
   const formats = useFormats();
   return {
     title: t.title,

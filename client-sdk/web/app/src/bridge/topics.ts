@@ -1,0 +1,62 @@
+/** What the worker tells the page unasked. The page always has the last value of each topic. */
+import type { CustodyStage } from "@custodian/client/custody";
+import type { PasskeyInput } from "@custodian/client/passkey";
+import type { VaultStage } from "@custodian/client/vault";
+import type { Level } from "../settings/levels.js";
+import type { Problem } from "./problem.js";
+import type { Stage } from "./stage.js";
+
+export interface Topics {
+  readonly stage: Stage;
+  /** Who holds the key. It counts once the key is back. */
+  readonly level: Level;
+  /** How far the running work with the custodians is. */
+  readonly step: Step | undefined;
+  /** It rises when the vault may have changed. */
+  readonly revision: number;
+  /** How many operations are running that the user should not break off. */
+  readonly busy: number;
+  readonly passkeys?: PasskeyOffer;
+  readonly transfers?: TransferList;
+}
+
+export interface Step {
+  readonly name: CustodyStage | "opening";
+  readonly done: number;
+  readonly total: number;
+}
+
+/** The passkeys that may open the vault. Only the vault vouches for them. */
+export interface PasskeyOffer {
+  readonly inputs: readonly PasskeyInput[];
+  /** False if all of them belong to a vault that a reset has replaced. The person may have given that one up. */
+  readonly isFirstChoice: boolean;
+  /** Whether the other way in is a key file, as far as this browser knows. */
+  readonly hasKeyFile: boolean;
+}
+
+export interface Transfer {
+  readonly id: number;
+  readonly name: string;
+  readonly size: number;
+  /** After `superseded` and `removed`, the person decides: the upload would undo something that they did later. */
+  readonly state: "queued" | VaultStage | "failed" | "superseded" | "removed";
+  /** Of the present stage. */
+  readonly percent: number;
+  readonly problem?: Problem;
+  readonly isUpload: boolean;
+  /** Whether it waits on this device, and so goes on after a reload. */
+  readonly isKept: boolean;
+}
+
+export interface TransferList {
+  readonly open: readonly Transfer[];
+  /** How many files were stored since the list was last empty. */
+  readonly stored: number;
+  /** Why all uploads wait. */
+  readonly hold: Problem | undefined;
+}
+
+export type Publish = <Name extends keyof Topics>(name: Name, value: Topics[Name]) => void;
+
+export const AT_FIRST: Topics = { stage: { name: "looking" }, level: "custodians", step: undefined, revision: 0, busy: 0 };

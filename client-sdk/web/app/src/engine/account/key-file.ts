@@ -1,0 +1,48 @@
+import { ProblemError } from "../../bridge/problem.js";
+import { isMadeByApp, isSameKey, rootInFile } from "../root.js";
+
+/** More than any custodian takes. A larger file is not read. */
+const LARGEST_KEY = 64 * 1024;
+
+/** Only the app's own keys are known to be text. */
+export function fileOf(key: Uint8Array, name: string): File {
+  return new File([key as Uint8Array<ArrayBuffer>], isMadeByApp(key) ? `${name}.txt` : name);
+}
+
+/** The caller zeroes it. */
+export async function keyIn(file: Blob): Promise<Uint8Array> {
+  if (file.size === 0 || file.size > LARGEST_KEY) {
+    throw ProblemError.of(file.size === 0 ? "key.empty" : "custody.tooLarge");
+  }
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  const key = rootInFile(bytes);
+  bytes.fill(0);
+  return key;
+}
+
+/** A new key that only the person will have. It is used only after it has come back from its file. */
+export class NewKeyFile {
+  #root: Uint8Array | undefined;
+
+  /** Gives the same key each time, so that every download works. */
+  async offer(draw: () => Uint8Array | Promise<Uint8Array>): Promise<File> {
+    this.#root ??= await draw();
+    // A move that begins again has another key. The newest name then tells which file counts.
+    return fileOf(this.#root, `vault-key-${new Date().toISOString().slice(0, 19).replace(/[T:]/g, "-")}`);
+  }
+
+  /** The caller zeroes it. */
+  async takeBack(file: Blob): Promise<Uint8Array> {
+    const key = await keyIn(file);
+    if (!this.#root || !isSameKey(key, this.#root)) {
+      key.fill(0);
+      throw ProblemError.of("key.notNew");
+    }
+    return key;
+  }
+
+  forget(): void {
+    this.#root?.fill(0);
+    this.#root = undefined;
+  }
+}

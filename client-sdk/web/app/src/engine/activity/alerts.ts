@@ -1,0 +1,58 @@
+import { VaultClient, type VaultLoss } from "@custodian/client/vault";
+import { mostAtOneNode } from "../../bridge/stage.js";
+import type { Session } from "../account/session.js";
+
+export interface CustodyAlerts {
+  /** Attempts that this browser did not make, before the last unlocking. */
+  readonly foreignAttempts: number;
+  /** The operators of the custodians that lied. */
+  readonly liars: readonly string[];
+}
+
+export interface VaultAlerts {
+  readonly resetTime: Date | undefined;
+  /** Nobody can read the person's shares until the next change. */
+  readonly isPaused: boolean;
+  /** What this browser knew before the person accepted older data. */
+  readonly lost: VaultLoss | undefined;
+}
+
+/** What the banners show. */
+export class Alerts {
+  constructor(private readonly session: Session) {}
+
+  /** It waits for the slow custodians of the last unlocking. */
+  async ofCustody(): Promise<CustodyAlerts> {
+    const { lastRecovery: recovered, level } = this.session.key;
+    if (!recovered) {
+      // A person who unlocks with a passkey must hear of a thief's guesses too.
+      const found = level === "custodians" ? await this.session.key.custody.describe() : undefined;
+      return { foreignAttempts: found ? mostAtOneNode(found.foreignAttempts) : 0, liars: [] };
+    }
+    const { custody } = this.session.key;
+    const { foreignAttempts, faulty } = await recovered.settlement;
+    return {
+      foreignAttempts: Math.max(mostAtOneNode(recovered.foreignAttempts), mostAtOneNode(foreignAttempts)),
+      liars: custody.custodians.nodes.filter(({ id }) => faulty.includes(id)).map(({ operator }) => operator),
+    };
+  }
+
+  ofVault(): VaultAlerts {
+    const { resetTime, isPaused, lost } = this.session.vault;
+    return { resetTime, isPaused, lost };
+  }
+
+  /** Ends a reset that somebody has asked for. */
+  async cancelReset(): Promise<void> {
+    const { account, key } = this.session;
+    return this.session.change(async (vault) => {
+      (await VaultClient.undoReset(key.root, account.vaultOptionsOrThrow())).dispose();
+      await vault.refresh();
+    });
+  }
+
+  /** Reads the changes of other devices. */
+  async refresh(): Promise<void> {
+    return this.session.refresh();
+  }
+}

@@ -1,0 +1,39 @@
+import type { PasskeyTouch } from "@custodian/client/passkey";
+import { findSlots } from "@custodian/client/vault";
+import { ProblemError } from "../../bridge/problem.js";
+import type { Account } from "../account/account.js";
+import type { Entrance } from "./entrance.js";
+
+/** The way in with one touch. It needs the vault alone, so it works while the custodians are down or refuse. */
+export class PasskeyUnlocking {
+  constructor(
+    private readonly account: Account,
+    private readonly entrance: Entrance,
+  ) {}
+
+  /** Tells the page if the person has passkeys. */
+  async look(): Promise<void> {
+    const { account } = this;
+    const { slots = [], older = [] } = account.vaultOptions ? await findSlots(account.vaultOptions) : {};
+    const inputs = [...older, ...slots].map(({ credential, salt }) => ({ credential, salt }));
+    if (inputs.length > 0) {
+      const hasKeyFile = !account.firstCustody || (await account.device.read()).level === "own";
+      account.publish("passkeys", { inputs, isFirstChoice: slots.length > 0, hasKeyFile });
+    }
+  }
+
+  async unlock(touch: PasskeyTouch): Promise<void> {
+    return this.account.busy(async () => this.entrance.enterWith(await this.#rootOf(touch))).finally(() => touch.output.fill(0));
+  }
+
+  /** It asks the vault again, because the person may have removed the passkey since this tab was locked. */
+  async #rootOf(touch: PasskeyTouch): Promise<Uint8Array> {
+    const [found, { openRoot }] = await Promise.all([findSlots(this.account.vaultOptionsOrThrow()), import("./passkey-opening.js")]);
+    const slots = [...found.older, ...found.slots].filter(({ credential }) => credential === touch.credential);
+    const root = await openRoot(slots, touch, found.owner);
+    if (!root) {
+      throw ProblemError.of(slots.length > 0 ? "passkey.otherOutput" : "passkey.removed");
+    }
+    return root;
+  }
+}

@@ -1,0 +1,100 @@
+import { ProblemError } from "../../bridge/problem.js";
+import { isInUse } from "../../bridge/stage.js";
+import type { Account } from "../account/account.js";
+import { fileOf, keyIn } from "../account/key-file.js";
+import { isBeingReplaced } from "../theft-mark.js";
+import { type Entrance, loadVaultClient, type Opener } from "./entrance.js";
+
+const NUMBERS = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9];
+
+/** The keys that the custodians keep for a person. The first has the number 0, and each fresh start another. */
+export interface KeptKeys {
+  /** The number that this browser uses now. */
+  readonly present: number;
+  readonly kept: readonly { readonly number: number; readonly created: Date | undefined }[];
+  /** The numbers under which the custodians certainly keep nothing. */
+  readonly free: readonly number[];
+}
+
+export interface VaultState {
+  /** False if there is none, or if a reset has set it aside. */
+  readonly isInUse: boolean;
+  readonly resetTime: Date | undefined;
+}
+
+/** The ways on for a person who cannot get in. None of them destroys a key or a vault. */
+export class Rescue {
+  constructor(
+    private readonly account: Account,
+    private readonly entrance: Entrance,
+  ) {}
+
+  /** It costs no attempt. */
+  async keys(): Promise<KeptKeys> {
+    const { firstCustody } = this.account;
+    if (!firstCustody) {
+      return { present: 0, kept: [], free: [0] };
+    }
+    const all = await Promise.all(NUMBERS.map((number) => (number ? firstCustody.forRestart(number) : firstCustody).describe()));
+    const unknown = all.find(({ absence }) => absence && absence.name !== "RecordNotFoundError")?.absence;
+    if (unknown) {
+      throw unknown;
+    }
+    return {
+      present: await this.account.restart(),
+      kept: all.flatMap(({ record }, number) => (record ? [{ number, created: record.created }] : [])),
+      // The remains of a record open nothing, and still keep an enrolment out.
+      free: all.flatMap(({ record, leftovers }, number) => (record || leftovers.length > 0 ? [] : [number])),
+    };
+  }
+
+  /** Goes on under a number that the person has picked. A thief of the login could have put a guess of the secret under any other. */
+  async choose(number: number): Promise<void> {
+    this.account.chooseRestart(number);
+    return this.entrance.look();
+  }
+
+  /** Throws unless the file can be kept, and opens the person's vault if they have one. */
+  async checkKey(file: Blob): Promise<void> {
+    const key = await keyIn(file);
+    if (!(await this.entrance.fitsVault(key).finally(() => key.fill(0)))) {
+      throw ProblemError.of("key.other");
+    }
+  }
+
+  /** Keeps the person's own key under a new secret. The keys under other numbers stay. */
+  async keep(file: Blob, secret: string, number?: number): Promise<void> {
+    const key = await keyIn(file);
+    this.account.chooseRestart(number ?? (await this.account.restart()));
+    return this.entrance.begin(secret, key).finally(() => this.account.chooseRestart(undefined));
+  }
+
+  async vault(): Promise<VaultState> {
+    const { vaultOptions } = this.account;
+    const found = vaultOptions && (await (await loadVaultClient()).describe(vaultOptions));
+    return { isInUse: found ? isInUse(found, Date.now()) : false, resetTime: found?.resetTime };
+  }
+
+  /** Asks the vault to set the account aside after a wait, so that a new one can begin. */
+  async reset(): Promise<void> {
+    await (await loadVaultClient()).reset(this.account.vaultOptionsOrThrow());
+  }
+
+  /** Opens the vault with the key that is back, in one of the ways that the person can choose after a failure. */
+  async open(way: "again" | "undoReset" | "believeVault"): Promise<void> {
+    const believes = way === "believeVault";
+    const opener: Opener = async (root, options) => {
+      const client = await loadVaultClient();
+      const { lastRecovery, isFromHolder } = this.entrance.key;
+      return way === "undoReset"
+        ? client.undoReset(root, options, lastRecovery ? !isBeingReplaced(lastRecovery) : isFromHolder)
+        : client.open(root, { ...options, discardStore: believes });
+    };
+    return this.account.busy(() => this.entrance.open({ opener, beginsVault: believes }));
+  }
+
+  /** The key that is back, for a person who has just typed their secret, or who needs none. */
+  keyFile(): File {
+    return fileOf(this.entrance.key.root, "key");
+  }
+}

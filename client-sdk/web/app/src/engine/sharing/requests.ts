@@ -1,0 +1,68 @@
+import type { ChosenItem, GivenAnswer, OpenedRequest, RequestWarning, VaultItem } from "@custodian/client/vault";
+import { problemOf } from "../../bridge/problem.js";
+import type { Session } from "../account/session.js";
+import { FreeNames, tidy } from "../things/names.js";
+import { FACT } from "../things/things.js";
+import { Upload } from "../things/upload.js";
+
+/** The person's side of a business's request. */
+export class Requests {
+  /** The new things whose last try has failed, by what the person gave. */
+  readonly #unfinished = new Map<string, Upload>();
+
+  constructor(private readonly session: Session) {}
+
+  /** The answers to this link, newest first. It asks no server, so it gives the code also after the link has expired. */
+  async findAnswers(link: string): Promise<GivenAnswer[]> {
+    return this.session.vault.requests.findAnswers(link);
+  }
+
+  /** Checks the link with the website that it names. */
+  async open(link: string): Promise<{ request: OpenedRequest; things: VaultItem[] }> {
+    const { vault } = this.session;
+    // If another device has answered, the page hears of it now, even if the link is refused below.
+    await this.session.refresh();
+    return { request: await vault.requests.open(link), things: vault.list() };
+  }
+
+  /** Stores a fact or a file while the person waits. After a failure, the same call goes on with it, and never stores it twice. */
+  async store(given: string | File, name: string): Promise<VaultItem> {
+    const key = JSON.stringify(typeof given === "string" ? [name, given] : [name, given.name, given.size, given.lastModified]);
+    const upload = this.#unfinished.get(key) ?? this.#newUpload(given, name);
+    this.#unfinished.delete(key);
+    try {
+      return await this.session.change((vault) => upload.send(vault));
+    } catch (thrown) {
+      // The person may have cancelled the waiting upload among the transfers. Then the next try begins anew.
+      if (problemOf(thrown).kind !== "vault.notFound") {
+        this.#unfinished.set(key, upload);
+      }
+      throw thrown;
+    }
+  }
+
+  /** The SDK refuses if there is an answer that `request` does not list. So a second call never answers twice. */
+  async answer(request: OpenedRequest, items: readonly (ChosenItem | null)[], confirmed: readonly RequestWarning[]): Promise<GivenAnswer> {
+    return this.session.change((vault) =>
+      vault.requests.answer(request, items, confirmed).catch(async (thrown: unknown) => {
+        const arrived = problemOf(thrown).mayHaveChanged && (await this.#findNewAnswer(request).catch(() => undefined));
+        if (!arrived) {
+          throw thrown;
+        }
+        return arrived;
+      }),
+    );
+  }
+
+  #newUpload(given: string | File, wish: string): Upload {
+    const name = new FreeNames(this.session.vault.list().map(({ card }) => card.name)).take(wish);
+    return typeof given === "string"
+      ? new Upload({ file: new Blob([given]), card: { name, type: FACT } })
+      : new Upload({ file: given, card: { name, file: tidy(given.name) } });
+  }
+
+  async #findNewAnswer({ signedRequest, earlierAnswers }: OpenedRequest): Promise<GivenAnswer | undefined> {
+    await this.session.vault.refresh();
+    return (await this.findAnswers(signedRequest)).find(({ code }) => earlierAnswers.every((earlier) => earlier.code !== code));
+  }
+}

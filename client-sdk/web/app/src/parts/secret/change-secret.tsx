@@ -1,0 +1,57 @@
+import { type ReactNode, useState } from "react";
+import { engine } from "../../page/engine.js";
+import { useTexts } from "../../page/language.js";
+import { useAction } from "../../page/work.js";
+import { Button } from "../../ui/button.js";
+import { Notice } from "../../ui/notice.js";
+import { AskSecret } from "./ask-secret.js";
+import { NewSecret } from "./new-secret.js";
+
+/** The content of a card. It needs no vault. */
+export function ChangeSecret({ onDone }: { onDone: () => void }): ReactNode {
+  const t = useTexts().changeSecret;
+  const action = useAction();
+  const [present, setPresent] = useState<string>();
+  const [isFinished, setIsFinished] = useState<boolean>();
+
+  async function confirm(secret: string): Promise<void> {
+    await engine().key.confirm(secret);
+    setPresent(secret);
+  }
+  async function change(secret: string): Promise<void> {
+    setIsFinished(await engine().key.changeSecret(secret));
+    setPresent(undefined);
+  }
+  if (isFinished !== undefined) {
+    return (
+      <>
+        <Notice tone={isFinished ? "good" : "warning"} title={isFinished ? t.changed : t.keepBoth}>
+          {isFinished ? t.everywhere : t.unchecked}
+        </Notice>
+        <Button autoFocus look="primary" onPress={onDone}>
+          {t.done}
+        </Button>
+      </>
+    );
+  }
+  return present === undefined ? (
+    <>
+      <p>{t.first}</p>
+      <AskSecret label={t.next} onSecret={confirm} />
+    </>
+  ) : (
+    <>
+      <NewSecret
+        label={t.change}
+        action={action}
+        mistakeOf={(secret) => (isSameSecret(secret, present) ? t.same : undefined)}
+        onChosen={(secret) => action.run(() => change(secret))}
+      />
+      {action.problem && <Notice title={t.keepBoth}>{t.either}</Notice>}
+    </>
+  );
+}
+
+export function isSameSecret(one: string, other: string): boolean {
+  return one.normalize("NFKC") === other.normalize("NFKC");
+}

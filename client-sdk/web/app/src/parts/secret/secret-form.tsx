@@ -1,0 +1,104 @@
+import { type ReactNode, useEffect, useId, useState } from "react";
+import type { Problem } from "../../bridge/problem.js";
+import type { Locked } from "../../bridge/stage.js";
+import { useFormats } from "../../page/formats.js";
+import { useTexts } from "../../page/language.js";
+import type { Action } from "../../page/work.js";
+import { Button } from "../../ui/button.js";
+import { Form, SecretField } from "../../ui/fields.js";
+import { Notice } from "../../ui/notice.js";
+import { ProblemNotice } from "../../ui/problem-notice.js";
+import { CustodyProgress } from "../../ui/progress.js";
+
+interface SecretFormProps {
+  readonly attempts: Pick<Locked, "attemptsLeft" | "maxAttempts" | "waitUntil">;
+  /** The words on the button. */
+  readonly label: string;
+  readonly isDangerous?: boolean;
+  /** Its progress and its problem are shown. */
+  readonly action: Action;
+  readonly onSubmit: (secret: string) => void;
+  /** The person begins to type. Another device may have used attempts since the form appeared. */
+  readonly onTyping?: () => void;
+}
+
+/** Asks for the present secret. It shows the attempts and the wait before the person types. */
+export function SecretForm({ attempts, label, isDangerous, action, onSubmit, onTyping }: SecretFormProps): ReactNode {
+  const t = useTexts().secretForm;
+  const { attemptsLeft, maxAttempts, waitUntil } = attempts;
+  const [secret, setSecret] = useState("");
+  const waitMs = useTimeUntil(waitUntil);
+  const { duration } = useFormats();
+  const mistake = useMistake(action.problem);
+  // The same wrong secret again would only cost another attempt.
+  const isWrong = action.problem?.kind === "custody.wrongSecret";
+  const canTry = waitMs === 0 && !isWrong;
+  const id = useId();
+  // The person can still look at the wrong secret. Typing replaces it, because adding to it would cost another attempt.
+  useEffect(() => {
+    const field = document.getElementById(id);
+    if (isWrong && field instanceof HTMLInputElement) {
+      field.focus();
+      field.select();
+    }
+  }, [isWrong, id]);
+
+  function change(typed: string): void {
+    if (secret === "") {
+      onTyping?.();
+    }
+    action.clear();
+    setSecret(typed);
+  }
+  return (
+    <Form onSubmit={() => canTry && onSubmit(secret)}>
+      <SecretField
+        autoFocus
+        id={id}
+        label={t.secret}
+        value={secret}
+        onChange={change}
+        isReadOnly={action.isRunning}
+        mistake={mistake}
+        hint={attemptsLeft < maxAttempts ? t.left(attemptsLeft, maxAttempts) : t.all(maxAttempts)}
+      />
+      {waitMs > 0 && (
+        <Notice tone="warning" title={t.wait}>
+          <span aria-live="off">{t.waitFor(duration(waitMs))}</span>
+        </Notice>
+      )}
+      {attemptsLeft === 1 && (
+        <Notice tone="warning" title={t.last}>
+          {t.lastAdvice}
+        </Notice>
+      )}
+      {!mistake && <ProblemNotice problem={action.problem} />}
+      {action.isRunning && <CustodyProgress />}
+      <Button type="submit" look={isDangerous ? "danger" : "primary"} isPending={action.isRunning} isDisabled={!canTry}>
+        {label}
+      </Button>
+    </Form>
+  );
+}
+
+/** The words for a problem that lies in what the person typed. */
+function useMistake(problem: Problem | undefined): string | undefined {
+  const { hints } = useTexts().secretForm;
+  const words = useTexts().problems;
+  if (!problem || !(problem.kind === "custody.wrongSecret" || problem.kind.startsWith("secret."))) {
+    return undefined;
+  }
+  const [title, nextStep] = words[problem.kind];
+  return [`${title}.`, ...(problem.hints ?? []).map((hint) => hints[hint]), nextStep].join(" ");
+}
+
+/** Counts down, and stays at 0. */
+function useTimeUntil(time: number): number {
+  const [now, setNow] = useState(Date.now);
+  useEffect(() => {
+    const tick = (): void => setNow(Date.now());
+    const timers = [setTimeout(tick), setInterval(tick, 1000)];
+    return () => timers.forEach(clearInterval);
+  }, [time]);
+  return Math.max(0, time - now);
+}

@@ -1,0 +1,66 @@
+/** The kinds of things that a request asks for, and the names under which people keep them. Pure. */
+import type { VaultItem } from "@custodian/client/vault";
+import { type ByLanguage, inLanguage, type Language, LANGUAGES } from "../../texts/languages.js";
+import { oneLine } from "./foreign-text.js";
+
+/** How a person gives a new answer. A kind that the app does not know takes a text or a file. */
+export type Entry = "line" | "lines" | "date" | "email" | "tel" | "file" | "any";
+
+interface Kind extends ByLanguage<readonly [string, ...string[]]> {
+  readonly entry: Entry;
+}
+
+/** The first name of a language is shown, and a new thing gets it. `custody` proposes things by the same English names. */
+const KINDS = new Map<string, Kind>([
+  ["name", { entry: "line", en: ["Name", "Full name", "My name", "Legal name"], de: ["Name", "Vollständiger Name", "Mein Name"] }],
+  ["birthdate", { entry: "date", en: ["Date of birth", "Birth date", "Birthday", "DOB"], de: ["Geburtsdatum", "Geburtstag"] }],
+  ["address", { entry: "lines", en: ["Address", "Home address", "Postal address", "My address"], de: ["Adresse", "Anschrift"] }],
+  ["email", { entry: "email", en: ["Email address", "Email", "My email"], de: ["E-Mail-Adresse", "E-Mail"] }],
+  [
+    "phone_number",
+    {
+      entry: "tel",
+      en: ["Phone number", "Phone", "Telephone", "Telephone number", "Mobile", "Mobile number"],
+      de: ["Telefonnummer", "Telefon", "Handynummer"],
+    },
+  ],
+  ["passport", { entry: "file", en: ["Passport", "My passport", "Passport scan"], de: ["Reisepass", "Pass"] }],
+  ["id_card", { entry: "file", en: ["Identity card", "ID card", "ID", "National ID"], de: ["Personalausweis", "Ausweis"] }],
+  [
+    "proof_of_address",
+    { entry: "file", en: ["Proof of address", "Proof of residence", "Utility bill"], de: ["Adressnachweis", "Meldebescheinigung"] },
+  ],
+]);
+
+export function nameOf(kind: string, language: Language): string {
+  const known = KINDS.get(kind);
+  return known ? inLanguage(known, language)[0] : oneLine(kind) || "?";
+}
+
+export function entryOf(kind: string): Entry {
+  return KINDS.get(kind)?.entry ?? "any";
+}
+
+/** The thing with the most usual name for this kind, and of several the newest. A part of a name is not enough: it may be "Ben's passport". */
+export function propose(kind: string, things: readonly VaultItem[]): VaultItem | undefined {
+  const known = KINDS.get(kind);
+  const names = (known ? (Object.keys(LANGUAGES) as Language[]).flatMap((language) => known[language] ?? []) : [kind])
+    .map(lettersOf)
+    .filter(Boolean);
+  return things
+    .map((thing) => ({ thing, rank: names.indexOf(lettersOf(stemOf(thing))) }))
+    .filter(({ rank }) => rank >= 0)
+    .sort((a, b) => a.rank - b.rank || b.thing.changed.getTime() - a.thing.changed.getTime())[0]?.thing;
+}
+
+/** So `date_of_birth` is `Date of birth`. */
+export function lettersOf(name: string): string {
+  return name
+    .normalize("NFKC")
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}]/gu, "");
+}
+
+function stemOf({ card: { name, file } }: VaultItem): string {
+  return name === file ? name.replace(/\.[^.]*$/, "") : name;
+}

@@ -1,0 +1,73 @@
+import type { VaultContact } from "@custodian/client/vault";
+import { Copy } from "lucide-react";
+import { type ReactNode, useState } from "react";
+import { engine } from "../../page/engine.js";
+import { useTexts } from "../../page/language.js";
+import { type Query, useOnce, useQuery } from "../../page/work.js";
+import { Button } from "../../ui/button.js";
+import { Field } from "../../ui/fields.js";
+import { Notice } from "../../ui/notice.js";
+import { Loaded } from "../../ui/problem-notice.js";
+import { toast } from "../../ui/toast.js";
+import "./my-link.css";
+import { QrCode } from "./qr-code.js";
+
+/** The app's own address, so that a phone's camera can open it. No server sees the invitation in the fragment. */
+function useMyLink(): Query<string> {
+  return useQuery(async () => `${location.origin}${location.pathname}#/contacts/add/${await engine().contacts.invitation()}`);
+}
+
+export function MyLink(): ReactNode {
+  const t = useTexts().myLink;
+  return (
+    <Loaded query={useMyLink()}>
+      {(link) => (
+        <section className="card my-link">
+          <div className="stack">
+            <div className="stack tight">
+              <h2>{t.link}</h2>
+              <p className="muted">{t.how}</p>
+            </div>
+            <CopyLink link={link} />
+          </div>
+          <QrCode text={link} label={t.code} />
+        </section>
+      )}
+    </Loaded>
+  );
+}
+
+/** Reminds the person to send their link, unless the contact is known to have it. */
+export function MustAddYou({ contact }: { contact: VaultContact }): ReactNode {
+  const t = useTexts().myLink;
+  const link = useMyLink().data;
+  const isKnown = useOnce(() => engine().contacts.isKnownTo(contact), JSON.stringify(contact));
+  return (
+    (isKnown.data === false || isKnown.problem) && (
+      <Notice title={t.mustAdd(<bdi>{contact.name}</bdi>)}>
+        <div className="stack tight">
+          <p>{t.untilThen}</p>
+          {link && <CopyLink link={link} />}
+        </div>
+      </Notice>
+    )
+  );
+}
+
+function CopyLink({ link }: { link: string }): ReactNode {
+  const t = useTexts().myLink;
+  const [isRefused, setIsRefused] = useState(false);
+  async function copy(): Promise<void> {
+    await navigator.clipboard.writeText(link);
+    toast(t.copied);
+  }
+  return isRefused ? (
+    <Field label={t.link} hint={t.byHand} value={link} isReadOnly autoFocus onFocus={({ target }) => target.select()} />
+  ) : (
+    <div className="actions">
+      <Button icon={Copy} onPress={() => void copy().catch(() => setIsRefused(true))}>
+        {t.copy}
+      </Button>
+    </div>
+  );
+}

@@ -1,0 +1,7 @@
+/** The ways in that load only when they are needed, so that the screen for unlocking comes quickly. */
+import { lazy } from "react";
+
+export const FirstTime = lazy(async () => ({ default: (await import("./first-time.js")).FirstTime }));
+export const WithService = lazy(async () => ({ default: (await import("./ways-in.js")).WithService }));
+export const Keyless = lazy(async () => ({ default: (await import("./ways-in.js")).Keyless }));
+export const KeyFileInstead = lazy(async () => ({ default: (await import("../../parts/key-file/key-file-instead.js")).KeyFileInstead }));

@@ -1,0 +1,79 @@
+import { touchPasskey } from "@custodian/client/passkey";
+import { Fingerprint } from "lucide-react";
+import { type ReactNode, useSyncExternalStore } from "react";
+import { problemOf } from "../../bridge/problem.js";
+import type { PasskeyOffer } from "../../bridge/topics.js";
+import { engine, useTopic } from "../../page/engine.js";
+import { useTexts } from "../../page/language.js";
+import { useAction } from "../../page/work.js";
+import { handOver, otherOutput } from "../../parts/passkeys/touch.js";
+import { Button } from "../../ui/button.js";
+import { Gate } from "../../ui/gate.js";
+import { Notice } from "../../ui/notice.js";
+import { ProblemNotice } from "../../ui/problem-notice.js";
+import { RequestWaits } from "./request-waits.js";
+
+export { canUsePasskeys } from "@custodian/client/passkey";
+
+interface UnlockWithPasskeyProps {
+  readonly offer: PasskeyOffer;
+  /** The browser has begun to ask for the passkey. */
+  readonly onAsking: () => void;
+  readonly onOtherWay: () => void;
+}
+
+/** The other way is always there, because a deleted passkey looks like Cancel. */
+export function UnlockWithPasskey({ offer, onAsking, onOtherWay }: UnlockWithPasskeyProps): ReactNode {
+  const t = useTexts().passkeyUnlock;
+  const { run, isRunning, problem } = useAction();
+  const { name: stage } = useTopic("stage");
+  const isBusy = useTopic("busy") > 0;
+  const isUnknown = stage === "looking" || stage === "unknown";
+  const isKeyFile = stage === "keyless" || (isUnknown && offer.hasKeyFile);
+
+  async function unlock(): Promise<void> {
+    const touching = touchPasskey(offer.inputs);
+    onAsking();
+    const touch = await touching;
+    try {
+      await engine().withPasskey.unlock(handOver(touch));
+    } catch (thrown) {
+      if (problemOf(thrown).kind !== "passkey.otherOutput") {
+        throw thrown;
+      }
+      otherOutput.set(touch.credential);
+      onOtherWay();
+    }
+  }
+  return (
+    <Gate icon={Fingerprint} title={t.title}>
+      <RequestWaits />
+      <ProblemNotice problem={problem} />
+      <Button autoFocus look="primary" isPending={isRunning} onPress={() => run(unlock)}>
+        {t.unlock}
+      </Button>
+      <Button look="quiet" isDisabled={isBusy} onPress={onOtherWay}>
+        {isKeyFile ? t.keyFile : isUnknown || stage === "locked" ? t.secret : t.without}
+      </Button>
+    </Gate>
+  );
+}
+
+export function UsePasskey({ onPress }: { onPress: () => void }): ReactNode {
+  return (
+    <Button look="quiet" icon={Fingerprint} isDisabled={useTopic("busy") > 0} onPress={onPress}>
+      {useTexts().passkeyUnlock.back}
+    </Button>
+  );
+}
+
+export function OtherOutputNotice(): ReactNode {
+  const t = useTexts().passkeyUnlock;
+  return (
+    useSyncExternalStore(otherOutput.subscribe, otherOutput.get) && (
+      <Notice tone="warning" title={t.other}>
+        {t.otherAdvice}
+      </Notice>
+    )
+  );
+}

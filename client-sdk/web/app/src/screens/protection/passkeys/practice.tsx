@@ -1,0 +1,65 @@
+/** People forget a secret that they never type. These screens ask for it, and replace a forgotten one. */
+import { touchPasskey } from "@custodian/client/passkey";
+import type { ReactNode } from "react";
+import { engine } from "../../../page/engine.js";
+import { useTexts } from "../../../page/language.js";
+import { useAction, useOnce } from "../../../page/work.js";
+import { handOver } from "../../../parts/passkeys/touch.js";
+import { AskSecret } from "../../../parts/secret/ask-secret.js";
+import { EarlierStarts } from "../../../parts/secret/earlier-starts.js";
+import { FreshStart } from "../../../parts/secret/fresh-start.js";
+import { NewSecret } from "../../../parts/secret/new-secret.js";
+import { leaveTask, Task } from "../../../parts/tasks/task.js";
+import { LinkButton } from "../../../ui/button.js";
+import { Loaded } from "../../../ui/problem-notice.js";
+import { toast } from "../../../ui/toast.js";
+
+export function PractiseSecret(): ReactNode {
+  const t = useTexts().practice;
+  async function check(secret: string): Promise<void> {
+    await engine().key.confirm(secret);
+    toast(t.right);
+    leaveTask();
+  }
+  return (
+    <Task title={t.practise} lead={t.practiseWhy}>
+      <AskSecret label={t.check} onSecret={check} />
+      <LinkButton look="quiet" href="#/protection/forgot">
+        {t.forgot}
+      </LinkButton>
+    </Task>
+  );
+}
+
+export function ForgotSecret(): ReactNode {
+  const t = useTexts().practice;
+  const passkeys = useOnce(() => engine().passkeys.list());
+  const action = useAction();
+
+  async function startOver(secret: string, number: number): Promise<void> {
+    await engine().practice.startOver(handOver(await touchPasskey(passkeys.data ?? [])), secret, number);
+    toast(t.kept);
+    leaveTask();
+  }
+  return (
+    <Task title={t.choose} lead={t.chooseWhy}>
+      <Loaded query={passkeys}>
+        {({ length }) =>
+          length === 0 ? (
+            <p>{t.noPasskey}</p>
+          ) : (
+            <>
+              <p>{t.formerStays}</p>
+              <FreshStart>
+                {(number) => (
+                  <NewSecret label={t.keep} action={action} onChosen={(secret) => action.run(() => startOver(secret, number))} />
+                )}
+              </FreshStart>
+              {!action.isRunning && <EarlierStarts />}
+            </>
+          )
+        }
+      </Loaded>
+    </Task>
+  );
+}

@@ -1,0 +1,106 @@
+import { canUsePasskeys, forgetPasskey } from "@custodian/client/passkey";
+import { Fingerprint, LifeBuoy, Pencil, Plus, Trash2 } from "lucide-react";
+import { type ReactNode, useState } from "react";
+import type { Passkey } from "../../../engine/passkeys/rules.js";
+import { engine, useTopic } from "../../../page/engine.js";
+import { useFormats } from "../../../page/formats.js";
+import { useTexts } from "../../../page/language.js";
+import { useOnce, useQuery } from "../../../page/work.js";
+import { Button, IconButton } from "../../../ui/button.js";
+import { Dialog, FormDialog } from "../../../ui/dialog.js";
+import { Loaded } from "../../../ui/problem-notice.js";
+import { Row, Rows, Section } from "../../../ui/screen.js";
+import { toast } from "../../../ui/toast.js";
+import { NameField } from "./name-field.js";
+import "./passkeys.css";
+import { ShowHolder } from "./show-holder.js";
+
+const DIALOGS = { rename: RenameDialog, remove: RemoveDialog };
+
+/** A part of "Protection". At the service's level the sign-in opens the vault anyway, so there are no passkeys. */
+export function PasskeySection(): ReactNode {
+  const level = useTopic("level");
+  return level !== "service" && <List level={level} />;
+}
+
+function List({ level }: { level: "custodians" | "own" }): ReactNode {
+  const t = useTexts().passkeys;
+  const { date } = useFormats();
+  const passkeys = useQuery(() => engine().passkeys.list());
+  const [asked, setAsked] = useState<{ dialog: keyof typeof DIALOGS; passkey: Passkey }>();
+  const Asked = asked && DIALOGS[asked.dialog];
+  const canUse = canUsePasskeys();
+  return (
+    <Section title={t.title}>
+      <p className="muted">{t.enough[level]}</p>
+      <Loaded query={passkeys}>
+        {(all) => (
+          <Rows>
+            {all.map((passkey) => (
+              <Row key={passkey.credential} icon={Fingerprint} title={<bdi>{passkey.name}</bdi>} detail={t.added(date(passkey.added))}>
+                <div className="passkey-actions">
+                  <IconButton icon={Pencil} label={t.renameOne(passkey.name)} onPress={() => setAsked({ dialog: "rename", passkey })} />
+                  <IconButton icon={Trash2} label={t.removeOne(passkey.name)} onPress={() => setAsked({ dialog: "remove", passkey })} />
+                </div>
+              </Row>
+            ))}
+            <Row icon={Plus} title={t.add} detail={canUse ? t.addWhy : t.cannotAdd} href={canUse ? "#/protection/passkey" : undefined} />
+            {canUse && all.length > 0 && level === "custodians" && (
+              <Row icon={LifeBuoy} title={t.forgot} detail={t.forgotWhy} href="#/protection/forgot" />
+            )}
+            {canUse && all.length > 0 && level === "own" && (
+              <Row icon={LifeBuoy} title={t.lostFile} detail={t.lostFileWhy} href="#/protection/move" />
+            )}
+          </Rows>
+        )}
+      </Loaded>
+      {Asked && <Asked passkey={asked.passkey} onClose={() => setAsked(undefined)} />}
+    </Section>
+  );
+}
+
+interface PasskeyDialogProps {
+  readonly passkey: Passkey;
+  readonly onClose: () => void;
+}
+
+function RenameDialog({ passkey, onClose }: PasskeyDialogProps): ReactNode {
+  const t = useTexts().passkeys;
+  const [name, setName] = useState(passkey.name);
+  const rename = (): Promise<void> => engine().passkeys.rename(passkey.credential, name.trim());
+  return (
+    <FormDialog title={t.renameTitle} action={t.rename} isDisabled={!name.trim()} onSubmit={rename} onClose={onClose}>
+      <NameField autoFocus value={name} onChange={setName} />
+    </FormDialog>
+  );
+}
+
+function RemoveDialog({ passkey, onClose }: PasskeyDialogProps): ReactNode {
+  const t = useTexts().passkeys;
+  const { data: mayRemove, retry } = useOnce(() => engine().passkeys.mayChange());
+  const title = t.removeTitle(<bdi>{passkey.name}</bdi>);
+
+  async function remove(): Promise<void> {
+    await engine().passkeys.remove(passkey.credential);
+    void forgetPasskey(passkey.credential);
+    toast(t.removed);
+  }
+  if (!mayRemove) {
+    return (
+      mayRemove === false && (
+        <Dialog title={title} onClose={onClose}>
+          <ShowHolder onShown={retry} />
+          <Button look="quiet" onPress={onClose}>
+            {t.cancel}
+          </Button>
+        </Dialog>
+      )
+    );
+  }
+  return (
+    <FormDialog title={title} action={t.remove} isDangerous onSubmit={remove} onClose={onClose}>
+      <p>{t.removeEffect}</p>
+      <p>{t.noRevoking}</p>
+    </FormDialog>
+  );
+}

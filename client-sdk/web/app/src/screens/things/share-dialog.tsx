@@ -1,0 +1,93 @@
+import type { VaultItem } from "@custodian/client/vault";
+import { type ReactNode, useState } from "react";
+import type { Contact } from "../../engine/sharing/naming.js";
+import { engine } from "../../page/engine.js";
+import { useLanguage, useTexts } from "../../page/language.js";
+import { useOnce } from "../../page/work.js";
+import { useAgreement } from "../../parts/sharing/agreement.js";
+import { MustAddYou } from "../../parts/sharing/my-link.js";
+import { ReadingDialog } from "../../parts/sharing/reading-dialog.js";
+import { Select } from "../../parts/sharing/share-cards.js";
+import { LinkButton } from "../../ui/button.js";
+import { FormDialog } from "../../ui/dialog.js";
+import { Field } from "../../ui/fields.js";
+import { toast } from "../../ui/toast.js";
+
+const LONGEST_PURPOSE = 500;
+
+interface Choices {
+  readonly newest: VaultItem;
+  readonly contacts: readonly Contact[];
+  readonly now: Date;
+}
+
+/** Shares the version that is the newest when the dialog opens. A change on another device does not alter what the person agrees to. */
+export function ShareDialog({ item, onClose }: { item: { id: string; name: string }; onClose: () => void }): ReactNode {
+  const t = useTexts().shareDialog;
+  const choices = useOnce(async (): Promise<Choices> => {
+    const { shares, contacts } = engine();
+    return { newest: await shares.newest(item.id), contacts: await contacts.list(), now: await shares.now() };
+  }, item.id);
+  const title = t.title(<bdi>{item.name}</bdi>);
+  if (choices.data?.contacts.some(({ isConfirmed }) => isConfirmed)) {
+    return <ShareForm title={title} {...choices.data} onClose={onClose} />;
+  }
+  const toContacts = (
+    <LinkButton look="primary" href="#/contacts">
+      {t.toContacts}
+    </LinkButton>
+  );
+  return (
+    (choices.data ?? choices.problem) && (
+      <ReadingDialog title={title} query={choices} onClose={onClose} action={choices.data && toContacts}>
+        {({ contacts }) => <p>{contacts.length > 0 ? t.noneConfirmed : t.noContact}</p>}
+      </ReadingDialog>
+    )
+  );
+}
+
+function ShareForm({ title, newest, contacts, now, onClose }: Choices & { title: ReactNode; onClose: () => void }): ReactNode {
+  const t = useTexts().shareDialog;
+  const language = useLanguage();
+  const [chosen, setChosen] = useState("");
+  const [typed, setTyped] = useState("");
+  const [reader, purpose] = [chosen ? contacts[Number(chosen)] : undefined, typed.trim()];
+  const { form, agreed } = useAgreement(reader?.name, newest, now);
+  async function share(): Promise<void> {
+    if (reader && agreed) {
+      const text = `${t.purpose}: ${purpose}\n\n${agreed.sentence}`;
+      await engine().shares.share(
+        newest,
+        reader,
+        { purpose, controller: reader.name, text, withdraw: agreed.withdraw, language },
+        agreed.until,
+      );
+      toast(t.shared);
+    }
+  }
+  const options = (areConfirmed: boolean): ReactNode =>
+    contacts.map(
+      ({ name, isConfirmed }, at) =>
+        isConfirmed === areConfirmed && (
+          <option key={at} value={at}>
+            {name}
+          </option>
+        ),
+    );
+  return (
+    <FormDialog title={title} action={t.share} isDisabled={!agreed || !purpose} onSubmit={share} onClose={onClose}>
+      <Select label={t.reader} value={chosen} onChange={setChosen}>
+        <option value="">{t.choose}</option>
+        {options(true)}
+        {contacts.some(({ isConfirmed }) => !isConfirmed) && (
+          <optgroup label={t.unconfirmed} disabled>
+            {options(false)}
+          </optgroup>
+        )}
+      </Select>
+      <Field label={t.purpose} hint={t.purposeHint} value={typed} onChange={setTyped} maxLength={LONGEST_PURPOSE} />
+      {form}
+      {reader && <MustAddYou contact={reader} />}
+    </FormDialog>
+  );
+}

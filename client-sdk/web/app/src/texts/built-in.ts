@@ -1,0 +1,13 @@
+/** The English texts of the screen that says that the app has stopped. They come with the first script, because a catalogue can fail to load. */
+import type { Pair } from "./shapes.js";
+
+export const BUILT_IN = {
+  languageChoice: { language: "Language" },
+  gate: { signedInAs: "Signed in as", signOut: "Sign out" },
+  broken: {
+    title: "The app has stopped",
+    lead: "What you stored is safe. Check your connection, and allow this site to store data. If a reload does not help, send this to support:",
+    reload: "Reload",
+  },
+  problems: { newVersion: ["There is a new version of this app", "Reload the page. What you stored is safe."] as Pair },
+};

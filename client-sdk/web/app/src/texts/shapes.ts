@@ -1,0 +1,21 @@
+/** The forms of texts that are more than one string. */
+import type { ReactNode } from "react";
+
+/** A title, and the text below it. */
+export type Pair = readonly [string, string];
+
+/** A line of the activity. It may name a thing and another person. */
+export type Sentence = string | ((thing: ReactNode, other: ReactNode) => ReactNode);
+
+export interface LevelTexts {
+  readonly title: string;
+  /** What the person needs, and who else can open the vault. */
+  readonly choice: string;
+  /** It stands on every screen. */
+  readonly present: string;
+}
+
+/** Gives a part of the English catalogue its type, such as one text for each kind of problem. */
+export function typed<T>(texts: T): T {
+  return texts;
+}
