@@ -1,5 +1,4 @@
 import type { NodeId } from "../custody/set.js";
-import type { LockOut } from "./lock-out.js";
 import type { NewKeyObstacle } from "./rule.js";
 
 const MESSAGES: Record<NewKeyObstacle, string> = {
@@ -15,8 +14,6 @@ const MESSAGES: Record<NewKeyObstacle, string> = {
 /** A walk cannot go on. Nothing is lost. Failures of nodes and vault are a `CustodyError` or a `VaultError`, as always. */
 export class NewKeyError extends Error {
   override readonly name = "NewKeyError";
-  /** After a theft: what is safe by now. */
-  lockOut: LockOut | undefined;
 
   /** @internal */
   constructor(

@@ -29,7 +29,7 @@ export async function destroyFormerAt(options: FormerKeyOptions, saved: SavedKey
     if (missing.length > 0) {
       throw new NewKeyError("nodesMissing", missing);
     }
-    if (!canGiveBack || (isLocked && !options.recovered)) {
+    if (!canGiveBack || isLocked) {
       return true;
     }
     // Without an account, every key would look like a former one.

@@ -1,11 +1,11 @@
 export { SHORTEST_ROOT } from "../vault/formats/root.js";
 export { NewKeyError } from "./errors.js";
 export { destroyFormerKey } from "./former-key.js";
-export { type LockOut, lockOut, type LoginsEnded } from "./lock-out.js";
+export { lockOut } from "./lock-out.js";
 export { isBeingReplaced, isWalkUnfinished, mayBeginVault, type RecoveredRecord } from "./mark.js";
 export type * from "./options.js";
 export { canChangeForgottenSecret, changeForgottenSecret, type ForgottenSecretOptions, keepOwnerKey } from "./owner-key.js";
 export { madeFor, makeRoot, type RootHolder, rootInFile } from "./roots.js";
 export type { NewKeyGoal, NewKeyObstacle, NewKeyStep } from "./rule.js";
 export { opensVault } from "./saved-keys.js";
-export { type NewKey, replaceKey } from "./walk.js";
+export { replaceKey } from "./walk.js";

@@ -10,20 +10,7 @@ import { VaultError } from "../vault/errors.js";
 import { endSharing } from "../vault/flows/new-keys.js";
 import { openIfFitting } from "../vault/flows/opening.js";
 import type { VaultOptions } from "../vault/options.js";
-import type { UserServers } from "./options.js";
-
-/** `unsupported`: the server is too old for this call, so a thief's login lasts there until it ends by itself. */
-export type LoginsEnded = "ended" | "unsupported" | "failed";
-
-/** What is safe by now. */
-export interface LockOut {
-  /** Undefined if no vault was named. */
-  readonly vault: LoginsEnded | undefined;
-  /** The nodes of the custodians and of the service. */
-  readonly nodes: ReadonlyMap<NodeId, LoginsEnded>;
-  /** Whether nobody can read what the user, or the thief, has shared. */
-  readonly isSharingEnded: boolean;
-}
+import type { LockOut, LoginsEnded, UserServers } from "./options.js";
 
 /**
  * Has every server refuse the user's logins that are older than this device's. With a root, it also ends all sharing. It needs no secret

@@ -3,6 +3,7 @@ import type { CallOptions } from "../custody/options.js";
 import type { RecoverResult } from "../custody/recover-result.js";
 import type { LeftoverRecord } from "../custody/results.js";
 import type { ServiceCustody } from "../custody/service-custody.js";
+import type { NodeId } from "../custody/set.js";
 import type { VaultOptions } from "../vault/options.js";
 import type { RootHolder } from "./roots.js";
 import type { NewKeyGoal, NewKeyStep } from "./rule.js";
@@ -12,6 +13,19 @@ export interface UserServers extends CallOptions {
   readonly custodians?: CustodianClient;
   readonly service?: ServiceCustody;
   readonly vault?: VaultOptions;
+}
+
+/** `unsupported`: the server is too old for this call, so a thief's login lasts there until it ends by itself. */
+export type LoginsEnded = "ended" | "unsupported" | "failed";
+
+/** What is safe by now. */
+export interface LockOut {
+  /** Undefined if no vault was named. */
+  readonly vault: LoginsEnded | undefined;
+  /** The nodes of the custodians and of the service. */
+  readonly nodes: ReadonlyMap<NodeId, LoginsEnded>;
+  /** Whether nobody can read what the user, or the thief, has shared. */
+  readonly isSharingEnded: boolean;
 }
 
 /** A key that the user should have as a file. */
@@ -49,8 +63,11 @@ export interface NewKeyQuestions {
 export interface FormerKeyOptions extends UserServers {
   /** Who keeps the key. */
   readonly holder: RootHolder;
-  /** A recovery from the custodians that the user has just made. Without it, they are asked for the secret. The caller disposes it. */
-  readonly recovered?: RecoverResult;
+  /**
+   * A recovery from the custodians that the user has just made, or a function that makes one when the walk needs it. The caller disposes
+   * it. Without this, the walk asks for the secret itself.
+   */
+  readonly recovered?: RecoverResult | (() => Promise<RecoverResult>);
   readonly ask: NewKeyQuestions;
 }
 
@@ -72,6 +89,8 @@ export interface NewKeyOptions extends FormerKeyOptions {
    * to it. After a crash it is called again. The SDK zeroes the key later.
    */
   readonly useNewKey?: (key: Uint8Array) => void | Promise<void>;
+  /** After a theft, says what is safe by now: before the first question, and again if the sharing could end only with the secret. */
+  readonly onLockOut?: (lockOut: LockOut) => void;
   /** A step begins. */
   readonly onStep?: (at: number, steps: readonly NewKeyStep[]) => void;
 }

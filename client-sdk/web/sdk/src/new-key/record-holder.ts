@@ -28,6 +28,8 @@ export class RecordHolder implements Holder {
   readonly #options: CallOptions;
   /** The recoveries that this holder has made. */
   readonly #recoveries: RecoverResult[] = [];
+  /** These, and the caller's. */
+  readonly #opened = new Set<RecoverResult>();
   /** The records that were there when the user was asked, and the one that the walk replaces. No other is destroyed. */
   #givenUp: RecordId[] = [];
   #present: RecoverResult | undefined;
@@ -40,7 +42,7 @@ export class RecordHolder implements Holder {
     private readonly askSecret: NewKeyQuestions["secret"],
     private readonly saved: SavedKeys,
     { progress, signal }: CallOptions,
-    private readonly given?: RecoverResult,
+    private readonly given?: FormerKeyOptions["recovered"],
   ) {
     this.#options = { progress, signal };
   }
@@ -80,7 +82,8 @@ export class RecordHolder implements Holder {
   }
 
   async giveBack(fits: (root: Uint8Array) => Promise<boolean>): Promise<KeptRoot> {
-    const present = (this.#present = this.given ?? (await this.#recoverPresent(fits)));
+    const present = (this.#present = await this.#recoverPresent(fits));
+    this.#opened.add(present);
     const { beside, sameKey } = await this.#besidePresent();
     this.#givenUp = beside.map(({ record }) => record.id);
     const others = beside.filter(({ isHeld, record }) => isHeld && !sameKey.includes(record.id));
@@ -182,6 +185,9 @@ export class RecordHolder implements Holder {
     if (!chosenRecord(view)) {
       throw absence(view, outcomes);
     }
+    if (this.given) {
+      return typeof this.given === "function" ? this.given() : this.given;
+    }
     this.#presentSecret = await this.#secret("present");
     return this.#recover(this.#presentSecret, { accept, tryOlderRecords: !this.askSecret });
   }
@@ -194,6 +200,7 @@ export class RecordHolder implements Holder {
   async #recover(secret: string, how: RecoverOptions): Promise<RecoverResult> {
     const recovered = await this.client.recover(secret, { ...this.#options, ...how });
     this.#recoveries.push(recovered);
+    this.#opened.add(recovered);
     await recovered.settlement;
     return recovered;
   }
@@ -209,7 +216,7 @@ export class RecordHolder implements Holder {
 
   /** Has each root that it knows in these records checked, before they are destroyed. */
   async #release(records: readonly RecordId[]): Promise<void> {
-    for (const recovered of [...(this.given ? [this.given] : []), ...this.#recoveries]) {
+    for (const recovered of this.#opened) {
       if (records.includes(recovered.record.id)) {
         await this.saved.release(recovered.privateKey);
       }

@@ -6,8 +6,7 @@ import type { Session } from "../vault/account/session.js";
 import { accountsOpenedBy, openIfFitting } from "../vault/flows/opening.js";
 import type { VaultOptions } from "../vault/options.js";
 import type { Holder, KeptRoot } from "./holder.js";
-import type { LockOut } from "./lock-out.js";
-import type { NewKeyOptions } from "./options.js";
+import type { LockOut, NewKeyOptions } from "./options.js";
 import { madeFor } from "./roots.js";
 import type { KeyFindings, NodeFindings } from "./rule.js";
 

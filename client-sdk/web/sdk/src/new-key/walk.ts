@@ -5,8 +5,8 @@ import { changeRoot, endSharing, markRoot, replaceKeys, settleRoot } from "../va
 import { NewKeyError } from "./errors.js";
 import { destroyFormerAt, giveUp } from "./former-key.js";
 import { FileHolder, type Holder } from "./holder.js";
-import { type LockOut, lockOut } from "./lock-out.js";
-import type { NewKeyOptions } from "./options.js";
+import { lockOut } from "./lock-out.js";
+import type { LockOut, NewKeyOptions } from "./options.js";
 import { storeOwnerKey } from "./owner-key.js";
 import { RecordHolder } from "./record-holder.js";
 import { madeFor, makeRoot, type RootHolder } from "./roots.js";
@@ -14,26 +14,19 @@ import { type Findings, type NewKeyStep, type Plan, planOf } from "./rule.js";
 import { SavedKeys } from "./saved-keys.js";
 import { type Holders, lookAtKey, lookAtNodes, type PresentKey } from "./survey.js";
 
-/** The end of a walk. */
-export interface NewKey {
-  /** The key that counts now. Open the vault with it, and zero it. */
-  readonly key: Uint8Array;
-  /** After a theft: the servers that refuse the thief's login. */
-  readonly lockOut: LockOut | undefined;
-}
-
 /**
  * Gives the user a new key, and treats the former one as stolen. With a vault, it also ends all sharing, replaces every key in the vault,
  * and removes its passkeys. It cannot take back what a thief has read.
  *
  * ```ts
- * const { key } = await replaceKey({ goal: "theft", holder: "custodians", custodians, vault, ask: { secret, saveKey } });
+ * const key = await replaceKey({ goal: "theft", holder: "custodians", custodians, vault, ask: { secret, saveKey } });
  * ```
  *
  * It keeps no note of its progress. If it fails, nothing is lost: call it again, on this device or another one.
+ * @returns The key that counts now. Open the vault with it, and zero it.
  * @throws {NewKeyError | CustodyError | VaultError}
  */
-export async function replaceKey(options: NewKeyOptions): Promise<NewKey> {
+export async function replaceKey(options: NewKeyOptions): Promise<Uint8Array> {
   const { goal, holder, newHolder = holder } = options;
   const mayStay = goal !== "move";
   const mayMove = (goal === "move" || goal === "theft") && newHolder !== "service";
@@ -41,23 +34,14 @@ export async function replaceKey(options: NewKeyOptions): Promise<NewKey> {
     throw new RangeError(`newHolder should be ${mayStay ? "the present holder" : "another holder, and not the service"} for this goal`);
   }
   const walk = new Walk(options, newHolder);
-  try {
-    return await walk.run();
-  } catch (thrown) {
-    if (thrown instanceof NewKeyError) {
-      thrown.lockOut = walk.lockOut;
-    }
-    throw thrown;
-  } finally {
-    walk.dispose();
-  }
+  return walk.run().finally(() => walk.dispose());
 }
 
 /** One try at the walk. It asks its questions first, and then takes the steps that the rule names (new-key.md, section 4). */
 class Walk {
-  lockOut: LockOut | undefined;
   readonly #saved: SavedKeys;
   readonly #holders: Holders;
+  #lockOut: LockOut | undefined;
   #session: Session | undefined;
   /** The root that its holder gave back last. */
   #root: Uint8Array = new Uint8Array();
@@ -73,9 +57,11 @@ class Walk {
     this.#holders = { from, to: newHolder === options.holder ? from : this.#holderOf(newHolder) };
   }
 
-  async run(): Promise<NewKey> {
+  async run(): Promise<Uint8Array> {
     const { options } = this;
-    this.lockOut = options.goal === "theft" ? await lockOut(options) : undefined;
+    if (options.goal === "theft") {
+      this.#note(await lockOut(options));
+    }
     const { steps } = await this.#ask();
     for (const [at, step] of steps.entries()) {
       try {
@@ -88,7 +74,7 @@ class Walk {
       }
     }
     await this.#storeOwnerKey();
-    return { key: this.#root.slice(), lockOut: this.lockOut };
+    return this.#root.slice();
   }
 
   dispose(): void {
@@ -96,6 +82,11 @@ class Walk {
     this.#holders.from.dispose();
     this.#holders.to.dispose();
     zero(this.#next);
+  }
+
+  #note(lockOut: LockOut): void {
+    this.#lockOut = lockOut;
+    this.options.onLockOut?.(lockOut);
   }
 
   #holderOf(holder: RootHolder): Holder {
@@ -109,13 +100,13 @@ class Walk {
   /** Finds out where things stand, and asks all questions but that for the new secret or file. */
   async #ask(): Promise<Plan> {
     const { options, newHolder } = this;
-    const { missing, ...atNodes } = await lookAtNodes(options, this.#holders, this.lockOut);
+    const { missing, ...atNodes } = await lookAtNodes(options, this.#holders, this.#lockOut);
     const known = {
       ...atNodes,
       goal: options.goal,
       holder: options.holder,
       newHolder,
-      isSharingEnded: this.lockOut?.isSharingEnded ?? false,
+      isSharingEnded: this.#lockOut?.isSharingEnded ?? false,
     };
     planOrStop({ ...known, key: null }, missing);
 
@@ -140,8 +131,8 @@ class Walk {
   async #getPresentKey(): Promise<PresentKey> {
     const present = await lookAtKey(this.options, this.#holders.from);
     [this.#root, this.#session] = [present.root, present.session];
-    if (this.lockOut?.isSharingEnded === false && present.session) {
-      this.lockOut = { ...this.lockOut, isSharingEnded: await endSharing(present.session) };
+    if (this.#lockOut?.isSharingEnded === false && present.session) {
+      this.#note({ ...this.#lockOut, isSharingEnded: await endSharing(present.session) });
     }
     return present;
   }
