@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { VaultClient } from "../../sdk/src/vault/index.js";
-import { drawRoot } from "../src/engine/root.js";
+import { makeRoot } from "../../sdk/src/new-key/index.js";
 import { useApp } from "./harness/app.js";
 import { ALL_LEVELS, chooseLevel, finishMove, keyFile, Mover, saveNewKey, SERVICE_LINE } from "./harness/levels.js";
-import { Person, SECRET } from "./harness/person.js";
+import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { dieAt } from "./harness/theft.js";
 import { choose, downloaded, file } from "./harness/things.js";
 
@@ -17,7 +17,7 @@ test("OwnKey_OnlyAfterItsFileCameBack_BeginsAVaultThatAnEditedCopyOpens", async 
   await tab.inspect("levels");
   await tab.press(/^Only I keep my key/);
   const { content } = await downloaded(tab, "Download my key");
-  await choose(tab, "Choose the key file", keyFile(drawRoot("own")));
+  await choose(tab, "Choose the key file", keyFile(makeRoot("own")));
   await tab.sees("That is not the new key file");
   await tab.inspect("own-first-time");
   expect((await VaultClient.describe(await person.vaultOptions())).hasAccount).toBe(false);
@@ -39,8 +39,8 @@ test("OwnKey_OnlyAfterItsFileCameBack_BeginsAVaultThatAnEditedCopyOpens", async 
 });
 
 test("Move_BrokenOffAfterTheDeposit_AsksANewBrowserForTheSecretAndNeverOffersTheService", async () => {
-  const mover = await Mover.at("service");
-  const first = await mover.enter(await app.newDevice(), "#/protection/move");
+  const mover = await Owner.at("service");
+  const first = await enterAs(mover, await app.newDevice(), "#/protection/move");
   await first.sees(SERVICE_LINE);
   await chooseLevel(first, "Custodians keep my key");
   await dieAt(first, "Change 3");
@@ -50,7 +50,7 @@ test("Move_BrokenOffAfterTheDeposit_AsksANewBrowserForTheSecretAndNeverOffersThe
 
   const second = await (await app.newDevice()).enter(mover.person);
   await finishMove(second);
-  await mover.expectMovedTo((await (await mover.person.custody()).recover(SECRET)).privateKey);
+  await mover.expectReplacedBy((await (await mover.person.custody()).recover(SECRET)).privateKey);
   const service = await mover.person.service();
   expect((await service.describe()).record).toBeUndefined();
 
@@ -66,8 +66,8 @@ test("Move_BrokenOffAfterTheDeposit_AsksANewBrowserForTheSecretAndNeverOffersThe
 });
 
 test("Browser_ThatSawTheMoveToAKeyFile_IgnoresARecordThatTheServiceBringsBack", async () => {
-  const mover = await Mover.at("service");
-  const tab = await mover.enter(await app.newDevice(), "#/protection");
+  const mover = await Owner.at("service");
+  const tab = await enterAs(mover, await app.newDevice(), "#/protection");
   await tab.press(/^Change who keeps my key/);
   await tab.press(/^Only I keep my key/);
   await tab.sees("Acme Vault could have copied what you have stored until now");
@@ -77,7 +77,7 @@ test("Browser_ThatSawTheMoveToAKeyFile_IgnoresARecordThatTheServiceBringsBack", 
   await tab.press("Replace my key");
   await tab.seesHeading("You have a new key");
   await tab.inspect("move-done");
-  await mover.expectMovedTo(root);
+  await mover.expectReplacedBy(root);
 
   await (await mover.person.service()).enroll(mover.root);
   await tab.press("Lock");

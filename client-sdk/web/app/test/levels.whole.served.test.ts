@@ -3,7 +3,7 @@ import { VaultClient } from "../../sdk/src/vault/index.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { ALL_LEVELS, chooseLevel, finishMove, keyFile, Mover, saveNewKey, SERVICE_LINE } from "./harness/levels.js";
-import { Person, SECRET } from "./harness/person.js";
+import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import type { Tab } from "./harness/tab.js";
 import { dieAt, NEW_SECRET } from "./harness/theft.js";
 import { choose, downloaded, eventually } from "./harness/things.js";
@@ -23,8 +23,8 @@ async function signedIn(person: Person): Promise<Tab> {
 }
 
 async function diesOnTheWayToCustodians(point: string): Promise<Mover> {
-  const mover = await Mover.at("service");
-  const tab = await mover.enter(await app.newDevice(), "#/protection/move");
+  const mover = await Owner.at("service");
+  const tab = await enterAs(mover, await app.newDevice(), "#/protection/move");
   await chooseLevel(tab, "Custodians keep my key");
   await tab.page.getByLabel("New secret").waitFor();
   await dieAt(tab, point);
@@ -47,7 +47,7 @@ async function askForFile(tab: Tab, { level }: Mover): Promise<Uint8Array> {
 test.each([WITHDRAW, ADD_ROOT, "Prepare", "Deposit"])("MoveToCustodians_BrokenOffAt %s_BeginsAgainInAFreshProfile", async (point) => {
   const mover = await diesOnTheWayToCustodians(point);
 
-  const tab = await mover.enter(await app.newDevice(), "#/protection/move");
+  const tab = await enterAs(mover, await app.newDevice(), "#/protection/move");
   if (!point.startsWith("Change")) {
     await tab.press("Begin again");
   }
@@ -55,7 +55,7 @@ test.each([WITHDRAW, ADD_ROOT, "Prepare", "Deposit"])("MoveToCustodians_BrokenOf
   await tab.chooseSecret(NEW_SECRET, "Move my key");
   await tab.seesHeading("You have a new key");
 
-  await mover.expectMovedTo((await (await mover.person.custody()).recover(NEW_SECRET)).privateKey);
+  await mover.expectReplacedBy((await (await mover.person.custody()).recover(NEW_SECRET)).privateKey);
   expect(await recordAt(mover.person.service())).toBeUndefined();
 });
 
@@ -70,7 +70,7 @@ test.each(["Activate", "Evaluate", SETTLE, REPLACE_KEYS, "Delete"])(
     }
 
     await eventually(() => recordAt(mover.person.service())).toBeUndefined();
-    await mover.expectMovedTo((await (await mover.person.custody()).recover(SECRET)).privateKey);
+    await mover.expectReplacedBy((await (await mover.person.custody()).recover(SECRET)).privateKey);
   },
 );
 
@@ -88,7 +88,7 @@ test("MoveToCustodians_WhoseSecretIsForgottenHalfway_BeginsAgainWithTheServicesK
   await tab.chooseSecret(NEW_SECRET, "Move my key");
   await tab.seesHeading("You have a new key");
 
-  await mover.expectMovedTo((await (await mover.person.custody()).forRestart(1).recover(NEW_SECRET)).privateKey);
+  await mover.expectReplacedBy((await (await mover.person.custody()).forRestart(1).recover(NEW_SECRET)).privateKey);
   await tab.press("Lock");
   await tab.unlock(NEW_SECRET);
 });
@@ -96,7 +96,7 @@ test("MoveToCustodians_WhoseSecretIsForgottenHalfway_BeginsAgainWithTheServicesK
 test("Move_UndoneWithTheServicesKey_LetsThePersonStoreAgain", async () => {
   const mover = await diesOnTheWayToCustodians("Prepare");
 
-  const tab = await mover.enter(await app.newDevice());
+  const tab = await enterAs(mover, await app.newDevice());
   await tab.press("Finish now");
   await tab.control("Keep my key as it was").waitFor();
   await tab.inspect("move-interrupted");
@@ -108,8 +108,8 @@ test("Move_UndoneWithTheServicesKey_LetsThePersonStoreAgain", async () => {
 });
 
 test("Move_FailedAndLeftForAnotherScreen_FinishesNothingWithTheFormerKey", async () => {
-  const mover = await Mover.at("service");
-  const tab = await mover.enter(await app.newDevice(), "#/protection/move");
+  const mover = await Owner.at("service");
+  const tab = await enterAs(mover, await app.newDevice(), "#/protection/move");
   const root = await askForFile(tab, mover);
   await dieAt(tab, SETTLE);
   await tab.press("Replace my key");
@@ -124,7 +124,7 @@ test("Move_FailedAndLeftForAnotherScreen_FinishesNothingWithTheFormerKey", async
   await tab.press("Finish");
   await tab.seesHeading("You have a new key");
 
-  await mover.expectMovedTo(root);
+  await mover.expectReplacedBy(root);
 });
 
 const TO_FILE = (["service", "custodians"] as const).flatMap((level) =>
@@ -132,14 +132,14 @@ const TO_FILE = (["service", "custodians"] as const).flatMap((level) =>
 );
 
 test.each(TO_FILE)("MoveToAFile_From %s, broken off at %s_GoesOnInAFreshProfile", async (level, point) => {
-  const mover = await Mover.at(level);
-  const first = await mover.enter(await app.newDevice(), "#/protection/move");
+  const mover = await Owner.at(level);
+  const first = await enterAs(mover, await app.newDevice(), "#/protection/move");
   let root = await askForFile(first, mover);
   await dieAt(first, point);
   await first.press("Replace my key");
   await first.seesHeading("Your key is not fully replaced yet");
 
-  const tab = await mover.enter(await app.newDevice(), "#/protection/move");
+  const tab = await enterAs(mover, await app.newDevice(), "#/protection/move");
   if ([WITHDRAW, ADD_ROOT].includes(point)) {
     root = await askForFile(tab, mover);
     await tab.press("Replace my key");
@@ -163,7 +163,7 @@ test.each(TO_FILE)("MoveToAFile_From %s, broken off at %s_GoesOnInAFreshProfile"
   }
 
   await eventually(() => recordAt(level === "service" ? mover.person.service() : mover.person.custody())).toBeUndefined();
-  await mover.expectMovedTo(root);
+  await mover.expectReplacedBy(root);
 });
 
 test.each([undefined, "Deposit", SETTLE, "Retire"])("Theft_AtTheService_GivesItANewKey; broken off at %s", async (point) => {
@@ -175,26 +175,26 @@ test.each([undefined, "Deposit", SETTLE, "Retire"])("Theft_AtTheService_GivesItA
     }
     await tab.press("Replace my key");
   }
-  const mover = await Mover.at("service");
-  let tab = await mover.enter(await app.newDevice(), "#/protection/stolen");
+  const mover = await Owner.at("service");
+  let tab = await enterAs(mover, await app.newDevice(), "#/protection/stolen");
   await tab.sees(SERVICE_LINE);
   await dieAt(tab, point ?? "no call");
   await walk(tab, false);
   if (point) {
     await tab.seesHeading("Your key is not fully replaced yet");
-    tab = await mover.enter(await app.newDevice(), point === "Deposit" ? "#/protection/stolen" : "");
+    tab = await enterAs(mover, await app.newDevice(), point === "Deposit" ? "#/protection/stolen" : "");
   }
   if (point === "Deposit") {
     await walk(tab, true);
   }
   await (point === SETTLE ? finishMove(tab) : point === "Retire" ? tab.sees("Date of birth") : tab.seesHeading("You have a new key"));
 
-  await mover.expectMovedTo((await (await mover.person.service()).recover()).privateKey);
+  await mover.expectReplacedBy((await (await mover.person.service()).recover()).privateKey);
 });
 
 test("Theft_OfAKeyFile_NeedsThatFileAndGivesANewOne", async () => {
-  const mover = await Mover.at("own");
-  const tab = await mover.enter(await app.newDevice(), "#/protection/stolen");
+  const mover = await Owner.at("own");
+  const tab = await enterAs(mover, await app.newDevice(), "#/protection/stolen");
   await tab.press("Continue");
   await tab.sees("First show that you have your present key file");
   await choose(tab, "Choose the key file", keyFile(mover.root));
@@ -202,14 +202,14 @@ test("Theft_OfAKeyFile_NeedsThatFileAndGivesANewOne", async () => {
   await tab.press("Replace my key");
   await tab.seesHeading("You have a new key");
 
-  await mover.expectMovedTo(root);
+  await mover.expectReplacedBy(root);
   await tab.press("Activity");
   await tab.sees("This device has checked the signatures of the vault");
 });
 
 test.each(["service", "own"] as const)("Delete_AtTheLevel %s_LeavesNeitherVaultNorKey", async (level) => {
-  const mover = await Mover.at(level);
-  const tab = await mover.enter(await app.newDevice(), "#/protection/delete");
+  const mover = await Owner.at(level);
+  const tab = await enterAs(mover, await app.newDevice(), "#/protection/delete");
   await tab.sees("This cannot be undone");
   await (level === "own" ? choose(tab, "Choose the key file", keyFile(mover.root)) : tab.press("Continue"));
   await tab.page.getByLabel("I understand").check();

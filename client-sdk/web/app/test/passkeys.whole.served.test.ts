@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { findSlots } from "../../sdk/src/vault/index.js";
 import { realm } from "../../sdk/test/harness/user.js";
-import { drawRoot } from "../src/engine/root.js";
+import { makeRoot } from "../../sdk/src/new-key/index.js";
 import { useApp } from "./harness/app.js";
 import { addPasskey, Authenticator, unlockWithPasskey } from "./harness/authenticator.js";
 import { ALL_LEVELS, keyFile, Mover } from "./harness/levels.js";
 import { ageSlot, copySlot, countSlots, NAMED_CUSTODIANS, withPasskey } from "./harness/passkey-holder.js";
-import { Person, SECRET } from "./harness/person.js";
+import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import type { Tab } from "./harness/tab.js";
 import { NEW_SECRET, typeSecret } from "./harness/theft.js";
 import { choose, eventually } from "./harness/things.js";
@@ -282,9 +282,9 @@ test("Practice_TheStorageWasCleared_LearnsFromTheCustodiansWhenTheSecretWasTyped
 
 test("Passkey_WithAKeyFile_OpensAndAsksForTheFileBeforeAnotherIsAdded", async () => {
   Object.assign(app.settings, ALL_LEVELS);
-  const [mover, tab] = [await Mover.at("own"), await app.newDevice()];
+  const [mover, tab] = [await Owner.at("own"), await app.newDevice()];
   await Authenticator.of(tab);
-  await addPasskey(await mover.enter(tab), "My phone", keyFile(mover.root));
+  await addPasskey(await enterAs(mover, tab), "My phone", keyFile(mover.root));
   await tab.press("Lock");
 
   await tab.control("Use my key file instead").waitFor();
@@ -297,7 +297,7 @@ test("Passkey_WithAKeyFile_OpensAndAsksForTheFileBeforeAnotherIsAdded", async ()
   await tab.control("Download my key").waitFor();
 
   await tab.visit("#/protection/passkey");
-  await choose(tab, "Choose the key file", keyFile(drawRoot("own")));
+  await choose(tab, "Choose the key file", keyFile(makeRoot("own")));
   await tab.sees("That file does not open your vault");
   await choose(tab, "Choose the key file", keyFile(mover.root));
   await tab.sees("They need no key file");
@@ -305,7 +305,7 @@ test("Passkey_WithAKeyFile_OpensAndAsksForTheFileBeforeAnotherIsAdded", async ()
 
 test("Protection_TheServiceKeepsTheKey_OffersNoPasskey", async () => {
   Object.assign(app.settings, ALL_LEVELS);
-  const tab = await (await Mover.at("service")).enter(await app.newDevice(), "#/protection");
+  const tab = await (await Owner.at("service")).enter(await app.newDevice(), "#/protection");
 
   await tab.sees("Export everything");
   expect(await tab.page.getByText(/passkey/i).count()).toBe(0);

@@ -4,10 +4,10 @@ import { CustodianSet, ServiceCustody } from "../../sdk/src/custody/index.js";
 import { VaultClient } from "../../sdk/src/vault/index.js";
 import { PATIENT, realm } from "../../sdk/test/harness/user.js";
 import { tomorrow, WORDS } from "../../sdk/test/vault/people.js";
-import { drawRoot } from "../src/engine/root.js";
+import { makeRoot } from "../../sdk/src/new-key/index.js";
 import { useApp } from "./harness/app.js";
 import { ALL_LEVELS, Mover, SERVICE_LINE } from "./harness/levels.js";
-import { Person } from "./harness/person.js";
+import { Person } from "../../sdk/test/harness/person.js";
 import { downloaded, eventually } from "./harness/things.js";
 
 const app = useApp();
@@ -49,16 +49,16 @@ test("SignIn_UsualBrowser_StoresOnlyAKeyThatCannotBeExported", async () => {
 
 test("OpenWithService_OneNodeHangs_DoesNotWaitForIt", async () => {
   Object.assign(app.settings, ALL_LEVELS);
-  const [mover, tab] = await Promise.all([Mover.at("service"), app.newDevice()]);
+  const [mover, tab] = await Promise.all([Owner.at("service"), app.newDevice()]);
   await tab.page.context().route(`${realm.service.nodes[2]!.address}/**`, () => undefined);
 
-  await mover.enter(tab);
+  await enterAs(mover, tab);
 
   await tab.sees("Date of birth");
 });
 
 test("OpenWithService_OneNodeLacksTheRecord_RenewsItAfterwards", async () => {
-  const [person, root, tab] = [new Person(), drawRoot("service"), await app.newDevice()];
+  const [person, root, tab] = [new Person(), makeRoot("service"), await app.newDevice()];
   const service = { ...realm.service, threshold: 3, nodes: realm.set.nodes };
   const fewer = CustodianSet.parse({ ...service, nodes: service.nodes.slice(0, -1) }, { trust: "browser" });
   await new ServiceCustody(fewer, { ...(await person.tokens()).forNodes(), ...PATIENT }).enroll(root);

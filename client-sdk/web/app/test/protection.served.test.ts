@@ -2,10 +2,10 @@ import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { VaultClient } from "../../sdk/src/vault/index.js";
 import { realm } from "../../sdk/test/harness/user.js";
-import { drawRoot } from "../src/engine/root.js";
+import { makeRoot } from "../../sdk/src/new-key/index.js";
 import { useApp } from "./harness/app.js";
 import { longTest } from "./harness/long.js";
-import { Person, SECRET } from "./harness/person.js";
+import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import type { Tab } from "./harness/tab.js";
 import { beginAgain, breakWalk, NEW_SECRET, THIRD_SECRET, typeSecret, Victim } from "./harness/theft.js";
 import { unzip } from "./harness/zip.js";
@@ -20,7 +20,7 @@ async function downloaded({ page }: Tab, act: () => Promise<void>): Promise<stri
 
 longTest("Protection_RenewalSecretAndSpareKey_KeepTheSameKey", async () => {
   const person = new Person();
-  const root = drawRoot();
+  const root = makeRoot("custodians");
   const nodes = realm.set.nodes.map((node, at) => ({ ...node, operator: `Trust company ${at + 1}`, region: `Region ${at + 1}` }));
   app.settings.custodians = { ...realm.set, nodes };
   await (await person.custody({}, { ...realm.set, nodes: realm.set.nodes.slice(0, -1) })).enroll(root, SECRET);
@@ -119,7 +119,7 @@ test("ExportAndDelete_WithBreaks_GiveEverythingAndLeaveNothing", async () => {
 });
 
 test("Walk_WhoseNewRootIsLost_BeginsAgainAfterAReload", async () => {
-  const victim = await Victim.make();
+  const victim = await Owner.at("custodians");
   const tab = await (await app.newDevice()).enter(victim.person, "#/protection/stolen");
   await tab.sees("for up to 12 hours");
   await tab.inspect("stolen");
@@ -146,7 +146,7 @@ test("Walk_WhoseNewRootIsLost_BeginsAgainAfterAReload", async () => {
 });
 
 longTest("Walk_OfAKeyFromElsewhere_SavesItFirstAndGoesOnInAFreshProfile", async () => {
-  const victim = await Victim.make(crypto.getRandomValues(new Uint8Array(32)));
+  const victim = await Owner.at("custodians", crypto.getRandomValues(new Uint8Array(32)));
   const first = await (await app.newDevice()).enter(victim.person, "#/protection/stolen");
   await typeSecret(first, SECRET);
   await first.seesHeading("Save your former key");
@@ -182,8 +182,8 @@ longTest("Walk_OfAKeyFromElsewhere_SavesItFirstAndGoesOnInAFreshProfile", async 
 longTest("Unlock_WithAStolenKeyThatIsBeingReplaced_BeginsNoVault", async () => {
   const person = new Person();
   const client = await person.custody();
-  await client.enroll(drawRoot(), SECRET);
-  await client.replace(await client.recover(SECRET), drawRoot(), NEW_SECRET, { keepFormerRecord: true });
+  await client.enroll(makeRoot("custodians"), SECRET);
+  await client.replace(await client.recover(SECRET), makeRoot("custodians"), NEW_SECRET, { keepFormerRecord: true });
   const tab = await app.newDevice();
   await tab.visit();
   await tab.signIn(person);

@@ -7,7 +7,7 @@ import { APP, type RunningServer, startNode, startVault } from "../../sdk/test/h
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { Authenticator, unlockWithPasskey } from "./harness/authenticator.js";
-import { Person, SECRET } from "./harness/person.js";
+import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { BUILT } from "./harness/site.js";
 import type { Tab } from "./harness/tab.js";
 import { choose, downloaded, file, open, PASSPORT } from "./harness/things.js";

@@ -8,7 +8,7 @@ import { contactFileBy, linkBy } from "../../sdk/test/vault/people.js";
 import { useApp } from "./harness/app.js";
 import { STAFF_PASSWORD, startBank } from "./harness/bank.js";
 import { longTest } from "./harness/long.js";
-import { Person, SECRET } from "./harness/person.js";
+import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import type { Tab } from "./harness/tab.js";
 
 const app = useApp();

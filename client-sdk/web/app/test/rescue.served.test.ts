@@ -3,10 +3,10 @@ import { expect, test } from "vitest";
 import { VaultClient } from "../../sdk/src/vault/index.js";
 import { Line } from "../../sdk/test/harness/line.js";
 import { realm } from "../../sdk/test/harness/user.js";
-import { drawRoot } from "../src/engine/root.js";
+import { makeRoot } from "../../sdk/src/new-key/index.js";
 import { useApp } from "./harness/app.js";
 import { longTest } from "./harness/long.js";
-import { Person, SECRET } from "./harness/person.js";
+import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import type { Tab } from "./harness/tab.js";
 
 const NEW_SECRET = "pebble harbour violet drum";
@@ -25,7 +25,7 @@ async function chooseKeyFile({ page }: Tab, key: Uint8Array): Promise<void> {
 }
 
 test("CantGetIn_AllAttemptsAreUsedAndTheKeyFileIsThere_StartsOverAndKeepsEverything", async () => {
-  const [person, root] = [new Person(), drawRoot()];
+  const [person, root] = [new Person(), makeRoot("custodians")];
   const custody = await person.custody({ maxAttempts: 1 });
   await custody.enroll(root, SECRET);
   await (await VaultClient.open(root, await person.vaultOptions())).put("Oslo", { name: "Place of birth" });
@@ -35,7 +35,7 @@ test("CantGetIn_AllAttemptsAreUsedAndTheKeyFileIsThere_StartsOverAndKeepsEveryth
   await tab.seesHeading("Your secret no longer works");
   await tab.inspect("exhausted");
   await tab.press(/I have my key as a file/);
-  await chooseKeyFile(tab, drawRoot());
+  await chooseKeyFile(tab, makeRoot("custodians"));
   await tab.sees("That file does not open your vault");
   await chooseKeyFile(tab, root);
   await tab.page.getByLabel("Number of this fresh start").selectOption("3");
@@ -56,7 +56,7 @@ test("CantGetIn_AllAttemptsAreUsedAndTheKeyFileIsThere_StartsOverAndKeepsEveryth
 
 test("SignIn_AVaultWithoutAKeptKey_MakesNoRootAndOffersAReset", async () => {
   const person = new Person();
-  await VaultClient.open(drawRoot(), await person.vaultOptions());
+  await VaultClient.open(makeRoot("custodians"), await person.vaultOptions());
 
   const tab = await arrive(person);
   await tab.seesHeading("The custodians keep no key for your vault");
@@ -114,7 +114,7 @@ longTest("KeepKey_InAnAppWithoutAVault_ComesBackByteForByte", async () => {
 longTest("FirstUse_AfterADeletionThatMissedANode_MakesAFreshStartBesideTheRemains", async () => {
   const person = new Person();
   const custody = await person.custody({ fetch: new Line().cut(["node-5"], "Delete").fetch });
-  await custody.enroll(drawRoot(), SECRET);
+  await custody.enroll(makeRoot("custodians"), SECRET);
   expect((await custody.delete(await custody.recover(SECRET))).remaining).toEqual(["node-5"]);
 
   const tab = await arrive(person);

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { isOfService, replacing } from "../../sdk/src/vault/formats/root.js";
 import { stageWithoutCustodians } from "../src/bridge/stage.js";
 import { entriesOf } from "../src/engine/activity/entries.js";
-import { drawRoot, isMadeByApp, madeFor, rootInFile } from "../src/engine/root.js";
+import { makeRoot, isMadeByApp, madeFor, rootInFile } from "../../sdk/src/new-key/index.js";
 import { accentsOf, contrastOf } from "../src/page/accent.js";
 import { formatsOf } from "../src/page/formats.js";
 import { LEVELS } from "../src/settings/levels.js";
@@ -56,7 +56,7 @@ test("Stage_AfterAFreshStartOrBesideALockedRecord_DoesNotOfferTheService", () =>
 });
 
 test.each(LEVELS)("DrawRoot_ForALevel_SaysWhichAlsoToTheSdk: %s", (level) => {
-  expect([madeFor(drawRoot(level)), isOfService(drawRoot(level))]).toEqual([level, level === "service"]);
+  expect([madeFor(makeRoot(level)), isOfService(makeRoot(level))]).toEqual([level, level === "service"]);
 });
 
 test.each<[string, (text: string) => Buffer]>([
@@ -66,13 +66,13 @@ test.each<[string, (text: string) => Buffer]>([
   ["without its last line end", (text) => Buffer.from(text.trim())],
   ["among blanks", (text) => Buffer.from(`\n  ${text} \n\n`)],
 ])("KeyFile_OfTheAppSaved %s_GivesTheSameRootAndLeavesOtherKeysAlone", (_, saved) => {
-  const root = replacing(drawRoot("own"), "A".repeat(43));
+  const root = replacing(makeRoot("own"), "A".repeat(43));
   const other = new Uint8Array(saved("-----BEGIN PRIVATE KEY-----\nAAAA\n"));
   expect([rootInFile(new Uint8Array(saved(Buffer.from(root).toString()))), rootInFile(other)]).toEqual([root, other]);
 });
 
 test("DrawRoot_Twice_GivesTwoTextsWith256BitsThatTheAppKnowsAgain", () => {
-  const [one, other] = [drawRoot(), drawRoot()];
+  const [one, other] = [makeRoot("custodians"), makeRoot("custodians")];
   expect(new TextDecoder().decode(one)).toMatch(/^[ -~]+\n[0-9a-f]{64}\n$/);
   expect(one).not.toEqual(other);
   expect([one, one.subarray(1), new Uint8Array(32)].map(isMadeByApp)).toEqual([true, false, false]);

@@ -9,7 +9,7 @@ import { realm } from "../../sdk/test/harness/user.js";
 import { sharedText, tomorrow, WORDS } from "../../sdk/test/vault/people.js";
 import { useApp } from "./harness/app.js";
 import { longTest } from "./harness/long.js";
-import { Person, SECRET } from "./harness/person.js";
+import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import type { Tab } from "./harness/tab.js";
 
 const app = useApp();

@@ -2,14 +2,14 @@ import { expect, test } from "vitest";
 import { VaultClient } from "../../sdk/src/vault/index.js";
 import { opened } from "../../sdk/test/vault/opened.js";
 import { contactFileBy, linkBy } from "../../sdk/test/vault/people.js";
-import { drawRoot } from "../src/engine/root.js";
+import { makeRoot } from "../../sdk/src/new-key/index.js";
 import { useApp } from "./harness/app.js";
-import { Person } from "./harness/person.js";
+import { Person } from "../../sdk/test/harness/person.js";
 
 const app = useApp();
 
 test("Shared_AnAnswerToABusiness_IsOneEntryWhoseReceiptWarnsOfTheCode", async () => {
-  const [person, root] = [new Person("anna"), drawRoot()];
+  const [person, root] = [new Person("anna"), makeRoot("custodians")];
   const [bank] = await Promise.all([opened(), person.settleIn(root)]);
   const fetchContactFile = async () => ({ status: 200, body: await contactFileBy(bank) });
   const anna = await VaultClient.open(root, { ...(await person.vaultOptions()), fetchContactFile });

@@ -5,9 +5,9 @@ import { expect, onTestFinished, test } from "vitest";
 import { PROGRAMS } from "../../sdk/test/harness/repository.js";
 import { APP, startVault } from "../../sdk/test/harness/servers.js";
 import { realm } from "../../sdk/test/harness/user.js";
-import { drawRoot } from "../src/engine/root.js";
+import { makeRoot } from "../../sdk/src/new-key/index.js";
 import { useApp } from "./harness/app.js";
-import { Person, SECRET } from "./harness/person.js";
+import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { BUILT } from "./harness/site.js";
 import { choose, contentsOf, downloaded, file, open } from "./harness/things.js";
 
@@ -159,7 +159,7 @@ test("Download_InAnAndroidWebView_SaysThatItWasNotSaved", async () => {
 /** The custodians keep this person's key, and no vault knows them. */
 async function unlockWithoutAccount() {
   const person = new Person();
-  await (await person.custody()).enroll(drawRoot(), SECRET);
+  await (await person.custody()).enroll(makeRoot("custodians"), SECRET);
   const tab = await app.newDevice();
   await tab.visit();
   await tab.signIn(person);

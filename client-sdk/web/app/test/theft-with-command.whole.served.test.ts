@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { VaultClient } from "../../sdk/src/vault/index.js";
 import { custody, realm } from "../../sdk/test/harness/user.js";
-import { type Person, SECRET } from "./harness/person.js";
+import { type Person, SECRET } from "../../sdk/test/harness/person.js";
 import { NEW_SECRET, Victim } from "./harness/theft.js";
 import { brokenOff, finish } from "./harness/walker.js";
 
@@ -41,7 +41,7 @@ async function untilDeposit(person: Person): Promise<string> {
 }
 
 test("Walk_ThatTheCommandBegan_IsFinishedByTheApp", async () => {
-  const victim = await Victim.make();
+  const victim = await Owner.at("custodians");
   const address = await untilDeposit(victim.person);
   await expect(runStolen(victim.person, { ...realm.vault, address })).rejects.toThrow("Command failed");
   expect(await VaultClient.describe(await victim.person.vaultOptions())).toMatchObject({ isRootChanging: true });

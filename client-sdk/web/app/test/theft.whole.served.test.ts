@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import type { EnrollmentRefusedError } from "../../sdk/src/custody/index.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
-import { SECRET } from "./harness/person.js";
+import { SECRET } from "../../sdk/test/harness/person.js";
 import { beginAgain, breakWalk, CHANGING, goOn, NEW_SECRET, THIRD_SECRET, typeSecret, Victim } from "./harness/theft.js";
 import { brokenOff, finish, look, NODES, unwatched } from "./harness/walker.js";
 
@@ -11,7 +11,7 @@ const app = useApp();
 const { threshold } = realm.set;
 
 test.each(CHANGING)("Walk_InABrowserBrokenOffAt %s_EndsAfterAReload", async (point) => {
-  const victim = await Victim.make();
+  const victim = await Owner.at("custodians");
   const tab = await (await app.newDevice()).enter(victim.person, "#/protection/stolen");
   await typeSecret(tab, SECRET);
   await breakWalk(tab, point);

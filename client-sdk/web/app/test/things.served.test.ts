@@ -3,16 +3,16 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { custody, realm } from "../../sdk/test/harness/user.js";
-import { drawRoot } from "../src/engine/root.js";
+import { makeRoot } from "../../sdk/src/new-key/index.js";
 import { useApp } from "./harness/app.js";
 import { longTest } from "./harness/long.js";
-import { Person } from "./harness/person.js";
+import { Person } from "../../sdk/test/harness/person.js";
 import { choose, contentsOf, downloaded, drop, eventually, file, open, PASSPORT, rowsOf } from "./harness/things.js";
 
 const app = useApp();
 
 test("Things_APassportAndFacts_AreStoredShownChangedFoundAndDeleted", async () => {
-  const [person, root] = [new Person(), drawRoot()];
+  const [person, root] = [new Person(), makeRoot("custodians")];
   const vault = await person.settleIn(root);
   const tab = await (await app.newDevice()).enter(person);
   await tab.sees("Your vault is ready");

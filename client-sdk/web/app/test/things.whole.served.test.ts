@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
-import { Person } from "./harness/person.js";
+import { Person } from "../../sdk/test/harness/person.js";
 import { choose, contentsOf, drop, open } from "./harness/things.js";
 
 const app = useApp();

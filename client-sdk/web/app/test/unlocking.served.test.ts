@@ -4,10 +4,10 @@ import { concat, u32, u8 } from "../../sdk/src/base/bytes.js";
 import { EvaluateResponseSchema } from "../../sdk/src/generated/custodian/v1/messages_pb.js";
 import { VaultClient } from "../../sdk/src/vault/index.js";
 import { realm } from "../../sdk/test/harness/user.js";
-import { drawRoot } from "../src/engine/root.js";
+import { makeRoot } from "../../sdk/src/new-key/index.js";
 import { useApp } from "./harness/app.js";
 import { longTest } from "./harness/long.js";
-import { Person, SECRET } from "./harness/person.js";
+import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { choose, file } from "./harness/things.js";
 
 const app = useApp();
@@ -136,7 +136,7 @@ test("OpenVault_IdleOfflineAndSignedOutInAnotherTab_LocksAndCostsNoAttempt", asy
 });
 
 test("Unlock_TheConfirmOfTheLastAttemptIsLost_KeepsTheKeyUntilTheCustodiansHaveItAgain", async () => {
-  const [person, root] = [new Person(), drawRoot()];
+  const [person, root] = [new Person(), makeRoot("custodians")];
   const custody = await person.custody({ maxAttempts: 2 });
   await custody.enroll(root, SECRET);
   await VaultClient.open(root, await person.vaultOptions());

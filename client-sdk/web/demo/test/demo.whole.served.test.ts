@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { type Browser, chromium } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { chooseLevel } from "../../app/test/harness/levels.js";
-import { SECRET } from "../../app/test/harness/person.js";
+import { SECRET } from "../../sdk/test/harness/person.js";
 import { Tab } from "../../app/test/harness/tab.js";
 import { CustodianLogKeys } from "../../sdk/src/custody/index.js";
 import { CustodianLogin, OpenIdTokens } from "../../sdk/src/login/index.js";

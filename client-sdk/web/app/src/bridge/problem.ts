@@ -1,6 +1,7 @@
 /** Turns whatever was thrown into a few plain facts. Only these cross from the worker to the page. */
 import type { LookAlike, NodeOutcome, SecretHint, SecretProblem, WrongSecretError } from "@custodian/client/custody";
 import type { LoginFailure } from "@custodian/client/login";
+import type { NewKeyObstacle } from "@custodian/client/new-key";
 import type { PasskeyFailure } from "@custodian/client/passkey";
 import type { VaultCause, VaultError, VaultFailure } from "@custodian/client/vault";
 
@@ -11,6 +12,8 @@ export type ProblemKind =
   | "clockWrong"
   | "custody.tooFewForChange"
   | "serviceFails"
+  | "serviceLocked"
+  | "cannotUndo"
   | "fileUnreadable"
   | "newVersion"
   | "vault.lacksChanges"
@@ -62,6 +65,16 @@ const CUSTODY = {
   TooLittleMemoryError: "memory",
 } as const;
 
+const OBSTACLES: Record<NewKeyObstacle, ProblemKind> = {
+  nodesMissing: "custody.tooFewForChange",
+  custodiansKeepKey: "custody.hasKey",
+  serviceLocked: "serviceLocked",
+  wrongKey: "vault.wrongRoot",
+  vaultMissing: "vault.accountGone",
+  cannotUndo: "cannotUndo",
+  declined: "key.stillNeeded",
+};
+
 /** It goes by the errors' names, so that the page need not load the SDK for their classes. */
 export function problemOf(thrown: unknown): Problem {
   if (thrown instanceof ProblemError) {
@@ -87,6 +100,8 @@ function kindByName(error: Error): ProblemKind {
       return "cancelled";
     case "LoginError":
       return `login.${(error as Error & { failure: LoginFailure }).failure}`;
+    case "NewKeyError":
+      return OBSTACLES[(error as Error & { obstacle: NewKeyObstacle }).obstacle];
     case "PasskeyError":
       return `passkey.${(error as Error & { failure: PasskeyFailure }).failure}`;
     case "UnsupportedSecretError":

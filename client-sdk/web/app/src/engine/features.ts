@@ -1,9 +1,10 @@
 /** What the page can ask of the worker once the key is back. Each feature is a class whose methods take and return plain data. */
+import { keepOwnerKey } from "@custodian/client/new-key";
 import type { HeldKey, Session } from "./account/session.js";
 import { Activity } from "./activity/activity.js";
 import { Alerts } from "./activity/alerts.js";
-import { Moves } from "./new-key/moves.js";
-import { Theft } from "./new-key/theft.js";
+import { LooseEnds } from "./new-key/loose-ends.js";
+import { Walk } from "./new-key/walk.js";
 import { Passkeys } from "./passkeys/passkeys.js";
 import { Practice } from "./passkeys/practice.js";
 import { Deletion } from "./protection/deletion.js";
@@ -23,6 +24,8 @@ export function featuresOfKey(key: HeldKey) {
 }
 
 export function featuresOfVault(session: Session) {
+  // If this fails, the next recovery tries again.
+  session.key.afterEachRecovery((recovered) => void keepOwnerKey(session.vault, recovered).catch(() => undefined));
   const transfers = new Transfers(session);
   return {
     activity: new Activity(session),
@@ -30,14 +33,14 @@ export function featuresOfVault(session: Session) {
     contacts: new Contacts(session),
     deletion: new Deletion(session, transfers),
     export: new Export(session),
-    moves: new Moves(session),
+    looseEnds: new LooseEnds(session),
     passkeys: new Passkeys(session),
     practice: new Practice(session),
     requests: new Requests(session),
     shares: new Shares(session),
-    theft: new Theft(session),
     things: new Things(session),
     transfers,
+    walk: new Walk(session),
   };
 }
 

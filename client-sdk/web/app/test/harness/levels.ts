@@ -2,9 +2,9 @@
 import { expect } from "vitest";
 import { VaultClient } from "../../../sdk/src/vault/index.js";
 import { realm } from "../../../sdk/test/harness/user.js";
-import { drawRoot } from "../../src/engine/root.js";
+import { makeRoot } from "../../../sdk/src/new-key/index.js";
 import type { Level } from "../../src/settings/levels.js";
-import { Person, SECRET } from "./person.js";
+import { Person, SECRET } from "../../../sdk/test/harness/person.js";
 import type { Tab } from "./tab.js";
 import { shareWithBen } from "./theft.js";
 import { choose, contentsOf, downloaded, file } from "./things.js";
@@ -25,7 +25,7 @@ export class Mover {
   ) {}
 
   static async at(level: Level): Promise<Mover> {
-    const [person, root] = [new Person(), drawRoot(level)];
+    const [person, root] = [new Person(), makeRoot(level)];
     if (level === "service") {
       await (await person.service()).enroll(root);
     }
@@ -47,7 +47,7 @@ export class Mover {
   }
 
   /** The former root opens nothing, the item is there, the keys are new, and all shares have ended. */
-  async expectMovedTo(root: Uint8Array): Promise<void> {
+  async expectReplacedBy(root: Uint8Array): Promise<void> {
     const options = { ...(await this.person.vaultOptions()), createAccount: false };
     const vault = await VaultClient.open(root, options);
     await expect(VaultClient.open(this.root, options)).rejects.toMatchObject({ failure: "wrongRoot" });

@@ -3,9 +3,9 @@ import { open } from "../../../sdk/src/vault/flows/opening.js";
 import { findSlots, VaultClient } from "../../../sdk/src/vault/index.js";
 import { signedSlots, verifiedSlots } from "../../../sdk/src/vault/slots/slots.js";
 import { realm } from "../../../sdk/test/harness/user.js";
-import { drawRoot } from "../../src/engine/root.js";
+import { makeRoot } from "../../../sdk/src/new-key/index.js";
 import { addPasskey, Authenticator } from "./authenticator.js";
-import { Person, SECRET } from "./person.js";
+import { Person, SECRET } from "../../../sdk/test/harness/person.js";
 import type { Tab } from "./tab.js";
 
 /** Settings whose custodians have names without jargon, so that a test can inspect "Protection". */
@@ -18,7 +18,7 @@ export const NAMED_CUSTODIANS = {
 
 /** A person with custodians and one item, in an open vault to which they have just added the passkey "My phone". */
 export async function withPasskey(tab: Tab, maxAttempts = 10) {
-  const [person, root] = [new Person(), drawRoot()];
+  const [person, root] = [new Person(), makeRoot("custodians")];
   await (await person.custody({ maxAttempts })).enroll(root, SECRET);
   await (await VaultClient.open(root, await person.vaultOptions())).put("Oslo", { name: "Place of birth" });
   const authenticator = await Authenticator.of(tab);

@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import { VaultClient, type VaultItem } from "../../../sdk/src/vault/index.js";
-import { drawRoot } from "../../src/engine/root.js";
-import { Person, SECRET } from "./person.js";
+import { makeRoot } from "../../../sdk/src/new-key/index.js";
+import { Person, SECRET } from "../../../sdk/test/harness/person.js";
 import type { Tab } from "./tab.js";
 
 export const NEW_SECRET = "harbour thistle marble fiddle";
@@ -47,7 +47,7 @@ export class Victim {
     private readonly invitation: string,
   ) {}
 
-  static async make(root = drawRoot()): Promise<Victim> {
+  static async make(root = makeRoot("custodians")): Promise<Victim> {
     const person = new Person();
     const vault = await person.settleIn(root);
     const item = await vault.put("1990-04-17", { name: "Date of birth" });

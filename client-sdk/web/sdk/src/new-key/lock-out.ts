@@ -17,7 +17,7 @@ import type { LockOut, LoginsEnded, UserServers } from "./options.js";
  * and no quorum, and it removes no way into the vault.
  *
  * First the user must change their password, end their sessions at the provider, and sign in again. Otherwise the thief just signs in too.
- * @throws {VaultError} The logins have ended as far as they could, and the sharing has not.
+ * A server that fails does not keep the others from doing their part: the result names it.
  */
 export async function lockOut({
   custodians,
@@ -26,10 +26,11 @@ export async function lockOut({
   root,
   signal,
 }: UserServers & { readonly root?: Uint8Array }): Promise<LockOut> {
-  // A node that hangs must not delay the vault, and a vault that fails must not cut the nodes short.
-  const atNodes = Promise.all([custodians, service?.client].map(async (client) => (client ? endAtNodes(client, { signal }) : [])));
-  const atVault = vault ? await lockOutOfVault(vault, root, signal).finally(() => atNodes) : { vault, isSharingEnded: true };
-  return { ...atVault, nodes: new Map((await atNodes).flat()) };
+  const [atVault, ...atNodes] = await Promise.all([
+    vault ? lockOutOfVault(vault, root, signal) : { vault, isSharingEnded: true },
+    ...[custodians, service?.client].map(async (client) => (client ? endAtNodes(client, { signal }) : [])),
+  ]);
+  return { ...atVault, nodes: new Map(atNodes.flat()) };
 }
 
 async function endAtNodes(client: CustodianClient, options: CallOptions): Promise<[NodeId, LoginsEnded][]> {
@@ -39,21 +40,23 @@ async function endAtNodes(client: CustodianClient, options: CallOptions): Promis
 }
 
 async function lockOutOfVault(options: VaultOptions, root?: Uint8Array, signal?: AbortSignal): Promise<Omit<LockOut, "nodes">> {
-  const { vault, paused } = await new Calls(options).unary(Vault.method.endLogins, {}, { signal }).then(
-    ({ paused }) => ({ vault: "ended" as const, paused }),
-    (thrown: unknown) => {
-      if (!(thrown instanceof VaultError)) {
-        throw thrown;
-      }
-      return { vault: resultOf(thrown.outcome), paused: false };
-    },
-  );
-  const session = root && (await openIfFitting(root, options));
-  try {
-    return { vault, isSharingEnded: session ? await endSharing(session) : paused };
-  } finally {
-    session?.dispose();
+  const answer = await new Calls(options).unary(Vault.method.endLogins, {}, { signal }).catch(asValue);
+  const isWithdrawn = root !== undefined && (await endSharingWith(root, options).catch(asValue)) === true;
+  return answer instanceof VaultError
+    ? { vault: resultOf(answer.outcome), isSharingEnded: isWithdrawn }
+    : { vault: "ended", isSharingEnded: isWithdrawn || answer.paused };
+}
+
+async function endSharingWith(root: Uint8Array, options: VaultOptions): Promise<boolean> {
+  const session = await openIfFitting(root, options);
+  return session !== undefined && endSharing(session).finally(() => session.dispose());
+}
+
+function asValue(thrown: unknown): VaultError {
+  if (thrown instanceof VaultError) {
+    return thrown;
   }
+  throw thrown;
 }
 
 function resultOf(outcome: NodeOutcome | undefined): LoginsEnded {

@@ -1,6 +1,7 @@
 /** Gathers what the rule of the walk needs to know. It changes nothing. */
 import type { CustodianClient } from "../custody/client.js";
 import { CustodyError, DamagedRecordError, LockedError, RecordNotFoundError, WrongSecretError } from "../custody/errors.js";
+import type { AccountDescription } from "../custody/results.js";
 import type { NodeId } from "../custody/set.js";
 import type { Session } from "../vault/account/session.js";
 import { accountsOpenedBy, openIfFitting } from "../vault/flows/opening.js";
@@ -35,13 +36,14 @@ export async function lookAtNodes(
   const missing = new Set(
     needed.flatMap(({ nodes, missing }) => [...missing, ...nodes.filter((id) => lockOut?.nodes.get(id) === "failed")]),
   );
-  const staysAtService = newHolder === "service" && goal !== "finish" && missing.size === 0;
+  const elsewhere = newHolder === "service" && goal !== "finish" && custodians ? await describeAllNumbers(custodians) : [];
+  elsewhere.flatMap(nodesThatMayHideAKey).forEach((node) => missing.add(node));
   return {
     missing: [...missing],
     isEveryNodeReady: missing.size === 0,
     canGetKey: present.canGiveBack || (holder === "service" && root !== undefined),
     hasSeveralRecords: present.records > 1,
-    custodiansKeepKey: staysAtService ? await keepAnyKey(custodians) : from !== to && newHolder === "custodians" && next.records > 0,
+    custodiansKeepKey: elsewhere.some(({ record }) => record) || (from !== to && newHolder === "custodians" && next.records > 0),
     isServiceLocked: holder === "service" && present.isLocked,
   };
 }
@@ -93,12 +95,12 @@ async function presentKey(
 }
 
 /** No device would use the service's key while the custodians keep one, under whatever number. */
-async function keepAnyKey(custodians: CustodianClient | undefined): Promise<boolean> {
-  const [first, restarts] = await Promise.all([custodians?.describe(), custodians?.describeRestarts()]);
-  const all = [...(first ? [first] : []), ...(restarts?.values() ?? [])];
-  const unknown = all.find(({ absence }) => absence && !(absence instanceof RecordNotFoundError))?.absence;
-  if (unknown) {
-    throw unknown;
-  }
-  return all.some(({ record }) => record !== undefined);
+async function describeAllNumbers(custodians: CustodianClient): Promise<AccountDescription[]> {
+  const [first, restarts] = await Promise.all([custodians.describe(), custodians.describeRestarts()]);
+  return [first, ...restarts.values()];
+}
+
+function nodesThatMayHideAKey({ absence, nodes }: AccountDescription): NodeId[] {
+  const isUnknown = absence !== undefined && !(absence instanceof RecordNotFoundError);
+  return isUnknown ? [...nodes].filter(([, { condition }]) => condition !== "answered").map(([node]) => node) : [];
 }

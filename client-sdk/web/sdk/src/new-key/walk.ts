@@ -131,8 +131,9 @@ class Walk {
   async #getPresentKey(): Promise<PresentKey> {
     const present = await lookAtKey(this.options, this.#holders.from);
     [this.#root, this.#session] = [present.root, present.session];
-    if (this.#lockOut?.isSharingEnded === false && present.session) {
-      this.#note({ ...this.#lockOut, isSharingEnded: await endSharing(present.session) });
+    if (this.#lockOut?.isSharingEnded === false) {
+      const isSharingEnded = present.session ? await endSharing(present.session) : present.findings.vault === "none";
+      this.#note({ ...this.#lockOut, isSharingEnded });
     }
     return present;
   }

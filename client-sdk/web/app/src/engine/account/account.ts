@@ -19,7 +19,7 @@ export class Account {
   /** The client for the person's first key. One who has started over has theirs under a number. */
   readonly firstCustody: CustodianClient | undefined;
   readonly service: ServiceCustody | undefined;
-  /** The key that the person is about to take as a file. */
+  /** The first key of a person who is about to take it as a file. */
   readonly newKeyFile = new NewKeyFile();
   /** Tells the page how far the custodians are. */
   readonly reporting: CallOptions = { progress: ({ stage, done, total }) => this.publish("step", { name: stage, done, total }) };
@@ -92,9 +92,12 @@ export class Account {
     return this.#underNumber(this.firstCustody);
   }
 
-  /** The same, but its description waits for every custodian. So it tells a slow one from one that is down. */
-  async patientCustody(): Promise<CustodianClient> {
-    return this.#underNumber(this.#firstPatient);
+  /**
+   * The same, but its description waits for every custodian. So it tells a slow one from one that is down.
+   * @param number That of another fresh start.
+   */
+  async patientCustody(number?: number): Promise<CustodianClient> {
+    return this.#underNumber(this.#firstPatient, number);
   }
 
   /** The number under which the person has started over, or 0. */
@@ -132,11 +135,11 @@ export class Account {
     });
   }
 
-  async #underNumber(first: CustodianClient | undefined): Promise<CustodianClient> {
+  async #underNumber(first: CustodianClient | undefined, number?: number): Promise<CustodianClient> {
     if (!first) {
       throw new TypeError("the settings name no custodians");
     }
-    const restart = await this.restart();
+    const restart = number ?? (await this.restart());
     return restart ? first.forRestart(restart) : first;
   }
 

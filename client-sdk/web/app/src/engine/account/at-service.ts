@@ -1,4 +1,4 @@
-import type { AccountDescription, RecoverOptions, RecoverResult, ServiceCustody } from "@custodian/client/custody";
+import type { AccountDescription, RecoverResult, ServiceCustody } from "@custodian/client/custody";
 import { ProblemError, problemOf } from "../../bridge/problem.js";
 import type { Account } from "./account.js";
 
@@ -14,21 +14,6 @@ export async function atService<T>(work: Promise<T>): Promise<T> {
 export async function describeAt(service: ServiceCustody): Promise<AccountDescription> {
   const found = await service.describe();
   return found.absence && found.absence.name !== "RecordNotFoundError" ? atService(Promise.reject(found.absence)) : found;
-}
-
-/** Lends a recovery whose attempt is settled. */
-export async function withRecovered<T>(
-  service: ServiceCustody,
-  options: RecoverOptions,
-  work: (recovered: RecoverResult) => T | Promise<T>,
-): Promise<T> {
-  const recovered = await atService(service.recover(options));
-  try {
-    await recovered.settlement;
-    return await atService(Promise.resolve(work(recovered)));
-  } finally {
-    recovered.dispose();
-  }
 }
 
 /**

@@ -10,7 +10,7 @@ interface Notes {
   readonly restart?: number;
   /** The level at which the vault was last open. */
   readonly level?: Level;
-  /** The record whose key the person has reported as stolen. */
+  /** The person's invitation when they reported a theft. An earlier version noted the record's id. */
   readonly stolen?: string;
   /** When the right secret was last typed, in Unix ms. */
   readonly secretTyped?: number;

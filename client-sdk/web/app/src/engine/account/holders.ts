@@ -56,28 +56,15 @@ export function holdersOf(set: CustodianSet, found: AccountDescription, known: R
   };
 }
 
-/** A change needs every custodian. Call this before a step that is hard to take back. */
-export function requireAllUp(set: CustodianSet, found: AccountDescription): void {
-  if (found.absence) {
-    throw found.absence;
-  }
-  requireAllAnswer(set, found);
-}
-
-/** The same if they need not have a key yet. */
-export function requireAllAnswer({ participants }: CustodianSet, found: AccountDescription): void {
-  if (found.absence?.name === "TokenRejectedError") {
-    throw found.absence;
-  }
-  if (participants.some(({ id }) => ["silent", "faulty"].includes(healthOf(found, id)))) {
-    throw ProblemError.of("custody.tooFewForChange");
-  }
-}
-
 /** Throws if the custodians would refuse to delete this key. */
 export async function requireOnlyKey(custody: CustodianClient, recovered: RecoverResult): Promise<void> {
   const found = await custody.describe();
-  requireAllUp(custody.custodians, found);
+  if (found.absence) {
+    throw found.absence;
+  }
+  if (custody.custodians.participants.some(({ id }) => ["silent", "faulty"].includes(healthOf(found, id)))) {
+    throw ProblemError.of("custody.tooFewForChange");
+  }
   if (found.record?.id !== recovered.record.id || (await recovered.settlement).leftovers.some(({ isHeld }) => isHeld)) {
     throw ProblemError.of("custody.severalKeys");
   }

@@ -1,12 +1,12 @@
+import { madeFor, rootInFile } from "@custodian/client/new-key";
 import { ProblemError } from "../../bridge/problem.js";
-import { isMadeByApp, isSameKey, rootInFile } from "../root.js";
 
 /** More than any custodian takes. A larger file is not read. */
 const LARGEST_KEY = 64 * 1024;
 
-/** Only the app's own keys are known to be text. */
+/** Only the keys that a client made are known to be text. */
 export function fileOf(key: Uint8Array, name: string): File {
-  return new File([key as Uint8Array<ArrayBuffer>], isMadeByApp(key) ? `${name}.txt` : name);
+  return new File([key as Uint8Array<ArrayBuffer>], madeFor(key) ? `${name}.txt` : name);
 }
 
 /** The caller zeroes it. */
@@ -20,13 +20,24 @@ export async function keyIn(file: Blob): Promise<Uint8Array> {
   return key;
 }
 
+export function isSameKey(one: Uint8Array, other: Uint8Array): boolean {
+  return one.length === other.length && one.every((byte, at) => byte === other[at]);
+}
+
 /** A new key that only the person will have. It is used only after it has come back from its file. */
 export class NewKeyFile {
   #root: Uint8Array | undefined;
 
-  /** Gives the same key each time, so that every download works. */
-  async offer(draw: () => Uint8Array | Promise<Uint8Array>): Promise<File> {
-    this.#root ??= await draw();
+  /** It keeps the first key that it gets, so that every download works. It zeroes them all. */
+  hold(root: Uint8Array): void {
+    this.#root ??= root.slice();
+    root.fill(0);
+  }
+
+  file(): File {
+    if (!this.#root) {
+      throw ProblemError.of("cancelled");
+    }
     // A move that begins again has another key. The newest name then tells which file counts.
     return fileOf(this.#root, `vault-key-${new Date().toISOString().slice(0, 19).replace(/[T:]/g, "-")}`);
   }

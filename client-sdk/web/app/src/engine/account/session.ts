@@ -1,8 +1,8 @@
 import type { CustodianClient, RecoverResult } from "@custodian/client/custody";
-import type { VaultClient } from "@custodian/client/vault";
+import { madeFor, mayBeginVault } from "@custodian/client/new-key";
+import type { VaultClient, VaultOptions } from "@custodian/client/vault";
 import { ProblemError } from "../../bridge/problem.js";
 import type { Level } from "../../settings/levels.js";
-import { mayBeginVault } from "../theft-mark.js";
 import type { Account } from "./account.js";
 
 /** A root that did not come from the custodians. */
@@ -19,6 +19,7 @@ export interface BareRoot {
 export class HeldKey {
   #source: RecoverResult | BareRoot;
   #custody: CustodianClient | undefined;
+  #onRecovery: ((recovered: RecoverResult) => void) | undefined;
 
   /** @param custody Undefined if the app has no custodians. */
   constructor(
@@ -69,10 +70,17 @@ export class HeldKey {
   /** Goes on with a newer recovery, such as after a change of the secret, or with a new root. */
   keep(source: RecoverResult | BareRoot, custody = this.#custody): void {
     this.dispose();
-    // It would name keys that may be gone now.
-    this.account.newKeyFile.forget();
     [this.#source, this.#custody] = [source, custody];
     this.account.publish("level", this.level);
+    this.afterEachRecovery(this.#onRecovery);
+  }
+
+  /** The listener gets the present recovery, too. */
+  afterEachRecovery(listener: ((recovered: RecoverResult) => void) | undefined): void {
+    this.#onRecovery = listener;
+    if (this.lastRecovery) {
+      listener?.(this.lastRecovery);
+    }
   }
 
   dispose(): void {
@@ -88,19 +96,42 @@ export class HeldKey {
   }
 }
 
+/** How the vault opens with this key. The SDK knows the service's roots of this app by itself, and so notices when the person moves up. */
+export function openingOptions({ account, level, root }: HeldKey): VaultOptions {
+  return { ...account.vaultOptionsOrThrow(), holder: level === "service" && madeFor(root) !== "service" ? "platform" : "user" };
+}
+
 /** An open vault. */
 export class Session {
   readonly account: Account;
   readonly #otherTabs = new BroadcastChannel("vault");
+  #vault: VaultClient;
   #revision = 0;
 
   constructor(
     readonly key: HeldKey,
-    readonly vault: VaultClient,
+    vault: VaultClient,
   ) {
+    this.#vault = vault;
     this.account = key.account;
     // If this fails, the page's next refresh shows why.
     this.#otherTabs.onmessage = () => void this.refresh().catch(() => undefined);
+  }
+
+  get vault(): VaultClient {
+    return this.#vault;
+  }
+
+  /** After a walk, the vault is open with the new key. */
+  goOnWith(vault: VaultClient): void {
+    this.#vault.dispose();
+    this.#vault = vault;
+  }
+
+  /** Another client of this tab may have changed the vault. If reading fails, the page's next refresh shows why. */
+  async tellAllTabs(): Promise<void> {
+    this.#otherTabs.postMessage(undefined);
+    await this.refresh().catch(() => undefined);
   }
 
   /** Runs a change of the vault. Afterwards all tabs read anew, also after a failure: the vault may have made the change. */

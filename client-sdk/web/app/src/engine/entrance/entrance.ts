@@ -1,12 +1,12 @@
 import { type AccountDescription, type RecoverOptions, throwIfWeak } from "@custodian/client/custody";
+import { madeFor, makeRoot, SHORTEST_ROOT } from "@custodian/client/new-key";
 import type { VaultClient, VaultOptions } from "@custodian/client/vault";
 import { ProblemError, type ProblemKind, problemOf } from "../../bridge/problem.js";
 import { lockedStage, type Stage, stageWithoutCustodians } from "../../bridge/stage.js";
 import type { Account } from "../account/account.js";
 import { describeAt } from "../account/at-service.js";
 import { withHints } from "../account/hints.js";
-import { type BareRoot, HeldKey, Session } from "../account/session.js";
-import { drawRoot, madeFor, SHORTEST_ROOT } from "../root.js";
+import { type BareRoot, HeldKey, openingOptions, Session } from "../account/session.js";
 
 /** Opens a vault with a root. */
 export type Opener = (root: Uint8Array, options: VaultOptions) => Promise<VaultClient>;
@@ -77,7 +77,7 @@ export class Entrance {
    * @param ownKey Without it, the app makes a root. If the person has a vault, it must be the key of that one. It is zeroed.
    */
   async begin(secret: string, ownKey?: Uint8Array): Promise<void> {
-    const key = ownKey ?? drawRoot();
+    const key = ownKey ?? makeRoot("custodians");
     return this.#withCustodians(secret, async () => {
       // Another tab or device may have been faster.
       const { name } = await this.findStage();
@@ -142,9 +142,7 @@ export class Entrance {
           throw ProblemError.of("key.tooShort");
         }
         account.publish("step", { name: "opening", done: 0, total: 1 });
-        // The SDK knows the service's roots of this app by itself, and so notices when the person moves up.
-        const holder = key.level === "service" && madeFor(key.root) !== "service" ? "platform" : "user";
-        const vault = await opener(key.root, { ...account.vaultOptions, holder, createAccount: beginsVault && key.mayBeginVault });
+        const vault = await opener(key.root, { ...openingOptions(key), createAccount: beginsVault && key.mayBeginVault });
         this.#session?.dispose();
         this.#session = new Session(key, vault);
         // A move that is not finished may still be undone. A browser that cannot store the note must still open.

@@ -1,8 +1,8 @@
+import { isBeingReplaced } from "@custodian/client/new-key";
 import { ProblemError } from "../../bridge/problem.js";
 import { isInUse } from "../../bridge/stage.js";
 import type { Account } from "../account/account.js";
 import { fileOf, keyIn } from "../account/key-file.js";
-import { isBeingReplaced } from "../theft-mark.js";
 import { type Entrance, loadVaultClient, type Opener } from "./entrance.js";
 
 const NUMBERS = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9];
@@ -22,7 +22,7 @@ export interface VaultState {
   readonly resetTime: Date | undefined;
 }
 
-/** The ways on for a person who cannot get in. None of them destroys a key or a vault. */
+/** The ways on for a person who cannot get in. None of them loses a key or a vault. */
 export class Rescue {
   constructor(
     private readonly account: Account,
@@ -60,6 +60,22 @@ export class Rescue {
     if (!(await this.entrance.fitsVault(key).finally(() => key.fill(0)))) {
       throw ProblemError.of("key.other");
     }
+  }
+
+  /** Whether {@link changeSecret} works. Otherwise the person needs a fresh start. */
+  async canChangeSecret(file: Blob): Promise<boolean> {
+    const { canChangeSecret } = await import("./forgotten-secret.js");
+    const root = await keyIn(file);
+    return canChangeSecret(this.account, root).finally(() => root.fill(0));
+  }
+
+  /** Gives the key in this file a new secret in place of the forgotten one, and unlocks. */
+  async changeSecret(file: Blob, secret: string): Promise<void> {
+    const { changeSecret } = await import("./forgotten-secret.js");
+    const root = await keyIn(file);
+    (await changeSecret(this.account, root, secret).finally(() => root.fill(0)))?.dispose();
+    await this.entrance.findStage();
+    return this.entrance.unlock(secret);
   }
 
   /** Keeps the person's own key under a new secret. The keys under other numbers stay. */

@@ -1,10 +1,9 @@
+import { isBeingReplaced, madeFor, makeRoot } from "@custodian/client/new-key";
 import { ProblemError } from "../../bridge/problem.js";
 import type { New } from "../../bridge/stage.js";
 import type { Account } from "../account/account.js";
 import { atService, describeAt, lookAfter } from "../account/at-service.js";
 import { keyIn } from "../account/key-file.js";
-import { drawRoot, madeFor } from "../root.js";
-import { isBeingReplaced } from "../theft-mark.js";
 import { type Entrance, loadVaultClient, type Opening } from "./entrance.js";
 
 /** The ways into a vault that need no secret: the service's key, and a key file. */
@@ -23,7 +22,7 @@ export class WaysIn {
       }
       // This browser may remember the level of a vault that was deleted elsewhere.
       await account.device.note({ level: "service" });
-      const root = drawRoot("service");
+      const root = makeRoot("service");
       await atService(account.serviceOrThrow().enroll(root)).finally(() => root.fill(0));
       await this.#recover({ beginsVault: true });
     });
@@ -48,8 +47,9 @@ export class WaysIn {
     );
   }
 
-  async newKeyFile(): Promise<File> {
-    return this.account.newKeyFile.offer(() => drawRoot("own"));
+  newKeyFile(): File {
+    this.account.newKeyFile.hold(makeRoot("own"));
+    return this.account.newKeyFile.file();
   }
 
   /** Nothing is stored before the key has come back from its file. */

@@ -1,9 +1,8 @@
 import { openRoot, type PasskeyTouch } from "@custodian/client/passkey";
 import type { VaultSlot } from "@custodian/client/vault";
 import { ProblemError, problemOf } from "../../bridge/problem.js";
-import { keyIn } from "../account/key-file.js";
+import { isSameKey, keyIn } from "../account/key-file.js";
 import type { Session } from "../account/session.js";
-import { isSameKey } from "../root.js";
 import { mayChangePasskeys, type Passkey, passkeysOf } from "./rules.js";
 
 /** The person's passkeys. The page runs the prompts, and transfers each touch. */

@@ -1,8 +1,9 @@
+import { madeFor } from "@custodian/client/new-key";
 import type { PasskeyTouch } from "@custodian/client/passkey";
 import { ProblemError } from "../../bridge/problem.js";
 import type { Session } from "../account/session.js";
+import { canChangeSecret, changeSecret } from "../entrance/forgotten-secret.js";
 import { Key } from "../protection/key.js";
-import { madeFor } from "../root.js";
 import { Passkeys } from "./passkeys.js";
 import { isPracticeDue } from "./rules.js";
 
@@ -35,17 +36,34 @@ export class Practice {
     return this.session.account.device.note({ practicePutOff: now });
   }
 
+  /** Whether a new secret can take the forgotten one's place. Otherwise the person needs a fresh start. */
+  async canChangeSecret(): Promise<boolean> {
+    const { account, key } = this.session;
+    return this.#hasSecret() && canChangeSecret(account, key.root);
+  }
+
   /**
-   * Keeps the same key under a new secret and another number. It destroys nothing. A crash before the enrolment leaves nothing, and after
-   * it the new secret unlocks.
    * @param touch With a secret of their own, anybody at an open tab could replace or destroy the key.
+   * @param number That of a fresh start, if the person needs one.
    */
-  async startOver(touch: PasskeyTouch, secret: string, number: number): Promise<void> {
+  async replaceSecret(touch: PasskeyTouch, secret: string, number: number | undefined): Promise<void> {
     const { account, key } = this.session;
     await new Passkeys(this.session).confirm(touch);
     if (!this.#hasSecret()) {
       throw ProblemError.of("custody.changed");
     }
+    if (number !== undefined) {
+      return this.#startOver(secret, number);
+    }
+    const recovered = await changeSecret(account, key.root, secret);
+    if (recovered) {
+      key.keep(recovered);
+    }
+  }
+
+  /** Keeps the same key under another number. A crash before the enrolment leaves nothing, and after it the new secret unlocks. */
+  async #startOver(secret: string, number: number): Promise<void> {
+    const { account, key } = this.session;
     await account.inTurn(async () => {
       account.chooseRestart(number);
       try {

@@ -1,3 +1,4 @@
+import { opensVault } from "@custodian/client/new-key";
 import { VaultClient } from "@custodian/client/vault";
 import { ProblemError } from "../../bridge/problem.js";
 import { deleteAt, describeAt } from "../account/at-service.js";
@@ -44,6 +45,10 @@ export class Deletion {
 
   async #deleteKey(): Promise<void> {
     const { account, key } = this.session;
+    // A reset may have set another vault aside, under the same key.
+    if (key.level !== "own" && (await opensVault(key.root, account.vaultOptionsOrThrow()))) {
+      throw ProblemError.of("key.stillNeeded");
+    }
     if (key.level === "service") {
       await deleteAt(account.serviceOrThrow());
     } else if (key.level === "custodians" && !(await key.custody.delete(key.recovered, account.reporting)).isComplete) {

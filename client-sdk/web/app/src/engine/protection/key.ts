@@ -1,10 +1,10 @@
+import { madeFor } from "@custodian/client/new-key";
 import { ProblemError } from "../../bridge/problem.js";
 import { type Locked, lockedStage } from "../../bridge/stage.js";
 import { withHints } from "../account/hints.js";
 import { type Holders, holdersOf } from "../account/holders.js";
-import { fileOf } from "../account/key-file.js";
+import { fileOf, isSameKey } from "../account/key-file.js";
 import type { HeldKey } from "../account/session.js";
-import { isSameKey } from "../root.js";
 
 /** What a person can do with their key at the custodians. It needs no vault. */
 export class Key {
@@ -28,6 +28,19 @@ export class Key {
 
   hasTypedSecret(): boolean {
     return this.key.lastRecovery !== undefined;
+  }
+
+  /** False after a passkey or a spare file. */
+  isFromHolder(): boolean {
+    return this.key.isFromHolder;
+  }
+
+  /** Only the first line of a spare file tells that the service knows its key. */
+  spareOfService(): File {
+    if (madeFor(this.key.root) !== "service") {
+      throw ProblemError.of("key.noSpare");
+    }
+    return fileOf(this.key.root, "key");
   }
 
   /** Makes the person show that they know the secret. An open tab alone must not be enough to change or destroy the key. */

@@ -8,7 +8,7 @@ import { Notice } from "../../ui/notice.js";
 export function LeftWithCustodians(): ReactNode {
   const t = useTexts().whoHolds;
   return (
-    useOnce(() => engine().moves.isLeftWithCustodians()).data && (
+    useOnce(() => engine().looseEnds.isLeftWithCustodians()).data && (
       <Notice tone="warning" title={t.left} actions={<LinkButton href="#/protection/leave">{t.destroy}</LinkButton>}>
         {t.leftWhy}
       </Notice>

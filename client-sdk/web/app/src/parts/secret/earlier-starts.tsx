@@ -1,20 +1,25 @@
 import type { ReactNode } from "react";
 import { engine } from "../../page/engine.js";
+import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
 import { useOnce } from "../../page/work.js";
 import { Button } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 
-/** A passkey or a spare key opens the vault also in a browser that does not know the number of a fresh start. */
-export function EarlierStarts(): ReactNode {
+/**
+ * Names the fresh starts that this browser does not know of. It tries no secret there: a thief of the login may have made one.
+ * @param isLocked Otherwise the person is inside, and it shows nothing once their secret has worked.
+ */
+export function EarlierStarts({ isLocked = false }: { isLocked?: boolean }): ReactNode {
   const t = useTexts().earlierStarts;
-  const keys = useOnce(async () => ((await engine().key.hasTypedSecret()) ? undefined : engine().rescue.keys()));
+  const { date } = useFormats();
+  const keys = useOnce(async () => (!isLocked && (await engine().key.hasTypedSecret()) ? undefined : engine().rescue.keys()));
   const { kept = [], present = 0 } = keys.data ?? {};
   const choices = kept
     .filter(({ number }) => number > present)
-    .map(({ number }) => (
+    .map(({ number, created }) => (
       <Button key={number} onPress={() => void engine().rescue.choose(number)}>
-        {t.name(number)}
+        {t.name(number, created && date(created))}
       </Button>
     ));
   return (

@@ -12,17 +12,17 @@ import { AskSecret } from "../secret/ask-secret.js";
 export function Confirm({ label, onConfirmed }: { label: string; onConfirmed: () => void }): ReactNode {
   const t = useTexts().confirmHolder;
   const level = useTopic("level");
-  const state = useOnce(() => engine().moves.state());
+  const state = useOnce(() => engine().key.isFromHolder());
   if (level === "custodians") {
     return <AskSecret label={label} onSecret={(secret) => engine().key.confirm(secret).then(onConfirmed)} />;
   }
   return (
     <Loaded query={state}>
-      {({ isFromHolder }) =>
+      {(isFromHolder) =>
         level === "own" && isFromHolder ? (
           <>
             <p>{t.show}</p>
-            <KeyFileChoice onFile={(file) => engine().moves.confirmFile(file).then(onConfirmed)} />
+            <KeyFileChoice onFile={(file) => engine().passkeys.confirmFile(file).then(onConfirmed)} />
           </>
         ) : level === "own" ? (
           <ConfirmWithPasskey onConfirmed={onConfirmed} />

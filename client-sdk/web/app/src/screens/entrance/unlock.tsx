@@ -5,6 +5,7 @@ import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useIsLoginTooOld, useSite } from "../../page/site.js";
 import { useAction } from "../../page/work.js";
+import { EarlierStarts } from "../../parts/secret/earlier-starts.js";
 import { SecretForm } from "../../parts/secret/secret-form.js";
 import { Button } from "../../ui/button.js";
 import { Gate } from "../../ui/gate.js";
@@ -44,6 +45,7 @@ export function Unlock({ stage }: { stage: Locked }): ReactNode {
         onTyping={() => void engine().entrance.recount()}
         onSubmit={(secret) => action.run(() => engine().entrance.unlock(secret))}
       />
+      {action.problem?.kind === "custody.wrongSecret" && <EarlierStarts isLocked />}
       {levels.includes("own") && (
         <Button look="quiet" isDisabled={action.isRunning} onPress={() => setWay("keyFile")}>
           {t.keyFile}

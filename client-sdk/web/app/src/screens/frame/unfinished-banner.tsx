@@ -14,15 +14,15 @@ export function UnfinishedBanner(): ReactNode {
   const { levels } = useSite().settings;
   const isAtWalk = ["protection/stolen", "protection/move"].includes(useRoute().join("/"));
   // If this fails, the next opening tries again.
-  useOnce(() => engine().moves.tidy());
+  useOnce(() => engine().looseEnds.tidy());
   const { data: walks = [] } = useQuery(async () => (isAtWalk ? [] : findWalks()), String(isAtWalk));
 
   async function findWalks(): Promise<string[]> {
-    const { unfinished } = await engine().moves.state();
-    if (unfinished === "lastSteps" || unfinished === "failed" || level !== "custodians") {
-      return unfinished ? ["move"] : [];
+    const { hasLastSteps, hasTwoRoots, isTheft } = await engine().looseEnds.unfinished();
+    if (!hasLastSteps && (isTheft || (hasTwoRoots && level === "custodians"))) {
+      return ["stolen", ...(hasTwoRoots && !isTheft && levels.includes("own") ? ["move"] : [])];
     }
-    return (await engine().theft.isUnfinished()) ? ["stolen", ...(unfinished && levels.includes("own") ? ["move"] : [])] : [];
+    return hasLastSteps || hasTwoRoots ? ["move"] : [];
   }
   const links = walks.map((walk, at) => (
     <LinkButton key={walk} href={`#/protection/${walk}`}>

@@ -1,172 +1,107 @@
-/** The walk to a new key, at a higher level or at the same. It asks all its questions first, and then takes the steps. */
-import { proxy } from "comlink";
-import { type ReactNode, useState } from "react";
-import { MOVE_STEPS, type MoveStep } from "../../bridge/move-steps.js";
-import type { OnStep } from "../../engine/new-key/move-walk.js";
-import type { MoveState } from "../../engine/new-key/moves.js";
-import { engine, lock, useTopic } from "../../page/engine.js";
+/** "Change who keeps my key", and the ways on after a move that was broken off. */
+import { FileKey, FileLock, Handshake, UserCheck } from "lucide-react";
+import { type ReactNode, useEffect, useState } from "react";
+import type { Wish } from "../../bridge/walk.js";
+import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
+import { go } from "../../page/route.js";
 import { useSite } from "../../page/site.js";
-import { type Action, useAction, useOnce } from "../../page/work.js";
-import { NewKeyFile } from "../../parts/key-file/new-key-file.js";
+import { useOnce } from "../../page/work.js";
+import { KeyFileChoice } from "../../parts/key-file/key-file-choice.js";
+import { LeftWithCustodians } from "../../parts/levels/left-with-custodians.js";
 import { LevelChoice } from "../../parts/levels/level-choice.js";
-import { useForgettingPasskeys } from "../../parts/passkeys/former.js";
-import { FreshStart } from "../../parts/secret/fresh-start.js";
-import { NewSecret } from "../../parts/secret/new-secret.js";
-import { Confirm } from "../../parts/tasks/confirm.js";
-import { Task } from "../../parts/tasks/task.js";
+import { leaveTask, Task } from "../../parts/tasks/task.js";
 import { type Level, levelsAbove } from "../../settings/levels.js";
-import { Button } from "../../ui/button.js";
-import { Loaded, OldLoginNotice, ProblemNotice } from "../../ui/problem-notice.js";
-import { Afterwards, Beforehand, Interrupted } from "./move-advice.js";
-import { StepList } from "./step-list.js";
-import { KeepPresentKey } from "./stolen-questions.js";
+import { Button, LinkButton } from "../../ui/button.js";
+import { Points } from "../../ui/gate.js";
+import { Loaded } from "../../ui/problem-notice.js";
+import { toast } from "../../ui/toast.js";
+import { NewHolder } from "./new-holder.js";
+import { Walk } from "./walk.js";
 
-type Walk = (work: (onStep: OnStep) => Promise<void>) => void;
-
-/** @param isAfterTheft The person keeps their level, and has been told what the walk does. */
-export function Move({ isAfterTheft = false }: { isAfterTheft?: boolean }): ReactNode {
+export function Move(): ReactNode {
   const t = useTexts().move;
-  const action = useAction();
-  const [step, setStep] = useState<MoveStep>();
-  const [isDone, setIsDone] = useState(false);
+  const targets = levelsAbove(useTopic("level"), useSite().settings.levels);
+  const [phase, setPhase] = useState<"choosing" | Level | Wish>();
   // It rises when the person hands over the file of the new key.
   const [round, setRound] = useState(0);
-  const state = useOnce(() => engine().moves.state(), String(round));
-  const walk: Walk = (work) => action.run(() => work(proxy((begun: MoveStep) => setStep(begun))).then(() => setIsDone(true)));
-  useForgettingPasskeys(isDone);
+  const found = useOnce(() => engine().looseEnds.unfinished(), String(round));
 
-  if (isDone) {
-    return <Afterwards />;
+  if (typeof phase === "object") {
+    return <Walk wish={phase} done={() => (phase.goal === "undo" ? <Leaving message={t.undone} /> : <Afterwards />)} />;
   }
-  if (step) {
-    // A new worker finds out where things stand, as any other device would.
-    return (
-      <Task title={action.problem ? t.broken : t.running} lead={action.problem ? t.nothingLost : t.stay}>
-        <StepList steps={MOVE_STEPS} names={t.steps} step={step} problem={action.problem} onAgain={lock} />
-      </Task>
-    );
+  if (phase && phase !== "choosing") {
+    return <NewHolder level={phase} onAgreed={(wish) => setPhase({ ...wish, goal: "move" })} />;
   }
+  // Without a higher level, only a theft can have begun the walk.
+  const beginAgain = (): void => (targets.length > 0 ? setPhase("choosing") : go("/protection/stolen"));
   return (
-    <Loaded query={state}>
-      {(found) =>
-        found.unfinished === "failed" ? (
-          <Task title={t.broken} lead={t.nothingLost}>
-            <Button look="primary" onPress={lock}>
-              {t.next}
+    <Loaded query={found}>
+      {({ hasLastSteps, hasTwoRoots }) =>
+        hasLastSteps ? (
+          <Task title={t.last} lead={t.rest}>
+            <Button look="primary" onPress={() => setPhase({ goal: "finish" })}>
+              {t.finish}
             </Button>
           </Task>
-        ) : found.unfinished === "lastSteps" ? (
-          <Task title={t.last} lead={t.rest}>
-            <LastButton label={t.finish} action={action} onPress={() => walk((onStep) => engine().moves.finish(onStep))} />
-          </Task>
+        ) : hasTwoRoots && !phase ? (
+          <Interrupted onAnew={beginAgain} onNewKey={() => setRound(round + 1)} onUndo={() => setPhase({ goal: "undo" })} />
         ) : (
-          <Questions {...{ found, isAfterTheft, action, walk }} onNewKey={() => setRound(round + 1)} />
+          <Task title={t.title} lead={t.lead}>
+            {targets.length > 0 ? <LevelChoice levels={targets} onChosen={setPhase} /> : <p>{t.highest}</p>}
+          </Task>
         )
       }
     </Loaded>
   );
 }
 
-interface QuestionsProps {
-  readonly found: MoveState;
-  readonly isAfterTheft: boolean;
-  readonly action: Action;
-  readonly walk: Walk;
-  readonly onNewKey: () => void;
+/** The last step of a move from the custodians to a key file, if that was broken off. */
+export function LeaveCustodians(): ReactNode {
+  const { destroyed } = useTexts().whoHolds;
+  return <Walk wish={{ goal: "leave" }} done={() => <Leaving message={destroyed} />} />;
 }
 
-function Questions({ found, isAfterTheft, action, walk, onNewKey }: QuestionsProps): ReactNode {
+/** Two roots open the vault, and this tab has the former one. */
+function Interrupted({ onAnew, onNewKey, onUndo }: Record<"onAnew" | "onNewKey" | "onUndo", () => void>): ReactNode {
   const t = useTexts().move;
   const level = useTopic("level");
-  // What was interrupted may have been the walk after a theft, which keeps the level.
-  const mayRenew = useOnce(async () => level === "service" && found.unfinished && engine().moves.mayStay()).data;
-  const targets = [...(mayRenew ? [level] : []), ...levelsAbove(level, useSite().settings.levels)];
-  const [isAnew, setIsAnew] = useState(!found.unfinished);
-  const [chosen, setChosen] = useState<Level>();
-  const [isTold, setIsTold] = useState(isAfterTheft);
-  const [isConfirmed, setIsConfirmed] = useState(level === "service");
-  const [isKept, setIsKept] = useState(!found.mustKeepFormer);
-  const target = isAfterTheft || level === "own" ? level : chosen;
-
-  if (!isAnew) {
-    return <Interrupted onAnew={() => setIsAnew(true)} onNewKey={onNewKey} />;
-  }
-  if (!target) {
-    return (
-      <Task title={t.title} lead={t.lead}>
-        {targets.length > 0 ? <LevelChoice levels={targets} onChosen={setChosen} /> : <p>{t.highest}</p>}
-      </Task>
-    );
-  }
-  if (!isTold) {
-    return <Beforehand target={target} onNext={() => setIsTold(true)} />;
-  }
-  if (!isConfirmed) {
-    return (
-      <Task title={t.replace} lead={level === "custodians" ? t.confirm : undefined}>
-        <Confirm label={t.next} onConfirmed={() => setIsConfirmed(true)} />
-      </Task>
-    );
-  }
-  if (!isKept) {
-    return <KeepPresentKey isStolen={isAfterTheft} onKept={() => setIsKept(true)} />;
-  }
-  switch (target) {
-    case "service":
-      return (
-        <Task title={t.replace} lead={t.lead}>
-          <LastButton label={t.replace} action={action} onPress={() => walk((onStep) => engine().moves.renewAtService(onStep))} />
-        </Task>
-      );
-    case "custodians":
-      return (
-        <Task title={t.choose} lead={t.why}>
-          <FreshStart>
-            {(number) => (
-              <NewSecret
-                label={t.move}
-                action={action}
-                onChosen={(secret) => walk((onStep) => engine().moves.toCustodians(secret, number, onStep))}
-              />
-            )}
-          </FreshStart>
-        </Task>
-      );
-    case "own":
-      return <ToFile action={action} walk={walk} />;
-  }
-}
-
-function ToFile({ action, walk }: Pick<QuestionsProps, "action" | "walk">): ReactNode {
-  const t = useTexts().move;
-  const [file, setFile] = useState<File>();
-
-  async function check(shown: File): Promise<void> {
-    await engine().moves.checkNewFile(shown);
-    setFile(shown);
-  }
+  const hasFiles = useSite().settings.levels.includes("own") || level === "own";
   return (
-    <Task title={t.file} lead={t.keepBoth}>
-      {file ? (
-        <>
-          <p>{t.ready(file.name)}</p>
-          <LastButton label={t.replace} action={action} onPress={() => walk((onStep) => engine().moves.toFile(file, onStep))} />
-        </>
-      ) : (
-        <NewKeyFile make={() => engine().moves.newKeyFile()} onBack={check} />
-      )}
+    <Task title={t.interrupted} lead={t.readOnly}>
+      <Button look="primary" onPress={onAnew}>
+        {t.anew}
+      </Button>
+      {hasFiles && <KeyFileChoice label={t.hasFile} onFile={(file) => engine().waysIn.openWithFile(file).then(onNewKey)} />}
+      {level !== "own" && <Button onPress={onUndo}>{t.undo}</Button>}
     </Task>
   );
 }
 
-function LastButton({ label, action, onPress }: { label: string; action: Action; onPress: () => void }): ReactNode {
+function Afterwards(): ReactNode {
+  const t = useTexts().move;
   return (
-    <>
-      {action.problem ? <ProblemNotice problem={action.problem} /> : <OldLoginNotice />}
-      <Button look="primary" isPending={action.isRunning} onPress={onPress}>
-        {label}
-      </Button>
-    </>
+    <Task title={t.done}>
+      <LeftWithCustodians />
+      <Points
+        points={[
+          [UserCheck, t.contacts],
+          [Handshake, t.share],
+          [FileKey, t.former],
+          [FileLock, t.files],
+        ]}
+      />
+      <LinkButton look="primary" href="#/things">
+        {t.toThings}
+      </LinkButton>
+    </Task>
   );
+}
+
+function Leaving({ message }: { message: string }): ReactNode {
+  useEffect(() => {
+    toast(message);
+    leaveTask();
+  }, [message]);
+  return null;
 }

@@ -1,91 +1,77 @@
-/** The walk after a theft. It asks all its questions first, and then takes the steps. A reload begins at the first question. */
-import { proxy } from "comlink";
+/** "My device was stolen": what only the person can do, before the walk and after it. */
+import type { LockOut } from "@custodian/client/new-key";
+import { FileLock, Fingerprint, Handshake, History, KeyRound, MonitorSmartphone, Undo2, UserCheck } from "lucide-react";
 import { type ReactNode, useState } from "react";
-import type { TheftPlan, TheftStep } from "../../engine/new-key/theft-rule.js";
-import type { TheftChoice } from "../../engine/new-key/theft-walk.js";
+import type { Problem } from "../../bridge/problem.js";
+import type { Wish } from "../../bridge/walk.js";
 import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
-import { useAction, useOnce } from "../../page/work.js";
-import { useForgettingPasskeys } from "../../parts/passkeys/former.js";
-import { AskSecret } from "../../parts/secret/ask-secret.js";
-import { isSameSecret } from "../../parts/secret/change-secret.js";
-import { NewSecret } from "../../parts/secret/new-secret.js";
+import { useSite } from "../../page/site.js";
+import { LeftWithCustodians } from "../../parts/levels/left-with-custodians.js";
+import { LevelChoice } from "../../parts/levels/level-choice.js";
 import { Task } from "../../parts/tasks/task.js";
-import { Button } from "../../ui/button.js";
-import { Move } from "./move.js";
-import { Afterwards, Beforehand } from "./stolen-advice.js";
-import { GiveUpUnseen, KeepFormerKey, KeepPresentKey, WhoseSecret } from "./stolen-questions.js";
-import { Steps } from "./stolen-steps.js";
-
-interface Found {
-  readonly secret: string;
-  readonly choice: TheftChoice;
-}
+import { type Level, levelsAbove } from "../../settings/levels.js";
+import { LinkButton } from "../../ui/button.js";
+import { Points } from "../../ui/gate.js";
+import { LockOutNotice, SignInFirst } from "./lock-out.js";
+import { NewHolder } from "./new-holder.js";
+import { Walk } from "./walk.js";
 
 export function Stolen(): ReactNode {
-  const [phase, setPhase] = useState<"beforehand" | "secret" | Found | "done">("beforehand");
-  const hasSecret = useTopic("level") === "custodians";
-  useForgettingPasskeys(phase === "done");
-  switch (phase) {
-    case "beforehand":
-      return <Beforehand onNext={() => setPhase("secret")} />;
-    case "secret":
-      return hasSecret ? <PresentSecret onFound={setPhase} /> : <Move isAfterTheft />;
-    case "done":
-      return <Afterwards />;
-    default:
-      return <Walk {...phase} onAgain={() => setPhase("secret")} onDone={() => setPhase("done")} />;
-  }
-}
-
-function PresentSecret({ onFound }: { onFound: (found: Found) => void }): ReactNode {
   const t = useTexts().stolen;
-  const { data: isUnfinished } = useOnce(() => engine().theft.isUnfinished());
-  return (
-    <Task title={t.present} lead={isUnfinished ? t.either : undefined}>
-      <AskSecret label={t.next} onSecret={async (secret) => onFound({ secret, choice: await engine().theft.look(secret) })} />
+  const level = useTopic("level");
+  const { levels } = useSite().settings;
+  const [phase, setPhase] = useState<Wish | Level>();
+
+  function begin(): void {
+    void engine().looseEnds.noteTheft();
+    setPhase({ goal: "theft" });
+  }
+  /** A key file needs no server, so it is a way out also where the settings do not offer it. */
+  function otherHolders({ kind }: Problem): ReactNode {
+    const isStuck = level === "service" && (kind === "serviceLocked" || kind === "custody.hasKey");
+    return isStuck ? <LevelChoice levels={levelsAbove(level, [...levels, "own"])} onChosen={setPhase} /> : undefined;
+  }
+  if (typeof phase === "string") {
+    return <NewHolder level={phase} onAgreed={(wish) => setPhase({ ...wish, goal: "theft" })} />;
+  }
+  return phase ? (
+    <Walk wish={phase} wayOut={otherHolders} done={({ lockOut }) => <Afterwards lockOut={lockOut} />} />
+  ) : (
+    <Task title={t.title} lead={t.lead}>
+      <SignInFirst onSignedIn={begin}>
+        <Points
+          points={[
+            [KeyRound, level === "custodians" ? t.replaces : t.replacesKey],
+            [Handshake, t.ends],
+            [Undo2, t.resumes],
+          ]}
+        />
+      </SignInFirst>
     </Task>
   );
 }
 
-function Walk({ secret, choice, onAgain, onDone }: Found & { onAgain: () => void; onDone: () => void }): ReactNode {
+function Afterwards({ lockOut }: { lockOut: LockOut | undefined }): ReactNode {
   const t = useTexts().stolen;
-  const action = useAction();
-  const [plan, setPlan] = useState<TheftPlan | undefined>(choice.goingOn ? undefined : choice.anew);
-  const [isGivenUp, setIsGivenUp] = useState(false);
-  const [isKept, setIsKept] = useState(false);
-  const [step, setStep] = useState<TheftStep>();
-
-  if (!plan) {
-    return <WhoseSecret stored={choice.stored} onAnswer={(isMine) => setPlan(isMine ? choice.goingOn : choice.anew)} />;
-  }
-  const isAnew = plan === choice.anew;
-  if (plan.destroysUnseen && !isGivenUp) {
-    return <GiveUpUnseen onAgreed={() => setIsGivenUp(true)} onOtherSecret={onAgain} />;
-  }
-  if (plan.mustKeepFormer && !isKept) {
-    return isAnew ? <KeepPresentKey onKept={() => setIsKept(true)} /> : <KeepFormerKey onKept={() => setIsKept(true)} />;
-  }
-  if (action.isRunning || action.problem) {
-    return <Steps steps={plan.steps} step={step} problem={action.problem} onAgain={onAgain} />;
-  }
-
-  const onStep = proxy((begun: TheftStep) => setStep(begun));
-  return isAnew ? (
-    <Task title={t.choose} lead={t.why}>
-      <NewSecret
-        label={t.replace}
-        action={action}
-        mistakeOf={(typed) => (isSameSecret(typed, secret) ? t.same : undefined)}
-        onChosen={(next) => action.run(() => engine().theft.begin(next, onStep).then(onDone))}
+  const isLockedOut = [lockOut?.vault, ...(lockOut?.nodes.values() ?? [])].every((result) => result === "ended");
+  return (
+    <Task title={t.done} lead={t.left}>
+      {!isLockedOut && <LockOutNotice lockOut={lockOut} isTheft={false} />}
+      <LeftWithCustodians />
+      <Points
+        points={[
+          [History, t.changes],
+          [UserCheck, t.contacts],
+          [Handshake, t.share],
+          [MonitorSmartphone, t.devices[useTopic("level")]],
+          [Fingerprint, t.passkeys],
+          [FileLock, t.files],
+        ]}
       />
-    </Task>
-  ) : (
-    <Task title={t.ready}>
-      <p>{t.rest}</p>
-      <Button look="primary" onPress={() => action.run(() => engine().theft.goOn(onStep).then(onDone))}>
-        {t.finish}
-      </Button>
+      <LinkButton look="primary" href="#/contacts">
+        {t.toContacts}
+      </LinkButton>
     </Task>
   );
 }

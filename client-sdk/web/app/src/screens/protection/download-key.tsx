@@ -26,7 +26,7 @@ export function DownloadKey({ onDone }: { onDone: () => void }): ReactNode {
       {hasSecret ? (
         <AskSecret label={t.download} onSecret={(secret) => engine().key.download(secret).then(save)} />
       ) : (
-        <Button look="primary" onPress={() => run(() => engine().moves.spareOfService().then(save))}>
+        <Button look="primary" onPress={() => run(() => engine().key.spareOfService().then(save))}>
           {t.download}
         </Button>
       )}

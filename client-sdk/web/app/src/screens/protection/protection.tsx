@@ -1,4 +1,4 @@
-import { FileArchive, FileKey, RectangleEllipsis, ShieldAlert, Trash2 } from "lucide-react";
+import { FileArchive, FileKey, LogOut, RectangleEllipsis, ShieldAlert, Trash2 } from "lucide-react";
 import type { ReactNode } from "react";
 import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
@@ -9,7 +9,8 @@ import { leaveTask, Task } from "../../parts/tasks/task.js";
 import type { Level } from "../../settings/levels.js";
 import { Row, Rows, Screen, Section } from "../../ui/screen.js";
 import { toast } from "../../ui/toast.js";
-import { Move } from "../new-key/move.js";
+import { SignOutOthers } from "../new-key/lock-out.js";
+import { LeaveCustodians, Move } from "../new-key/move.js";
 import { Stolen } from "../new-key/stolen.js";
 import { DeleteAll } from "./delete-all.js";
 import { DownloadKey } from "./download-key.js";
@@ -18,7 +19,7 @@ import { AddPasskey } from "./passkeys/add.js";
 import { ForgotSecret, PractiseSecret } from "./passkeys/practice.js";
 import { PasskeySection } from "./passkeys/section.js";
 import "./protection.css";
-import { LeaveCustodians, WhoHolds } from "./who-holds.js";
+import { WhoHolds } from "./who-holds.js";
 
 /** The tasks that make no sense at a level. */
 const LACKING: Record<Level, readonly string[]> = {
@@ -73,6 +74,8 @@ export function Protection(): ReactNode {
       );
     case "stolen":
       return <Stolen />;
+    case "others":
+      return <SignOutOthers />;
     case "move":
       return <Move />;
     case "leave":
@@ -89,7 +92,7 @@ export function Protection(): ReactNode {
 }
 
 function Overview(): ReactNode {
-  const t = useTexts().protection;
+  const { protection: t, lockOut } = useTexts();
   const level = useTopic("level");
   return (
     <Screen title={t.title}>
@@ -97,6 +100,7 @@ function Overview(): ReactNode {
         <Rows>
           {level === "custodians" && <Row icon={RectangleEllipsis} title={t.secret} detail={t.secretWhy} href="#/protection/secret" />}
           {level !== "own" && <Row icon={FileKey} title={t.spare} detail={t.spareWhy} href="#/protection/spare" />}
+          <Row icon={LogOut} title={lockOut.others} detail={lockOut.othersWhy} href="#/protection/others" />
           <Row icon={ShieldAlert} tone="warning" title={t.stolen} detail={t.stolenWhy} href="#/protection/stolen" />
         </Rows>
       </Section>

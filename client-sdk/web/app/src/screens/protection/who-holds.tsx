@@ -1,15 +1,12 @@
 import { ArrowUpFromLine } from "lucide-react";
 import type { ReactNode } from "react";
-import { engine, useTopic } from "../../page/engine.js";
+import { useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useSite } from "../../page/site.js";
 import { LeftWithCustodians } from "../../parts/levels/left-with-custodians.js";
 import { LEVEL_ICONS, useLevelTexts } from "../../parts/levels/level-texts.js";
-import { AskSecret } from "../../parts/secret/ask-secret.js";
-import { leaveTask, Task } from "../../parts/tasks/task.js";
 import { levelsAbove } from "../../settings/levels.js";
 import { Row, Rows, Section } from "../../ui/screen.js";
-import { toast } from "../../ui/toast.js";
 import { Custodians } from "./holders.js";
 
 export function WhoHolds(): ReactNode {
@@ -29,20 +26,5 @@ export function WhoHolds(): ReactNode {
       )}
       {level === "custodians" && <Custodians />}
     </Section>
-  );
-}
-
-/** The last step of a move from the custodians to a key file, if that was broken off. */
-export function LeaveCustodians(): ReactNode {
-  const t = useTexts().whoHolds;
-  async function destroy(secret: string): Promise<void> {
-    await engine().moves.leaveCustodians(secret);
-    toast(t.destroyed);
-    leaveTask();
-  }
-  return (
-    <Task title={t.destroy} lead={t.leftWhy}>
-      <AskSecret label={t.destroy} onSecret={destroy} />
-    </Task>
   );
 }

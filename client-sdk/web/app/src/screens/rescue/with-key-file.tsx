@@ -4,8 +4,7 @@ import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useAction } from "../../page/work.js";
 import { KeyFileChoice } from "../../parts/key-file/key-file-choice.js";
-import { FreshStart } from "../../parts/secret/fresh-start.js";
-import { NewSecret } from "../../parts/secret/new-secret.js";
+import { ForgottenSecret } from "../../parts/secret/forgotten-secret.js";
 import { Gate } from "../../ui/gate.js";
 
 export function WithKeyFile({ back }: { back: ReactNode }): ReactNode {
@@ -23,11 +22,13 @@ export function WithKeyFile({ back }: { back: ReactNode }): ReactNode {
   }
   return file ? (
     <Gate icon={KeyRound} title={t.secret}>
-      <FreshStart>
-        {(number) => (
-          <NewSecret label={t.keep} action={action} onChosen={(secret) => action.run(() => engine().rescue.keep(file, secret, number))} />
-        )}
-      </FreshStart>
+      <ForgottenSecret
+        canChange={() => engine().rescue.canChangeSecret(file)}
+        action={action}
+        onChosen={(secret, number) =>
+          number === undefined ? engine().rescue.changeSecret(file, secret) : engine().rescue.keep(file, secret, number)
+        }
+      />
     </Gate>
   ) : (
     <Gate icon={FileKey} title={t.title} lead={t.lead}>

@@ -25,7 +25,7 @@ export async function describe(options: VaultOptions): Promise<VaultDescription>
 
 /**
  * Tries a key at the keyrings that the vault shows, and reads no item.
- * @returns `present` is the newest account, also while a reset has set it aside. `older` are those that it has replaced.
+ * @returns `older` is about the accounts that a reset has set aside. The newest account counts as `present` for as long as this key opens it.
  */
 export async function accountsOpenedBy(root: Uint8Array, options: VaultOptions): Promise<{ present: Fit; older: Fit }> {
   const calls = new Calls(options);
@@ -38,7 +38,9 @@ export async function accountsOpenedBy(root: Uint8Array, options: VaultOptions):
     return isOpened ? "opened" : sealed.length > 0 ? "closed" : "none";
   };
   try {
-    return { present: await fitOf(present), older: await fitOf(older) };
+    const fits = { present: await fitOf(present), older: await fitOf(older) };
+    const isSetAside = answer.state.resetMs > 0n && Number(answer.state.resetMs) <= calls.now;
+    return fits.present === "closed" && isSetAside ? { present: "none", older: fits.older === "opened" ? "opened" : "closed" } : fits;
   } finally {
     zero(key);
   }

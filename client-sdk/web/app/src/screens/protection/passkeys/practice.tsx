@@ -7,8 +7,7 @@ import { useAction, useOnce } from "../../../page/work.js";
 import { handOver } from "../../../parts/passkeys/touch.js";
 import { AskSecret } from "../../../parts/secret/ask-secret.js";
 import { EarlierStarts } from "../../../parts/secret/earlier-starts.js";
-import { FreshStart } from "../../../parts/secret/fresh-start.js";
-import { NewSecret } from "../../../parts/secret/new-secret.js";
+import { ForgottenSecret } from "../../../parts/secret/forgotten-secret.js";
 import { leaveTask, Task } from "../../../parts/tasks/task.js";
 import { LinkButton } from "../../../ui/button.js";
 import { Loaded } from "../../../ui/problem-notice.js";
@@ -36,8 +35,8 @@ export function ForgotSecret(): ReactNode {
   const passkeys = useOnce(() => engine().passkeys.list());
   const action = useAction();
 
-  async function startOver(secret: string, number: number): Promise<void> {
-    await engine().practice.startOver(handOver(await touchPasskey(passkeys.data ?? [])), secret, number);
+  async function replace(secret: string, number: number | undefined): Promise<void> {
+    await engine().practice.replaceSecret(handOver(await touchPasskey(passkeys.data ?? [])), secret, number);
     toast(t.kept);
     leaveTask();
   }
@@ -49,12 +48,7 @@ export function ForgotSecret(): ReactNode {
             <p>{t.noPasskey}</p>
           ) : (
             <>
-              <p>{t.formerStays}</p>
-              <FreshStart>
-                {(number) => (
-                  <NewSecret label={t.keep} action={action} onChosen={(secret) => action.run(() => startOver(secret, number))} />
-                )}
-              </FreshStart>
+              <ForgottenSecret canChange={() => engine().practice.canChangeSecret()} action={action} onChosen={replace} />
               {!action.isRunning && <EarlierStarts />}
             </>
           )

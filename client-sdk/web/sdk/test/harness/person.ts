@@ -1,22 +1,37 @@
 import { mkdir, mkdtemp, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { CustodianClient, type CustodianClientOptions, CustodianSet, ServiceCustody } from "../../../sdk/src/custody/index.js";
-import { CustodianLogin, OpenIdTokens } from "../../../sdk/src/login/index.js";
-import { VaultClient, type VaultOptions, VaultPlace } from "../../../sdk/src/vault/index.js";
-import { logInAt } from "../../../sdk/test/harness/person-at-provider.js";
-import { APP } from "../../../sdk/test/harness/servers.js";
-import { CHEAP, PATIENT, realm } from "../../../sdk/test/harness/user.js";
-import { drawRoot } from "../../src/engine/root.js";
+import { setTimeout } from "node:timers/promises";
+import { CustodianClient, type CustodianClientOptions, CustodianSet, ServiceCustody } from "../../src/custody/index.js";
+import { CustodianLogin, OpenIdTokens } from "../../src/login/index.js";
+import { makeRoot } from "../../src/new-key/index.js";
+import { VaultClient, type VaultOptions, VaultPlace } from "../../src/vault/index.js";
+import { logInAt } from "./person-at-provider.js";
+import { APP } from "./servers.js";
+import { CHEAP, PATIENT, realm } from "./user.js";
 
 export const SECRET = "lantern orchard velvet canoe";
 
 /** Somebody whom no other test knows. Outside the browser they use the SDK, to prepare a story quickly and to check what it has left. */
 export class Person {
-  readonly name: string;
   #tokens: Promise<OpenIdTokens> | undefined;
 
-  constructor(name = "alex") {
-    this.name = `${name}.${crypto.randomUUID().slice(0, 8)}`;
+  constructor(
+    firstName = "alex",
+    readonly name = `${firstName}.${crypto.randomUUID().slice(0, 8)}`,
+  ) {}
+
+  /** Somebody who has this person's present login. The person's next login is newer than that. */
+  async loseLogin(): Promise<Person> {
+    const thief = new Person("", this.name);
+    thief.#tokens = Promise.resolve(await this.tokens());
+    await nextSecond();
+    this.signInAgain();
+    return thief;
+  }
+
+  /** A walk after a theft in a browser has ended the login that this object had. */
+  signInAgain(): void {
+    this.#tokens = undefined;
   }
 
   async custody(options: Partial<CustodianClientOptions> = {}, set: object = realm.set): Promise<CustodianClient> {
@@ -24,8 +39,12 @@ export class Person {
     return new CustodianClient(CustodianSet.parse(set, { trust: "browser" }), { ...tokens, stretching: CHEAP, ...PATIENT, ...options });
   }
 
-  async service(): Promise<ServiceCustody> {
-    return new ServiceCustody(CustodianSet.parse(realm.service, { trust: "browser" }), { ...(await this.tokens()).forNodes(), ...PATIENT });
+  async service(options: Partial<CustodianClientOptions> = {}): Promise<ServiceCustody> {
+    return new ServiceCustody(CustodianSet.parse(realm.service, { trust: "browser" }), {
+      ...(await this.tokens()).forNodes(),
+      ...PATIENT,
+      ...options,
+    });
   }
 
   async vaultOptions(): Promise<VaultOptions> {
@@ -33,7 +52,7 @@ export class Person {
   }
 
   /** Leaves what a first visit leaves: a key under {@link SECRET}, and an empty vault. */
-  async settleIn(root = drawRoot()): Promise<VaultClient> {
+  async settleIn(root = makeRoot("custodians")): Promise<VaultClient> {
     await (await this.custody()).enroll(root, SECRET);
     return VaultClient.open(root, await this.vaultOptions());
   }
@@ -60,6 +79,14 @@ export class Person {
 
   tokens(): Promise<OpenIdTokens> {
     return (this.#tokens ??= logIn(this.name));
+  }
+}
+
+/** A login's time has whole seconds. */
+export async function nextSecond(): Promise<void> {
+  const second = Math.floor(Date.now() / 1000);
+  while (Math.floor(Date.now() / 1000) === second) {
+    await setTimeout(1000 - (Date.now() % 1000));
   }
 }
 

@@ -1,0 +1,34 @@
+/** What page and worker say to each other during a walk to a new key. The SDK takes the steps, and the page only asks and shows. */
+import type { KeyToSave, LockOut, NewKeyGoal, NewKeyStep } from "@custodian/client/new-key";
+import type { Level } from "../settings/levels.js";
+
+export interface Wish {
+  /** `leave` destroys a key that a move has left with the custodians. */
+  readonly goal: NewKeyGoal | "leave";
+  readonly newHolder?: Level;
+  /** For a move to custodians who keep another key: the number of a fresh start. */
+  readonly number?: number;
+}
+
+/** What the walk waits for. */
+export type Prompt =
+  | { readonly name: "secret" | "showFile" | "giveUp" | "newSecret" | "newFile" | "done" }
+  | { readonly name: "ownWalk"; readonly stored: Date | undefined }
+  | ({ readonly name: "saveKey" } & Omit<KeyToSave, "read">);
+
+/** How far the walk is. */
+export interface WalkNews {
+  readonly lockOut?: LockOut;
+  readonly steps?: readonly NewKeyStep[];
+  /** The place of the step that has begun last. */
+  readonly at?: number;
+}
+
+/** What a walk that was broken off has left. */
+export interface Unfinished {
+  /** This tab has the new root of a move. */
+  readonly hasLastSteps: boolean;
+  readonly hasTwoRoots: boolean;
+  /** The person has reported a theft, and the stolen key may still work. */
+  readonly isTheft: boolean;
+}

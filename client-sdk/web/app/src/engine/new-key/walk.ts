@@ -1,0 +1,147 @@
+import type { RecoverResult } from "@custodian/client/custody";
+import { destroyFormerKey, type KeyToSave, type NewKeyOptions, type NewKeyQuestions, replaceKey } from "@custodian/client/new-key";
+import { VaultClient } from "@custodian/client/vault";
+import { ProblemError, problemOf } from "../../bridge/problem.js";
+import type { Prompt, WalkNews, Wish } from "../../bridge/walk.js";
+import { atService } from "../account/at-service.js";
+import { withHints } from "../account/hints.js";
+import { fileOf, NewKeyFile } from "../account/key-file.js";
+import { openingOptions, type Session } from "../account/session.js";
+import { Dialogue } from "./dialogue.js";
+
+/** What one try at the walk holds between the page's calls. */
+class Try {
+  readonly dialogue = new Dialogue();
+  readonly newFile = new NewKeyFile();
+  readonly secrets = { present: "", former: "" };
+  recovered: RecoverResult | undefined;
+  toSave: KeyToSave | undefined;
+}
+
+/** Brings the questions of the SDK's walk to the page. Each call returns when the walk needs the next answer, or has ended. */
+export class Walk {
+  #try = new Try();
+
+  constructor(private readonly session: Session) {}
+
+  async begin(wish: Wish, onNews: (news: WalkNews) => void): Promise<Prompt> {
+    this.cancel();
+    const now = (this.#try = new Try());
+    const work = (): Promise<void> => this.#run(wish, now, onNews).finally(() => end(now));
+    return this.session.account.inTurn(() => now.dialogue.begin(work));
+  }
+
+  async answer(name: Prompt["name"], value: boolean | string | Blob): Promise<Prompt> {
+    return this.session.account.inTurn(() => this.#try.dialogue.answer(name, value));
+  }
+
+  /** Tries the present secret. After a wrong one, the walk still waits for it. */
+  async trySecret(secret: string): Promise<void> {
+    const [{ account, key }, now] = [this.session, this.#try];
+    const recovered = await account.inTurn(() => withHints(secret, key.custody.recover(secret, account.reporting)));
+    now.recovered?.dispose();
+    [now.recovered, now.secrets.present] = [recovered, secret];
+  }
+
+  /** The key of the question `saveKey`. */
+  async fileToSave(formerSecret = ""): Promise<File> {
+    const { toSave, secrets } = this.#try;
+    if (!toSave) {
+      throw ProblemError.of("cancelled");
+    }
+    secrets.former = formerSecret;
+    return fileOf(await this.session.account.inTurn(() => withHints(formerSecret, toSave.read())), `${toSave.which}-key`);
+  }
+
+  /** The key of the question `newFile`. */
+  newFile(): File {
+    return this.#try.newFile.file();
+  }
+
+  /** Throws unless this is the file of {@link newFile}. */
+  async checkNewFile(file: Blob): Promise<void> {
+    (await this.#try.newFile.takeBack(file)).fill(0);
+  }
+
+  cancel(): void {
+    this.#try.dialogue.cancel();
+  }
+
+  async #run({ goal, newHolder, number }: Wish, now: Try, onNews: (news: WalkNews) => void): Promise<void> {
+    const { account, key } = this.session;
+    const recovered = async (): Promise<RecoverResult> => (await now.dialogue.ask({ name: "secret" }), triedSecret(now));
+    const common = { ...account.reporting, service: account.service, vault: account.vaultOptionsOrThrow(), ask: this.#questions(now) };
+    if (goal === "leave") {
+      if (!(await destroyFormerKey({ ...common, custodians: key.custody, holder: "custodians", recovered }))) {
+        throw ProblemError.of("key.stillNeeded");
+      }
+      return;
+    }
+
+    const level = newHolder ?? key.level;
+    const custodians = account.firstCustody && (await account.patientCustody(number));
+    const options: NewKeyOptions = {
+      ...common,
+      ...{ goal, custodians, holder: key.level, newHolder, root: key.root },
+      // The person has just unlocked with the secret that they chose for this move.
+      recovered: (goal === "finish" && key.lastRecovery) || recovered,
+      onLockOut: (lockOut) => onNews({ lockOut }),
+      onStep(at, steps) {
+        onNews({ at, steps });
+        if (steps[at] === "recover" && number !== undefined) {
+          account.chooseRestart(number);
+          void account.rememberRestart().catch(() => undefined);
+        }
+      },
+    };
+    try {
+      const walking = replaceKey(options);
+      const root = await ([key.level, level].includes("custodians") ? walking : walking.catch(inWordsOfService));
+      // A browser that cannot store the note must still go on.
+      await account.device.note({ level }).catch(() => undefined);
+      key.keep({ root, level, isFromHolder: true, mayBeginVault: false }, custodians);
+      this.session.goOnWith(await VaultClient.open(root, { ...openingOptions(key), createAccount: false }));
+    } finally {
+      await this.session.tellAllTabs();
+    }
+  }
+
+  #questions(now: Try): NewKeyQuestions {
+    const { dialogue, secrets, newFile } = now;
+    return {
+      secret: (which) => (which === "new" ? dialogue.ask({ name: "newSecret" }) : secrets[which]),
+      isOwnWalk: (stored) => dialogue.ask({ name: "ownWalk", stored }),
+      giveUpOthers: () => dialogue.ask({ name: "giveUp" }),
+      saveKey(key) {
+        now.toSave = key;
+        return dialogue.ask({ name: "saveKey", which: key.which, isRequired: key.isRequired, needsSecret: key.needsSecret });
+      },
+      newFile: async (root) => {
+        newFile.hold(root);
+        // An open tab alone must not be enough to replace the key.
+        if (this.session.key.level === "own") {
+          await dialogue.ask({ name: "showFile" });
+        }
+        return newFile.takeBack(await dialogue.ask<Blob>({ name: "newFile" }));
+      },
+    };
+  }
+}
+
+/** The person has no custodians, so a failure must not speak of them, unless they do keep a key. */
+async function inWordsOfService(thrown: Error): Promise<never> {
+  return problemOf(thrown).kind === "custody.hasKey" ? Promise.reject(thrown) : atService(Promise.reject(thrown));
+}
+
+function triedSecret({ recovered }: Try): RecoverResult {
+  if (!recovered) {
+    throw ProblemError.of("cancelled");
+  }
+  return recovered;
+}
+
+function end({ recovered, newFile, secrets }: Try): void {
+  recovered?.dispose();
+  newFile.forget();
+  Object.assign(secrets, { present: "", former: "" });
+}

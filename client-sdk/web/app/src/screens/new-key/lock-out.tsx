@@ -1,0 +1,83 @@
+/** Ending the logins of the person's other devices: what must come first, and what it has achieved. */
+import type { LockOut } from "@custodian/client/new-key";
+import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
+import { engine } from "../../page/engine.js";
+import { useFormats } from "../../page/formats.js";
+import { useTexts } from "../../page/language.js";
+import { FOR_OTHER_TAB } from "../../page/login.js";
+import { useSite } from "../../page/site.js";
+import { useAction } from "../../page/work.js";
+import { leaveTask, Task } from "../../parts/tasks/task.js";
+import { loginOf } from "../../settings/settings.js";
+import { Button, LinkButton } from "../../ui/button.js";
+import { Notice } from "../../ui/notice.js";
+import { ProblemNotice } from "../../ui/problem-notice.js";
+import { Waiting } from "../../ui/progress.js";
+
+/** The servers end only logins that are older than this browser's. So the person signs in again, in another tab. */
+export function SignInFirst({ onSignedIn, children }: { onSignedIn: () => void; children?: ReactNode }): ReactNode {
+  const t = useTexts().lockOut;
+  const { settings, login } = useSite();
+  const goOn = useEffectEvent(onSignedIn);
+  useEffect(() => login.onChange(() => goOn()), [login]);
+  return (
+    <>
+      <Notice tone="warning" title={t.first}>
+        {t.provider(new URL(loginOf(settings).issuer).host)}
+      </Notice>
+      {children}
+      <LinkButton look="primary" href={FOR_OTHER_TAB} target="_blank">
+        {t.signIn}
+      </LinkButton>
+      <Button look="quiet" onPress={onSignedIn}>
+        {t.signedIn}
+      </Button>
+    </>
+  );
+}
+
+/** Says what is safe by now. */
+export function LockOutNotice({ lockOut, isTheft = true }: { lockOut: LockOut | undefined; isTheft?: boolean }): ReactNode {
+  const t = useTexts().lockOut;
+  const { duration } = useFormats();
+  const { lives } = loginOf(useSite().settings);
+  if (!lockOut) {
+    return null;
+  }
+  const { vault, nodes, isSharingEnded } = lockOut;
+  const all = [vault, ...nodes.values()];
+  const failed = all.filter((result) => result === "failed").length;
+  const lines = [
+    vault === "ended" && t.ended,
+    isTheft && (isSharingEnded ? t.sharingEnded : t.sharingGoesOn),
+    all.includes("unsupported") && t.unsupported(duration(1000 * Math.max(lives.custody, lives.vault))),
+    failed > 0 && t.failed(failed),
+  ];
+  return (
+    <Notice tone={vault === "ended" ? "good" : "warning"} title={vault === "ended" ? t.lockedOut : t.notLockedOut}>
+      {lines.filter(Boolean).join(" ")}
+    </Notice>
+  );
+}
+
+/** "Sign out my other devices". */
+export function SignOutOthers(): ReactNode {
+  const t = useTexts().lockOut;
+  const { run, isRunning, problem } = useAction();
+  const [lockOut, setLockOut] = useState<LockOut>();
+  return (
+    <Task title={t.others} lead={t.othersWhy}>
+      <ProblemNotice problem={problem} />
+      <LockOutNotice lockOut={lockOut} isTheft={false} />
+      {lockOut ? (
+        <Button look="primary" onPress={leaveTask}>
+          {t.done}
+        </Button>
+      ) : isRunning ? (
+        <Waiting />
+      ) : (
+        <SignInFirst onSignedIn={() => run(async () => setLockOut(await engine().looseEnds.signOutOthers()))} />
+      )}
+    </Task>
+  );
+}

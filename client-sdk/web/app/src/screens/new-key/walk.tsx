@@ -1,0 +1,77 @@
+/** Shows the questions and the steps of a walk to a new key, in the order in which the SDK names them. A reload begins a new walk. */
+import { proxy } from "comlink";
+import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
+import type { Problem } from "../../bridge/problem.js";
+import type { Prompt, WalkNews, Wish } from "../../bridge/walk.js";
+import { engine, lock, useTopic } from "../../page/engine.js";
+import { useAction } from "../../page/work.js";
+import { useForgettingPasskeys } from "../../parts/passkeys/former.js";
+import { GiveUpOthers, NewFile, NewSecretOfWalk, PresentSecret, ShowFile, WhoseSecret } from "./questions.js";
+import { SaveKey } from "./save-key.js";
+import { Steps } from "./steps.js";
+
+interface WalkProps {
+  readonly wish: Wish;
+  readonly done: (news: WalkNews) => ReactNode;
+  /** Another way on after a problem, if there is one. */
+  readonly wayOut?: (problem: Problem) => ReactNode;
+}
+
+export function Walk(props: WalkProps): ReactNode {
+  const [round, setRound] = useState(0);
+  return <OneTry key={round} {...props} onAnew={() => setRound(round + 1)} />;
+}
+
+function OneTry({ wish, done, wayOut, onAnew }: WalkProps & { onAnew: () => void }): ReactNode {
+  const action = useAction();
+  const [prompt, setPrompt] = useState<Prompt>();
+  const [news, setNews] = useState<WalkNews>({});
+  const [secret, setSecret] = useState("");
+  const isTheft = wish.goal === "theft";
+  const isAtCustodians = useTopic("level") === "custodians" && !wish.newHolder;
+  useForgettingPasskeys(prompt?.name === "done" && news.steps?.includes("settle") === true);
+
+  const hear = (more: WalkNews): void => setNews((before) => ({ ...before, ...more }));
+  const begin = useEffectEvent(() => action.run(async () => setPrompt(await engine().walk.begin(wish, proxy(hear)))));
+  useEffect(() => {
+    const { walk } = engine();
+    begin();
+    return () => void walk.cancel();
+  }, []);
+
+  if (!prompt || action.isRunning || action.problem) {
+    // After a step, this tab's key may no longer open the vault. Only a secret leads on without a new unlocking.
+    const mustLock = news.at !== undefined && news.steps?.[news.at] !== "prepare" && !(isTheft && isAtCustodians);
+    const { problem } = action;
+    return (
+      <Steps {...{ news, problem }} hasTwoSecrets={isTheft && isAtCustodians} onAgain={mustLock ? lock : onAnew}>
+        {problem && wayOut?.(problem)}
+      </Steps>
+    );
+  }
+  const answer = (value: boolean | string | Blob): void =>
+    action.run(async () => setPrompt(await engine().walk.answer(prompt.name, value)));
+  async function trySecret(typed: string): Promise<void> {
+    await engine().walk.trySecret(typed);
+    setSecret(typed);
+    answer(true);
+  }
+  switch (prompt.name) {
+    case "secret":
+      return <PresentSecret goal={wish.goal} lockOut={news.lockOut} onSecret={trySecret} />;
+    case "showFile":
+      return <ShowFile lockOut={news.lockOut} onShown={() => answer(true)} />;
+    case "ownWalk":
+      return <WhoseSecret stored={prompt.stored} onAnswer={answer} />;
+    case "giveUp":
+      return <GiveUpOthers onAgreed={() => answer(true)} onOtherSecret={onAnew} />;
+    case "saveKey":
+      return <SaveKey {...prompt} isStolen={isTheft} onAnswer={answer} />;
+    case "newSecret":
+      return <NewSecretOfWalk present={secret} onChosen={answer} />;
+    case "newFile":
+      return <NewFile onBack={answer} />;
+    case "done":
+      return done(news);
+  }
+}
