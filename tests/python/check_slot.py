@@ -9,6 +9,7 @@ docs/spec/passkeys.md describes the file.
 import json
 import os
 import sys
+from collections.abc import Callable
 from pathlib import Path
 
 from check_vectors import Report
@@ -68,19 +69,19 @@ def check(report: Report, vector: dict) -> None:
     report.equal("fields of the removal", slot.verify_removal(vector["removal"]["jws"], signing), removal)
 
 
-def main(arguments: list[str]) -> int:
+def run(arguments: list[str], usage: str, write_vector: Callable, check_vector: Callable) -> int:
     if len(arguments) != 2 or arguments[0] not in ("read", "write"):
-        print(__doc__, file=sys.stderr)
+        print(usage, file=sys.stderr)
         return 2
     path = Path(arguments[1])
     if arguments[0] == "write":
-        path.write_text(json.dumps(write(), ensure_ascii=False, indent=2) + "\n", "utf-8")
+        path.write_text(json.dumps(write_vector(), ensure_ascii=False, indent=2) + "\n", "utf-8")
         return 0
     report = Report()
-    check(report, json.loads(path.read_text("utf-8")))
+    check_vector(report, json.loads(path.read_text("utf-8")))
     print(f"{report.checks} checks, {report.failures} mismatches")
     return 1 if report.failures else 0
 
 
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1:]))
+    sys.exit(run(sys.argv[1:], __doc__, write, check))

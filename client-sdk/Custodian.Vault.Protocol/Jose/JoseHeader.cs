@@ -47,6 +47,14 @@ internal sealed record JoseHeader(string Algorithm, ObjectHash? Recipient, Objec
     internal static bool HasType(string jwe, string type) =>
         JsonFields.Peek(HeaderOf(jwe, EncryptedParts, type), type, fields => fields.OptionalText("typ", MaxNameLength) == type);
 
+    /// <summary>Whether the header of a JWS names this <c>typ</c>. Checks nothing else.</summary>
+    /// <param name="jws">The compact form.</param>
+    /// <param name="type">The <c>typ</c> in question.</param>
+    /// <param name="name">The object's name in messages.</param>
+    /// <exception cref="VaultFormatException">It has not the form of a JWS.</exception>
+    internal static bool IsSignedAs(string jws, string type, string name) =>
+        JsonFields.Peek(HeaderOf(jws, SignedParts, name), name, fields => fields.OptionalText("typ", MaxNameLength) == type);
+
     private static byte[] HeaderOf(string compact, int parts, string type)
     {
         int end = compact.IndexOf('.', StringComparison.Ordinal);

@@ -1,9 +1,20 @@
 namespace Custodian.Vault.Protocol;
 
-/// <summary>The root under one passkey, as far as the vault needs to know it (docs/spec/passkeys.md, section 2).</summary>
+/// <summary>What a slot holds. The vault stores these numbers.</summary>
+internal enum SlotKind
+{
+    /// <summary>The root under one passkey (docs/spec/passkeys.md, section 2).</summary>
+    Passkey = 0,
+
+    /// <summary>An <see cref="OwnerSlot"/>.</summary>
+    OwnerKey = 1,
+}
+
+/// <summary>A small signed object beside an account's chain of Changes, as far as the vault needs to know it.</summary>
 /// <param name="Id">The hash of the payload. The hash of the JWS would not do: anybody can turn an ECDSA signature into a second one.</param>
 /// <param name="Change">The hash of the Change that was the last one when the slot was signed.</param>
-internal sealed record Slot(ObjectHash Id, ObjectHash Change)
+/// <param name="Kind">What it holds.</param>
+internal sealed record Slot(ObjectHash Id, ObjectHash Change, SlotKind Kind)
 {
     internal const string Type = "vault-slot+jws";
     internal const string RootType = "vault-root+jwe";
@@ -16,11 +27,22 @@ internal sealed record Slot(ObjectHash Id, ObjectHash Change)
     private const int SaltBytes = 32;
     private const int MaxNameLength = 100;
 
+    /// <summary>Checks a slot of any kind.</summary>
     /// <exception cref="VaultFormatException">It is no slot of this account, or not signed by this key.</exception>
     internal static Slot Verify(string jws, VaultAccount account, PublicJwk owner)
     {
-        byte[] payload =
-            jws.Length <= MaxLength ? Jws.Verify(Type, jws, owner) : throw new VaultFormatException("slot", $"at most {MaxLength} bytes");
+        if (jws.Length > MaxLength)
+        {
+            throw new VaultFormatException("slot", $"at most {MaxLength} bytes");
+        }
+
+        if (JoseHeader.IsSignedAs(jws, OwnerSlot.Type, Type))
+        {
+            ObjectHash change = OwnerSlot.Verify(jws, account, owner).Change;
+            return new Slot(ObjectHash.Of(Jws.ReadUnverified(OwnerSlot.Type, jws)), change, SlotKind.OwnerKey);
+        }
+
+        byte[] payload = Jws.Verify(Type, jws, owner);
         return Jws.Read(payload, "slot", fields =>
         {
             if (VaultAccount.Read(fields) != account)
@@ -29,7 +51,7 @@ internal sealed record Slot(ObjectHash Id, ObjectHash Change)
             }
 
             CheckPasskey(fields);
-            return new Slot(ObjectHash.Of(payload), fields.Hash("change"));
+            return new Slot(ObjectHash.Of(payload), fields.Hash("change"), SlotKind.Passkey);
         });
     }
 
