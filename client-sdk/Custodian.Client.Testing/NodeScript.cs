@@ -43,6 +43,9 @@ internal sealed class NodeScript
     /// <summary>The audit log that it shows; null if it does not know the call, as older nodes.</summary>
     internal Func<HistoryRequest, HistoryResponse>? History { get; set; }
 
+    /// <summary>Whether it does not know EndLogins, as older nodes.</summary>
+    internal bool LacksEndLogins { get; set; }
+
     /// <summary>How often a method was called.</summary>
     internal int Count(string method) => Calls.Count(c => c == method);
 

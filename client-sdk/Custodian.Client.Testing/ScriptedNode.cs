@@ -33,6 +33,8 @@ internal sealed class ScriptedNode : IAsyncDisposable
 
     internal NodeRules Rules { get; }
 
+    internal EndedLogins EndedLogins { get; } = new();
+
     internal NodeScript Script { get; } = new();
 
     /// <summary>The only cipher suite that it takes; null for any of TLS 1.3.</summary>

@@ -43,6 +43,19 @@ internal sealed class ScriptedService(ScriptedNode node) : Custody.CustodyBase
             ? Answer("History", request.SetId, context, _ => history(request), _ => { })
             : base.History(request, context);
 
+    public override Task<EndLoginsResponse> EndLogins(EndLoginsRequest request, ServerCallContext context) =>
+        node.Script.LacksEndLogins
+            ? base.EndLogins(request, context)
+            : Answer("EndLogins", request.SetId, context, _ => EndOlderLogins(context), _ => { });
+
+    private static string TokenOf(ServerCallContext context) => context.RequestHeaders.GetValue("authorization")?["Bearer ".Length..] ?? "";
+
+    private EndLoginsResponse EndOlderLogins(ServerCallContext context)
+    {
+        node.EndedLogins.EndBefore(TestTokens.Read(TokenOf(context))!);
+        return new EndLoginsResponse();
+    }
+
     private async Task<T> Answer<T>(string method, string set, ServerCallContext context, Func<AccountId, T> honest, Action<T> lie)
     {
         node.Script.Calls.Enqueue(method);
@@ -65,11 +78,14 @@ internal sealed class ScriptedService(ScriptedNode node) : Custody.CustodyBase
             throw RefusedCall.Because(RefusalReason.InvalidRequest, field: "set_id", expected: "one of the sets that this node serves");
         }
 
-        string token = context.RequestHeaders.GetValue("authorization")?["Bearer ".Length..] ?? "";
+        string token = TokenOf(context);
         node.Script.CheckToken(token);
-        TestTokens.Claims? claims = TestTokens.Read(token);
-        return claims?.Audience == node.Id.Value
-            ? AccountId.Derive(id, claims.Issuer, claims.Subject)
-            : throw RefusedCall.Because(RefusalReason.TokenRejected);
+        if (TestTokens.Read(token) is not { } claims || claims.Audience != node.Id.Value)
+        {
+            throw RefusedCall.Because(RefusalReason.TokenRejected);
+        }
+
+        node.EndedLogins.RefuseIfEnded(claims);
+        return AccountId.Derive(id, claims.Issuer, claims.Subject);
     }
 }

@@ -13,7 +13,8 @@ internal static class TestTokens
     private static readonly JsonSerializerOptions s_form = new() { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
 
     /// <param name="oid">Names the user in place of <c>sub</c>, as with Entra ID; null for a token without it.</param>
-    internal static string For(string node, string subject, string issuer = Issuer, string? oid = null) =>
+    /// <param name="issued">The <c>iat</c>, which EndLogins compares; null for a token without it, which counts as the oldest.</param>
+    internal static string For(string node, string subject, string issuer = Issuer, string? oid = null, long? issued = null) =>
         string.Join(
             '.',
             Base64Url.EncodeToString("{}"u8),
@@ -26,6 +27,7 @@ internal static class TestTokens
                             sub = subject,
                             aud = node,
                             oid,
+                            iat = issued,
                         },
                         s_form
                     )
@@ -44,10 +46,25 @@ internal static class TestTokens
 
         using var payload = JsonDocument.Parse(Base64Url.DecodeFromChars(parts[1]));
         string subject = payload.RootElement.TryGetProperty("oid", out _) ? "oid" : "sub";
-        return new Claims(Text(payload, "iss"), Text(payload, subject), Text(payload, "aud"));
+        return new Claims(Text(payload, "iss"), Text(payload, subject), Text(payload, "aud")) { Issued = IssuedOf(payload) };
+    }
+
+    private static long IssuedOf(JsonDocument payload)
+    {
+        if (payload.RootElement.TryGetProperty("id_token", out JsonElement idToken) && idToken.GetString()?.Split('.') is [_, var inner, _])
+        {
+            using var login = JsonDocument.Parse(Base64Url.DecodeFromChars(inner));
+            return IssuedOf(login);
+        }
+
+        return payload.RootElement.TryGetProperty("iat", out JsonElement issued) ? (long)issued.GetDouble() : 0;
     }
 
     private static string Text(JsonDocument payload, string claim) => payload.RootElement.GetProperty(claim).GetString()!;
 
-    internal sealed record Claims(string Issuer, string Subject, string Audience);
+    internal sealed record Claims(string Issuer, string Subject, string Audience)
+    {
+        /// <summary>The provider's <c>iat</c>: that of the ID token in a bound login. 0 if there is none.</summary>
+        internal long Issued { get; init; }
+    }
 }

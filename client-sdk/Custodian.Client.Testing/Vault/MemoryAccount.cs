@@ -37,6 +37,11 @@ internal sealed class MemoryAccount(VaultAccount account, IReadOnlyDictionary<Ob
     /// <summary>The newest list of confirmed contacts; null if no Change brought one.</summary>
     internal string? Confirmations { get; set; }
 
+    internal MemorySlots Slots { get; } = new();
+
+    /// <summary>Whether nobody can read its grants until the next Change.</summary>
+    internal bool IsPaused { get; private set; }
+
     public long Counter => Index.Counter;
 
     public ObjectHash? LastChange => Index.LastChange;
@@ -56,6 +61,13 @@ internal sealed class MemoryAccount(VaultAccount account, IReadOnlyDictionary<Ob
         if (ChangeRule.Check(jws, Account, this) is not { } accepted)
         {
             return false;
+        }
+
+        IsPaused = false;
+        bool hasNewSigning = accepted.Keys is { } next && next.Signing.Thumbprint != Signing?.Thumbprint;
+        if (accepted.Change.ForgetKeyrings || accepted.Change.DeleteAccount || hasNewSigning)
+        {
+            Slots.Clear();
         }
 
         if (accepted.Keys is { } keys)
@@ -78,10 +90,13 @@ internal sealed class MemoryAccount(VaultAccount account, IReadOnlyDictionary<Ob
         return true;
     }
 
+    /// <summary>Pauses the grants if two roots open the account. Returns whether they do.</summary>
+    internal bool PauseIfTwoRoots() => IsPaused = Keyrings().Count() > 1;
+
     /// <summary>The first message of an Open.</summary>
     internal Custodian.Vault.Protocol.Wire.AccountState Describe()
     {
-        var state = new Custodian.Vault.Protocol.Wire.AccountState { Counter = (ulong)Counter, ResetMs = ResetMs };
+        var state = new Custodian.Vault.Protocol.Wire.AccountState { Counter = (ulong)Counter, ResetMs = ResetMs, Paused = IsPaused };
         state.Change = ByteString.CopyFrom(LastChange?.ToArray() ?? []);
         state.Keyrings.Add(Keyrings().Select(hash => ByteString.CopyFrom(hash.ToArray())));
         return state;

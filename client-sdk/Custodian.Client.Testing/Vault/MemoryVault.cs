@@ -24,6 +24,8 @@ internal sealed class MemoryVault(VaultId id, TimeProvider time)
 
     internal MemoryGrants Grants { get; } = new(time);
 
+    internal EndedLogins EndedLogins { get; } = new();
+
     internal TimeProvider Time => time;
 
     internal MemoryAccount Account(VaultAccount account) =>
@@ -216,7 +218,7 @@ internal sealed class MemoryVault(VaultId id, TimeProvider time)
             throw RefusedCall.Because(RefusalReason.NotGranted);
         }
 
-        if (shared.State.Withdrawal.Length > 0 || !shared.Grant.HoldsAt(time.GetUtcNow().ToUnixTimeMilliseconds()))
+        if (shared.State.Withdrawal.Length > 0 || Account(shared.Grant.Owner).IsPaused || !shared.Grant.HoldsAt(time.GetUtcNow().ToUnixTimeMilliseconds()))
         {
             throw RefusedCall.Because(RefusalReason.GrantEnded);
         }

@@ -24,7 +24,7 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
             )
         )
         {
-            message.State?.Paused = script.IsPaused;
+            message.State?.Paused |= script.IsPaused;
             message.State?.Quota = script.Quota;
             await responseStream.WriteAsync(message);
         }
@@ -149,6 +149,34 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
             ? throw new RpcException(new Status(status, ""))
             : Task.FromResult(Answer(context, caller => vault.Dismiss(caller, request.Dismissal)));
 
+    public override Task<PutSlotResponse> PutSlot(PutSlotRequest request, ServerCallContext context) =>
+        Task.FromResult(Answer(context, caller =>
+            {
+                MemoryAccount account = Find(caller.Issuer, caller.Subject);
+                var slot = Slot.Verify(request.Slot, caller, account.Signing!);
+                if (script.LacksOwnerSlots && slot.Kind == SlotKind.OwnerKey)
+                {
+                    throw new VaultFormatException($"{Slot.Type}.typ", Slot.Type);
+                }
+
+                account.Slots.Put(slot, request.Slot, account.LastChange);
+                return new PutSlotResponse();
+            }));
+
+    public override Task<GetSlotsResponse> GetSlots(GetSlotsRequest request, ServerCallContext context) =>
+        Task.FromResult(Answer(context, caller => vault.Account(caller).Slots.Read()));
+
+    public override Task<EndLoginsResponse> EndLogins(EndLoginsRequest request, ServerCallContext context) =>
+        script.LacksEndLogins
+            ? base.EndLogins(request, context)
+            : Task.FromResult(Answer(context, caller =>
+                {
+                    vault.EndedLogins.EndBefore(TestTokens.Read(TokenOf(context))!);
+                    return new EndLoginsResponse { Paused = vault.Account(caller).PauseIfTwoRoots() };
+                }));
+
+    private static string TokenOf(ServerCallContext context) => context.RequestHeaders.GetValue("authorization")?["Bearer ".Length..] ?? "";
+
     private MemoryAccount Find(string issuer, string subject) =>
         vault.Account(new VaultAccount(vault.Id, issuer, subject)) is { SignedKeys: not null } known
             ? known
@@ -157,12 +185,13 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
     /// <summary>Does a call for the account that the token names, one call at a time.</summary>
     private T Answer<T>(ServerCallContext context, Func<VaultAccount, T> call)
     {
-        string token = context.RequestHeaders.GetValue("authorization")?["Bearer ".Length..] ?? "";
+        string token = TokenOf(context);
         if (TestTokens.Read(token) is not { } claims || claims.Audience != vault.Id.Value || !script.Accepts(token))
         {
             throw RefusedCall.Because(RefusalReason.TokenRejected);
         }
 
+        vault.EndedLogins.RefuseIfEnded(claims);
         try
         {
             lock (vault)

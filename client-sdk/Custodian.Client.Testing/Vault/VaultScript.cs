@@ -53,6 +53,12 @@ internal sealed class VaultScript
     /// <summary>The status with which each Dismiss fails; an early vault says Unimplemented. By default none fails.</summary>
     internal Grpc.Core.StatusCode? DismissStatus { get; set; }
 
+    /// <summary>Whether it does not know EndLogins, as older vaults.</summary>
+    internal bool LacksEndLogins { get; set; }
+
+    /// <summary>Whether it refuses an owner slot, as older vaults.</summary>
+    internal bool LacksOwnerSlots { get; set; }
+
     /// <summary>Changes a page of the log.</summary>
     internal Action<HistoryResponse> History { get; set; } = _ => { };
 }

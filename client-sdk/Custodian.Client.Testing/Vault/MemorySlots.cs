@@ -1,0 +1,36 @@
+using Custodian.Vault.Protocol;
+using Custodian.Vault.Protocol.Wire;
+
+namespace Custodian.Client.Testing.Vault;
+
+/// <summary>The slots of one account of a vault in memory. Unlike a real vault, it neither limits nor logs them.</summary>
+internal sealed class MemorySlots
+{
+    private readonly List<(Slot Slot, string Jws)> _stored = [];
+    private readonly HashSet<ObjectHash> _known = [];
+
+    /// <param name="slot">What the JWS says. The caller has verified it.</param>
+    /// <param name="jws">The slot as it was sent.</param>
+    /// <param name="lastChange">The account's last Change.</param>
+    internal void Put(Slot slot, string jws, ObjectHash? lastChange)
+    {
+        if (_stored.Exists(each => each.Slot.Id == slot.Id))
+        {
+            return;
+        }
+
+        if (slot.Change != lastChange || !_known.Add(slot.Id))
+        {
+            throw RefusedCall.Because(RefusalReason.Changed);
+        }
+
+        _stored.RemoveAll(each => slot.Kind == SlotKind.OwnerKey && each.Slot.Kind == SlotKind.OwnerKey);
+        _stored.Add((slot, jws));
+    }
+
+    internal GetSlotsResponse Read() => new() { Slots = { Of(SlotKind.Passkey) }, OwnerKey = Of(SlotKind.OwnerKey).SingleOrDefault("") };
+
+    internal void Clear() => _stored.Clear();
+
+    private IEnumerable<string> Of(SlotKind kind) => _stored.Where(each => each.Slot.Kind == kind).Select(each => each.Jws);
+}
