@@ -12,6 +12,9 @@ internal sealed record AccessDecision(Caller? Caller, Refusal? Refusal)
     /// of tokens.
     /// </summary>
     internal ReadOnlyMemory<byte> Login { get; init; }
+
+    /// <summary>The provider's <c>iat</c>, in seconds of Unix time: that of the access token, or of a bound login's ID token.</summary>
+    internal long Issued { get; init; }
 }
 
 /// <summary>

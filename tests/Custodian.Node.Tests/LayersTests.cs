@@ -23,6 +23,7 @@ public sealed class LayersTests
             "Replicas",
             "Restore",
             "Log",
+            "Logins",
             "Host",
             "Operating"
         );

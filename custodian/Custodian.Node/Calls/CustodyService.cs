@@ -12,7 +12,8 @@ internal sealed class CustodyService(
     EvaluateFlow evaluate,
     RecordFlow records,
     DescribeFlow describe,
-    HistoryFlow history
+    HistoryFlow history,
+    EndLoginsFlow logins
 ) : IServiceMethodProvider<CustodyService>
 {
     internal const string FullName = "custodian.v1.Custody";
@@ -29,5 +30,6 @@ internal sealed class CustodyService(
         table.Add(new CallRoute<RetireRequest, RetireResponse>("Retire", RetireRequest.Parser, records.RetireAsync));
         table.Add(new CallRoute<DeleteRequest, DeleteResponse>("Delete", DeleteRequest.Parser, records.DeleteAsync));
         table.Add(new CallRoute<HistoryRequest, HistoryResponse>("History", HistoryRequest.Parser, history.ExecuteAsync));
+        table.Add(new CallRoute<EndLoginsRequest, EndLoginsResponse>("EndLogins", EndLoginsRequest.Parser, logins.ExecuteAsync));
     }
 }

@@ -3,6 +3,7 @@ using Custodian.Node.Witnessing;
 using Custodian.Server.Calls;
 using Custodian.Server.Health;
 using Custodian.Server.Log;
+using Custodian.Server.Logins;
 using Grpc.AspNetCore.Server.Model;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
@@ -37,6 +38,8 @@ internal static class CustodyServices
         services.AddWitnessedLog();
         services.AddSingleton<Witness>();
         services.AddSingleton<HistoryFlow>();
+        LoginEnding.Add(services);
+        services.AddSingleton<EndLoginsFlow>();
         services.AddSingleton<CustodyService>();
         services.AddSingleton<IServiceMethodProvider<CustodyService>>(provider => provider.GetRequiredService<CustodyService>());
         return services;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Custodian.Server.Logins;
 using Custodian.Server.Restore;
 
 namespace Custodian.Node.Store;
@@ -31,6 +32,9 @@ internal static class NodeSchema
 
     /// <summary>The first schema with the tables for the log's tree.</summary>
     internal const int WithLogTree = 4;
+
+    /// <summary>The first schema with the <see cref="EndedLoginTable"/>.</summary>
+    internal const int WithEndedLogins = 6;
 
     /// <summary>All migrations in order.</summary>
     internal static ImmutableArray<Migration> Migrations { get; } =
@@ -164,6 +168,7 @@ internal static class NodeSchema
             """,
             NodePostgresTables.Schema5
         ),
+        new(6, EndedLoginTable.Script, EndedLoginTable.PostgresScript),
     ];
 
     /// <summary>The schema of this program. Its application_id is "CUST".</summary>

@@ -148,6 +148,10 @@ internal sealed class NodeStore : ServerStore
     /// </summary>
     internal ReadOnlyMemory<byte> RowOf(AccountId account) => RowMacs.NameOf(_secrets, account);
 
+    internal override byte[] NameOf(Caller caller) => RowMacs.NameOf(_secrets, caller);
+
+    internal override bool KeepsEndedLogins(Sql sql) => sql.SchemaVersion >= NodeSchema.WithEndedLogins;
+
     /// <exception cref="StorageException">The account cannot be read, or its rows do not authenticate.</exception>
     internal async Task<Account> ReadAsync(AccountId account, CancellationToken waiting) =>
         (await ReadWithStandingAsync(account, waiting).ConfigureAwait(false)).Account;

@@ -33,6 +33,10 @@ internal static class RowMacs
         return HMACSHA256.HashData(secrets.LookupKey, id);
     }
 
+    /// <summary>The name of a person in all sets, 32 bytes. Without the lookup key, nobody can link it to an account's row.</summary>
+    internal static byte[] NameOf(NodeSecrets secrets, Caller caller) =>
+        HMACSHA256.HashData(secrets.LookupKey, new LengthPrefixed("custodian/store/1 person").Lp(caller.Issuer).Lp(caller.Subject).Span);
+
     internal static byte[] OfRecord(NodeSecrets secrets, ReadOnlySpan<byte> account, RecordColumns record) =>
         Mac(
             secrets,

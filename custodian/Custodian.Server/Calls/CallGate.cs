@@ -1,5 +1,6 @@
 using System.Net;
 using Custodian.Server.Limits;
+using Custodian.Server.Tokens;
 using Grpc.AspNetCore.Server;
 using Microsoft.AspNetCore.Http.Features;
 
@@ -12,6 +13,7 @@ namespace Custodian.Server.Calls;
 /// </summary>
 internal sealed class CallGate(
     AccessCheck checkAccess,
+    EndedLogins ended,
     CallRates rates,
     CallLimits limits,
     ServiceProfile service,
@@ -62,8 +64,10 @@ internal sealed class CallGate(
     {
         AccessDecision decision = await checkAccess(context);
         context.Features.Set(decision);
+
+        // An ended login must not use up the rate of its account.
         return decision.Caller is { } caller
-            ? rates.ByCaller(caller, decision.Login)
+            ? ended.RefusalOf(caller, decision.Issued) ?? rates.ByCaller(caller, decision.Login)
             : decision.Refusal ?? new Refusal(RefusalReason.TokenRejected);
     }
 

@@ -23,6 +23,7 @@ internal sealed class CallPipeline(
     private const string Cancelled = "CANCELLED";
     private const string Internal = "INTERNAL";
     private const string Ok = "OK";
+    private const string Unimplemented = "UNIMPLEMENTED";
 
     /// <summary>Answers a request, and zeroes its bytes.</summary>
     /// <exception cref="RpcException">The call was refused; gRPC sends the status.</exception>
@@ -68,9 +69,9 @@ internal sealed class CallPipeline(
             ended = outcome.Refusal?.Reason.WireName() ?? Ok;
             return outcome.Answer ?? throw Refuse(method, outcome.Refusal!, scope);
         }
-        catch (RpcException cancelled) when (cancelled.StatusCode == StatusCode.Cancelled)
+        catch (RpcException status) when (status.StatusCode is StatusCode.Cancelled or StatusCode.Unimplemented)
         {
-            ended = Cancelled;
+            ended = status.StatusCode == StatusCode.Cancelled ? Cancelled : Unimplemented;
             throw;
         }
         finally
@@ -129,7 +130,7 @@ internal sealed class CallPipeline(
             // The stop did not wait any longer for this call, and has closed the database or the HSM.
             return new Refusal(RefusalReason.StorageUnavailable);
         }
-        catch (Exception failure)
+        catch (Exception failure) when (failure is not RpcException { StatusCode: StatusCode.Unimplemented })
         {
             if (failures(failure, method, scope) is { } refusal)
             {
@@ -150,7 +151,8 @@ internal sealed class CallPipeline(
     {
         AccessDecision decision = http.Features.GetRequiredFeature<AccessDecision>();
         Caller caller = decision.Caller!;
-        (scope.Caller, scope.Login, scope.Place) = (caller, decision.Login, http.Features.Get<Limits.CallPlace>());
+        (scope.Caller, scope.Login, scope.Issued) = (caller, decision.Login, decision.Issued);
+        scope.Place = http.Features.Get<Limits.CallPlace>();
         return RequestFraming.IsBroken(http) ? Refusal.Invalid("request", RequestFraming.Expected) : await execute(caller, scope);
     }
 

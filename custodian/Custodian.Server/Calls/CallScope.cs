@@ -23,6 +23,9 @@ internal sealed class CallScope(string requestId, CancellationToken waiting) : I
     /// <summary>See <see cref="AccessDecision.Login"/>.</summary>
     internal ReadOnlyMemory<byte> Login { get; set; }
 
+    /// <summary>See <see cref="AccessDecision.Issued"/>.</summary>
+    internal long Issued { get; set; }
+
     /// <summary>Its place among the calls at once.</summary>
     internal Limits.CallPlace? Place { get; set; }
 

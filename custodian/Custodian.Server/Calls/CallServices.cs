@@ -8,7 +8,8 @@ namespace Custodian.Server.Calls;
 internal static class CallServices
 {
     /// <summary>
-    /// Registers gRPC, <see cref="CallPipeline"/> and the limits. The service registers its <see cref="FailureReading"/> itself.
+    /// Registers gRPC, <see cref="CallPipeline"/> and the limits. The service registers its <see cref="FailureReading"/> and the
+    /// <see cref="Tokens.EndedLogins"/> itself.
     /// </summary>
     internal static void AddCalls(this IServiceCollection services, ServiceProfile service)
     {

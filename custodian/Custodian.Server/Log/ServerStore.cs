@@ -18,5 +18,11 @@ internal abstract class ServerStore : IAsyncDisposable
     /// <summary>Null if the database is not shared.</summary>
     internal ReplicaChecks? ReplicaChecks { get; private protected set; }
 
+    /// <summary>The name of a person in all their accounts: 32 bytes that only this server can derive.</summary>
+    internal abstract byte[] NameOf(Caller caller);
+
+    /// <summary>Whether the database has the table of ended logins. Ask this inside the transaction that needs it.</summary>
+    internal abstract bool KeepsEndedLogins(Sql sql);
+
     public abstract ValueTask DisposeAsync();
 }

@@ -48,9 +48,10 @@ internal static class LoginRules
             return new AccessDecision(null, new Refusal(RefusalReason.ScopeMissing, new FieldFault("scope", $"exactly '{profile.Scope}'")));
         }
 
-        return RefusalOf(TimesOf(token.Claims, idToken), profile.Life, now) is { } untimely
+        LoginTimes? times = TimesOf(token.Claims, idToken);
+        return RefusalOf(times, profile.Life, now) is { } untimely
             ? new AccessDecision(null, untimely)
-            : new AccessDecision(caller, null) { Login = TokenRules.LoginOf(idToken) };
+            : new AccessDecision(caller, null) { Login = TokenRules.LoginOf(idToken), Issued = times!.Value.Began };
     }
 
     /// <summary>The times of a login; null if its ID token has no <c>iat</c> that is a time.</summary>

@@ -33,7 +33,8 @@ internal static class TokenRules
     /// <summary>The caller of a token whose signature and issuer were verified, or why the token is refused.</summary>
     internal static AccessDecision Judge(JsonWebToken token, TokenProfile profile, DateTimeOffset now)
     {
-        if ((FormFault(token, profile) ?? FaultOf(TimesOf(token), profile.LongestLife, now)) is { } fault)
+        TokenTimes? times = TimesOf(token);
+        if ((FormFault(token, profile) ?? FaultOf(times, profile.LongestLife, now)) is { } fault)
         {
             return Refused(RefusalReason.TokenRejected, fault);
         }
@@ -47,7 +48,7 @@ internal static class TokenRules
         }
 
         return HasScope(token, profile)
-            ? new AccessDecision(new Caller(token.Issuer, subject), null) { Login = LoginOf(token) }
+            ? new AccessDecision(new Caller(token.Issuer, subject), null) { Login = LoginOf(token), Issued = times!.Value.Issued }
             : Refused(RefusalReason.ScopeMissing, new FieldFault(profile.ScopeClaim, $"one that includes '{profile.Scope}'"));
     }
 

@@ -4,7 +4,7 @@ using Custodian.Vault.Protocol.Wire;
 namespace Custodian.Vault.Service.Calls;
 
 /// <summary>
-/// Handles PutSlot, GetSlots and RemoveSlot. One transaction writes the row and its entry in the log. After a crash, both are there or
+/// Handles PutSlot, GetSlots and RemoveSlot. One transaction writes the row and a passkey's entry in the log. After a crash, both are there or
 /// neither, and the same call succeeds if it is repeated.
 /// </summary>
 /// <remarks>A call that changes nothing is still a write. Its commit waits until a standby has what the answer relies on.</remarks>
@@ -23,7 +23,7 @@ internal sealed class SlotFlow(
         VaultAccount account = profile.AccountOf(caller, wire.VaultId);
         AccountHead owner = await FindAsync(account, scope.Waiting);
         var slot = Slot.Verify(wire.Slot, account, owner.Signing!);
-        await WriteAsync(owner, new SignedCall(slot.Id, wire.Slot, scope), (head, known) => SlotRule.Put(head, known, slot));
+        await WriteAsync(owner, new SignedCall(slot.Id, wire.Slot, scope) { Kind = slot.Kind }, (head, known) => SlotRule.Put(head, known, slot));
         return new PutSlotResponse();
     }
 
@@ -49,16 +49,15 @@ internal sealed class SlotFlow(
 
     private (GetSlotsResponse, UnsafeEntry?) Read(Sql sql, byte[] row)
     {
-        if (!SlotTable.Exists(sql))
-        {
-            return (new GetSlotsResponse(), null);
-        }
-
         AccountHead head = AccountTable.Find(sql, row);
+        ILookup<SlotKind, string> present = SlotTable.Read(sql, head.Holder);
+
+        // Released clients refuse a list that has another kind than passkeys.
         var response = new GetSlotsResponse
         {
-            Slots = { SlotTable.Read(sql, head.Holder) },
-            Older = { AccountTable.ReadOlder(sql, head, NowMs()).SelectMany(older => SlotTable.Read(sql, older.Id)) },
+            Slots = { present[SlotKind.Passkey] },
+            Older = { AccountTable.ReadOlder(sql, head, NowMs()).SelectMany(older => SlotTable.Read(sql, older.Id)[SlotKind.Passkey]) },
+            OwnerKey = present[SlotKind.OwnerKey].LastOrDefault(""),
         };
         return (response, failover.Note(sql, row));
     }
@@ -76,28 +75,29 @@ internal sealed class SlotFlow(
         store.Database.WriteAsync(
             sql =>
             {
-                AccountHead head = FindAgain(sql, owner);
-                SlotStep step = decide(head, SlotTable.ReadKnown(sql, head.Id));
+                AccountHead head = FindAgain(sql, owner, call.Kind);
+                List<KnownSlot> known = SlotTable.ReadKnown(sql, head.Id);
+                SlotStep step = decide(head, known);
                 if (step == SlotStep.Nothing)
                 {
                     // Anybody with the login can send a stored slot again. That must not use up the owner's writes.
                     return new Written<bool>(true, WriteEffect.None);
                 }
 
-                Take(sql, head, step, call);
+                Take(sql, head, step, call, known);
                 return new Written<bool>(true);
             },
             WriteTurn.IfRoom,
             call.Scope.Waiting
         );
 
-    private AccountHead FindAgain(Sql sql, AccountHead owner)
+    private AccountHead FindAgain(Sql sql, AccountHead owner, SlotKind kind)
     {
         database.Require();
-        if (!SlotTable.Exists(sql))
+        if (kind != SlotKind.Passkey && !SlotTable.HasKinds(sql))
         {
-            var fault = new FieldFault("database", "of a schema with slots; the vault's operator must first run 'migrate'");
-            throw new RefusedException(new Refusal(RefusalReason.StorageUnavailable, fault));
+            // An earlier program gives the same reason, and clients go on without the slot.
+            throw RefusedException.Invalid("slot", "that of a passkey, until the vault's operator has run 'migrate'");
         }
 
         // The account may have got other keys since the signature was checked, or another account may have taken its place.
@@ -105,7 +105,7 @@ internal sealed class SlotFlow(
         return head.Keys.AsSpan().SequenceEqual(owner.Keys) ? head : throw new RefusedException(RefusalReason.Changed);
     }
 
-    private void Take(Sql sql, AccountHead head, SlotStep step, SignedCall call)
+    private void Take(Sql sql, AccountHead head, SlotStep step, SignedCall call, List<KnownSlot> known)
     {
         if (rates.ByWrites(CallRates.KeyOf(call.Scope.Caller)) is { } often)
         {
@@ -121,7 +121,12 @@ internal sealed class SlotFlow(
         if (step == SlotStep.Add)
         {
             store.Contents.RequireReserve(profile.Quotas.ReserveBytes);
-            SlotTable.Add(sql, head, call.Slot, call.Jws);
+            foreach (KnownSlot former in SlotRule.ReplacedBy(call.Kind, known))
+            {
+                SlotTable.Remove(sql, head, former.Id);
+            }
+
+            SlotTable.Add(sql, head, call.Slot, call.Kind, call.Jws);
         }
         else
         {
@@ -129,14 +134,21 @@ internal sealed class SlotFlow(
             SlotTable.Remove(sql, head, call.Slot);
         }
 
-        // Released clients refuse a history with an event that they do not know.
-        var about = new LoggedEvent(VaultEvent.KeyringChanged, ObjectHash.Of(call.Jws));
-        new VaultLogWriter(sql, store.Vault, NowMs()).Append(head.Row, about, call.Scope.Login);
+        if ((known.Find(each => each.Id == call.Slot)?.Kind ?? call.Kind) == SlotKind.Passkey)
+        {
+            // Released clients refuse a history with an event that they do not know.
+            var about = new LoggedEvent(VaultEvent.KeyringChanged, ObjectHash.Of(call.Jws));
+            new VaultLogWriter(sql, store.Vault, NowMs()).Append(head.Row, about, call.Scope.Login);
+        }
     }
 
     private long NowMs() => time.GetUtcNow().ToUnixTimeMilliseconds();
 
     /// <summary>A slot or a removal whose signature was checked.</summary>
     /// <param name="Slot">The slot's id.</param>
-    private sealed record SignedCall(ObjectHash Slot, string Jws, CallScope Scope);
+    private sealed record SignedCall(ObjectHash Slot, string Jws, CallScope Scope)
+    {
+        /// <summary>The kind of a new slot. A removal names none.</summary>
+        internal SlotKind Kind { get; init; }
+    }
 }

@@ -14,7 +14,8 @@ internal sealed class VaultService(
     HistoryFlow history,
     ReceivedFlow received,
     GetGrantFlow grant,
-    SlotFlow slots
+    SlotFlow slots,
+    EndLoginsFlow logins
 ) : IServiceMethodProvider<VaultService>
 {
     internal const string FullName = "custodian.vault.v1.Vault";
@@ -45,6 +46,7 @@ internal sealed class VaultService(
         table.Add(new CallRoute<PutSlotRequest, PutSlotResponse>("PutSlot", PutSlotRequest.Parser, slots.PutAsync));
         table.Add(new CallRoute<GetSlotsRequest, GetSlotsResponse>("GetSlots", GetSlotsRequest.Parser, slots.GetAsync));
         table.Add(new CallRoute<RemoveSlotRequest, RemoveSlotResponse>("RemoveSlot", RemoveSlotRequest.Parser, slots.RemoveAsync));
+        table.Add(new CallRoute<EndLoginsRequest, EndLoginsResponse>("EndLogins", EndLoginsRequest.Parser, logins.ExecuteAsync));
     }
 
     private static ChangeRequest? ParseChange(ArraySegment<byte> bytes) =>

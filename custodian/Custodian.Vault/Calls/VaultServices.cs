@@ -1,5 +1,6 @@
 using Custodian.Server.Health;
 using Custodian.Server.Log;
+using Custodian.Server.Logins;
 using Grpc.AspNetCore.Server.Model;
 
 namespace Custodian.Vault.Service.Calls;
@@ -44,6 +45,8 @@ internal static class VaultServices
         services.AddSingleton<ReceivedFlow>();
         services.AddSingleton<GetGrantFlow>();
         services.AddSingleton<SlotFlow>();
+        LoginEnding.Add(services);
+        services.AddSingleton<EndLoginsFlow>();
         services.AddSingleton<VaultService>();
         services.AddSingleton<IServiceMethodProvider<VaultService>>(provider => provider.GetRequiredService<VaultService>());
     }

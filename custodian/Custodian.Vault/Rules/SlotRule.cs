@@ -2,7 +2,7 @@ namespace Custodian.Vault.Service.Rules;
 
 /// <summary>A slot that an account has, or one whose removal the vault remembers.</summary>
 /// <param name="Counter">The counter that the account had when the vault first heard of the slot.</param>
-internal sealed record KnownSlot(ObjectHash Id, long Counter, bool IsRemoved);
+internal sealed record KnownSlot(ObjectHash Id, long Counter, bool IsRemoved, SlotKind Kind = SlotKind.Passkey);
 
 /// <summary>What the vault does with a slot or a removal.</summary>
 internal enum SlotStep
@@ -19,11 +19,11 @@ internal enum SlotStep
     Remember,
 }
 
-/// <summary>Decides about slots and removals (docs/spec/passkeys.md, section 3).</summary>
+/// <summary>Decides about slots and removals (docs/spec/passkeys.md, section 3, and new-key.md, section 7).</summary>
 /// <remarks>A slot must name the last Change. So the vault needs to remember a removal only until the next Change.</remarks>
 internal static class SlotRule
 {
-    /// <summary>How many slots an account can have.</summary>
+    /// <summary>How many passkeys an account can have.</summary>
     internal const int MostSlots = 16;
 
     /// <summary>
@@ -38,11 +38,15 @@ internal static class SlotRule
             { IsRemoved: false } => SlotStep.Nothing,
             { IsRemoved: true } => throw new RefusedException(RefusalReason.Changed),
             _ when slot.Change != head.Newest => throw new RefusedException(RefusalReason.Changed),
-            _ when known.Count(each => !each.IsRemoved) >= MostSlots || IsExhausted(head, known) => throw new RefusedException(
+            _ when IsFull(known, slot.Kind) || IsExhausted(head, known) => throw new RefusedException(
                 RefusalReason.QuotaExceeded
             ),
             _ => SlotStep.Add,
         };
+
+    /// <summary>The slots that a new one removes. An account has one owner slot.</summary>
+    internal static IEnumerable<KnownSlot> ReplacedBy(SlotKind kind, IReadOnlyList<KnownSlot> known) =>
+        known.Where(each => kind == SlotKind.OwnerKey && each is { Kind: SlotKind.OwnerKey, IsRemoved: false });
 
     /// <summary>Never refuses. If there is no room to remember an id, no slot is taken until the next Change either.</summary>
     internal static SlotStep Remove(AccountHead head, IReadOnlyList<KnownSlot> known, ObjectHash id) =>
@@ -60,6 +64,9 @@ internal static class SlotRule
     /// <param name="before">The account without the Change.</param>
     internal static bool AreEndedBy(AcceptedChange accepted, AccountHead before) =>
         accepted.Change.ForgetKeyrings || (accepted.Keys is { } keys && keys.Signing.Thumbprint != before.Signing?.Thumbprint);
+
+    private static bool IsFull(IReadOnlyList<KnownSlot> known, SlotKind kind) =>
+        kind == SlotKind.Passkey && known.Count(each => each is { Kind: SlotKind.Passkey, IsRemoved: false }) >= MostSlots;
 
     private static bool IsExhausted(AccountHead head, IReadOnlyList<KnownSlot> known) =>
         known.Count(each => each.Counter == head.Counter) >= MostOfChange;

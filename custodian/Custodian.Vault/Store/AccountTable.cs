@@ -72,6 +72,10 @@ internal static class AccountTable
         return head;
     }
 
+    /// <summary>Lets nobody read an account's grants until its next Change. Returns false if they are paused already.</summary>
+    internal static bool TryPause(Sql sql, long account) =>
+        sql.Finds("UPDATE accounts SET restored_counter = counter WHERE id = ?1 AND restored_counter < counter RETURNING id", account);
+
     /// <summary>
     /// Lists an account without keys for removal. From then on nobody reads what it had, and <see cref="AccountRemoval"/> deletes all except
     /// the account's own row.

@@ -96,7 +96,7 @@ internal sealed class GrantedReading(Sql sql, VaultLogWriter log, long nowMs)
 
     /// <summary>
     /// Finds the name of the owner's row, and whether the owner's grants count. They do not count while the account is set aside,
-    /// after it was deleted, nor between the restore of a backup and the owner's next Change.
+    /// after it was deleted, nor from a restore or a pause by EndLogins until the owner's next Change.
     /// </summary>
     private (byte[] Row, bool GrantsCount) FindOwner(long account)
     {

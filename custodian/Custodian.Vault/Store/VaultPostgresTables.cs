@@ -1,3 +1,5 @@
+using Custodian.Server.Logins;
+
 namespace Custodian.Vault.Service.Store;
 
 /// <summary>The tables of a vault in PostgreSQL. <see cref="VaultSchema"/> explains their columns.</summary>
@@ -214,5 +216,11 @@ internal static class VaultPostgresTables
           slot BYTEA NOT NULL
         );
         CREATE UNIQUE INDEX slots_of_account ON slots (account, hash);
+        """;
+
+    /// <summary>Changes schema 6 to schema 7. A column with a constant default rewrites no row.</summary>
+    internal const string Step7 = $"""
+        ALTER TABLE slots ADD COLUMN kind BIGINT NOT NULL DEFAULT 0;
+        {EndedLoginTable.PostgresScript}
         """;
 }

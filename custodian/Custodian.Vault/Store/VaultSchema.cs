@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Custodian.Server.Logins;
 using Custodian.Vault.Service.Contents;
 
 namespace Custodian.Vault.Service.Store;
@@ -10,7 +11,7 @@ namespace Custodian.Vault.Service.Store;
 /// included.</para>
 /// <para><c>row</c>, <c>reader</c>, <c>owner</c> and <c>asker</c> are names of accounts (<see cref="AccountRows"/>). An account that was
 /// deleted keeps its row with the counter, so that nobody can replay its old Changes. <c>restored_counter</c> is the counter that the
-/// account had when the vault was last restored. Its grants count again after its next Change.</para>
+/// account had when the vault was last restored, or when EndLogins paused it. Its grants count again after its next Change.</para>
 /// <para><c>uploads.file</c> and <c>versions.file</c> name files of <see cref="ContentFolder"/>. <c>removals</c> lists files to delete: a
 /// crash after the commit only delays that. In the same way, <c>removed_accounts</c> lists deleted accounts that still have rows in other
 /// tables (<see cref="AccountRemoval"/>).</para>
@@ -21,7 +22,8 @@ namespace Custodian.Vault.Service.Store;
 /// it from being used twice. <c>first</c> is the number of the first event in the same group, and <c>entry</c> a key of <c>log</c>.
 /// <c>ended_grants</c> has the grants of deleted accounts (<see cref="EndedGrantTable"/>). A row of <c>own_answers</c> counts in the
 /// <c>bytes</c> of its grant, and is deleted with it.</para>
-/// <para><c>slots.hash</c> is a slot's id (<see cref="SlotTable"/>). Slots do not count for the quota: an account has few.</para>
+/// <para><c>slots.hash</c> is a slot's id (<see cref="SlotTable"/>), and <c>kind</c> a <see cref="SlotKind"/>. Slots do not count for the
+/// quota: an account has few.</para>
 /// </remarks>
 internal static class VaultSchema
 {
@@ -31,8 +33,11 @@ internal static class VaultSchema
     /// <summary>The first schema with the table <c>grant_events</c>.</summary>
     internal const int WithGrantEvents = 5;
 
-    /// <summary>The first schema with the table <c>slots</c>.</summary>
-    internal const int WithSlots = 6;
+    /// <summary>The first schema with the column <c>slots.kind</c>.</summary>
+    internal const int WithSlotKinds = 7;
+
+    /// <summary>The first schema with the <see cref="EndedLoginTable"/>.</summary>
+    internal const int WithEndedLogins = 7;
 
     /// <summary>All migrations in order.</summary>
     internal static ImmutableArray<Migration> Migrations { get; } =
@@ -245,6 +250,14 @@ internal static class VaultSchema
             CREATE UNIQUE INDEX slots_of_account ON slots (account, hash);
             """,
             VaultPostgresTables.Step6
+        ),
+        new(
+            7,
+            $"""
+            ALTER TABLE slots ADD COLUMN kind INTEGER NOT NULL DEFAULT 0;
+            {EndedLoginTable.Script}
+            """,
+            VaultPostgresTables.Step7
         ),
     ];
 

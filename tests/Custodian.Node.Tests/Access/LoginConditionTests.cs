@@ -130,6 +130,18 @@ public sealed class LoginConditionTests : IDisposable
         Assert.Equal("id_token.oid", await node.FieldAsync(node.Draft().Sign()));
     }
 
+    /// <summary>EndLogins compares this time, and a thief can make the device's token say any other.</summary>
+    [Fact]
+    public async Task Check_NewTokenOfAnOldLogin_HasTheTimeOfItsIdToken_AlsoFromTheCache()
+    {
+        using var node = new LoginCheck();
+        LoginDraft draft = node.Draft();
+        draft.Id["iat"] = draft.Now - 900;
+        string token = draft.Sign();
+
+        Assert.Equal([draft.Now - 900, draft.Now - 900], [(await node.DecideAsync(token)).Issued, (await node.DecideAsync(token)).Issued]);
+    }
+
     [Fact]
     public async Task Check_IssuerWithoutClientIds_RefusesEveryBoundLogin()
     {

@@ -23,6 +23,7 @@ public abstract class CustodyRefusalTests(TestNode node, Carrier carrier) : ICla
         "Retire",
         "Delete",
         "History",
+        "EndLogins",
     ];
 
     public static TheoryData<string> AllMethods => [.. Methods];

@@ -47,6 +47,19 @@ public sealed class ReplicaCallTests(ReplicaCallTests.Pair pair) : IClassFixture
     }
 
     [Fact]
+    public async Task EndLogins_AtOneReplica_ReachesTheOther()
+    {
+        TestUser user = First.NewUser();
+
+        await user.EndLoginsAsync(issued: 1000);
+
+        Custody.CustodyClient other = user.At(Second).Node;
+        await Eventually.HoldsAsync(async () =>
+            (await Refused.IfAsync(other.DescribeAsync(ClientRequests.Describe(), user.TokenFrom(999))))?.Field == "login"
+        );
+    }
+
+    [Fact]
     public async Task Prepare_ReplicaWhoseRowHasRunOut_IsRefusedUntilItsNextHeartbeat()
     {
         TestUser user = Second.NewUser();

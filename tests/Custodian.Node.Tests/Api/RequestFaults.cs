@@ -35,7 +35,7 @@ internal static class RequestFaults
     private static readonly AttemptId Attempt = AttemptId.Draw();
 
     internal static IEnumerable<RequestFault> All =>
-        [.. Prepare, .. Deposit, .. DepositedHeader, .. Activate, .. Describe, .. Evaluate, .. Confirm, .. Retire, .. Delete, .. History];
+        [.. Prepare, .. Deposit, .. DepositedHeader, .. Activate, .. Describe, .. Evaluate, .. Confirm, .. Retire, .. Delete, .. History, .. EndLogins];
 
     /// <summary>A valid request for a record.</summary>
     internal static IMessage Valid(string method, ClientRecord record) =>
@@ -50,6 +50,7 @@ internal static class RequestFaults
             "Retire" => record.RetireMessage(record),
             "Delete" => record.DeleteMessage(RecordState.Active),
             "History" => ClientRequests.History(),
+            "EndLogins" => ClientRequests.EndLogins(),
             _ => throw new ArgumentOutOfRangeException(nameof(method)),
         };
 
@@ -76,6 +77,8 @@ internal static class RequestFaults
         ];
 
     private static IEnumerable<RequestFault> Describe => Sets("Describe", ClientRequests.Describe, (m, set) => m.SetId = set);
+
+    private static IEnumerable<RequestFault> EndLogins => Sets("EndLogins", ClientRequests.EndLogins, (m, set) => m.SetId = set);
 
     private static IEnumerable<RequestFault> History =>
         [

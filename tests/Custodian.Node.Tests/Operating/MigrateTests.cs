@@ -38,6 +38,20 @@ public sealed class MigrateTests : IDisposable
     }
 
     [Fact]
+    public async Task Serve_OnTheSchemaWithoutEndedLogins_TakesWrites_AndHasTheTableAfterMigrate()
+    {
+        _folder.Tamper($"DROP TABLE ended_logins; UPDATE log_head SET schema = {NodeSchema.WithEndedLogins - 1}");
+        await using NodeStore store = _folder.Open();
+        await store.AddNewAsync();
+        Assert.False(await store.Database.ReadAsync(store.KeepsEndedLogins, CancellationToken.None));
+
+        MigrateCommand.Run(_folder.Options);
+
+        await store.AddNewAsync();
+        Assert.True(await store.Database.ReadAsync(store.KeepsEndedLogins, CancellationToken.None));
+    }
+
+    [Fact]
     public void Migrate_WhileAnOlderReplicaIsLive_NamesItAndWaitsForItsEnd()
     {
         using Heartbeat older = Beat(Older, "older");

@@ -209,7 +209,7 @@ public sealed class MoveTests : StoreTests
         StoredRecord record = await AddAsync();
         await MoveAsync(toPostgres: true);
 
-        Assert.Equal(1005, _folder.Number("PRAGMA user_version"));
+        Assert.Equal(1006, _folder.Number("PRAGMA user_version"));
         Assert.Throws<StorageException>(() => DatabaseBackup.Write(File, _folder.PathOf("backup.db"), _folder.Time));
 
         using StagedCopy staged = StagedCopy.Take(File.Path, _folder.PathOf("restored.db"));

@@ -92,6 +92,8 @@ internal static class ClientRequests
 
     internal static HistoryRequest History() => new() { SetId = Set };
 
+    internal static EndLoginsRequest EndLogins() => new() { SetId = Set };
+
     private static ByteString Bytes(RecordId id) => ByteString.CopyFrom(id.ToArray());
 
     private static ByteString Bytes(AttemptId id) => ByteString.CopyFrom(id.ToArray());

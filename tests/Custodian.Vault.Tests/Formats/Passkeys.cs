@@ -35,7 +35,11 @@ internal static class Passkeys
         return Jws.Sign(SlotRemoval.Type, Encoding.UTF8.GetBytes(removal.ToJsonString()), owner.Signing);
     }
 
-    internal static ObjectHash IdOf(string slot) => ObjectHash.Of(Jws.ReadUnverified(Slot.Type, slot));
+    /// <summary>A new owner slot that names a Change.</summary>
+    internal static string SignOwnerSlot(this Person owner, ObjectHash? change) =>
+        OwnerSlot.Seal(owner.Account, change!.Value, SetId.Parse("set"), RecordId.Draw(), new byte[32], new byte[32]).Sign(owner.Signing);
+
+    internal static ObjectHash IdOf(string slot) => ObjectHash.Of(Base64Text.Decode(slot.Split('.')[1]));
 
     /// <summary>The same JWS with its second valid signature, which needs no key: (r, n - s).</summary>
     internal static string Flip(string jws)

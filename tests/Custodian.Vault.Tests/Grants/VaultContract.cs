@@ -32,10 +32,12 @@ public abstract partial class VaultContract : IAsyncLifetime
 
     private protected abstract VaultOptions OptionsFor(string user);
 
-    private async Task<Device> BeginAsync(string user)
+    private async Task<Device> BeginAsync(string user) =>
+        await Connect(user, await OptionsFor(user).Token(CancellationToken.None)).BeginAsync();
+
+    private Device Connect(string user, string token)
     {
         VaultOptions options = OptionsFor(user);
-        string token = await options.Token(CancellationToken.None);
         var tls = new SslClientAuthenticationOptions
         {
             RemoteCertificateValidationCallback = (_, shown, _, _) => options.Pins.Contains(OwnCertificate.PinOf((X509Certificate2)shown!)),
@@ -50,7 +52,7 @@ public abstract partial class VaultContract : IAsyncLifetime
         );
         _channels.Add(channel);
         var client = new Protocol.Wire.Vault.VaultClient(channel.Intercept(_ => new() { { "authorization", $"Bearer {token}" } }));
-        return await new Device(client, new Person(user)).BeginAsync();
+        return new Device(client, new Person(user));
     }
 }
 
@@ -75,6 +77,8 @@ public sealed class ServedVaultContract : VaultContract, IDisposable
 
     public void Dispose() => _folder.Dispose();
 
+    private protected override string TokenFor(string user, long issued) => _folder.TokenFor(user, issued);
+
     private protected override VaultOptions OptionsFor(string user) => _vault.OptionsFor(user);
 }
 
@@ -94,6 +98,9 @@ public sealed class TestVaultContract : VaultContract
         await base.DisposeAsync();
         await _vault.DisposeAsync();
     }
+
+    private protected override string TokenFor(string user, long issued) =>
+        TestTokens.For(Person.Vault.Value, user, "https://login.example", issued: issued);
 
     private protected override VaultOptions OptionsFor(string user) =>
         _vault.OptionsFor(user) with

@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using Custodian.Server.Data;
+using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Service.Store;
 using Custodian.Vault.Tests.Service;
 using Grpc.Core;
@@ -8,11 +9,11 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Custodian.Vault.Tests.Replicas;
 
-/// <summary>Replicas get the program that knows slots, and the operator runs <c>migrate</c> later.</summary>
+/// <summary>Replicas get the program that knows EndLogins and owner slots, and the operator runs <c>migrate</c> later.</summary>
 [Trait("Effort", "All")]
 public sealed class RollingUpgradeTests : IAsyncLifetime, IDisposable
 {
-    private const int Former = VaultSchema.WithSlots - 1;
+    private const int Former = VaultSchema.WithEndedLogins - 1;
 
     private readonly VaultFolder _folder = new(isShared: true);
     private readonly Meter _meter = new(nameof(RollingUpgradeTests));
@@ -20,7 +21,7 @@ public sealed class RollingUpgradeTests : IAsyncLifetime, IDisposable
     public async Task InitializeAsync()
     {
         Assert.Equal(0, await _folder.RunAsync("init"));
-        _folder.Edit($"DROP TABLE slots; UPDATE log_head SET schema = {Former}");
+        _folder.Edit($"DROP TABLE ended_logins; ALTER TABLE slots DROP COLUMN kind; UPDATE log_head SET schema = {Former}");
     }
 
     public Task DisposeAsync() => Task.CompletedTask;
@@ -32,26 +33,26 @@ public sealed class RollingUpgradeTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task Replica_BeforeMigrate_ServesAllButSlots_AndTakesThemAfterItWithoutARestart()
+    public async Task Replica_BeforeMigrate_RefusesWhatIsNewAsTheFormerProgram_AndTakesItAfterwardsWithoutARestart()
     {
         await using ServedVault vault = await ServedVault.StartAsync(_folder);
         Device anna = await new Device(vault.ClientFor("anna"), new Person("anna")).BeginAsync();
-        await anna.ApplyAsync(anna.Next() with { DeleteAccount = true });
-        await anna.BeginAsync();
-        await anna.ApplyAsync(anna.Next() with { ForgetKeyrings = true });
-        string slot = anna.Person.SignSlot(anna.Last);
+        await anna.RemoveSlotAsync(await anna.AddSlotAsync());
+        var slots = new GetSlotsResponse { Slots = { await anna.AddSlotAsync() } };
+        long earlier = LoginCalls.Earlier();
+        (Device thief, Device owner) = (vault.LogInAt(earlier), vault.LogInAt(earlier + 1));
 
-        Assert.Empty((await anna.GetSlotsAsync()).Slots);
-        Assert.Contains("run 'migrate'", (await Assert.ThrowsAsync<RpcException>(() => anna.PutSlotAsync(slot))).Status.Detail);
-        Assert.Equal("STORAGE_UNAVAILABLE", await Device.RefusalOf(() => anna.RemoveSlotAsync(slot)));
+        Assert.Equal("INVALID_REQUEST", await Device.RefusalOf(anna.AddOwnerSlotAsync));
+        Assert.Equal(StatusCode.Unimplemented, (await Assert.ThrowsAsync<RpcException>(owner.EndLoginsAsync)).StatusCode);
+        Assert.Equal(slots, await thief.GetSlotsAsync());
         Assert.Equal(0, await _folder.RunAsync("verify"));
 
         Assert.Equal(0, await _folder.RunAsync("migrate"));
 
-        await anna.PutSlotAsync(slot);
-        Assert.Equal([slot], (await anna.GetSlotsAsync()).Slots);
-        await anna.ApplyAsync(anna.Next() with { ForgetKeyrings = true });
-        Assert.Empty((await anna.GetSlotsAsync()).Slots);
+        slots.OwnerKey = await anna.AddOwnerSlotAsync();
+        await owner.EndLoginsAsync();
+        Assert.Equal(slots, await owner.GetSlotsAsync());
+        Assert.True(await thief.IsEndedAsync());
         Assert.Equal(0, await _folder.RunAsync("verify"));
     }
 
@@ -65,7 +66,7 @@ public sealed class RollingUpgradeTests : IAsyncLifetime, IDisposable
         Assert.Empty(log.TakeWarnings(LogLevel.Warning));
     }
 
-    /// <summary>Such a replica was frozen, and so counted as stopped. It would change a root and leave the slots.</summary>
+    /// <summary>Such a replica was frozen, and so counted as stopped. It would take logins that were ended.</summary>
     [Fact]
     public async Task Write_OfTheFormerProgramAfterMigrate_IsRefused()
     {

@@ -13,6 +13,14 @@ internal static class SlotCalls
         return slot;
     }
 
+    /// <summary>The same for an owner slot.</summary>
+    internal static async Task<string> AddOwnerSlotAsync(this Device device)
+    {
+        string slot = device.Person.SignOwnerSlot(device.Last);
+        await device.PutSlotAsync(slot);
+        return slot;
+    }
+
     internal static async Task PutSlotAsync(this Device device, string slot) =>
         await device.Client.PutSlotAsync(new PutSlotRequest { VaultId = Person.Vault.Value, Slot = slot });
 

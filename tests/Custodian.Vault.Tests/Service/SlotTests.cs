@@ -206,6 +206,34 @@ public sealed class SlotTests : ServedVaultTests
         Assert.Equal(0, CountRows());
     }
 
+    [Fact]
+    public async Task OwnerSlot_BesideSixteenPasskeys_TakesNoPlace_AndIsNeverInTheLog()
+    {
+        await _anna.AddOwnerSlotAsync();
+        await Task.WhenAll(Enumerable.Range(0, SlotRule.MostSlots).Select(_ => _anna.AddSlotAsync()));
+        long entries = CountEntries();
+
+        await _anna.RemoveSlotAsync(await _anna.AddOwnerSlotAsync());
+
+        GetSlotsResponse left = await _anna.GetSlotsAsync();
+        Assert.Equal((SlotRule.MostSlots, "", entries), (left.Slots.Count, left.OwnerKey, CountEntries()));
+
+        long CountEntries() => _folder.Database.Read(sql => sql.Number("SELECT count(*) FROM log"));
+    }
+
+    [Fact]
+    public async Task OwnerSlot_OfAReplacedAccount_IsNotSent_AndComesBackWithIt()
+    {
+        string slot = await _anna.AddOwnerSlotAsync();
+        await SetAsideAsync();
+
+        Device anew = await WithOtherKeys().BeginAsync();
+
+        Assert.Equal(new GetSlotsResponse(), await anew.GetSlotsAsync());
+        await _anna.ApplyAsync(_anna.Next());
+        Assert.Equal(new GetSlotsResponse { OwnerKey = slot }, await _anna.GetSlotsAsync());
+    }
+
     private async Task SetAsideAsync()
     {
         await _anna.Client.ResetAsync(new ResetRequest { VaultId = Person.Vault.Value });

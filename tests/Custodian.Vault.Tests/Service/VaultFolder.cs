@@ -120,6 +120,10 @@ internal sealed class VaultFolder : IDisposable
 
     internal string TokenFor(string subject) => Issuer.TokenFor(Person.Vault.Value, subject, claims => claims["scope"] = "vault");
 
+    /// <summary>A token with this <c>iat</c>.</summary>
+    internal string TokenFor(string subject, long issued) =>
+        Issuer.TokenFor(Person.Vault.Value, subject, claims => (claims["scope"], claims["iat"], claims["exp"]) = ("vault", issued, issued + 3000));
+
     public void Dispose()
     {
         Issuer.Dispose();

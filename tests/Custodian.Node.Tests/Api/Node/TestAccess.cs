@@ -1,10 +1,11 @@
+using System.Globalization;
 using Custodian.Server;
 using Microsoft.AspNetCore.Http;
 
 namespace Custodian.Node.Tests.Api.Node;
 
 /// <summary>
-/// Accepts any bearer token and uses its first word as the subject's name. Other tests check the rules for tokens.
+/// Accepts any bearer token and uses its first word as the subject's name. A last word <c>iat=N</c> gives its time. Other tests check the rules for tokens.
 /// </summary>
 internal sealed class TestAccess
 {
@@ -33,6 +34,7 @@ internal sealed class TestAccess
             )
             {
                 Login = SHA256.HashData(Encoding.UTF8.GetBytes(header)),
+                Issued = header.Split(" iat=") is [_, var issued] ? long.Parse(issued, CultureInfo.InvariantCulture) : 0,
             },
             _ => new(null, new Refusal(RefusalReason.TokenRejected)),
         };

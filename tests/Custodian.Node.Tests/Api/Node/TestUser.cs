@@ -30,6 +30,11 @@ internal sealed class TestUser(TestNode node, GrpcChannel channel, string subjec
     /// <summary>Another access token of the same user.</summary>
     internal Metadata TokenOf(string device) => new() { { "authorization", $"Bearer {subject} {device}" } };
 
+    /// <summary>An access token of the same user with this <c>iat</c>.</summary>
+    internal Metadata TokenFrom(long issued) => TokenOf($"iat={issued}");
+
+    internal async Task EndLoginsAsync(long issued) => await Node.EndLoginsAsync(ClientRequests.EndLogins(), TokenFrom(issued));
+
     internal ClientRecord NewRecord(ulong generation = 1, int maxAttempts = 5) =>
         new(generation, maxAttempts: maxAttempts, account: Account);
 

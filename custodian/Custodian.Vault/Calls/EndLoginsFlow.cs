@@ -1,0 +1,26 @@
+using Custodian.Server.Logins;
+using Custodian.Vault.Protocol.Wire;
+
+namespace Custodian.Vault.Service.Calls;
+
+/// <summary>
+/// Handles EndLogins (docs/spec/login.md, "Ending logins"). While two roots open the account, its owner cannot withdraw a grant without
+/// dropping a root. So the call then also pauses the grants until the next Change, as a restore does.
+/// </summary>
+internal sealed class EndLoginsFlow(VaultProfile profile, VaultStore store, LoginEnding logins)
+{
+    internal async Task<Outcome<EndLoginsResponse>> ExecuteAsync(EndLoginsRequest wire, Caller caller, CallScope scope)
+    {
+        byte[] row = store.Rows.Of(profile.AccountOf(caller, wire.VaultId));
+        store.Contents.Spare.ReleaseIfNeeded();
+        return await logins.EndAsync(caller, scope, sql => PauseIfTwoRoots(sql, row));
+    }
+
+    private static Written<EndLoginsResponse> PauseIfTwoRoots(Sql sql, byte[] row)
+    {
+        long account = AccountTable.Find(sql, row).Holder;
+        bool hasTwoRoots = KeyringTable.Newest(sql, account, isFormer: true) is not null;
+        bool isChanged = hasTwoRoots && AccountTable.TryPause(sql, account);
+        return new(new EndLoginsResponse { Paused = hasTwoRoots }, isChanged ? WriteEffect.Changed : WriteEffect.None);
+    }
+}

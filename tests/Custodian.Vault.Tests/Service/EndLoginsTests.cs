@@ -1,0 +1,48 @@
+using Custodian.Vault.Protocol.Wire;
+
+namespace Custodian.Vault.Tests.Service;
+
+/// <summary>EndLogins under an operator's limits, and across a restart. VaultContract has its rules.</summary>
+[Trait("Database", "Both")]
+public sealed class EndLoginsTests : IDisposable
+{
+    private readonly VaultFolder _folder = new();
+    private readonly long _earlier = LoginCalls.Earlier();
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public async Task EndLogins_OnAFullDisk_AddsNothingToTheLog_AndHoldsAfterARestart()
+    {
+        await using (ServedVault vault = await ServedVault.StartAsync(_folder, null, $"quota:reserve_mib={int.MaxValue}"))
+        {
+            long entries = CountEntries();
+            await vault.LogInAt(_earlier + 1).EndLoginsAsync();
+            Assert.Equal(entries, CountEntries());
+        }
+
+        await using ServedVault again = await ServedVault.StartAsync(_folder);
+
+        Assert.True(await again.LogInAt(_earlier).IsEndedAsync());
+        Assert.False(await again.LogInAt(_earlier + 1).IsEndedAsync());
+
+        long CountEntries() => _folder.Database.Read(sql => sql.Number("SELECT count(*) FROM log"));
+    }
+
+    [Fact]
+    public async Task EndLogins_AfterAThiefHasUsedUpTheAccountsWrites_Succeeds()
+    {
+        string[] limits = ["limits:account_writes_per_minute=1", "limits:account_writes_burst=1"];
+        await using ServedVault vault = await ServedVault.StartAsync(_folder, new ShiftedClock(), limits);
+        Device thief = await vault.LogInAt(_earlier).BeginAsync();
+        await Device.AskAsync(thief.Client, thief.Person, "first");
+        Assert.Equal("OVERLOADED", await Device.RefusalOf(() => Device.AskAsync(thief.Client, thief.Person, "second")));
+        Device owner = vault.LogInAt(_earlier + 1);
+        Assert.Equal("INVALID_REQUEST", await Device.RefusalOf(async () => await owner.Client.EndLoginsAsync(new EndLoginsRequest())));
+        Assert.False(await thief.IsEndedAsync());
+
+        await owner.EndLoginsAsync();
+
+        Assert.True(await thief.IsEndedAsync());
+    }
+}
