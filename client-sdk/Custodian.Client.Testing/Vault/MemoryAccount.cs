@@ -96,7 +96,12 @@ internal sealed class MemoryAccount(VaultAccount account, IReadOnlyDictionary<Ob
     /// <summary>The first message of an Open.</summary>
     internal Custodian.Vault.Protocol.Wire.AccountState Describe()
     {
-        var state = new Custodian.Vault.Protocol.Wire.AccountState { Counter = (ulong)Counter, ResetMs = ResetMs, Paused = IsPaused };
+        var state = new Custodian.Vault.Protocol.Wire.AccountState
+        {
+            Counter = (ulong)Counter,
+            ResetMs = ResetMs,
+            Paused = IsPaused,
+        };
         state.Change = ByteString.CopyFrom(LastChange?.ToArray() ?? []);
         state.Keyrings.Add(Keyrings().Select(hash => ByteString.CopyFrom(hash.ToArray())));
         return state;

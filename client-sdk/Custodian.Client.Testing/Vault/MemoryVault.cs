@@ -218,7 +218,11 @@ internal sealed class MemoryVault(VaultId id, TimeProvider time)
             throw RefusedCall.Because(RefusalReason.NotGranted);
         }
 
-        if (shared.State.Withdrawal.Length > 0 || Account(shared.Grant.Owner).IsPaused || !shared.Grant.HoldsAt(time.GetUtcNow().ToUnixTimeMilliseconds()))
+        if (
+            shared.State.Withdrawal.Length > 0
+            || Account(shared.Grant.Owner).IsPaused
+            || !shared.Grant.HoldsAt(time.GetUtcNow().ToUnixTimeMilliseconds())
+        )
         {
             throw RefusedCall.Because(RefusalReason.GrantEnded);
         }

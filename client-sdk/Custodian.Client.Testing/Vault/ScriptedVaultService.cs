@@ -167,9 +167,7 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
         Task.FromResult(Answer(context, caller => vault.Account(caller).Slots.Read()));
 
     public override Task<EndLoginsResponse> EndLogins(EndLoginsRequest request, ServerCallContext context) =>
-        script.LacksEndLogins
-            ? base.EndLogins(request, context)
-            : Task.FromResult(Answer(context, caller =>
+        script.LacksEndLogins ? base.EndLogins(request, context) : Task.FromResult(Answer(context, caller =>
                 {
                     vault.EndedLogins.EndBefore(TestTokens.Read(TokenOf(context))!);
                     return new EndLoginsResponse { Paused = vault.Account(caller).PauseIfTwoRoots() };

@@ -4,8 +4,8 @@ using Custodian.Vault.Protocol.Wire;
 namespace Custodian.Vault.Service.Calls;
 
 /// <summary>
-/// Handles PutSlot, GetSlots and RemoveSlot. One transaction writes the row and a passkey's entry in the log. After a crash, both are there or
-/// neither, and the same call succeeds if it is repeated.
+/// Handles PutSlot, GetSlots and RemoveSlot. One transaction writes the row and a passkey's entry in the log. After a crash, both are
+/// there or neither, and the same call succeeds if it is repeated.
 /// </summary>
 /// <remarks>A call that changes nothing is still a write. Its commit waits until a standby has what the answer relies on.</remarks>
 internal sealed class SlotFlow(
@@ -23,7 +23,9 @@ internal sealed class SlotFlow(
         VaultAccount account = profile.AccountOf(caller, wire.VaultId);
         AccountHead owner = await FindAsync(account, scope.Waiting);
         var slot = Slot.Verify(wire.Slot, account, owner.Signing!);
-        await WriteAsync(owner, new SignedCall(slot.Id, wire.Slot, scope) { Kind = slot.Kind }, (head, known) => SlotRule.Put(head, known, slot));
+        await WriteAsync(owner, new SignedCall(slot.Id, wire.Slot, scope) { Kind = slot.Kind }, (head, known) =>
+            SlotRule.Put(head, known, slot)
+        );
         return new PutSlotResponse();
     }
 

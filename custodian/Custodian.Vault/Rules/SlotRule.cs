@@ -38,9 +38,7 @@ internal static class SlotRule
             { IsRemoved: false } => SlotStep.Nothing,
             { IsRemoved: true } => throw new RefusedException(RefusalReason.Changed),
             _ when slot.Change != head.Newest => throw new RefusedException(RefusalReason.Changed),
-            _ when IsFull(known, slot.Kind) || IsExhausted(head, known) => throw new RefusedException(
-                RefusalReason.QuotaExceeded
-            ),
+            _ when IsFull(known, slot.Kind) || IsExhausted(head, known) => throw new RefusedException(RefusalReason.QuotaExceeded),
             _ => SlotStep.Add,
         };
 

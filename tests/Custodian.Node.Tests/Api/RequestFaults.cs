@@ -35,7 +35,19 @@ internal static class RequestFaults
     private static readonly AttemptId Attempt = AttemptId.Draw();
 
     internal static IEnumerable<RequestFault> All =>
-        [.. Prepare, .. Deposit, .. DepositedHeader, .. Activate, .. Describe, .. Evaluate, .. Confirm, .. Retire, .. Delete, .. History, .. EndLogins];
+        [
+            .. Prepare,
+            .. Deposit,
+            .. DepositedHeader,
+            .. Activate,
+            .. Describe,
+            .. Evaluate,
+            .. Confirm,
+            .. Retire,
+            .. Delete,
+            .. History,
+            .. EndLogins,
+        ];
 
     /// <summary>A valid request for a record.</summary>
     internal static IMessage Valid(string method, ClientRecord record) =>

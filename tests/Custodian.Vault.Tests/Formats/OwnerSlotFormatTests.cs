@@ -38,10 +38,22 @@ public sealed class OwnerSlotFormatTests
         byte[] key = OwnerSlot.DeriveKey(root, slot.Account, slot.Set, slot.Record);
         OwnerSlot[] others =
         [
-            slot with { Account = slot.Account with { Subject = "ben" } },
-            slot with { Set = SetId.Parse("set.again-1") },
-            slot with { Record = RecordId.Draw() },
-            slot with { Key = DirectJwe.Seal(OwnerSlot.KeyType, new byte[31], key) },
+            slot with
+            {
+                Account = slot.Account with { Subject = "ben" },
+            },
+            slot with
+            {
+                Set = SetId.Parse("set.again-1"),
+            },
+            slot with
+            {
+                Record = RecordId.Draw(),
+            },
+            slot with
+            {
+                Key = DirectJwe.Seal(OwnerSlot.KeyType, new byte[31], key),
+            },
         ];
 
         Assert.Equal(ownerKey, slot.Open(root));

@@ -122,7 +122,9 @@ internal sealed class VaultFolder : IDisposable
 
     /// <summary>A token with this <c>iat</c>.</summary>
     internal string TokenFor(string subject, long issued) =>
-        Issuer.TokenFor(Person.Vault.Value, subject, claims => (claims["scope"], claims["iat"], claims["exp"]) = ("vault", issued, issued + 3000));
+        Issuer.TokenFor(Person.Vault.Value, subject, claims =>
+            (claims["scope"], claims["iat"], claims["exp"]) = ("vault", issued, issued + 3000)
+        );
 
     public void Dispose()
     {

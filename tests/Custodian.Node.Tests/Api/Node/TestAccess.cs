@@ -5,7 +5,8 @@ using Microsoft.AspNetCore.Http;
 namespace Custodian.Node.Tests.Api.Node;
 
 /// <summary>
-/// Accepts any bearer token and uses its first word as the subject's name. A last word <c>iat=N</c> gives its time. Other tests check the rules for tokens.
+/// Accepts any bearer token and uses its first word as the subject's name. A last word <c>iat=N</c> gives its time.
+/// Other tests check the rules for tokens.
 /// </summary>
 internal sealed class TestAccess
 {
