@@ -23,7 +23,7 @@ public sealed class LayersTests
             "Replicas",
             "Restore",
             "Log",
-            "Logins",
+            "Revocation",
             "Host",
             "Operating"
         );

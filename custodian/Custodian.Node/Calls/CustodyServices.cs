@@ -3,7 +3,7 @@ using Custodian.Node.Witnessing;
 using Custodian.Server.Calls;
 using Custodian.Server.Health;
 using Custodian.Server.Log;
-using Custodian.Server.Logins;
+using Custodian.Server.Revocation;
 using Grpc.AspNetCore.Server.Model;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 

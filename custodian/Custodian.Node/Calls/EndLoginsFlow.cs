@@ -1,6 +1,6 @@
 using Custodian.Protocol.Wire;
 using Custodian.Server.Calls;
-using Custodian.Server.Logins;
+using Custodian.Server.Revocation;
 
 namespace Custodian.Node.Calls;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
-using Custodian.Server.Logins;
 using Custodian.Server.Restore;
+using Custodian.Server.Revocation;
 
 namespace Custodian.Node.Store;
 

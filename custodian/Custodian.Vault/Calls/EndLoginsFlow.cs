@@ -1,4 +1,4 @@
-using Custodian.Server.Logins;
+using Custodian.Server.Revocation;
 using Custodian.Vault.Protocol.Wire;
 
 namespace Custodian.Vault.Service.Calls;

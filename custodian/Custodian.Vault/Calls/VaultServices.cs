@@ -1,6 +1,6 @@
 using Custodian.Server.Health;
 using Custodian.Server.Log;
-using Custodian.Server.Logins;
+using Custodian.Server.Revocation;
 using Grpc.AspNetCore.Server.Model;
 
 namespace Custodian.Vault.Service.Calls;

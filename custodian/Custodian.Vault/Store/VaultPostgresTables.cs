@@ -1,4 +1,4 @@
-using Custodian.Server.Logins;
+using Custodian.Server.Revocation;
 
 namespace Custodian.Vault.Service.Store;
 

@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using Custodian.Server.Logins;
+using Custodian.Server.Revocation;
 using Custodian.Vault.Service.Contents;
 
 namespace Custodian.Vault.Service.Store;

@@ -1,5 +1,5 @@
 using Custodian.Server;
-using Custodian.Server.Logins;
+using Custodian.Server.Revocation;
 using Custodian.Server.Tokens;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -87,9 +87,4 @@ public abstract partial class VaultContract
         Assert.Equal("CHANGED", await Device.RefusalOf(() => _anna.PutSlotAsync(slot)));
         Assert.Equal(new GetSlotsResponse(), await _anna.GetSlotsAsync());
     }
-
-    /// <param name="issued">The token's <c>iat</c>.</param>
-    private protected abstract string TokenFor(string user, long issued);
-
-    private Device LogIn(string user, long issued) => Connect(user, TokenFor(user, issued));
 }

@@ -32,11 +32,14 @@ public abstract partial class VaultContract : IAsyncLifetime
 
     private protected abstract VaultOptions OptionsFor(string user);
 
-    private async Task<Device> BeginAsync(string user) =>
-        await Connect(user, await OptionsFor(user).Token(CancellationToken.None)).BeginAsync();
+    private Task<Device> BeginAsync(string user) => LogIn(user, TimeProvider.System.GetUtcNow().ToUnixTimeSeconds()).BeginAsync();
 
-    private Device Connect(string user, string token)
+    /// <param name="issued">The token's <c>iat</c>.</param>
+    private protected abstract string TokenFor(string user, long issued);
+
+    private Device LogIn(string user, long issued)
     {
+        string token = TokenFor(user, issued);
         VaultOptions options = OptionsFor(user);
         var tls = new SslClientAuthenticationOptions
         {

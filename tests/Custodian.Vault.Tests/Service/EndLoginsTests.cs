@@ -2,7 +2,7 @@ using Custodian.Vault.Protocol.Wire;
 
 namespace Custodian.Vault.Tests.Service;
 
-/// <summary>EndLogins under an operator's limits, and across a restart. VaultContract has its rules.</summary>
+/// <summary>EndLogins under an operator's limits, after a restart and after a restore. VaultContract has its rules.</summary>
 [Trait("Database", "Both")]
 public sealed class EndLoginsTests : IDisposable
 {
@@ -27,6 +27,26 @@ public sealed class EndLoginsTests : IDisposable
         Assert.False(await again.LogInAt(_earlier + 1).IsEndedAsync());
 
         long CountEntries() => _folder.Database.Read(sql => sql.Number("SELECT count(*) FROM log"));
+    }
+
+    [Fact]
+    [Trait("Database", "Sqlite")]
+    public async Task EndLogins_AfterARestoreHasForgottenIt_WorksBeforeTheLossIsAccepted()
+    {
+        await using (ServedVault vault = await ServedVault.StartAsync(_folder))
+        {
+            Assert.Equal(0, await _folder.RunAsync("backup", "--to", _folder.At("backup")));
+            await vault.LogInAt(_earlier + 1).EndLoginsAsync();
+        }
+
+        _folder.DeleteDatabase();
+        File.Copy(_folder.At("backup/vault.db"), _folder.At("data/vault.db"));
+        await using ServedVault restored = await ServedVault.StartAsync(_folder);
+        Assert.False(await restored.LogInAt(_earlier).IsEndedAsync());
+
+        await restored.LogInAt(_earlier + 1).EndLoginsAsync();
+
+        Assert.True(await restored.LogInAt(_earlier).IsEndedAsync());
     }
 
     [Fact]

@@ -2,7 +2,7 @@ using Custodian.Server.Data;
 using Custodian.Server.Log;
 using Custodian.Server.Tokens;
 
-namespace Custodian.Server.Logins;
+namespace Custodian.Server.Revocation;
 
 /// <summary>Reads the ended logins before the server listens. A replica then follows those that other replicas write.</summary>
 internal sealed class EndedLoginWatch(ServerStore store, EndedLogins ended, ILogger<EndedLoginWatch> logger) : BackgroundLoop(logger)

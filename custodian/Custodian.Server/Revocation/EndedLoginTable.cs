@@ -1,7 +1,7 @@
 using Custodian.Server.Data;
 using Custodian.Server.Tokens;
 
-namespace Custodian.Server.Logins;
+namespace Custodian.Server.Revocation;
 
 /// <summary>A person whose logins from before a time are ended.</summary>
 /// <param name="Id">The key of the row.</param>

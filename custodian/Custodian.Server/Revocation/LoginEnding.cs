@@ -4,7 +4,7 @@ using Custodian.Server.Log;
 using Custodian.Server.Tokens;
 using Grpc.Core;
 
-namespace Custodian.Server.Logins;
+namespace Custodian.Server.Revocation;
 
 /// <summary>
 /// The part of EndLogins that node and vault share (login.md, "Ending logins"). It is one transaction. After a crash, the same call
