@@ -4,6 +4,7 @@ import { posix } from "node:path";
 import { fileURLToPath } from "node:url";
 import ts from "typescript";
 import { expect, test } from "vitest";
+import { inside } from "../src/texts/en.js";
 
 /** For each folder, all that is directly in it. Each uses only those before it. */
 const ORDERS: Record<string, string> = {
@@ -56,6 +57,21 @@ test("Page_FromTheEngine_ImportsOnlyTypes", () => {
   const fromOutside = IMPORTS.filter(({ from, to }) => to.startsWith("engine/") && !from.startsWith("engine/"));
   expect(fromOutside.length).toBeGreaterThan(0);
   expect(fromOutside.filter(({ isType }) => !isType)).toEqual([]);
+});
+
+test("Screens_BeforeTheVaultIsOpen_NeedNoTextThatLoadsWithIt", () => {
+  const outside = new Set(["main.tsx"]);
+  for (const file of outside) {
+    IMPORTS.filter(({ from, to }) => from === file && FILES.includes(to) && to !== "screens/frame/inside.tsx").forEach(({ to }) =>
+      outside.add(to),
+    );
+  }
+  const sections = [...outside].flatMap((file) =>
+    [...readFileSync(SOURCE + file, "utf8").matchAll(/useTexts\(\)(?!:)\.?(\w*)/g)].map(([, name]) => ({ file, name: name! })),
+  );
+  expect(sections.map(({ name }) => name)).toContain("unlock");
+  // A call that names no section could take any.
+  expect(sections.filter(({ name }) => name === "" || name in inside)).toEqual([]);
 });
 
 function importsOf(from: string): { from: string; to: string; isType: boolean }[] {

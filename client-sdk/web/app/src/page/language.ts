@@ -1,12 +1,15 @@
 /** The language that the page shows, and its texts. */
 import { useSyncExternalStore } from "react";
 import { BUILT_IN } from "../texts/built-in.js";
-import type { Texts } from "../texts/en.js";
+import { loadCatalogue } from "../texts/catalogues.js";
+import type { Outside, Texts } from "../texts/en.js";
 import { type Language, LANGUAGES } from "../texts/languages.js";
 import { Store } from "./store.js";
 
-const shown = new Store<{ readonly language: Language; readonly texts?: Texts }>({ language: "en" });
+const shown = new Store<{ readonly language: Language; readonly texts?: Outside }>({ language: "en" });
 let wanted: Language;
+let needsInside = false;
+let loading: Promise<unknown> = Promise.resolve();
 let onChoiceFailed: (thrown: unknown) => void;
 
 /**
@@ -25,13 +28,22 @@ export function chooseLanguage(chosen: Language): void {
   show(chosen).catch(onChoiceFailed);
 }
 
-async function show(language: Language): Promise<void> {
+/** Adds the texts of the open vault. From now on, a change of the language loads them too. */
+export function loadInsideTexts(): Promise<void> {
+  needsInside = true;
+  return show(wanted);
+}
+
+/** One load waits for the other, so the last choice stays. */
+function show(language: Language): Promise<void> {
   wanted = language;
-  const { texts } = await LANGUAGES[language].load();
-  if (wanted === language) {
+  const done = loading.then(async () => {
+    const texts = await loadCatalogue(language, needsInside);
     document.documentElement.lang = language;
     shown.set({ language, texts });
-  }
+  });
+  loading = done.catch(() => undefined);
+  return done;
 }
 
 export function useLanguage(): Language {
@@ -44,13 +56,13 @@ export function useLocale(): string {
   return navigator.languages.find((tag) => /^[a-z]{2}-[A-Z]{2}$/.test(tag) && tag.startsWith(language)) ?? language;
 }
 
-/** A component takes its section, as in `useTexts().unlock`. */
+/** A component takes its section, as in `useTexts().unlock`. A test checks that only the open vault takes one of the inner half. */
 export function useTexts(): Texts {
   const { texts } = useSyncExternalStore(shown.subscribe, shown.get);
   if (!texts) {
     throw new TypeError("no catalogue is loaded");
   }
-  return texts;
+  return texts as Texts;
 }
 
 /** For the components that must also work if no catalogue could be loaded. Then they are English. */

@@ -1,11 +1,13 @@
 /** The screens that load only when they are needed, so that the first one comes quickly. */
 import { createElement, type FunctionComponent, lazy, type ReactNode, useState } from "react";
 import { engine } from "../page/engine.js";
+import { loadInsideTexts } from "../page/language.js";
 
 let loaded: FunctionComponent | undefined;
 
 async function loadInside(): Promise<{ default: FunctionComponent }> {
-  loaded = (await import("./frame/inside.js")).Inside;
+  const [screens] = await Promise.all([import("./frame/inside.js"), loadInsideTexts()]);
+  loaded = screens.Inside;
   return { default: loaded };
 }
 

@@ -1,7 +1,7 @@
-/** The app's languages, by their tag of two letters. A browser fetches only the catalogue that it shows. */
+/** The app's languages, by their tag of two letters. Each has a catalogue of that name in this folder. */
 export const LANGUAGES = {
-  en: { name: "English", load: () => import("./en.js") },
-  de: { name: "Deutsch", load: () => import("./de.js") },
+  en: "English",
+  de: "Deutsch",
 };
 
 export type Language = keyof typeof LANGUAGES;

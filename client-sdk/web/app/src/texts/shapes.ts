@@ -15,7 +15,10 @@ export interface LevelTexts {
   readonly present: string;
 }
 
-/** Gives a part of the English catalogue its type, such as one text for each kind of problem. */
+/**
+ * Gives a part of the English catalogue its type, such as one text for each kind of problem.
+ * @__NO_SIDE_EFFECTS__
+ */
 export function typed<T>(texts: T): T {
   return texts;
 }

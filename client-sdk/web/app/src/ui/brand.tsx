@@ -26,7 +26,7 @@ export function LanguageChoice(): ReactNode {
     <span className="language">
       <Languages />
       <select aria-label={t.language} value={useLanguage()} onChange={(event) => chooseLanguage(event.target.value as Language)}>
-        {Object.entries(LANGUAGES).map(([tag, { name }]) => (
+        {Object.entries(LANGUAGES).map(([tag, name]) => (
           <option key={tag} value={tag} lang={tag}>
             {name}
           </option>
