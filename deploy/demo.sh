@@ -8,13 +8,14 @@ root=$(dirname "$here")
 
 usage() {
   cat <<'TXT'
-deploy/demo.sh [--port N] [--settings FILE] [--no-build] [--ready-file FILE]
+deploy/demo.sh [--port N] [--settings FILE] [--sources FOLDER] [--no-build] [--ready-file FILE]
 
 Starts five custodians, a vault, a node of the vault's operator, a login server with trial accounts, the web app and the sample bank,
 and prints their addresses. Only this machine can reach them. Ctrl-C stops them, and deletes all that they have stored.
 
   --port N            the app's port. The demo also takes the ten ports after it. By default it picks eleven free ones
   --settings FILE     JSON with settings of the app to change, such as name and accent; see docs/operators/web-app.md
+  --sources FOLDER    serve the app from its sources, such as client-sdk/web/app, with hot reload; npm run dev does this
   --no-build          install and build nothing, and run what the last build made
   --ready-file FILE   when everything answers, write the addresses to this file, as JSON
   --help              this text
@@ -26,7 +27,7 @@ program=demo total_steps=3
 . "$here/custodians.sh"
 
 web="$root/client-sdk/web"
-builds=1 port="" settings="" ready_file=""
+builds=1 port="" settings="" sources="" ready_file=""
 while [ $# -gt 0 ]; do
   case "$1" in
     --port)
@@ -37,6 +38,11 @@ while [ $# -gt 0 ]; do
     --settings)
       settings=${2:-}
       [ -f "$settings" ] || fail "--settings must be a file"
+      shift 2
+      ;;
+    --sources)
+      sources=${2:-}
+      [ -f "$sources/src/main.tsx" ] && [ -d "$sources/../sdk" ] || fail "--sources must be the app's folder, such as client-sdk/web/app"
       shift 2
       ;;
     --ready-file)
@@ -86,7 +92,7 @@ took "their files are in $work"
 
 step "starting them, the login server, the app and the bank"
 node "$web/demo/dist/demo.js" --folder "$work" --app "$web/app/dist" --node "$custodian" --vault "$custodian_vault" --bank "$bank" \
-  --port "$port" --settings "$settings" --ready-file "$ready_file" 2>"$work/demo.log" &
+  --port "$port" --settings "$settings" --sources "$sources" --ready-file "$ready_file" 2>"$work/demo.log" &
 pids+=($!)
 # oidc-provider warns of all that is unfit for real users, such as sessions in memory.
 wait "${pids[0]}" || { grep -v 'oidc-provider WARNING' "$work/demo.log" >&2; exit 1; }

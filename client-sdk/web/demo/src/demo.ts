@@ -6,7 +6,7 @@ import { type Addresses, Trial } from "./trial.js";
 
 const text = { type: "string", default: "" } as const;
 const { values } = parseArgs({
-  options: { folder: text, app: text, node: text, vault: text, bank: text, port: text, settings: text, "ready-file": text },
+  options: { folder: text, app: text, sources: text, node: text, vault: text, bank: text, port: text, settings: text, "ready-file": text },
 });
 
 function announce(addresses: Addresses): void {

@@ -26,6 +26,8 @@ export interface TrialPlan {
   readonly folder: string;
   /** The folder of the built app. */
   readonly app: string;
+  /** Unless it is empty, Vite serves the app from the sources in this folder instead. */
+  readonly sources: string;
   /** The three programs. */
   readonly node: string;
   readonly vault: string;
@@ -54,6 +56,7 @@ export class Trial {
   #ports: readonly Port[] = [];
   readonly #programs: Program[] = [];
   #isStopped = false;
+  #stopVite: (() => Promise<void>) | undefined;
 
   constructor(private readonly plan: TrialPlan) {}
 
@@ -87,7 +90,12 @@ export class Trial {
     const places = { origin: bank.origin, app: app.origin, issuer: login.origin, vault: vault.program.address ?? "" };
     await this.#run(makeBank(folder, { file: this.plan.bank, ...places, clientSecret, staffPassword }));
 
-    app.serve(serveApp(this.plan.app, settings));
+    if (this.plan.sources) {
+      const { serveSources } = await import("./dev/sources.js");
+      this.#stopVite = await serveSources(app, this.plan.sources, folder, settings);
+    } else {
+      app.serve(serveApp(this.plan.app, settings));
+    }
     guide.serve(serveGuide({ app: app.origin, bank: bank.origin, staffPassword, custodians }));
     const origins = { app: app.origin, bank: bank.origin, guide: guide.origin, login: login.origin };
     return { ...origins, staff_password: staffPassword, custodians: custodians.map(({ id }) => id), folder };
@@ -96,6 +104,8 @@ export class Trial {
   /** Waits until every process has ended. A start that is under way starts no further one. */
   async stop(): Promise<void> {
     this.#isStopped = true;
+    // A port waits for its WebSockets, and Vite closes those.
+    await this.#stopVite?.();
     await Promise.all(this.#ports.map((port) => port.close()));
     await Promise.all(this.#programs.map((program) => program.stop()));
   }

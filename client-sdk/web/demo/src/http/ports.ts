@@ -1,6 +1,7 @@
 import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
+import type { Duplex } from "node:stream";
 
 export type Handler = (request: IncomingMessage, response: ServerResponse) => void | Promise<void>;
 
@@ -45,8 +46,12 @@ export class Port {
     return port;
   }
 
-  serve(handler: Handler): void {
+  /** @param onUpgrade Takes the requests for a WebSocket. It must check their host itself. */
+  serve(handler: Handler, onUpgrade?: (request: IncomingMessage, socket: Duplex, head: Buffer) => void): void {
     this.#handler = handler;
+    if (onUpgrade) {
+      this.#servers.forEach((server) => server.on("upgrade", onUpgrade));
+    }
   }
 
   async close(): Promise<void> {
