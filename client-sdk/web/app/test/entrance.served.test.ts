@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { Person } from "../../sdk/test/harness/person.js";
 import { useApp } from "./harness/app.js";
 import { firstScreens } from "./harness/first-screens.js";
-import { Person } from "../../sdk/test/harness/person.js";
 
 const app = useApp();
 

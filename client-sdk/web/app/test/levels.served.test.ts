@@ -1,10 +1,11 @@
 import { expect, test } from "vitest";
-import { VaultClient } from "../../sdk/src/vault/index.js";
 import { makeRoot } from "../../sdk/src/new-key/index.js";
-import { useApp } from "./harness/app.js";
-import { ALL_LEVELS, chooseLevel, finishMove, keyFile, Mover, saveNewKey, SERVICE_LINE } from "./harness/levels.js";
+import { VaultClient } from "../../sdk/src/vault/index.js";
+import { Owner } from "../../sdk/test/harness/owner.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
-import { dieAt } from "./harness/theft.js";
+import { useApp } from "./harness/app.js";
+import { ALL_LEVELS, chooseLevel, enterAs, finishMove, keyFile, saveNewKey, SERVICE_LINE } from "./harness/levels.js";
+import { dieAt, SETTLE, skipFormerKey } from "./harness/theft.js";
 import { choose, downloaded, file } from "./harness/things.js";
 
 const app = useApp(ALL_LEVELS);
@@ -43,7 +44,8 @@ test("Move_BrokenOffAfterTheDeposit_AsksANewBrowserForTheSecretAndNeverOffersThe
   const first = await enterAs(mover, await app.newDevice(), "#/protection/move");
   await first.sees(SERVICE_LINE);
   await chooseLevel(first, "Custodians keep my key");
-  await dieAt(first, "Change 3");
+  await skipFormerKey(first);
+  await dieAt(first, SETTLE);
   await first.chooseSecret(SECRET, "Move my key");
   await first.seesHeading("Your key is not fully replaced yet");
   await first.inspect("move-broken");
@@ -73,6 +75,7 @@ test("Browser_ThatSawTheMoveToAKeyFile_IgnoresARecordThatTheServiceBringsBack", 
   await tab.sees("Acme Vault could have copied what you have stored until now");
   await tab.inspect("move-beforehand");
   await tab.press("Continue");
+  await skipFormerKey(tab);
   const root = await saveNewKey(tab);
   await tab.press("Replace my key");
   await tab.seesHeading("You have a new key");

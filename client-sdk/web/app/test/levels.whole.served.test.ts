@@ -1,17 +1,15 @@
 import { expect, test } from "vitest";
 import { VaultClient } from "../../sdk/src/vault/index.js";
+import { NEW_SECRET, Owner } from "../../sdk/test/harness/owner.js";
+import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
-import { ALL_LEVELS, chooseLevel, finishMove, keyFile, Mover, saveNewKey, SERVICE_LINE } from "./harness/levels.js";
-import { Person, SECRET } from "../../sdk/test/harness/person.js";
+import { ALL_LEVELS, chooseLevel, enterAs, finishMove, keyFile, saveNewKey, SERVICE_LINE } from "./harness/levels.js";
 import type { Tab } from "./harness/tab.js";
-import { dieAt, NEW_SECRET } from "./harness/theft.js";
+import { ADD_ROOT, beginTheft, dieAt, REPLACE_KEYS, seesBroken, SETTLE, skipFormerKey } from "./harness/theft.js";
 import { choose, downloaded, eventually } from "./harness/things.js";
 
 const app = useApp(ALL_LEVELS);
-
-/** The Changes of a move: end the sharing, add the root, settle on it, replace the keys. */
-const [WITHDRAW, ADD_ROOT, SETTLE, REPLACE_KEYS] = ["Change 1", "Change 2", "Change 3", "Change 4"];
 
 const recordAt = async (holder: Promise<{ describe(): Promise<{ record: unknown }> }>) => (await (await holder).describe()).record;
 
@@ -22,10 +20,11 @@ async function signedIn(person: Person): Promise<Tab> {
   return tab;
 }
 
-async function diesOnTheWayToCustodians(point: string): Promise<Mover> {
+async function diesOnTheWayToCustodians(point: string): Promise<Owner> {
   const mover = await Owner.at("service");
   const tab = await enterAs(mover, await app.newDevice(), "#/protection/move");
   await chooseLevel(tab, "Custodians keep my key");
+  await skipFormerKey(tab);
   await tab.page.getByLabel("New secret").waitFor();
   await dieAt(tab, point);
   await tab.chooseSecret(SECRET, "Move my key");
@@ -34,17 +33,18 @@ async function diesOnTheWayToCustodians(point: string): Promise<Mover> {
 }
 
 /** From the choice of a level to the last button. */
-async function askForFile(tab: Tab, { level }: Mover): Promise<Uint8Array> {
+async function askForFile(tab: Tab, { holder }: Owner): Promise<Uint8Array> {
   await chooseLevel(tab, "Only I keep my key");
-  if (level === "custodians") {
+  if (holder === "custodians") {
     await tab.trySecret(SECRET, "Continue");
   }
+  await skipFormerKey(tab);
   const root = await saveNewKey(tab);
   await tab.sees("Your new key is in key.txt");
   return root;
 }
 
-test.each([WITHDRAW, ADD_ROOT, "Prepare", "Deposit"])("MoveToCustodians_BrokenOffAt %s_BeginsAgainInAFreshProfile", async (point) => {
+test.each([ADD_ROOT, "Prepare", "Deposit"])("MoveToCustodians_BrokenOffAt %s_BeginsAgainInAFreshProfile", async (point) => {
   const mover = await diesOnTheWayToCustodians(point);
 
   const tab = await enterAs(mover, await app.newDevice(), "#/protection/move");
@@ -52,6 +52,7 @@ test.each([WITHDRAW, ADD_ROOT, "Prepare", "Deposit"])("MoveToCustodians_BrokenOf
     await tab.press("Begin again");
   }
   await chooseLevel(tab, "Custodians keep my key");
+  await skipFormerKey(tab);
   await tab.chooseSecret(NEW_SECRET, "Move my key");
   await tab.seesHeading("You have a new key");
 
@@ -83,8 +84,10 @@ test("MoveToCustodians_WhoseSecretIsForgottenHalfway_BeginsAgainWithTheServicesK
   await tab.press("Finish now");
   await tab.seesHeading("A change of your key was interrupted");
   await tab.press("Begin again");
-  await chooseLevel(tab, "Custodians keep my key");
+  await tab.press(/^Custodians keep my key/);
   await tab.sees("Number of this fresh start");
+  await tab.press("Continue");
+  await skipFormerKey(tab);
   await tab.chooseSecret(NEW_SECRET, "Move my key");
   await tab.seesHeading("You have a new key");
 
@@ -118,8 +121,6 @@ test("Move_FailedAndLeftForAnotherScreen_FinishesNothingWithTheFormerKey", async
 
   await tab.press("My things");
   await tab.press("Finish now");
-  await tab.press("Continue");
-  await tab.press("Open my vault");
   await choose(tab, "Go on with the new key file", keyFile(root));
   await tab.press("Finish");
   await tab.seesHeading("You have a new key");
@@ -128,7 +129,7 @@ test("Move_FailedAndLeftForAnotherScreen_FinishesNothingWithTheFormerKey", async
 });
 
 const TO_FILE = (["service", "custodians"] as const).flatMap((level) =>
-  [WITHDRAW, ADD_ROOT, SETTLE, REPLACE_KEYS, "Delete"].map((point) => [level, point] as const),
+  [ADD_ROOT, SETTLE, REPLACE_KEYS, "Delete"].map((point) => [level, point] as const),
 );
 
 test.each(TO_FILE)("MoveToAFile_From %s, broken off at %s_GoesOnInAFreshProfile", async (level, point) => {
@@ -140,7 +141,7 @@ test.each(TO_FILE)("MoveToAFile_From %s, broken off at %s_GoesOnInAFreshProfile"
   await first.seesHeading("Your key is not fully replaced yet");
 
   const tab = await enterAs(mover, await app.newDevice(), "#/protection/move");
-  if ([WITHDRAW, ADD_ROOT].includes(point)) {
+  if (point === ADD_ROOT) {
     root = await askForFile(tab, mover);
     await tab.press("Replace my key");
   } else {
@@ -150,7 +151,7 @@ test.each(TO_FILE)("MoveToAFile_From %s, broken off at %s_GoesOnInAFreshProfile"
   if (point !== "Delete") {
     await tab.seesHeading("You have a new key");
   }
-  if (level === "custodians" && ![WITHDRAW, ADD_ROOT].includes(point)) {
+  if (level === "custodians" && point !== ADD_ROOT) {
     if (point === "Delete") {
       await tab.press("Lock");
       await tab.press("I have a key file");
@@ -167,40 +168,37 @@ test.each(TO_FILE)("MoveToAFile_From %s, broken off at %s_GoesOnInAFreshProfile"
 });
 
 test.each([undefined, "Deposit", SETTLE, "Retire"])("Theft_AtTheService_GivesItANewKey; broken off at %s", async (point) => {
-  async function walk(tab: Tab, isAnew: boolean): Promise<void> {
-    await tab.sees("First secure your sign-in");
-    await tab.press("Continue");
-    if (isAnew) {
-      await tab.press("Begin again");
-    }
-    await tab.press("Replace my key");
-  }
   const mover = await Owner.at("service");
   let tab = await enterAs(mover, await app.newDevice(), "#/protection/stolen");
   await tab.sees(SERVICE_LINE);
+  await beginTheft(tab);
+  await tab.seesHeading("Save your former key");
   await dieAt(tab, point ?? "no call");
-  await walk(tab, false);
+  await skipFormerKey(tab);
   if (point) {
-    await tab.seesHeading("Your key is not fully replaced yet");
+    await seesBroken(tab);
     tab = await enterAs(mover, await app.newDevice(), point === "Deposit" ? "#/protection/stolen" : "");
   }
   if (point === "Deposit") {
-    await walk(tab, true);
+    await beginTheft(tab);
+    await skipFormerKey(tab);
   }
-  await (point === SETTLE ? finishMove(tab) : point === "Retire" ? tab.sees("Date of birth") : tab.seesHeading("You have a new key"));
+  await (point === SETTLE ? finishMove(tab) : tab.sees(point === "Retire" ? "Date of birth" : "The stolen key no longer works"));
 
+  mover.person.signInAgain();
+  await eventually(async () => (await (await mover.person.service()).describe()).leftovers).toEqual([]);
   await mover.expectReplacedBy((await (await mover.person.service()).recover()).privateKey);
 });
 
 test("Theft_OfAKeyFile_NeedsThatFileAndGivesANewOne", async () => {
   const mover = await Owner.at("own");
   const tab = await enterAs(mover, await app.newDevice(), "#/protection/stolen");
-  await tab.press("Continue");
+  await beginTheft(tab);
   await tab.sees("First show that you have your present key file");
   await choose(tab, "Choose the key file", keyFile(mover.root));
   const root = await saveNewKey(tab);
   await tab.press("Replace my key");
-  await tab.seesHeading("You have a new key");
+  await tab.seesHeading("The stolen key no longer works");
 
   await mover.expectReplacedBy(root);
   await tab.press("Activity");

@@ -2,11 +2,11 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { custody, realm, User } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { addPasskey, Authenticator, unlockWithPasskey } from "./harness/authenticator.js";
 import { ALL_LEVELS, chooseLevel, SERVICE_LINE } from "./harness/levels.js";
-import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { choose, downloaded, eventually, file, open, PASSPORT } from "./harness/things.js";
 
 const app = useApp(ALL_LEVELS);

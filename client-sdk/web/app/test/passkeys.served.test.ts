@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
+import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { Authenticator, unlockWithPasskey } from "./harness/authenticator.js";
 import { longTest } from "./harness/long.js";
 import { countSlots, NAMED_CUSTODIANS, withPasskey } from "./harness/passkey-holder.js";
-import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { eventually } from "./harness/things.js";
 
 const app = useApp(NAMED_CUSTODIANS);

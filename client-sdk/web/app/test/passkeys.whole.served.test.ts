@@ -1,14 +1,16 @@
 import { expect, test } from "vitest";
-import { findSlots } from "../../sdk/src/vault/index.js";
-import { realm } from "../../sdk/test/harness/user.js";
 import { makeRoot } from "../../sdk/src/new-key/index.js";
+import { canChangeForgottenSecret } from "../../sdk/src/new-key/index.js";
+import { findSlots } from "../../sdk/src/vault/index.js";
+import { NEW_SECRET } from "../../sdk/test/harness/owner.js";
+import { Person, SECRET } from "../../sdk/test/harness/person.js";
+import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { addPasskey, Authenticator, unlockWithPasskey } from "./harness/authenticator.js";
 import { ALL_LEVELS, keyFile, Mover } from "./harness/levels.js";
 import { ageSlot, copySlot, countSlots, NAMED_CUSTODIANS, withPasskey } from "./harness/passkey-holder.js";
-import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import type { Tab } from "./harness/tab.js";
-import { NEW_SECRET, typeSecret } from "./harness/theft.js";
+import { skipFormerKey, typeSecret } from "./harness/theft.js";
 import { choose, eventually } from "./harness/things.js";
 
 const app = useApp(NAMED_CUSTODIANS);
@@ -155,9 +157,11 @@ test("Theft_OfSomebodyWithAPasskey_EndsItsSlotAndTellsTheBrowser", async () => {
 
   await tab.press(/^My device was stolen/);
   await typeSecret(tab, SECRET);
+  await skipFormerKey(tab);
   await tab.chooseSecret(NEW_SECRET, "Replace my key");
 
   await tab.sees("Passkeys from before no longer work");
+  person.signInAgain();
   expect(await findSlots(await person.vaultOptions())).toMatchObject({ slots: [], older: [] });
   while ((await authenticator.passkeys()).length > 0);
   await addPasskey(tab, "New phone", NEW_SECRET);
@@ -213,6 +217,9 @@ test("Unlock_TheLoginIsTooOldForTheSecret_OpensWithThePasskey", async () => {
 test("Unlock_AThiefOfTheLoginHasLockedTheSecret_OpensAndStartsOverWithTheSameKey", async () => {
   const { tab, person, root, authenticator } = await withPasskey(await app.newDevice(), 2);
   const custody = await person.custody();
+  // A change by another client leaves the vault with the owner key of a former record.
+  await eventually(async () => canChangeForgottenSecret({ custodians: custody, vault: await person.vaultOptions(), root })).toBe(true);
+  await custody.changeSecret(SECRET, SECRET);
   for (const guess of ["a thief's guess", "another guess"]) {
     await expect(custody.recover(guess)).rejects.toThrow("wrong");
   }
@@ -224,7 +231,7 @@ test("Unlock_AThiefOfTheLoginHasLockedTheSecret_OpensAndStartsOverWithTheSameKey
   await tab.inspect("secret-lost");
   await tab.press("Choose a new secret");
   await tab.page.getByLabel("Number of this fresh start").selectOption("4");
-  await tab.inspect("forgot-secret");
+  await tab.inspect("forgot-secret-fresh-start");
   await authenticator.giveOtherOutputs();
   await tab.chooseSecret(NEW_SECRET, "Keep my key");
   await tab.sees("That passkey answers differently here");
@@ -238,7 +245,7 @@ test("Unlock_AThiefOfTheLoginHasLockedTheSecret_OpensAndStartsOverWithTheSameKey
   await tab.signIn(person);
   await unlockWithPasskey(tab);
   await tab.press("Choose a new secret");
-  await tab.press("Fresh start 4");
+  await tab.press(/^Fresh start 4/);
   await tab.press("Use my secret instead");
   await tab.unlock(NEW_SECRET);
 });

@@ -1,13 +1,13 @@
 /** The app in browsers that lack something, and with servers or connections that hang or break. */
 import { expect, test } from "vitest";
 import { CustodianSet, ServiceCustody } from "../../sdk/src/custody/index.js";
+import { makeRoot } from "../../sdk/src/new-key/index.js";
 import { VaultClient } from "../../sdk/src/vault/index.js";
+import { Person } from "../../sdk/test/harness/person.js";
 import { PATIENT, realm } from "../../sdk/test/harness/user.js";
 import { tomorrow, WORDS } from "../../sdk/test/vault/people.js";
-import { makeRoot } from "../../sdk/src/new-key/index.js";
 import { useApp } from "./harness/app.js";
 import { ALL_LEVELS, Mover, SERVICE_LINE } from "./harness/levels.js";
-import { Person } from "../../sdk/test/harness/person.js";
 import { downloaded, eventually } from "./harness/things.js";
 
 const app = useApp();

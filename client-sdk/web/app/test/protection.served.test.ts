@@ -1,13 +1,13 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
-import { VaultClient } from "../../sdk/src/vault/index.js";
-import { realm } from "../../sdk/test/harness/user.js";
 import { makeRoot } from "../../sdk/src/new-key/index.js";
+import { VaultClient } from "../../sdk/src/vault/index.js";
+import { NEW_SECRET } from "../../sdk/test/harness/owner.js";
+import { Person, SECRET } from "../../sdk/test/harness/person.js";
+import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { longTest } from "./harness/long.js";
-import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import type { Tab } from "./harness/tab.js";
-import { beginAgain, breakWalk, NEW_SECRET, THIRD_SECRET, typeSecret, Victim } from "./harness/theft.js";
 import { unzip } from "./harness/zip.js";
 
 const app = useApp();
@@ -116,67 +116,6 @@ test("ExportAndDelete_WithBreaks_GiveEverythingAndLeaveNothing", async () => {
   const { origins } = await profile.storageState({ indexedDB: true });
   expect(JSON.stringify(origins)).toContain("custodian-vault");
   expect(JSON.stringify(origins)).not.toContain(person.name);
-});
-
-test("Walk_WhoseNewRootIsLost_BeginsAgainAfterAReload", async () => {
-  const victim = await Owner.at("custodians");
-  const tab = await (await app.newDevice()).enter(victim.person, "#/protection/stolen");
-  await tab.sees("for up to 12 hours");
-  await tab.inspect("stolen");
-  await typeSecret(tab, SECRET);
-  await breakWalk(tab, "Deposit");
-  await tab.sees("Go on with your former secret");
-  await tab.inspect("stolen-broken");
-
-  await tab.visit("#/protection");
-  await tab.page.reload();
-  await tab.unlock();
-  await tab.press("Finish now");
-  await typeSecret(tab, SECRET);
-  await tab.fill("New secret", SECRET);
-  await tab.sees("The thief may know this secret");
-  await beginAgain(tab);
-  await tab.sees("Confirm each contact anew");
-  await tab.inspect("stolen-done");
-
-  await victim.expectSafe(THIRD_SECRET);
-  await tab.visit("#/things");
-  await tab.sees("Date of birth");
-  expect(await tab.control("Finish now").count()).toBe(0);
-});
-
-longTest("Walk_OfAKeyFromElsewhere_SavesItFirstAndGoesOnInAFreshProfile", async () => {
-  const victim = await Owner.at("custodians", crypto.getRandomValues(new Uint8Array(32)));
-  const first = await (await app.newDevice()).enter(victim.person, "#/protection/stolen");
-  await typeSecret(first, SECRET);
-  await first.seesHeading("Save your former key");
-  expect(await first.control("Continue").count()).toBe(0);
-  expect(new Uint8Array(await readFile(await downloaded(first, () => first.press("Download the former key"))))).toEqual(victim.root);
-  await first.inspect("stolen-keep");
-  await first.page.getByLabel("I have the file").check();
-  await first.press("Continue");
-  await breakWalk(first, "Change 3");
-  await first.sees("Go on with your new secret");
-
-  const tab = await (await app.newDevice()).enter(victim.person, "", SECRET);
-  await tab.press("Finish now");
-  await typeSecret(tab, SECRET);
-  await tab.seesHeading("The custodians keep another key of yours");
-  await tab.inspect("stolen-other-key");
-  await tab.press("Type the other secret");
-  await tab.trySecret(NEW_SECRET, "Continue");
-  await tab.seesHeading("Did you choose this secret after the theft?");
-  await tab.inspect("stolen-question");
-  await tab.press("Yes, go on from there");
-  await tab.press("Download the former key");
-  await tab.fill("Your secret from before the theft", SECRET);
-  expect(new Uint8Array(await readFile(await downloaded(tab, () => tab.press("Download the former key"))))).toEqual(victim.root);
-  await tab.page.getByLabel("I have the file").check();
-  await tab.press("Continue");
-  await tab.press("Finish");
-  await tab.seesHeading("The stolen key no longer works");
-
-  await victim.expectSafe(NEW_SECRET);
 });
 
 longTest("Unlock_WithAStolenKeyThatIsBeingReplaced_BeginsNoVault", async () => {

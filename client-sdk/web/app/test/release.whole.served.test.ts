@@ -2,12 +2,12 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { PROGRAMS, ROOT } from "../../sdk/test/harness/repository.js";
 import { APP, type RunningServer, startNode, startVault } from "../../sdk/test/harness/servers.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { Authenticator, unlockWithPasskey } from "./harness/authenticator.js";
-import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { BUILT } from "./harness/site.js";
 import type { Tab } from "./harness/tab.js";
 import { choose, downloaded, file, open, PASSPORT } from "./harness/things.js";

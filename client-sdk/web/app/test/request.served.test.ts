@@ -3,12 +3,12 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
 import type { Request } from "../../sdk/src/vault/formats/request.js";
+import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { opened } from "../../sdk/test/vault/opened.js";
 import { contactFileBy, linkBy } from "../../sdk/test/vault/people.js";
 import { useApp } from "./harness/app.js";
 import { STAFF_PASSWORD, startBank } from "./harness/bank.js";
 import { longTest } from "./harness/long.js";
-import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import type { Tab } from "./harness/tab.js";
 
 const app = useApp();

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { makeRoot, isMadeByApp, madeFor, rootInFile } from "../../sdk/src/new-key/index.js";
 import { isOfService, replacing } from "../../sdk/src/vault/formats/root.js";
 import { stageWithoutCustodians } from "../src/bridge/stage.js";
 import { entriesOf } from "../src/engine/activity/entries.js";
-import { makeRoot, isMadeByApp, madeFor, rootInFile } from "../../sdk/src/new-key/index.js";
 import { accentsOf, contrastOf } from "../src/page/accent.js";
 import { formatsOf } from "../src/page/formats.js";
 import { LEVELS } from "../src/settings/levels.js";

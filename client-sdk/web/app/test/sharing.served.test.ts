@@ -4,12 +4,12 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { type VaultClient, VaultReceipt } from "../../sdk/src/vault/index.js";
 import { eventually, VAULT_KEYS } from "../../sdk/test/harness/logs.js";
+import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { APP } from "../../sdk/test/harness/servers.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { sharedText, tomorrow, WORDS } from "../../sdk/test/vault/people.js";
 import { useApp } from "./harness/app.js";
 import { longTest } from "./harness/long.js";
-import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import type { Tab } from "./harness/tab.js";
 
 const app = useApp();

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
+import { makeRoot } from "../../sdk/src/new-key/index.js";
 import { VaultClient } from "../../sdk/src/vault/index.js";
+import { Person } from "../../sdk/test/harness/person.js";
 import { opened } from "../../sdk/test/vault/opened.js";
 import { contactFileBy, linkBy } from "../../sdk/test/vault/people.js";
-import { makeRoot } from "../../sdk/src/new-key/index.js";
 import { useApp } from "./harness/app.js";
-import { Person } from "../../sdk/test/harness/person.js";
 
 const app = useApp();
 

@@ -2,12 +2,13 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { makeRoot } from "../../sdk/src/new-key/index.js";
+import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { PROGRAMS } from "../../sdk/test/harness/repository.js";
 import { APP, startVault } from "../../sdk/test/harness/servers.js";
 import { realm } from "../../sdk/test/harness/user.js";
-import { makeRoot } from "../../sdk/src/new-key/index.js";
 import { useApp } from "./harness/app.js";
-import { Person, SECRET } from "../../sdk/test/harness/person.js";
+import { ownVault } from "./harness/own-vault.js";
 import { BUILT } from "./harness/site.js";
 import { choose, contentsOf, downloaded, file, open } from "./harness/things.js";
 
@@ -106,7 +107,7 @@ test("Unlock_TheSiteHasANewVersion_SaysSoAndCostsNoAttempt", async () => {
 });
 
 test("Unlock_TheVaultLacksTheAppsOrigin_NamesTheSetting", async () => {
-  const { place } = await ownVault("closed-vault", []);
+  const { place } = await ownVault(app, "closed-vault", []);
   const tab = await unlockWithoutAccount();
   await tab.sees("Your connection works");
   await tab.page.getByText("Details for support").click();
@@ -114,7 +115,7 @@ test("Unlock_TheVaultLacksTheAppsOrigin_NamesTheSetting", async () => {
 });
 
 test("Unlock_TheVaultWasRestored_SaysSoAndListsWhatIsMissing", async () => {
-  const { backUp, restore } = await ownVault("restored-vault", [APP]);
+  const { backUp, restore } = await ownVault(app, "restored-vault", [APP]);
   const tab = await unlockWithoutAccount();
 
   // A vault that was restored from before the account looks the same to a new browser.
@@ -165,23 +166,6 @@ async function unlockWithoutAccount() {
   await tab.signIn(person);
   await tab.trySecret(SECRET);
   return tab;
-}
-
-/** Starts a vault for one test, and gives it to the app. */
-async function ownVault(name: string, origins: string[]) {
-  const issuers = [{ issuer: realm.provider, client_ids: ["web"] }];
-  const server = await startVault(realm.folder, name, { issuers, ...(origins.length > 0 && { web: { origins } }) });
-  onTestFinished(() => server.stop());
-  const place = (app.settings.vault = { vault_id: name, address: server.address });
-  return {
-    place,
-    backUp: () => server.command("backup", "--to", "backup"),
-    restore: () =>
-      server.replace(PROGRAMS.vault, async () => {
-        await rm(join(realm.folder, name, "data"), { recursive: true });
-        await server.command("restore", "--from", "backup");
-      }),
-  };
 }
 
 /** Does to the page what a browser's translation does: it puts each text that it may translate into elements of its own. */

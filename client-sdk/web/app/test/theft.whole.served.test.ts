@@ -1,19 +1,22 @@
-import { setTimeout } from "node:timers/promises";
-import { expect, test } from "vitest";
-import type { EnrollmentRefusedError } from "../../sdk/src/custody/index.js";
-import { realm } from "../../sdk/test/harness/user.js";
+import { test } from "vitest";
+import { NEW_SECRET, Owner, THIRD_SECRET } from "../../sdk/test/harness/owner.js";
+import { Person, SECRET } from "../../sdk/test/harness/person.js";
+import { APP } from "../../sdk/test/harness/servers.js";
 import { useApp } from "./harness/app.js";
-import { SECRET } from "../../sdk/test/harness/person.js";
-import { beginAgain, breakWalk, CHANGING, goOn, NEW_SECRET, THIRD_SECRET, typeSecret, Victim } from "./harness/theft.js";
-import { brokenOff, finish, look, NODES, unwatched } from "./harness/walker.js";
+import { ALL_LEVELS, chooseLevel, keyFile, saveNewKey } from "./harness/levels.js";
+import { ownVault } from "./harness/own-vault.js";
+import { ADD_ROOT, beginAgain, breakWalk, goOn, REPLACE_KEYS, SETTLE, skipFormerKey, typeSecret } from "./harness/theft.js";
+import { choose, downloaded, file } from "./harness/things.js";
 
 const app = useApp();
-const { threshold } = realm.set;
+
+const CHANGING = [ADD_ROOT, "Deposit", "Activate", "Evaluate", SETTLE, REPLACE_KEYS, "Retire"];
 
 test.each(CHANGING)("Walk_InABrowserBrokenOffAt %s_EndsAfterAReload", async (point) => {
-  const victim = await Owner.at("custodians");
-  const tab = await (await app.newDevice()).enter(victim.person, "#/protection/stolen");
+  const owner = await Owner.at("custodians");
+  const tab = await (await app.newDevice()).enter(owner.person, "#/protection/stolen");
   await typeSecret(tab, SECRET);
+  await skipFormerKey(tab);
   await breakWalk(tab, point);
 
   const isStored = CHANGING.indexOf(point) > CHANGING.indexOf("Deposit");
@@ -22,56 +25,66 @@ test.each(CHANGING)("Walk_InABrowserBrokenOffAt %s_EndsAfterAReload", async (poi
   await tab.unlock(isStored ? NEW_SECRET : SECRET);
   await tab.press("Finish now");
   await typeSecret(tab, isStored ? NEW_SECRET : SECRET);
-  await (isStored ? goOn(tab) : beginAgain(tab));
+  await (isStored ? goOn(tab) : skipFormerKey(tab).then(() => beginAgain(tab)));
 
-  await victim.expectSafe(isStored ? NEW_SECRET : THIRD_SECRET);
+  await owner.expectSafe(isStored ? NEW_SECRET : THIRD_SECRET);
 });
 
-test.each([
-  ["Change 1", 0, "former"],
-  ["Change 1", 1, "former"],
-  ["Change 2", 1, "former"],
-  ["Activate", 0, "new"],
-  ["Activate", 1, "new"],
-  ["Evaluate", 0, "former"],
-  ["Evaluate", threshold, "new"],
-  ["Change 3", 0, "former"],
-  ["Change 3", 1, "new"],
-  ["Change 4", 0, "new"],
-  ["Change 4", 1, "new"],
-] as const)("Walk_BrokenOffAt %s, which reached %i_EndsWithThe %s secret", async (point, reached, secret) => {
-  await finish(await brokenOff(point, reached), secret);
-});
+test("Move_AndThenTheVaultIsRestoredToBeforeIt_OpensWithTheFileThatTheAppOffered", async () => {
+  Object.assign(app.settings, ALL_LEVELS, { levels: ["service", "custodians"] });
+  const { backUp, restore } = await ownVault(app, "moved-vault", [APP]);
+  const [person, first] = [new Person(), await app.newDevice()];
+  await first.visit();
+  await first.signIn(person);
+  await first.press(/^Acme Vault keeps my key/);
+  await first.press("Create my vault");
+  await choose(first, "Add files", file("lease.txt", "signed"));
+  await first.sees("The file is stored");
+  await backUp();
+  await first.visit("#/protection/move");
+  await chooseLevel(first, "Custodians keep my key");
+  const former = await downloaded(first, "Download the former key");
+  await first.page.getByLabel("I have the file").check();
+  await first.press("Continue");
+  await first.chooseSecret(SECRET, "Move my key");
+  await first.seesHeading("You have a new key");
 
-// A node protects a fresh PENDING record for a minute, and says how long is left. The cases share that wait.
-test.concurrent.each([
-  ["Deposit", threshold - 1],
-  ["Deposit", threshold],
-  ["Activate", 0],
-  ["Activate", 1],
-  ["Activate", threshold],
-])("Walk_LeftPendingAt %s, which reached %i_BeginsAgainAfterTheNodesWait", async (point, reached) => {
-  const victim = await brokenOff(point, reached);
-  const begin = async () => (await look(victim.person, SECRET)).begin(THIRD_SECRET, unwatched);
-  async function waitAndBegin(refusal: EnrollmentRefusedError): Promise<void> {
-    expect(refusal).toMatchObject({ name: "EnrollmentRefusedError", retryAfterMs: expect.any(Number) });
-    await setTimeout(refusal.retryAfterMs);
-    await begin();
+  await restore();
+
+  await first.visit("#/things");
+  await first.page.reload();
+  const second = await app.newDevice();
+  await second.visit();
+  await second.signIn(person);
+  for (const tab of [second, first]) {
+    await tab.trySecret(SECRET);
+    await tab.sees(/This key does not open your vault|Your vault shows older data/);
+    await choose(tab, "Use my key file instead", keyFile(former.content));
+    await tab.sees("lease.txt");
   }
-  // A refused attempt may leave its own PENDING record at fewer than t nodes. That one is younger, so a second wait may follow.
-  await begin().catch(waitAndBegin).catch(waitAndBegin);
-  await victim.expectSafe(THIRD_SECRET);
 });
 
-test("Walk_BrokenOffWhenTooFewKeepTheFormerRecord_IsEndedByTheNextUnlocking", async () => {
-  await (await brokenOff("Retire", NODES.length - threshold + 1)).expectSafe(NEW_SECRET);
-});
+test("Theft_OfASpareKeyWhoseServiceRecordIsClosed_LeadsToAKeyFileThatTheSettingsDoNotOffer", async () => {
+  Object.assign(app.settings, ALL_LEVELS, { levels: ["service"], custodians: undefined });
+  const owner = await Owner.at("service");
+  await (await owner.person.custody({}, ALL_LEVELS.service)).changeSecret("custodian/v1 the service keeps this key", SECRET);
+  const tab = await app.newDevice();
+  await tab.visit("#/protection/stolen");
+  await tab.signIn(owner.person);
+  await tab.press("Open my vault");
+  await choose(tab, "Use my key file instead", keyFile(owner.root));
 
-test("Walk_OvertakenByOneThatBeganAgain_DestroysNothing", async () => {
-  const victim = await brokenOff("Change 3");
-  const slow = await look(victim.person, NEW_SECRET);
-  await (await look(victim.person, SECRET)).begin(THIRD_SECRET, unwatched);
+  await tab.press("I have just signed in");
+  await tab.sees("The service cannot take a new key");
+  await tab.inspect("stolen-service-locked");
+  await chooseLevel(tab, "Only I keep my key");
+  await skipFormerKey(tab);
+  const root = await saveNewKey(tab);
+  await tab.press("Replace my key");
+  await tab.seesHeading("The stolen key no longer works");
 
-  await expect(slow.goOn(unwatched)).rejects.toMatchObject({ failure: "wrongRoot" });
-  await victim.expectSafe(THIRD_SECRET);
+  await owner.expectReplacedBy(root);
+  await tab.press("Lock");
+  await choose(tab, "Choose the key file", keyFile(root));
+  await tab.sees("Only you keep your key");
 });

@@ -2,11 +2,11 @@ import { randomBytes } from "node:crypto";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { custody, realm } from "../../sdk/test/harness/user.js";
 import { makeRoot } from "../../sdk/src/new-key/index.js";
+import { Person } from "../../sdk/test/harness/person.js";
+import { custody, realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { longTest } from "./harness/long.js";
-import { Person } from "../../sdk/test/harness/person.js";
 import { choose, contentsOf, downloaded, drop, eventually, file, open, PASSPORT, rowsOf } from "./harness/things.js";
 
 const app = useApp();

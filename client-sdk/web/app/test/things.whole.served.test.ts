@@ -2,9 +2,9 @@ import { createHash, randomBytes } from "node:crypto";
 import { appendFile, mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { Person } from "../../sdk/test/harness/person.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
-import { Person } from "../../sdk/test/harness/person.js";
 import { choose, contentsOf, drop, open } from "./harness/things.js";
 
 const app = useApp();

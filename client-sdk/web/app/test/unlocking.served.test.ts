@@ -2,12 +2,12 @@ import { fromBinary, toBinary } from "@bufbuild/protobuf";
 import { expect, test } from "vitest";
 import { concat, u32, u8 } from "../../sdk/src/base/bytes.js";
 import { EvaluateResponseSchema } from "../../sdk/src/generated/custodian/v1/messages_pb.js";
-import { VaultClient } from "../../sdk/src/vault/index.js";
-import { realm } from "../../sdk/test/harness/user.js";
 import { makeRoot } from "../../sdk/src/new-key/index.js";
+import { VaultClient } from "../../sdk/src/vault/index.js";
+import { Person, SECRET } from "../../sdk/test/harness/person.js";
+import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { longTest } from "./harness/long.js";
-import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { choose, file } from "./harness/things.js";
 
 const app = useApp();

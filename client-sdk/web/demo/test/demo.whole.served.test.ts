@@ -3,12 +3,12 @@ import { existsSync } from "node:fs";
 import { type Browser, chromium } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { chooseLevel } from "../../app/test/harness/levels.js";
-import { SECRET } from "../../sdk/test/harness/person.js";
 import { Tab } from "../../app/test/harness/tab.js";
 import { CustodianLogKeys } from "../../sdk/src/custody/index.js";
 import { CustodianLogin, OpenIdTokens } from "../../sdk/src/login/index.js";
 import { VaultClient, VaultPlace } from "../../sdk/src/vault/index.js";
 import { launchOptions } from "../../sdk/test/harness/browser.js";
+import { SECRET } from "../../sdk/test/harness/person.js";
 import { PATIENT } from "../../sdk/test/harness/user.js";
 import { type RunningDemo, startDemo } from "./harness/demo.js";
 

@@ -424,7 +424,7 @@ export const outside: Outside = {
     ],
     "vault.wrongRoot": [
       "Dieser Schlüssel öffnet Ihren Tresor nicht",
-      "Vielleicht wurde er auf einem anderen Gerät ersetzt. Sperren Sie, und entsperren Sie mit dem neuesten Geheimnis oder der neuesten Schlüsseldatei.",
+      "Vielleicht wurde er auf einem anderen Gerät ersetzt. Sperren Sie, und entsperren Sie mit dem neuesten Geheimnis oder der neuesten Schlüsseldatei. Wurde eine Sicherung eingespielt, nutzen Sie die Datei Ihres früheren Schlüssels.",
     ],
     "vault.rootIsChanging": ["Ihr Schlüssel wird gerade ersetzt", "Lesen können Sie. Um etwas zu ändern, beenden Sie das unter „Schutz“."],
     "vault.accountGone": [

@@ -375,7 +375,7 @@ export const outside = {
     ],
     "vault.wrongRoot": [
       "This key does not open your vault",
-      "It may have been replaced on another device. Lock, and unlock with your newest secret or key file.",
+      "It may have been replaced on another device. Lock, and unlock with your newest secret or key file. After a restored backup, use the file of your former key.",
     ],
     "vault.rootIsChanging": ["Your key is being replaced", "You can read your things. To change them, finish that under Protection."],
     "vault.accountGone": ["Your vault was deleted", "If you did not do that, tell support at once. They may have restored an old backup."],

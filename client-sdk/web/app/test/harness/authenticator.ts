@@ -1,7 +1,7 @@
 /** Chromium's virtual authenticator. It belongs to one tab, and stays through reloads. An exported passkey would lose its PRF. */
 import type { CDPSession } from "playwright-core";
-import { APP } from "../../../sdk/test/harness/servers.js";
 import { SECRET } from "../../../sdk/test/harness/person.js";
+import { APP } from "../../../sdk/test/harness/servers.js";
 import type { Tab } from "./tab.js";
 import { choose, type file } from "./things.js";
 

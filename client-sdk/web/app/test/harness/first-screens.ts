@@ -1,6 +1,6 @@
 import { gzipSync } from "node:zlib";
-import type { useApp } from "./app.js";
 import { Person } from "../../../sdk/test/harness/person.js";
+import type { useApp } from "./app.js";
 
 /** How many bytes a new browser has loaded from the app's site, with gzip, when it shows each of the two first screens. */
 export async function firstScreens(app: ReturnType<typeof useApp>): Promise<{ signIn: number; unlock: number }> {

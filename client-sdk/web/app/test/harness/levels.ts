@@ -1,13 +1,9 @@
 /** People at each level, and what they do to move up. */
-import { expect } from "vitest";
-import { VaultClient } from "../../../sdk/src/vault/index.js";
+import type { Owner } from "../../../sdk/test/harness/owner.js";
+import { SECRET } from "../../../sdk/test/harness/person.js";
 import { realm } from "../../../sdk/test/harness/user.js";
-import { makeRoot } from "../../../sdk/src/new-key/index.js";
-import type { Level } from "../../src/settings/levels.js";
-import { Person, SECRET } from "../../../sdk/test/harness/person.js";
 import type { Tab } from "./tab.js";
-import { shareWithBen } from "./theft.js";
-import { choose, contentsOf, downloaded, file } from "./things.js";
+import { choose, downloaded, file } from "./things.js";
 
 export const ALL_LEVELS = { levels: ["service", "custodians", "own"], service: realm.service };
 
@@ -15,47 +11,16 @@ export const SERVICE_LINE = "Acme Vault keeps your key. Acme Vault, and anybody 
 
 export const keyFile = (root: Uint8Array) => file("key.txt", Buffer.from(root));
 
-/** A person who has stored and shared something. */
-export class Mover {
-  private constructor(
-    readonly person: Person,
-    readonly level: Level,
-    readonly root: Uint8Array,
-    private readonly invitation: string,
-  ) {}
-
-  static async at(level: Level): Promise<Mover> {
-    const [person, root] = [new Person(), makeRoot(level)];
-    if (level === "service") {
-      await (await person.service()).enroll(root);
-    }
-    const vault = await (level === "custodians" ? person.settleIn(root) : VaultClient.open(root, await person.vaultOptions()));
-    await shareWithBen(vault, await vault.put("1990-04-17", { name: "Date of birth" }));
-    return new Mover(person, level, root, await vault.contacts.invitation());
+/** Takes a new browser into the vault, with what the person had before any move. */
+export async function enterAs({ person, holder, root }: Owner, tab: Tab, fragment = ""): Promise<Tab> {
+  await tab.visit(fragment);
+  await tab.signIn(person);
+  if (holder === "custodians") {
+    await tab.trySecret(SECRET);
+  } else {
+    await (holder === "service" ? tab.press("Open my vault") : choose(tab, "Choose the key file", keyFile(root)));
   }
-
-  /** Takes a new browser into the vault, with what the person had before any move. */
-  async enter(tab: Tab, fragment = ""): Promise<Tab> {
-    await tab.visit(fragment);
-    await tab.signIn(this.person);
-    if (this.level === "custodians") {
-      await tab.trySecret(SECRET);
-    } else {
-      await (this.level === "service" ? tab.press("Open my vault") : choose(tab, "Choose the key file", keyFile(this.root)));
-    }
-    return tab;
-  }
-
-  /** The former root opens nothing, the item is there, the keys are new, and all shares have ended. */
-  async expectReplacedBy(root: Uint8Array): Promise<void> {
-    const options = { ...(await this.person.vaultOptions()), createAccount: false };
-    const vault = await VaultClient.open(root, options);
-    await expect(VaultClient.open(this.root, options)).rejects.toMatchObject({ failure: "wrongRoot" });
-    expect([vault.hasReplacedKeys, await contentsOf(vault)]).toEqual([true, { "Date of birth": "1990-04-17" }]);
-    expect(await vault.shares.list()).toMatchObject([{ withdrawn: expect.any(Date) }]);
-    expect(await vault.contacts.invitation()).not.toBe(this.invitation);
-    expect(await vault.contacts.unconfirmed()).toHaveLength(1);
-  }
+  return tab;
 }
 
 /** From the choice of a level to the walk's first question. */

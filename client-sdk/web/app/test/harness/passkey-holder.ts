@@ -1,11 +1,11 @@
 import { Vault } from "../../../sdk/src/generated/custodian/vault/v1/vault_pb.js";
+import { makeRoot } from "../../../sdk/src/new-key/index.js";
 import { open } from "../../../sdk/src/vault/flows/opening.js";
 import { findSlots, VaultClient } from "../../../sdk/src/vault/index.js";
 import { signedSlots, verifiedSlots } from "../../../sdk/src/vault/slots/slots.js";
-import { realm } from "../../../sdk/test/harness/user.js";
-import { makeRoot } from "../../../sdk/src/new-key/index.js";
-import { addPasskey, Authenticator } from "./authenticator.js";
 import { Person, SECRET } from "../../../sdk/test/harness/person.js";
+import { realm } from "../../../sdk/test/harness/user.js";
+import { addPasskey, Authenticator } from "./authenticator.js";
 import type { Tab } from "./tab.js";
 
 /** Settings whose custodians have names without jargon, so that a test can inspect "Protection". */

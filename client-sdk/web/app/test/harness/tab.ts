@@ -1,7 +1,7 @@
 import type { Locator, Page } from "playwright-core";
+import { type Person, SECRET } from "../../../sdk/test/harness/person.js";
 import { APP } from "../../../sdk/test/harness/servers.js";
 import { inspect } from "./inspection.js";
-import { type Person, SECRET } from "../../../sdk/test/harness/person.js";
 
 /** A tab with the app. It finds things as a screen reader does: by role, label and text. */
 export class Tab {

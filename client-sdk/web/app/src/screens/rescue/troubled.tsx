@@ -5,7 +5,6 @@ import type { Rescue } from "../../engine/entrance/rescue.js";
 import { download } from "../../page/download.js";
 import { engine, lockAllTabs } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
-import { useSite } from "../../page/site.js";
 import { useAction } from "../../page/work.js";
 import { KeyFileInstead } from "../../parts/key-file/key-file-instead.js";
 import { Button } from "../../ui/button.js";
@@ -18,7 +17,6 @@ import { NoVault } from "./no-vault.js";
 /** The key is back, and the vault does not open. */
 export function Troubled({ problem }: { problem: Problem }): ReactNode {
   const t = useTexts().troubled;
-  const { levels } = useSite().settings;
   const action = useAction();
   const [shown, setShown] = useState<"question" | "otherWays">();
   // A vault that was deleted and begun again elsewhere can contradict this browser in other ways.
@@ -40,7 +38,7 @@ export function Troubled({ problem }: { problem: Problem }): ReactNode {
       {question && <Button onPress={() => setShown("question")}>{question.button}</Button>}
       {(problem.kind === "vault.wrongRoot" || problem.kind === "key.tooShort") && (
         <>
-          {levels.includes("own") && <KeyFileInstead />}
+          <KeyFileInstead />
           <Button onPress={() => action.run(async () => download(await engine().rescue.keyFile(), "private.key"))}>{t.download}</Button>
           <Button onPress={() => setShown("otherWays")}>{t.otherWays}</Button>
         </>

@@ -1,0 +1,195 @@
+import { expect, test } from "vitest";
+import { canChangeForgottenSecret } from "../../sdk/src/new-key/index.js";
+import { NEW_SECRET, Owner, THIRD_SECRET } from "../../sdk/test/harness/owner.js";
+import { nextSecond, type Person, SECRET } from "../../sdk/test/harness/person.js";
+import { realm } from "../../sdk/test/harness/user.js";
+import { useApp } from "./harness/app.js";
+import { unlockWithPasskey } from "./harness/authenticator.js";
+import { keyFile } from "./harness/levels.js";
+import { longTest } from "./harness/long.js";
+import { NAMED_CUSTODIANS, withPasskey } from "./harness/passkey-holder.js";
+import type { Tab } from "./harness/tab.js";
+import { beginAgain, beginTheft, breakWalk, SETTLE, skipFormerKey, typeSecret } from "./harness/theft.js";
+import { choose, downloaded, eventually } from "./harness/things.js";
+
+const app = useApp(NAMED_CUSTODIANS);
+
+async function signedIn(person: Person): Promise<Tab> {
+  const tab = await app.newDevice();
+  await tab.visit();
+  await tab.signIn(person);
+  return tab;
+}
+
+/** The app stores the owner key in the background, after an unlocking with the secret. */
+async function untilOwnerKeyIsKept(person: Person, root: Uint8Array): Promise<void> {
+  const servers = { custodians: await person.custody(), vault: await person.vaultOptions() };
+  await eventually(() => canChangeForgottenSecret({ ...servers, root })).toBe(true);
+}
+
+async function expectSignedOut(tab: Tab): Promise<void> {
+  await tab.press(/^Date of birth/);
+  await tab.sees("Your sign-in has ended");
+  expect(await tab.page.getByText("1990-04-17").count()).toBe(0);
+}
+
+test("Theft_WithTwoCustodiansDown_LocksTheThiefsTabOutBeforeAnySecretAndEndsLater", async () => {
+  const owner = await Owner.at("custodians");
+  const tab = await (await app.newDevice()).enter(owner.person, "#/protection/stolen");
+  // The thief's login is the newer one.
+  const thief = await (await app.newDevice()).enter(owner.person);
+  await thief.sees("Date of birth");
+  for (const { address } of realm.set.nodes.slice(3)) {
+    await tab.page.context().route(`${address}/**`, (route) => route.abort());
+  }
+  await tab.inspect("stolen");
+  await nextSecond();
+
+  await tab.press("Sign in again");
+
+  await tab.seesHeading("Your key is not replaced yet");
+  await tab.sees("They can no longer open your vault. All sharing has ended. 2 servers have not answered.");
+  await tab.inspect("stolen-locked-out");
+  await expectSignedOut(thief);
+
+  await tab.page.context().unrouteAll();
+  await tab.visit("#/things");
+  await tab.page.reload();
+  await tab.unlock();
+  await tab.press("Finish now");
+  await typeSecret(tab, SECRET);
+  await tab.inspect("stolen-keep");
+  expect(new Uint8Array((await downloaded(tab, "Download the former key")).content)).toEqual(owner.root);
+  await tab.page.getByLabel("I have the file").check();
+  await tab.press("Continue");
+  await tab.fill("New secret", SECRET);
+  await tab.sees("The thief may know this secret");
+  await beginAgain(tab);
+  await tab.sees("Confirm each contact anew");
+  await tab.inspect("stolen-done");
+
+  await owner.expectSafe(THIRD_SECRET);
+  await tab.visit("#/things");
+  await tab.press(/^Date of birth/);
+  await tab.sees("1990-04-17");
+  expect(await tab.control("Finish now").count()).toBe(0);
+});
+
+test("ForgottenSecret_WithAPasskey_GetsANewOneThatUnlocksAFreshProfileAndEndsTheFormerOne", async () => {
+  const { tab, person, root } = await withPasskey(await app.newDevice());
+  await untilOwnerKeyIsKept(person, root);
+  await tab.press("Lock");
+  await unlockWithPasskey(tab);
+
+  await tab.press(/^I forgot my secret/);
+  await tab.sees("The former secret stops working");
+  await tab.inspect("forgot-secret");
+  await tab.chooseSecret(NEW_SECRET, "Keep my key");
+  await tab.sees("Your new secret is stored");
+
+  const fresh = await signedIn(person);
+  await fresh.press("Use my secret instead");
+  await fresh.unlock(NEW_SECRET);
+  await fresh.sees("Place of birth");
+  await expect(person.recover(SECRET)).rejects.toMatchObject({ name: "WrongSecretError" });
+});
+
+longTest("ForgottenSecret_WithASpareKey_NeedsNoNumber", async () => {
+  const { person, root } = await Owner.at("custodians");
+  await (await app.newDevice()).enter(person);
+  await untilOwnerKeyIsKept(person, root);
+
+  const tab = await signedIn(person);
+  await tab.press("I can't get in");
+  await tab.press(/I have my key as a file/);
+  await choose(tab, "Choose the key file", keyFile(root));
+  await tab.chooseSecret(NEW_SECRET, "Keep my key");
+  await tab.sees("Date of birth");
+
+  await person.recover(NEW_SECRET);
+  await expect(person.recover(SECRET)).rejects.toMatchObject({ name: "WrongSecretError" });
+});
+
+longTest("Unlock_WithTheSecretOfAFreshStart_NamesThatStartByDateAndDoesNotTryItUnasked", async () => {
+  const { person, root } = await Owner.at("custodians");
+  const second = (await person.custody()).forRestart(2);
+  await second.enroll(root, NEW_SECRET);
+  const tab = await signedIn(person);
+
+  await tab.trySecret(NEW_SECRET);
+
+  await tab.control(/^Fresh start 2, of \d/).waitFor();
+  await tab.inspect("unlock-fresh-starts");
+  expect((await second.describe()).attemptsLeft).toBe(10);
+  await tab.press(/^Fresh start 2/);
+  await tab.sees("Type the secret of fresh start 2");
+  await tab.unlock(NEW_SECRET);
+});
+
+longTest("SignOutOthers_AfterANewSignIn_EndsTheOtherLoginAndKeepsTheKeyAndTheSharing", async () => {
+  const owner = await Owner.at("custodians");
+  const other = await (await app.newDevice()).enter(owner.person);
+  const tab = await (await app.newDevice()).enter(owner.person, "#/protection");
+  await nextSecond();
+
+  await tab.press(/^Sign out my other devices/);
+  await tab.press("Sign in again");
+  await tab.sees("Your other devices are signed out");
+  await tab.inspect("signed-out-others");
+
+  await expectSignedOut(other);
+  owner.person.signInAgain();
+  expect(await (await owner.person.recover()).shares.list()).toMatchObject([{ withdrawn: undefined }]);
+});
+
+longTest("Walk_OfAKeyFromElsewhere_SavesItFirstAndGoesOnInAFreshProfile", async () => {
+  const owner = await Owner.at("custodians", crypto.getRandomValues(new Uint8Array(32)));
+  const first = await (await app.newDevice()).enter(owner.person, "#/protection/stolen");
+  await typeSecret(first, SECRET);
+  await first.seesHeading("Save your former key");
+  expect(await first.control(/^Continue$|^Go on without/).count()).toBe(0);
+  expect(new Uint8Array((await downloaded(first, "Download the former key")).content)).toEqual(owner.root);
+  await first.page.getByLabel("I have the file").check();
+  await first.press("Continue");
+  await breakWalk(first, SETTLE);
+  await first.sees("Go on with your new secret");
+  await first.inspect("stolen-broken");
+
+  const tab = await (await app.newDevice()).enter(owner.person, "", SECRET);
+  await tab.press("Finish now");
+  await typeSecret(tab, SECRET);
+  await tab.seesHeading("The custodians keep another key of yours");
+  await tab.inspect("stolen-other-key");
+  await tab.press("Type the other secret");
+  await tab.trySecret(NEW_SECRET, "Continue");
+  await tab.seesHeading("Did you choose this secret after the theft?");
+  await tab.inspect("stolen-question");
+  await tab.press("Yes, go on from there");
+  await tab.press("Download the former key");
+  await tab.fill("Your secret from before the theft", SECRET);
+  expect(new Uint8Array((await downloaded(tab, "Download the former key")).content)).toEqual(owner.root);
+  await tab.page.getByLabel("I have the file").check();
+  await tab.press("Continue");
+  await tab.seesHeading("The stolen key no longer works");
+
+  await owner.expectSafe(NEW_SECRET);
+});
+
+longTest("Walk_LeftAtAQuestion_ChangesNoKeyAndBeginsAgain", async () => {
+  const owner = await Owner.at("custodians");
+  const tab = await (await app.newDevice()).enter(owner.person, "#/protection/stolen");
+  await beginTheft(tab);
+  await tab.trySecret(NEW_SECRET, "Continue");
+  await tab.sees("That is not your secret");
+  await tab.trySecret(SECRET, "Continue");
+  await skipFormerKey(tab);
+  await tab.seesHeading("Choose a new secret");
+
+  await tab.press("My things");
+  await tab.press("Finish now");
+  await typeSecret(tab, SECRET);
+  await skipFormerKey(tab);
+  await beginAgain(tab);
+
+  await owner.expectSafe(THIRD_SECRET);
+});

@@ -1,0 +1,69 @@
+/** The walk after a theft is broken off in one client, and goes on in the other. */
+import { once } from "node:events";
+import { readFile, writeFile } from "node:fs/promises";
+import { createSecureServer, connect } from "node:http2";
+import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { NEW_SECRET, Owner } from "../harness/owner.js";
+import { type Person, SECRET } from "../harness/person.js";
+import { custody, realm } from "../harness/user.js";
+import { breakAt, brokenOff, CHANGING, finish } from "../harness/walker.js";
+
+type Detour = (address: string) => Promise<string>;
+
+const isDeposited = (point: string): boolean => CHANGING.indexOf(point) > CHANGING.indexOf("Deposit");
+
+async function runStolen(person: Person, detour: Detour = async (address) => address): Promise<{ resumed: boolean }> {
+  const home = await person.home();
+  const rerouted = async <T extends { address: string }>(server: T) => ({
+    ...server,
+    address: await detour(server.address),
+    ca_file: join(realm.folder, "ca.pem"),
+  });
+  await writeFile(join(home, "vault.json"), JSON.stringify(await rerouted(realm.vault)));
+  await writeFile(join(home, "set.json"), JSON.stringify({ ...realm.set, nodes: await Promise.all(realm.set.nodes.map(rerouted)) }));
+  const options = ["--set", "set.json", "--vault", "vault.json", "--secret-stdin", "--json"];
+  return JSON.parse(await custody(home, ["stolen", ...options], `${SECRET}\n${NEW_SECRET}\n`));
+}
+
+/** Puts a proxy before each server. From a call on, they refuse everything, as if the device had died. */
+function dyingAt(point: string): Detour {
+  const isReached = breakAt(point);
+  return async (address) => {
+    const [cert, key] = await Promise.all(["tls.pem", "tls.key"].map((name) => readFile(join(realm.folder, name))));
+    const server = connect(address);
+    const proxy = createSecureServer({ cert, key }).on("stream", (near, headers) => {
+      near.on("error", () => undefined);
+      if (isReached(headers[":path"]!.split("/").at(-1)!, address)) {
+        return near.respond({ ":status": 200, "content-type": "application/grpc", "grpc-status": "13" }, { endStream: true });
+      }
+      const far = server.request(headers).on("error", () => near.destroy());
+      let trailers = {};
+      far.on("trailers", (sent) => (trailers = sent));
+      far.on("response", (answer) => {
+        const isAll = "grpc-status" in answer;
+        near.respond(answer, { endStream: isAll, waitForTrailers: !isAll });
+        far.pipe(near.on("wantTrailers", () => near.sendTrailers(trailers)));
+      });
+      near.pipe(far);
+    });
+    await once(proxy.listen(0, "127.0.0.1"), "listening");
+    onTestFinished(() => void (server.destroy(), proxy.close()));
+    return `https://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
+  };
+}
+
+test.each(CHANGING)("Walk_ThatTheCommandBrokeOffAt %s_IsFinishedInTheBrowsersSdk", async (point) => {
+  const owner = await Owner.at("custodians");
+  await expect(runStolen(owner.person, dyingAt(point))).rejects.toThrow("Command failed");
+
+  await finish(owner, isDeposited(point) ? "new" : "former");
+});
+
+test.each(CHANGING)("Walk_ThatTheBrowsersSdkBrokeOffAt %s_IsFinishedByTheCommand", async (point) => {
+  const owner = await brokenOff(point);
+
+  expect(await runStolen(owner.person)).toMatchObject({ resumed: isDeposited(point) });
+  await owner.expectSafe(NEW_SECRET);
+});
