@@ -196,6 +196,7 @@ test("Theft_OfAKeyFile_NeedsThatFileAndGivesANewOne", async () => {
   await beginTheft(tab);
   await tab.sees("First show that you have your present key file");
   await choose(tab, "Choose the key file", keyFile(mover.root));
+  await skipFormerKey(tab);
   const root = await saveNewKey(tab);
   await tab.press("Replace my key");
   await tab.seesHeading("The stolen key no longer works");

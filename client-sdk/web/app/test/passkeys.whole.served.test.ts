@@ -1,13 +1,12 @@
 import { expect, test } from "vitest";
-import { makeRoot } from "../../sdk/src/new-key/index.js";
-import { canChangeForgottenSecret } from "../../sdk/src/new-key/index.js";
+import { canChangeForgottenSecret, makeRoot } from "../../sdk/src/new-key/index.js";
 import { findSlots } from "../../sdk/src/vault/index.js";
-import { NEW_SECRET } from "../../sdk/test/harness/owner.js";
+import { NEW_SECRET, Owner } from "../../sdk/test/harness/owner.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { addPasskey, Authenticator, unlockWithPasskey } from "./harness/authenticator.js";
-import { ALL_LEVELS, keyFile, Mover } from "./harness/levels.js";
+import { ALL_LEVELS, enterAs, keyFile } from "./harness/levels.js";
 import { ageSlot, copySlot, countSlots, NAMED_CUSTODIANS, withPasskey } from "./harness/passkey-holder.js";
 import type { Tab } from "./harness/tab.js";
 import { skipFormerKey, typeSecret } from "./harness/theft.js";
@@ -301,7 +300,7 @@ test("Passkey_WithAKeyFile_OpensAndAsksForTheFileBeforeAnotherIsAdded", async ()
   await tab.sees("First show that you have your passkey or your key file");
   await tab.inspect("confirm-with-passkey");
   await tab.press("Use my passkey");
-  await tab.control("Download my key").waitFor();
+  await tab.control("Download the former key").waitFor();
 
   await tab.visit("#/protection/passkey");
   await choose(tab, "Choose the key file", keyFile(makeRoot("own")));
@@ -312,7 +311,7 @@ test("Passkey_WithAKeyFile_OpensAndAsksForTheFileBeforeAnotherIsAdded", async ()
 
 test("Protection_TheServiceKeepsTheKey_OffersNoPasskey", async () => {
   Object.assign(app.settings, ALL_LEVELS);
-  const tab = await (await Owner.at("service")).enter(await app.newDevice(), "#/protection");
+  const tab = await enterAs(await Owner.at("service"), await app.newDevice(), "#/protection");
 
   await tab.sees("Export everything");
   expect(await tab.page.getByText(/passkey/i).count()).toBe(0);

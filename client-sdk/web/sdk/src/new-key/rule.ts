@@ -117,7 +117,7 @@ export function planOf(found: Findings): Plan {
   if (goal === "finish") {
     return plan([], key.hasFormerKeys ? lastSteps(key) : []);
   }
-  return goal === "undo" ? undoing(key) : whole(key, found.holder);
+  return goal === "undo" ? undoing(key) : whole(key);
 }
 
 /**
@@ -138,10 +138,10 @@ function obstacleAtNodes({ holder, newHolder, isEveryNodeReady, custodiansKeepKe
   return isServiceLocked && newHolder === "service" ? "serviceLocked" : null;
 }
 
-function whole(key: KeyFindings, holder: RootHolder): Plan {
-  const keeping = holder === "own" ? [] : [questionForFormer(key.isMade && hasVault(key), key.olderVault === "opened")];
+function whole(key: KeyFindings): Plan {
+  const keeping = questionForFormer(key.isMade && hasVault(key), key.olderVault === "opened");
   return plan(
-    [...(hasUnopened(key) ? (["giveUpOthers"] as const) : []), ...keeping],
+    [...(hasUnopened(key) ? (["giveUpOthers"] as const) : []), keeping],
     // A further root would not name the keys that this one replaces.
     [
       ...(key.hasFormerKeys ? NEW_KEYS : []),

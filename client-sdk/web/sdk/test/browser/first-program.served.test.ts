@@ -74,11 +74,11 @@ test("FirstProgram_OnThePackedTypes_Compiles", async () => {
 });
 
 test("Package_InNode_LoadsEveryEntryPoint", async () => {
-  const program = `for (const entry of ["custody", "login", "vault"]) console.log(...Object.keys(await import("@custodian/client/" + entry)))`;
+  const program = `for (const entry of ["custody", "login", "vault", "new-key"]) console.log(...Object.keys(await import("@custodian/client/" + entry)))`;
 
   const { stdout } = await run(process.execPath, ["--input-type=module", "--eval", program], { cwd: project });
 
-  expect(stdout).toMatch(/CustodianClient.*OpenIdTokens.*VaultClient/s);
+  expect(stdout).toMatch(/CustodianClient.*OpenIdTokens.*VaultClient.*replaceKey/s);
   expect(await readdir(join(project, "node_modules/@custodian/client"))).toEqual(["README.md", "dist", "package.json"]);
 });
 

@@ -13,9 +13,9 @@ export interface Site {
   close(): Promise<void>;
 }
 
-/** The first block of code in this language on the SDK's page. */
-export async function blockOfPage(language: string): Promise<string> {
-  const page = await readFile(join(ROOT, "docs/apps/browser.md"), "utf8");
+/** The first block of code in this language on a page for developers. */
+export async function blockOfPage(language: string, name = "browser.md"): Promise<string> {
+  const page = await readFile(join(ROOT, "docs/apps", name), "utf8");
   return page.split(`\`\`\`${language}\n`)[1]!.split("```")[0]!;
 }
 

@@ -16,7 +16,7 @@ test.each([
   ["move", "service", "custodians", ["offer former key", "new secret"]],
   ["move", "custodians", "own", ["present secret", "offer former key", "new file"]],
   ["theft", "service", "service", ["offer former key"]],
-  ["theft", "own", "own", ["new file"]],
+  ["theft", "own", "own", ["offer former key", "new file"]],
 ] as const)("Walk_ForA %s from %s to %s_LeavesOnlyTheNewKey", async (goal, holder, newHolder, questions) => {
   const owner = await Owner.at(holder);
   const walker = new Walker(owner);

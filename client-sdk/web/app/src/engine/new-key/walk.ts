@@ -112,16 +112,16 @@ export class Walk {
       secret: (which) => (which === "new" ? dialogue.ask({ name: "newSecret" }) : secrets[which]),
       isOwnWalk: (stored) => dialogue.ask({ name: "ownWalk", stored }),
       giveUpOthers: () => dialogue.ask({ name: "giveUp" }),
-      saveKey(key) {
+      saveKey: async (key) => {
+        // An open tab alone must not be enough to get the key, or to replace it. At the custodians, the secret has come first.
+        if (this.session.key.level === "own" && !now.toSave) {
+          await dialogue.ask({ name: "showFile" });
+        }
         now.toSave = key;
         return dialogue.ask({ name: "saveKey", which: key.which, isRequired: key.isRequired, needsSecret: key.needsSecret });
       },
       newFile: async (root) => {
         newFile.hold(root);
-        // An open tab alone must not be enough to replace the key.
-        if (this.session.key.level === "own") {
-          await dialogue.ask({ name: "showFile" });
-        }
         return newFile.takeBack(await dialogue.ask<Blob>({ name: "newFile" }));
       },
     };

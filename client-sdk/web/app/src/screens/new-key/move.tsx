@@ -21,7 +21,8 @@ import { Walk } from "./walk.js";
 
 export function Move(): ReactNode {
   const t = useTexts().move;
-  const targets = levelsAbove(useTopic("level"), useSite().settings.levels);
+  const level = useTopic("level");
+  const targets = levelsAbove(level, useSite().settings.levels);
   const [phase, setPhase] = useState<"choosing" | Level | Wish>();
   // It rises when the person hands over the file of the new key.
   const [round, setRound] = useState(0);
@@ -33,8 +34,8 @@ export function Move(): ReactNode {
   if (phase && phase !== "choosing") {
     return <NewHolder level={phase} onAgreed={(wish) => setPhase({ ...wish, goal: "move" })} />;
   }
-  // Without a higher level, only a theft can have begun the walk.
-  const beginAgain = (): void => (targets.length > 0 ? setPhase("choosing") : go("/protection/stolen"));
+  // Without another level, only a theft can have begun the walk.
+  const beginAgain = (): void => (targets.length > 0 || level === "own" ? setPhase("choosing") : go("/protection/stolen"));
   return (
     <Loaded query={found}>
       {({ hasLastSteps, hasTwoRoots }) =>
@@ -46,6 +47,9 @@ export function Move(): ReactNode {
           </Task>
         ) : hasTwoRoots && !phase ? (
           <Interrupted onAnew={beginAgain} onNewKey={() => setRound(round + 1)} onUndo={() => setPhase({ goal: "undo" })} />
+        ) : level === "own" ? (
+          // Somebody may find a lost key file.
+          <NewHolder level="own" onAgreed={() => setPhase({ goal: "theft" })} />
         ) : (
           <Task title={t.title} lead={t.lead}>
             {targets.length > 0 ? <LevelChoice levels={targets} onChosen={setPhase} /> : <p>{t.highest}</p>}
