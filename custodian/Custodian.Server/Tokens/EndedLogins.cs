@@ -29,10 +29,20 @@ internal sealed class EndedLogins(Func<Caller, byte[]> nameOf)
     /// <summary>How many persons it remembers.</summary>
     internal int Count => _oldestTaken.Count;
 
-    /// <summary>Refuses a login that was ended. Returns null for any other.</summary>
+    /// <summary>Refuses a login that was ended. Returns null if the call may go on.</summary>
     /// <param name="issued">See <see cref="AccessDecision.Issued"/>.</param>
-    internal Refusal? RefusalOf(Caller caller, long issued) =>
-        _oldestTaken.TryGetValue(KeyOf(nameOf(caller)), out long oldest) && issued < oldest ? Ended : null;
+    internal Refusal? RefusalOf(Caller caller, long issued)
+    {
+        try
+        {
+            return _oldestTaken.TryGetValue(KeyOf(nameOf(caller)), out long oldest) && issued < oldest ? Ended : null;
+        }
+        catch (ObjectDisposedException)
+        {
+            // The stop did not wait any longer for this call, and has zeroed the key of the names.
+            return new Refusal(RefusalReason.StorageUnavailable);
+        }
+    }
 
     /// <summary>Ends a person's logins from before a time. An earlier time than before changes nothing.</summary>
     /// <param name="issued">The <c>iat</c> of a login that this server took. So it also shows that this time has come.</param>

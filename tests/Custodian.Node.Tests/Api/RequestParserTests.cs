@@ -151,6 +151,7 @@ public sealed class RequestParserTests
             DepositRequest m => DepositParser.Parse(m, AccountIn(m.SetId), ClientRecord.Node),
             ActivateRequest m => (AccountIn(m.SetId), RequestParser.Activate(m)),
             DescribeRequest m => AccountIn(m.SetId),
+            EndLoginsRequest m => AccountIn(m.SetId),
             EvaluateRequest m => (AccountIn(m.SetId), RequestParser.Evaluate(m)),
             ConfirmRequest m => (AccountIn(m.SetId), RequestParser.Confirm(m)),
             RetireRequest m => (AccountIn(m.SetId), RequestParser.Retire(m)),
