@@ -95,7 +95,7 @@ export class VaultClient {
     return dateOf(this.#session.told.state.resetMs);
   }
 
-  /** Whether the vault was restored from a backup, and lets nobody read the user's shares until the next change. */
+  /** Whether nobody can read the user's shares until the next change: after a restored backup, or after `lockOut` under two roots. */
   get isPaused(): boolean {
     return this.#session.told.state.paused;
   }

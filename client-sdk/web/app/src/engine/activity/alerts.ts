@@ -38,8 +38,9 @@ export class Alerts {
   }
 
   ofVault(): VaultAlerts {
-    const { resetTime, isPaused, lost } = this.session.vault;
-    return { resetTime, isPaused, lost };
+    const { resetTime, isPaused, isRootChanging, lost } = this.session.vault;
+    // With two roots, the pause comes from locking a thief out. The walk has its own banner.
+    return { resetTime, isPaused: isPaused && !isRootChanging, lost };
   }
 
   /** Ends a reset that somebody has asked for. */
