@@ -30,7 +30,7 @@ async function untilOwnerKeyIsKept(person: Person, root: Uint8Array): Promise<vo
 async function expectSignedOut(tab: Tab): Promise<void> {
   await tab.press(/^Date of birth/);
   await tab.sees("Your sign-in has ended");
-  expect(await tab.page.getByText("1990-04-17").count()).toBe(0);
+  expect(await tab.page.getByText("17 April 1990").count()).toBe(0);
 }
 
 test("Theft_WithTwoCustodiansDown_LocksTheThiefsTabOutBeforeAnySecretAndEndsLater", async () => {
@@ -71,7 +71,7 @@ test("Theft_WithTwoCustodiansDown_LocksTheThiefsTabOutBeforeAnySecretAndEndsLate
   await owner.expectSafe(THIRD_SECRET);
   await tab.visit("#/things");
   await tab.press(/^Date of birth/);
-  await tab.sees("1990-04-17");
+  await tab.sees("17 April 1990");
   expect(await tab.control("Finish now").count()).toBe(0);
 });
 

@@ -58,7 +58,11 @@ test("Move_AndThenTheVaultIsRestoredToBeforeIt_OpensWithTheFileThatTheAppOffered
   await second.signIn(person);
   for (const tab of [second, first]) {
     await tab.trySecret(SECRET);
-    await tab.sees(/This key does not open your vault|Your vault shows older data/);
+    if (tab === first) {
+      await tab.press("Accept older data");
+      await tab.page.getByRole("dialog").getByRole("button", { name: "Accept older data" }).click();
+    }
+    await tab.sees("After a restored backup, use the file of your former key");
     await choose(tab, "Use my key file instead", keyFile(former.content));
     await tab.sees("lease.txt");
   }
