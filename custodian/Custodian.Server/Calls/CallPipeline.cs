@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Security.Cryptography;
+using Custodian.Server.Tokens;
 using Google.Protobuf;
 using Grpc.Core;
 using Microsoft.AspNetCore.Http.Features;
@@ -12,6 +13,7 @@ namespace Custodian.Server.Calls;
 /// </summary>
 internal sealed class CallPipeline(
     ServiceProfile service,
+    EndedLogins ended,
     BoundedCallLog log,
     FailureReading failures,
     CallMetrics metrics,
@@ -62,21 +64,21 @@ internal sealed class CallPipeline(
         var scope = new CallScope(RequestId.Draw(), waiting.Token);
         context.GetHttpContext().Response.RegisterForDispose(scope);
         context.ResponseTrailers.Add(RequestId.Trailer, scope.RequestId);
-        string ended = Internal;
+        string result = Internal;
         try
         {
             Outcome<TResponse> outcome = await GuardAsync(method, execute, context, scope);
-            ended = outcome.Refusal?.Reason.WireName() ?? Ok;
+            result = outcome.Refusal?.Reason.WireName() ?? Ok;
             return outcome.Answer ?? throw Refuse(method, outcome.Refusal!, scope);
         }
         catch (RpcException status) when (status.StatusCode is StatusCode.Cancelled or StatusCode.Unimplemented)
         {
-            ended = status.StatusCode == StatusCode.Cancelled ? Cancelled : Unimplemented;
+            result = status.StatusCode == StatusCode.Cancelled ? Cancelled : Unimplemented;
             throw;
         }
         finally
         {
-            metrics.CallEnded(method, ended, started);
+            metrics.CallEnded(method, result, started);
         }
     }
 
@@ -142,7 +144,7 @@ internal sealed class CallPipeline(
         }
     }
 
-    private static async Task<Outcome<TResponse>> ExecuteAsync<TResponse>(
+    private async Task<Outcome<TResponse>> ExecuteAsync<TResponse>(
         Func<Caller, CallScope, Task<Outcome<TResponse>>> execute,
         HttpContext http,
         CallScope scope
@@ -153,6 +155,13 @@ internal sealed class CallPipeline(
         Caller caller = decision.Caller!;
         (scope.Caller, scope.Login, scope.Issued) = (caller, decision.Login, decision.Issued);
         scope.Place = http.Features.Get<Limits.CallPlace>();
+
+        // A thief could have begun this call before the owner ended the login, and have sent its request only now.
+        if (ended.RefusalOf(caller, decision.Issued) is { } refusal)
+        {
+            return refusal;
+        }
+
         return RequestFraming.IsBroken(http) ? Refusal.Invalid("request", RequestFraming.Expected) : await execute(caller, scope);
     }
 

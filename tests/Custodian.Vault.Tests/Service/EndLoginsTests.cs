@@ -1,4 +1,7 @@
+using System.Net;
+using System.Security.Cryptography.X509Certificates;
 using Custodian.Vault.Protocol.Wire;
+using Google.Protobuf;
 
 namespace Custodian.Vault.Tests.Service;
 
@@ -64,5 +67,44 @@ public sealed class EndLoginsTests : IDisposable
         await owner.EndLoginsAsync();
 
         Assert.True(await thief.IsEndedAsync());
+    }
+
+    [Fact]
+    [Trait("Database", "Sqlite")]
+    public async Task EndLogins_WhileAThiefHoldsBackARequest_RefusesThatCallToo()
+    {
+        await using ServedVault vault = await ServedVault.StartAsync(_folder);
+        using var own = X509Certificate2.CreateFromPemFile(_folder.At("tls.pem"), _folder.At("tls.key"));
+        using var handler = new SocketsHttpHandler { Expect100ContinueTimeout = Patience.Limit };
+        handler.SslOptions.RemoteCertificateValidationCallback = (_, shown, _, _) => own.RawData.AsSpan().SequenceEqual(shown!.GetRawCertData());
+        using var http = new HttpClient(handler) { Timeout = Patience.Limit };
+        byte[] message = new GetSlotsRequest { VaultId = Person.Vault.Value }.ToByteArray();
+        using var request = new HttpRequestMessage(HttpMethod.Post, new Uri(vault.Address, "/custodian.vault.v1.Vault/GetSlots"))
+        {
+            // The server asks for the body only after it has let the call in.
+            Headers = { { "expect", "100-continue" }, { "authorization", $"Bearer {_folder.TokenFor("anna", _earlier)}" } },
+            Content = new LateContent([0, 0, 0, 0, (byte)message.Length, .. message], () => vault.LogInAt(_earlier + 1).EndLoginsAsync()),
+            Version = HttpVersion.Version20,
+        };
+        request.Content.Headers.ContentType = new("application/grpc");
+
+        using HttpResponseMessage response = await http.SendAsync(request);
+
+        Assert.Equal(["16"], response.Headers.GetValues("grpc-status"));
+    }
+
+    private sealed class LateContent(byte[] body, Func<Task> first) : HttpContent
+    {
+        protected override async Task SerializeToStreamAsync(Stream stream, TransportContext? context)
+        {
+            await first();
+            await stream.WriteAsync(body);
+        }
+
+        protected override bool TryComputeLength(out long length)
+        {
+            length = body.Length;
+            return true;
+        }
     }
 }

@@ -10,7 +10,7 @@ import { inside } from "../src/texts/en.js";
 const ORDERS: Record<string, string> = {
   "": "settings bridge engine texts page ui parts screens main.tsx",
   "engine/": "account entrance things sharing activity protection passkeys new-key features.ts engine.ts engine.worker.ts",
-  "parts/": "things sharing secret key-file levels passkeys tasks",
+  "parts/": "things sharing secret key-file levels logins passkeys tasks",
   "screens/":
     "rescue entrance key-only things shared contacts request activity new-key protection frame " +
     "not-saved.tsx unfit-browser.tsx broken.tsx later.ts app.tsx",
@@ -20,7 +20,7 @@ const ORDERS: Record<string, string> = {
 const HOSTS = ["frame", "later.ts", "app.tsx"];
 
 /** Whole screens that another screen leads to. Anything else that two screens need belongs in parts/. */
-const DOORS = ["screens/rescue/later.ts", "screens/new-key/stolen.tsx", "screens/new-key/move.tsx", "screens/new-key/lock-out.tsx"];
+const DOORS = ["screens/rescue/later.ts", "screens/new-key/stolen.tsx", "screens/new-key/move.tsx"];
 
 const SOURCE = fileURLToPath(new URL("../src/", import.meta.url));
 const FILES = readdirSync(SOURCE, { recursive: true, encoding: "utf8" }).filter((file) => /\.tsx?$/.test(file));

@@ -123,6 +123,7 @@ test("Move_FailedAndLeftForAnotherScreen_FinishesNothingWithTheFormerKey", async
   await tab.press("Finish now");
   await choose(tab, "Go on with the new key file", keyFile(root));
   await tab.press("Finish");
+  await skipFormerKey(tab);
   await tab.seesHeading("You have a new key");
 
   await mover.expectReplacedBy(root);
@@ -147,6 +148,9 @@ test.each(TO_FILE)("MoveToAFile_From %s, broken off at %s_GoesOnInAFreshProfile"
   } else {
     await choose(tab, point === SETTLE ? "Go on with the new key file" : "Use my key file instead", keyFile(root));
     await (point === "Delete" ? tab.sees("Only you keep your key") : tab.press("Finish"));
+    if (level === "service" && point !== "Delete") {
+      await skipFormerKey(tab);
+    }
   }
   if (point !== "Delete") {
     await tab.seesHeading("You have a new key");
@@ -160,6 +164,7 @@ test.each(TO_FILE)("MoveToAFile_From %s, broken off at %s_GoesOnInAFreshProfile"
     }
     await tab.press("Destroy the former key");
     await tab.trySecret(SECRET, "Destroy the former key");
+    await skipFormerKey(tab);
     await tab.sees("Your former key is destroyed");
   }
 

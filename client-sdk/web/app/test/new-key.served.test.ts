@@ -142,6 +142,24 @@ longTest("SignOutOthers_AfterANewSignIn_EndsTheOtherLoginAndKeepsTheKeyAndTheSha
   expect(await (await owner.person.recover()).shares.list()).toMatchObject([{ withdrawn: undefined }]);
 });
 
+longTest("Theft_WhileTooFewCustodiansAnswerForAnUnlocking_StillSignsTheThiefOut", async () => {
+  const { person } = await Owner.at("custodians");
+  const [thief, tab] = [await (await app.newDevice()).enter(person), await app.newDevice()];
+  for (const { address } of realm.set.nodes.slice(2)) {
+    await tab.page.context().route(`${address}/**`, (route) => route.abort());
+  }
+  await nextSecond();
+  await tab.visit();
+  await tab.signIn(person);
+
+  await tab.press("My device was stolen");
+  await beginTheft(tab);
+  await tab.sees("They can no longer open your vault. 3 servers have not answered.");
+  await tab.inspect("stolen-while-locked");
+
+  await expectSignedOut(thief);
+});
+
 longTest("Walk_OfAKeyFromElsewhere_SavesItFirstAndGoesOnInAFreshProfile", async () => {
   const owner = await Owner.at("custodians", crypto.getRandomValues(new Uint8Array(32)));
   const first = await (await app.newDevice()).enter(owner.person, "#/protection/stolen");

@@ -3,6 +3,7 @@ import type { Owner } from "../../../sdk/test/harness/owner.js";
 import { SECRET } from "../../../sdk/test/harness/person.js";
 import { realm } from "../../../sdk/test/harness/user.js";
 import type { Tab } from "./tab.js";
+import { skipFormerKey } from "./theft.js";
 import { choose, downloaded, file } from "./things.js";
 
 export const ALL_LEVELS = { levels: ["service", "custodians", "own"], service: realm.service };
@@ -37,8 +38,10 @@ export async function saveNewKey(tab: Tab): Promise<Uint8Array> {
   return root;
 }
 
+/** The service still has the former key. */
 export async function finishMove(tab: Tab): Promise<void> {
   await tab.press("Finish now");
   await tab.press("Finish");
+  await skipFormerKey(tab);
   await tab.seesHeading("You have a new key");
 }

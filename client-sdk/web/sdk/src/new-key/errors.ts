@@ -18,7 +18,7 @@ export class NewKeyError extends Error {
   /** @internal */
   constructor(
     readonly obstacle: NewKeyObstacle,
-    /** With `nodesMissing`: these nodes. */
+    /** With `nodesMissing`: these nodes, or the vault if it has not ended the logins. */
     readonly missing: readonly NodeId[] = [],
   ) {
     super([MESSAGES[obstacle], ...missing.map((node) => `${node} is missing`)].join("; "));

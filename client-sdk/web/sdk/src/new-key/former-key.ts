@@ -8,22 +8,17 @@ import { SavedKeys } from "./saved-keys.js";
 import { fitsVault } from "./survey.js";
 
 /**
- * Destroys the keys at a holder that do not open the user's present vault. If one of them opens another vault of the user, or a client
- * did not make it, the user must save it first. A record without attempts stays, because nobody can open or destroy it.
+ * Destroys the keys at a holder that do not open the user's present vault. It offers each as a file. If one opens another vault of the user,
+ * or a client did not make it, the user must save it. A record without attempts stays, because nobody can open or destroy it.
  * @returns False if the holder keeps the vault's present key. That one stays.
  * @throws {NewKeyError | CustodyError | VaultError}
  */
 export async function destroyFormerKey(options: FormerKeyOptions): Promise<boolean> {
-  return destroyFormerAt(options, new SavedKeys(options.ask, options.vault));
-}
-
-/** @internal */
-export async function destroyFormerAt(options: FormerKeyOptions, saved: SavedKeys): Promise<boolean> {
   const { holder: kind, vault, ask } = options;
   if (kind === "own" || !vault) {
     throw new TypeError("vault should be given, and holder should be custodians or service");
   }
-  const holder = RecordHolder.of(kind, options, saved);
+  const holder = RecordHolder.of(kind, options, new SavedKeys(ask, vault, true));
   try {
     const { missing, canGiveBack, isLocked } = await holder.look();
     if (missing.length > 0) {

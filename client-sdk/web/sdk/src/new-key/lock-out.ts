@@ -30,7 +30,9 @@ export async function lockOut({
     vault ? lockOutOfVault(vault, root, signal) : { vault, isSharingEnded: true },
     ...[custodians, service?.client].map(async (client) => (client ? endAtNodes(client, { signal }) : [])),
   ]);
-  return { ...atVault, nodes: new Map(atNodes.flat()) };
+  // A node may be in both sets. Its failure counts.
+  const all = atNodes.flat();
+  return { ...atVault, nodes: new Map([...all, ...all.filter(([, result]) => result === "failed")]) };
 }
 
 async function endAtNodes(client: CustodianClient, options: CallOptions): Promise<[NodeId, LoginsEnded][]> {
@@ -41,15 +43,15 @@ async function endAtNodes(client: CustodianClient, options: CallOptions): Promis
 
 async function lockOutOfVault(options: VaultOptions, root?: Uint8Array, signal?: AbortSignal): Promise<Omit<LockOut, "nodes">> {
   const answer = await new Calls(options).unary(Vault.method.endLogins, {}, { signal }).catch(asValue);
-  const isWithdrawn = root !== undefined && (await endSharingWith(root, options).catch(asValue)) === true;
-  return answer instanceof VaultError
-    ? { vault: resultOf(answer.outcome), isSharingEnded: isWithdrawn }
-    : { vault: "ended", isSharingEnded: isWithdrawn || answer.paused };
+  const isEnded = root && (await endSharingWith(root, options).catch(asValue));
+  const [vault, paused] = answer instanceof VaultError ? [resultOf(answer.outcome), false] : (["ended", answer.paused] as const);
+  return { vault, isSharingEnded: typeof isEnded === "boolean" ? isEnded : paused };
 }
 
-async function endSharingWith(root: Uint8Array, options: VaultOptions): Promise<boolean> {
+/** Undefined if the root does not open the vault. */
+async function endSharingWith(root: Uint8Array, options: VaultOptions): Promise<boolean | undefined> {
   const session = await openIfFitting(root, options);
-  return session !== undefined && endSharing(session).finally(() => session.dispose());
+  return session && endSharing(session).finally(() => session.dispose());
 }
 
 function asValue(thrown: unknown): VaultError {

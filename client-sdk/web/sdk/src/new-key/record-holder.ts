@@ -90,8 +90,8 @@ export class RecordHolder implements Holder {
     const kept = { root: present.privateKey, stored: present.record.created };
     if (!this.askSecret) {
       // The public secret opens them all, so the walk sees each root before it destroys it. A thief may have locked one.
-      await Promise.allSettled(others.map(({ record }) => this.#read(record.id, PUBLIC_SECRET)));
-      return { ...kept, unopened: [] };
+      const reads = await Promise.allSettled(others.map(({ record }) => this.#read(record.id, PUBLIC_SECRET)));
+      return { ...kept, unopened: others.filter((_, at) => reads[at]?.status === "rejected") };
     }
     const mark = unfinishedMark({ contentType: present.contentType, leftovers: beside });
     const unfinished = mark && { ...mark, readFormer: async () => this.#read(mark.former, await this.#secret("former")) };

@@ -19,9 +19,11 @@ export async function opensVault(key: Uint8Array, vault: VaultOptions): Promise<
 export class SavedKeys {
   readonly #hashes = new Set<string>();
 
+  /** @param offersEach Nobody has offered the roots before, so {@link release} does that also if they may go unsaved. */
   constructor(
     private readonly ask: NewKeyQuestions,
     private readonly vault: VaultOptions | undefined,
+    private readonly offersEach = false,
   ) {}
 
   /** @param source The key, or the way to it if that needs the former secret. */
@@ -44,8 +46,9 @@ export class SavedKeys {
   async release(root: Uint8Array): Promise<void> {
     const isSaved = this.#hashes.has(hashOf(root));
     const isNeeded = !isSaved && (!this.vault || (await opensVault(root, this.vault)));
-    if (!mayDestroy({ isSaved, isMade: madeFor(root) !== undefined, opensVault: isNeeded })) {
-      await this.offer(root, { which: "former", isRequired: true });
+    const isRequired = !mayDestroy({ isSaved, isMade: madeFor(root) !== undefined, opensVault: isNeeded });
+    if (isRequired || (this.offersEach && !isSaved)) {
+      await this.offer(root, { which: "former", isRequired });
     }
   }
 }

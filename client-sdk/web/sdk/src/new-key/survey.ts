@@ -25,7 +25,7 @@ export interface PresentKey extends KeptRoot {
 }
 
 export async function lookAtNodes(
-  { goal, holder, newHolder = holder, custodians, root }: NewKeyOptions,
+  { goal, holder, newHolder = holder, custodians, vault, root }: NewKeyOptions,
   { from, to }: Holders,
   lockOut: LockOut | undefined,
 ): Promise<NodeFindings & { missing: NodeId[] }> {
@@ -36,6 +36,10 @@ export async function lookAtNodes(
   const missing = new Set(
     needed.flatMap(({ nodes, missing }) => [...missing, ...nodes.filter((id) => lockOut?.nodes.get(id) === "failed")]),
   );
+  // With a login at the vault, the thief could still put a root of their own in the place of the new one.
+  if (vault && lockOut?.vault === "failed") {
+    missing.add(vault.vault.id);
+  }
   const elsewhere = newHolder === "service" && goal !== "finish" && custodians ? await describeAllNumbers(custodians) : [];
   elsewhere.flatMap(nodesThatMayHideAKey).forEach((node) => missing.add(node));
   return {

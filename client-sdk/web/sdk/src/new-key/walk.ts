@@ -3,7 +3,7 @@ import type { NodeId } from "../custody/set.js";
 import type { Session } from "../vault/account/session.js";
 import { changeRoot, endSharing, markRoot, replaceKeys, settleRoot } from "../vault/flows/new-keys.js";
 import { NewKeyError } from "./errors.js";
-import { destroyFormerAt, giveUp } from "./former-key.js";
+import { destroyFormerKey, giveUp } from "./former-key.js";
 import { FileHolder, type Holder } from "./holder.js";
 import { lockOut } from "./lock-out.js";
 import type { LockOut, NewKeyOptions } from "./options.js";
@@ -152,7 +152,7 @@ class Walk {
       case "useNewKey":
         return this.#useNewKey();
       case "settle":
-        return settleRoot(this.#vault, this.#root, { endsSharing: this.#vault.told.state.paused });
+        return settleRoot(this.#vault, this.#root);
       case "replaceKeys":
         return replaceKeys(this.#vault);
       case "destroyFormer":
@@ -202,7 +202,7 @@ class Walk {
     }
     // The root does not say who kept the former one. Custodians need their secret, so the app asks the user about that key later.
     if (options.service) {
-      await destroyFormerAt({ ...options, holder: "service", recovered: undefined }, this.#saved);
+      await destroyFormerKey({ ...options, holder: "service", recovered: undefined });
     }
   }
 
@@ -218,7 +218,7 @@ class Walk {
   async #storeOwnerKey(): Promise<void> {
     const { to } = this.#holders;
     if (this.#session && this.newHolder === "custodians" && to instanceof RecordHolder) {
-      await storeOwnerKey(this.#session, to.recovered, { isAlone: this.options.goal !== "finish" }).catch(() => undefined);
+      await storeOwnerKey(this.#session, to.recovered, { isAlone: ["theft", "move"].includes(this.options.goal) }).catch(() => undefined);
     }
   }
 }

@@ -103,6 +103,22 @@ test("DestroyFormerKey_ThatOpensAVaultWhichAResetSetAside_NeedsItsFileFirst", as
   expect([walker.files.former, await recordAt(owner.person.custody())]).toEqual([former, undefined]);
 });
 
+test("DestroyFormerKey_BesideARecordOfTheServiceThatDoesNotOpenJustNow_DestroysNothingUnasked", async () => {
+  const owner = await Owner.at("service");
+  const service = await owner.person.service();
+  await service.add(await service.recover(), makeRoot("service"));
+  const walker = new Walker(owner);
+  // The first Evaluate at each node is that of the newer record.
+  const asked = new Set<string>();
+  walker.line.on(NODES, "Evaluate", ({ node }, send) =>
+    asked.has(node) ? Promise.reject(new TypeError("cut")) : (asked.add(node), send()),
+  );
+
+  await expect(destroyFormerKey(await walker.options({ giveUpOthers: undefined }))).rejects.toMatchObject({ obstacle: "declined" });
+
+  expect((await service.describe()).leftovers).toHaveLength(1);
+});
+
 test("DestroyFormerKey_ThatIsThePresentOneOrHasNoVaultToCompareWith_DestroysNothing", async () => {
   const owner = await Owner.at("custodians");
   const options = await new Walker(owner).options();

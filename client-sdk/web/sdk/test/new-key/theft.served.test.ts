@@ -55,8 +55,8 @@ test("Theft_WhereTheThiefHasLeftTwoRoots_StopsTheGrantsAndDropsNeitherRootNorPas
   await expect(readAsAccomplice()).rejects.toMatchObject({ failure: "grantEnded" });
   expect(await (await owner.open(second)).slots.list()).toHaveLength(1);
 
-  // The Change of an undo ends the pause.
-  await new Walker(owner).walk({ goal: "undo" });
+  // Any Change ends the pause.
+  await (await owner.open()).settleRoot(owner.root);
   await expect(readAsAccomplice()).rejects.toMatchObject({ failure: "grantEnded" });
   await expect(owner.open(second)).rejects.toMatchObject({ failure: "wrongRoot" });
 });
@@ -72,11 +72,11 @@ test("Theft_OnANewDeviceWhileACustodianIsDown_EndsTheSharingWithTheSecretAndAsks
   expect(await (await owner.open()).shares.list()).toMatchObject([{ withdrawn: expect.any(Date) }]);
 });
 
-test("Theft_WhereOneNodeHasNotEndedTheLogins_DepositsNothing", async () => {
+test.each([NODES.at(-1)!, VAULT])("Theft_WhereOneServerHasNotEndedTheLogins_DepositsNothing: %s", async (server) => {
   const walker = new Walker(await Owner.at("custodians"));
-  walker.line.cut(NODES.slice(-1), "EndLogins");
+  walker.line.cut([server], "EndLogins");
 
-  await expect(walker.walk()).rejects.toMatchObject({ obstacle: "nodesMissing", missing: NODES.slice(-1) });
+  await expect(walker.walk()).rejects.toMatchObject({ obstacle: "nodesMissing", missing: [server] });
 
   expect(walker.line.sent("Prepare")).toEqual([]);
 });

@@ -1,4 +1,4 @@
-import { isBeingReplaced } from "@custodian/client/new-key";
+import { isBeingReplaced, type LockOut } from "@custodian/client/new-key";
 import { ProblemError } from "../../bridge/problem.js";
 import { isInUse } from "../../bridge/stage.js";
 import type { Account } from "../account/account.js";
@@ -64,14 +64,14 @@ export class Rescue {
 
   /** Whether {@link changeSecret} works. Otherwise the person needs a fresh start. */
   async canChangeSecret(file: Blob): Promise<boolean> {
-    const { canChangeSecret } = await import("./forgotten-secret.js");
+    const { canChangeSecret } = await import("./rescue-calls.js");
     const root = await keyIn(file);
     return canChangeSecret(this.account, root).finally(() => root.fill(0));
   }
 
   /** Gives the key in this file a new secret in place of the forgotten one, and unlocks. */
   async changeSecret(file: Blob, secret: string): Promise<void> {
-    const { changeSecret } = await import("./forgotten-secret.js");
+    const { changeSecret } = await import("./rescue-calls.js");
     const root = await keyIn(file);
     (await changeSecret(this.account, root, secret).finally(() => root.fill(0)))?.dispose();
     await this.entrance.findStage();
@@ -83,6 +83,11 @@ export class Rescue {
     const key = await keyIn(file);
     this.account.chooseRestart(number ?? (await this.account.restart()));
     return this.entrance.begin(secret, key).finally(() => this.account.chooseRestart(undefined));
+  }
+
+  /** It needs only the login, so it works also for a person who cannot get in. */
+  async signOutOthers(): Promise<LockOut> {
+    return (await import("./rescue-calls.js")).signOutOthers(this.account);
   }
 
   async vault(): Promise<VaultState> {

@@ -1,4 +1,4 @@
-import { destroyFormerKey, isWalkUnfinished, type LockOut, lockOut } from "@custodian/client/new-key";
+import { destroyFormerKey, isWalkUnfinished } from "@custodian/client/new-key";
 import type { Unfinished } from "../../bridge/walk.js";
 import { describeAt } from "../account/at-service.js";
 import type { Session } from "../account/session.js";
@@ -17,11 +17,6 @@ export class LooseEnds {
     const { account, vault } = this.session;
     // A browser that cannot store the note must still go on.
     await account.device.note({ stolen: await vault.contacts.invitation() }).catch(() => undefined);
-  }
-
-  async signOutOthers(): Promise<LockOut> {
-    const { firstCustody: custodians, service, vaultOptions: vault } = this.session.account;
-    return lockOut({ custodians, service, vault });
   }
 
   /** Destroys a former key that a crash has left with the service. If the SDK would have it saved first, it stays. */

@@ -1,5 +1,12 @@
 import type { RecoverResult } from "@custodian/client/custody";
-import { destroyFormerKey, type KeyToSave, type NewKeyOptions, type NewKeyQuestions, replaceKey } from "@custodian/client/new-key";
+import {
+  destroyFormerKey,
+  type KeyToSave,
+  type NewKeyOptions,
+  type NewKeyQuestions,
+  opensVault,
+  replaceKey,
+} from "@custodian/client/new-key";
 import { VaultClient } from "@custodian/client/vault";
 import { ProblemError, problemOf } from "../../bridge/problem.js";
 import type { Prompt, WalkNews, Wish } from "../../bridge/walk.js";
@@ -16,6 +23,8 @@ class Try {
   readonly secrets = { present: "", former: "" };
   recovered: RecoverResult | undefined;
   toSave: KeyToSave | undefined;
+
+  constructor(readonly goal?: Wish["goal"]) {}
 }
 
 /** Brings the questions of the SDK's walk to the page. Each call returns when the walk needs the next answer, or has ended. */
@@ -26,7 +35,7 @@ export class Walk {
 
   async begin(wish: Wish, onNews: (news: WalkNews) => void): Promise<Prompt> {
     this.cancel();
-    const now = (this.#try = new Try());
+    const now = (this.#try = new Try(wish.goal));
     const work = (): Promise<void> => this.#run(wish, now, onNews).finally(() => end(now));
     return this.session.account.inTurn(() => now.dialogue.begin(work));
   }
@@ -38,7 +47,9 @@ export class Walk {
   /** Tries the present secret. After a wrong one, the walk still waits for it. */
   async trySecret(secret: string): Promise<void> {
     const [{ account, key }, now] = [this.session, this.#try];
-    const recovered = await account.inTurn(() => withHints(secret, key.custody.recover(secret, account.reporting)));
+    // The secret may open several records. A former key opens no vault.
+    const accept = now.goal === "leave" ? undefined : (root: Uint8Array) => opensVault(root, account.vaultOptionsOrThrow());
+    const recovered = await account.inTurn(() => withHints(secret, key.custody.recover(secret, { ...account.reporting, accept })));
     now.recovered?.dispose();
     [now.recovered, now.secrets.present] = [recovered, secret];
   }
@@ -88,17 +99,18 @@ export class Walk {
       onLockOut: (lockOut) => onNews({ lockOut }),
       onStep(at, steps) {
         onNews({ at, steps });
+        // A browser that cannot store these notes must still go on.
         if (steps[at] === "recover" && number !== undefined) {
           account.chooseRestart(number);
           void account.rememberRestart().catch(() => undefined);
+        } else if (steps[at] === "destroyFormer" || goal === "undo") {
+          void account.device.note({ level }).catch(() => undefined);
         }
       },
     };
     try {
       const walking = replaceKey(options);
       const root = await ([key.level, level].includes("custodians") ? walking : walking.catch(inWordsOfService));
-      // A browser that cannot store the note must still go on.
-      await account.device.note({ level }).catch(() => undefined);
       key.keep({ root, level, isFromHolder: true, mayBeginVault: false }, custodians);
       this.session.goOnWith(await VaultClient.open(root, { ...openingOptions(key), createAccount: false }));
     } finally {
@@ -114,7 +126,7 @@ export class Walk {
       giveUpOthers: () => dialogue.ask({ name: "giveUp" }),
       saveKey: async (key) => {
         // An open tab alone must not be enough to get the key, or to replace it. At the custodians, the secret has come first.
-        if (this.session.key.level === "own" && !now.toSave) {
+        if (this.session.key.level === "own" && now.goal === "theft" && !now.toSave) {
           await dialogue.ask({ name: "showFile" });
         }
         now.toSave = key;

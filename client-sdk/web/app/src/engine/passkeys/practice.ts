@@ -2,7 +2,7 @@ import { madeFor } from "@custodian/client/new-key";
 import type { PasskeyTouch } from "@custodian/client/passkey";
 import { ProblemError } from "../../bridge/problem.js";
 import type { Session } from "../account/session.js";
-import { canChangeSecret, changeSecret } from "../entrance/forgotten-secret.js";
+import { canChangeSecret, changeSecret } from "../entrance/rescue-calls.js";
 import { Key } from "../protection/key.js";
 import { Passkeys } from "./passkeys.js";
 import { isPracticeDue } from "./rules.js";

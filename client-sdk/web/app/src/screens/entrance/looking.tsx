@@ -1,5 +1,5 @@
 import { CloudOff } from "lucide-react";
-import { type ReactNode, Suspense, useEffect } from "react";
+import { type ReactNode, Suspense, useEffect, useState } from "react";
 import type { Problem } from "../../bridge/problem.js";
 import { lock } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
@@ -8,6 +8,7 @@ import { Button } from "../../ui/button.js";
 import { Gate } from "../../ui/gate.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
 import { CustodyProgress } from "../../ui/progress.js";
+import { StolenWhileLocked } from "../rescue/later.js";
 import { KeyFileInstead } from "./later.js";
 
 export function Looking(): ReactNode {
@@ -20,13 +21,21 @@ export function Looking(): ReactNode {
 
 /** The servers did not say whether the person has a key. So the app must not offer to make one. */
 export function Unknown({ problem }: { problem: Problem }): ReactNode {
-  const t = useTexts().looking;
+  const { looking: t, cantGetIn } = useTexts();
+  const [isStolen, setIsStolen] = useState(false);
   const { levels, service } = useSite().settings;
   useEffect(() => {
     addEventListener("online", lock);
     return () => removeEventListener("online", lock);
   }, []);
-  return (
+  const quiet = (label: string): ReactNode => (
+    <Button look="quiet" onPress={() => setIsStolen(!isStolen)}>
+      {label}
+    </Button>
+  );
+  return isStolen ? (
+    <StolenWhileLocked back={quiet(cantGetIn.back)} />
+  ) : (
     <Gate icon={CloudOff} tone="warning" title={t.unknown}>
       <ProblemNotice problem={problem} />
       <Button look="primary" onPress={lock}>
@@ -35,6 +44,7 @@ export function Unknown({ problem }: { problem: Problem }): ReactNode {
       <Suspense>
         {(levels.includes("own") || service) && ["custody.tooFew", "serviceFails"].includes(problem.kind) && <KeyFileInstead />}
       </Suspense>
+      {problem.kind === "custody.tooFew" && quiet(cantGetIn.ways.stolen[0])}
     </Gate>
   );
 }

@@ -12,7 +12,7 @@ export function UnfinishedBanner(): ReactNode {
   const t = useTexts().unfinishedBanner;
   const level = useTopic("level");
   const { levels } = useSite().settings;
-  const isAtWalk = ["protection/stolen", "protection/move"].includes(useRoute().join("/"));
+  const isAtWalk = ["protection/stolen", "protection/lost-file", "protection/move"].includes(useRoute().join("/"));
   // If this fails, the next opening tries again.
   useOnce(() => engine().looseEnds.tidy());
   const { data: walks = [] } = useQuery(async () => (isAtWalk ? [] : findWalks()), String(isAtWalk));

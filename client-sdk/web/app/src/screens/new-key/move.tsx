@@ -21,8 +21,7 @@ import { Walk } from "./walk.js";
 
 export function Move(): ReactNode {
   const t = useTexts().move;
-  const level = useTopic("level");
-  const targets = levelsAbove(level, useSite().settings.levels);
+  const targets = levelsAbove(useTopic("level"), useSite().settings.levels);
   const [phase, setPhase] = useState<"choosing" | Level | Wish>();
   // It rises when the person hands over the file of the new key.
   const [round, setRound] = useState(0);
@@ -35,7 +34,7 @@ export function Move(): ReactNode {
     return <NewHolder level={phase} onAgreed={(wish) => setPhase({ ...wish, goal: "move" })} />;
   }
   // Without another level, only a theft can have begun the walk.
-  const beginAgain = (): void => (targets.length > 0 || level === "own" ? setPhase("choosing") : go("/protection/stolen"));
+  const beginAgain = (): void => (targets.length > 0 ? setPhase("choosing") : go("/protection/stolen"));
   return (
     <Loaded query={found}>
       {({ hasLastSteps, hasTwoRoots }) =>
@@ -47,9 +46,6 @@ export function Move(): ReactNode {
           </Task>
         ) : hasTwoRoots && !phase ? (
           <Interrupted onAnew={beginAgain} onNewKey={() => setRound(round + 1)} onUndo={() => setPhase({ goal: "undo" })} />
-        ) : level === "own" ? (
-          // Somebody may find a lost key file.
-          <NewHolder level="own" onAgreed={() => setPhase({ goal: "theft" })} />
         ) : (
           <Task title={t.title} lead={t.lead}>
             {targets.length > 0 ? <LevelChoice levels={targets} onChosen={setPhase} /> : <p>{t.highest}</p>}

@@ -7,6 +7,7 @@ import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
 import { useAction, useOnce } from "../../page/work.js";
 import { NewKeyFile } from "../../parts/key-file/new-key-file.js";
+import { LockOutNotice } from "../../parts/logins/lock-out.js";
 import { AskSecret } from "../../parts/secret/ask-secret.js";
 import { isSameSecret } from "../../parts/secret/change-secret.js";
 import { NewSecret } from "../../parts/secret/new-secret.js";
@@ -15,7 +16,6 @@ import { Task } from "../../parts/tasks/task.js";
 import { Button, LinkButton } from "../../ui/button.js";
 import { Checkbox } from "../../ui/fields.js";
 import { OldLoginNotice } from "../../ui/problem-notice.js";
-import { LockOutNotice } from "./lock-out.js";
 
 interface PresentSecretProps {
   readonly goal: Wish["goal"];

@@ -3,11 +3,11 @@ import type { ReactNode } from "react";
 import type { Problem } from "../../bridge/problem.js";
 import type { WalkNews } from "../../bridge/walk.js";
 import { useTexts } from "../../page/language.js";
+import { LockOutNotice } from "../../parts/logins/lock-out.js";
 import { Task } from "../../parts/tasks/task.js";
 import { Button } from "../../ui/button.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
 import { Progress, Waiting } from "../../ui/progress.js";
-import { LockOutNotice } from "./lock-out.js";
 import "./steps.css";
 
 interface StepsProps {

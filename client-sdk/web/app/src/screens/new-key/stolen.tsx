@@ -9,16 +9,17 @@ import { useTexts } from "../../page/language.js";
 import { useSite } from "../../page/site.js";
 import { LeftWithCustodians } from "../../parts/levels/left-with-custodians.js";
 import { LevelChoice } from "../../parts/levels/level-choice.js";
+import { LockOutNotice, SignInFirst } from "../../parts/logins/lock-out.js";
 import { Task } from "../../parts/tasks/task.js";
 import { type Level, levelsAbove } from "../../settings/levels.js";
 import { LinkButton } from "../../ui/button.js";
 import { Points } from "../../ui/gate.js";
-import { LockOutNotice, SignInFirst } from "./lock-out.js";
 import { NewHolder } from "./new-holder.js";
 import { Walk } from "./walk.js";
 
-export function Stolen(): ReactNode {
-  const t = useTexts().stolen;
+/** @param isFileLost Somebody may find a lost key file, so it counts as stolen. */
+export function Stolen({ isFileLost = false }: { isFileLost?: boolean }): ReactNode {
+  const { stolen: t, passkeys } = useTexts();
   const level = useTopic("level");
   const { levels } = useSite().settings;
   const [phase, setPhase] = useState<Wish | Level>();
@@ -38,7 +39,7 @@ export function Stolen(): ReactNode {
   return phase ? (
     <Walk wish={phase} wayOut={otherHolders} done={({ lockOut }) => <Afterwards lockOut={lockOut} />} />
   ) : (
-    <Task title={t.title} lead={t.lead}>
+    <Task title={isFileLost ? passkeys.lostFile : t.title} lead={isFileLost ? t.fileMayBeFound : t.lead}>
       <SignInFirst onSignedIn={begin}>
         <Points
           points={[
@@ -54,17 +55,19 @@ export function Stolen(): ReactNode {
 
 function Afterwards({ lockOut }: { lockOut: LockOut | undefined }): ReactNode {
   const t = useTexts().stolen;
+  const level = useTopic("level");
   const isLockedOut = [lockOut?.vault, ...(lockOut?.nodes.values() ?? [])].every((result) => result === "ended");
   return (
     <Task title={t.done} lead={t.left}>
       {!isLockedOut && <LockOutNotice lockOut={lockOut} isTheft={false} />}
+      {!isLockedOut && level === "service" && <p>{t.repeat}</p>}
       <LeftWithCustodians />
       <Points
         points={[
           [History, t.changes],
           [UserCheck, t.contacts],
           [Handshake, t.share],
-          [MonitorSmartphone, t.devices[useTopic("level")]],
+          [MonitorSmartphone, t.devices[level]],
           [Fingerprint, t.passkeys],
           [FileLock, t.files],
         ]}

@@ -3,13 +3,14 @@ import type { ReactNode } from "react";
 import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useRoute } from "../../page/route.js";
+import { SignOutOthers } from "../../parts/logins/lock-out.js";
 import { AskSecret } from "../../parts/secret/ask-secret.js";
 import { ChangeSecret } from "../../parts/secret/change-secret.js";
 import { leaveTask, Task } from "../../parts/tasks/task.js";
 import type { Level } from "../../settings/levels.js";
+import { Button } from "../../ui/button.js";
 import { Row, Rows, Screen, Section } from "../../ui/screen.js";
 import { toast } from "../../ui/toast.js";
-import { SignOutOthers } from "../new-key/lock-out.js";
 import { LeaveCustodians, Move } from "../new-key/move.js";
 import { Stolen } from "../new-key/stolen.js";
 import { DeleteAll } from "./delete-all.js";
@@ -23,13 +24,13 @@ import { WhoHolds } from "./who-holds.js";
 
 /** The tasks that make no sense at a level. */
 const LACKING: Record<Level, readonly string[]> = {
-  service: ["secret", "renew", "leave", "practise", "forgot"],
-  custodians: ["leave"],
+  service: ["secret", "renew", "leave", "practise", "forgot", "lost-file"],
+  custodians: ["leave", "lost-file"],
   own: ["secret", "renew", "spare", "practise"],
 };
 
 export function Protection(): ReactNode {
-  const t = useTexts().protection;
+  const { protection: t, lockOut } = useTexts();
   const [, route = ""] = useRoute();
   const task = LACKING[useTopic("level")].includes(route) ? "" : route;
 
@@ -73,9 +74,15 @@ export function Protection(): ReactNode {
         </Task>
       );
     case "stolen":
-      return <Stolen />;
+      return <Stolen key={task} />;
+    case "lost-file":
+      return <Stolen key={task} isFileLost />;
     case "others":
-      return <SignOutOthers />;
+      return (
+        <Task key={task} title={lockOut.others} lead={lockOut.othersWhy}>
+          <SignOutOthers afterwards={<Button onPress={leaveTask}>{lockOut.done}</Button>} />
+        </Task>
+      );
     case "move":
       return <Move />;
     case "leave":

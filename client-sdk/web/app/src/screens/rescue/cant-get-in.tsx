@@ -1,4 +1,4 @@
-import { Building2, CircleHelp, FileKey, KeyRound, LifeBuoy, Lightbulb, RotateCcw, Search, SearchX } from "lucide-react";
+import { Building2, CircleHelp, FileKey, KeyRound, LifeBuoy, Lightbulb, RotateCcw, Search, SearchX, ShieldAlert } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
@@ -10,12 +10,13 @@ import { Options } from "../../ui/options.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
 import { LostBoth } from "./lost-both.js";
 import { OtherKeys } from "./other-keys.js";
+import { StolenWhileLocked } from "./stolen-while-locked.js";
 import { WithKeyFile } from "./with-key-file.js";
 
 type Reason = "asked" | "exhausted" | "keyless" | "fileLost" | "remains";
 type Way = keyof typeof ICONS;
 
-const ICONS = { unsure: Lightbulb, moving: Building2, keyFile: FileKey, otherKeys: RotateCcw, lostBoth: SearchX };
+const ICONS = { unsure: Lightbulb, moving: Building2, keyFile: FileKey, otherKeys: RotateCcw, stolen: ShieldAlert, lostBoth: SearchX };
 
 /** Every way from here ends in a next step. */
 export function CantGetIn({ reason, onBack }: { reason: Reason; onBack?: () => void }): ReactNode {
@@ -47,10 +48,19 @@ export function CantGetIn({ reason, onBack }: { reason: Reason; onBack?: () => v
       return <WithKeyFile back={back} />;
     case "otherKeys":
       return <OtherKeys back={back} />;
+    case "stolen":
+      return <StolenWhileLocked back={back} />;
     case "lostBoth":
       return <LostBoth back={back} />;
     case undefined: {
-      const isOffered = { unsure: reason === "asked", moving: isMoving, keyFile: true, otherKeys: !!custodians, lostBoth: true };
+      const isOffered = {
+        unsure: reason === "asked",
+        moving: isMoving,
+        keyFile: true,
+        otherKeys: !!custodians,
+        stolen: true,
+        lostBoth: true,
+      };
       const ways = (Object.keys(ICONS) as Way[]).filter((name) => isOffered[name]);
       return (
         <Gate icon={LifeBuoy} title={t.reasons[reason][0]} lead={t.reasons[reason][1]}>

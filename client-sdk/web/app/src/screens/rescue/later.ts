@@ -1,4 +1,5 @@
-/** Most people never need this screen, so it loads when they ask for it. */
+/** Most people never need these screens, so they load on demand. */
 import { lazy } from "react";
 
 export const CantGetIn = lazy(async () => ({ default: (await import("./cant-get-in.js")).CantGetIn }));
+export const StolenWhileLocked = lazy(async () => ({ default: (await import("./stolen-while-locked.js")).StolenWhileLocked }));

@@ -52,7 +52,7 @@ export async function changeRoot(session: Session, root: Uint8Array, staying?: U
   );
 }
 
-export async function settleRoot(session: Session, recovered: Uint8Array, { endsSharing = false } = {}): Promise<void> {
+export async function settleRoot(session: Session, recovered: Uint8Array): Promise<void> {
   return withRoot(session, recovered, (root) =>
     session.inTurn(async (turn) => {
       await turn.refresh();
@@ -64,7 +64,6 @@ export async function settleRoot(session: Session, recovered: Uint8Array, { ends
           throw rootIsChanging();
         }
         draft.forgetsKeyrings = true;
-        draft.withdraw(endsSharing ? inForce(draft.state) : []);
       });
     }),
   );

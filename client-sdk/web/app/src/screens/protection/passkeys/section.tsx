@@ -49,7 +49,7 @@ function List({ level }: { level: "custodians" | "own" }): ReactNode {
               <Row icon={LifeBuoy} title={t.forgot} detail={t.forgotWhy} href="#/protection/forgot" />
             )}
             {canUse && all.length > 0 && level === "own" && (
-              <Row icon={LifeBuoy} title={t.lostFile} detail={t.lostFileWhy} href="#/protection/move" />
+              <Row icon={LifeBuoy} title={t.lostFile} detail={t.lostFileWhy} href="#/protection/lost-file" />
             )}
           </Rows>
         )}

@@ -7,7 +7,6 @@ import { useTexts } from "../../page/language.js";
 import { FOR_OTHER_TAB } from "../../page/login.js";
 import { useSite } from "../../page/site.js";
 import { useAction } from "../../page/work.js";
-import { leaveTask, Task } from "../../parts/tasks/task.js";
 import { loginOf } from "../../settings/settings.js";
 import { Button, LinkButton } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
@@ -60,24 +59,21 @@ export function LockOutNotice({ lockOut, isTheft = true }: { lockOut: LockOut | 
   );
 }
 
-/** "Sign out my other devices". */
-export function SignOutOthers(): ReactNode {
-  const t = useTexts().lockOut;
+/** The content of a card. It needs no key. */
+export function SignOutOthers({ afterwards }: { afterwards: ReactNode }): ReactNode {
   const { run, isRunning, problem } = useAction();
   const [lockOut, setLockOut] = useState<LockOut>();
   return (
-    <Task title={t.others} lead={t.othersWhy}>
+    <>
       <ProblemNotice problem={problem} />
       <LockOutNotice lockOut={lockOut} isTheft={false} />
       {lockOut ? (
-        <Button look="primary" onPress={leaveTask}>
-          {t.done}
-        </Button>
+        afterwards
       ) : isRunning ? (
         <Waiting />
       ) : (
-        <SignInFirst onSignedIn={() => run(async () => setLockOut(await engine().looseEnds.signOutOthers()))} />
+        <SignInFirst onSignedIn={() => run(async () => setLockOut(await engine().rescue.signOutOthers()))} />
       )}
-    </Task>
+    </>
   );
 }
