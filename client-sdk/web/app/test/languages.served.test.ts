@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { useApp } from "./harness/app.js";
-import { Person } from "./harness/person.js";
+import { Person } from "../../sdk/test/harness/person.js";
 import type { Tab } from "./harness/tab.js";
 
 const app = useApp();

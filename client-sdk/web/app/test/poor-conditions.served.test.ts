@@ -3,11 +3,12 @@ import { expect, test } from "vitest";
 import { CustodianSet, ServiceCustody } from "../../sdk/src/custody/index.js";
 import { makeRoot } from "../../sdk/src/new-key/index.js";
 import { VaultClient } from "../../sdk/src/vault/index.js";
+import { Owner } from "../../sdk/test/harness/owner.js";
 import { Person } from "../../sdk/test/harness/person.js";
 import { PATIENT, realm } from "../../sdk/test/harness/user.js";
 import { tomorrow, WORDS } from "../../sdk/test/vault/people.js";
 import { useApp } from "./harness/app.js";
-import { ALL_LEVELS, Mover, SERVICE_LINE } from "./harness/levels.js";
+import { ALL_LEVELS, enterAs, SERVICE_LINE } from "./harness/levels.js";
 import { downloaded, eventually } from "./harness/things.js";
 
 const app = useApp();

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { makeRoot, isMadeByApp, madeFor, rootInFile } from "../../sdk/src/new-key/index.js";
+import { madeFor, makeRoot, rootInFile } from "../../sdk/src/new-key/index.js";
 import { isOfService, replacing } from "../../sdk/src/vault/formats/root.js";
 import { stageWithoutCustodians } from "../src/bridge/stage.js";
 import { entriesOf } from "../src/engine/activity/entries.js";
@@ -75,7 +75,7 @@ test("DrawRoot_Twice_GivesTwoTextsWith256BitsThatTheAppKnowsAgain", () => {
   const [one, other] = [makeRoot("custodians"), makeRoot("custodians")];
   expect(new TextDecoder().decode(one)).toMatch(/^[ -~]+\n[0-9a-f]{64}\n$/);
   expect(one).not.toEqual(other);
-  expect([one, one.subarray(1), new Uint8Array(32)].map(isMadeByApp)).toEqual([true, false, false]);
+  expect([one, one.subarray(1), new Uint8Array(32)].map(madeFor)).toEqual(["custodians", undefined, undefined]);
 });
 
 test.each(["#ffffff", "#000000", "#ffdd00", "#2f5fd0"])("Accents_OfAnyColour_AreReadableInBothThemes: %s", (colour) => {

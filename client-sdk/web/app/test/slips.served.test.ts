@@ -1,11 +1,10 @@
 /** Ordinary slips of people, browsers and operators. */
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtemp } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import { makeRoot } from "../../sdk/src/new-key/index.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
-import { PROGRAMS } from "../../sdk/test/harness/repository.js";
-import { APP, startVault } from "../../sdk/test/harness/servers.js";
+import { APP } from "../../sdk/test/harness/servers.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { ownVault } from "./harness/own-vault.js";

@@ -4,7 +4,7 @@ import { cp, mkdtemp, readFile, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type Browser, chromium } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { SECRET } from "../../app/test/harness/person.js";
+import { SECRET } from "../../sdk/test/harness/person.js";
 import { Tab } from "../../app/test/harness/tab.js";
 import { launchOptions } from "../../sdk/test/harness/browser.js";
 import { ROOT } from "../../sdk/test/harness/repository.js";

@@ -25,7 +25,7 @@ export interface KeptRoot {
   /** When it was stored, as its device claimed. */
   readonly stored?: Date;
   /** The mark of an unfinished walk, and the way to the key that this walk replaces. */
-  readonly unfinished?: Mark & { readFormer(): Promise<Uint8Array> };
+  readonly unfinished?: Mark & { readonly readFormer: () => Promise<Uint8Array> };
   /** The records beside it that nobody has opened. */
   readonly unopened: readonly LeftoverRecord[];
 }

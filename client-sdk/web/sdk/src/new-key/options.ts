@@ -37,7 +37,7 @@ export interface KeyToSave {
   /** Whether {@link read} asks for the former secret. The walk that was broken off has then offered this key already. */
   readonly needsSecret: boolean;
   /** Gives the key. The SDK zeroes it later. After a wrong secret, it may be called again. */
-  read(): Promise<Uint8Array>;
+  readonly read: () => Promise<Uint8Array>;
 }
 
 /** What a walk asks the user. To stop the walk, throw. */
