@@ -34,6 +34,10 @@ public sealed class LayersTests
         );
 
     [Fact]
+    public void State_Folders_UseLowerOnesOnly() =>
+        Layers.AssertOrdered(typeof(CustodyCommand).Assembly, "Custodian.Cli.State", "Setup", "Logins", "Vaults", "Keys");
+
+    [Fact]
     public void Commands_Folders_UseLowerOnesOnly() =>
         Layers.AssertOrdered(
             typeof(CustodyCommand).Assembly,

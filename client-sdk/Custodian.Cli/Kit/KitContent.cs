@@ -3,6 +3,7 @@ using System.IO.Compression;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Custodian.Cli.State;
+using Custodian.Cli.State.Setup;
 
 namespace Custodian.Cli.Kit;
 

@@ -1,3 +1,7 @@
+using Custodian.Cli.State.Keys;
+using Custodian.Cli.State.Logins;
+using Custodian.Cli.State.Setup;
+
 namespace Custodian.Cli.State;
 
 /// <summary>The answer to <c>custody</c> without a command: the next steps on this device. It needs no connection.</summary>

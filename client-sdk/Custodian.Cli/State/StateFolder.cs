@@ -1,3 +1,5 @@
+using Custodian.Cli.State.Keys;
+
 namespace Custodian.Cli.State;
 
 /// <summary>

@@ -1,5 +1,8 @@
 using System.Text.Json.Serialization;
 using Custodian.Cli.Kit;
+using Custodian.Cli.State.Logins;
+using Custodian.Cli.State.Setup;
+using Custodian.Cli.State.Vaults;
 
 namespace Custodian.Cli.State;
 

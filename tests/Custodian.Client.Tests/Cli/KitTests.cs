@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Custodian.Cli;
 using Custodian.Cli.Kit;
-using Custodian.Cli.State;
+using Custodian.Cli.State.Setup;
 
 namespace Custodian.Client.Tests.Cli;
 

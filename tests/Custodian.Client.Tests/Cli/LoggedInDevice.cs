@@ -1,6 +1,6 @@
 using Custodian.Cli;
 using Custodian.Cli.Commands;
-using Custodian.Cli.State;
+using Custodian.Cli.State.Logins;
 
 namespace Custodian.Client.Tests.Cli;
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Custodian.Cli.State;
+using Custodian.Cli.State.Logins;
 
 namespace Custodian.Client.Tests.Cli;
 

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Custodian.Cli.State;
+using Custodian.Cli.State.Setup;
 
 namespace Custodian.Client.Tests.Cli;
 

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text.Json;
 using Custodian.Cli;
 using Custodian.Cli.State;
+using Custodian.Cli.State.Logins;
 using Custodian.Cli.Tokens;
 
 namespace Custodian.Client.Tests.Cli;

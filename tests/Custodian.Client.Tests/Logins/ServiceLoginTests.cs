@@ -1,4 +1,4 @@
-using Custodian.Cli.State;
+using Custodian.Cli.State.Logins;
 using Custodian.Client.Tests.Cli;
 using Custodian.Vault;
 

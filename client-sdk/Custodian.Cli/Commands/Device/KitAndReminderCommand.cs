@@ -1,5 +1,5 @@
 using Custodian.Cli.Kit;
-using Custodian.Cli.State;
+using Custodian.Cli.State.Setup;
 
 namespace Custodian.Cli.Commands.Device;
 

@@ -1,5 +1,7 @@
 using Custodian.Cli.Secrets;
 using Custodian.Cli.State;
+using Custodian.Cli.State.Logins;
+using Custodian.Cli.State.Setup;
 
 namespace Custodian.Cli.Commands.Device;
 

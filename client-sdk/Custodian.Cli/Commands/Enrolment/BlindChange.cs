@@ -1,6 +1,6 @@
 using Custodian.Cli.Commands.Recovery;
 using Custodian.Cli.Secrets;
-using Custodian.Cli.State;
+using Custodian.Cli.State.Keys;
 
 namespace Custodian.Cli.Commands.Enrolment;
 

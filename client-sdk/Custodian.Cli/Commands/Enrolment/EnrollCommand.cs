@@ -1,7 +1,8 @@
 using System.CommandLine.Parsing;
 using Custodian.Cli.Kit;
 using Custodian.Cli.Secrets;
-using Custodian.Cli.State;
+using Custodian.Cli.State.Keys;
+using Custodian.Cli.State.Setup;
 
 namespace Custodian.Cli.Commands.Enrolment;
 

@@ -1,7 +1,7 @@
 using Custodian.Cli.Commands.Recovery;
 using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.Secrets;
-using Custodian.Cli.State;
+using Custodian.Cli.State.Setup;
 using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Enrolment;

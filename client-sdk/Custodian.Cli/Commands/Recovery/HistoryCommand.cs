@@ -1,4 +1,5 @@
-using Custodian.Cli.State;
+using Custodian.Cli.State.Keys;
+using Custodian.Cli.State.Setup;
 
 namespace Custodian.Cli.Commands.Recovery;
 

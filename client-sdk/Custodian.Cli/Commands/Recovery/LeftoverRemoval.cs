@@ -1,5 +1,6 @@
 using Custodian.Cli.Secrets;
-using Custodian.Cli.State;
+using Custodian.Cli.State.Keys;
+using Custodian.Cli.State.Vaults;
 
 namespace Custodian.Cli.Commands.Recovery;
 

@@ -1,4 +1,4 @@
-using Custodian.Cli.State;
+using Custodian.Cli.State.Keys;
 
 namespace Custodian.Cli.Commands.Recovery;
 

@@ -1,5 +1,5 @@
 using Custodian.Cli.Secrets;
-using Custodian.Cli.State;
+using Custodian.Cli.State.Keys;
 
 namespace Custodian.Cli.Commands.Recovery;
 

@@ -1,5 +1,6 @@
 using Custodian.Cli.Secrets;
 using Custodian.Cli.State;
+using Custodian.Cli.State.Keys;
 using Custodian.Cli.Tokens;
 
 namespace Custodian.Cli.Commands.Running;

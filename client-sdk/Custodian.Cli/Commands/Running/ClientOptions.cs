@@ -1,4 +1,7 @@
 using Custodian.Cli.State;
+using Custodian.Cli.State.Keys;
+using Custodian.Cli.State.Logins;
+using Custodian.Cli.State.Setup;
 using Custodian.Cli.Tokens;
 
 namespace Custodian.Cli.Commands.Running;

@@ -1,4 +1,4 @@
-using Custodian.Cli.State;
+using Custodian.Cli.State.Vaults;
 
 namespace Custodian.Cli.Commands.Running;
 

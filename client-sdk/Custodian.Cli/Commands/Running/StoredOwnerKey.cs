@@ -1,5 +1,5 @@
 using System.CommandLine.Parsing;
-using Custodian.Cli.State;
+using Custodian.Cli.State.Keys;
 
 namespace Custodian.Cli.Commands.Running;
 

@@ -1,4 +1,4 @@
-using Custodian.Cli.State;
+using Custodian.Cli.State.Setup;
 
 namespace Custodian.Cli.Commands.Sets;
 

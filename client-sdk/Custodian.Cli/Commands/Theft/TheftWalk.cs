@@ -2,6 +2,8 @@ using System.Security.Cryptography;
 using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.Secrets;
 using Custodian.Cli.State;
+using Custodian.Cli.State.Keys;
+using Custodian.Cli.State.Setup;
 using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Theft;

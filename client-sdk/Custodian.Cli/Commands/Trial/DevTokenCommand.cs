@@ -1,5 +1,5 @@
 using Custodian.Cli.Development;
-using Custodian.Cli.State;
+using Custodian.Cli.State.Setup;
 using Custodian.Cli.Tokens;
 
 namespace Custodian.Cli.Commands.Trial;

@@ -1,5 +1,8 @@
 using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.State;
+using Custodian.Cli.State.Keys;
+using Custodian.Cli.State.Setup;
+using Custodian.Cli.State.Vaults;
 using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.Commands.Vault.Account;

@@ -1,6 +1,7 @@
 using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.Secrets;
-using Custodian.Cli.State;
+using Custodian.Cli.State.Keys;
+using Custodian.Cli.State.Vaults;
 using Custodian.Cli.Tokens;
 using Custodian.Vault;
 using Custodian.Vault.Protocol;

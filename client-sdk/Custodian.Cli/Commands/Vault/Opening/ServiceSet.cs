@@ -1,4 +1,5 @@
-using Custodian.Cli.State;
+using Custodian.Cli.State.Logins;
+using Custodian.Cli.State.Setup;
 using Custodian.Cli.Tokens;
 using Custodian.Vault;
 

@@ -1,4 +1,8 @@
 using Custodian.Cli.State;
+using Custodian.Cli.State.Keys;
+using Custodian.Cli.State.Logins;
+using Custodian.Cli.State.Setup;
+using Custodian.Cli.State.Vaults;
 using Custodian.Cli.Tokens;
 using Custodian.Vault;
 

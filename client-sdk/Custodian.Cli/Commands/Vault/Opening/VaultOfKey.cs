@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using Custodian.Cli.State;
+using Custodian.Cli.State.Setup;
 using Custodian.Cli.Tokens;
 using Custodian.Vault;
 

@@ -1,4 +1,4 @@
-using Custodian.Cli.State;
+using Custodian.Cli.State.Setup;
 using Custodian.Vault;
 using Custodian.Vault.Protocol;
 

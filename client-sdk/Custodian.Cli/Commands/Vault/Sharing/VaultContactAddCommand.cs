@@ -1,5 +1,5 @@
 using Custodian.Cli.Commands.Vault.Opening;
-using Custodian.Cli.State;
+using Custodian.Cli.State.Setup;
 using Custodian.Vault;
 using Custodian.Vault.Protocol;
 

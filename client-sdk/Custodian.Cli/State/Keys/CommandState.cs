@@ -1,0 +1,102 @@
+namespace Custodian.Cli.State.Keys;
+
+/// <summary>
+/// The part of the state folder that a command uses. A command with <c>--set</c> has none, and keeps only its own attempts in the folder.
+/// </summary>
+/// <param name="User">The user who has logged in with <c>custody login</c>, or whom the tokens name; null if they name nobody.</param>
+/// <param name="IsLoggedIn">Whether the tokens come from <c>custody login</c>.</param>
+/// <param name="Set">The name of the set.</param>
+/// <param name="Keeper">Keeps the owner keys that the command makes.</param>
+internal sealed record CommandState(StateFolder Folder, OpenIdUser? User, bool IsLoggedIn, SetId Set, OwnerKeyKeeper Keeper)
+{
+    private readonly SetId _firstSet = Set;
+
+    /// <summary>Which key the command is about, if the user started over; null for the first one.</summary>
+    private int? StartOver { get; init; }
+
+    /// <summary>The state of the user's account; null if the user is not known.</summary>
+    internal SavedAccount? Account => AccountIn(Set);
+
+    /// <summary>Which time the user started over, as far as this device knows; null for the first key.</summary>
+    internal int? StartedOver => AccountIn(_firstSet)?.StartedOver;
+
+    /// <summary>Whether the command is about the key that commands mean without <c>--started-over</c>.</summary>
+    internal bool IsKeyInUse => StartOver == StartedOver;
+
+    /// <summary>The options with which another command on this device means the same key, each after a blank.</summary>
+    internal string Options => (IsKeyInUse ? "" : $" --started-over {StartOver ?? 0}") + (IsLoggedIn ? "" : " --tokens PATTERN");
+
+    /// <summary>Whether this device can set a new secret without the old one.</summary>
+    /// <param name="attempts">The records that the custodians hold. The first is the one in use, and its owner key is needed.</param>
+    internal bool HasOwnerKeyOf(ImmutableArray<RecordAttempts> attempts) =>
+        attempts is [var inUse, ..] && SavedAccount.HasOwnerKeyOf(Folder, inUse.Record.Id);
+
+    /// <summary>The same for what the user enrolled when starting over, which is another account.</summary>
+    internal CommandState ForRestart(int number, SetId startOver) => this with { Set = startOver, StartOver = number };
+
+    /// <summary>Remembers which key the user means from now on, so that no other command needs <c>--started-over</c>.</summary>
+    internal void KeepStartedOver(Reporter reporter, int? number)
+    {
+        try
+        {
+            AccountIn(_firstSet)?.KeepStartedOver(number);
+        }
+        catch (CommandFailedException failure)
+        {
+            reporter.Warn(
+                $"this device cannot save which key you use: {failure.Message}",
+                $"add --started-over {number ?? 0} to each command"
+            );
+        }
+    }
+
+    /// <summary>
+    /// Remembers which key a record holds. If it is the key in use, and no newer record is beside it, compares it with the roots of this
+    /// device's vaults.
+    /// </summary>
+    internal void Note(CommandEnvironment environment, RecoverResult recovered)
+    {
+        (RecordId record, SecretBytes key) = (recovered.Record.Id, recovered.PrivateKey);
+        if (Account is { } account)
+        {
+            new KeptKey(Folder, record).Keep(account, key);
+        }
+
+        if (IsKeyInUse && !recovered.IsOlderRecord)
+        {
+            Roots(environment).NoteKey(record, key);
+        }
+    }
+
+    /// <summary>How the roots of this device's vaults stand to the key in use.</summary>
+    internal RootWatch Roots(CommandEnvironment environment) => new(environment, AccountIn(_firstSet));
+
+    /// <summary>After a deletion: removes the owner keys, and no other command means the deleted key any more.</summary>
+    internal void Forget(Reporter reporter)
+    {
+        Account?.RemoveOwnerKeysBut(null);
+        if (StartOver is not null)
+        {
+            KeepStartedOver(reporter, null);
+        }
+    }
+
+    private SavedAccount? AccountIn(SetId set) =>
+        User is null ? null : new SavedAccount(Folder, AccountId.Derive(set, User.Issuer, User.Subject));
+
+    /// <summary>
+    /// Keeps the owner key of what was recovered, so that this device can set a new secret one day, and which key the user means.
+    /// </summary>
+    internal void Keep(Reporter reporter, RecoverResult recovered)
+    {
+        KeepStartedOver(reporter, StartOver);
+        try
+        {
+            Account?.KeepOwnerKey(recovered.Record.Id, recovered.OwnerKey);
+        }
+        catch (CommandFailedException failure)
+        {
+            reporter.Warn($"this device does not keep the owner key: {failure.Message}", "--owner-key FILE writes it to another place");
+        }
+    }
+}

@@ -1,0 +1,64 @@
+using Custodian.Cli.Secrets;
+
+namespace Custodian.Cli.State.Keys;
+
+/// <summary>The key that the custodians keep in one record, as far as this device can recognise it by its <see cref="KeyMark"/>.</summary>
+internal sealed class KeptKey(StateFolder folder, RecordId record)
+{
+    /// <summary>The end of the name of every file with a mark.</summary>
+    internal const string MarkSuffix = ".key-mark";
+
+    /// <summary>Whether the record holds these very bytes; null if this device cannot tell.</summary>
+    internal bool? Is(ReadOnlySpan<byte> key)
+    {
+        try
+        {
+            if (SavedAccount.Find(folder, $"{record}{MarkSuffix}") is not { } path || KeyMark.Parse(File.ReadAllText(path)) is not { } mark)
+            {
+                return null;
+            }
+
+            using SecretBytes? ownerKey = mark.Salt is null ? SavedAccount.OwnerKey(folder, record) : null;
+            return mark.Fits(record, ownerKey, key);
+        }
+        catch (Exception error) when (error is CommandFailedException or IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Whether the key opens a vault with this root, perhaps in another spelling; null if this device cannot tell.</summary>
+    internal bool? Opens(ReadOnlySpan<byte> root)
+    {
+        if (Is(root) is not false and var isExact)
+        {
+            return isExact;
+        }
+
+        using var spellings = RootSpellings.Of(root);
+        foreach (byte[] key in spellings.All.Where(spelling => Is(spelling) == true))
+        {
+            using var tried = RootSpellings.Of(key);
+            return tried.Contains(root);
+        }
+
+        return false;
+    }
+
+    /// <summary>Keeps the mark, if the key may have one. Without it, commands say that they cannot check the key.</summary>
+    internal void Keep(SavedAccount account, SecretBytes key)
+    {
+        try
+        {
+            if (key.WithBytes(KeyMark.IsSafeFor))
+            {
+                using SecretBytes? ownerKey = SavedAccount.OwnerKey(folder, record);
+                account.KeepMark(record, key.WithBytes(bytes => KeyMark.Of(record, ownerKey, bytes)));
+            }
+        }
+        catch (Exception error) when (error is CommandFailedException or IOException or UnauthorizedAccessException)
+        {
+            // The command's own work matters more.
+        }
+    }
+}

@@ -1,0 +1,67 @@
+using Custodian.Cli.State.Setup;
+using Custodian.Cli.State.Vaults;
+using Custodian.Vault.Protocol;
+
+namespace Custodian.Cli.State.Keys;
+
+/// <summary>
+/// Compares the roots of this device's vaults with the key that the custodians keep, whenever a command has one of the two in hand, and
+/// remembers the result. If the two differ, the vault is lost with the last device that has its root.
+/// </summary>
+/// <param name="account">The person's account at the first set; null if this device knows none. Then nothing is remembered.</param>
+internal sealed class RootWatch(CommandEnvironment environment, SavedAccount? account)
+{
+    /// <summary>The results so far.</summary>
+    internal RootTies Ties => account?.RootTies ?? RootTies.None;
+
+    /// <summary>The key that the custodians kept when this device last had it in hand; null if it never had.</summary>
+    internal KeptKey? LastKey =>
+        StateFolder.Of(environment) is { } folder && Ties.RecordId is { } record ? new KeptKey(folder, record) : null;
+
+    /// <summary>The file in which this device last saw that key; null if it knows none.</summary>
+    internal string? KeyFile => account?.KeyFile;
+
+    /// <summary>For a command that has no tokens of the custodians: it means the person who used this device last.</summary>
+    internal static RootWatch OfLastUser(CommandEnvironment environment)
+    {
+        (CustodianSet? set, CustodianLogin? login) = SavedSetup.Find(environment)?.Current.Parse() ?? default;
+        return new RootWatch(environment, set is null ? null : SavedAccount.Last(StateFolder.Required(environment), set.Id, login));
+    }
+
+    /// <summary>Notes that the custodians keep this key now.</summary>
+    internal void NoteKey(RecordId record, SecretBytes key) =>
+        Keep(
+            KnownVault
+                .All(environment)
+                .Aggregate(Ties with { Record = record.ToString() }, (ties, vault) => ties.With(vault.Id, vault.OpensWith(key)))
+        );
+
+    /// <exception cref="CommandFailedException">It cannot be saved.</exception>
+    internal void KeepKeyFile(string path) => account?.KeepKeyFile(path);
+
+    /// <summary>Notes that a vault opens with this root now.</summary>
+    /// <param name="isOnlyOne">False if another root may open it too: during a change of the root, or under another login.</param>
+    internal void NoteRoot(VaultId vault, ReadOnlySpan<byte> root, bool isOnlyOne)
+    {
+        bool? opens = LastKey?.Opens(root);
+        if (opens == true || isOnlyOne)
+        {
+            Keep(Ties.With(vault, opens));
+        }
+    }
+
+    /// <summary>Forgets that the custodians' key ever opened a vault: it is deleted, or the person keeps its root themselves now.</summary>
+    internal void Forget(VaultId vault) => Keep(Ties.Without(vault));
+
+    private void Keep(RootTies ties)
+    {
+        try
+        {
+            account?.KeepRootTies(ties);
+        }
+        catch (CommandFailedException)
+        {
+            // The former results name the former record, so custody status says that it cannot check the vault.
+        }
+    }
+}

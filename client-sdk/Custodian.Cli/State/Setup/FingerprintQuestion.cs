@@ -1,0 +1,92 @@
+using Custodian.Cli.Secrets;
+
+namespace Custodian.Cli.State.Setup;
+
+/// <summary>
+/// Has a person type the fingerprint of a set. The right one is never shown before: people would copy it from the screen, as they say yes
+/// to any question.
+/// </summary>
+/// <param name="right">The fingerprints of the files that were read.</param>
+/// <param name="isFirst">Whether this device has no setup yet.</param>
+/// <param name="mayAsk">Whether a person reads along.</param>
+internal sealed class FingerprintQuestion(CommandEnvironment environment, SetupFingerprint right, bool isFirst, bool mayAsk)
+{
+    private const int Tries = 3;
+
+    private const string First =
+        "type the fingerprint of these custodians: 20 letters and digits; they are on the page that you printed, or the makers of the app "
+        + "gave them to you separately from the address\n";
+
+    private const string Changed =
+        "your custodians have changed much since you last typed their fingerprint; if they are false, they could guess your secret\n"
+        + "type the new fingerprint: 20 letters and digits that the makers of the app gave you\n";
+
+    private const string Offer =
+        "there are new files for your vault or for checking your history; to take them, type the newest fingerprint that the makers of "
+        + "the app gave you\nto go on without them, press Enter\n";
+
+    /// <summary>Checks a fingerprint from the command line.</summary>
+    /// <exception cref="CommandFailedException">It is wrong.</exception>
+    internal Coverage Check(string given) => right.Covers(given) is not Coverage.Nothing and var covered ? covered : throw Wrong();
+
+    /// <summary>Asks for a fingerprint without which the setup cannot go on.</summary>
+    /// <exception cref="CommandFailedException">It is wrong, or nobody can be asked.</exception>
+    internal async Task<Coverage> RequireAsync(CancellationToken cancellation)
+    {
+        if (!mayAsk)
+        {
+            throw CommandFailedException.Usage("the fingerprint of these custodians is needed", "add it with --fingerprint");
+        }
+
+        using Terminal terminal = Terminal.Open(environment.TerminalPath, "add the fingerprint with --fingerprint");
+        terminal.Write(isFirst ? First : Changed);
+        return await AskAsync(terminal, maySkip: false, cancellation);
+    }
+
+    /// <summary>Asks for the fingerprint of new companion files, if somebody can be asked.</summary>
+    /// <exception cref="CommandFailedException">It is wrong.</exception>
+    internal async Task<Coverage> OfferAsync(CancellationToken cancellation)
+    {
+        using Terminal? terminal = mayAsk ? Terminal.TryOpen(environment.TerminalPath) : null;
+        if (terminal is null)
+        {
+            return Coverage.Nothing;
+        }
+
+        terminal.Write(Offer);
+        return await AskAsync(terminal, maySkip: true, cancellation);
+    }
+
+    private async Task<Coverage> AskAsync(Terminal terminal, bool maySkip, CancellationToken cancellation)
+    {
+        for (int i = 0; i < Tries; i++)
+        {
+            string typed = await terminal.AskAsync("fingerprint: ", cancellation);
+            Coverage covered = right.Covers(typed);
+            if (covered != Coverage.Nothing || (maySkip && typed.Length == 0))
+            {
+                return covered;
+            }
+
+            terminal.Write("that is not the fingerprint of these custodians\n");
+        }
+
+        throw Wrong();
+    }
+
+    /// <summary>On a new device, the fingerprint is often from a page that was printed before the custodians changed.</summary>
+    private CommandFailedException Wrong() =>
+        new(
+            ExitCode.Failed,
+            "wrong_fingerprint",
+            "the fingerprint is not that of these custodians; nothing was changed",
+            "compare it character by character, and the address too; "
+                + (
+                    isFirst
+                        ? "if it is from a page that you printed, your custodians may have changed since then: run custody setup kit.html with the "
+                            + "page's file, or with a file of its codes, and then custody setup; "
+                        : ""
+                )
+                + "if all is right, ask the makers of the app before you go on"
+        );
+}

@@ -1,0 +1,123 @@
+using System.Text.Json;
+using Custodian.Vault;
+
+namespace Custodian.Cli.State.Setup;
+
+/// <summary>The vault of this device, as <c>custody vault setup</c> keeps it.</summary>
+/// <param name="Text">The text of the vault's file.</param>
+/// <param name="Certificates">The text of its <c>ca_file</c>; null if it names none.</param>
+/// <param name="RootPath">The full name of the file with the root, which stays where it is; null to ask the custodians.</param>
+/// <param name="NewRootPath">The same for the secret that the person made to replace it; null if the root is not being changed.</param>
+/// <param name="IsOwnRoot">Whether the person keeps the root themselves, and not with their custodians.</param>
+internal sealed record SavedVault(string Text, string? Certificates, string? RootPath, string? NewRootPath = null, bool IsOwnRoot = false)
+{
+    private const string FileName = "vault.json";
+
+    /// <summary>The place of the vault.</summary>
+    /// <exception cref="FormatException">The text is wrong.</exception>
+    internal VaultPlace Place => VaultPlace.Parse(Text, Certificates);
+
+    /// <summary>Reads a vault's file and the certificates that it names.</summary>
+    /// <exception cref="CommandFailedException">It cannot be used.</exception>
+    internal static SavedVault Load(string path, string? rootPath)
+    {
+        try
+        {
+            string text = File.ReadAllText(path);
+            string? certificates = VaultPlace.CertificateFile(text) is { } name
+                ? File.ReadAllText(Path.Combine(Path.GetDirectoryName(Path.GetFullPath(path)) ?? "", name))
+                : null;
+            var vault = new SavedVault(text, certificates, rootPath is null ? null : Path.GetFullPath(rootPath));
+            _ = vault.Place;
+            return vault;
+        }
+        catch (FormatException wrong)
+        {
+            throw CommandFailedException.Usage($"{path} cannot be used: {wrong.Message}", "get the vault's file again from the app");
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw CommandFailedException.Usage(
+                $"cannot read {path}: {Wording.OfFile(error)}",
+                "name the vault's file that comes with the app"
+            );
+        }
+    }
+
+    /// <summary>The vault of this device; null if there is none.</summary>
+    /// <exception cref="CommandFailedException">The file is damaged.</exception>
+    internal static SavedVault? Find(CommandEnvironment environment)
+    {
+        if (StateFolder.Of(environment)?[FileName] is not { } path || !File.Exists(path))
+        {
+            return null;
+        }
+
+        try
+        {
+            SavedVault? vault = JsonSerializer.Deserialize(File.ReadAllBytes(path), StateForm.Default.SavedVault);
+            _ = vault?.Place;
+            return vault;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException or JsonException or FormatException)
+        {
+            throw CommandFailedException.Usage(
+                $"{path}, where custody vault setup keeps the vault, cannot be used: {Wording.OfFile(error)}",
+                "run custody vault setup again"
+            );
+        }
+    }
+
+    /// <summary>
+    /// Refuses a vault that calls itself a custodian of this device, or asks for one's tokens: it could use up the person's attempts there.
+    /// </summary>
+    /// <exception cref="CommandFailedException">It does.</exception>
+    internal static void RefuseCustodian(CommandEnvironment environment, VaultPlace place)
+    {
+        if (SavedSetup.Find(environment)?.Current.Parse() is { } custodians)
+        {
+            RefuseCustodian(custodians.Set, custodians.Login, place);
+        }
+    }
+
+    /// <summary>The same for custodians that the command line names.</summary>
+    /// <exception cref="CommandFailedException">It does.</exception>
+    internal static void RefuseCustodian(CustodianSet set, CustodianLogin? login, VaultPlace place)
+    {
+        var name = NodeId.Parse(place.Id.Value);
+        bool isApart = login is null || With(login, place) is not null;
+        if (isApart && set.Nodes.All(node => node.Id != name))
+        {
+            return;
+        }
+
+        throw CommandFailedException.Usage(
+            $"the vault {name} cannot be used: it would get the access tokens of one of your custodians",
+            "do not use this file; tell the makers of the app"
+        );
+    }
+
+    /// <summary>
+    /// A login with the vault's tokens in it too, if this device has a vault. A vault that would get a custodian's tokens is left out, so
+    /// that it cannot keep the person from logging in.
+    /// </summary>
+    internal static CustodianLogin Extend(CommandEnvironment environment, CustodianLogin login) =>
+        Find(environment)?.Place is { } place ? With(login, place) ?? login : login;
+
+    private static CustodianLogin? With(CustodianLogin login, VaultPlace place)
+    {
+        try
+        {
+            return login.With(NodeId.Parse(place.Id.Value), place.Login);
+        }
+        catch (ArgumentException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Keeps it. A crash leaves the former vault or this one.</summary>
+    /// <exception cref="CommandFailedException">The folder cannot be written.</exception>
+    internal void Write(StateFolder folder) =>
+        folder.Write(FileName, JsonSerializer.SerializeToUtf8Bytes(this, StateForm.Default.SavedVault));
+}

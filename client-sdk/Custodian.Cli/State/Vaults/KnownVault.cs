@@ -1,0 +1,94 @@
+using Custodian.Cli.Secrets;
+using Custodian.Cli.State.Setup;
+using Custodian.Vault;
+using Custodian.Vault.Protocol;
+
+namespace Custodian.Cli.State.Vaults;
+
+/// <summary>A vault that this device has opened, or is set up for.</summary>
+/// <param name="Stores">The device's knowledge of it, one for each login; none if it has not opened the vault yet.</param>
+/// <param name="Saved">Its setup; null if commands name it with <c>--vault</c>.</param>
+internal sealed record KnownVault(VaultId Id, ImmutableArray<IVaultStore> Stores, SavedVault? Saved)
+{
+    /// <summary>Whether the person has said that they keep its root themselves.</summary>
+    internal bool HasOwnRoot => Saved?.IsOwnRoot == true;
+
+    /// <summary>All of them, without those that were deleted.</summary>
+    internal static ImmutableArray<KnownVault> All(CommandEnvironment environment)
+    {
+        if (StateFolder.Of(environment) is not { } folder)
+        {
+            return [];
+        }
+
+        SavedVault? saved = FindSaved(environment);
+        VaultId? savedId = saved?.Place.Id;
+        var files = AccountVaultStore.All(folder).ToLookup(file => file.Vault);
+        IEnumerable<KnownVault> opened =
+            from vault in files
+            let stores = vault.Where(file => !file.IsDeleted).Select(file => file.Store).ToImmutableArray()
+            where !stores.IsEmpty
+            select new KnownVault(vault.Key, stores, vault.Key == savedId ? saved : null);
+        return savedId is { } id && !files.Contains(id) ? [.. opened, new KnownVault(id, [], saved)] : [.. opened];
+    }
+
+    /// <summary>One of them; null if this device does not know it.</summary>
+    internal static KnownVault? Find(CommandEnvironment environment, VaultId id) =>
+        All(environment).FirstOrDefault(vault => vault.Id == id);
+
+    /// <summary>Whether <c>custody</c> can open it with this key; null if this device cannot tell.</summary>
+    internal bool? OpensWith(SecretBytes key) => key.WithBytes(OpensWith);
+
+    /// <inheritdoc cref="OpensWith(SecretBytes)"/>
+    internal bool? OpensWith(ReadOnlySpan<byte> key)
+    {
+        using var spellings = RootSpellings.Of(key);
+        bool?[] answers = [.. from store in Stores from root in spellings.All select IsUnder(store, root)];
+        return Stores.IsEmpty ? IsInRootFile(spellings)
+            : answers.Contains(true) ? true
+            : answers.Contains(null) ? null
+            : false;
+    }
+
+    /// <summary>How many accounts at the vault have this very root. Each is of another login.</summary>
+    internal int LoginsOf(byte[] root) => Stores.Count(store => IsUnder(store, root) == true);
+
+    /// <summary>Null if the file cannot be read. For example, sudo custody vault list has left one that belongs to root.</summary>
+    private bool? IsUnder(IVaultStore store, byte[] root)
+    {
+        try
+        {
+            return VaultClient.IsKnownRoot(root, Id, store);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Null if no file is set up, or it cannot be read.</summary>
+    private bool? IsInRootFile(RootSpellings spellings)
+    {
+        try
+        {
+            return Saved?.RootPath is { } path && File.Exists(path) ? SecretFile.Read(path, spellings.Contains) : null;
+        }
+        catch (CommandFailedException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>A damaged setup of the vault must not keep anybody from their key. The commands of the vault report it.</summary>
+    private static SavedVault? FindSaved(CommandEnvironment environment)
+    {
+        try
+        {
+            return SavedVault.Find(environment);
+        }
+        catch (CommandFailedException)
+        {
+            return null;
+        }
+    }
+}
