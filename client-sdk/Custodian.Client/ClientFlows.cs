@@ -113,10 +113,7 @@ internal sealed class ClientFlows(ClientCore core)
         using SecretBytes given = secret;
         Operation operation = new(core, progress);
         using SecretBytes? unmarked = SecretWithByteOrderMark.WithoutMark(given);
-        bool isSame =
-            (unmarked is not null && await HasOpenedAsync(operation, recovered, unmarked, cancellation).ConfigureAwait(false))
-            || await HasOpenedAsync(operation, recovered, given, cancellation).ConfigureAwait(false);
-        return isSame
+        return await IsSecretOfAsync(operation, recovered, given, cancellation).ConfigureAwait(false)
             ? await ReplaceAsync(recovered, owners, key, new SecretBytes((unmarked ?? given).Span), progress, cancellation)
                 .ConfigureAwait(false)
             : throw new ArgumentException(
@@ -265,6 +262,19 @@ internal sealed class ClientFlows(ClientCore core)
     /// </summary>
     private static bool WasOvertaken(NodeOutcome outcome) =>
         outcome == EnrolmentFlow.OtherOwner || outcome.Refusal?.Reason is RefusalReason.StaleGeneration or RefusalReason.BadSignature;
+
+    /// <summary>Whether a secret, with or without a byte-order mark, is the one that opened a record. Asks no node.</summary>
+    internal static async Task<bool> IsSecretOfAsync(
+        Operation operation,
+        RecoverResult recovered,
+        SecretBytes given,
+        CancellationToken cancellation
+    )
+    {
+        using SecretBytes? unmarked = SecretWithByteOrderMark.WithoutMark(given);
+        return (unmarked is not null && await HasOpenedAsync(operation, recovered, unmarked, cancellation).ConfigureAwait(false))
+            || await HasOpenedAsync(operation, recovered, given, cancellation).ConfigureAwait(false);
+    }
 
     private static async Task<bool> HasOpenedAsync(
         Operation operation,

@@ -55,6 +55,9 @@ public sealed class RecoverySession : IDisposable
     /// <summary>How each node has fared so far.</summary>
     public IReadOnlyDictionary<NodeId, NodeOutcome> Nodes => _query.View().Outcomes;
 
+    /// <summary>The only record at which the secret is tried; null for all that are held.</summary>
+    internal RecordId? OnlyRecord { get; set; }
+
     private TimeSpan Age => _operation.Core.Options.TimeProvider.GetElapsedTime(_query.Started);
 
     /// <summary>Recovers the key with the user's secret.</summary>
@@ -175,11 +178,22 @@ public sealed class RecoverySession : IDisposable
     private async Task<RecoverResult> OpenOnceAsync(SecretBytes utf8, bool awaitsSettlement, CancellationToken cancellation)
     {
         _isTried = true;
+        HeldRecord? only = OnlyRecord is { } id ? await FindAsync(id, cancellation).ConfigureAwait(false) : null;
         RecoveryFlow flow = new(_operation, _query, TryOlderRecords) { SkipsOlder = SkipOlderRecords };
-        ImmutableArray<OpenedRecord> opened = await flow.RunAsync(utf8, cancellation).ConfigureAwait(false);
+        ImmutableArray<OpenedRecord> opened = await (
+            only is null ? flow.RunAsync(utf8, cancellation) : flow.RunAtAsync([only], utf8, cancellation)
+        ).ConfigureAwait(false);
         return opened.IsEmpty
             ? throw await ExplainAsync(flow, cancellation).ConfigureAwait(false)
             : await new RecoveryConclusion(_operation, _query, flow).ConcludeAsync(opened, awaitsSettlement).ConfigureAwait(false);
+    }
+
+    /// <exception cref="OwnerKeyRejectedException">The record is not held any more.</exception>
+    private async Task<HeldRecord> FindAsync(RecordId record, CancellationToken cancellation)
+    {
+        await _query.CompleteAsync(cancellation).ConfigureAwait(false);
+        AccountView view = _query.View();
+        return view.ToTry.FirstOrDefault(held => held.Header.RecordId == record) ?? throw new OwnerKeyRejectedException(view.Outcomes);
     }
 
     /// <summary>

@@ -29,6 +29,9 @@ public sealed class ServiceCustody : IAsyncDisposable
         _client = new CustodianClient(service, own);
     }
 
+    /// <summary>The client of the service's nodes. It takes the public secret.</summary>
+    internal CustodianClient Client => _client;
+
     /// <inheritdoc cref="CustodianClient.DescribeAsync"/>
     public Task<AccountDescription> DescribeAsync(IProgress<CustodyProgress>? progress = null, CancellationToken cancellation = default) =>
         _client.DescribeAsync(progress, cancellation);

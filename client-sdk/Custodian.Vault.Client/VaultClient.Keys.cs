@@ -1,3 +1,6 @@
+using Custodian.Client;
+using Custodian.Vault.NewKeys;
+
 namespace Custodian.Vault;
 
 // The root, and the keys of the account.
@@ -64,14 +67,26 @@ public sealed partial class VaultClient
         RootChange.SettleAsync(_session, recovered, cancellation);
 
     /// <summary>
-    /// Ends all grants at once, also those that another device has just given. After a theft, call this first: the thief may have shared
-    /// things with themselves, and <see cref="ReplaceKeysAsync"/> has to wait for the custodians.
+    /// Keeps the owner key of a recovered record in the vault, so that <see cref="UserServers.ChangeForgottenSecretAsync"/> works later.
+    /// Call it after each recovery. Whoever has the root and the login can then replace or delete that record.
     /// </summary>
+    /// <param name="recovered">The recovery that gave this vault's root, not disposed. This call waits for its settlement.</param>
+    /// <param name="cancellation">Cancels.</param>
+    /// <returns>
+    /// Whether the vault has it now. It does only if a client made the root for custodians, and no walk or change is unfinished.
+    /// </returns>
+    public Task<bool> KeepOwnerKeyAsync(RecoverResult recovered, CancellationToken cancellation = default)
+    {
+        ArgumentNullException.ThrowIfNull(recovered);
+        return OwnerKeySlot.StoreAsync(_session, recovered, isAlone: false, cancellation);
+    }
+
+    /// <summary>Ends all grants at once, also those that another device has just given.</summary>
     public Task WithdrawAllAsync(CancellationToken cancellation = default) => _keys.WithdrawAllAsync(cancellation);
 
     /// <summary>
-    /// Replaces every key of the account, and ends all grants. If a device was stolen, call this after <see cref="ChangeRootAsync"/> and
-    /// <see cref="SettleRootAsync"/>. Contacts then need a new <see cref="Invitation"/>, and all of them are
+    /// Replaces every key of the account, and ends all grants. If a device was stolen, call <see cref="UserServers.ReplaceKeyAsync"/>,
+    /// which takes this step and all others. Contacts then need a new <see cref="Invitation"/>, and all of them are
     /// <see cref="UnconfirmedContacts"/>. This cannot take back anything that the thief has already read.
     /// </summary>
     public Task ReplaceKeysAsync(CancellationToken cancellation = default) => _keys.ReplaceAllAsync(_options.ReadingKeyBits, cancellation);

@@ -104,6 +104,9 @@ public sealed class VaultException : Exception
     /// <summary>Why the vault refused; null if it did not.</summary>
     internal RefusalReason? Reason { get; private init; }
 
+    /// <summary>Whether the vault is older than the call.</summary>
+    internal bool IsUnknownCall { get; private init; }
+
     /// <summary>Explains why a call failed.</summary>
     /// <param name="failure">How the call ended.</param>
     /// <param name="now">The device's time.</param>
@@ -129,6 +132,7 @@ public sealed class VaultException : Exception
         return new VaultException(MeaningOf(outcome), message, failure)
         {
             Reason = outcome.Refusal?.Reason,
+            IsUnknownCall = outcome.IsUnknownCall,
             Cause = cause,
             IsLoginEnded = outcome.Refusal?.IsLoginEnded == true,
         };

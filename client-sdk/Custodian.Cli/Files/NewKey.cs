@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.Files;
 
@@ -7,8 +8,8 @@ internal static class NewKey
 {
     private const int MostBytes = 512;
 
-    /// <summary>RFC 7468 allows a text before the block. It tells the person what the file is, and <c>custody</c> who made it.</summary>
-    private static ReadOnlySpan<byte> FirstLine => "A private key, made by custody. Show it to nobody, and do not edit it.\n"u8;
+    /// <summary>RFC 7468 allows a text before the block. It tells the person what the file is, and every client who made it.</summary>
+    private static ReadOnlySpan<byte> FirstLine => RootLines.OfCommand;
 
     /// <summary>Makes one, for the caller to dispose.</summary>
     internal static SecretBytes Make()
@@ -37,7 +38,4 @@ internal static class NewKey
             CryptographicOperations.ZeroMemory(buffer);
         }
     }
-
-    /// <summary>Whether <see cref="Make"/> made this key. Any other key may open things that <c>custody</c> does not know of.</summary>
-    internal static bool IsMade(ReadOnlySpan<byte> key) => key.StartsWith(FirstLine);
 }

@@ -1,5 +1,5 @@
 using System.Buffers;
-using System.Text.Unicode;
+using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.Files;
 
@@ -26,26 +26,12 @@ internal static class PlainText
     {
         ReadOnlySpan<byte> text = content.Trim(" \t\r\n\f"u8);
         bool isOneLongWord = text.Length >= LongRun && !text.ContainsAny(s_blanks);
-        return IsText(text) && !isOneLongWord && !HasRandomRun(text) && !IsPhrase(text);
+        return RootSpellings.IsText(text) && !isOneLongWord && !HasRandomRun(text) && !IsPhrase(text);
     }
 
     /// <summary>Whether it is words with blanks between them, and nothing that looks random. A recovery phrase is such words, too.</summary>
     internal static bool AreWords(ReadOnlySpan<byte> content) =>
-        IsText(content) && content.Trim(" \t\r\n\f"u8).ContainsAny(s_blanks) && !HasRandomRun(content);
-
-    /// <summary>Whether it is UTF-8 without control characters.</summary>
-    internal static bool IsText(ReadOnlySpan<byte> text)
-    {
-        foreach (byte b in text)
-        {
-            if (b == 0x7F || (b < 0x20 && !s_blanks.Contains(b)))
-            {
-                return false;
-            }
-        }
-
-        return Utf8.IsValid(text);
-    }
+        RootSpellings.IsText(content) && content.Trim(" \t\r\n\f"u8).ContainsAny(s_blanks) && !HasRandomRun(content);
 
     /// <summary>Whether there is a key in base64, hexadecimal digits or the like.</summary>
     private static bool HasRandomRun(ReadOnlySpan<byte> text)

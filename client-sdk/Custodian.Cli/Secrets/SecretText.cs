@@ -18,6 +18,9 @@ internal sealed class SecretText : IDisposable
     /// <summary>The characters, not to be kept past <see cref="Dispose"/>.</summary>
     internal ReadOnlySpan<char> Span => _characters.AsSpan(0, _length);
 
+    /// <summary>The same, for work that awaits.</summary>
+    internal ReadOnlyMemory<char> Memory => _characters.AsMemory(0, _length);
+
     /// <summary>Decodes a secret that was typed, in UTF-8; the bytes stay the caller's to zero.</summary>
     /// <exception cref="CommandFailedException">The bytes are not UTF-8, or there are none.</exception>
     internal static SecretText Decode(ReadOnlySpan<byte> utf8) => Decode(utf8, StrictUtf8.Encoding);

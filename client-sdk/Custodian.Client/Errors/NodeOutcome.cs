@@ -12,6 +12,9 @@ public sealed record NodeOutcome(NodeCondition Condition, string Explanation, No
     /// <summary>The operation ended before the node answered.</summary>
     public static NodeOutcome Unanswered { get; } = new(NodeCondition.Unanswered, "had not answered when the operation ended");
 
+    /// <summary>Whether the server is older than the call.</summary>
+    internal bool IsUnknownCall { get; init; }
+
     /// <summary>The explanation.</summary>
     public override string ToString() => Explanation;
 

@@ -47,6 +47,12 @@ internal sealed class Operation
         return AskAsync(node, (stub, options) => stub.HistoryAsync(request, options), cancellation);
     }
 
+    internal Task<Reply<EndLoginsResponse>> EndLoginsAsync(NodeId node, CancellationToken cancellation)
+    {
+        EndLoginsRequest request = new() { SetId = Set.Id.Value };
+        return AskAsync(node, (stub, options) => stub.EndLoginsAsync(request, options), cancellation);
+    }
+
     internal Task<Reply<PrepareResponse>> PrepareAsync(NodeId node, PrepareRequest request, CancellationToken cancellation)
     {
         request.SetId = Set.Id.Value;

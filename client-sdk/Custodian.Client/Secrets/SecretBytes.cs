@@ -37,6 +37,10 @@ public sealed class SecretBytes : IDisposable
     [DebuggerBrowsable(DebuggerBrowsableState.Never)]
     internal Span<byte> Span => Alive;
 
+    /// <summary>The same, for work that awaits.</summary>
+    [DebuggerBrowsable(DebuggerBrowsableState.Never)]
+    internal ReadOnlyMemory<byte> Memory => Alive;
+
     [DebuggerBrowsable(DebuggerBrowsableState.Never)]
     private byte[] Alive
     {

@@ -75,7 +75,12 @@ internal static class FailureReading
                 NodeCondition.Unreachable,
                 $"not reached: {Intermediary.Explain(rpc) ?? Innermost(rpc)}"
             ),
-            RpcException rpc => NodeOutcome.Faulty(Intermediary.Explain(rpc) ?? $"it answered with status {rpc.StatusCode} and no reason"),
+            RpcException rpc => NodeOutcome.Faulty(
+                Intermediary.Explain(rpc) ?? $"it answered with status {rpc.StatusCode} and no reason"
+            ) with
+            {
+                IsUnknownCall = rpc.StatusCode == StatusCode.Unimplemented,
+            },
             _ => NodeOutcome.Faulty(failure.GetType().Name),
         };
 

@@ -120,6 +120,15 @@ internal sealed class ChangeDraft : IDisposable
     internal void Withdraw(ObjectHash grant) =>
         _withdraw.Add(new WithdrawItem(grant, Add(new Withdrawal(Account.Vault, grant, NowMs).Sign(_present.Signing))));
 
+    /// <summary>Ends all grants, also those that another device has just given.</summary>
+    internal void WithdrawAll()
+    {
+        foreach (ObjectHash grant in _state.Index.Grants.Keys)
+        {
+            Withdraw(grant);
+        }
+    }
+
     /// <summary>Adds a contact, or replaces the one of the same account. The other contacts stay confirmed or unconfirmed.</summary>
     internal void Keep(Contact contact, bool isConfirmed)
     {

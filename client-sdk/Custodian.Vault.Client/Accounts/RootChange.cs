@@ -10,7 +10,14 @@ internal static class RootChange
     /// Encrypts the keyring under a new root, and a copy of it under the present one until <see cref="SettleAsync"/>. If it was
     /// interrupted, call it again with the same secret.
     /// </summary>
-    internal static Task BeginAsync(VaultSession session, ReadOnlyMemory<byte> root, CancellationToken cancellation) =>
+    /// <param name="session">The session of the account.</param>
+    /// <param name="root">The new root.</param>
+    /// <param name="cancellation">Cancels.</param>
+    /// <param name="isWalk">
+    /// Whether the session's root has just come from its holder, and counts as stolen. Then the same Change drops any second root, and ends
+    /// all grants.
+    /// </param>
+    internal static Task BeginAsync(VaultSession session, ReadOnlyMemory<byte> root, CancellationToken cancellation, bool isWalk = false) =>
         WithKeyAsync(
             session,
             root,
@@ -18,10 +25,15 @@ internal static class RootChange
             {
                 await session.ReadNewestAsync(cancellation).ConfigureAwait(false);
                 RequireReplacedKeys(session, key);
-                if (!session.State.IsRootChanging)
+                if (isWalk || !session.State.IsRootChanging)
                 {
                     using var draft = ChangeDraft.Next(session.State, session.Key, session.Account, session.NowMs);
                     RequireNamed(RootLines.Of(root.Span), draft.Keyring);
+                    if (isWalk)
+                    {
+                        draft.WithdrawAll();
+                    }
+
                     if (!await Delivery.TrySendAsync(session, draft.Sign(key, session.Key), cancellation).ConfigureAwait(false))
                     {
                         throw Overtaken();
@@ -54,6 +66,32 @@ internal static class RootChange
                 await GoOnWithAsync(session, key, RootLines.Of(recovered.Span), cancellation).ConfigureAwait(false);
                 session.ForgetFormerKey();
                 await session.ChangeInTurnAsync(ForgetKeyrings, cancellation, isSettling: true).ConfigureAwait(false);
+            },
+            cancellation
+        );
+
+    /// <summary>Leaves the account with the session's own root. Any Change ends a pause, so this one then ends all grants.</summary>
+    internal static Task SettleOnOwnAsync(VaultSession session, CancellationToken cancellation) =>
+        session.InTurnAsync(
+            async () =>
+            {
+                await session.ReadNewestAsync(cancellation).ConfigureAwait(false);
+                session.ForgetFormerKey();
+                await session
+                    .ChangeInTurnAsync(
+                        draft =>
+                        {
+                            if (session.Received.State.Paused)
+                            {
+                                draft.WithdrawAll();
+                            }
+
+                            return ForgetKeyrings(draft);
+                        },
+                        cancellation,
+                        isSettling: true
+                    )
+                    .ConfigureAwait(false);
             },
             cancellation
         );

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Grpc.Core;
 
 namespace Custodian.Vault.Flows;
 
@@ -59,7 +58,7 @@ internal sealed class DismissalFlow(VaultSession session)
                 await session.Calls.DismissAsync(dismissal, cancellation).ConfigureAwait(false);
             }
         }
-        catch (VaultException early) when (early.InnerException is RpcException { StatusCode: StatusCode.Unimplemented })
+        catch (VaultException early) when (early.IsUnknownCall)
         {
             // An early vault lacks the call. Then only this device knows of the reply.
         }

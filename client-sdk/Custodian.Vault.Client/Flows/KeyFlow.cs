@@ -22,7 +22,7 @@ internal sealed class KeyFlow(VaultSession session)
     }
 
     /// <summary>Ends all grants in one Change. After a restore, a Change for each would put the others in force again meanwhile.</summary>
-    internal Task WithdrawAllAsync(CancellationToken cancellation) => session.ChangeAsync(WithdrawAll, cancellation);
+    internal Task WithdrawAllAsync(CancellationToken cancellation) => session.ChangeAsync(draft => draft.WithdrawAll(), cancellation);
 
     /// <summary>
     /// After a theft: one Change replaces every key of the account, wraps the attributes' keys again and ends all grants. It cannot take
@@ -93,15 +93,7 @@ internal sealed class KeyFlow(VaultSession session)
             draft.Put(item with { Key = draft.Add(key) });
         }
 
-        WithdrawAll(draft);
-    }
-
-    private void WithdrawAll(ChangeDraft draft)
-    {
-        foreach (ObjectHash grant in session.State.Index.Grants.Keys)
-        {
-            draft.Withdraw(grant);
-        }
+        draft.WithdrawAll();
     }
 
     private static string WrapAnew(PutItem item, OpenAnswer everything, byte[] former, byte[] own)

@@ -163,6 +163,30 @@ internal sealed partial class VaultCalls(VaultOptions options) : IDisposable
     internal Task<ResetResponse> ResetAsync(CancellationToken cancellation) =>
         UnaryAsync((stub, headers) => stub.ResetAsync(new ResetRequest { VaultId = _vault }, headers), cancellation);
 
+    internal Task<EndLoginsResponse> EndLoginsAsync(CancellationToken cancellation) =>
+        UnaryAsync((stub, headers) => stub.EndLoginsAsync(new EndLoginsRequest { VaultId = _vault }, headers), cancellation);
+
+    internal Task PutSlotAsync(string slot, CancellationToken cancellation) =>
+        UnaryAsync((stub, headers) => stub.PutSlotAsync(new PutSlotRequest { VaultId = _vault, Slot = slot }, headers), cancellation);
+
+    internal Task<GetSlotsResponse> GetSlotsAsync(CancellationToken cancellation) =>
+        UnaryAsync((stub, headers) => stub.GetSlotsAsync(new GetSlotsRequest { VaultId = _vault }, headers), cancellation);
+
+    /// <summary>Reads only the first message of an Open.</summary>
+    internal Task<Protocol.Wire.AccountState> StateAsync(CancellationToken cancellation) =>
+        _connection.CallAsync(
+            async call =>
+            {
+                using var open = call.Stub.Open(new OpenRequest { VaultId = _vault, WithoutGrants = true }, call.Options);
+                return
+                    await open.ResponseStream.MoveNext(call.Guard.Token).ConfigureAwait(false)
+                    && open.ResponseStream.Current.State is { } state
+                    ? state
+                    : throw VaultException.Of(new VaultFormatException("state", "the first part of the answer"));
+            },
+            cancellation
+        );
+
     internal Task<HistoryResponse> HistoryAsync(ulong before, CancellationToken cancellation) =>
         UnaryAsync((stub, headers) => stub.HistoryAsync(new HistoryRequest { VaultId = _vault, Before = before }, headers), cancellation);
 

@@ -10,15 +10,24 @@ internal sealed record RootLines(bool IsOfService, bool IsOwn, ObjectHash? Repla
 {
     private const int ThumbprintLength = 43;
 
-    private static ReadOnlySpan<byte> OfService => "The key of a vault, which a service keeps. Show it to nobody, and do not edit it.\n"u8;
+    internal static ReadOnlySpan<byte> OfService => "The key of a vault, which a service keeps. Show it to nobody, and do not edit it.\n"u8;
 
-    private static ReadOnlySpan<byte> OfOwner =>
+    internal static ReadOnlySpan<byte> OfOwner =>
         "The only key of a vault. Nobody can replace it. Show it to nobody, and do not edit it.\n"u8;
+
+    internal static ReadOnlySpan<byte> OfCustodians =>
+        "The key of a vault, made by its web app. Show it to nobody, and do not edit it.\n"u8;
+
+    /// <summary>The first line of the keys that the command <c>custody</c> makes for custodians.</summary>
+    internal static ReadOnlySpan<byte> OfCommand => "A private key, made by custody. Show it to nobody, and do not edit it.\n"u8;
 
     private static ReadOnlySpan<byte> BeforeThumbprint => "\nReplaces the keys of "u8;
 
     /// <summary>Reads them from any bytes.</summary>
     internal static RootLines Of(ReadOnlySpan<byte> root) => new(root.StartsWith(OfService), root.StartsWith(OfOwner), FindReplaced(root));
+
+    /// <summary>The last line of a root that replaces this signing key, with the line feeds before and after it.</summary>
+    internal static byte[] Replacing(ObjectHash signing) => [.. BeforeThumbprint, .. Encoding.ASCII.GetBytes($"{signing}\n")];
 
     /// <summary>Whether the keyring still has the keys that the root replaces.</summary>
     internal bool Names(Keyring keyring) => keyring.Signing.Public.Thumbprint == Replaces;

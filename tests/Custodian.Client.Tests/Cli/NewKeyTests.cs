@@ -1,4 +1,4 @@
-using Custodian.Cli.Files;
+using Custodian.Vault;
 
 namespace Custodian.Client.Tests.Cli;
 
@@ -85,7 +85,7 @@ public sealed class NewKeyTests : DeviceWithVaultTests
 
         Assert.Equal("of another program", await File.ReadAllTextAsync(Key));
         await Device.DoAsync("secret\n", "recover", Device.Folder["back.pem"]);
-        Assert.True(NewKey.IsMade(await File.ReadAllBytesAsync(Device.Folder["back.pem"])));
+        Assert.Equal(RootHolder.Custodians, VaultRoots.MadeFor(await File.ReadAllBytesAsync(Device.Folder["back.pem"])));
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using Custodian.Cli.Files;
+using Custodian.Vault.Protocol;
 
 namespace Custodian.Client.Tests.Cli;
 

@@ -1,4 +1,5 @@
 using Custodian.Client.Tests.Logins;
+using Custodian.Vault;
 
 namespace Custodian.Client.Tests.Cli;
 
@@ -68,6 +69,52 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
         Assert.DoesNotContain("warning", await other.DoAsync("", "vault", "list"), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Stolen_TwoCustodiansAreDown_SaysWhatIsSafeAndAsksForNoSecret()
+    {
+        using Theft theft = await Theft.CommitAsync(Device);
+        await Device.DoAsync("", "vault", "setup", Device.VaultFile, "--root", Device.Folder["private.pem"]);
+        Device.Custodians.Set[0].Script.LacksEndLogins = true;
+        Device.Custodians.Set[3].Script.Before = Device.Custodians.Set[4].Script.Before = (_, _) =>
+            throw RefusedCall.Because(RefusalReason.InvalidRequest);
+
+        var ran = await Device.PersonAsync(["stolen"]);
+
+        AssertSays(ExitCode.TooFewNodes, "ended at your vault and node-2, node-3, and nobody can read what you shared", ran);
+        AssertSays(
+            ExitCode.TooFewNodes,
+            "cannot be ended at node-1, so a thief's login may last there: until its access token expires",
+            ran
+        );
+        Assert.False(await theft.IsSharedAsync());
+    }
+
+    [Fact]
+    public async Task Stolen_LoginsOnly_EndsTheLoginsAndChangesNothingElse()
+    {
+        await Device.BeginVaultAsync();
+        int changes = Device.Vault.Script.AppliedChanges;
+
+        AssertSays(ExitCode.Done, "have ended at your vault and all custodians", await Device.ScriptAsync("", "stolen", "--logins-only"));
+        Device.Vault.Script.LacksEndLogins = true;
+        AssertSays(ExitCode.TooFewNodes, "\"vault\":\"unsupported\"", await Device.ScriptAsync("", "stolen", "--logins-only", "--json"));
+
+        Assert.Equal((changes, 2), (Device.Vault.Script.AppliedChanges, Device.Custodians.Set[0].Script.Count("EndLogins")));
+    }
+
+    [Fact]
+    public async Task List_WithTheKeyFromTheCustodians_KeepsTheOwnerKeyInTheVault()
+    {
+        await Device.DoAsync("secret\n", "enroll", "--new-key", Device.Folder["private.pem"]);
+        await Device.DoAsync("", "vault", "setup", Device.VaultFile);
+
+        await Device.DoAsync("secret\n", "vault", "list");
+
+        using SecretBytes root = new(await File.ReadAllBytesAsync(Device.Folder["private.pem"]));
+        UserServers app = new() { Custodians = Device.Custodians.Set.NewClient(), Vault = Device.Vault.OptionsFor("anna") };
+        Assert.True(await app.CanChangeForgottenSecretAsync(root));
+    }
+
     [Theory]
     [MemberData(nameof(SomePoints))]
     [Trait("Effort", "All")]
@@ -113,6 +160,28 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
         );
 
         AssertSays(ExitCode.Done, "has finished the run of", ran);
+        await theft.AssertOverAsync(next);
+    }
+
+    [Theory]
+    [InlineData("yes")]
+    [InlineData("no")]
+    [Trait("Effort", "All")]
+    public async Task Stolen_GoesOnWithoutACopyOfAKeyThatCustodyMade_OffersToSaveIt(string answer)
+    {
+        using Theft theft = await Theft.CommitAsync(Device);
+        await using DeviceWithVault lost = await theft.NewDeviceAsync();
+        await using DeviceWithVault next = await theft.NewDeviceAsync();
+        await theft.BreakOffAsync(lost, "Recovered");
+        (string, string)[] former = answer == "yes" ? [("before the theft: ", "secret")] : [];
+
+        var ran = await next.PersonAsync(
+            ["stolen", "--new-key", next.Folder["new.pem"]],
+            [("secret: ", DeviceWithVault.GoodSecret), ("since? type yes or no: ", "yes"), ("theft? type yes or no: ", answer), .. former]
+        );
+
+        AssertSays(ExitCode.Done, "has finished the run of", ran);
+        Assert.Equal(answer == "yes", File.Exists(next.Folder["former-key"]));
         await theft.AssertOverAsync(next);
     }
 
@@ -182,6 +251,7 @@ public sealed class StolenCommandTests : DeviceWithVaultTests
         DeviceWithVault device = isFresh ? second : first;
         AssertSays(ExitCode.Done, "have a new key", await Theft.RunAsync(device));
 
+        Assert.Equal(await File.ReadAllTextAsync(Device.Folder["private.pem"]), await File.ReadAllTextAsync(device.Folder["former-key"]));
         await theft.AssertOverAsync(device);
     }
 }

@@ -1,4 +1,4 @@
-using Custodian.Cli.Commands.Theft;
+using Custodian.Vault.NewKeys;
 
 namespace Custodian.Client.Tests.Cli;
 
@@ -18,7 +18,7 @@ public sealed class StolenOddStateTests : DeviceWithVaultTests
         using (RecoverResult first = await thief.RecoverAsync("secret"))
         {
             await first.Settlement;
-            TheftMark mark = new(first.Record.Id, HasVault: false, WasMade: false);
+            RecordMark mark = new(first.Record.Id, HasVault: false, WasMade: false);
             EnrollOptions marked = new() { ContentType = mark.ContentType, KeepFormerRecord = true };
             (await thief.ReplaceAsync(first, Encoding.UTF8.GetBytes(SampleKey.Of("thief")), "secret", marked)).Dispose();
         }

@@ -114,13 +114,14 @@ public sealed partial class BoundLoginCommandTests : IAsyncLifetime
 
         var stolen = await _device.PersonAsync(
             ["stolen", "--new-key", _device.Folder["new.pem"]],
-            ("secret: ", Types(Secret)),
+            ("press Enter: ", Types("")),
+            ("secret: ", Types(Secret, () => Assert.Equal(2, _device.Logins))),
             ("new secret: ", Types(Next)),
             ("once more: ", Types(Next, () => _device.Pass(TimeSpan.FromHours(13))))
         );
 
         Assert.True(stolen.Status == ExitCode.Done, stolen.Messages);
-        Assert.Equal(2, _device.Logins);
+        Assert.Equal(3, _device.Logins);
         Assert.Contains("private.pem", await _device.DoAsync(Next, "vault", "list"), StringComparison.Ordinal);
     }
 

@@ -96,17 +96,27 @@ public sealed class BoundLoginTests(LoginServer server)
         await DoAsync(laptop, $"custody setup {realm.SetFile}", ("fingerprint: ", fingerprint));
         await DoAsync(laptop, "custody recover private.pem", ("secret: ", Secret));
         string list = await DoAsync(laptop, "custody vault list");
-        await DoAsync(laptop, "custody stolen", ("secret: ", Secret), ("new secret: ", NewSecret), ("once more: ", NewSecret));
+        await DoAsync(
+            laptop,
+            "custody stolen",
+            ("press Enter: ", ""),
+            ("secret: ", Secret),
+            ("new secret: ", NewSecret),
+            ("once more: ", NewSecret)
+        );
         string fact = await DoAsync(laptop, "custody vault get 'Date of birth' --out -");
         string ahead = await laptop.RunAsync($"{FakeClock.Shifted(TimeSpan.FromHours(5))} custody check");
+
+        // The phone's login has ended. Its browser can still log in here, because nobody has changed the password.
         string thief = await phone.RunAsync("custody vault list");
 
         Assert.Equal(await File.ReadAllBytesAsync(phone["private.pem"]), await File.ReadAllBytesAsync(laptop["private.pem"]));
         Assert.Contains("Date of birth", list, StringComparison.Ordinal);
         Assert.Contains("1990-04-17", fact, StringComparison.Ordinal);
         Assert.Contains("this device's clock is 5 hours ahead", ahead, StringComparison.Ordinal);
+        Assert.Contains("your login has ended", thief, StringComparison.Ordinal);
         Assert.Contains("does not open", thief, StringComparison.Ordinal);
-        Assert.Equal((1, 1), (phone.Logins, laptop.Logins));
+        Assert.Equal((2, 2), (phone.Logins, laptop.Logins));
     }
 
     /// <summary>Runs a command that must succeed, and returns the screen.</summary>

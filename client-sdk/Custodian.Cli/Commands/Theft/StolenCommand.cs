@@ -1,5 +1,7 @@
 using Custodian.Cli.Commands.Enrolment;
+using Custodian.Cli.Commands.Recovery;
 using Custodian.Cli.Commands.Vault.Opening;
+using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Theft;
 
@@ -7,9 +9,11 @@ namespace Custodian.Cli.Commands.Theft;
 internal static class StolenCommand
 {
     private const string Details = """
-        First change the password of your login, and sign out everywhere. Then run this, on any device after custody setup. It asks for your
-        secret and a new one. It makes a new key, and has your custodians keep it in place of the stolen one. If you have a vault, it ends all
-        permissions, and replaces every key in it. It cannot take back what the thief has read.
+        First change the password of your login, and sign out everywhere. Then run this, on any device after custody setup. It first ends
+        your older logins at the custodians and the vault. That needs no secret, and works also while custodians are missing.
+
+        It then asks for your secret and a new one. It makes a new key, and has your custodians keep it in place of the stolen one. If you
+        have a vault, it ends all permissions, and replaces every key in it. It cannot take back what the thief has read.
 
         The new key goes into new-key.pem and the former one into former-key, beside your key's file or in the present folder. No file is
         replaced. If an app must make your keys, make a new one there, and name it with --key.
@@ -40,11 +44,16 @@ internal static class StolenCommand
         {
             Description = "write no copy of the former key before your custodians destroy it",
         };
+        Option<bool> loginsOnly = new("--logins-only")
+        {
+            Description = "only end the older logins of your other devices; needs no secret, and changes no key",
+        };
         DocumentedCommand command = new("stolen", "a device was stolen: replace your key, your secret and the keys of your vault", Details)
         {
             newKey,
             removeOthers,
             discardFormer,
+            loginsOnly,
         };
         key.AddTo(command);
         VaultAccess access = new();
@@ -55,18 +64,68 @@ internal static class StolenCommand
         {
             ParseResult parsed = call.Parsed;
             call.RequireDistinctFiles([newKey], key.File);
-            TheftFiles files = new(call, key.IsGiven(parsed.CommandResult) ? key.PathBeside(parsed) : parsed.GetValue(newKey));
+            TheftFiles? files = parsed.GetValue(loginsOnly)
+                ? null
+                : new(call, key.IsGiven(parsed.CommandResult) ? key.PathBeside(parsed) : parsed.GetValue(newKey));
             await call.RequireLoginAsync(cancellation);
             await using VaultOfKey? vault = key.Vaults.IsWaived(parsed) ? null : VaultOfKey.Find(call, access);
-            bool usesSaved = vault is not null && !access.NamesVault(parsed);
             TheftReport.Prepare(call.Reporter, isVaultUnknown: vault is null && !key.Vaults.IsWaived(parsed));
-            using TheftWalk walk = new(
-                call,
-                new TheftChoices(key, parsed.GetValue(removeOthers), parsed.GetValue(discardFormer), usesSaved),
-                files
-            );
-            await walk.RunAsync(vault, cancellation);
+            await LogInAgainAsync(call, cancellation);
+            UserServers servers = new()
+            {
+                Custodians = call.Client,
+                Vault = vault?.Options,
+                Progress = call.Progress,
+            };
+            if (files is null)
+            {
+                await EndLoginsAsync(call, servers, cancellation);
+                return;
+            }
+
+            bool usesSaved = vault is not null && !access.NamesVault(parsed);
+            TheftChoices choices = new(key, parsed.GetValue(removeOthers), parsed.GetValue(discardFormer), usesSaved);
+            using TheftDialogue dialogue = new(call, choices, files);
+            await dialogue.RunAsync(servers, cancellation);
         });
         return command;
+    }
+
+    /// <summary>The servers end only the logins that are older than this device's, and the thief's may be newer.</summary>
+    private static async Task LogInAgainAsync(KeyCommandContext call, CancellationToken cancellation)
+    {
+        if (call.Caller.CanBeAsked && call.Login?.Renewal is { } renewal)
+        {
+            await LeftoverRemoval.AskAsync(
+                call,
+                "when you have changed the password and signed out everywhere, press Enter: ",
+                cancellation
+            );
+            await renewal.RenewAsync("only a new login ends the thief's", cancellation);
+        }
+    }
+
+    /// <exception cref="CommandFailedException">A server has not ended them.</exception>
+    private static async Task EndLoginsAsync(KeyCommandContext call, UserServers servers, CancellationToken cancellation)
+    {
+        LockOut safe = await servers.LockOutAsync(root: null, cancellation);
+        if (safe.Vault is not (null or LoginsEnded.Ended) || safe.Nodes.Values.Any(node => node != LoginsEnded.Ended))
+        {
+            new LockOutReport(call).Tell(safe);
+            throw new CommandFailedException(
+                ExitCode.TooFewNodes,
+                "logins_not_ended",
+                "your older logins have not ended everywhere",
+                "run it again when all servers answer"
+            )
+            {
+                Details = [new("logins", LockOutReport.ToJson(safe))],
+            };
+        }
+
+        call.Reporter.Result(
+            new JsonObject { ["logins"] = LockOutReport.ToJson(safe) },
+            $"your older logins have ended at {LockOutReport.Servers(safe, LoginsEnded.Ended)}\n"
+        );
     }
 }

@@ -12,14 +12,15 @@ internal sealed class TheftFiles
     private readonly KeyCommandContext _call;
     private readonly string _new;
     private readonly string _folder;
+    private readonly string? _root;
 
     /// <param name="named">The file that the person named for the new key; null for one beside this device's root.</param>
     /// <exception cref="CommandFailedException">The folder cannot be written.</exception>
     internal TheftFiles(KeyCommandContext call, string? named)
     {
         _call = call;
-        string? root = call.State is null ? null : SavedKeyFile.Find(call.Environment) ?? SavedVault.Find(call.Environment)?.RootPath;
-        string path = named ?? Path.Combine(File.Exists(root) ? Path.GetDirectoryName(root)! : "", NewName);
+        _root = call.State is null ? null : SavedKeyFile.Find(call.Environment) ?? SavedVault.Find(call.Environment)?.RootPath;
+        string path = named ?? Path.Combine(File.Exists(_root) ? Path.GetDirectoryName(_root)! : "", NewName);
 
         // Only tests the folder, before a secret is typed. A claim that is not committed touches no file.
         using PrivateFile trial = PrivateFile.Claim(path, overwrite: true);
@@ -31,6 +32,19 @@ internal sealed class TheftFiles
 
     /// <summary>Where former keys are.</summary>
     internal List<string> Former { get; } = [];
+
+    /// <summary>The root in this device's file, for the caller to dispose; null if there is none that can be read.</summary>
+    internal SecretBytes? ReadRoot()
+    {
+        try
+        {
+            return File.Exists(_root) && !FileIdentity.IsPipeOrDevice(_root) ? SecretFile.Read(_root, root => new SecretBytes(root)) : null;
+        }
+        catch (CommandFailedException)
+        {
+            return null;
+        }
+    }
 
     /// <exception cref="CommandFailedException">It cannot be written.</exception>
     internal string KeepNew(SecretBytes key) => New = Write(_new, key);

@@ -1,3 +1,5 @@
+using Custodian.Vault;
+
 namespace Custodian.Cli.Commands.Theft;
 
 /// <summary>Tells the person what <c>custody stolen</c> has done, and what only they can do.</summary>
@@ -9,7 +11,7 @@ internal static class TheftReport
     /// <param name="isVaultUnknown">Whether nothing tells this device of a vault. A setup with an older fingerprint takes none.</param>
     internal static void Prepare(Reporter reporter, bool isVaultUnknown)
     {
-        reporter.Step("first change the password of your login, and sign out everywhere: else the thief can disturb this");
+        reporter.Step("first change the password of your login, and sign out everywhere: else the thief can log in again");
         if (isVaultUnknown)
         {
             reporter.Warn(
@@ -20,30 +22,24 @@ internal static class TheftReport
     }
 
     /// <summary>Before the new secret is asked for, while the person can still stop.</summary>
-    internal static void Begin(Reporter reporter, TheftFindings found, RecordSummary present)
+    internal static void Begin(Reporter reporter, RecoverResult present)
     {
-        string made = RecordReport.Created(present);
-        if (found.Unfinished is not null)
-        {
-            reporter.Step($"going on with the run of {made}");
-        }
-        else if (found.Mark is not null)
+        if (VaultRoots.IsFromWalk(present) && !VaultRoots.IsWalkUnfinished(present))
         {
             reporter.Step(
-                $"this key seems to be from an earlier custody stolen (last change: {made})\n"
+                $"this key seems to be from an earlier custody stolen (last change: {RecordReport.Created(present.Record)})\n"
                     + "if you saw that run finish, and no device was stolen since, press Ctrl-C; in doubt, go on"
             );
         }
     }
 
-    internal static void Done(Reporter reporter, TheftStep step, bool isKeyNew)
+    internal static void Done(Reporter reporter, NewKeyStep step, bool isKeyNew)
     {
         string? line = step switch
         {
-            TheftStep.WithdrawGrants => "nobody can read what you shared any more",
-            TheftStep.Recover => "your custodians keep the new key, and have given it back",
-            TheftStep.SettleVault when isKeyNew => "only the new key opens your vault",
-            TheftStep.ReplaceKeys => "every key inside your vault is new",
+            NewKeyStep.Recover => "your custodians keep the new key, and have given it back",
+            NewKeyStep.Settle when isKeyNew => "only the new key opens your vault",
+            NewKeyStep.ReplaceKeys => "every key inside your vault is new",
             _ => null,
         };
         if (line is not null)
@@ -59,22 +55,23 @@ internal static class TheftReport
             $"run custody stolen again, on this device or another one, with your {(hasNewRecord ? "new" : "former")} secret"
         );
 
-    /// <param name="begun">When the run began that this one has finished; null if it began now.</param>
+    /// <param name="resumed">The record of the run that this one has finished; null if it began now.</param>
     internal static void End(
         KeyCommandContext call,
-        RecordSummary record,
+        NewKeyResult done,
+        LockOut safe,
         TheftFiles files,
-        TheftMark mark,
-        TheftFindings found,
-        DateTimeOffset? begun
+        bool isVaultLeftOut,
+        RecordSummary? resumed
     )
     {
-        JsonObject members = RecordReport.ToJson(record);
+        JsonObject members = RecordReport.ToJson(done.Record!);
         members["key_file"] = files.New;
         members["former_key_files"] = new JsonArray([.. files.Former.Select(file => (JsonNode)file)]);
-        members["vault"] = found.OpensVault;
-        members["resumed"] = found.Unfinished is not null;
-        if (begun is { } time)
+        members["vault"] = done.HasVault;
+        members["resumed"] = resumed is not null;
+        members["logins"] = LockOutReport.ToJson(safe);
+        if (resumed?.Created is { } time)
         {
             call.Reporter.Warn(
                 $"this has finished the run of {Wording.Time(time)}, with the key that was made then",
@@ -82,26 +79,26 @@ internal static class TheftReport
             );
         }
 
-        string what = found.OpensVault ? "your custodians and your vault have" : "your custodians have";
+        string what = done.HasVault ? "your custodians and your vault have" : "your custodians have";
         call.Reporter.Result(
             members,
             $"{what} a new key, under your new secret; it is in {files.New}\nleft for you to do:\n"
-                + string.Concat(Tasks(files, mark, found).Select(task => $"  - {task}\n"))
+                + string.Concat(Tasks(files, done, isVaultLeftOut).Select(task => $"  - {task}\n"))
         );
     }
 
-    private static IEnumerable<string> Tasks(TheftFiles files, TheftMark mark, TheftFindings found)
+    private static IEnumerable<string> Tasks(TheftFiles files, NewKeyResult done, bool isVaultLeftOut)
     {
         yield return SignOut;
-        yield return found.OpensVault
+        yield return done.HasVault
             ? "leave that file where it is; on your other devices, run custody recover FILE, and then custody vault list"
             : "on your other devices, get the new key with custody recover FILE";
-        if (found.OpensVault)
+        if (done.HasVault)
         {
             yield return "confirm each contact anew, because the thief may have changed them: custody vault contact shows how";
             yield return "send your contacts your new invitation, and share again what they should still read";
         }
-        else if (found.Vault == VaultFinding.LeftOut)
+        else if (isVaultLeftOut)
         {
             yield return "your vault was left out: the thief may still open it, and your custodians no longer keep its key";
         }
@@ -115,7 +112,7 @@ internal static class TheftReport
             yield return $"keep {string.Join(" and ", files.Former)}: files that you encrypted need your former key, and so does an older backup of a vault";
         }
 
-        if (!mark.WasMade)
+        if (!done.WasFormerKeyMade)
         {
             yield return "wherever else you used the former key, such as SSH or mail, revoke it: the thief has it";
         }

@@ -1,5 +1,6 @@
 using Custodian.Cli.Commands.Recovery;
 using Custodian.Cli.Secrets;
+using Custodian.Vault;
 
 namespace Custodian.Cli.Commands.Theft;
 
@@ -16,8 +17,8 @@ internal sealed class TheftSecrets(KeyCommandContext call, bool? allowWeak) : ID
     private (SecretText Former, SecretText Next)? _lines;
     private SecretText? _present;
 
-    /// <summary>The secret of the key that was recovered last.</summary>
-    internal SecretText Present => _present ?? throw new InvalidOperationException("nothing was recovered yet");
+    /// <summary>The secret of the first recovery.</summary>
+    private SecretText Present => _present ?? throw new InvalidOperationException("nothing was recovered yet");
 
     /// <summary>The first recovery of a run.</summary>
     internal async Task<RecoverResult> RecoverPresentAsync(CancellationToken cancellation)
@@ -47,20 +48,27 @@ internal sealed class TheftSecrets(KeyCommandContext call, bool? allowWeak) : ID
         }
     }
 
-    /// <summary>
-    /// Recovers with the new secret, which is the present one from then on. A try at the former record would write a wrong secret into the
-    /// history, and other devices would take it for the thief's.
-    /// </summary>
-    internal async Task<RecoverResult> RecoverNewAsync(SecretText secret, CancellationToken cancellation)
+    /// <summary>Answers the walk's question for a secret.</summary>
+    /// <exception cref="CommandFailedException">The new one is the present one.</exception>
+    internal async Task<ReadOnlyMemory<char>> AskAsync(WhichSecret which, CancellationToken cancellation)
     {
-        _present = secret;
-        using RecoverySession session = await call.Client.PrepareRecoveryAsync(call.Progress, cancellation);
-        session.SkipOlderRecords = true;
-        return await session.RecoverAsync(secret.Span, cancellation);
+        call.Progress.Pause();
+        SecretText secret = which switch
+        {
+            WhichSecret.Present => Present,
+            WhichSecret.Former => _lines?.Former ?? Own(await call.Secrets.AskAsync("secret from before the theft", cancellation)),
+            _ => _lines?.Next ?? Own(await call.Secrets.AskNewAsync("new secret", allowWeak, cancellation)),
+        };
+        return which == WhichSecret.New && secret.FixedTimeEquals(Present)
+            ? throw CommandFailedException.Usage(
+                "your key was not changed: the new secret is the same as the present one",
+                "the thief may have found it on your device; run the same command again, and choose another one"
+            )
+            : secret.Memory;
     }
 
     /// <summary>
-    /// Whether <see cref="Present"/> was chosen after the theft. Only then does a <see cref="TheftMark"/> under it count: a thief may know
+    /// Whether <see cref="Present"/> was chosen after the theft. Only then does a walk's mark under it count: a thief may know
     /// the former secret, and mark a record with a key that they have.
     /// </summary>
     internal async Task<bool> IsPresentNewAsync(RecordSummary record, CancellationToken cancellation)
@@ -73,25 +81,13 @@ internal sealed class TheftSecrets(KeyCommandContext call, bool? allowWeak) : ID
             : Wording.IsYes(await LeftoverRemoval.AskAsync(call, question, cancellation));
     }
 
-    /// <summary>The new secret.</summary>
-    /// <exception cref="CommandFailedException">It is the present one.</exception>
-    internal async Task<SecretText> NextAsync(CancellationToken cancellation)
+    /// <summary>Whether to save a former key that the person may do without. A script has passed its secret already.</summary>
+    internal async Task<bool> WantsFormerKeyAsync(CancellationToken cancellation)
     {
-        call.Progress.Pause();
-        SecretText next = _lines?.Next ?? Own(await call.Secrets.AskNewAsync("new secret", allowWeak, cancellation));
-        return next.FixedTimeEquals(Present)
-            ? throw CommandFailedException.Usage(
-                "nothing was changed: the new secret is the same as the present one",
-                "the thief may have found it on your device; run the same command again, and choose another one"
-            )
-            : next;
-    }
-
-    /// <summary>The secret from before the theft, in a run that began with the new one.</summary>
-    internal async Task<SecretText> FormerAsync(CancellationToken cancellation)
-    {
-        call.Progress.Pause();
-        return _lines?.Former ?? Own(await call.Secrets.AskAsync("secret from before the theft", cancellation));
+        const string Question =
+            "a backup of your vault from before the theft opens only with your former key, and this device has no copy of it\n"
+            + "save it now, with your secret from before the theft? type yes or no: ";
+        return _lines is not null || Wording.IsYes(await LeftoverRemoval.AskAsync(call, Question, cancellation));
     }
 
     public void Dispose() => _all.ForEach(secret => secret.Dispose());

@@ -1,4 +1,5 @@
 using Custodian.Cli.Secrets;
+using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.State.Keys;
 

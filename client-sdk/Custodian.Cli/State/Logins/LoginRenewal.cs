@@ -86,7 +86,10 @@ internal sealed class LoginRenewal(
         return isEnding;
     }
 
-    private async Task RenewAsync(string why, CancellationToken cancellation)
+    /// <summary>Has the same user log in again.</summary>
+    /// <exception cref="CommandFailedException">There is no terminal, or another user has logged in.</exception>
+    /// <exception cref="LoginException">The new login failed.</exception>
+    internal async Task RenewAsync(string why, CancellationToken cancellation)
     {
         if (!HasTerminal)
         {

@@ -11,15 +11,17 @@ internal sealed class SavedLogin : TokenSource
 
     private readonly OpenIdTokens _tokens;
     private readonly Reporter _reporter;
-    private readonly LoginRenewal? _renewal;
 
     /// <param name="folder">Where it is kept.</param>
     internal SavedLogin(CommandEnvironment environment, StateFolder folder, CustodianLogin login, Reporter reporter)
     {
         _tokens = new OpenIdTokens(login, new LoginStore(folder, login, environment.Time), environment.Time);
         _reporter = reporter;
-        _renewal = login.IsBound && User(folder, login) is { } user ? new LoginRenewal(environment, reporter, login, _tokens, user) : null;
+        Renewal = login.IsBound && User(folder, login) is { } user ? new LoginRenewal(environment, reporter, login, _tokens, user) : null;
     }
+
+    /// <summary>Makes a bound login anew; null for any other login.</summary>
+    internal LoginRenewal? Renewal { get; }
 
     /// <summary>The login of this device.</summary>
     /// <exception cref="CommandFailedException">There is none, or its folder cannot be written.</exception>
@@ -101,13 +103,13 @@ internal sealed class SavedLogin : TokenSource
     /// <summary>How the login server said that the login has ended; null if it did not.</summary>
     internal LoginException? Ended { get; private set; }
 
-    internal override bool IsBound => _renewal is not null;
+    internal override bool IsBound => Renewal is not null;
 
     internal override Task RenewAsync(CustodianClient client, CancellationToken cancellation) =>
-        _renewal?.RequireAsync(client, cancellation) ?? Task.CompletedTask;
+        Renewal?.RequireAsync(client, cancellation) ?? Task.CompletedTask;
 
     internal override Task<T> AtVaultAsync<T>(VaultId vault, Func<Task<T>> call, CancellationToken cancellation) =>
-        _renewal?.AtVaultAsync(vault, call, cancellation) ?? call();
+        Renewal?.AtVaultAsync(vault, call, cancellation) ?? call();
 
     internal override async ValueTask<string> GetAsync(NodeId node, CancellationToken cancellation)
     {

@@ -44,7 +44,20 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
         call.RefuseLocked(session);
         call.Progress.Pause();
         using SecretText secret = await call.Secrets.AskAsync("secret of your key", cancellation);
-        using RecoverResult recovered = await session.RecoverAsync(secret.Span, cancellation);
+        RecoverResult recovered = await session.RecoverAsync(secret.Span, cancellation);
+        try
+        {
+            return await TakeAsync(call, recovered, cancellation);
+        }
+        catch
+        {
+            recovered.Dispose();
+            throw;
+        }
+    }
+
+    private static async Task<VaultRoot> TakeAsync(KeyCommandContext call, RecoverResult recovered, CancellationToken cancellation)
+    {
         SettlementReport? settlement = await SettlementWait.AwaitAndWarnAsync(call, recovered, cancellation);
         RecoveryReport.WarnOfOtherRecords(call.Reporter, recovered, settlement);
         if (!recovered.OtherKeys.IsEmpty)

@@ -126,7 +126,18 @@ internal sealed class VaultAccess
 
         using VaultRoot root = await RootAsync(caller, cancellation);
         VaultOpening opening = new(caller, options, root);
-        return await tokens.AtVaultAsync(options.Vault, () => opening.OpenOrBeginAsync(Custody(caller), cancellation), cancellation);
+        VaultClient client = await tokens.AtVaultAsync(
+            options.Vault,
+            () => opening.OpenOrBeginAsync(Custody(caller), cancellation),
+            cancellation
+        );
+        if (root.Recovery is { Settlement.IsCompleted: true } recovered)
+        {
+            // With it, the app can set a new secret one day. The command's own work matters more.
+            await ((Task)client.KeepOwnerKeyAsync(recovered, cancellation)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        return client;
     }
 
     /// <summary>Opens the account with the root that the service of the command line keeps.</summary>

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using Custodian.Cli.State.Setup;
 using Custodian.Cli.Tokens;
 using Custodian.Vault;
+using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.Commands.Vault.Opening;
 
@@ -10,15 +11,17 @@ internal sealed class VaultOfKey : IAsyncDisposable
 {
     private readonly KeyCommandContext _call;
     private readonly TokenSource? _login;
-    private readonly VaultOptions _options;
 
     private VaultOfKey(KeyCommandContext call, VaultAccess access)
     {
         SavedVault.RefuseCustodian(call.Set, login: null, access.Vault(call.Caller).Place);
         _call = call;
         _login = call.Login is null ? null : access.Tokens(call.Caller);
-        _options = access.Options(call.Caller, _login ?? call.Tokens) with { CreateAccount = false };
+        Options = access.Options(call.Caller, _login ?? call.Tokens) with { CreateAccount = false };
     }
+
+    /// <summary>How a client of it works on this device.</summary>
+    internal VaultOptions Options { get; }
 
     /// <summary>The vault of <c>--vault</c> or of this device; null if there is none. With <c>--set</c>, the key may be another app's.</summary>
     /// <exception cref="CommandFailedException">Its file cannot be used.</exception>
@@ -31,11 +34,12 @@ internal sealed class VaultOfKey : IAsyncDisposable
     /// <exception cref="VaultException">The vault does not tell.</exception>
     internal async Task<bool> HasAccountAsync(CancellationToken cancellation)
     {
-        using IDisposable wait = Wait();
+        _call.Progress.Pause();
+        using IDisposable wait = _call.Reporter.Wait("the vault");
         try
         {
             byte[] anyRoot = RandomNumberGenerator.GetBytes(RootSpellings.LeastLength);
-            using VaultClient opened = await OpenAsync(anyRoot, _options with { Store = new MemoryVaultStore() }, cancellation);
+            using VaultClient opened = await OpenAsync(anyRoot, Options with { Store = new MemoryVaultStore() }, cancellation);
             return true;
         }
         catch (VaultException closed) when (closed.Failure is VaultFailure.WrongRoot or VaultFailure.NotFound)
@@ -44,37 +48,8 @@ internal sealed class VaultOfKey : IAsyncDisposable
         }
     }
 
-    /// <summary>Opens the account with a key that the custodians have returned, for the caller to dispose.</summary>
-    /// <returns>The client, if the key opens the account; and whether there is an account.</returns>
-    /// <exception cref="VaultException">The vault does not tell.</exception>
-    internal async Task<(VaultClient? Client, bool HasAccount)> OpenAsync(RecoverResult recovered, CancellationToken cancellation)
-    {
-        if (recovered.PrivateKey.Length < RootSpellings.LeastLength)
-        {
-            return (null, await HasAccountAsync(cancellation));
-        }
-
-        using IDisposable wait = Wait();
-        using var root = VaultRoot.Recovered(recovered);
-        VaultOpening opening = new(_call.Caller, _options, root);
-        try
-        {
-            return (await opening.OpenAsync(spelling => OpenAsync(spelling, _options, cancellation)), true);
-        }
-        catch (VaultException closed) when (closed.Failure is VaultFailure.WrongRoot or VaultFailure.NotFound)
-        {
-            return (null, closed.Failure == VaultFailure.WrongRoot);
-        }
-    }
-
     public ValueTask DisposeAsync() => _login?.DisposeAsync() ?? ValueTask.CompletedTask;
 
     private Task<VaultClient> OpenAsync(byte[] root, VaultOptions options, CancellationToken cancellation) =>
         (_login ?? _call.Tokens).AtVaultAsync(options.Vault, () => VaultClient.OpenAsync(root, options, cancellation), cancellation);
-
-    private IDisposable Wait()
-    {
-        _call.Progress.Pause();
-        return _call.Reporter.Wait("the vault");
-    }
 }

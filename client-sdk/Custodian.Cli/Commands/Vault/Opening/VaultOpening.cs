@@ -68,6 +68,14 @@ internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoo
                 "use your latest secret"
             );
         }
+        else if (root.Recovery is { } recovered && !VaultRoots.MayBeginVault(recovered))
+        {
+            caller.Object(
+                "newer_key",
+                "custody stolen was changing your vault, and that vault is gone: with a new one, the key of its backups may be lost",
+                "tell the makers of the app; if you have deleted the vault, run custody stolen --without-vault first"
+            );
+        }
         else if (!root.IsRecovered && !root.IsMadeForOwner && SavedVault.Find(caller.Environment)?.IsOwnRoot != true)
         {
             NewRoot.RequireKept(caller, root.Name, root.Bytes, _watch.LastKey);

@@ -1,5 +1,6 @@
 using Custodian.Cli.Secrets;
 using Custodian.Cli.State.Keys;
+using Custodian.Vault;
 using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.Commands.Vault.Opening;
@@ -16,7 +17,7 @@ internal sealed class VaultRoot : IDisposable
             content.Length < RootSpellings.LeastLength ? "is too short"
             : !isRecovered && MistakenKey.Find(content) is { } other ? $"holds {other}"
             : null;
-        (Name, IsRecovered) = (name, isRecovered);
+        Name = name;
         _spellings = mistake is null
             ? RootSpellings.Of(content)
             : throw CommandFailedException.Usage(
@@ -31,10 +32,13 @@ internal sealed class VaultRoot : IDisposable
     internal string Name { get; }
 
     /// <summary>Whether the custodians have just returned it.</summary>
-    internal bool IsRecovered { get; }
+    internal bool IsRecovered => Recovery is not null;
 
     /// <summary>Whether they have also no newer record, which might hold another key.</summary>
-    internal bool IsKept { get; private init; }
+    internal bool IsKept => Recovery is { } recovered && !VaultRoots.IsBeingReplaced(recovered);
+
+    /// <summary>The recovery that returned it; null for a file.</summary>
+    internal RecoverResult? Recovery { get; private init; }
 
     /// <summary>Whether it is from <see cref="SavedKeyFile"/>, so that the person has not named it.</summary>
     internal bool IsRemembered { get; private init; }
@@ -59,15 +63,20 @@ internal sealed class VaultRoot : IDisposable
     /// <exception cref="CommandFailedException">The key is no root.</exception>
     internal static VaultRoot Of(string name, SecretBytes key) => key.WithBytes(bytes => new VaultRoot(name, bytes, isRecovered: false));
 
+    /// <summary>It takes the recovery over, unless it throws.</summary>
     /// <exception cref="CommandFailedException">The key is no root.</exception>
     internal static VaultRoot Recovered(RecoverResult recovered) =>
         recovered.PrivateKey.WithBytes(key => new VaultRoot("the key that your custodians keep", key, isRecovered: true)
         {
-            IsKept = !recovered.IsOlderRecord,
+            Recovery = recovered,
         });
 
     /// <summary>Whether it opens a vault that has another one as its root.</summary>
     internal bool StandsFor(VaultRoot other) => _spellings.Contains(other.Bytes);
 
-    public void Dispose() => _spellings.Dispose();
+    public void Dispose()
+    {
+        _spellings.Dispose();
+        Recovery?.Dispose();
+    }
 }

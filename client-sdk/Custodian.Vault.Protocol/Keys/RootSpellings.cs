@@ -1,6 +1,6 @@
-using System.Security.Cryptography;
+using System.Text.Unicode;
 
-namespace Custodian.Cli.Files;
+namespace Custodian.Vault.Protocol;
 
 /// <summary>
 /// A root, and the texts from which an editor, a mail program or Git may have made it: with other line ends, and without a byte-order mark
@@ -9,7 +9,7 @@ namespace Custodian.Cli.Files;
 internal sealed class RootSpellings : IDisposable
 {
     /// <summary>The length of the shortest root, in bytes.</summary>
-    internal const int LeastLength = 32;
+    internal const int LeastLength = Keyring.MinRootSize;
 
     private readonly List<byte[]> _all = [];
 
@@ -33,13 +33,27 @@ internal sealed class RootSpellings : IDisposable
     {
         RootSpellings spellings = new();
         spellings.Add(root);
-        if (PlainText.IsText(root))
+        if (IsText(root))
         {
             spellings.AddRewritten(root.StartsWith(ByteOrderMark) ? root[ByteOrderMark.Length..] : root);
             spellings.AddRewritten(root);
         }
 
         return spellings;
+    }
+
+    /// <summary>Whether it is UTF-8 without control characters.</summary>
+    internal static bool IsText(ReadOnlySpan<byte> text)
+    {
+        foreach (byte b in text)
+        {
+            if (b == 0x7F || (b < 0x20 && !"\t\r\n\f"u8.Contains(b)))
+            {
+                return false;
+            }
+        }
+
+        return Utf8.IsValid(text);
     }
 
     internal bool Contains(ReadOnlySpan<byte> root)

@@ -1,0 +1,72 @@
+using Custodian.Vault;
+
+namespace Custodian.Cli.Commands.Theft;
+
+/// <summary>Tells the person where a thief's login has ended, and where it still works.</summary>
+internal sealed class LockOutReport(KeyCommandContext call)
+{
+    /// <summary>What is safe by now; null before the first step.</summary>
+    internal LockOut? Safe { get; private set; }
+
+    /// <summary>The same for scripts.</summary>
+    internal static JsonObject ToJson(LockOut safe) =>
+        new()
+        {
+            ["vault"] = safe.Vault is { } vault ? NodeReport.Name(vault) : null,
+            ["nodes"] = new JsonObject(
+                safe.Nodes.OrderBy(node => node.Key)
+                    .Select(node => KeyValuePair.Create(node.Key.Value, (JsonNode?)NodeReport.Name(node.Value)))
+            ),
+        };
+
+    /// <summary>The servers with this result, in a sentence; empty if there are none.</summary>
+    internal static string Servers(LockOut safe, LoginsEnded result)
+    {
+        NodeId[] nodes = [.. safe.Nodes.Where(node => node.Value == result).Select(node => node.Key)];
+        string[] parts =
+        [
+            safe.Vault == result ? "your vault" : "",
+            nodes.Length == safe.Nodes.Count ? "all custodians" : NodeReport.Join(nodes),
+        ];
+        return string.Join(" and ", parts.Where(part => part.Length > 0));
+    }
+
+    /// <summary>The second call tells only of the sharing.</summary>
+    internal void Tell(LockOut safe)
+    {
+        call.Progress.Pause();
+        if (Safe is null)
+        {
+            TellOfLogins(safe);
+        }
+
+        if (safe is { Vault: not null, IsSharingEnded: true })
+        {
+            call.Reporter.Step("nobody can read what you shared any more");
+        }
+
+        Safe = safe;
+    }
+
+    private void TellOfLogins(LockOut safe)
+    {
+        if (Servers(safe, LoginsEnded.Ended) is { Length: > 0 } ended)
+        {
+            call.Reporter.Step($"your older logins have ended at {ended}");
+        }
+
+        if (Servers(safe, LoginsEnded.Unsupported) is { Length: > 0 } early)
+        {
+            string life = call.Tokens.IsBound ? "usually an hour at custodians, and 12 hours at a vault" : "until its access token expires";
+            call.Reporter.Warn(
+                $"logins cannot be ended at {early}, so a thief's login may last there: {life}",
+                "these servers are too old for that; tell the makers of the app"
+            );
+        }
+
+        if (Servers(safe, LoginsEnded.Failed) is { Length: > 0 } failed)
+        {
+            call.Reporter.Warn($"a thief's login may still work at {failed}: the call to end it failed there");
+        }
+    }
+}

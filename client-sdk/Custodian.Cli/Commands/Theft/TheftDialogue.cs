@@ -1,0 +1,244 @@
+using Custodian.Cli.Commands.Recovery;
+using Custodian.Cli.Commands.Vault.Opening;
+using Custodian.Cli.Secrets;
+using Custodian.Cli.State;
+using Custodian.Cli.State.Keys;
+using Custodian.Cli.State.Setup;
+using Custodian.Vault;
+using Custodian.Vault.Protocol;
+
+namespace Custodian.Cli.Commands.Theft;
+
+/// <summary>One run of <c>custody stolen</c>. The SDK walks; this answers its questions, shows its steps, and keeps the new key.</summary>
+internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices, TheftFiles files) : IDisposable
+{
+    private readonly TheftSecrets _secrets = new(call, choices.Key.AllowsWeakSecret(call.Parsed));
+    private readonly LockOutReport _lockOut = new(call);
+    private readonly bool _isKeyGiven = choices.Key.IsGiven(call.Parsed.CommandResult);
+
+    private RecoverResult? _present;
+    private bool _isResumed;
+    private NewKeyStep? _step;
+    private ImmutableArray<NewKeyStep> _steps = [];
+
+    private RecoverResult Present => _present ?? throw new InvalidOperationException("nothing was recovered yet");
+
+    internal async Task RunAsync(UserServers servers, CancellationToken cancellation)
+    {
+        using SecretBytes newKey = _isKeyGiven ? choices.Key.ReadKey(call) : NewKey.Make();
+        using SecretBytes? root = files.ReadRoot();
+        call.State?.Keeper.NextKey = newKey;
+        NewKeyOptions options = new()
+        {
+            Goal = NewKeyGoal.Theft,
+            Root = root,
+            NewKey = newKey,
+            Enroll = choices.Key.Beside(call.Parsed),
+            LeavesVaultOut = choices.Key.Vaults.IsWaived(call.Parsed),
+            Ask = new NewKeyQuestions
+            {
+                Recover = RecoverAsync,
+                Secret = _secrets.AskAsync,
+                IsOwnWalk = async (record, stop) => _isResumed = await _secrets.IsPresentNewAsync(record, stop),
+                GiveUpOthers = GiveUpAsync,
+                SaveKey = SaveAsync,
+            },
+            OnLockOut = _lockOut.Tell,
+            OnStep = (at, steps) => Begin(steps[at], steps, newKey),
+            UseNewKey = (key, recovered, stop) => KeepAsync(key, recovered!, stop),
+        };
+        using NewKeyResult done = await WalkAsync(servers, options, cancellation);
+        call.State?.Keeper.NextKey = null;
+        await ForgetFormerAsync(done, cancellation);
+        TheftReport.End(call, done, _lockOut.Safe!, files, options.LeavesVaultOut, _isResumed ? Present.Record : null);
+    }
+
+    public void Dispose()
+    {
+        _present?.Dispose();
+        _secrets.Dispose();
+    }
+
+    private async Task<NewKeyResult> WalkAsync(UserServers servers, NewKeyOptions options, CancellationToken cancellation)
+    {
+        try
+        {
+            return await servers.ReplaceKeyAsync(options, cancellation);
+        }
+        catch (Exception error) when (error is not OperationCanceledException)
+        {
+            call.Progress.Pause();
+            if (_step is not (null or NewKeyStep.Prepare) || error is VaultException)
+            {
+                TheftReport.BrokeOff(
+                    call.Reporter,
+                    hasNewRecord: _isResumed || _steps.IndexOf(NewKeyStep.Deposit) < _steps.IndexOf(_step ?? default)
+                );
+            }
+
+            if (error is NewKeyException stop)
+            {
+                throw TheftFailures.Of(stop, _lockOut.Safe!, hasOthers: _present?.Leftovers.Any(other => other.IsHeld) == true);
+            }
+
+            throw;
+        }
+    }
+
+    private async Task<RecoverResult> RecoverAsync(CancellationToken cancellation)
+    {
+        _present = await _secrets.RecoverPresentAsync(cancellation);
+        await NoteAsync(_present, cancellation);
+        TheftReport.Begin(call.Reporter, _present);
+        return _present;
+    }
+
+    private async Task NoteAsync(RecoverResult recovered, CancellationToken cancellation)
+    {
+        await SettlementWait.AwaitAllAndWarnAsync(call, recovered, ForeignAttempts.AdviceBeforeNewSecret, cancellation);
+        call.State?.Keep(call.Reporter, recovered);
+        call.State?.Note(call.Environment, recovered);
+    }
+
+    /// <exception cref="CommandFailedException">The person does not agree, or a script has not said so.</exception>
+    private async Task<bool> GiveUpAsync(ImmutableArray<LeftoverRecord> others, CancellationToken cancellation)
+    {
+        if (!choices.MayRemoveOthers && LeftoverRemoval.Unread(call, others, Present.PrivateKey) is { Length: > 0 } unread)
+        {
+            call.Progress.Pause();
+            await TheftFailures.RequireRemovalAsync(call, unread, cancellation);
+        }
+
+        return true;
+    }
+
+    /// <summary>With <c>--discard-former-key</c>, the person says that they have a copy, or no longer need that key.</summary>
+    private async Task<bool> SaveAsync(KeyToSave offer, CancellationToken cancellation)
+    {
+        if (
+            offer.Which == WhichKey.New
+            || (offer.Which == WhichKey.Former && choices.MayDiscardFormer)
+            || (offer.UnreadRecord is { } record && files.FindFormer(record))
+        )
+        {
+            return true;
+        }
+
+        if (offer is { UnreadRecord: not null, IsRequired: false } && !await _secrets.WantsFormerKeyAsync(cancellation))
+        {
+            return false;
+        }
+
+        try
+        {
+            files.KeepFormer(await offer.ReadAsync(cancellation));
+            return true;
+        }
+        catch (CustodyException closed) when (closed is WrongSecretException or LockedException)
+        {
+            string cause = closed is LockedException ? "it is locked" : "this is not its secret";
+            call.Reporter.Warn(offer.IsRequired ? throw TheftFailures.FormerKeyNeeded(cause) : $"your former key is not saved: {cause}");
+            return false;
+        }
+    }
+
+    private void Begin(NewKeyStep step, ImmutableArray<NewKeyStep> steps, SecretBytes newKey)
+    {
+        call.Progress.Pause();
+        if (_step is { } done)
+        {
+            TheftReport.Done(call.Reporter, done, isKeyNew: files.New is not null);
+        }
+        else if (_isResumed)
+        {
+            call.Reporter.Step($"going on with the run of {RecordReport.Created(Present.Record)}");
+        }
+
+        (_step, _steps) = (step, steps);
+        if (step == NewKeyStep.Prepare)
+        {
+            RequireFit(newKey, isRoot: steps.Contains(NewKeyStep.AddRoot));
+        }
+    }
+
+    /// <summary>Checks a key that the person has brought, and that no service knows the former key or the new one.</summary>
+    private void RequireFit(SecretBytes key, bool isRoot)
+    {
+        if (isRoot && Present.PrivateKey.WithBytes(VaultRoots.MadeFor) == RootHolder.Service)
+        {
+            throw ServiceOpening.OnlyInTheApp();
+        }
+
+        if (!_isKeyGiven)
+        {
+            return;
+        }
+
+        string name = choices.Key.NameOf(call.Parsed);
+        using RootSpellings spellings = key.WithBytes(RootSpellings.Of);
+        if (key.FixedTimeEquals(Present.PrivateKey) || Present.PrivateKey.WithBytes(spellings.Contains))
+        {
+            throw TheftFailures.SameKey(name);
+        }
+
+        choices.Key.RequirePrivate(call, key);
+        if (isRoot)
+        {
+            using var root = VaultRoot.Of(name, key);
+            NewRoot.RequireSecret(call.Caller, name, root.IsOfService ? throw ServiceOpening.OnlyInTheApp() : root.Bytes);
+        }
+    }
+
+    /// <summary>If the device cannot save the new place of the root, the vault keeps both roots, and the next run tries again.</summary>
+    private async Task KeepAsync(SecretBytes key, RecoverResult recovered, CancellationToken cancellation)
+    {
+        CommandEnvironment environment = call.Environment;
+        if (recovered != Present)
+        {
+            await NoteAsync(recovered, cancellation);
+        }
+
+        string file = files.KeepNew(key);
+        if (call.State is not null)
+        {
+            call.State.Keeper.NextKey = key;
+            SavedKeyFile.Offer(environment, file);
+        }
+
+        if (
+            choices.UsesSavedVault
+            && SavedVault.Find(environment) is { RootPath: not null } saved
+            && (_steps.Contains(NewKeyStep.Settle) || !saved.IsOwnRoot)
+        )
+        {
+            (saved with { RootPath = file, NewRootPath = null, IsOwnRoot = false }).Write(StateFolder.Required(environment));
+        }
+    }
+
+    /// <summary>Removes this device's former owner keys, unless a custodian may still need one.</summary>
+    private async Task ForgetFormerAsync(NewKeyResult done, CancellationToken cancellation)
+    {
+        RecordSummary staying = done.Record!;
+        if (call.State?.IsKeyInUse == true)
+        {
+            call.Roots.NoteKey(staying.Id, done.Key);
+        }
+
+        AccountDescription account = await call.Client.DescribeAsync(call.Progress, cancellation);
+        NodeId[] behind =
+        [
+            .. staying.Participants.Where(node => account.AtNodes.GetValueOrDefault(node, []) is not [var only] || only.Record != staying),
+        ];
+        if (behind.Length > 0)
+        {
+            call.Reporter.Warn(
+                $"a part of the former key may be left at {NodeReport.Join(behind)}; it is too little to give that key back",
+                "run custody check when all custodians answer, and custody renew if it says so"
+            );
+        }
+        else
+        {
+            call.State?.Account?.RemoveOwnerKeysBut(staying.Id);
+        }
+    }
+}

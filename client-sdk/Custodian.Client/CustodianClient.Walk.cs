@@ -1,0 +1,65 @@
+using Custodian.Client.Accounts;
+using Custodian.Client.Operations;
+using Custodian.Client.Secrets;
+
+namespace Custodian.Client;
+
+/// <content>What the walk to a new key needs beyond the public methods (new-key.md). The walk is in the vault's SDK.</content>
+public sealed partial class CustodianClient
+{
+    /// <summary>Has each node refuse the user's logins that are older than this client's. Throws nothing for nodes that fail.</summary>
+    internal Task<KeyValuePair<NodeId, NodeOutcome>[]> EndLoginsAsync(CancellationToken cancellation) => CallAsync(progress: null, told =>
+        {
+            Operation operation = new(_core, told);
+            return Task.WhenAll(
+                Custodians.Nodes.Select(async node =>
+                    KeyValuePair.Create(node.Id, (await operation.EndLoginsAsync(node.Id, cancellation).ConfigureAwait(false)).Outcome)
+                )
+            );
+        });
+
+    /// <summary>Why a new record could not be stored now; null if enough nodes have answered.</summary>
+    internal CustodyException? FindShortage(IReadOnlyDictionary<NodeId, NodeOutcome> nodes)
+    {
+        int needed = Majority.ToActivate(Custodians.Participants.Length, Custodians.Threshold, _core.Options.AllowPartialEnrolment);
+        int ready = Custodians.Participants.Count(node => nodes[node.Id].Condition == NodeCondition.Answered);
+        return ready >= needed ? null
+            : nodes.Values.Count(Absence.IsTokenTrouble) >= needed - ready
+                ? new TokenRejectedException("too few nodes take the access tokens", nodes)
+            : new EnrollmentRefusedException(needed, ready, retryAfter: null, nodes);
+    }
+
+    /// <summary>Checks a new secret before anything depends on it.</summary>
+    /// <param name="secret">The new secret.</param>
+    /// <param name="former">The recovery of the record that it replaces; null if there is none.</param>
+    /// <param name="cancellation">Cancels.</param>
+    /// <exception cref="UnsupportedSecretException">It cannot be used.</exception>
+    /// <exception cref="ArgumentException">It opens the former record.</exception>
+    internal async Task RequireNewSecretAsync(ReadOnlyMemory<char> secret, RecoverResult? former, CancellationToken cancellation)
+    {
+        NewSecret.Normalise(secret.Span, _core.Options.AllowWeakSecret).Dispose();
+        if (former is not null && await IsSecretOfAsync(former, secret, cancellation).ConfigureAwait(false))
+        {
+            throw new ArgumentException("the new secret is the same as the present one", nameof(secret));
+        }
+    }
+
+    /// <summary>Checks a secret that is typed a second time, before a new record depends on it.</summary>
+    /// <exception cref="ArgumentException">It did not open the recovered record.</exception>
+    internal async Task RequireSecretOfAsync(RecoverResult recovered, ReadOnlyMemory<char> secret, CancellationToken cancellation)
+    {
+        if (!await IsSecretOfAsync(recovered, secret, cancellation).ConfigureAwait(false))
+        {
+            throw new ArgumentException("the secret is not the one that recovered the key", nameof(secret));
+        }
+    }
+
+    private async Task<bool> IsSecretOfAsync(RecoverResult recovered, ReadOnlyMemory<char> secret, CancellationToken cancellation)
+    {
+        using SecretBytes given = Normalise(secret.Span);
+        return await CallAsync(progress: null, told =>
+                ClientFlows.IsSecretOfAsync(new Operation(_core, told), recovered, given, cancellation)
+            )
+            .ConfigureAwait(false);
+    }
+}

@@ -1,0 +1,38 @@
+using Custodian.Client;
+
+namespace Custodian.Vault.NewKeys;
+
+/// <summary>Destroys a key that a former holder still keeps, because a walk was broken off before its last step.</summary>
+internal static class FormerKeyFlow
+{
+    /// <summary>See <see cref="UserServers.DestroyFormerKeyAsync"/>.</summary>
+    internal static async Task<bool> RunAsync(UserServers servers, RootHolder kind, NewKeyQuestions ask, CancellationToken cancellation)
+    {
+        SavedKeys saved = new(ask, servers.Vault);
+        using RecordHolder holder = new(kind, servers, ask, saved);
+        HolderState state = await holder.LookAsync(lockOut: null, cancellation).ConfigureAwait(false);
+        if (state.Shortage is { } shortage)
+        {
+            throw shortage is TokenRejectedException ? shortage : new NewKeyException(NewKeyObstacle.NodesMissing, shortage);
+        }
+
+        if (!state.CanGiveBack || state.IsLocked)
+        {
+            return true;
+        }
+
+        // Without an account, every key would look like a former one.
+        if ((await ShownKeyrings.AskAsync(servers.Vault!, cancellation).ConfigureAwait(false)).Present.Length == 0)
+        {
+            throw new NewKeyException(NewKeyObstacle.VaultMissing);
+        }
+
+        KeptRoot kept = await holder.GiveBackAsync(FitsAsync, cancellation).ConfigureAwait(false);
+        bool isPresent = await FitsAsync(kept.Root).ConfigureAwait(false);
+        await saved.GiveUpAsync(kept.Unopened, cancellation).ConfigureAwait(false);
+        await (isPresent ? holder.DestroyOthersAsync(cancellation) : holder.DestroyAllAsync(cancellation)).ConfigureAwait(false);
+        return !isPresent;
+
+        Task<bool> FitsAsync(SecretBytes key) => Survey.FitsAsync(servers.Vault, key, cancellation);
+    }
+}

@@ -1,0 +1,47 @@
+using System.Collections.Immutable;
+using Custodian.Client;
+
+namespace Custodian.Vault.NewKeys;
+
+/// <summary>What a holder shows without a secret.</summary>
+/// <param name="CanGiveBack">Whether enough nodes show a record.</param>
+/// <param name="Records">How many records it may have.</param>
+/// <param name="IsLocked">Whether its record has no attempts left.</param>
+/// <param name="Shortage">Why it cannot store a root now; null if it can.</param>
+internal sealed record HolderState(bool CanGiveBack, int Records, bool IsLocked, CustodyException? Shortage);
+
+/// <summary>A root that has just come from its holder. The holder disposes it.</summary>
+/// <param name="Root">The root.</param>
+/// <param name="Recovery">Its recovery; null for a file.</param>
+internal sealed record KeptRoot(SecretBytes Root, RecoverResult? Recovery = null)
+{
+    /// <summary>The mark of an unfinished walk.</summary>
+    internal RecordMark? Unfinished { get; init; }
+
+    /// <summary>The records beside it that nobody has opened.</summary>
+    internal ImmutableArray<LeftoverRecord> Unopened { get; init; } = [];
+}
+
+/// <summary>The one seam of the walk: somebody who can store a root, give it back, and destroy it. It lives as long as one walk.</summary>
+internal interface IHolder : IDisposable
+{
+    /// <summary>Looks at its nodes. A node that has failed to end the logins counts as missing.</summary>
+    Task<HolderState> LookAsync(LockOut? lockOut, CancellationToken cancellation);
+
+    /// <summary>Of several roots, it gives one that fits. From now on, it destroys only the records that were there at this call.</summary>
+    Task<KeptRoot> GiveBackAsync(Func<SecretBytes, Task<bool>> fits, CancellationToken cancellation);
+
+    /// <summary>Asks the user for all that <see cref="DepositAsync"/> needs.</summary>
+    Task PrepareAsync(SecretBytes root, CancellationToken cancellation);
+
+    /// <summary>Stores a root, beside the one that it gave back.</summary>
+    Task DepositAsync(SecretBytes root, RecordMark? mark, CancellationToken cancellation);
+
+    /// <summary>Gives the deposited root back.</summary>
+    Task<KeptRoot> RecoverAsync(CancellationToken cancellation);
+
+    /// <summary>Keeps only the root that it gave back last.</summary>
+    Task DestroyOthersAsync(CancellationToken cancellation);
+
+    Task DestroyAllAsync(CancellationToken cancellation);
+}

@@ -1,0 +1,91 @@
+using System.Collections.Immutable;
+using Custodian.Client;
+
+namespace Custodian.Vault;
+
+/// <summary>What a walk is for (new-key.md section 1).</summary>
+public enum NewKeyGoal
+{
+    /// <summary>Locks a thief out, and replaces the key. Call it again after a failure.</summary>
+    Theft,
+
+    /// <summary>Replaces the key, and gives the new one to another holder.</summary>
+    Move,
+
+    /// <summary>Takes the last steps of a walk that was broken off, while the vault <see cref="VaultClient.HasFormerKeys"/>.</summary>
+    Finish,
+
+    /// <summary>Leaves a vault that has two roots with the former one.</summary>
+    Undo,
+}
+
+/// <summary>A step of a walk. Section 4 of new-key.md says what a crash in each leaves.</summary>
+public enum NewKeyStep
+{
+    /// <summary>Draws the new key. The user chooses a new secret, or saves the new file.</summary>
+    Prepare,
+
+    /// <summary>Lets both keys open the vault, and ends all grants.</summary>
+    AddRoot,
+
+    /// <summary>Gives the new key to its holder, beside the former one.</summary>
+    Deposit,
+
+    /// <summary>Gets the new key back.</summary>
+    Recover,
+
+    /// <summary>Calls <see cref="NewKeyOptions.UseNewKey"/>.</summary>
+    UseNewKey,
+
+    /// <summary>Leaves the vault with one root, and deletes its passkeys.</summary>
+    Settle,
+
+    /// <summary>Replaces every key in the vault.</summary>
+    ReplaceKeys,
+
+    /// <summary>Destroys the former key at its holder.</summary>
+    DestroyFormer,
+}
+
+/// <summary>The settings of <see cref="UserServers.ReplaceKeyAsync"/>. The caller disposes the keys in it.</summary>
+public sealed class NewKeyOptions
+{
+    /// <summary>What the walk is for.</summary>
+    public required NewKeyGoal Goal { get; init; }
+
+    /// <summary>The questions for the user.</summary>
+    public required NewKeyQuestions Ask { get; init; }
+
+    /// <summary>Who keeps the present key. Default the custodians.</summary>
+    public RootHolder Holder { get; init; }
+
+    /// <summary>Who keeps the new key. Default null: the present holder. Nobody can move to the service.</summary>
+    public RootHolder? NewHolder { get; init; }
+
+    /// <summary>
+    /// The root that this device has, if any. With it, a walk after a theft ends all sharing before it asks for a secret. The holder
+    /// <see cref="RootHolder.Own"/> needs it, and it must then come from the user's file. At the service, it stands in for a locked record.
+    /// </summary>
+    public SecretBytes? Root { get; init; }
+
+    /// <summary>The new key, if the app makes its own. Default null: one from <see cref="VaultRoots.Make"/>.</summary>
+    public SecretBytes? NewKey { get; init; }
+
+    /// <summary>Settings for the new record at the custodians, such as its label. Default null: those of the former record.</summary>
+    public EnrollOptions? Enroll { get; init; }
+
+    /// <summary>Whether to finish a walk although the vault that it was changing is gone. Name no vault then. Default false.</summary>
+    public bool LeavesVaultOut { get; init; }
+
+    /// <summary>
+    /// Gets the new key once it has come back from its holder, while the former one is still there. Keep it on the device, or move other
+    /// data to it. After a crash it is called again. The recovery is null for a file. Dispose neither.
+    /// </summary>
+    public Func<SecretBytes, RecoverResult?, CancellationToken, Task>? UseNewKey { get; init; }
+
+    /// <summary>After a theft: told what is safe by now. It is told again if the present key ends the sharing.</summary>
+    public Action<LockOut>? OnLockOut { get; init; }
+
+    /// <summary>Told that a step begins: its index, and all steps of this walk. To stop the walk, throw.</summary>
+    public Action<int, ImmutableArray<NewKeyStep>>? OnStep { get; init; }
+}

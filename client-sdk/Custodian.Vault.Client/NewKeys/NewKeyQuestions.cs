@@ -1,0 +1,51 @@
+using System.Collections.Immutable;
+using Custodian.Client;
+
+namespace Custodian.Vault;
+
+/// <summary>A secret of the custodians that a walk asks for.</summary>
+public enum WhichSecret
+{
+    /// <summary>The one that recovers now. After a walk that was broken off, that is the new one if it works.</summary>
+    Present,
+
+    /// <summary>The one from before the theft, in a walk that goes on with the new one.</summary>
+    Former,
+
+    /// <summary>The one from now on.</summary>
+    New,
+}
+
+/// <summary>What a walk asks the user. To stop the walk, throw.</summary>
+public sealed class NewKeyQuestions
+{
+    /// <summary>Offers a key as a file. Returns whether the user has that file now.</summary>
+    public required Func<KeyToSave, CancellationToken, Task<bool>> SaveKey { get; init; }
+
+    /// <summary>
+    /// Asks for a secret; needed for custodians. The SDK reads the characters until the walk ends, so zero them afterwards. A wrong secret
+    /// ends the walk with a <see cref="WrongSecretException"/>.
+    /// </summary>
+    public Func<WhichSecret, CancellationToken, Task<ReadOnlyMemory<char>>>? Secret { get; init; }
+
+    /// <summary>
+    /// Gives a recovery from the custodians that the app makes itself, or has just made. The app disposes it after the walk. Default null:
+    /// the walk asks for <see cref="WhichSecret.Present"/>.
+    /// </summary>
+    public Func<CancellationToken, Task<RecoverResult>>? Recover { get; init; }
+
+    /// <summary>
+    /// Has the user save the new key, and pick that file again; needed for <see cref="RootHolder.Own"/>. Returns the file's content, which
+    /// the SDK disposes.
+    /// </summary>
+    public Func<SecretBytes, CancellationToken, Task<SecretBytes>>? NewFile { get; init; }
+
+    /// <summary>
+    /// This record seems to be from a walk that was broken off, but a thief who knows a secret can fake that. Returns whether the user
+    /// chose its secret after the theft, and no device was stolen since. Default no: the walk begins again.
+    /// </summary>
+    public Func<RecordSummary, CancellationToken, Task<bool>>? IsOwnWalk { get; init; }
+
+    /// <summary>Returns whether the walk may destroy these records, which the secret does not open. Default no: the walk stops.</summary>
+    public Func<ImmutableArray<LeftoverRecord>, CancellationToken, Task<bool>>? GiveUpOthers { get; init; }
+}

@@ -1,0 +1,159 @@
+using Custodian.Client;
+
+namespace Custodian.Vault.NewKeys;
+
+/// <summary>
+/// The owner key of the custodians' record, kept in the vault for the day when the secret is forgotten (new-key.md section 7).
+/// </summary>
+internal static class OwnerKeySlot
+{
+    /// <summary>Stores it, if the recovered key is the account's one root. It tries once: the next recovery tries again.</summary>
+    /// <param name="session">The session of the account.</param>
+    /// <param name="recovered">The recovery of the root.</param>
+    /// <param name="isAlone">Whether the caller has destroyed all other records since the recovery.</param>
+    /// <param name="cancellation">Cancels.</param>
+    /// <returns>False also if another device was faster, or if the vault is older than this kind of slot.</returns>
+    internal static async Task<bool> StoreAsync(VaultSession session, RecoverResult recovered, bool isAlone, CancellationToken cancellation)
+    {
+        SettlementReport settlement = await recovered.Settlement.WaitAsync(cancellation).ConfigureAwait(false);
+        if (VaultRoots.MadeFor(recovered.PrivateKey.Span) != RootHolder.Custodians || !(isAlone || settlement.Leftovers.IsEmpty))
+        {
+            return false;
+        }
+
+        bool isStored = false;
+        try
+        {
+            await session
+                .InTurnAsync(async () => isStored = await PutAsync(session, recovered, cancellation).ConfigureAwait(false), cancellation)
+                .ConfigureAwait(false);
+            return isStored;
+        }
+        catch (VaultException refused)
+            when (refused.IsUnknownCall || refused.Reason is RefusalReason.InvalidRequest or RefusalReason.Changed)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>The same, at the end of work that is done without it.</summary>
+    internal static async Task TryStoreAsync(VaultSession session, RecoverResult recovered, bool isAlone, CancellationToken cancellation)
+    {
+        try
+        {
+            await StoreAsync(session, recovered, isAlone, cancellation).ConfigureAwait(false);
+        }
+        catch (Exception failure) when (failure is VaultException or OperationCanceledException)
+        {
+            // The next recovery tries again.
+        }
+    }
+
+    /// <summary>
+    /// The owner key of the present record, for the caller to dispose; null if the vault has none, or another record is held.
+    /// </summary>
+    /// <exception cref="CustodyException">A node does not answer.</exception>
+    internal static async Task<SecretBytes?> FindAsync(UserServers servers, SecretBytes root, CancellationToken cancellation)
+    {
+        CustodianSet set = servers.Custodians!.Custodians;
+        AccountDescription account = await servers.Custodians.DescribeAsync(servers.Progress, cancellation).ConfigureAwait(false);
+        int answered = set.Participants.Count(node => account.Nodes[node.Id].Condition == NodeCondition.Answered);
+        if (answered < set.Participants.Length)
+        {
+            throw account.Absence as TokenRejectedException
+                ?? (CustodyException)new TooFewNodesException(set.Participants.Length, answered, account.Nodes);
+        }
+
+        using VaultSession? session = (await ShownKeyrings.OpenAsync(servers.Vault!, root, cancellation).ConfigureAwait(false)).Session;
+        return session is not null && account is { Record: { } record, Leftovers.IsEmpty: true }
+            ? await ReadAsync(session, set.Id, record.Id, root, cancellation).ConfigureAwait(false)
+            : null;
+    }
+
+    /// <summary>See <see cref="UserServers.ChangeForgottenSecretAsync"/>.</summary>
+    internal static async Task<RecoverResult?> ChangeSecretAsync(
+        UserServers servers,
+        SecretBytes root,
+        ReadOnlyMemory<char> secret,
+        CancellationToken cancellation
+    )
+    {
+        CustodianClient custodians = servers.Custodians!;
+        using SecretBytes ownerKey = await FindAsync(servers, root, cancellation).ConfigureAwait(false)
+            ?? throw new OwnerKeyRejectedException(CustodyException.NoNodes);
+        using EnrollResult made = await custodians
+            .ReplaceAsync(ownerKey, root.Span, secret.Span, options: null, servers.Progress, cancellation)
+            .ConfigureAwait(false);
+        RecoverResult? recovered = null;
+        try
+        {
+            using RecoverySession recovery = await custodians.PrepareRecoveryAsync(servers.Progress, cancellation).ConfigureAwait(false);
+            recovery.OnlyRecord = made.Record.Id;
+            recovered = await recovery.RecoverAsync(secret.Span, cancellation).ConfigureAwait(false);
+            using VaultSession? session = (await ShownKeyrings.OpenAsync(servers.Vault!, root, cancellation).ConfigureAwait(false)).Session;
+            _ = session is not null && await StoreAsync(session, recovered, isAlone: false, cancellation).ConfigureAwait(false);
+        }
+        catch (Exception failure) when (failure is CustodyException or VaultException or OperationCanceledException)
+        {
+            // The secret is changed. The next recovery finishes the change, and stores the owner key.
+        }
+
+        return recovered;
+    }
+
+    private static async Task<bool> PutAsync(VaultSession session, RecoverResult recovered, CancellationToken cancellation)
+    {
+        (SetId set, RecordId record, SecretBytes root) = (recovered.Header.SetId, recovered.Record.Id, recovered.PrivateKey);
+        await session.ReadNewestAsync(cancellation).ConfigureAwait(false);
+        if (session.IsReadOnly || session.State.Index.LastChange is not { } change || !IsRootOf(session, root))
+        {
+            return false;
+        }
+
+        using SecretBytes? stored = await ReadAsync(session, set, record, root, cancellation).ConfigureAwait(false);
+        if (stored?.FixedTimeEquals(recovered.OwnerKey) != true)
+        {
+            using Keyring keyring = session.OpenKeyring();
+            string slot = OwnerSlot.Seal(session.Account, change, set, record, root.Span, recovered.OwnerKey.Span).Sign(keyring.Signing);
+            await session.Calls.PutSlotAsync(slot, cancellation).ConfigureAwait(false);
+        }
+
+        return true;
+    }
+
+    private static bool IsRootOf(VaultSession session, SecretBytes root)
+    {
+        byte[] key = Keyring.DeriveKey(root.Span, session.Account.Vault);
+        bool isSame = CryptographicOperations.FixedTimeEquals(key, session.Key);
+        CryptographicOperations.ZeroMemory(key);
+        return isSame;
+    }
+
+    /// <summary>The owner key in the vault's slot; null if there is none for this record under this root.</summary>
+    private static async Task<SecretBytes?> ReadAsync(
+        VaultSession session,
+        SetId set,
+        RecordId record,
+        SecretBytes root,
+        CancellationToken cancellation
+    )
+    {
+        byte[]? key = null;
+        try
+        {
+            string jws = (await session.Calls.GetSlotsAsync(cancellation).ConfigureAwait(false)).OwnerKey;
+            using Keyring keyring = session.OpenKeyring();
+            OwnerSlot? slot = jws.Length == 0 ? null : OwnerSlot.Verify(jws, session.Account, keyring.Signing.Public);
+            key = slot is not null && slot.Set == set && slot.Record == record ? slot.Open(root.Span) : null;
+            return key is null ? null : new SecretBytes(key);
+        }
+        catch (Exception none) when (none is VaultFormatException or VaultException { IsUnknownCall: true })
+        {
+            return null;
+        }
+        finally
+        {
+            CryptographicOperations.ZeroMemory(key);
+        }
+    }
+}

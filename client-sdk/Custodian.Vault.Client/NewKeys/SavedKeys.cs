@@ -1,0 +1,51 @@
+using System.Collections.Immutable;
+using Custodian.Client;
+
+namespace Custodian.Vault.NewKeys;
+
+/// <summary>
+/// The keys that the user has saved or given up during one walk. Every root passes <see cref="ReleaseAsync"/> before it is destroyed.
+/// </summary>
+internal sealed class SavedKeys(NewKeyQuestions ask, VaultOptions? vault)
+{
+    // Their holders dispose them, at the end of the walk.
+    private readonly List<SecretBytes> _saved = [];
+
+    /// <exception cref="NewKeyException">The user must save it, and has not.</exception>
+    internal async Task OfferAsync(KeyToSave offer, CancellationToken cancellation)
+    {
+        bool isSaved = await ask.SaveKey(offer, cancellation).ConfigureAwait(false);
+        if (offer.IsRequired && !isSaved)
+        {
+            throw new NewKeyException(NewKeyObstacle.Declined);
+        }
+
+        if (isSaved && offer.Key is { } key)
+        {
+            _saved.Add(key);
+        }
+    }
+
+    /// <summary>Returns once the root may be destroyed. Without a vault to ask, the root may open one.</summary>
+    /// <exception cref="NewKeyException">The user must save it, and has not.</exception>
+    internal async Task ReleaseAsync(SecretBytes root, CancellationToken cancellation)
+    {
+        bool isSaved = _saved.Exists(root.FixedTimeEquals);
+        bool opensVault =
+            !isSaved && (vault is null || (await ShownKeyrings.AskAsync(vault, cancellation).ConfigureAwait(false)).OpensAny(root));
+        if (!WalkRule.MayDestroy(isSaved, VaultRoots.MadeFor(root.Span) is not null, opensVault))
+        {
+            await OfferAsync(new KeyToSave(WhichKey.Former, isRequired: true, root), cancellation).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Returns once records may be destroyed whose key nobody has seen.</summary>
+    /// <exception cref="NewKeyException">The user does not agree.</exception>
+    internal async Task GiveUpAsync(ImmutableArray<LeftoverRecord> records, CancellationToken cancellation)
+    {
+        if (!records.IsEmpty && !(ask.GiveUpOthers is { } giveUp && await giveUp(records, cancellation).ConfigureAwait(false)))
+        {
+            throw new NewKeyException(NewKeyObstacle.Declined);
+        }
+    }
+}

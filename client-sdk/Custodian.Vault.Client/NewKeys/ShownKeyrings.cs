@@ -1,0 +1,100 @@
+using Custodian.Client;
+using Custodian.Vault.Transport;
+
+namespace Custodian.Vault.NewKeys;
+
+/// <summary>How a key stands to accounts that the vault shows.</summary>
+internal enum Fit
+{
+    /// <summary>There is no such account.</summary>
+    None,
+    Closed,
+    Opened,
+}
+
+/// <summary>
+/// The encrypted keyrings of a login's accounts. They tell which accounts a key opens, without reading an item. A key also opens an account
+/// whose root is another of its <see cref="RootSpellings"/>.
+/// </summary>
+/// <param name="Vault">The vault's name.</param>
+/// <param name="Present">Those of the newest account, also while a reset has set it aside.</param>
+/// <param name="Older">Those of the accounts that it has replaced.</param>
+internal sealed record ShownKeyrings(VaultId Vault, string[] Present, string[] Older)
+{
+    /// <exception cref="VaultException">The vault does not tell.</exception>
+    internal static async Task<ShownKeyrings> AskAsync(VaultOptions vault, CancellationToken cancellation)
+    {
+        using var calls = new VaultCalls(vault);
+        ulong counter = (await calls.StateAsync(cancellation).ConfigureAwait(false)).Counter;
+        long since = (long)Math.Clamp(counter, 1, long.MaxValue) - 1;
+        OpenAnswer answer = await calls.OpenAsync(since, cancellation, withoutGrants: true).ConfigureAwait(false);
+        try
+        {
+            return new ShownKeyrings(
+                vault.Vault,
+                [.. answer.State.Keyrings.Select(name => answer.Find(ObjectHash.TryRead(name.Span, out ObjectHash hash) ? hash : default))],
+                [.. answer.Older.SelectMany(account => account.Keyrings).Select(keyring => keyring.ToStringUtf8())]
+            );
+        }
+        catch (VaultFormatException wrong)
+        {
+            throw VaultException.Of(wrong);
+        }
+    }
+
+    /// <summary>Opens the present account, and begins none.</summary>
+    /// <returns>The keyrings, and a session for the caller to dispose if the key opens that account.</returns>
+    /// <exception cref="VaultException">The vault does not tell, or another account has replaced the one that the key opens.</exception>
+    internal static async Task<(ShownKeyrings Shown, VaultSession? Session)> OpenAsync(
+        VaultOptions vault,
+        SecretBytes key,
+        CancellationToken cancellation
+    )
+    {
+        ShownKeyrings shown = await AskAsync(vault, cancellation).ConfigureAwait(false);
+        using var spellings = RootSpellings.Of(key.Span);
+        byte[]? root = spellings.All.FirstOrDefault(spelling => shown.Opens(spelling, [.. shown.Present, .. shown.Older]))
+            ?? (spellings.All is [var exact, ..] ? exact : null);
+        try
+        {
+            // Also a key that fits no keyring is tried: only this device's own state shows whether the vault hides its account.
+            VaultOptions existing = vault with { CreateAccount = false };
+            return (shown, root is null ? null : await Opening.OpenAsync(root, existing, cancellation).ConfigureAwait(false));
+        }
+        catch (VaultException closed) when (closed.Failure is VaultFailure.WrongRoot or VaultFailure.NotFound)
+        {
+            // With NotFound, a reset may have set the newest account aside. It is then in nobody's way.
+            return (
+                closed.Failure == VaultFailure.NotFound ? shown with { Present = [], Older = [.. shown.Present, .. shown.Older] } : shown,
+                null
+            );
+        }
+    }
+
+    internal Fit PresentFit(SecretBytes key) => FitOf(key, Present);
+
+    internal Fit OlderFit(SecretBytes key) => FitOf(key, Older);
+
+    internal bool OpensAny(SecretBytes key) => FitOf(key, [.. Present, .. Older]) == Fit.Opened;
+
+    private Fit FitOf(SecretBytes key, string[] keyrings)
+    {
+        using var spellings = RootSpellings.Of(key.Span);
+        return keyrings.Length == 0 ? Fit.None
+            : spellings.All.Any(spelling => Opens(spelling, keyrings)) ? Fit.Opened
+            : Fit.Closed;
+    }
+
+    private bool Opens(byte[] root, string[] keyrings)
+    {
+        byte[] key = Keyring.DeriveKey(root, Vault);
+        try
+        {
+            return keyrings.Any(keyring => Keyring.IsUnder(keyring, key));
+        }
+        finally
+        {
+            CryptographicOperations.ZeroMemory(key);
+        }
+    }
+}

@@ -1,0 +1,104 @@
+using Custodian.Client;
+using Custodian.Vault.NewKeys;
+
+namespace Custodian.Vault;
+
+/// <summary>Who keeps a root (keys.md).</summary>
+public enum RootHolder
+{
+    /// <summary>Custodians, under the user's secret.</summary>
+    Custodians,
+
+    /// <summary>The service's own nodes, where a login is enough.</summary>
+    Service,
+
+    /// <summary>The user alone, in a file.</summary>
+    Own,
+}
+
+/// <summary>Makes roots, and tells what a root or its record says. No method asks a server.</summary>
+public static class VaultRoots
+{
+    private const int Digits = 64;
+
+    /// <summary>
+    /// A new root, for the caller to dispose: a first line that names its holder, and 32 random bytes in hexadecimal (keys.md section 2).
+    /// It is a text, so that its file survives a mail or a printer.
+    /// </summary>
+    /// <param name="holder">Who will keep it.</param>
+    /// <exception cref="ArgumentOutOfRangeException">There is no such holder.</exception>
+    public static SecretBytes Make(RootHolder holder)
+    {
+        ReadOnlySpan<byte> first = holder switch
+        {
+            RootHolder.Custodians => RootLines.OfCustodians,
+            RootHolder.Service => RootLines.OfService,
+            RootHolder.Own => RootLines.OfOwner,
+            _ => throw new ArgumentOutOfRangeException(nameof(holder)),
+        };
+        var root = SecretBytes.Allocate(first.Length + Digits + 1);
+        first.CopyTo(root.Span);
+        RandomNumberGenerator.GetItems("0123456789abcdef"u8, root.Span.Slice(first.Length, Digits));
+        root.Span[^1] = (byte)'\n';
+        return root;
+    }
+
+    /// <summary>
+    /// The holder for which <see cref="Make"/>, the web app or <c>custody</c> has made a key. Null for any other key: that one may open
+    /// more than a vault.
+    /// </summary>
+    /// <param name="key">Any bytes.</param>
+    public static RootHolder? MadeFor(ReadOnlySpan<byte> key) =>
+        key.StartsWith(RootLines.OfCustodians) || key.StartsWith(RootLines.OfCommand) ? RootHolder.Custodians
+        : key.StartsWith(RootLines.OfService) ? RootHolder.Service
+        : key.StartsWith(RootLines.OfOwner) ? RootHolder.Own
+        : null;
+
+    /// <summary>Whether the record says that a walk after a theft made it. A thief who knows the secret can fake that.</summary>
+    /// <param name="recovered">A recovery from the custodians.</param>
+    public static bool IsFromWalk(RecoverResult recovered)
+    {
+        ArgumentNullException.ThrowIfNull(recovered);
+        return RecordMark.Parse(recovered.ContentType) is not null;
+    }
+
+    /// <summary>
+    /// Whether this key replaces a stolen one that the custodians still keep. Then call <see cref="UserServers.ReplaceKeyAsync"/> again.
+    /// </summary>
+    /// <param name="recovered">A recovery from the custodians.</param>
+    public static bool IsWalkUnfinished(RecoverResult recovered) => Unfinished(recovered) is not null;
+
+    /// <summary>
+    /// Whether the custodians keep a newer key beside this one. It may then be stolen, so only a walk may settle a vault on it.
+    /// </summary>
+    /// <param name="recovered">A recovery from the custodians.</param>
+    public static bool IsBeingReplaced(RecoverResult recovered)
+    {
+        ArgumentNullException.ThrowIfNull(recovered);
+        return recovered.IsOlderRecord || recovered.Leftovers.Any(other => other.IsNewer);
+    }
+
+    /// <summary>
+    /// Whether a vault may begin under this key; pass it as <see cref="VaultOptions.CreateAccount"/>. If a walk was changing a vault that
+    /// is now gone, an empty one would let it destroy the key of that vault's backups (new-key.md section 5).
+    /// </summary>
+    /// <param name="recovered">A recovery from the custodians.</param>
+    public static bool MayBeginVault(RecoverResult recovered) => !IsBeingReplaced(recovered) && Unfinished(recovered)?.HasVault != true;
+
+    /// <summary>A copy of a root, with a last line that names the signing key that must go.</summary>
+    internal static SecretBytes Marked(SecretBytes root, ObjectHash signing)
+    {
+        ReadOnlySpan<byte> body = root.Span is [.. var lines, (byte)'\n'] ? lines : root.Span;
+        byte[] last = RootLines.Replacing(signing);
+        var marked = SecretBytes.Allocate(body.Length + last.Length);
+        body.CopyTo(marked.Span);
+        last.CopyTo(marked.Span[body.Length..]);
+        return marked;
+    }
+
+    private static RecordMark? Unfinished(RecoverResult recovered)
+    {
+        ArgumentNullException.ThrowIfNull(recovered);
+        return RecordMark.Unfinished(recovered.ContentType, recovered.Leftovers);
+    }
+}

@@ -1,0 +1,215 @@
+using System.Collections.Immutable;
+using Custodian.Client;
+using Custodian.Vault.Flows;
+
+namespace Custodian.Vault.NewKeys;
+
+/// <summary>
+/// One try at the walk to a new key. It finds out where things stand, asks its questions, and then takes the steps that
+/// <see cref="WalkRule"/> names (new-key.md section 4). It keeps no note of its progress.
+/// </summary>
+internal sealed class Walk : IDisposable
+{
+    private readonly UserServers _servers;
+    private readonly NewKeyOptions _options;
+    private readonly SavedKeys _saved;
+    private readonly IHolder _from;
+    private readonly IHolder _to;
+
+    private LockOut? _lockOut;
+    private VaultSession? _session;
+    private bool _wasMade;
+
+    /// <summary>The root that its holder gave back last.</summary>
+    private KeptRoot _kept = null!;
+
+    /// <summary>The new root, from the step <see cref="NewKeyStep.Prepare"/> on.</summary>
+    private SecretBytes? _next;
+
+    internal Walk(UserServers servers, NewKeyOptions options)
+    {
+        (_servers, _options, _saved) = (servers, options, new SavedKeys(options.Ask, servers.Vault));
+        _from = HolderOf(options.Holder);
+        _to = NewHolder == options.Holder ? _from : HolderOf(NewHolder);
+    }
+
+    private RootHolder NewHolder => _options.NewHolder ?? _options.Holder;
+
+    private VaultSession Vault => _session ?? throw new InvalidOperationException("the rule names this step only for an open vault");
+
+    /// <summary>Every other walk marks the new root.</summary>
+    private bool MarksRecord => _options.Holder == RootHolder.Custodians && _from == _to;
+
+    internal async Task<NewKeyResult> RunAsync(CancellationToken cancellation)
+    {
+        if (_options.Goal == NewKeyGoal.Theft)
+        {
+            Tell(await LockOutFlow.RunAsync(_servers, _options.Root, cancellation).ConfigureAwait(false));
+        }
+
+        await TakeAsync(await AskAsync(cancellation).ConfigureAwait(false), cancellation).ConfigureAwait(false);
+        RecoverResult? recovered = (_to as RecordHolder)?.Recovered;
+        if (_session is not null && recovered is not null && NewHolder == RootHolder.Custodians)
+        {
+            bool isAlone = _options.Goal is NewKeyGoal.Theft or NewKeyGoal.Move;
+            await OwnerKeySlot.TryStoreAsync(_session, recovered, isAlone, cancellation).ConfigureAwait(false);
+        }
+
+        return new NewKeyResult(new SecretBytes(_kept.Root.Span))
+        {
+            Record = recovered?.Record,
+            HasVault = _session is not null,
+            WasFormerKeyMade = _wasMade,
+        };
+    }
+
+    public void Dispose()
+    {
+        _session?.Dispose();
+        _from.Dispose();
+        _to.Dispose();
+        _next?.Dispose();
+    }
+
+    private static Plan PlanOrStop(Findings found, CustodyException? shortage) =>
+        WalkRule.Decide(found) switch
+        {
+            // A new login would bring these nodes back.
+            { Obstacle: NewKeyObstacle.NodesMissing } when shortage is TokenRejectedException => throw shortage,
+            { Obstacle: { } obstacle } => throw new NewKeyException(obstacle, obstacle == NewKeyObstacle.NodesMissing ? shortage : null),
+            var plan => plan,
+        };
+
+    private IHolder HolderOf(RootHolder holder) =>
+        holder == RootHolder.Own
+            ? new FileHolder(_options.Ask, holder == _options.Holder ? _options.Root : null)
+            : new RecordHolder(holder, _servers, _options.Ask, _saved, holder == RootHolder.Custodians ? _options.Enroll : null);
+
+    private void Tell(LockOut lockOut)
+    {
+        _lockOut = lockOut;
+        _options.OnLockOut?.Invoke(lockOut);
+    }
+
+    /// <summary>Finds out where things stand, and asks all questions but that for the new secret or file.</summary>
+    private async Task<ImmutableArray<NewKeyStep>> AskAsync(CancellationToken cancellation)
+    {
+        Survey survey = new(_servers, _options, _from, _to);
+        (Findings found, CustodyException? shortage) = await survey.LookAtNodesAsync(_lockOut, cancellation).ConfigureAwait(false);
+        PlanOrStop(found, shortage);
+
+        (found, _kept, _session) = await survey.LookAtKeyAsync(found, cancellation).ConfigureAwait(false);
+        if (_lockOut is { IsSharingEnded: false } && found.Key is { Vault: not VaultFinding.Closed })
+        {
+            bool isEnded = _session is null || await LockOutFlow.EndSharingAsync(_session, cancellation).ConfigureAwait(false);
+            Tell(new LockOut(_lockOut.Vault, _lockOut.Outcomes, isEnded));
+        }
+
+        bool isOwnWalk =
+            PlanOrStop(found, shortage).Questions.Contains(Question.OwnWalk)
+            && _options.Ask.IsOwnWalk is { } ask
+            && await ask(_kept.Recovery!.Record, cancellation).ConfigureAwait(false);
+        Plan plan = PlanOrStop(found with { Key = found.Key! with { IsOwnWalk = isOwnWalk } }, shortage);
+        RecordMark? mark = isOwnWalk ? _kept.Unfinished : null;
+        _wasMade = mark?.WasMade ?? found.Key.IsMade;
+        foreach (Question question in plan.Questions)
+        {
+            await (
+                question == Question.GiveUpOthers
+                    ? _saved.GiveUpAsync([.. _kept.Unopened.Where(other => other.Record.Id != mark?.Former)], cancellation)
+                    : OfferFormerAsync(mark, isRequired: question == Question.RequireFormerKey, cancellation)
+            ).ConfigureAwait(false);
+        }
+
+        return plan.Steps;
+    }
+
+    /// <summary>The service's other keys are left to <see cref="SavedKeys.ReleaseAsync"/>: no user has ever seen them.</summary>
+    private async Task OfferFormerAsync(RecordMark? mark, bool isRequired, CancellationToken cancellation)
+    {
+        ImmutableArray<RecoveredKey> others = _options.Holder == RootHolder.Custodians ? _kept.Recovery!.OtherKeys : [];
+        foreach (RecoveredKey other in others.Where(other => other.Record.Id != mark?.Former))
+        {
+            await _saved.OfferAsync(new KeyToSave(WhichKey.Other, isRequired: false, other.PrivateKey), cancellation).ConfigureAwait(false);
+        }
+
+        KeyToSave former = mark is null
+            ? new(WhichKey.Former, isRequired, _kept.Root)
+            : ((RecordHolder)_from).OfferOf(mark.Former, isRequired);
+        await _saved.OfferAsync(former, cancellation).ConfigureAwait(false);
+    }
+
+    private async Task TakeAsync(ImmutableArray<NewKeyStep> steps, CancellationToken cancellation)
+    {
+        foreach ((int at, NewKeyStep step) in steps.Index())
+        {
+            try
+            {
+                cancellation.ThrowIfCancellationRequested();
+                _options.OnStep?.Invoke(at, steps);
+                await TakeAsync(step, cancellation).ConfigureAwait(false);
+            }
+            catch (Exception) when (IsNewKeyExposed(steps[..at]) && !cancellation.IsCancellationRequested)
+            {
+                await _saved.OfferAsync(new KeyToSave(WhichKey.New, isRequired: false, _kept.Root), cancellation).ConfigureAwait(false);
+                throw;
+            }
+        }
+    }
+
+    /// <summary>Once only the new root opens the vault, it must not depend on a record that the former owner key can replace.</summary>
+    private bool IsNewKeyExposed(ImmutableArray<NewKeyStep> taken) =>
+        _options.Goal == NewKeyGoal.Theft && _from == _to && _to is RecordHolder && taken.Contains(NewKeyStep.UseNewKey);
+
+    private Task TakeAsync(NewKeyStep step, CancellationToken cancellation) =>
+        step switch
+        {
+            NewKeyStep.Prepare => PrepareAsync(cancellation),
+            NewKeyStep.AddRoot => RootChange.BeginAsync(Vault, _next!.Memory, cancellation, isWalk: true),
+            NewKeyStep.Deposit => _to.DepositAsync(
+                _next!,
+                MarksRecord ? new RecordMark(_kept.Recovery!.Record.Id, HasVault: _session is not null, _wasMade) : null,
+                cancellation
+            ),
+            NewKeyStep.Recover => RecoverAsync(cancellation),
+            NewKeyStep.UseNewKey => _options.UseNewKey?.Invoke(_kept.Root, _kept.Recovery, cancellation) ?? Task.CompletedTask,
+            NewKeyStep.Settle => RootChange.SettleOnOwnAsync(Vault, cancellation),
+            NewKeyStep.ReplaceKeys => new KeyFlow(Vault).ReplaceAllAsync(Vault.Options.ReadingKeyBits, cancellation),
+            _ => DestroyFormerAsync(cancellation),
+        };
+
+    private Task PrepareAsync(CancellationToken cancellation)
+    {
+        using SecretBytes plain = _options.NewKey is { } own ? new SecretBytes(own.Span) : VaultRoots.Make(NewHolder);
+        using var spellings = RootSpellings.Of(plain.Span);
+        if (_session is not null && plain.Length < Keyring.MinRootSize)
+        {
+            throw new ArgumentException($"NewKey should have {Keyring.MinRootSize} bytes or more");
+        }
+
+        if (plain.FixedTimeEquals(_kept.Root) || spellings.Contains(_kept.Root.Span))
+        {
+            throw new ArgumentException("NewKey should differ from the present key");
+        }
+
+        using Keyring? keyring = MarksRecord ? null : _session?.OpenKeyring();
+        _next = keyring is null ? new SecretBytes(plain.Span) : VaultRoots.Marked(plain, keyring.Signing.Public.Thumbprint);
+        return _to.PrepareAsync(_next, cancellation);
+    }
+
+    /// <summary>The session has the new root already, and settles on it. So the holder must have given back that very root.</summary>
+    private async Task RecoverAsync(CancellationToken cancellation)
+    {
+        KeptRoot back = await _to.RecoverAsync(cancellation).ConfigureAwait(false);
+        _kept = back.Root.FixedTimeEquals(_next!) ? back : throw new NewKeyException(NewKeyObstacle.Overtaken);
+    }
+
+    /// <summary>
+    /// A marked root does not say who kept the former one. Custodians need their secret, so after <see cref="NewKeyGoal.Finish"/> the app
+    /// asks the user about that key later.
+    /// </summary>
+    private Task DestroyFormerAsync(CancellationToken cancellation) =>
+        _options.Goal != NewKeyGoal.Finish ? (_from == _to ? _to.DestroyOthersAsync(cancellation) : _from.DestroyAllAsync(cancellation))
+        : _servers.Service is null ? Task.CompletedTask
+        : FormerKeyFlow.RunAsync(_servers, RootHolder.Service, _options.Ask, cancellation);
+}

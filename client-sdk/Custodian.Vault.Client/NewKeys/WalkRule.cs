@@ -1,0 +1,95 @@
+using System.Collections.Immutable;
+using static Custodian.Vault.NewKeyStep;
+
+namespace Custodian.Vault.NewKeys;
+
+/// <summary>A question for the user (new-key.md section 3).</summary>
+internal enum Question
+{
+    PresentKey,
+    OwnWalk,
+    GiveUpOthers,
+    OfferFormerKey,
+    RequireFormerKey,
+}
+
+/// <summary>With an obstacle, it has nothing else. With the question for the present key or the own walk, it has no steps yet.</summary>
+internal sealed record Plan(ImmutableArray<Question> Questions, ImmutableArray<NewKeyStep> Steps, NewKeyObstacle? Obstacle = null);
+
+/// <summary>
+/// What is left of a walk to a new key (new-key.md section 3). Pure. In doubt, the present key counts as stolen: one replacement too many
+/// does no harm. The former key goes last, so its holder always keeps a key that opens the vault.
+/// </summary>
+internal static class WalkRule
+{
+    internal static Plan Decide(Findings found)
+    {
+        NewKeyObstacle? obstacle = found.Goal == NewKeyGoal.Finish ? null : ObstacleAtNodes(found);
+        if (found.Key is not { } key)
+        {
+            // With the key, a walk after a theft can still end the sharing, or take its last steps.
+            bool isKeyOfUse = found is { Goal: NewKeyGoal.Theft, CanGetKey: true } && (!found.IsSharingEnded || found.HasSeveralRecords);
+            return obstacle is null || isKeyOfUse ? new([Question.PresentKey], []) : Stop(obstacle);
+        }
+
+        return found switch
+        {
+            _ when key.Vault == VaultFinding.Closed => Stop(NewKeyObstacle.WrongKey),
+            { Goal: NewKeyGoal.Theft, NewHolder: RootHolder.Custodians } when key is { Mark: { } mark, IsOwnWalk: not false } =>
+                key.IsOwnWalk is null ? new([Question.OwnWalk], []) : GoingOn(key, mark),
+            _ when obstacle is not null => Stop(obstacle),
+            { Goal: NewKeyGoal.Finish } => new([], key.HasFormerKeys ? LastSteps(key) : []),
+            { Goal: NewKeyGoal.Undo } => Undoing(key),
+            _ => Whole(key),
+        };
+    }
+
+    /// <summary>Whether a root may be destroyed (new-key.md section 6).</summary>
+    internal static bool MayDestroy(bool isSaved, bool isMade, bool opensVault) => isSaved || (isMade && !opensVault);
+
+    private static NewKeyObstacle? ObstacleAtNodes(Findings found) =>
+        found switch
+        {
+            { IsEveryNodeReady: false } => NewKeyObstacle.NodesMissing,
+            { CustodiansKeepKey: true, Holder: not RootHolder.Custodians, NewHolder: not RootHolder.Own } =>
+                NewKeyObstacle.CustodiansKeepKey,
+            { IsServiceLocked: true, NewHolder: RootHolder.Service } => NewKeyObstacle.ServiceLocked,
+            _ => null,
+        };
+
+    /// <summary>A further root would not name the keys that the present one replaces, so these go first.</summary>
+    private static Plan Whole(KeyFindings key) =>
+        new(
+            [.. If(key.HasUnopened, Question.GiveUpOthers), QuestionForFormer(key.IsMade && key.HasVault, key.OlderVault == Fit.Opened)],
+            [.. If(key.HasFormerKeys, Settle, ReplaceKeys), Prepare, .. If(key.HasVault, AddRoot), Deposit, Recover, .. LastSteps(key)]
+        );
+
+    /// <summary>The former key is not at hand, so it may open any older account.</summary>
+    private static Plan GoingOn(KeyFindings key, RecordMark mark) =>
+        mark.HasVault && key.Vault == VaultFinding.None
+            ? Stop(NewKeyObstacle.VaultMissing)
+            : new(
+                [.. If(key.HasOthers, Question.GiveUpOthers), QuestionForFormer(mark.WasMade && mark.HasVault, key.OlderVault != Fit.None)],
+                LastSteps(key)
+            );
+
+    private static Plan Undoing(KeyFindings key) =>
+        key switch
+        {
+            { HasFormerKeys: true } => Stop(NewKeyObstacle.CannotUndo),
+            { Vault: not VaultFinding.TwoRoots } => new([], []),
+            { IsFromHolder: true, HasUnopened: false } => new([], [Settle]),
+            _ => Stop(NewKeyObstacle.CannotUndo),
+        };
+
+    /// <summary>Nothing shows whether a walk at the custodians has replaced the vault's keys already. So they are replaced again.</summary>
+    private static ImmutableArray<NewKeyStep> LastSteps(KeyFindings key) =>
+        [UseNewKey, .. If(key.HasVault, Settle, ReplaceKeys), DestroyFormer];
+
+    private static Question QuestionForFormer(bool isMadeForVault, bool opensVault) =>
+        MayDestroy(isSaved: false, isMadeForVault, opensVault) ? Question.OfferFormerKey : Question.RequireFormerKey;
+
+    private static T[] If<T>(bool holds, params T[] items) => holds ? items : [];
+
+    private static Plan Stop(NewKeyObstacle? obstacle) => new([], [], obstacle);
+}

@@ -1,0 +1,175 @@
+using Custodian.Client;
+using Custodian.Vault.NewKeys;
+
+namespace Custodian.Vault;
+
+/// <summary>
+/// All servers at which a user's login counts, and the operations that need them together: a new key after a theft or for another holder,
+/// and a new secret for a forgotten one (new-key.md). Leave out the servers that the app does not have. It disposes none of them.
+/// </summary>
+/// <example>
+/// <code>
+/// var servers = new UserServers { Custodians = client, Vault = options };
+/// var ask = new NewKeyQuestions { Secret = AskSecretAsync, SaveKey = OfferFileAsync };
+/// using NewKeyResult done = await servers.ReplaceKeyAsync(new NewKeyOptions { Goal = NewKeyGoal.Theft, Ask = ask });
+/// </code>
+/// </example>
+public sealed class UserServers
+{
+    /// <summary>The custodians; null if the app has none.</summary>
+    public CustodianClient? Custodians { get; init; }
+
+    /// <summary>The service's own nodes; null if the app has none.</summary>
+    public ServiceCustody? Service { get; init; }
+
+    /// <summary>The vault; null if the app has none. No operation begins an account there.</summary>
+    public VaultOptions? Vault { get; init; }
+
+    /// <summary>Told about each step at the nodes; may be called from any thread. Default null.</summary>
+    public IProgress<CustodyProgress>? Progress { get; init; }
+
+    /// <summary>
+    /// Gives the user a new key, and treats the former one as stolen. With a vault, it also ends all sharing, replaces every key in the
+    /// vault, and removes its passkeys. It cannot take back what a thief has read. After a theft, it begins with
+    /// <see cref="LockOutAsync"/>.
+    /// </summary>
+    /// <remarks>It keeps no note of its progress. If it fails, nothing is lost: call it again, on this device or another one.</remarks>
+    /// <param name="options">The goal, the holders and the questions.</param>
+    /// <param name="cancellation">Cancels.</param>
+    /// <returns>The key, for the caller to dispose.</returns>
+    /// <exception cref="ArgumentException">An option is missing or wrong, or the new key or secret is the present one.</exception>
+    /// <exception cref="NewKeyException">The walk cannot go on.</exception>
+    /// <exception cref="CustodyException">A step failed at the nodes.</exception>
+    /// <exception cref="VaultException">A step failed at the vault.</exception>
+    public async Task<NewKeyResult> ReplaceKeyAsync(NewKeyOptions options, CancellationToken cancellation = default)
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        RequireFit(options);
+        using Walk walk = new(this, options);
+        return await walk.RunAsync(cancellation).ConfigureAwait(false);
+    }
+
+    /// <summary>
+    /// Has every server refuse the user's logins that are older than this device's. It needs no secret and no quorum, and removes no way
+    /// into the vault. It throws nothing for servers that fail.
+    /// </summary>
+    /// <remarks>
+    /// First the user must change their password, end their sessions at the provider, and sign in again. Otherwise the thief signs in too.
+    /// </remarks>
+    /// <param name="root">With the vault's root, it also ends all sharing. Default null.</param>
+    /// <param name="cancellation">Cancels.</param>
+    public Task<LockOut> LockOutAsync(SecretBytes? root = null, CancellationToken cancellation = default) =>
+        LockOutFlow.RunAsync(this, root, cancellation);
+
+    /// <summary>
+    /// Whether a key opens any account of this login that the vault shows, also one that a reset has set aside. Ask before you destroy a
+    /// key.
+    /// </summary>
+    /// <param name="key">Any bytes.</param>
+    /// <param name="cancellation">Cancels.</param>
+    /// <exception cref="ArgumentException"><see cref="Vault"/> is null.</exception>
+    /// <exception cref="VaultException">The vault does not tell.</exception>
+    public async Task<bool> OpensVaultAsync(SecretBytes key, CancellationToken cancellation = default)
+    {
+        ArgumentNullException.ThrowIfNull(key);
+        Require(Vault is not null, "Vault should be given");
+        return (await ShownKeyrings.AskAsync(Vault!, cancellation).ConfigureAwait(false)).OpensAny(key);
+    }
+
+    /// <summary>
+    /// Destroys the keys at a holder that do not open the user's present vault. If one of them opens another vault of the user, or a client
+    /// did not make it, the user must save it first. A record without attempts stays, because nobody can open or destroy it.
+    /// </summary>
+    /// <param name="holder">The custodians or the service.</param>
+    /// <param name="ask">The questions for the user.</param>
+    /// <param name="cancellation">Cancels.</param>
+    /// <returns>False if the holder keeps the vault's present key. That one stays.</returns>
+    /// <inheritdoc cref="ReplaceKeyAsync" path="/exception"/>
+    public Task<bool> DestroyFormerKeyAsync(RootHolder holder, NewKeyQuestions ask, CancellationToken cancellation = default)
+    {
+        ArgumentNullException.ThrowIfNull(ask);
+        Require(holder != RootHolder.Own, "holder should be Custodians or Service");
+        Require(Vault is not null, "Vault should be given");
+        RequireHolder(holder, ask);
+        return FormerKeyFlow.RunAsync(this, holder, ask, cancellation);
+    }
+
+    /// <summary>Whether <see cref="ChangeForgottenSecretAsync"/> works now. If not, the user can start over.</summary>
+    /// <param name="root">The key that the custodians keep.</param>
+    /// <param name="cancellation">Cancels.</param>
+    /// <exception cref="ArgumentException"><see cref="Custodians"/> or <see cref="Vault"/> is null.</exception>
+    /// <exception cref="TooFewNodesException">It needs every node.</exception>
+    /// <exception cref="VaultException">The vault does not tell.</exception>
+    public async Task<bool> CanChangeForgottenSecretAsync(SecretBytes root, CancellationToken cancellation = default)
+    {
+        RequireOwnerKeyServers(root);
+        using SecretBytes? ownerKey = await OwnerKeySlot.FindAsync(this, root, cancellation).ConfigureAwait(false);
+        return ownerKey is not null;
+    }
+
+    /// <summary>
+    /// Gives the user's key a new secret without the former one, which ends. It also cures a record that has no attempts left. It uses the
+    /// owner key of <see cref="VaultClient.KeepOwnerKeyAsync"/>, so the record loses its label and content type.
+    /// </summary>
+    /// <param name="root">The key that the custodians keep. Have the user show it again, as a passkey or a file.</param>
+    /// <param name="newSecret">The secret from now on. Zero it when the task has ended.</param>
+    /// <param name="cancellation">Cancels.</param>
+    /// <returns>
+    /// The recovery with the new secret, for the caller to dispose. Null if that failed: the secret is changed, and the next recovery
+    /// finishes the change.
+    /// </returns>
+    /// <exception cref="OwnerKeyRejectedException">
+    /// The vault has no owner key for the present record, or a second record is held.
+    /// </exception>
+    /// <inheritdoc cref="CanChangeForgottenSecretAsync" path="/exception"/>
+    public Task<RecoverResult?> ChangeForgottenSecretAsync(
+        SecretBytes root,
+        ReadOnlyMemory<char> newSecret,
+        CancellationToken cancellation = default
+    )
+    {
+        RequireOwnerKeyServers(root);
+        return OwnerKeySlot.ChangeSecretAsync(this, root, newSecret, cancellation);
+    }
+
+    private static void Require(bool holds, string message)
+    {
+        if (!holds)
+        {
+            throw new ArgumentException(message);
+        }
+    }
+
+    private void RequireOwnerKeyServers(SecretBytes root)
+    {
+        ArgumentNullException.ThrowIfNull(root);
+        Require(Custodians is not null && Vault is not null, "Custodians and Vault should be given");
+    }
+
+    private void RequireFit(NewKeyOptions options)
+    {
+        (NewKeyGoal goal, RootHolder holder, RootHolder next) = (options.Goal, options.Holder, options.NewHolder ?? options.Holder);
+        bool makesKey = goal is NewKeyGoal.Theft or NewKeyGoal.Move;
+        Require(Enum.IsDefined(goal) && options.Ask is not null, "Goal and Ask should be given");
+        Require(next != holder || goal != NewKeyGoal.Move, "NewHolder should be another holder for a move");
+        Require(
+            next == holder || (makesKey && next != RootHolder.Service),
+            "NewHolder should be the present holder, or for a new key not the service"
+        );
+        Require(holder != RootHolder.Own || options.Root is not null, "Root should be given for the holder Own");
+        Require(next != RootHolder.Own || !makesKey || options.Ask!.NewFile is not null, "Ask.NewFile should be given for the holder Own");
+        Require(Vault is null || !options.LeavesVaultOut, "Vault should be null with LeavesVaultOut");
+        RequireHolder(holder, options.Ask!);
+        RequireHolder(next, options.Ask!);
+    }
+
+    private void RequireHolder(RootHolder holder, NewKeyQuestions ask)
+    {
+        Require(Enum.IsDefined(holder), "a holder should be Custodians, Service or Own");
+        Require(holder != RootHolder.Service || Service is not null, "Service should be given for this holder");
+        Require(
+            holder != RootHolder.Custodians || (Custodians is not null && ask.Secret is not null),
+            "Custodians and Ask.Secret should be given for this holder"
+        );
+    }
+}

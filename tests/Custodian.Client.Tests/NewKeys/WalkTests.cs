@@ -1,0 +1,203 @@
+using Custodian.Vault;
+using static Custodian.Vault.NewKeyGoal;
+using static Custodian.Vault.RootHolder;
+
+namespace Custodian.Client.Tests.NewKeys;
+
+/// <summary>Walks to a new key with each holder, also after the device has died before each step.</summary>
+public sealed class WalkTests
+{
+    public static TheoryData<RootHolder, RootHolder> Holders =>
+        new()
+        {
+            { Custodians, Custodians },
+            { Service, Service },
+            { Own, Own },
+            { Service, Custodians },
+            { Custodians, Own },
+        };
+
+    public static TheoryData<RootHolder, RootHolder, NewKeyStep> Breaks
+    {
+        get
+        {
+            TheoryData<RootHolder, RootHolder, NewKeyStep> all = [];
+            foreach (object[] holders in Holders)
+            {
+                Array.ForEach(Enum.GetValues<NewKeyStep>(), step => all.Add((RootHolder)holders[0], (RootHolder)holders[1], step));
+            }
+
+            return all;
+        }
+    }
+
+    [Theory]
+    [MemberData(nameof(Holders))]
+    public async Task ReplaceKey_WithEachHolder_LeavesTheFormerRootNothing(RootHolder holder, RootHolder next)
+    {
+        await using Walker anna = await Walker.StartAsync(holder);
+        Assert.True(await anna.IsSharedAsync());
+        List<NewKeyStep> steps = [];
+
+        byte[] key = await anna.WalkAsync(holder == next ? Theft : Move, holder, next, holder == Own ? anna.Root : null, steps.Add);
+
+        Assert.Equal(Enum.GetValues<NewKeyStep>(), steps);
+        Assert.Equal(next, VaultRoots.MadeFor(key));
+        Assert.Equal([anna.Root], anna.Saved);
+        await anna.AssertOverAsync(key, next);
+    }
+
+    [Theory]
+    [MemberData(nameof(Breaks))]
+    [Trait("Effort", "All")]
+    public async Task ReplaceKey_BrokenOffBeforeEachStep_GoesOnOnAnotherDevice(RootHolder holder, RootHolder next, NewKeyStep step)
+    {
+        await using Walker anna = await Walker.StartAsync(holder);
+        NewKeyGoal goal = holder == next ? Theft : Move;
+        await anna.BreakOffAsync(step, goal, holder, next);
+        bool isDeposited = step > NewKeyStep.Deposit;
+        anna.Secret = isDeposited && next == Custodians ? Walker.NewSecret : Walker.FormerSecret;
+
+        byte[] key = !isDeposited
+            ? await anna.WalkAsync(goal, holder, next, holder == Own ? anna.Root : null)
+            : await anna.WalkAsync(goal == Theft && next != Own ? Theft : Finish, next, root: anna.File);
+        if (goal == Move)
+        {
+            Assert.True(await anna.NewDevice().DestroyFormerKeyAsync(holder, anna.Questions));
+        }
+
+        await anna.AssertOverAsync(key, next);
+    }
+
+    /// <summary>A thief has put a key beside the one that opens the vault. The older record must stay until the end.</summary>
+    [Fact]
+    [Trait("Effort", "All")]
+    public async Task ReplaceKey_TheServicesNewestKeyDoesNotOpenTheVault_KeepsTheOneThatDoes()
+    {
+        await using Walker anna = await Walker.StartAsync(Service);
+        CustodianClient thief = anna.NewDevice().Service!.Client;
+        using (RecoverResult stolen = await anna.NewDevice().Service!.RecoverAsync())
+        {
+            EnrollOptions beside = new() { KeepFormerRecord = true };
+            (await thief.ReplaceAsync(stolen, Draws.Bytes("planted", 32), Custodian.Client.Secrets.NewSecret.Public, beside)).Dispose();
+        }
+
+        await anna.BreakOffAsync(NewKeyStep.Recover, Theft, Service);
+        using (RecoverResult kept = await anna.NewDevice().Service!.RecoverAsync())
+        {
+            Assert.Contains(kept.OtherKeys, other => other.PrivateKey.FixedTimeEquals(anna.Root));
+        }
+
+        await anna.AssertOverAsync(await anna.WalkAsync(Theft, Service), Service);
+    }
+
+    [Fact]
+    public async Task ReplaceKey_WithoutAVault_NeedsTheFormerKeySavedAndReplacesOnlyTheKey()
+    {
+        await using Walker anna = await Walker.StartAsync(Custodians);
+
+        byte[] key = await anna.WalkAsync(Theft, Custodians, hasVault: false);
+
+        Assert.Equal(["Present secret", "require Former", "New secret"], anna.Asked);
+        using RecoverResult kept = await anna.NewDevice().Custodians!.RecoverAsync(Walker.NewSecret);
+        Assert.True(kept.PrivateKey.FixedTimeEquals(key) && kept.Leftovers.IsEmpty && await anna.OpensAsync(anna.Root));
+    }
+
+    [Fact]
+    public async Task Undo_AMoveThatAddedARoot_LeavesTheFormerRootAlone()
+    {
+        await using Walker anna = await Walker.StartAsync(Custodians);
+        await anna.BreakOffAsync(NewKeyStep.Deposit, Move, Custodians, Own);
+
+        var refused = await Assert.ThrowsAsync<NewKeyException>(() => anna.WalkAsync(Undo, Own, root: anna.File));
+        Assert.Equal(anna.Root, await anna.WalkAsync(Undo, Custodians));
+
+        Assert.Equal(NewKeyObstacle.CannotUndo, refused.Obstacle);
+        Assert.False(await anna.OpensAsync(anna.File!));
+    }
+
+    [Fact]
+    public async Task Move_BeforeItAddsARoot_EndsNoGrantAndNoLogin()
+    {
+        await using Walker anna = await Walker.StartAsync(Service);
+
+        await anna.BreakOffAsync(NewKeyStep.AddRoot, Move, Service, Custodians);
+
+        Assert.True(await anna.IsSharedAsync());
+        await anna.Thief.RefreshAsync();
+    }
+
+    [Fact]
+    [Trait("Effort", "All")]
+    public async Task ReplaceKey_AThiefHasLockedTheServicesRecord_GoesToAnotherHolderWithTheSpareKey()
+    {
+        await using Walker anna = await Walker.StartAsync(Service);
+        UserServers thief = anna.NewDevice();
+        using (RecoverResult stolen = await thief.Service!.RecoverAsync())
+        {
+            (await thief.Service.Client.ReplaceAsync(stolen, anna.Root, "the thief's", new EnrollOptions { MaxAttempts = 1 })).Dispose();
+        }
+
+        await Assert.ThrowsAsync<WrongSecretException>(() => thief.Service.RecoverAsync());
+
+        var refused = await Assert.ThrowsAsync<NewKeyException>(() => anna.WalkAsync(Theft, Service, root: anna.Root));
+        byte[] key = await anna.WalkAsync(Theft, Service, Custodians, anna.Root);
+
+        Assert.Equal(NewKeyObstacle.ServiceLocked, refused.Obstacle);
+        Assert.True(await anna.OpensAsync(key) && !await anna.OpensAsync(anna.Root));
+    }
+
+    [Fact]
+    public async Task ReplaceKey_TheFormerRecordStays_OffersTheNewKey()
+    {
+        await using Walker anna = await Walker.StartAsync(Custodians);
+        foreach (TestNode node in anna.Custodians.Nodes)
+        {
+            node.Scripted.Script.Before = (method, _) =>
+                method == "Retire" ? throw RefusedCall.Because(RefusalReason.InvalidRequest) : Task.CompletedTask;
+        }
+
+        var stopped = await Assert.ThrowsAsync<NewKeyException>(() => anna.WalkAsync(Theft, Custodians));
+
+        Assert.Equal((NewKeyObstacle.FormerKeyStays, "offer New"), (stopped.Obstacle, anna.Asked[^1]));
+    }
+
+    [Fact]
+    public async Task ReplaceKey_TheNewSecretIsThePresentOne_ChangesNoRoot()
+    {
+        await using Walker anna = await Walker.StartAsync(Custodians);
+        NewKeyQuestions ask = new()
+        {
+            Secret = (_, _) => Task.FromResult(Walker.FormerSecret.AsMemory()),
+            SaveKey = (_, _) => Task.FromResult(false),
+        };
+
+        await Assert.ThrowsAsync<ArgumentException>("secret", () => anna.NewDevice().ReplaceKeyAsync(new() { Goal = Theft, Ask = ask }));
+
+        using VaultClient vault = await VaultClient.OpenAsync(anna.Root, anna.Login);
+        Assert.False(vault.IsRootChanging);
+    }
+
+    [Theory]
+    [InlineData(Move, Custodians, Custodians, "NewHolder")]
+    [InlineData(Move, Custodians, Service, "NewHolder")]
+    [InlineData(Undo, Custodians, Own, "NewHolder")]
+    [InlineData(Theft, Own, Own, "Root")]
+    [InlineData(Theft, Service, Service, "Service")]
+    [InlineData(Theft, Custodians, Own, "Ask.NewFile")]
+    [InlineData(Theft, Custodians, Custodians, "Custodians")]
+    public async Task ReplaceKey_OptionsThatDoNotFit_AreRefusedByName(NewKeyGoal goal, RootHolder holder, RootHolder next, string name)
+    {
+        NewKeyOptions options = new()
+        {
+            Goal = goal,
+            Holder = holder,
+            NewHolder = next,
+            Ask = new() { SaveKey = (_, _) => Task.FromResult(true) },
+        };
+
+        var refused = await Assert.ThrowsAsync<ArgumentException>(() => new UserServers().ReplaceKeyAsync(options));
+
+        Assert.StartsWith(name, refused.Message, StringComparison.Ordinal);
+    }
+}
