@@ -123,7 +123,7 @@ internal sealed class ChangeDraft : IDisposable
     /// <summary>Ends all grants, also those that another device has just given.</summary>
     internal void WithdrawAll()
     {
-        foreach (ObjectHash grant in _state.Index.Grants.Keys)
+        foreach (ObjectHash grant in _state.Index.Grants.Keys.Except(_withdraw.Select(item => item.Grant)).ToArray())
         {
             Withdraw(grant);
         }

@@ -70,28 +70,14 @@ internal static class RootChange
             cancellation
         );
 
-    /// <summary>Leaves the account with the session's own root. Any Change ends a pause, so this one then ends all grants.</summary>
+    /// <summary>Leaves the account with the session's own root.</summary>
     internal static Task SettleOnOwnAsync(VaultSession session, CancellationToken cancellation) =>
         session.InTurnAsync(
             async () =>
             {
                 await session.ReadNewestAsync(cancellation).ConfigureAwait(false);
                 session.ForgetFormerKey();
-                await session
-                    .ChangeInTurnAsync(
-                        draft =>
-                        {
-                            if (session.Received.State.Paused)
-                            {
-                                draft.WithdrawAll();
-                            }
-
-                            return ForgetKeyrings(draft);
-                        },
-                        cancellation,
-                        isSettling: true
-                    )
-                    .ConfigureAwait(false);
+                await session.ChangeInTurnAsync(ForgetKeyrings, cancellation, isSettling: true).ConfigureAwait(false);
             },
             cancellation
         );

@@ -180,6 +180,12 @@ internal sealed class VaultSession : IDisposable
                 RequireSettledRoot();
             }
 
+            if (Received.State.Paused && State.IsRootChanging && !draft.DeleteAccount)
+            {
+                // Under two roots, the vault has paused the grants in place of their withdrawal after a theft. Any Change ends that pause.
+                draft.WithdrawAll();
+            }
+
             SignedChange change = draft.Sign(Key, _formerKey);
             if (await Delivery.ApplyAsync(this, change, draft.DeleteAccount, cancellation).ConfigureAwait(false))
             {

@@ -8,7 +8,7 @@ internal static class FormerKeyFlow
     /// <summary>See <see cref="UserServers.DestroyFormerKeyAsync"/>.</summary>
     internal static async Task<bool> RunAsync(UserServers servers, RootHolder kind, NewKeyQuestions ask, CancellationToken cancellation)
     {
-        SavedKeys saved = new(ask, servers.Vault);
+        SavedKeys saved = new(ask, servers.Vault, offersEach: true);
         using RecordHolder holder = new(kind, servers, ask, saved);
         HolderState state = await holder.LookAsync(lockOut: null, cancellation).ConfigureAwait(false);
         if (state.Shortage is { } shortage)

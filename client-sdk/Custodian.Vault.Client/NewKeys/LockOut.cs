@@ -35,6 +35,9 @@ public sealed class LockOut
 
     internal IReadOnlyDictionary<NodeId, NodeOutcome> Outcomes { get; }
 
+    /// <summary>Why <see cref="Vault"/> is <see cref="LoginsEnded.Failed"/>; else null.</summary>
+    internal VaultException? VaultError { get; init; }
+
     private static LoginsEnded ResultOf(NodeOutcome outcome) =>
         outcome.Condition == NodeCondition.Answered ? LoginsEnded.Ended
         : outcome.IsUnknownCall ? LoginsEnded.Unsupported

@@ -22,8 +22,13 @@ internal static class LockOutFlow
             .OrderBy(node => node.Value.Condition == NodeCondition.Answered)
             .DistinctBy(node => node.Key)
             .ToDictionary();
-        (LoginsEnded? vault, bool isSharingEnded) = await atVault.ConfigureAwait(false);
-        return new LockOut(vault, outcomes, isSharingEnded);
+        (VaultException? failure, bool isSharingEnded) = await atVault.ConfigureAwait(false);
+        LoginsEnded? vault =
+            servers.Vault is null ? null
+            : failure is null ? LoginsEnded.Ended
+            : failure.IsUnknownCall ? LoginsEnded.Unsupported
+            : LoginsEnded.Failed;
+        return new LockOut(vault, outcomes, isSharingEnded) { VaultError = vault == LoginsEnded.Failed ? failure : null };
     }
 
     /// <summary>
@@ -53,7 +58,7 @@ internal static class LockOutFlow
         }
     }
 
-    private static async Task<(LoginsEnded? Logins, bool IsSharingEnded)> AtVaultAsync(
+    private static async Task<(VaultException? Failure, bool IsSharingEnded)> AtVaultAsync(
         VaultOptions? vault,
         SecretBytes? root,
         CancellationToken cancellation
@@ -64,31 +69,31 @@ internal static class LockOutFlow
             return (null, true);
         }
 
-        (LoginsEnded logins, bool isPaused) = await EndLoginsAsync(vault, cancellation).ConfigureAwait(false);
+        (VaultException? failure, bool isPaused) = await EndLoginsAsync(vault, cancellation).ConfigureAwait(false);
         try
         {
             using VaultSession? session = root is null
                 ? null
                 : (await ShownKeyrings.OpenAsync(vault, root, cancellation).ConfigureAwait(false)).Session;
-            return (logins, session is null ? isPaused : await EndSharingAsync(session, cancellation).ConfigureAwait(false));
+            return (failure, session is null ? isPaused : await EndSharingAsync(session, cancellation).ConfigureAwait(false));
         }
         catch (VaultException)
         {
             // The device's root may be outdated. That must not keep the walk from going on with the holder's root.
-            return (logins, isPaused);
+            return (failure, isPaused);
         }
     }
 
-    private static async Task<(LoginsEnded Logins, bool IsPaused)> EndLoginsAsync(VaultOptions vault, CancellationToken cancellation)
+    private static async Task<(VaultException? Failure, bool IsPaused)> EndLoginsAsync(VaultOptions vault, CancellationToken cancellation)
     {
         using var calls = new VaultCalls(vault);
         try
         {
-            return (LoginsEnded.Ended, (await calls.EndLoginsAsync(cancellation).ConfigureAwait(false)).Paused);
+            return (null, (await calls.EndLoginsAsync(cancellation).ConfigureAwait(false)).Paused);
         }
         catch (VaultException failure)
         {
-            return (failure.IsUnknownCall ? LoginsEnded.Unsupported : LoginsEnded.Failed, false);
+            return (failure, false);
         }
     }
 }

@@ -59,15 +59,16 @@ internal sealed class RecordHolder(RootHolder kind, UserServers servers, NewKeyQ
         SettlementReport settlement = await Present.Settlement.ConfigureAwait(false);
         ImmutableArray<LeftoverRecord> beside = Beside(await DescribeAsync(cancellation).ConfigureAwait(false), settlement);
         _givenUp.UnionWith(beside.Select(other => other.Record.Id));
-
-        // The public secret opens all records, unless a thief has locked or made one.
-        return IsService
-            ? new KeptRoot(Present.PrivateKey, Present)
-            : new KeptRoot(Present.PrivateKey, Present)
-            {
-                Unfinished = RecordMark.Unfinished(Present.ContentType, beside),
-                Unopened = [.. beside.Where(other => other.Reason is not (LeftoverReason.SameKey or LeftoverReason.OtherKey))],
-            };
+        return new KeptRoot(Present.PrivateKey, Present)
+        {
+            Unfinished = IsService ? null : RecordMark.Unfinished(Present.ContentType, beside),
+            Unopened =
+            [
+                .. beside.Where(other =>
+                    other.Reason is not (LeftoverReason.SameKey or LeftoverReason.OtherKey) && !_roots.ContainsKey(other.Record.Id)
+                ),
+            ],
+        };
     }
 
     /// <summary>The offer of the key that an unfinished walk replaces. Reading it costs the present record no attempt.</summary>

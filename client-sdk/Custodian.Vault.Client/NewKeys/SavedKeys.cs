@@ -6,7 +6,10 @@ namespace Custodian.Vault.NewKeys;
 /// <summary>
 /// The keys that the user has saved or given up during one walk. Every root passes <see cref="ReleaseAsync"/> before it is destroyed.
 /// </summary>
-internal sealed class SavedKeys(NewKeyQuestions ask, VaultOptions? vault)
+/// <param name="ask">The questions for the user.</param>
+/// <param name="vault">The vault; null if there is none.</param>
+/// <param name="offersEach">Whether nobody has offered the roots before. They are then offered also if they may go unsaved.</param>
+internal sealed class SavedKeys(NewKeyQuestions ask, VaultOptions? vault, bool offersEach = false)
 {
     // Their holders dispose them, at the end of the walk.
     private readonly List<SecretBytes> _saved = [];
@@ -33,9 +36,10 @@ internal sealed class SavedKeys(NewKeyQuestions ask, VaultOptions? vault)
         bool isSaved = _saved.Exists(root.FixedTimeEquals);
         bool opensVault =
             !isSaved && (vault is null || (await ShownKeyrings.AskAsync(vault, cancellation).ConfigureAwait(false)).OpensAny(root));
-        if (!WalkRule.MayDestroy(isSaved, VaultRoots.MadeFor(root.Span) is not null, opensVault))
+        bool isRequired = !WalkRule.MayDestroy(isSaved, VaultRoots.MadeFor(root.Span) is not null, opensVault);
+        if (isRequired || (offersEach && !isSaved))
         {
-            await OfferAsync(new KeyToSave(WhichKey.Former, isRequired: true, root), cancellation).ConfigureAwait(false);
+            await OfferAsync(new KeyToSave(WhichKey.Former, isRequired, root), cancellation).ConfigureAwait(false);
         }
     }
 

@@ -32,7 +32,9 @@ internal sealed class Survey(UserServers servers, NewKeyOptions options, IHolder
         Findings found = new(options.Goal, options.Holder, NewHolder)
         {
             IsSharingEnded = lockOut?.IsSharingEnded == true,
-            IsEveryNodeReady = shortage is null,
+
+            // With a login at the vault, the thief could still put a root of their own in the place of the new one.
+            IsEveryNodeReady = shortage is null && lockOut?.VaultError is null,
             CanGetKey = present.CanGiveBack || options is { Holder: RootHolder.Service, Root: not null },
             HasSeveralRecords = present.Records > 1,
             CustodiansKeepKey = keepKey,

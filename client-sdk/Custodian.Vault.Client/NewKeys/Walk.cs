@@ -71,9 +71,11 @@ internal sealed class Walk : IDisposable
         _next?.Dispose();
     }
 
-    private static Plan PlanOrStop(Findings found, CustodyException? shortage) =>
+    private Plan PlanOrStop(Findings found, CustodyException? shortage) =>
         WalkRule.Decide(found) switch
         {
+            { Obstacle: NewKeyObstacle.NodesMissing } when shortage is null => throw _lockOut!.VaultError!,
+
             // A new login would bring these nodes back.
             { Obstacle: NewKeyObstacle.NodesMissing } when shortage is TokenRejectedException => throw shortage,
             { Obstacle: { } obstacle } => throw new NewKeyException(obstacle, obstacle == NewKeyObstacle.NodesMissing ? shortage : null),
@@ -102,7 +104,7 @@ internal sealed class Walk : IDisposable
         if (_lockOut is { IsSharingEnded: false } && found.Key is { Vault: not VaultFinding.Closed })
         {
             bool isEnded = _session is null || await LockOutFlow.EndSharingAsync(_session, cancellation).ConfigureAwait(false);
-            Tell(new LockOut(_lockOut.Vault, _lockOut.Outcomes, isEnded));
+            Tell(new LockOut(_lockOut.Vault, _lockOut.Outcomes, isEnded) { VaultError = _lockOut.VaultError });
         }
 
         bool isOwnWalk =

@@ -69,6 +69,19 @@ public sealed class FormerKeyTests
     }
 
     [Fact]
+    public async Task DestroyFormerKey_AKeyThatOpensNothing_IsStillOffered()
+    {
+        await using Walker anna = await Walker.StartAsync(RootHolder.Service);
+        await anna.BreakOffAsync(NewKeyStep.DestroyFormer, NewKeyGoal.Move, RootHolder.Service, RootHolder.Own);
+        anna.Asked.Clear();
+        anna.SavesKeys = false;
+
+        Assert.True(await anna.NewDevice().DestroyFormerKeyAsync(RootHolder.Service, anna.Questions));
+
+        Assert.Equal(["offer Former"], anna.Asked);
+    }
+
+    [Fact]
     public async Task DestroyFormerKey_TheHolderKeepsThePresentKey_LeavesIt()
     {
         await using Walker anna = await Walker.StartAsync(RootHolder.Service);

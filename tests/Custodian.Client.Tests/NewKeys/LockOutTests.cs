@@ -40,6 +40,33 @@ public sealed class LockOutTests
         Assert.Equal((NewKeyObstacle.NodesMissing, 1), (stopped.Obstacle, node.Count("Deposit")));
     }
 
+    [Fact]
+    public async Task ReplaceKey_TheVaultDoesNotEndTheLogins_AddsNoRoot()
+    {
+        await using Walker anna = await Walker.StartAsync(RootHolder.Custodians);
+        int calls = 0;
+        anna.Vault.Script.Accepts = _ =>
+            Interlocked.Increment(ref calls) > 1 ? true : throw RefusedCall.Because(RefusalReason.InvalidRequest);
+
+        await Assert.ThrowsAsync<VaultException>(() => anna.WalkAsync(NewKeyGoal.Theft, RootHolder.Custodians));
+
+        Assert.True(anna.LockOut is { Vault: LoginsEnded.Failed, IsSharingEnded: true });
+        Assert.Equal(["Present secret"], anna.Asked);
+    }
+
+    [Fact]
+    public async Task SettleRoot_AfterALockOutUnderTwoRoots_WithdrawsThePausedGrants()
+    {
+        await using Walker anna = await Walker.StartAsync(RootHolder.Custodians);
+        await anna.Thief.ChangeRootAsync(Draws.Bytes("second root", 32));
+        await anna.NewDevice().LockOutAsync();
+        using VaultClient vault = await VaultClient.OpenAsync(anna.Root, anna.Login);
+
+        await vault.SettleRootAsync(anna.Root);
+
+        Assert.False(vault.IsPaused || await anna.IsSharedAsync());
+    }
+
     /// <summary>The vault deletes the slot with the owner key whenever it deletes those of passkeys.</summary>
     [Fact]
     public async Task LockOut_WithTheRoot_EndsTheSharingAndRemovesNoSlot()
