@@ -76,7 +76,8 @@ public sealed class EndLoginsTests : IDisposable
         await using ServedVault vault = await ServedVault.StartAsync(_folder);
         using var own = X509Certificate2.CreateFromPemFile(_folder.At("tls.pem"), _folder.At("tls.key"));
         using var handler = new SocketsHttpHandler { Expect100ContinueTimeout = Patience.Limit };
-        handler.SslOptions.RemoteCertificateValidationCallback = (_, shown, _, _) => own.RawData.AsSpan().SequenceEqual(shown!.GetRawCertData());
+        handler.SslOptions.RemoteCertificateValidationCallback = (_, shown, _, _) =>
+            own.RawData.AsSpan().SequenceEqual(shown!.GetRawCertData());
         using var http = new HttpClient(handler) { Timeout = Patience.Limit };
         byte[] message = new GetSlotsRequest { VaultId = Person.Vault.Value }.ToByteArray();
         using var request = new HttpRequestMessage(HttpMethod.Post, new Uri(vault.Address, "/custodian.vault.v1.Vault/GetSlots"))
