@@ -89,7 +89,9 @@ public sealed class AppKeyTests : DeviceWithVaultTests
         AssertSays(ExitCode.Conflict, "do it in the app", await Theft.RunAsync(Device));
         AssertSays(ExitCode.Conflict, "do it in the app", await Device.ScriptAsync("", changeRoot));
 
-        Assert.Equal(2, Device.Vault.Script.AppliedChanges);
+        // The one further Change has locked the thief out.
+        await app.RefreshAsync();
+        Assert.Equal((3, false), (Device.Vault.Script.AppliedChanges, app.IsRootChanging));
     }
 
     [Fact]

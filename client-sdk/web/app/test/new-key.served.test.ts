@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { canChangeForgottenSecret } from "../../sdk/src/new-key/index.js";
+import { canChangeForgottenSecret, makeRoot } from "../../sdk/src/new-key/index.js";
 import { NEW_SECRET, Owner, THIRD_SECRET } from "../../sdk/test/harness/owner.js";
 import { nextSecond, type Person, SECRET } from "../../sdk/test/harness/person.js";
 import { realm } from "../../sdk/test/harness/user.js";
@@ -43,6 +43,7 @@ test("Theft_WithTwoCustodiansDown_LocksTheThiefsTabOutBeforeAnySecretAndEndsLate
     await tab.page.context().route(`${address}/**`, (route) => route.abort());
   }
   await tab.inspect("stolen");
+  expect(await tab.control("I have just signed in").count()).toBe(0);
   await nextSecond();
 
   await tab.press("Sign in again");
@@ -108,6 +109,26 @@ longTest("ForgottenSecret_WithASpareKey_NeedsNoNumber", async () => {
 
   await person.recover(NEW_SECRET);
   await expect(person.recover(SECRET)).rejects.toMatchObject({ name: "WrongSecretError" });
+});
+
+longTest("Theft_WithAForgottenSecretAndASpareKey_GetsANewSecretOnTheWay", async () => {
+  const owner = await Owner.at("custodians");
+  const tab = await (await app.newDevice()).enter(owner.person, "#/protection/stolen");
+  await untilOwnerKeyIsKept(owner.person, owner.root);
+  await beginTheft(tab);
+
+  await tab.press("I forgot my secret");
+  await choose(tab, "Choose the key file", keyFile(makeRoot("custodians")));
+  await tab.sees("look for a newer file");
+  await choose(tab, "Choose the key file", keyFile(owner.root));
+  await tab.chooseSecret(NEW_SECRET, "Keep my key");
+  await tab.sees("Your new secret is stored");
+  await tab.press("Finish now");
+  await typeSecret(tab, NEW_SECRET);
+  await skipFormerKey(tab);
+  await beginAgain(tab);
+
+  await owner.expectSafe(THIRD_SECRET);
 });
 
 longTest("Unlock_WithTheSecretOfAFreshStart_NamesThatStartByDateAndDoesNotTryItUnasked", async () => {

@@ -425,7 +425,7 @@ export const outside: Outside = {
     "key.empty": ["Diese Datei ist leer", "Wählen Sie die Datei mit Ihrem Schlüssel."],
     "key.other": [
       "Diese Datei öffnet Ihren Tresor nicht",
-      "Wählen Sie die Datei so, wie sie gespeichert wurde. Ein Editor oder Mailprogramm kann sie verändert haben.",
+      "Haben Sie seitdem einen neuen Schlüssel bekommen, suchen Sie eine neuere Datei. Sonst kann ein Editor oder Mailprogramm sie verändert haben.",
     ],
     "vault.unavailable": ["Ihr Tresor antwortet nicht", "Prüfen Sie Ihre Verbindung und versuchen Sie es gleich noch einmal."],
     "vault.refused": ["Der Tresor hat das abgelehnt", "Versuchen Sie es später erneut. Hilft das nicht, fragen Sie den Support."],
@@ -1110,9 +1110,11 @@ export const inside: Inside = {
     right: "Das ist Ihr Geheimnis",
     forgot: "Ich habe mein Geheimnis vergessen",
     choose: "Wählen Sie ein neues Geheimnis",
-    chooseWhy: "Ihr Schlüssel und Ihre Ablage bleiben, wie sie sind. Am Ende fragt Ihr Gerät nach Ihrem Passkey.",
+    chooseWhy: "Ihr Schlüssel und Ihre Ablage bleiben, wie sie sind.",
+    passkeyAtEnd: "Am Ende fragt Ihr Gerät nach Ihrem Passkey.",
     kept: "Ihr neues Geheimnis ist gespeichert",
-    noPasskey: "Dazu braucht es einen Passkey, und Sie haben keinen. Sperren Sie, und wählen Sie „Ich komme nicht hinein“.",
+    noPasskey:
+      "Sie haben keinen Passkey. Wählen Sie also Ihren Ersatzschlüssel. Haben Sie keinen, exportieren Sie Ihre Ablage unter „Schutz“, bevor Sie sperren.",
   },
 
   // A new key: after a theft, or for a move

@@ -379,7 +379,7 @@ export const outside = {
     "key.empty": ["That file is empty", "Choose the file that has your key."],
     "key.other": [
       "That file does not open your vault",
-      "Choose the file exactly as it was saved. An editor or a mail program may have changed it.",
+      "If you got a new key since you saved it, look for a newer file. Otherwise an editor or a mail program may have changed it.",
     ],
     "vault.unavailable": ["Your vault does not answer", "Check your connection, and try again in a moment."],
     "vault.refused": ["The vault refused this", "Try again later. If it keeps happening, tell support."],
@@ -1027,9 +1027,10 @@ export const inside = {
     right: "That is your secret",
     forgot: "I forgot my secret",
     choose: "Choose a new secret",
-    chooseWhy: "Your key and your things stay as they are. At the end, your device asks for your passkey.",
+    chooseWhy: "Your key and your things stay as they are.",
+    passkeyAtEnd: "At the end, your device asks for your passkey.",
     kept: "Your new secret is stored",
-    noPasskey: "This needs a passkey, and you have none. Lock, and press “I can't get in”.",
+    noPasskey: "You have no passkey, so choose your spare key file. If you have none, export your things under Protection before you lock.",
   },
 
   // A new key: after a theft, or for a move

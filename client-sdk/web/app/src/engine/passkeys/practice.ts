@@ -1,6 +1,7 @@
 import { madeFor } from "@custodian/client/new-key";
 import type { PasskeyTouch } from "@custodian/client/passkey";
 import { ProblemError } from "../../bridge/problem.js";
+import { isSameKey, keyIn } from "../account/key-file.js";
 import type { Session } from "../account/session.js";
 import { canChangeSecret, changeSecret } from "../entrance/rescue-calls.js";
 import { Key } from "../protection/key.js";
@@ -42,13 +43,23 @@ export class Practice {
     return this.#hasSecret() && canChangeSecret(account, key.root);
   }
 
+  /** Throws unless the file has the key. */
+  async checkSpare(file: Blob): Promise<void> {
+    const shown = await keyIn(file);
+    const isSame = isSameKey(shown, this.session.key.root);
+    shown.fill(0);
+    if (!isSame) {
+      throw ProblemError.of("key.other");
+    }
+  }
+
   /**
-   * @param touch With a secret of their own, anybody at an open tab could replace or destroy the key.
+   * @param proof A passkey, or the spare key. With a secret of their own, anybody at an open tab could replace or destroy the key.
    * @param number That of a fresh start, if the person needs one.
    */
-  async replaceSecret(touch: PasskeyTouch, secret: string, number: number | undefined): Promise<void> {
+  async replaceSecret(proof: PasskeyTouch | Blob, secret: string, number: number | undefined): Promise<void> {
     const { account, key } = this.session;
-    await new Passkeys(this.session).confirm(touch);
+    await (proof instanceof Blob ? this.checkSpare(proof) : new Passkeys(this.session).confirm(proof));
     if (!this.#hasSecret()) {
       throw ProblemError.of("custody.changed");
     }

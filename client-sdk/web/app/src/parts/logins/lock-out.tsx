@@ -13,24 +13,41 @@ import { Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
 import { Waiting } from "../../ui/progress.js";
 
-/** The servers end only logins that are older than this browser's. So the person signs in again, in another tab. */
+const SIGNING_IN = "signing-in-to-end-logins";
+
+/**
+ * The servers end only logins that are older than this browser's. So the person signs in again, in another tab. A phone may reload this
+ * tab meanwhile. Only for that case is there a button that goes on without the news of the other tab.
+ */
 export function SignInFirst({ onSignedIn, children }: { onSignedIn: () => void; children?: ReactNode }): ReactNode {
   const t = useTexts().lockOut;
   const { settings, login } = useSite();
-  const goOn = useEffectEvent(onSignedIn);
-  useEffect(() => login.onChange(() => goOn()), [login]);
+  const [wasReloaded] = useState(() => Date.now() - Number(sessionStorage.getItem(SIGNING_IN)) < 15 * 60_000);
+  function goOn(): void {
+    sessionStorage.removeItem(SIGNING_IN);
+    onSignedIn();
+  }
+  const onLogin = useEffectEvent(goOn);
+  useEffect(() => login.onChange(() => onLogin()), [login]);
   return (
     <>
       <Notice tone="warning" title={t.first}>
         {t.provider(new URL(loginOf(settings).issuer).host)}
       </Notice>
       {children}
-      <LinkButton look="primary" href={FOR_OTHER_TAB} target="_blank">
+      <LinkButton
+        look="primary"
+        href={FOR_OTHER_TAB}
+        target="_blank"
+        onClick={() => sessionStorage.setItem(SIGNING_IN, String(Date.now()))}
+      >
         {t.signIn}
       </LinkButton>
-      <Button look="quiet" onPress={onSignedIn}>
-        {t.signedIn}
-      </Button>
+      {wasReloaded && (
+        <Button look="quiet" onPress={goOn}>
+          {t.signedIn}
+        </Button>
+      )}
     </>
   );
 }

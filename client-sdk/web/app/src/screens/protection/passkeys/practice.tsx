@@ -1,9 +1,10 @@
 /** People forget a secret that they never type. These screens ask for it, and replace a forgotten one. */
 import { touchPasskey } from "@custodian/client/passkey";
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
 import { engine } from "../../../page/engine.js";
 import { useTexts } from "../../../page/language.js";
 import { useAction, useOnce } from "../../../page/work.js";
+import { KeyFileChoice } from "../../../parts/key-file/key-file-choice.js";
 import { handOver } from "../../../parts/passkeys/touch.js";
 import { AskSecret } from "../../../parts/secret/ask-secret.js";
 import { EarlierStarts } from "../../../parts/secret/earlier-starts.js";
@@ -30,13 +31,19 @@ export function PractiseSecret(): ReactNode {
   );
 }
 
+/** It takes a passkey at the end, or else the spare key at the start. */
 export function ForgotSecret(): ReactNode {
   const t = useTexts().practice;
   const passkeys = useOnce(() => engine().passkeys.list());
   const action = useAction();
+  const [file, setFile] = useState<File>();
 
+  async function take(chosen: File): Promise<void> {
+    await engine().practice.checkSpare(chosen);
+    setFile(chosen);
+  }
   async function replace(secret: string, number: number | undefined): Promise<void> {
-    await engine().practice.replaceSecret(handOver(await touchPasskey(passkeys.data ?? [])), secret, number);
+    await engine().practice.replaceSecret(file ?? handOver(await touchPasskey(passkeys.data ?? [])), secret, number);
     toast(t.kept);
     leaveTask();
   }
@@ -44,10 +51,14 @@ export function ForgotSecret(): ReactNode {
     <Task title={t.choose} lead={t.chooseWhy}>
       <Loaded query={passkeys}>
         {({ length }) =>
-          length === 0 ? (
-            <p>{t.noPasskey}</p>
+          length === 0 && !file ? (
+            <>
+              <p>{t.noPasskey}</p>
+              <KeyFileChoice onFile={take} />
+            </>
           ) : (
             <>
+              {!file && <p>{t.passkeyAtEnd}</p>}
               <ForgottenSecret canChange={() => engine().practice.canChangeSecret()} action={action} onChosen={replace} />
               {!action.isRunning && <EarlierStarts />}
             </>
