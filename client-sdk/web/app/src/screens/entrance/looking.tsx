@@ -21,7 +21,8 @@ export function Looking(): ReactNode {
 
 /** The servers did not say whether the person has a key. So the app must not offer to make one. */
 export function Unknown({ problem }: { problem: Problem }): ReactNode {
-  const { looking: t, cantGetIn } = useTexts();
+  const t = useTexts().looking;
+  const cantGetIn = useTexts().cantGetIn;
   const [isStolen, setIsStolen] = useState(false);
   const { levels, service } = useSite().settings;
   useEffect(() => {

@@ -6,11 +6,11 @@ import { Gate } from "../../ui/gate.js";
 
 /** The first step after a theft, for a person who cannot open their vault now. */
 export function StolenWhileLocked({ back }: { back: ReactNode }): ReactNode {
-  const { cantGetIn, lockOut } = useTexts();
-  const [title, lead] = cantGetIn.ways.stolen;
+  const [title, lead] = useTexts().cantGetIn.ways.stolen;
+  const { thenReplace } = useTexts().lockOut;
   return (
     <Gate icon={ShieldAlert} tone="warning" title={title} lead={lead}>
-      <SignOutOthers afterwards={<p>{lockOut.thenReplace}</p>} />
+      <SignOutOthers afterwards={<p>{thenReplace}</p>} />
       {back}
     </Gate>
   );
