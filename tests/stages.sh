@@ -41,7 +41,7 @@ tests endtoend-node "the operators' other commands, overload, and faults of a no
 tests endtoend-rest "what users do, broken connections, secrets in memory, and released data"
 
 tests web-browsers "the main story in Firefox and WebKit" OtherBrowser_
-script web-release "this version goes on with a release's browser profile and PostgreSQL" web_release
+script web-release "this version goes on with a release's browser profile, PostgreSQL and walks" web_release
 earlier[web]+=" --except Release_Filled"
 tests web-theft "the steps after a theft, broken off at each one" Walk_
 tests web-moves "moves to another holder of the key, broken off at each step" Move_ MoveTo
@@ -59,8 +59,9 @@ script container "the container images, with the Kubernetes manifests; needs roo
 run_whole() { TESTS_EFFORT=whole bash "$here/run.sh" --no-build "$@"; }
 
 web_release() {
-  "$here/release.sh" 469ac0ce
-  run_whole web --filter Release_Filled
+  local old
+  old=$("$here/release.sh" 469ac0ce)
+  TESTS_RELEASED_CUSTODY="$old/custody/custody" run_whole web --filter Release_Filled --filter Walk_That
 }
 
 quickstarts() {

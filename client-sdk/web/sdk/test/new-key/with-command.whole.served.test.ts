@@ -1,4 +1,4 @@
-/** The walk after a theft is broken off in one client, and goes on in the other. */
+/** The walk after a theft is broken off in one client, and goes on in the other. The stage web-release runs this with the released `custody`, too. */
 import { once } from "node:events";
 import { readFile, writeFile } from "node:fs/promises";
 import { createSecureServer, connect } from "node:http2";
@@ -12,6 +12,8 @@ import { breakAt, brokenOff, CHANGING, finish } from "../harness/walker.js";
 
 type Detour = (address: string) => Promise<string>;
 
+const RELEASED = process.env.TESTS_RELEASED_CUSTODY;
+
 const isDeposited = (point: string): boolean => CHANGING.indexOf(point) > CHANGING.indexOf("Deposit");
 
 async function runStolen(person: Person, detour: Detour = async (address) => address): Promise<{ resumed: boolean }> {
@@ -24,7 +26,7 @@ async function runStolen(person: Person, detour: Detour = async (address) => add
   await writeFile(join(home, "vault.json"), JSON.stringify(await rerouted(realm.vault)));
   await writeFile(join(home, "set.json"), JSON.stringify({ ...realm.set, nodes: await Promise.all(realm.set.nodes.map(rerouted)) }));
   const options = ["--set", "set.json", "--vault", "vault.json", "--secret-stdin", "--json"];
-  return JSON.parse(await custody(home, ["stolen", ...options], `${SECRET}\n${NEW_SECRET}\n`));
+  return JSON.parse(await custody(home, ["stolen", ...options], `${SECRET}\n${NEW_SECRET}\n`, RELEASED));
 }
 
 /** Puts a proxy before each server. From a call on, they refuse everything, as if the device had died. */
@@ -54,7 +56,8 @@ function dyingAt(point: string): Detour {
   };
 }
 
-test.each(CHANGING)("Walk_ThatTheCommandBrokeOffAt %s_IsFinishedInTheBrowsersSdk", async (point) => {
+// The released command ends no login.
+test.each(CHANGING.slice(RELEASED ? 1 : 0))("Walk_ThatTheCommandBrokeOffAt %s_IsFinishedInTheBrowsersSdk", async (point) => {
   const owner = await Owner.at("custodians");
   await expect(runStolen(owner.person, dyingAt(point))).rejects.toThrow("Command failed");
 
