@@ -34,7 +34,7 @@ export class Walk {
   constructor(private readonly session: Session) {}
 
   async begin(wish: Wish, onNews: (news: WalkNews) => void): Promise<Prompt> {
-    this.cancel();
+    this.#try.dialogue.cancel();
     const now = (this.#try = new Try(wish.goal));
     const work = (): Promise<void> => this.#run(wish, now, onNews).finally(() => end(now));
     return this.session.account.inTurn(() => now.dialogue.begin(work));
@@ -74,8 +74,10 @@ export class Walk {
     (await this.#try.newFile.takeBack(file)).fill(0);
   }
 
-  cancel(): void {
+  /** The person leaves the walk. If the connection broke it off, this tab may not have seen its steps yet. */
+  async leave(): Promise<void> {
     this.#try.dialogue.cancel();
+    await this.session.tellAllTabs();
   }
 
   async #run({ goal, newHolder, number }: Wish, now: Try, onNews: (news: WalkNews) => void): Promise<void> {

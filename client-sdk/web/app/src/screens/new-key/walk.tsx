@@ -36,7 +36,7 @@ function OneTry({ wish, done, wayOut, onAnew }: WalkProps & { onAnew: () => void
   useEffect(() => {
     const { walk } = engine();
     begin();
-    return () => void walk.cancel();
+    return () => void walk.leave();
   }, []);
 
   if (!prompt || action.isRunning || action.problem) {
