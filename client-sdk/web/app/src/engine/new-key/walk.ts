@@ -77,7 +77,7 @@ export class Walk {
   /** The person leaves the walk. If the connection broke it off, this tab may not have seen its steps yet. */
   async leave(): Promise<void> {
     this.#try.dialogue.cancel();
-    await this.session.tellAllTabs();
+    await this.session.refresh().catch(() => undefined);
   }
 
   async #run({ goal, newHolder, number }: Wish, now: Try, onNews: (news: WalkNews) => void): Promise<void> {
