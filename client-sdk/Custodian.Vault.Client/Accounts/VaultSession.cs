@@ -180,9 +180,10 @@ internal sealed class VaultSession : IDisposable
                 RequireSettledRoot();
             }
 
-            if (Received.State.Paused && State.IsRootChanging && !draft.DeleteAccount)
+            if (Received.State.Paused && State.IsRootChanging && !State.BroughtBack.Any() && !draft.DeleteAccount)
             {
-                // Under two roots, the vault has paused the grants in place of their withdrawal after a theft. Any Change ends that pause.
+                // Under two roots, the vault pauses the grants in place of their withdrawal after a theft. Any Change ends that pause.
+                // A device that has seen a backup bring grants back knows the cause of the pause, and withdraws only those.
                 draft.WithdrawAll();
             }
 

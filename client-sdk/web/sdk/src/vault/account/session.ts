@@ -8,7 +8,7 @@ import type { VaultLoss } from "../results.js";
 import type { Calls } from "./calls.js";
 import { ChangeDraft, type SignedChange } from "./change-draft.js";
 import { send } from "./delivery.js";
-import { type DeviceState, discard, inForce, NO_ACCOUNT, sealState } from "./device-state.js";
+import { broughtBack, type DeviceState, discard, inForce, NO_ACCOUNT, sealState } from "./device-state.js";
 import { findOlder } from "./older-account.js";
 import { OpenAnswer } from "./open-answer.js";
 import { synchronise, withoutAccount } from "./synchronisation.js";
@@ -201,8 +201,10 @@ export class Session {
     for (let round = 0; round < MOST_ROUNDS; round++) {
       const draft = await ChangeDraft.begin(this.#state, this.#key, this.account, this.calls.now);
       await draw(draft);
-      // Under two roots, the vault has paused the grants in place of their withdrawal after a theft. Any Change ends that pause.
-      draft.withdraw(this.told.state.paused && draft.state.isRootChanging && !draft.deletesAccount ? inForce(draft.state) : []);
+      // Under two roots, the vault pauses the grants in place of their withdrawal after a theft. Any Change ends that pause.
+      // A device that has seen a backup bring grants back knows the cause of the pause, and withdraws only those.
+      const isLockedOut = this.told.state.paused && draft.state.isRootChanging && broughtBack(draft.state).length === 0;
+      draft.withdraw(isLockedOut && !draft.deletesAccount ? inForce(draft.state) : []);
       const change = await (newKey ? draft.sign(newKey, this.#key) : draft.sign(this.#key));
       if (await this.#deliver(change, draft.deletesAccount)) {
         if (draft.deletesAccount) {
