@@ -22,5 +22,6 @@ internal static class NoticeSeal
 
     private static byte[] OfAddress(byte[] account) => new LengthPrefixed("custodian/store/1 address").Lp(account).ToArray();
 
-    private static byte[] OfWebhook(string place, string name) => new LengthPrefixed("custodian/store/1 webhook").Lp(place).Lp(name).ToArray();
+    private static byte[] OfWebhook(string place, string name) =>
+        new LengthPrefixed("custodian/store/1 webhook").Lp(place).Lp(name).ToArray();
 }
