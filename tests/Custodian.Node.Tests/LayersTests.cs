@@ -24,8 +24,6 @@ public sealed class LayersTests
             "Restore",
             "Log",
             "Revocation",
-            "Notices",
-            "Delivery",
             "Host",
             "Operating"
         );

@@ -1,4 +1,3 @@
-using Custodian.Server.Notices;
 using Custodian.Server.Revocation;
 
 namespace Custodian.Vault.Service.Store;
@@ -220,9 +219,8 @@ internal static class VaultPostgresTables
         """;
 
     /// <summary>Changes schema 6 to schema 7. A column with a constant default rewrites no row.</summary>
-    internal static readonly string Step7 = $"""
+    internal const string Step7 = $"""
         ALTER TABLE slots ADD COLUMN kind BIGINT NOT NULL DEFAULT 0;
         {EndedLoginTable.PostgresScript}
-        {NoticeTables.PostgresScript}
         """;
 }
