@@ -24,6 +24,8 @@ public sealed class LayersTests
             "Restore",
             "Log",
             "Revocation",
+            "Notices",
+            "Delivery",
             "Host",
             "Operating"
         );

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Custodian.Server.Notices;
 using Custodian.Server.Restore;
 using Custodian.Server.Revocation;
 
@@ -33,7 +34,7 @@ internal static class NodeSchema
     /// <summary>The first schema with the tables for the log's tree.</summary>
     internal const int WithLogTree = 4;
 
-    /// <summary>The first schema with the <see cref="EndedLoginTable"/>.</summary>
+    /// <summary>The first schema with the <see cref="EndedLoginTable"/> and the <see cref="NoticeTables"/>.</summary>
     internal const int WithEndedLogins = 6;
 
     /// <summary>All migrations in order.</summary>
@@ -168,7 +169,7 @@ internal static class NodeSchema
             """,
             NodePostgresTables.Schema5
         ),
-        new(6, EndedLoginTable.Script, EndedLoginTable.PostgresScript),
+        new(6, $"{EndedLoginTable.Script}\n{NoticeTables.Script}", $"{EndedLoginTable.PostgresScript}\n{NoticeTables.PostgresScript}"),
     ];
 
     /// <summary>The schema of this program. Its application_id is "CUST".</summary>

@@ -150,7 +150,7 @@ internal sealed class NodeStore : ServerStore
 
     internal override byte[] NameOf(Caller caller) => RowMacs.NameOf(_secrets, caller);
 
-    internal override bool KeepsEndedLogins(Sql sql) => sql.SchemaVersion >= NodeSchema.WithEndedLogins;
+    internal override bool IsMigrated(Sql sql) => sql.SchemaVersion >= NodeSchema.WithEndedLogins;
 
     /// <exception cref="StorageException">The account cannot be read, or its rows do not authenticate.</exception>
     internal async Task<Account> ReadAsync(AccountId account, CancellationToken waiting) =>

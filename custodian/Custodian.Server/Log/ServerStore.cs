@@ -21,8 +21,14 @@ internal abstract class ServerStore : IAsyncDisposable
     /// <summary>The name of a person in all their accounts: 32 bytes that only this server can derive.</summary>
     internal abstract byte[] NameOf(Caller caller);
 
-    /// <summary>Whether the database has the table of ended logins. Ask this inside the transaction that needs it.</summary>
-    internal abstract bool KeepsEndedLogins(Sql sql);
+    /// <summary>Whether the database has the tables of ended logins and notices. Ask this inside the transaction that needs them.</summary>
+    internal abstract bool IsMigrated(Sql sql);
+
+    /// <summary>Protects bytes that name a person, before they go into a table. Only the same context opens them.</summary>
+    internal virtual byte[] Seal(byte[] plain, byte[] context) => plain;
+
+    /// <summary>Undoes <see cref="Seal"/>. Null if somebody has changed the bytes.</summary>
+    internal virtual byte[]? Open(byte[] stored, byte[] context) => stored;
 
     public abstract ValueTask DisposeAsync();
 }

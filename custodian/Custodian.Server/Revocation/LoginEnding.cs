@@ -45,7 +45,7 @@ internal sealed class LoginEnding(ServerStore store, EndedLogins ended)
 
     private Written<T> Write<T>(Sql sql, byte[] person, long issued, Func<Sql, Written<T>> answer)
     {
-        if (!store.KeepsEndedLogins(sql))
+        if (!store.IsMigrated(sql))
         {
             throw new RpcException(new Status(StatusCode.Unimplemented, "the operator must first run 'migrate'"));
         }

@@ -1,3 +1,4 @@
+using Custodian.Server.Notices;
 using Custodian.Server.Revocation;
 
 namespace Custodian.Vault.Service.Store;
@@ -219,8 +220,9 @@ internal static class VaultPostgresTables
         """;
 
     /// <summary>Changes schema 6 to schema 7. A column with a constant default rewrites no row.</summary>
-    internal const string Step7 = $"""
+    internal static readonly string Step7 = $"""
         ALTER TABLE slots ADD COLUMN kind BIGINT NOT NULL DEFAULT 0;
         {EndedLoginTable.PostgresScript}
+        {NoticeTables.PostgresScript}
         """;
 }

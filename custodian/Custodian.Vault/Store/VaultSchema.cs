@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Custodian.Server.Notices;
 using Custodian.Server.Revocation;
 using Custodian.Vault.Service.Contents;
 
@@ -36,7 +37,7 @@ internal static class VaultSchema
     /// <summary>The first schema with the column <c>slots.kind</c>.</summary>
     internal const int WithSlotKinds = 7;
 
-    /// <summary>The first schema with the <see cref="EndedLoginTable"/>.</summary>
+    /// <summary>The first schema with the <see cref="EndedLoginTable"/> and the <see cref="NoticeTables"/>.</summary>
     internal const int WithEndedLogins = 7;
 
     /// <summary>All migrations in order.</summary>
@@ -256,6 +257,7 @@ internal static class VaultSchema
             $"""
             ALTER TABLE slots ADD COLUMN kind INTEGER NOT NULL DEFAULT 0;
             {EndedLoginTable.Script}
+            {NoticeTables.Script}
             """,
             VaultPostgresTables.Step7
         ),

@@ -81,7 +81,7 @@ internal sealed partial class VaultStore : ServerStore
 
     internal override byte[] NameOf(Caller caller) => Rows.Of(new VaultAccount(Vault, caller.Issuer, caller.Subject));
 
-    internal override bool KeepsEndedLogins(Sql sql) => sql.SchemaVersion >= VaultSchema.WithEndedLogins;
+    internal override bool IsMigrated(Sql sql) => sql.SchemaVersion >= VaultSchema.WithEndedLogins;
 
     /// <summary>A write that has events for readers. Their waiting calls are woken after the commit.</summary>
     /// <exception cref="StorageException">Nothing was written, or the outcome is unknown.</exception>

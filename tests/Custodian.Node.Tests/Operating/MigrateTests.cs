@@ -43,12 +43,12 @@ public sealed class MigrateTests : IDisposable
         _folder.Tamper($"DROP TABLE ended_logins; UPDATE log_head SET schema = {NodeSchema.WithEndedLogins - 1}");
         await using NodeStore store = _folder.Open();
         await store.AddNewAsync();
-        Assert.False(await store.Database.ReadAsync(store.KeepsEndedLogins, CancellationToken.None));
+        Assert.False(await store.Database.ReadAsync(store.IsMigrated, CancellationToken.None));
 
         MigrateCommand.Run(_folder.Options);
 
         await store.AddNewAsync();
-        Assert.True(await store.Database.ReadAsync(store.KeepsEndedLogins, CancellationToken.None));
+        Assert.True(await store.Database.ReadAsync(store.IsMigrated, CancellationToken.None));
     }
 
     [Fact]

@@ -1,0 +1,11 @@
+using System.Collections.Frozen;
+
+namespace Custodian.Server.Notices;
+
+/// <summary>The ways that the operator has turned on. A server stores notices only for these.</summary>
+/// <param name="Mail">Whether it has a mail server.</param>
+/// <param name="Webhooks">The sets that have a webhook; at a vault, its own name.</param>
+internal sealed record NoticeWays(bool Mail, FrozenSet<string> Webhooks)
+{
+    internal static NoticeWays None { get; } = new(Mail: false, []);
+}
