@@ -15,6 +15,9 @@ internal abstract class ServerStore : IAsyncDisposable
 
     internal Membership Membership { get; } = new();
 
+    /// <summary>The ways for which this store keeps notices. A runtime sets them before the first write.</summary>
+    internal NoticeWays NoticeWays { get; set; } = NoticeWays.None;
+
     /// <summary>Null if the database is not shared.</summary>
     internal ReplicaChecks? ReplicaChecks { get; private protected set; }
 

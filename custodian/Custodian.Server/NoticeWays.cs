@@ -1,6 +1,6 @@
 using System.Collections.Frozen;
 
-namespace Custodian.Server.Notices;
+namespace Custodian.Server;
 
 /// <summary>The ways that the operator has turned on. A server stores notices only for these.</summary>
 /// <param name="Mail">Whether it has a mail server.</param>
