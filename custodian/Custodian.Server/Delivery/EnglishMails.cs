@@ -1,0 +1,119 @@
+using System.Globalization;
+using Custodian.Server.Notices;
+
+namespace Custodian.Server.Delivery;
+
+/// <summary>The mails in English.</summary>
+internal sealed class EnglishMails : MailLanguage
+{
+    private const string SecureLogin = "Change the password with which you sign in to the app, and sign out everywhere.";
+    private const string ReplaceKey = "Unlock the app. Under “Protection”, press “My device was stolen”. That gives you a new key.";
+    private const string SpareWay = "If your secret does not work, use a passkey. Or press “I can't get in”, and use your key file.";
+    private const string AskSupport = "Tell the app's support today, and show them this mail. They may have a backup.";
+    private const string CheckAddresses = "Unlock the app. Under “Protection” and “Email alerts”, remove addresses that are not yours, and add your own.";
+    private const string KeepOpen = "If the app is still open on one of your devices, keep it open. Under “Protection”, export your things.";
+    private const string Nothing = "There is nothing to do.";
+
+    internal override string IfYou => "If that was you:";
+
+    internal override string IfNot => "If that was not you:";
+
+    internal override string Footer =>
+        "Several servers protect your data, and each writes to you on its own. So this mail may arrive several times.\n"
+        + "Our mails have no link, and never ask for your secret or your key. Open the app as you always do.";
+
+    internal override string Details(MailFacts facts) =>
+        $"App: {facts.App}\nReported by: {facts.Server}\nWhen: "
+        + (facts.Events > 1 ? $"{facts.Events} times, from {Time(facts.First)} to {Time(facts.Last)}" : Time(facts.Last));
+
+    internal override MailWording Wording(NoticeKind kind, DateTimeOffset until) =>
+        kind switch
+        {
+            NoticeKind.KeyAttempts => new(
+                "Somebody is trying secrets for your key",
+                "Somebody who is signed in as you has typed several wrong secrets in a row. Too many wrong ones lock your key.",
+                "Take your time, and look for your written secret. The right one brings all attempts back.",
+                SecureLogin,
+                "Unlock the app with your secret. That brings all attempts back.",
+                "Look under “Activity”. If somebody else has unlocked your key, press “My device was stolen” under “Protection”."
+            ),
+            NoticeKind.KeyLocked => new(
+                "The last attempt at your secret was used",
+                "Somebody who is signed in as you has used the last attempt. If that secret was wrong, your key is now locked.",
+                $"If the app opened, all is well. {SpareWay}",
+                SecureLogin,
+                KeepOpen,
+                SpareWay
+            ),
+            NoticeKind.KeyReplaced => new(
+                "Your secret or your key was changed",
+                "Somebody has stored your key again. That happens with a new secret, with a new key, and when the protection is renewed.",
+                Nothing,
+                SecureLogin,
+                $"{ReplaceKey} {SpareWay}",
+                "If you cannot get in, tell the app's support today."
+            ),
+            NoticeKind.KeyDeleted => new(
+                "A custodian has deleted its part of your key",
+                "A custodian keeps a part of your key, so that you can get it back on a new device. This one has deleted its part.",
+                "If you have deleted your data, or have changed who keeps your key, there is nothing to do.",
+                KeepOpen,
+                SecureLogin,
+                AskSupport
+            ),
+            NoticeKind.KeyStartedOver => new(
+                "Somebody has made a fresh start with your sign-in",
+                "Somebody who is signed in as you has stored a key under a new secret. Your former key and its secret are unchanged.",
+                "Keep the number of the fresh start with your new secret. You need both on a new device.",
+                SecureLogin,
+                "Unlock the app with your usual secret. Pick no fresh start that you did not make yourself."
+            ),
+            NoticeKind.VaultReset => new(
+                "Somebody has asked to reset your vault",
+                $"Somebody who is signed in as you has asked for a new, empty vault. Unless you cancel that, your vault closes on {Time(until)}.",
+                "You can begin the new vault after that date. Your former vault is deleted a year later. We remind you each week until the reset.",
+                "Unlock the app before that date, and press “Cancel the reset”.",
+                SecureLogin
+            ),
+            NoticeKind.VaultPasskeyAdded => new(
+                "A passkey was added to your vault",
+                "Somebody has added a passkey. Together with your sign-in, it opens your vault without your secret.",
+                Nothing,
+                SecureLogin,
+                $"{ReplaceKey} All passkeys then stop working."
+            ),
+            NoticeKind.VaultKeysChanged => new(
+                "Your vault has a new key",
+                "Somebody has changed the key that opens your vault.",
+                "Download a new spare key if you keep one, and add your passkeys again.",
+                SecureLogin,
+                ReplaceKey,
+                "If you cannot get in, tell the app's support today. Keep your secret and your key file."
+            ),
+            NoticeKind.VaultDeleted => new(
+                "Your vault was deleted",
+                "A vault of yours was deleted, with all things in it. That happens on request, and a year after a reset.",
+                Nothing,
+                $"{AskSupport} Keep your secret and your key file.",
+                SecureLogin
+            ),
+            NoticeKind.AddressesChanged => new(
+                "Your addresses for email alerts have changed",
+                "Somebody has added or removed an address for email alerts. This address gets a mail when something important happens to the key or the vault.",
+                "This mail shows that the address works. There is nothing to do.",
+                "If you do not use this app, somebody has mistyped an address, and you can ignore this mail. Otherwise go on.",
+                SecureLogin,
+                CheckAddresses
+            ),
+            NoticeKind.AddressesRemoved => new(
+                "This address will no longer get alerts",
+                "Somebody who is signed in as you has removed this address. It gets alerts for 30 more days.",
+                Nothing,
+                SecureLogin,
+                CheckAddresses
+            ),
+            _ => throw new ArgumentOutOfRangeException(nameof(kind)),
+        };
+
+    private static string Time(DateTimeOffset time) => time.UtcDateTime.ToString("d MMMM yyyy, HH:mm 'UTC'", CultureInfo.InvariantCulture);
+}

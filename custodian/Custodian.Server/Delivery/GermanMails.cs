@@ -1,0 +1,124 @@
+using System.Globalization;
+using Custodian.Server.Notices;
+
+namespace Custodian.Server.Delivery;
+
+/// <summary>The mails in German.</summary>
+internal sealed class GermanMails : MailLanguage
+{
+    private const string SecureLogin = "Ändern Sie das Passwort, mit dem Sie sich bei der App anmelden, und melden Sie sich überall ab.";
+    private const string ReplaceKey =
+        "Entsperren Sie die App. Wählen Sie unter „Schutz“ „Mein Gerät wurde gestohlen“. So bekommen Sie einen neuen Schlüssel.";
+    private const string SpareWay =
+        "Gilt Ihr Geheimnis nicht, nehmen Sie einen Passkey. Oder wählen Sie „Ich komme nicht hinein“ und nehmen Sie Ihre Schlüsseldatei.";
+    private const string AskSupport =
+        "Wenden Sie sich noch heute an den Support der App und zeigen Sie diese E-Mail. Vielleicht gibt es eine Sicherung.";
+    private const string CheckAddresses =
+        "Entsperren Sie die App. Entfernen Sie unter „Schutz“ bei „Warnungen per E-Mail“ fremde Adressen und tragen Sie Ihre eigene ein.";
+    private const string KeepOpen =
+        "Ist die App auf einem Ihrer Geräte noch offen, lassen Sie sie offen. Exportieren Sie unter „Schutz“ Ihre Ablage.";
+    private const string Nothing = "Sie müssen nichts tun.";
+
+    internal override string IfYou => "Wenn Sie das waren:";
+
+    internal override string IfNot => "Wenn Sie das nicht waren:";
+
+    internal override string Footer =>
+        "Mehrere Server schützen Ihre Daten, und jeder schreibt Ihnen selbst. Diese E-Mail kann daher mehrmals ankommen.\n"
+        + "Unsere E-Mails enthalten keinen Link und fragen nie nach Ihrem Geheimnis oder Schlüssel. Öffnen Sie die App wie gewohnt.";
+
+    internal override string Details(MailFacts facts) =>
+        $"App: {facts.App}\nGemeldet von: {facts.Server}\nWann: "
+        + (facts.Events > 1 ? $"{facts.Events}-mal, von {Time(facts.First)} bis {Time(facts.Last)}" : Time(facts.Last));
+
+    internal override MailWording Wording(NoticeKind kind, DateTimeOffset until) =>
+        kind switch
+        {
+            NoticeKind.KeyAttempts => new(
+                "Jemand probiert Geheimnisse für Ihren Schlüssel aus",
+                "Jemand hat mit Ihrer Anmeldung mehrmals hintereinander ein falsches Geheimnis eingegeben. Zu viele falsche Eingaben sperren Ihren Schlüssel.",
+                "Lassen Sie sich Zeit und suchen Sie Ihre Notiz mit dem Geheimnis. Mit dem richtigen bekommen Sie alle Versuche zurück.",
+                SecureLogin,
+                "Entsperren Sie die App mit Ihrem Geheimnis. So bekommen Sie alle Versuche zurück.",
+                "Sehen Sie unter „Verlauf“ nach. Hat jemand anderes entsperrt, wählen Sie unter „Schutz“ „Mein Gerät wurde gestohlen“."
+            ),
+            NoticeKind.KeyLocked => new(
+                "Der letzte Versuch für Ihr Geheimnis ist verbraucht",
+                "Jemand hat mit Ihrer Anmeldung den letzten Versuch verbraucht. War das Geheimnis falsch, ist Ihr Schlüssel jetzt gesperrt.",
+                $"Hat sich die App geöffnet, ist alles in Ordnung. {SpareWay}",
+                SecureLogin,
+                KeepOpen,
+                SpareWay
+            ),
+            NoticeKind.KeyReplaced => new(
+                "Ihr Geheimnis oder Ihr Schlüssel wurde geändert",
+                "Jemand hat Ihren Schlüssel neu hinterlegt. Das geschieht bei einem neuen Geheimnis, bei einem neuen Schlüssel und beim Erneuern des Schutzes.",
+                Nothing,
+                SecureLogin,
+                $"{ReplaceKey} {SpareWay}",
+                "Kommen Sie nicht hinein, wenden Sie sich noch heute an den Support der App."
+            ),
+            NoticeKind.KeyDeleted => new(
+                "Ein Verwahrer hat seinen Teil Ihres Schlüssels gelöscht",
+                "Ein Verwahrer hütet einen Teil Ihres Schlüssels, damit Sie ihn auf einem neuen Gerät zurückbekommen. Dieser hat seinen Teil gelöscht.",
+                "Haben Sie Ihre Daten gelöscht oder geändert, wer Ihren Schlüssel hütet, müssen Sie nichts tun.",
+                KeepOpen,
+                SecureLogin,
+                AskSupport
+            ),
+            NoticeKind.KeyStartedOver => new(
+                "Jemand hat mit Ihrer Anmeldung neu begonnen",
+                "Jemand hat mit Ihrer Anmeldung einen Schlüssel unter einem neuen Geheimnis hinterlegt. Ihr bisheriger Schlüssel und sein Geheimnis sind unverändert.",
+                "Bewahren Sie die Nummer des Neubeginns mit dem neuen Geheimnis auf. Auf einem neuen Gerät brauchen Sie beides.",
+                SecureLogin,
+                "Entsperren Sie die App mit Ihrem gewohnten Geheimnis. Wählen Sie keinen Neubeginn, der nicht von Ihnen stammt."
+            ),
+            NoticeKind.VaultReset => new(
+                "Jemand will Ihren Tresor zurücksetzen",
+                $"Jemand hat mit Ihrer Anmeldung einen neuen, leeren Tresor verlangt. Brechen Sie das nicht ab, wird Ihr Tresor am {Time(until)} geschlossen.",
+                "Nach diesem Datum können Sie den neuen Tresor anlegen. Ihr bisheriger wird ein Jahr später gelöscht. Bis zum Zurücksetzen erinnern wir Sie jede Woche.",
+                "Entsperren Sie die App vor diesem Datum und wählen Sie „Zurücksetzen abbrechen“.",
+                SecureLogin
+            ),
+            NoticeKind.VaultPasskeyAdded => new(
+                "Ihr Tresor hat einen neuen Passkey",
+                "Jemand hat einen Passkey hinzugefügt. Zusammen mit Ihrer Anmeldung öffnet er Ihren Tresor ohne Ihr Geheimnis.",
+                Nothing,
+                SecureLogin,
+                $"{ReplaceKey} Danach gilt keiner der bisherigen Passkeys mehr."
+            ),
+            NoticeKind.VaultKeysChanged => new(
+                "Ihr Tresor hat einen neuen Schlüssel",
+                "Jemand hat den Schlüssel geändert, der Ihren Tresor öffnet.",
+                "Laden Sie einen neuen Ersatzschlüssel herunter, falls Sie einen aufbewahren, und fügen Sie Ihre Passkeys wieder hinzu.",
+                SecureLogin,
+                ReplaceKey,
+                "Kommen Sie nicht hinein, wenden Sie sich noch heute an den Support der App. Behalten Sie Ihr Geheimnis und Ihre Schlüsseldatei."
+            ),
+            NoticeKind.VaultDeleted => new(
+                "Ihr Tresor wurde gelöscht",
+                "Ein Tresor von Ihnen wurde mit seinem ganzen Inhalt gelöscht. Das geschieht auf Wunsch oder ein Jahr nach dem Zurücksetzen.",
+                Nothing,
+                $"{AskSupport} Behalten Sie Ihr Geheimnis und Ihre Schlüsseldatei.",
+                SecureLogin
+            ),
+            NoticeKind.AddressesChanged => new(
+                "Ihre Adressen für Warnungen wurden geändert",
+                "Jemand hat eine Adresse für Warnungen eingetragen oder entfernt. Diese Adresse bekommt eine E-Mail, wenn mit dem Schlüssel oder dem Tresor etwas Wichtiges geschieht.",
+                "Diese E-Mail zeigt, dass die Adresse stimmt. Sie müssen nichts tun.",
+                "Nutzen Sie diese App nicht, hat sich jemand vertippt, und Sie können diese E-Mail ignorieren. Sonst lesen Sie weiter.",
+                SecureLogin,
+                CheckAddresses
+            ),
+            NoticeKind.AddressesRemoved => new(
+                "Diese Adresse bekommt bald keine Warnungen mehr",
+                "Jemand hat mit Ihrer Anmeldung diese Adresse entfernt. Sie bekommt noch 30 Tage lang Warnungen.",
+                Nothing,
+                SecureLogin,
+                CheckAddresses
+            ),
+            _ => throw new ArgumentOutOfRangeException(nameof(kind)),
+        };
+
+    private static string Time(DateTimeOffset time) => time.UtcDateTime.ToString("dd.MM.yyyy, HH:mm 'UTC'", CultureInfo.InvariantCulture);
+}
