@@ -8,4 +8,6 @@ namespace Custodian.Server;
 internal sealed record NoticeWays(bool Mail, FrozenSet<string> Webhooks)
 {
     internal static NoticeWays None { get; } = new(Mail: false, []);
+
+    internal bool AreOff => !Mail && Webhooks.Count == 0;
 }

@@ -13,7 +13,8 @@ internal sealed class CustodyService(
     RecordFlow records,
     DescribeFlow describe,
     HistoryFlow history,
-    EndLoginsFlow logins
+    EndLoginsFlow logins,
+    NoticesFlow notices
 ) : IServiceMethodProvider<CustodyService>
 {
     internal const string FullName = "custodian.v1.Custody";
@@ -31,5 +32,7 @@ internal sealed class CustodyService(
         table.Add(new CallRoute<DeleteRequest, DeleteResponse>("Delete", DeleteRequest.Parser, records.DeleteAsync));
         table.Add(new CallRoute<HistoryRequest, HistoryResponse>("History", HistoryRequest.Parser, history.ExecuteAsync));
         table.Add(new CallRoute<EndLoginsRequest, EndLoginsResponse>("EndLogins", EndLoginsRequest.Parser, logins.ExecuteAsync));
+        table.Add(new CallRoute<GetNoticesRequest, NoticeState>("GetNotices", GetNoticesRequest.Parser, notices.GetAsync));
+        table.Add(new CallRoute<SetAddressesRequest, NoticeState>("SetAddresses", SetAddressesRequest.Parser, notices.SetAsync));
     }
 }

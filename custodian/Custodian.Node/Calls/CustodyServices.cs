@@ -40,6 +40,7 @@ internal static class CustodyServices
         services.AddSingleton<HistoryFlow>();
         LoginEnding.Add(services);
         services.AddSingleton<EndLoginsFlow>();
+        services.AddSingleton<NoticesFlow>();
         services.AddSingleton<CustodyService>();
         services.AddSingleton<IServiceMethodProvider<CustodyService>>(provider => provider.GetRequiredService<CustodyService>());
         return services;

@@ -14,7 +14,8 @@ internal sealed class DepositFlow(NodeProfile profile, IHsm hsm, HsmQueue queue,
 {
     internal async Task<Outcome<DepositResponse>> ExecuteAsync(DepositRequest wire, Caller caller, CallScope scope)
     {
-        AccountId account = profile.AccountOf(caller, wire.SetId);
+        AccountName name = profile.NameOf(caller, wire.SetId);
+        AccountId account = name.Id;
         SealedDeposit call = DepositParser.Parse(wire, account, profile.Node);
         Deposit deposit = call.Deposit;
         if (CheckWithoutHsm(await store.ReadCorrectedAsync(account, scope.Waiting), account, deposit) is { } early)
@@ -31,7 +32,7 @@ internal sealed class DepositFlow(NodeProfile profile, IHsm hsm, HsmQueue queue,
 
         return ToOutcome(
             await store.DecideAsync(
-                account,
+                name,
                 now =>
                     writes.Limit(scope, DepositRule.Decide(now, deposit, sealedPart, account, profile.Node, store.NowMs())).By(scope.Login),
                 scope.Waiting

@@ -25,7 +25,7 @@ internal sealed class EvaluateFlow(
 {
     internal async Task<Outcome<EvaluateResponse>> ExecuteAsync(EvaluateRequest wire, Caller caller, CallScope scope)
     {
-        AccountId account = profile.AccountOf(caller, wire.SetId);
+        AccountName account = profile.NameOf(caller, wire.SetId);
         PointedEvaluate pointed = RequestParser.Evaluate(wire);
         if (!auditLog.TakesEntries)
         {
@@ -43,7 +43,7 @@ internal sealed class EvaluateFlow(
         }
 
         // A crash after this leaves the charge. If the client sends the same attempt again, it is not charged again.
-        return await EvaluateAsync(place.Admission, account, pointed, grant, scope);
+        return await EvaluateAsync(place.Admission, account.Id, pointed, grant, scope);
     }
 
     /// <summary>Runs inside the transaction. That may be the first to use a new connection, or to find another replica's restore mark.</summary>

@@ -11,7 +11,10 @@ internal sealed record NodeProfile(NodeId Node, FrozenSet<SetId> Sets, AttemptPo
     /// <summary>The caller's account in a set. Issuer and subject come from the verified token, never from the request.</summary>
     /// <param name="setId">The set that the request names.</param>
     /// <exception cref="RefusedException">The node does not serve this set.</exception>
-    internal AccountId AccountOf(Caller caller, string setId)
+    internal AccountId AccountOf(Caller caller, string setId) => NameOf(caller, setId).Id;
+
+    /// <inheritdoc cref="AccountOf"/>
+    internal AccountName NameOf(Caller caller, string setId)
     {
         if (!SetId.TryParse(setId, out SetId set))
         {
@@ -19,7 +22,7 @@ internal sealed record NodeProfile(NodeId Node, FrozenSet<SetId> Sets, AttemptPo
         }
 
         return set.IsServedWith(Sets)
-            ? AccountId.Derive(set, caller.Issuer, caller.Subject)
+            ? new AccountName(set, caller.Issuer, caller.Subject)
             : throw RefusedException.Invalid("set_id", "one of the sets that this node serves");
     }
 }

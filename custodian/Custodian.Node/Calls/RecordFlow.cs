@@ -15,7 +15,7 @@ internal sealed class RecordFlow(NodeProfile profile, NodeStore store)
 
     internal Task<Outcome<ActivateResponse>> ActivateAsync(ActivateRequest wire, Caller caller, CallScope scope) =>
         DecideAsync(
-            profile.AccountOf(caller, wire.SetId),
+            profile.NameOf(caller, wire.SetId),
             RequestParser.Activate(wire),
             scope,
             ActivateRule.Decide,
@@ -24,7 +24,7 @@ internal sealed class RecordFlow(NodeProfile profile, NodeStore store)
 
     internal Task<Outcome<ConfirmResponse>> ConfirmAsync(ConfirmRequest wire, Caller caller, CallScope scope) =>
         DecideAsync(
-            profile.AccountOf(caller, wire.SetId),
+            profile.NameOf(caller, wire.SetId),
             RequestParser.Confirm(wire),
             scope,
             ConfirmRule.Decide,
@@ -32,13 +32,13 @@ internal sealed class RecordFlow(NodeProfile profile, NodeStore store)
         );
 
     internal Task<Outcome<RetireResponse>> RetireAsync(RetireRequest wire, Caller caller, CallScope scope) =>
-        DecideAsync(profile.AccountOf(caller, wire.SetId), RequestParser.Retire(wire), scope, RetireRule.Decide, _ => new RetireResponse());
+        DecideAsync(profile.NameOf(caller, wire.SetId), RequestParser.Retire(wire), scope, RetireRule.Decide, _ => new RetireResponse());
 
     internal Task<Outcome<DeleteResponse>> DeleteAsync(DeleteRequest wire, Caller caller, CallScope scope) =>
-        DecideAsync(profile.AccountOf(caller, wire.SetId), RequestParser.Delete(wire), scope, DeleteRule.Decide, _ => new DeleteResponse());
+        DecideAsync(profile.NameOf(caller, wire.SetId), RequestParser.Delete(wire), scope, DeleteRule.Decide, _ => new DeleteResponse());
 
     private async Task<Outcome<TResponse>> DecideAsync<TCall, TResponse>(
-        AccountId id,
+        AccountName name,
         TCall call,
         CallScope scope,
         Rule<TCall> rule,
@@ -47,8 +47,8 @@ internal sealed class RecordFlow(NodeProfile profile, NodeStore store)
         where TResponse : class
     {
         Decision<StateAnswer> decision = await store.DecideAsync(
-            id,
-            account => rule(account, call, id, profile.Node).By(scope.Login),
+            name,
+            account => rule(account, call, name.Id, profile.Node).By(scope.Login),
             scope.Waiting
         );
         return decision.Refusal is { } refusal ? refusal : toResponse(decision.Answer!);

@@ -25,7 +25,7 @@ internal static class AccountCommand
             """,
             name.All,
             (parsed, configuration, cancellation) =>
-                ShowAsync(configuration, name.Read(parsed, configuration), parsed.GetValue(common.Json), cancellation)
+                ShowAsync(configuration, name.Read(parsed, configuration).Id, parsed.GetValue(common.Json), cancellation)
         );
     }
 
@@ -53,7 +53,7 @@ internal static class AccountCommand
             [.. name.All, yes, tampered, forget],
             (parsed, configuration, cancellation) =>
             {
-                AccountId account = name.Read(parsed, configuration);
+                AccountName account = name.Read(parsed, configuration);
                 Func<Account, Decision<StateAnswer>> rule = parsed.GetValue(forget)
                     ? DeleteRule.ForgetForOperator
                     : DeleteRule.DecideForOperator;
@@ -86,7 +86,7 @@ internal static class AccountCommand
 
     private static async Task<int> DestroyAsync(
         NodeConfiguration configuration,
-        AccountId id,
+        AccountName name,
         Func<Account, Decision<StateAnswer>> rule,
         bool evenIfTampered,
         bool json,
@@ -96,7 +96,7 @@ internal static class AccountCommand
         await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation);
         try
         {
-            Decision<StateAnswer> decision = await runtime.Store.DecideAsync(id, rule, cancellation);
+            Decision<StateAnswer> decision = await runtime.Store.DecideAsync(name, rule, cancellation);
             if (decision.Refusal is not null)
             {
                 throw new OperatorException("the node holds no record of this user", ExitCode.NotFound);
@@ -110,10 +110,10 @@ internal static class AccountCommand
         {
             if (evenIfTampered)
             {
-                int done = await DestroyTamperedAsync(runtime, id, json, cancellation);
+                int done = await DestroyTamperedAsync(runtime, name, json, cancellation);
 
                 // Only --forget still finds something here: the tombstones of all records in the audit log.
-                await runtime.Store.DecideAsync(id, rule, cancellation);
+                await runtime.Store.DecideAsync(name, rule, cancellation);
                 return done;
             }
 
@@ -137,10 +137,15 @@ internal static class AccountCommand
     }
 
     /// <summary>Erases only sealed parts that the HSM recognises as the account's, because an edited row may point to another's.</summary>
-    private static async Task<int> DestroyTamperedAsync(NodeRuntime runtime, AccountId id, bool json, CancellationToken cancellation)
+    private static async Task<int> DestroyTamperedAsync(NodeRuntime runtime, AccountName name, bool json, CancellationToken cancellation)
     {
         var check = new SealedPartCheck(runtime.Store.Node, runtime.Hsm);
-        Destruction done = await runtime.Store.DestroyTamperedAsync(id, check.OpensAsync, cancellation);
+        Destruction done = await runtime.Store.DestroyTamperedAsync(
+            name.Id,
+            check.OpensAsync,
+            new KeyNotices(runtime.Store, name),
+            cancellation
+        );
         Terminal.Print(json, new { RecordRows = done.Records, ErasedParts = done.Erased }, text =>
             text.WriteLine($"destroyed {done.Records} record rows and erased {done.Erased} sealed parts")
         );

@@ -19,7 +19,7 @@ internal sealed class AccountOptions(bool required)
         parsed.GetValue(_set) is not null || parsed.GetValue(_issuer) is not null || parsed.GetValue(_subject) is not null;
 
     /// <exception cref="OperatorException">The options do not name an account of this node.</exception>
-    internal AccountId Read(ParseResult parsed, NodeConfiguration configuration)
+    internal AccountName Read(ParseResult parsed, NodeConfiguration configuration)
     {
         if (!SetId.TryParse(parsed.GetValue(_set), out SetId set) || !set.IsServedWith(configuration.Sets))
         {
@@ -30,7 +30,7 @@ internal sealed class AccountOptions(bool required)
         }
 
         return parsed.GetValue(_issuer) is { Length: > 0 } issuer && parsed.GetValue(_subject) is { Length: > 0 } subject
-            ? AccountId.Derive(set, issuer, subject)
+            ? new AccountName(set, issuer, subject)
             : throw new OperatorException("give --set, --issuer and --subject together", ExitCode.Usage);
     }
 }

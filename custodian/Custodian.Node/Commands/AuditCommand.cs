@@ -47,7 +47,7 @@ internal static class AuditCommand
         CancellationToken cancellation
     )
     {
-        AccountId? account = options.AreGiven(parsed) ? options.Read(parsed, configuration) : null;
+        AccountId? account = options.AreGiven(parsed) ? options.Read(parsed, configuration).Id : null;
         await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation);
 
         // A bare null would be converted to an empty row name.

@@ -38,7 +38,8 @@ internal sealed class AccountChanges(NodeId node, NodeSecrets secrets, TimeProvi
     }
 
     /// <summary>Has the rule decide, and writes its change.</summary>
-    internal Written<Decision<T>> Decide<T>(Sql sql, byte[] row, Func<Account, Decision<T>> rule)
+    /// <param name="notices">Null for a change that nobody is told of.</param>
+    internal Written<Decision<T>> Decide<T>(Sql sql, byte[] row, Func<Account, Decision<T>> rule, KeyNotices? notices = null)
         where T : class
     {
         LoadedAccount loaded = Load(sql, row);
@@ -60,6 +61,7 @@ internal sealed class AccountChanges(NodeId node, NodeSecrets secrets, TimeProvi
         }
 
         WrittenChange written = new AccountWriter(sql, node, secrets, time).Write(loaded, change);
+        notices?.Note(sql, loaded.Account, change);
         return new(decision, written.Destroyed ? WriteEffect.Destroyed : WriteEffect.Changed)
         {
             Committed = () =>

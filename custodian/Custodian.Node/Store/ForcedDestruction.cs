@@ -16,7 +16,7 @@ internal sealed class ForcedDestruction(Sql sql, NodeId node, NodeSecrets secret
     /// <param name="own">The sealed parts that belong to it.</param>
     /// <returns>How many record rows were removed, and how many sealed parts were erased.</returns>
     /// <exception cref="StorageException">Somebody changed the tables, or the database failed.</exception>
-    internal (int Records, int Erased) Destroy(Suspects suspects, IReadOnlyList<SuspectPart> own)
+    internal (int Records, int Erased) Destroy(Suspects suspects, IReadOnlyList<SuspectPart> own, KeyNotices? notices)
     {
         // Somebody could have added a trigger that undoes these writes.
         NodeSchema.Current.RefuseChanged(sql);
@@ -24,6 +24,11 @@ internal sealed class ForcedDestruction(Sql sql, NodeId node, NodeSecrets secret
         int erased = own.Count(Erase);
         WriteAccount(suspects.Account);
         sql.Run("DELETE FROM refused_accounts WHERE row = ?1", suspects.Account);
+        if (removed + erased > 0)
+        {
+            notices?.NoteDestruction(sql);
+        }
+
         return (removed, erased);
     }
 

@@ -25,7 +25,7 @@ internal sealed class NodeSecrets : IDisposable
     /// <summary>For the names of account rows.</summary>
     internal ReadOnlySpan<byte> LookupKey => Key(1);
 
-    /// <summary>Encrypts headers and envelopes.</summary>
+    /// <summary>Encrypts headers and envelopes, and the addresses and webhooks of notices. No rotation changes it.</summary>
     internal ReadOnlySpan<byte> StorageKey => Key(2);
 
     /// <summary>Makes the secrets of a new node.</summary>

@@ -152,6 +152,10 @@ internal sealed class NodeStore : ServerStore
 
     internal override bool IsMigrated(Sql sql) => sql.SchemaVersion >= NodeSchema.WithEndedLogins;
 
+    internal override byte[] Seal(byte[] plain, byte[] context) => BodyCipher.SealWhole(_secrets, plain, context);
+
+    internal override byte[]? Open(byte[] stored, byte[] context) => BodyCipher.OpenWhole(_secrets, stored, context);
+
     /// <exception cref="StorageException">The account cannot be read, or its rows do not authenticate.</exception>
     internal async Task<Account> ReadAsync(AccountId account, CancellationToken waiting) =>
         (await ReadWithStandingAsync(account, waiting).ConfigureAwait(false)).Account;
@@ -181,6 +185,10 @@ internal sealed class NodeStore : ServerStore
     internal Task<Decision<T>> DecideAsync<T>(AccountId account, Func<Account, Decision<T>> decide, CancellationToken waiting)
         where T : class => DecideAsync(RowMacs.NameOf(_secrets, account), decide, WriteTurn.IfRoom, waiting);
 
+    /// <summary>The same, and stores the notices of the change in its transaction.</summary>
+    internal Task<Decision<T>> DecideAsync<T>(AccountName name, Func<Account, Decision<T>> decide, CancellationToken waiting)
+        where T : class => DecideAsync(RowMacs.NameOf(_secrets, name.Id), decide, WriteTurn.IfRoom, waiting, new KeyNotices(this, name));
+
     /// <summary>The same for an account with this row name. It waits even if many calls wait already.</summary>
     /// <exception cref="StorageException">Nothing was written.</exception>
     internal Task<Decision<T>> DecidePatientlyAsync<T>(
@@ -208,9 +216,15 @@ internal sealed class NodeStore : ServerStore
 
     /// <summary>Destroys an account whose rows do not authenticate: its key material and its records.</summary>
     /// <param name="opens">Asks the HSM whether a sealed part belongs to the account.</param>
+    /// <param name="notices">Null if nobody is told.</param>
     /// <param name="cancellation">Ends the search for its parts.</param>
     /// <exception cref="StorageException">Nothing was changed, or the write-ahead log could not be erased.</exception>
-    internal async Task<Destruction> DestroyTamperedAsync(AccountId account, OpensPart opens, CancellationToken cancellation)
+    internal async Task<Destruction> DestroyTamperedAsync(
+        AccountId account,
+        OpensPart opens,
+        KeyNotices? notices,
+        CancellationToken cancellation
+    )
     {
         byte[] row = RowMacs.NameOf(_secrets, account);
         Suspects suspects = await Database.ScanAsync(sql => new SuspectSearch(sql, _secrets, row).Run(), cancellation);
@@ -219,7 +233,7 @@ internal sealed class NodeStore : ServerStore
         // The destruction deletes the record of a refusal, which may still be on its way into the database.
         await _refused.WhenWrittenAsync();
         (int records, int erased) = await Database.WriteApartAsync(
-            sql => new ForcedDestruction(sql, Node, _secrets, Time).Destroy(suspects, own),
+            sql => new ForcedDestruction(sql, Node, _secrets, Time).Destroy(suspects, own, notices),
             CancellationToken.None
         );
         return new Destruction(records, erased, await Database.TryEraseAsync(CancellationToken.None));
@@ -242,12 +256,24 @@ internal sealed class NodeStore : ServerStore
         _secrets.Dispose();
     }
 
-    private Task<Decision<T>> DecideAsync<T>(byte[] row, Func<Account, Decision<T>> decide, WriteTurn turn, CancellationToken waiting)
-        where T : class => NoteIfTamperedAsync(row, WriteAsync(row, decide, turn, waiting));
+    private Task<Decision<T>> DecideAsync<T>(
+        byte[] row,
+        Func<Account, Decision<T>> decide,
+        WriteTurn turn,
+        CancellationToken waiting,
+        KeyNotices? notices = null
+    )
+        where T : class => NoteIfTamperedAsync(row, WriteAsync(row, decide, turn, waiting, notices));
 
-    private Task<Decision<T>> WriteAsync<T>(byte[] row, Func<Account, Decision<T>> decide, WriteTurn turn, CancellationToken waiting)
+    private Task<Decision<T>> WriteAsync<T>(
+        byte[] row,
+        Func<Account, Decision<T>> decide,
+        WriteTurn turn,
+        CancellationToken waiting,
+        KeyNotices? notices = null
+    )
         where T : class =>
-        Database.WriteAsync(sql => _accounts.Decide(sql, row, decide), turn, waiting, sql => AccountReader.Expect(sql, row));
+        Database.WriteAsync(sql => _accounts.Decide(sql, row, decide, notices), turn, waiting, sql => AccountReader.Expect(sql, row));
 
     /// <summary>Nobody else writes yet, so large pages may fill the writer's queue. A refused account was not asked for, and is not noted.</summary>
     private async Task LimitAtOpeningAsync()

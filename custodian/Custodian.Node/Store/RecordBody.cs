@@ -90,15 +90,7 @@ internal static class BodyCipher
         ReadOnlySpan<byte> row,
         ReadOnlySpan<byte> recordId,
         ReadOnlySpan<byte> plaintext
-    )
-    {
-        byte[] tag = new byte[TagSize];
-        byte[] ciphertext = new byte[plaintext.Length];
-        RandomNumberGenerator.Fill(tag.AsSpan(0, NonceSize));
-        using var gcm = new AesGcm(secrets.StorageKey, GcmTagSize);
-        gcm.Encrypt(tag.AsSpan(0, NonceSize), plaintext, ciphertext, tag.AsSpan(NonceSize), Context(row, recordId));
-        return (tag, ciphertext);
-    }
+    ) => Encrypt(secrets, plaintext, Context(row, recordId));
 
     /// <exception cref="CryptographicException">The ciphertext or its context was changed.</exception>
     internal static byte[] Open(
@@ -107,11 +99,43 @@ internal static class BodyCipher
         ReadOnlySpan<byte> recordId,
         ReadOnlySpan<byte> tag,
         ReadOnlySpan<byte> ciphertext
-    )
+    ) => Decrypt(secrets, tag, ciphertext, Context(row, recordId));
+
+    /// <summary>Seals other data in one piece: <c>nonce || GCM tag || ciphertext</c>. The context must have a label of its own.</summary>
+    internal static byte[] SealWhole(NodeSecrets secrets, byte[] plaintext, byte[] context)
+    {
+        (byte[] tag, byte[] ciphertext) = Encrypt(secrets, plaintext, context);
+        return [.. tag, .. ciphertext];
+    }
+
+    /// <summary>Null if the bytes or their context were changed.</summary>
+    internal static byte[]? OpenWhole(NodeSecrets secrets, byte[] stored, byte[] context)
+    {
+        try
+        {
+            return stored.Length < TagSize ? null : Decrypt(secrets, stored.AsSpan(0, TagSize), stored.AsSpan(TagSize), context);
+        }
+        catch (AuthenticationTagMismatchException)
+        {
+            return null;
+        }
+    }
+
+    private static (byte[] Tag, byte[] Ciphertext) Encrypt(NodeSecrets secrets, ReadOnlySpan<byte> plaintext, byte[] context)
+    {
+        byte[] tag = new byte[TagSize];
+        byte[] ciphertext = new byte[plaintext.Length];
+        RandomNumberGenerator.Fill(tag.AsSpan(0, NonceSize));
+        using var gcm = new AesGcm(secrets.StorageKey, GcmTagSize);
+        gcm.Encrypt(tag.AsSpan(0, NonceSize), plaintext, ciphertext, tag.AsSpan(NonceSize), context);
+        return (tag, ciphertext);
+    }
+
+    private static byte[] Decrypt(NodeSecrets secrets, ReadOnlySpan<byte> tag, ReadOnlySpan<byte> ciphertext, byte[] context)
     {
         byte[] plaintext = new byte[ciphertext.Length];
         using var gcm = new AesGcm(secrets.StorageKey, GcmTagSize);
-        gcm.Decrypt(tag[..NonceSize], ciphertext, tag[NonceSize..], plaintext, Context(row, recordId));
+        gcm.Decrypt(tag[..NonceSize], ciphertext, tag[NonceSize..], plaintext, context);
         return plaintext;
     }
 

@@ -16,3 +16,29 @@ internal enum NoticeKind
     AddressesChanged = 11,
     AddressesRemoved = 12,
 }
+
+/// <summary>The names of the kinds outside the server.</summary>
+internal static class NoticeKinds
+{
+    extension(NoticeKind kind)
+    {
+        /// <summary>The <c>type</c> of a webhook, and of a mail's thread.</summary>
+        internal string TypeName =>
+            kind switch
+            {
+                NoticeKind.KeyAttempts => "key.attempts",
+                NoticeKind.KeyLocked => "key.locked",
+                NoticeKind.KeyRecovered => "key.recovered",
+                NoticeKind.KeyReplaced => "key.replaced",
+                NoticeKind.KeyDeleted => "key.deleted",
+                NoticeKind.KeyStartedOver => "key.started_over",
+                NoticeKind.VaultReset => "vault.reset",
+                NoticeKind.VaultPasskeyAdded => "vault.passkey_added",
+                NoticeKind.VaultKeysChanged => "vault.keys_changed",
+                NoticeKind.VaultDeleted => "vault.deleted",
+                NoticeKind.AddressesChanged => "addresses.changed",
+                NoticeKind.AddressesRemoved => "addresses.removed",
+                _ => throw new ArgumentOutOfRangeException(nameof(kind)),
+            };
+    }
+}

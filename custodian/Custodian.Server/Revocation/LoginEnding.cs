@@ -2,7 +2,6 @@ using Custodian.Server.Calls;
 using Custodian.Server.Data;
 using Custodian.Server.Log;
 using Custodian.Server.Tokens;
-using Grpc.Core;
 
 namespace Custodian.Server.Revocation;
 
@@ -27,7 +26,7 @@ internal sealed class LoginEnding(ServerStore store, EndedLogins ended)
 
     /// <summary>Ends the caller's older logins.</summary>
     /// <param name="answer">Makes the answer in the same transaction, and may write too.</param>
-    /// <exception cref="RpcException">UNIMPLEMENTED, as from an earlier program: the operator has not run <c>migrate</c> yet.</exception>
+    /// <exception cref="Grpc.Core.RpcException">UNIMPLEMENTED, as from an earlier program: the operator has not run <c>migrate</c> yet.</exception>
     /// <exception cref="StorageException">Nothing was written, or the outcome is unknown.</exception>
     internal async Task<T> EndAsync<T>(Caller caller, CallScope scope, Func<Sql, Written<T>> answer)
     {
@@ -45,11 +44,7 @@ internal sealed class LoginEnding(ServerStore store, EndedLogins ended)
 
     private Written<T> Write<T>(Sql sql, byte[] person, long issued, Func<Sql, Written<T>> answer)
     {
-        if (!store.IsMigrated(sql))
-        {
-            throw new RpcException(new Status(StatusCode.Unimplemented, "the operator must first run 'migrate'"));
-        }
-
+        store.RequireMigrated(sql);
         Written<T> written = answer(sql);
         long nowMs = store.Database.Options.Clock.GetUtcNow().ToUnixTimeMilliseconds();
         return EndedLoginTable.TryAdd(sql, person, issued, nowMs) ? written with { Effect = WriteEffect.Changed } : written;

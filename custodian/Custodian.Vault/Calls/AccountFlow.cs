@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using Custodian.Server.Limits;
+using Custodian.Server.Notices;
 using Custodian.Vault.Protocol.Wire;
 using Google.Protobuf;
 
@@ -145,6 +146,7 @@ internal sealed class AccountFlow(VaultProfile profile, VaultStore store, CallRa
         AccountTable.Write(sql, head);
         var log = new VaultLogWriter(sql, store.Vault, now);
         log.Append(row, new LoggedEvent(VaultEvent.ResetAsked, Signed: null), login);
+        new VaultNotices(sql, store, now).Tell(head, NoticeKind.VaultReset);
         return head.ResetMs;
     }
 

@@ -1,4 +1,5 @@
 using Custodian.Server.Limits;
+using Custodian.Server.Notices;
 using Custodian.Vault.Protocol.Wire;
 
 namespace Custodian.Vault.Service.Calls;
@@ -129,6 +130,10 @@ internal sealed class SlotFlow(
             }
 
             SlotTable.Add(sql, head, call.Slot, call.Kind, call.Jws);
+            if (call.Kind == SlotKind.Passkey)
+            {
+                new VaultNotices(sql, store, NowMs()).Tell(head, NoticeKind.VaultPasskeyAdded);
+            }
         }
         else
         {

@@ -1,5 +1,6 @@
 using Custodian.Vault.Protocol.Wire;
 using Grpc.AspNetCore.Server.Model;
+using NoticeState = Custodian.Protocol.Wire.NoticeState;
 
 namespace Custodian.Vault.Service.Calls;
 
@@ -15,7 +16,8 @@ internal sealed class VaultService(
     ReceivedFlow received,
     GetGrantFlow grant,
     SlotFlow slots,
-    EndLoginsFlow logins
+    EndLoginsFlow logins,
+    NoticesFlow notices
 ) : IServiceMethodProvider<VaultService>
 {
     internal const string FullName = "custodian.vault.v1.Vault";
@@ -47,6 +49,8 @@ internal sealed class VaultService(
         table.Add(new CallRoute<GetSlotsRequest, GetSlotsResponse>("GetSlots", GetSlotsRequest.Parser, slots.GetAsync));
         table.Add(new CallRoute<RemoveSlotRequest, RemoveSlotResponse>("RemoveSlot", RemoveSlotRequest.Parser, slots.RemoveAsync));
         table.Add(new CallRoute<EndLoginsRequest, EndLoginsResponse>("EndLogins", EndLoginsRequest.Parser, logins.ExecuteAsync));
+        table.Add(new CallRoute<GetNoticesRequest, NoticeState>("GetNotices", GetNoticesRequest.Parser, notices.GetAsync));
+        table.Add(new CallRoute<SetAddressesRequest, NoticeState>("SetAddresses", SetAddressesRequest.Parser, notices.SetAsync));
     }
 
     private static ChangeRequest? ParseChange(ArraySegment<byte> bytes) =>

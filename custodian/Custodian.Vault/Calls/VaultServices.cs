@@ -47,6 +47,7 @@ internal static class VaultServices
         services.AddSingleton<SlotFlow>();
         LoginEnding.Add(services);
         services.AddSingleton<EndLoginsFlow>();
+        services.AddSingleton<NoticesFlow>();
         services.AddSingleton<VaultService>();
         services.AddSingleton<IServiceMethodProvider<VaultService>>(provider => provider.GetRequiredService<VaultService>());
     }

@@ -1,3 +1,4 @@
+using Custodian.Server.Notices;
 using Custodian.Server.Replicas;
 using Custodian.Vault.Service.Calls;
 using Custodian.Vault.Service.Contents;
@@ -7,7 +8,8 @@ namespace Custodian.Vault.Service.Host;
 /// <summary>
 /// Deletes old data once an hour: uploads that no Change used, files that no row names, old questions, accounts that were set aside a
 /// year ago, and the grants of accounts that were deleted 90 days ago. Everything but the uploads waits until the clock is steady, because
-/// nobody could bring it back. It also tells readers of the resets that have taken effect. Among replicas, only the leader does this.
+/// nobody could bring it back. It also tells readers of the resets that have taken effect, and reminds owners of the others. Among
+/// replicas, only the leader does this.
 /// </summary>
 internal sealed partial class Housekeeping : BackgroundLoop
 {
@@ -45,6 +47,9 @@ internal sealed partial class Housekeeping : BackgroundLoop
     {
         DateTimeOffset now = _time.GetUtcNow();
         bool isSteady = _clock.IsSteady();
+
+        // This comes first, so that no failure of another task keeps an owner from learning of a reset.
+        await new ResetReminders(_store, _time, Logger).RunAsync(stop);
         while (await _store.Database.WriteAsync(sql => ForgetSomeUploads(sql, now), stop)) { }
 
         await _store.Database.WriteAsync(sql => Forget(sql, now, isSteady), stop);
@@ -128,6 +133,10 @@ internal sealed partial class Housekeeping : BackgroundLoop
             AccountTable.Write(sql, head with { Keys = [], ResetMs = 0 });
             AccountTable.Remove(sql, head);
             log.Append(head.Row[..AccountRows.Size], new LoggedEvent(VaultEvent.Deleted, Signed: null), login: default);
+            if (head.Keys.Length > 0)
+            {
+                new VaultNotices(sql, _store, Ms(now)).Tell(head, NoticeKind.VaultDeleted);
+            }
         }
     }
 

@@ -24,7 +24,7 @@ internal static class AccountTable
     /// </summary>
     internal static List<AccountHead> ReadOlder(Sql sql, AccountHead present, long nowMs)
     {
-        byte[] end = [.. present.Row, .. Enumerable.Repeat(byte.MaxValue, ObjectHash.Size + 1)];
+        byte[] end = EndOfReplaced(present.Row);
         long before = present.Keys.Length == 0 || present.IsAside(nowMs) ? long.MaxValue : present.Id;
 
         // If the query named the key, PostgreSQL might walk through all accounts in the order of their keys.
@@ -37,6 +37,10 @@ internal static class AccountTable
                 .Select(head => head with { Row = present.Row, IsReplaced = true }),
         ];
     }
+
+    /// <summary>Whether a person has an account, or a replaced one that can come back.</summary>
+    internal static bool HasAny(Sql sql, byte[] row) =>
+        sql.Finds("SELECT 1 FROM accounts WHERE row >= ?1 AND row < ?2 AND length(keys) > 0", row, EndOfReplaced(row));
 
     /// <summary>Some of the accounts that a reset set aside before a time.</summary>
     internal static List<AccountHead> ReadAside(Sql sql, long beforeMs) =>
@@ -82,6 +86,9 @@ internal static class AccountTable
     /// </summary>
     internal static void Remove(Sql sql, AccountHead head) =>
         sql.Run("INSERT INTO removed_accounts (id) VALUES (?1) ON CONFLICT (id) DO NOTHING", head.Id);
+
+    /// <summary>A name above those of all replaced accounts of a person.</summary>
+    private static byte[] EndOfReplaced(byte[] row) => [.. row, .. Enumerable.Repeat(byte.MaxValue, ObjectHash.Size + 1)];
 
     private static List<AccountHead> Read(Sql sql, string which, params ReadOnlySpan<object> values) =>
         sql.ReadAll(

@@ -64,6 +64,7 @@ internal sealed class ChangeWriter(
         }
 
         head = AccountTable.Write(sql, Follow(EndReset(head, ready), ready));
+        new VaultNotices(sql, store, nowMs).Note(ready);
         foreach (StoredUpload upload in ready.Brought.Uploads)
         {
             UploadTable.Forget(sql, upload);

@@ -37,7 +37,7 @@ internal static class VaultSchema
     /// <summary>The first schema with the column <c>slots.kind</c>.</summary>
     internal const int WithSlotKinds = 7;
 
-    /// <summary>The first schema with the <see cref="EndedLoginTable"/> and the <see cref="NoticeTables"/>.</summary>
+    /// <summary>The first schema with the <see cref="EndedLoginTable"/>, the <see cref="NoticeTables"/> and <c>accounts.reminded_ms</c>.</summary>
     internal const int WithEndedLogins = 7;
 
     /// <summary>All migrations in order.</summary>
@@ -256,6 +256,7 @@ internal static class VaultSchema
             7,
             $"""
             ALTER TABLE slots ADD COLUMN kind INTEGER NOT NULL DEFAULT 0;
+            ALTER TABLE accounts ADD COLUMN reminded_ms INTEGER NOT NULL DEFAULT 0;
             {EndedLoginTable.Script}
             {NoticeTables.Script}
             """,

@@ -18,7 +18,7 @@ public sealed class OwnPartTests
         node.Tamper("PRAGMA foreign_keys = OFF; " + edit);
         OpensPart opens = new SealedPartCheck(SealedNode.Node, node.Hsm).OpensAsync;
 
-        Destruction done = await node.Store.DestroyTamperedAsync(victim.Account, opens, CancellationToken.None);
+        Destruction done = await node.Store.DestroyTamperedAsync(victim.Account, opens, notices: null, CancellationToken.None);
 
         Assert.Equal(1, done.Erased);
         byte[] disk = await node.ReadFileAsync();

@@ -115,6 +115,7 @@ public sealed class ForcedDestructionTests : StoreTests
                 connection.Run("INSERT INTO records SELECT * FROM late; DELETE FROM late");
                 return Task.FromResult(false);
             },
+            notices: null,
             CancellationToken.None
         );
 

@@ -24,7 +24,7 @@ internal sealed class KnownParts
         }
         catch (StorageException refused) when (refused.Fault == StorageFault.Tampered)
         {
-            return await store.DestroyTamperedAsync(account, OpensAsync, CancellationToken.None);
+            return await store.DestroyTamperedAsync(account, OpensAsync, notices: null, CancellationToken.None);
         }
     }
 

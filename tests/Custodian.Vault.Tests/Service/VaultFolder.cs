@@ -85,8 +85,15 @@ internal sealed class VaultFolder : IDisposable
     internal void GoBackTo(int schema)
     {
         IEnumerable<string> added = VaultSchema.Migrations[schema..].SelectMany(step => step.Script.Split('\n'));
-        IEnumerable<string[]> made = added.Select(line => line.Split(' ')).Where(words => words is ["CREATE", "TABLE" or "INDEX", ..]);
-        Edit(string.Concat(made.Reverse().Select(words => $"DROP {words[1]} {words[2]};")) + $"PRAGMA user_version = {schema}");
+        Edit(string.Concat(added.Reverse().Select(Undo)) + $"PRAGMA user_version = {schema}");
+
+        static string Undo(string line) =>
+            line.Split(' ') switch
+            {
+                ["CREATE", ("TABLE" or "INDEX") and var kind, var name, ..] => $"DROP {kind} {name};",
+                ["ALTER", "TABLE", var table, "ADD", "COLUMN", var column, ..] => $"ALTER TABLE {table} DROP COLUMN {column};",
+                _ => "",
+            };
     }
 
     /// <summary>Opens the database from outside. The connection waits patiently for the vault's locks.</summary>

@@ -1,0 +1,23 @@
+using Custodian.Protocol.Wire;
+using Custodian.Server.Calls;
+using Custodian.Server.Limits;
+using Custodian.Server.Notices;
+
+namespace Custodian.Node.Calls;
+
+/// <summary>GetNotices and SetAddresses (notices.md, "Addresses"). Both are about the login's main account.</summary>
+internal sealed class NoticesFlow(NodeProfile profile, NodeStore store, CallRates rates)
+{
+    private readonly AddressCalls _addresses = new(store, rates, store.Time);
+
+    internal async Task<Outcome<NoticeState>> GetAsync(GetNoticesRequest wire, Caller caller, CallScope scope) =>
+        await _addresses.GetAsync(NoticesOf(caller, wire.SetId).Account(), scope);
+
+    internal async Task<Outcome<NoticeState>> SetAsync(SetAddressesRequest wire, Caller caller, CallScope scope)
+    {
+        KeyNotices notices = NoticesOf(caller, wire.SetId);
+        return await _addresses.SetAsync(notices.Account(), AddressRule.Parse(wire.Addresses, wire.Language), notices.HasRecord, scope);
+    }
+
+    private KeyNotices NoticesOf(Caller caller, string setId) => new(store, profile.NameOf(caller, setId).Main);
+}
