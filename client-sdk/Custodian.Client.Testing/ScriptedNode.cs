@@ -35,6 +35,8 @@ internal sealed class ScriptedNode : IAsyncDisposable
 
     internal EndedLogins EndedLogins { get; } = new();
 
+    internal MemoryNotices Notices { get; } = new(TimeProvider.System);
+
     internal NodeScript Script { get; } = new();
 
     /// <summary>The only cipher suite that it takes; null for any of TLS 1.3.</summary>

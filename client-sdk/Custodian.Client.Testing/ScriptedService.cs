@@ -48,11 +48,25 @@ internal sealed class ScriptedService(ScriptedNode node) : Custody.CustodyBase
             ? base.EndLogins(request, context)
             : Answer("EndLogins", request.SetId, context, _ => EndOlderLogins(context), _ => { });
 
+    public override Task<NoticeState> GetNotices(GetNoticesRequest request, ServerCallContext context) =>
+        Answer("GetNotices", request.SetId, context, _ => node.Notices.Get(LoginOf(context)), _ => { });
+
+    public override Task<NoticeState> SetAddresses(SetAddressesRequest request, ServerCallContext context) =>
+        Answer(
+            "SetAddresses",
+            request.SetId,
+            context,
+            _ => node.Notices.Set(LoginOf(context), request.Addresses, request.Language),
+            _ => { }
+        );
+
+    private static TestTokens.Claims LoginOf(ServerCallContext context) => TestTokens.Read(TokenOf(context))!;
+
     private static string TokenOf(ServerCallContext context) => context.RequestHeaders.GetValue("authorization")?["Bearer ".Length..] ?? "";
 
     private EndLoginsResponse EndOlderLogins(ServerCallContext context)
     {
-        node.EndedLogins.EndBefore(TestTokens.Read(TokenOf(context))!);
+        node.EndedLogins.EndBefore(LoginOf(context));
         return new EndLoginsResponse();
     }
 

@@ -1,11 +1,13 @@
 using Custodian.Client;
+using Custodian.Vault.Flows;
 using Custodian.Vault.NewKeys;
 
 namespace Custodian.Vault;
 
 /// <summary>
 /// All servers at which a user's login counts, and the operations that need them together: a new key after a theft or for another holder,
-/// and a new secret for a forgotten one (new-key.md). Leave out the servers that the app does not have. It disposes none of them.
+/// a new secret for a forgotten one (new-key.md), and addresses for notices (notices.md). Leave out the servers that the app does not
+/// have. It disposes none of them.
 /// </summary>
 /// <example>
 /// <code>
@@ -130,6 +132,26 @@ public sealed class UserServers
     {
         RequireOwnerKeyServers(root);
         return OwnerKeySlot.ChangeSecretAsync(this, root, newSecret, cancellation);
+    }
+
+    /// <summary>
+    /// Asks every server whether it will tell the user if somebody is at their key or vault, and at which addresses. Needs only the login,
+    /// and throws nothing for servers that fail.
+    /// </summary>
+    /// <param name="cancellation">Cancels.</param>
+    public Task<NoticeOverview> NoticesAsync(CancellationToken cancellation = default) =>
+        UserNoticesFlow.RunAsync(this, change: null, cancellation);
+
+    /// <summary>
+    /// Adds and removes addresses at every server that sends mail. Needs only the login, and throws nothing for servers that fail: if
+    /// <see cref="NoticeOverview.Failed"/> names some, make the same change again later.
+    /// </summary>
+    /// <param name="change">The addresses.</param>
+    /// <param name="cancellation">Cancels. Some servers may have made the change.</param>
+    public Task<NoticeOverview> ChangeAddressesAsync(AddressChange change, CancellationToken cancellation = default)
+    {
+        ArgumentNullException.ThrowIfNull(change);
+        return UserNoticesFlow.RunAsync(this, change, cancellation);
     }
 
     private static void Require(bool holds, string message)

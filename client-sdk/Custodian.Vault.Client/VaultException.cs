@@ -102,10 +102,13 @@ public sealed class VaultException : Exception
     public bool IsLoginEnded { get; private init; }
 
     /// <summary>Why the vault refused; null if it did not.</summary>
-    internal RefusalReason? Reason { get; private init; }
+    internal RefusalReason? Reason => Outcome?.Refusal?.Reason;
+
+    /// <summary>How the call ended; null if no call failed.</summary>
+    internal NodeOutcome? Outcome { get; private init; }
 
     /// <summary>Whether the vault is older than the call.</summary>
-    internal bool IsUnknownCall { get; private init; }
+    internal bool IsUnknownCall => Outcome?.IsUnknownCall == true;
 
     /// <summary>Explains why a call failed.</summary>
     /// <param name="failure">How the call ended.</param>
@@ -131,8 +134,7 @@ public sealed class VaultException : Exception
         };
         return new VaultException(MeaningOf(outcome), message, failure)
         {
-            Reason = outcome.Refusal?.Reason,
-            IsUnknownCall = outcome.IsUnknownCall,
+            Outcome = outcome,
             Cause = cause,
             IsLoginEnded = outcome.Refusal?.IsLoginEnded == true,
         };

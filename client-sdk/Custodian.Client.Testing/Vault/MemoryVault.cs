@@ -26,6 +26,8 @@ internal sealed class MemoryVault(VaultId id, TimeProvider time)
 
     internal EndedLogins EndedLogins { get; } = new();
 
+    internal MemoryNotices Notices { get; } = new(time);
+
     internal TimeProvider Time => time;
 
     internal MemoryAccount Account(VaultAccount account) =>

@@ -3,6 +3,7 @@ using Custodian.Vault.Protocol.Wire;
 using Grpc.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using NoticeState = Custodian.Protocol.Wire.NoticeState;
 
 namespace Custodian.Client.Testing.Vault;
 
@@ -169,9 +170,17 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
     public override Task<EndLoginsResponse> EndLogins(EndLoginsRequest request, ServerCallContext context) =>
         script.LacksEndLogins ? base.EndLogins(request, context) : Task.FromResult(Answer(context, caller =>
                 {
-                    vault.EndedLogins.EndBefore(TestTokens.Read(TokenOf(context))!);
+                    vault.EndedLogins.EndBefore(LoginOf(context));
                     return new EndLoginsResponse { Paused = vault.Account(caller).PauseIfTwoRoots() };
                 }));
+
+    public override Task<NoticeState> GetNotices(GetNoticesRequest request, ServerCallContext context) =>
+        Task.FromResult(Answer(context, _ => vault.Notices.Get(LoginOf(context))));
+
+    public override Task<NoticeState> SetAddresses(SetAddressesRequest request, ServerCallContext context) =>
+        Task.FromResult(Answer(context, _ => vault.Notices.Set(LoginOf(context), request.Addresses, request.Language)));
+
+    private static TestTokens.Claims LoginOf(ServerCallContext context) => TestTokens.Read(TokenOf(context))!;
 
     private static string TokenOf(ServerCallContext context) => context.RequestHeaders.GetValue("authorization")?["Bearer ".Length..] ?? "";
 

@@ -53,6 +53,28 @@ internal sealed class Operation
         return AskAsync(node, (stub, options) => stub.EndLoginsAsync(request, options), cancellation);
     }
 
+    internal Task<Reply<NoticeState>> GetNoticesAsync(NodeId node, CancellationToken cancellation)
+    {
+        GetNoticesRequest request = new() { SetId = Set.Id.Value };
+        return AskAsync(node, (stub, options) => stub.GetNoticesAsync(request, options), cancellation);
+    }
+
+    internal Task<Reply<NoticeState>> SetAddressesAsync(
+        NodeId node,
+        IEnumerable<string> addresses,
+        string language,
+        CancellationToken cancellation
+    )
+    {
+        SetAddressesRequest request = new()
+        {
+            SetId = Set.Id.Value,
+            Addresses = { addresses },
+            Language = language,
+        };
+        return AskAsync(node, (stub, options) => stub.SetAddressesAsync(request, options), cancellation);
+    }
+
     internal Task<Reply<PrepareResponse>> PrepareAsync(NodeId node, PrepareRequest request, CancellationToken cancellation)
     {
         request.SetId = Set.Id.Value;

@@ -75,6 +75,19 @@ public sealed class CustodianSet
     /// <summary>The JSON schema of a set file.</summary>
     public static string Schema => SetSchema.Text;
 
+    /// <summary>
+    /// The id of a login's main account at this set. A node's webhook names the user by its text, also after the user has started over.
+    /// </summary>
+    /// <param name="issuer">The <c>iss</c> of the user's tokens, letter for letter.</param>
+    /// <param name="subject">Their <c>sub</c>, or the claim that <see cref="CustodianClientOptions.SubjectClaim"/> names.</param>
+    /// <exception cref="ArgumentException">A text is empty, or has unpaired surrogates.</exception>
+    public AccountId AccountOf(string issuer, string subject)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(issuer);
+        ArgumentException.ThrowIfNullOrEmpty(subject);
+        return AccountId.Derive(Id.StartOverOf ?? Id, issuer, subject);
+    }
+
     /// <summary>Makes a set in code, under the same rules as a file.</summary>
     /// <param name="id">The set's name.</param>
     /// <param name="threshold">See <see cref="Threshold"/>.</param>

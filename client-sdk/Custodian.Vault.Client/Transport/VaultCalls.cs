@@ -1,5 +1,6 @@
 using Google.Protobuf;
 using Grpc.Core;
+using NoticeState = Custodian.Protocol.Wire.NoticeState;
 
 namespace Custodian.Vault.Transport;
 
@@ -165,6 +166,20 @@ internal sealed partial class VaultCalls(VaultOptions options) : IDisposable
 
     internal Task<EndLoginsResponse> EndLoginsAsync(CancellationToken cancellation) =>
         UnaryAsync((stub, headers) => stub.EndLoginsAsync(new EndLoginsRequest { VaultId = _vault }, headers), cancellation);
+
+    internal Task<NoticeState> GetNoticesAsync(CancellationToken cancellation) =>
+        UnaryAsync((stub, headers) => stub.GetNoticesAsync(new GetNoticesRequest { VaultId = _vault }, headers), cancellation);
+
+    internal Task<NoticeState> SetAddressesAsync(IEnumerable<string> addresses, string language, CancellationToken cancellation)
+    {
+        var request = new SetAddressesRequest
+        {
+            VaultId = _vault,
+            Addresses = { addresses },
+            Language = language,
+        };
+        return UnaryAsync((stub, headers) => stub.SetAddressesAsync(request, headers), cancellation);
+    }
 
     internal Task PutSlotAsync(string slot, CancellationToken cancellation) =>
         UnaryAsync((stub, headers) => stub.PutSlotAsync(new PutSlotRequest { VaultId = _vault, Slot = slot }, headers), cancellation);

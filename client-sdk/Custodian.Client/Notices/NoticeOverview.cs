@@ -1,0 +1,17 @@
+namespace Custodian.Client;
+
+/// <summary>Which servers will tell the user if somebody is at their key or vault (notices.md).</summary>
+public sealed class NoticeOverview
+{
+    internal NoticeOverview(IEnumerable<ServerNotices> servers)
+    {
+        Servers = [.. servers];
+        Failed = [.. Servers.Where(server => server.Problem is not (NoticeProblem.None or NoticeProblem.TooOld))];
+    }
+
+    /// <summary>The custodians, the service's nodes and the vault, in this order. Retired nodes are not asked.</summary>
+    public IReadOnlyList<ServerNotices> Servers { get; }
+
+    /// <summary>The servers with a problem other than <see cref="NoticeProblem.TooOld"/>. A change is complete if there are none.</summary>
+    public IReadOnlyList<ServerNotices> Failed { get; }
+}
