@@ -12,6 +12,7 @@ public sealed class LayersTests
             "Custodian.Client",
             "Access",
             "Transport",
+            "Notices",
             "Operations",
             "Accounts",
             "Retirement",
@@ -48,6 +49,7 @@ public sealed class LayersTests
             "Sets",
             "Trial",
             "Vault",
+            "Notices",
             "Recovery",
             "Enrolment",
             "Theft"

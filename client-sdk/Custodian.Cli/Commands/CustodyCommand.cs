@@ -3,6 +3,7 @@ using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
 using Custodian.Cli.Commands.Device;
 using Custodian.Cli.Commands.Enrolment;
+using Custodian.Cli.Commands.Notices;
 using Custodian.Cli.Commands.Recovery;
 using Custodian.Cli.Commands.Sets;
 using Custodian.Cli.Commands.Theft;
@@ -38,6 +39,7 @@ internal static class CustodyCommand
         root.Add(CheckCommand.Build(environment));
         root.Add(StatusCommand.Build(environment));
         root.Add(HistoryCommand.Build(environment));
+        root.Add(NoticesCommand.Build(environment));
         root.Add(KitAndReminderCommand.BuildKit(environment));
         root.Add(KitAndReminderCommand.BuildReminder(environment));
         root.Add(RenewCommand.Build(environment));

@@ -1,4 +1,5 @@
 using System.CommandLine.Parsing;
+using Custodian.Cli.Commands.Notices;
 using Custodian.Cli.Kit;
 using Custodian.Cli.Secrets;
 using Custodian.Cli.State.Keys;
@@ -64,6 +65,7 @@ internal static class EnrollCommand
                     : await EnrolAsync(call, call.Client, startedOver: null, key, how, cancellation);
                 call.Report(enrolled, NewRecordCause.Enrolment, ownerKeyFile);
                 await OfferFilesAsync(call, enrolled, cancellation);
+                await NoticeSuggestion.OfferAsync(call, cancellation);
             },
             isFirst: true
         );

@@ -22,7 +22,7 @@ internal static class StolenCommand
         new one line 2, in every run.
 
         Afterwards, confirm each of your contacts anew, and share again what they should still read: see custody vault contact. On your other
-        devices, get the new key with custody recover.
+        devices, get the new key with custody recover. Look with custody notices for a mail address that the thief has added.
 
         If a service keeps your key, this command cannot replace it: press "My device was stolen" in the app.
         """;
@@ -127,5 +127,6 @@ internal static class StolenCommand
             new JsonObject { ["logins"] = LockOutReport.ToJson(safe) },
             $"your older logins have ended at {LockOutReport.Servers(safe, LoginsEnded.Ended)}\n"
         );
+        call.Reporter.Step($"next: {TheftReport.CheckAddresses}");
     }
 }

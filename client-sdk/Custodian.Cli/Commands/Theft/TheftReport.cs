@@ -5,6 +5,10 @@ namespace Custodian.Cli.Commands.Theft;
 /// <summary>Tells the person what <c>custody stolen</c> has done, and what only they can do.</summary>
 internal static class TheftReport
 {
+    /// <summary>A new key removes no address.</summary>
+    internal const string CheckAddresses =
+        "run custody notices, and remove each mail address that is not yours: the thief may have added one";
+
     private const string SignOut = "change the password of your login, and sign out everywhere, if you have not yet";
 
     /// <summary>Before the first question.</summary>
@@ -90,6 +94,7 @@ internal static class TheftReport
     private static IEnumerable<string> Tasks(TheftFiles files, NewKeyResult done, bool isVaultLeftOut)
     {
         yield return SignOut;
+        yield return CheckAddresses;
         yield return done.HasVault
             ? "leave that file where it is; on your other devices, run custody recover FILE, and then custody vault list"
             : "on your other devices, get the new key with custody recover FILE";

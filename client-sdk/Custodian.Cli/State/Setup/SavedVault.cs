@@ -44,6 +44,9 @@ internal sealed record SavedVault(string Text, string? Certificates, string? Roo
         }
     }
 
+    /// <summary>Whether this device has a vault, even if its file is damaged.</summary>
+    internal static bool IsAny(CommandEnvironment environment) => File.Exists(StateFolder.Of(environment)?[FileName]);
+
     /// <summary>The vault of this device; null if there is none.</summary>
     /// <exception cref="CommandFailedException">The file is damaged.</exception>
     internal static SavedVault? Find(CommandEnvironment environment)

@@ -43,8 +43,15 @@ internal static class VaultSetupCommand
             bool isOwn = parsed.GetValue(ownRoot) || (given is not null && IsWithoutCustodians(environment, given));
             SavedVault vault = Load(environment, parsed.GetValue(file), rootPath) with { IsOwnRoot = isOwn };
             SavedVault.RefuseCustodian(environment, vault.Place);
-            Keep(new Caller(parsed, environment, reporter), vault, given);
+            Caller caller = new(parsed, environment, reporter);
+            bool isFirst = !SavedVault.IsAny(environment);
+            Keep(caller, vault, given);
             Report(reporter, vault, isServed: SavedSetup.Find(environment)?.Current.Parse().Login?.IsBound == true);
+            if (isFirst && caller.CanBeAsked)
+            {
+                reporter.Step("custody notices shows whether your vault can send you a mail if somebody resets it");
+            }
+
             return Task.CompletedTask;
         });
         return command;

@@ -62,7 +62,8 @@ internal static class ServiceOpening
             "do it in the app, under Protection: it moves you up, and gives you a new key after a theft"
         );
 
-    private static async Task<RecoverResult> RecoverAsync(
+    /// <summary>Makes a client of the service, for the caller to dispose. Renews the login if it is about to end.</summary>
+    internal static async Task<ServiceCustody> ConnectAsync(
         Caller caller,
         ClientInput service,
         string subjectClaim,
@@ -76,8 +77,18 @@ internal static class ServiceOpening
             await service.Tokens.RenewAsync(asking, cancellation);
         }
 
+        return new ServiceCustody(service.Set, options);
+    }
+
+    private static async Task<RecoverResult> RecoverAsync(
+        Caller caller,
+        ClientInput service,
+        string subjectClaim,
+        CancellationToken cancellation
+    )
+    {
+        await using ServiceCustody custody = await ConnectAsync(caller, service, subjectClaim, cancellation);
         using IDisposable wait = caller.Reporter.Wait("the service");
-        await using ServiceCustody custody = new(service.Set, options);
         try
         {
             return await custody.RecoverAsync(progress: null, cancellation);

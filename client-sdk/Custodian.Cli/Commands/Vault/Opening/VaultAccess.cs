@@ -43,9 +43,10 @@ internal sealed class VaultAccess
             "believe what the vault shows now, after its operator restored a backup, or after you deleted your vault on another device",
     };
 
-    private readonly ClientOptions _custodians = new();
-
     private SavedVault? _read;
+
+    /// <summary>The options for the custodians and the tokens.</summary>
+    internal ClientOptions Custodians { get; } = new();
 
     /// <summary>The option that names the file with the keys of the vault's log; null for a command that does not read the log.</summary>
     internal Option<string>? LogKeys { get; init; }
@@ -61,7 +62,7 @@ internal sealed class VaultAccess
         AddPlaceTo(command);
         command.Add(_root);
         command.Add(Caller.SecretStdinOption("if the custodians are asked: read your secret from standard input, one line"));
-        _custodians.AddTo(command, isFirst: false);
+        Custodians.AddTo(command, isFirst: false);
         command.Add(_service);
         string[] others = [RootName, Caller.SecretStdinName, "--set", "--started-over"];
         command.RefuseIf(
@@ -77,6 +78,14 @@ internal sealed class VaultAccess
     {
         command.Add(_vault);
         command.Add(_restored);
+    }
+
+    /// <summary>For a command that needs only the login, at the vault and at those who keep the root.</summary>
+    internal void AddServersTo(Command command)
+    {
+        command.Add(_vault);
+        Custodians.AddTo(command, isFirst: true);
+        command.Add(_service);
     }
 
     /// <summary>Whether the command line names a vault.</summary>
@@ -150,8 +159,7 @@ internal sealed class VaultAccess
         CancellationToken cancellation
     )
     {
-        string path = caller.Parsed.GetRequiredValue(_service);
-        await using ClientInput service = ServiceSet.Read(caller, path, _custodians.FindTokens(caller), Vault(caller).Place);
+        await using ClientInput service = ReadService(caller);
         return await ServiceOpening.OpenAsync(
             caller,
             service,
@@ -161,6 +169,11 @@ internal sealed class VaultAccess
         );
     }
 
+    /// <summary>The service of the command line, for the caller to dispose.</summary>
+    /// <exception cref="CommandFailedException">Its file cannot be used, or there are no tokens.</exception>
+    internal ClientInput ReadService(Caller caller) =>
+        ServiceSet.Read(caller, caller.Parsed.GetRequiredValue(_service), Custodians.FindTokens(caller), Vault(caller).Place);
+
     /// <summary>The root, from its file or from the custodians, for the caller to dispose.</summary>
     /// <exception cref="CommandFailedException">Nothing says where the vault is, or the root cannot be had.</exception>
     internal async Task<VaultRoot> RootAsync(Caller caller, CancellationToken cancellation) =>
@@ -169,7 +182,7 @@ internal sealed class VaultAccess
             : await Custody(caller).GetAsync(cancellation);
 
     /// <summary>The custodians that the command line or <c>custody setup</c> names.</summary>
-    internal RootCustody Custody(Caller caller) => new(_custodians, caller, Vault(caller).Place);
+    internal RootCustody Custody(Caller caller) => new(Custodians, caller, Vault(caller).Place);
 
     /// <summary>The tokens of the vault: from where the command line says, or from the login of this device.</summary>
     /// <exception cref="CommandFailedException">Nobody is logged in.</exception>
@@ -178,7 +191,7 @@ internal sealed class VaultAccess
         SystemRoots.ReadAhead();
         (_, CommandEnvironment environment, Reporter reporter) = caller;
         VaultPlace place = Vault(caller).Place;
-        if (_custodians.FindTokens(caller) is { } given)
+        if (Custodians.FindTokens(caller) is { } given)
         {
             return given;
         }
