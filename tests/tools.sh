@@ -108,5 +108,6 @@ install_tools() {
   need_node
   [ "$1" = short ] || unpack_servers
   install_npm_packages "$tests/oidc-provider"
+  install_npm_packages "$tests/webhook-receiver"
   install_npm_packages "$(dirname "$tests")/client-sdk/web"
 }

@@ -12,6 +12,14 @@ public sealed class ReadmeTests
         );
 
     [Fact]
+    public void WebhookReceiver_OnTheNoticesPage_IsTheOneThatATestRuns() =>
+        Assert.Contains(
+            $"```js\n{Repository.Read("tests/webhook-receiver/receiver.mjs")}```",
+            Repository.Read("docs/apps/notices.md"),
+            StringComparison.Ordinal
+        );
+
+    [Fact]
     public void PhoneLogin_OnTheTokensPage_IsTheCompiledOne() =>
         Assert.Contains(
             $"```csharp\n{Excerpt.Of("tests/Custodian.Client.Tests/Readme/PhoneLogin.cs", "page")}\n```",
