@@ -1,6 +1,7 @@
 using System.Globalization;
 using Custodian.Node.Keys;
 using Custodian.Pkcs11.Examination;
+using Custodian.Server.Delivery;
 using Custodian.Server.Operating;
 using Custodian.Server.Tls;
 using Custodian.Server.Tokens;
@@ -15,6 +16,7 @@ internal static class DoctorCommand
     private const string Loss = "guessed attempts are free again, and users lose records that they have just stored";
 
     /// <param name="Database">Null for an SQLite file that works.</param>
+    /// <param name="Notices">Null if they are off.</param>
     private sealed record Report(
         string Module,
         string Token,
@@ -26,7 +28,8 @@ internal static class DoctorCommand
         string? Proof,
         HybridTlsFinding Tls,
         IReadOnlyList<IssuerReport> Issuers,
-        IReadOnlyList<DatabaseFinding>? Database
+        IReadOnlyList<DatabaseFinding>? Database,
+        IReadOnlyList<NoticeFinding>? Notices
     );
 
     /// <param name="BoundLogins">Whether the issuer has <c>client_ids</c>.</param>
@@ -39,7 +42,7 @@ internal static class DoctorCommand
     }
 
     /// <summary>The options from the command line.</summary>
-    private sealed record Wish(string? MakeProof, string? CheckProof, bool InMemory, bool Json);
+    private sealed record Wish(string? MakeProof, string? CheckProof, bool InMemory, NoticeTrial Trial, bool Json);
 
     internal static Command Build()
     {
@@ -56,19 +59,20 @@ internal static class DoctorCommand
                 + "with the same key",
         };
         Option<bool> inMemory = ModeAdvice.Option();
+        var trial = new TrialOptions();
         return common.Build(
             "doctor",
             "Checks whether a node can use the configured PKCS#11 module and token, before init or after. Prints what a node needs, what "
                 + "was found, and what that means. Changes nothing in the token: it works with throw-away keys. Tries the PIN once, but never "
                 + "if only one try is left. The node may be serving meanwhile; its sessions then count for the token's limit, too. Also checks "
-                + "each issuer's discovery, keys and client ids, and what a crash or failover of PostgreSQL could forget, except with "
-                + "--check-proof. Exit status 5: a node cannot serve with this token, the token is no clone, or the database or an issuer with "
-                + "client_ids is unfit.",
-            [make, check, inMemory],
+                + "each issuer's discovery, keys and client ids, the settings of notices, and what a crash or failover of PostgreSQL could "
+                + "forget, except with --check-proof. Exit status 5: a node cannot serve with this token, the token is no clone, or the database, "
+                + "an issuer with client_ids, the mail server or a webhook is unfit.",
+            [make, check, inMemory, trial.Mail, trial.Webhook],
             (parsed, configuration, cancellation) =>
                 RunAsync(
                     configuration,
-                    new Wish(parsed.GetValue(make), parsed.GetValue(check), parsed.GetValue(inMemory), parsed.GetValue(common.Json)),
+                    new Wish(parsed.GetValue(make), parsed.GetValue(check), parsed.GetValue(inMemory), trial.Read(parsed, configuration.Notices), parsed.GetValue(common.Json)),
                     cancellation
                 )
         );
@@ -113,9 +117,15 @@ internal static class DoctorCommand
 
         bool written = found.CanServe && wish.MakeProof is { } to && await MakeProofAsync(configuration, options, to, cancellation);
         IssuerReport[] issuers = proof is null ? await Task.WhenAll(configuration.Issuers.Select(i => ExamineAsync(i, cancellation))) : [];
-        Print(configuration, mode, found, written ? wish.MakeProof : null, issuers, database, wish.Json);
-        return !found.CanServe || issuers.Any(issuer => issuer.Fails) || database.Any(part => part.Fitness == DatabaseFitness.Unfit)
-                ? ExitCode.Findings
+        NoticeFinding[] notices =
+            proof is null || wish.Trial.IsWanted ? await NoticeExaminer.ExamineAsync(configuration.Notices, wish.Trial, cancellation) : [];
+        Print(configuration, mode, found, written ? wish.MakeProof : null, issuers, database, notices, wish.Json);
+        bool isUnfit =
+            !found.CanServe
+            || issuers.Any(issuer => issuer.Fails)
+            || database.Any(part => part.Fitness == DatabaseFitness.Unfit)
+            || notices.Any(part => !part.IsGood);
+        return isUnfit ? ExitCode.Findings
             : wish.MakeProof is null || written ? ExitCode.Done
             : ExitCode.Failed;
     }
@@ -194,6 +204,7 @@ internal static class DoctorCommand
         string? proof,
         IssuerReport[] issuers,
         IReadOnlyList<DatabaseFinding> database,
+        NoticeFinding[] notices,
         bool json
     )
     {
@@ -208,7 +219,8 @@ internal static class DoctorCommand
             proof,
             HybridTlsFinding.OfThisMachine(),
             issuers,
-            database.Count == 0 ? null : database
+            database.Count == 0 ? null : database,
+            notices.Length == 0 ? null : notices
         );
         Terminal.Print(json, report, text => Write(report, text));
     }
@@ -245,6 +257,11 @@ internal static class DoctorCommand
         text.WriteLine(report.CanServe ? "a node can serve with this token" : "UNFIT: see the parts that are marked so");
         text.WriteLine($"{Word(report.Tls.IsWeaker ? Fitness.Weaker : Fitness.Good), -7}  {report.Tls.Needed}: {report.Tls.Found}");
         foreach (IssuerFinding part in report.Issuers.SelectMany(issuer => issuer.Parts))
+        {
+            text.WriteLine($"{part.Word, -7}  {part.Needed}: {part.Found}");
+        }
+
+        foreach (NoticeFinding part in report.Notices ?? [])
         {
             text.WriteLine($"{part.Word, -7}  {part.Needed}: {part.Found}");
         }

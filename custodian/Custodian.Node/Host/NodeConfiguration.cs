@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Net;
 using Custodian.Node.Calls;
 using Custodian.Server.Calls;
+using Custodian.Server.Delivery;
 using Custodian.Server.Limits;
 using Custodian.Server.Log;
 using Custodian.Server.Metrics;
@@ -89,10 +90,11 @@ internal sealed record NodeConfiguration : ServerSettings
         NodeId node = ReadNodeId(settings);
         IPEndPoint listen = ListenAddress.ReadOwn(settings, usualPort: 8443);
         HsmLimits hsmLimits = HsmLimits.Read(settings, hsm.MaxAdmitted, TimeSpan.FromMilliseconds(hsm.WaitMs));
+        ImmutableArray<SetId> sets = ReadSets(settings);
         var configuration = new NodeConfiguration
         {
             NodeId = node,
-            Sets = ReadSets(settings),
+            Sets = sets,
             Listen = listen,
             DataFolder = settings.RequiredPath("data", "the folder for the database"),
             Tls = TlsSettings.Read(settings),
@@ -105,6 +107,7 @@ internal sealed record NodeConfiguration : ServerSettings
             Metrics = MetricsSettings.Read(settings, listen),
             Origins = WebOrigins.Read(settings),
             Witnesses = WitnessSettings.Read(settings, node, vault: null),
+            Notices = NoticeSettings.ReadOfNode(settings, node.Value, [.. sets.Select(set => set.Value)]),
             DatabaseQueue = ReadDatabaseQueue(settings),
             Postgres = PostgresSettings.Read(settings, usualSchema: "custodian"),
             MaxDatabasePages = settings.Number("database:max_pages", 0, 0, int.MaxValue),

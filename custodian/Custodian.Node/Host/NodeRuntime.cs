@@ -87,6 +87,7 @@ internal sealed class NodeRuntime(NodeConfiguration configuration, Readiness rea
             metering.GetRequiredService<ILogger<NodeStore>>()
         );
         opened.Defer(store.DisposeAsync);
+        store.NoticeWays = configuration.Notices.Ways;
         if (store.Node != configuration.NodeId)
         {
             throw new OperatorException(

@@ -17,7 +17,7 @@ internal abstract class ServerOptions<T>(string file, string example, IReadOnlyL
     where T : ServerSettings
 {
     /// <summary>The sections whose files <c>serve</c> reads.</summary>
-    private IReadOnlyList<string> SectionsOfServe => [.. sections, "tls", "issuers", "witness"];
+    private IReadOnlyList<string> SectionsOfServe => [.. sections, "tls", "issuers", "witness", "notices"];
 
     internal Option<string> Config { get; } =
         new("--config") { Description = "the configuration file (JSON)", DefaultValueFactory = _ => file };

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Net;
 using Custodian.Server.Calls;
 using Custodian.Server.Data;
+using Custodian.Server.Delivery;
 using Custodian.Server.Limits;
 using Custodian.Server.Log;
 using Custodian.Server.Metrics;
@@ -57,6 +58,9 @@ internal abstract record ServerSettings
 
     /// <summary>The witnesses of its log, and the logs that it witnesses.</summary>
     internal required WitnessSettings Witnesses { get; init; }
+
+    /// <summary>Where its notices go.</summary>
+    internal required NoticeSettings Notices { get; init; }
 
     /// <summary>Longer than any call takes. A stop waits this long for the calls that were accepted.</summary>
     internal abstract TimeSpan LongestCall { get; }

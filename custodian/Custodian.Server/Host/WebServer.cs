@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using Custodian.Server.Data;
+using Custodian.Server.Delivery;
 using Custodian.Server.Health;
 using Custodian.Server.Limits;
 using Custodian.Server.Log;
@@ -29,6 +30,7 @@ internal static class WebServer
         runtime.AddTo(builder.Services);
         builder.Services.AddLoop<AcceptanceWatch>();
         builder.Services.AddLoop(WatchStorage);
+        builder.Services.AddDelivery(runtime.Settings.Notices);
         further?.Invoke(builder.Services);
 
         WebApplication app = builder.Build();

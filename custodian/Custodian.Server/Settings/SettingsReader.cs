@@ -152,6 +152,23 @@ internal sealed class SettingsReader(IConfiguration configuration, string folder
         return path;
     }
 
+    /// <summary>Tries the file that a setting names, if it is read and the setting has no mistake yet.</summary>
+    /// <param name="read">Throws an <see cref="OperatorException"/> whose message begins with the setting.</param>
+    internal void TryFile(string setting, Action read)
+    {
+        try
+        {
+            if (ReadsFile(setting) && !_mistakes.Exists(mistake => mistake.Setting == setting))
+            {
+                read();
+            }
+        }
+        catch (OperatorException unusable)
+        {
+            Mistake(setting, unusable.Message[$"{setting}: ".Length..]);
+        }
+    }
+
     internal string RequiredPath(string setting, string shouldBe) =>
         Required(setting, shouldBe) is { Length: > 0 } path ? Path.GetFullPath(path, folder) : "";
 

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Diagnostics;
 using System.Globalization;
+using Custodian.Server.Delivery;
 using Custodian.Server.Files;
 using Custodian.Server.Host;
 using Custodian.Server.Operating;
@@ -32,17 +33,20 @@ internal static class DoctorCommand
     internal static Command Build()
     {
         var options = new VaultOptions();
+        var trials = new TrialOptions();
         return options.Build(
             "doctor",
             """
-            Checks whether this machine can run a vault: the data folder, its disk, the certificate and the issuers. Run it before
-            or after init. It writes a small file into the data folder, or into the folder above it, and deletes the file again.
+            Checks whether this machine can run a vault: the data folder, its disk, the certificate, the issuers, and the settings of
+            notices. Run it before or after init. It writes a small file into the data folder, or into the folder above it, and
+            deletes the file again.
             For replicas, it also says what a crash or failover of PostgreSQL could forget, and tries the bucket with a small object.
             Exit status 5: at least one part is unfit.
             """,
-            [],
+            [trials.Mail, trials.Webhook],
             async (parsed, configuration, cancellation) =>
             {
+                NoticeTrial trial = trials.Read(parsed, configuration.Notices);
                 Part[] parts =
                 [
                     .. CheckDisk(configuration),
@@ -52,6 +56,7 @@ internal static class DoctorCommand
                     .. CheckDatabase(configuration.Database),
                     .. await CheckBucketAsync(configuration, cancellation),
                     .. await CheckBelongingAsync(configuration, cancellation),
+                    .. (await NoticeExaminer.ExamineAsync(configuration.Notices, trial, cancellation)).Select(PartOf),
                 ];
                 Terminal.Print(parsed.GetValue(options.Json), new { CanServe = parts.All(part => part.IsGood), Parts = parts }, text =>
                     Write(parts, text)
@@ -62,6 +67,8 @@ internal static class DoctorCommand
     }
 
     private static Part PartOf(HybridTlsFinding tls) => new(tls.Needed, IsGood: true, tls.Found) { IsWeaker = tls.IsWeaker };
+
+    private static Part PartOf(NoticeFinding way) => new(way.Needed, way.IsGood, way.Found, way.IsSure);
 
     private static IEnumerable<Part> CheckDisk(VaultConfiguration configuration)
     {

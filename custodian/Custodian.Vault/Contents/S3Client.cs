@@ -1,10 +1,8 @@
 using System.Diagnostics;
-using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
 using Amazon.Runtime;
 using Amazon.Runtime.Internal;
 using Amazon.S3;
-using Custodian.Server.Files;
+using Custodian.Server.Settings;
 
 namespace Custodian.Vault.Service.Contents;
 
@@ -113,7 +111,7 @@ internal sealed class S3Client : AmazonS3Client
         private static SocketsHttpHandler Connect(S3Settings settings) =>
             new()
             {
-                SslOptions = { CertificateChainPolicy = settings.CaFile is { } file ? TrustOnly(file) : null },
+                SslOptions = { CertificateChainPolicy = settings.CaFile is { } file ? new AuthorityFile($"{S3Settings.Section}:ca_file", file).Read() : null },
                 AllowAutoRedirect = false,
                 ActivityHeadersPropagator = DistributedContextPropagator.CreateNoOutputPropagator(),
                 ConnectTimeout = settings.Silence,
@@ -124,26 +122,5 @@ internal sealed class S3Client : AmazonS3Client
                 // A store's name can point to other machines later.
                 PooledConnectionLifetime = TimeSpan.FromMinutes(5),
             };
-
-        private static X509ChainPolicy TrustOnly(string caFile)
-        {
-            var policy = new X509ChainPolicy
-            {
-                TrustMode = X509ChainTrustMode.CustomRootTrust,
-                RevocationMode = X509RevocationMode.NoCheck,
-            };
-            try
-            {
-                policy.CustomTrustStore.ImportFromPemFile(caFile);
-            }
-            catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or CryptographicException)
-            {
-                throw new OperatorException($"{S3Settings.Section}:ca_file: {FileFailure.Describe(failure)}");
-            }
-
-            return policy.CustomTrustStore.Count > 0
-                ? policy
-                : throw new OperatorException($"{S3Settings.Section}:ca_file: {caFile} has no certificate in PEM form");
-        }
     }
 }

@@ -1,4 +1,5 @@
 using System.Net;
+using Custodian.Server.Delivery;
 using Custodian.Server.Host;
 using Custodian.Server.Limits;
 using Custodian.Server.Log;
@@ -70,6 +71,7 @@ internal sealed record VaultConfiguration : ServerSettings
             Metrics = MetricsSettings.Read(settings, listen),
             Origins = WebOrigins.Read(settings),
             Witnesses = WitnessSettings.Read(settings, witness: null, vault.Value),
+            Notices = NoticeSettings.ReadOfVault(settings, vault.Value),
             DatabaseQueue = ReadDatabaseQueue(settings),
             Postgres = PostgresSettings.Read(settings, usualSchema: "custodian_vault"),
         };

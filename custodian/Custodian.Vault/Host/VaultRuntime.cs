@@ -50,6 +50,7 @@ internal sealed partial class VaultRuntime(VaultConfiguration configuration, Vau
         new SpareRoom(configuration.DataFolder).ReleaseIfNeeded();
         var store = new VaultStore(options, new StoreMetrics(Meter), options.Clock, logger, bucket);
         opened.Defer(store.DisposeAsync);
+        store.NoticeWays = configuration.Notices.Ways;
         if (store.Vault != configuration.VaultId)
         {
             string place = options.IsShared ? $"{PostgresSettings.Section}:schema" : "data";

@@ -1,0 +1,155 @@
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Cryptography.X509Certificates;
+using MailKit;
+using MailKit.Net.Smtp;
+using MailKit.Security;
+using MimeKit;
+
+namespace Custodian.Server.Delivery;
+
+/// <summary>
+/// Gives mails to the operator's mail server, many over one connection. No exception of the library leaves this type, because its text may
+/// have an address. Not thread-safe.
+/// </summary>
+/// <param name="server">The sender's name as people know it.</param>
+internal sealed class MailSender(MailSettings settings, string server, TimeProvider time) : IDisposable
+{
+    private const string Section = MailSettings.Section;
+
+    private static readonly TimeSpan GoodbyePatience = TimeSpan.FromSeconds(2);
+
+    private CheckingClient? _client;
+
+    /// <summary>Connects and logs in, unless that is done. Each connection reads the password and the authorities anew.</summary>
+    /// <returns>Null if the mail server is ready.</returns>
+    internal async Task<DeliveryFailure?> ConnectAsync(CancellationToken stop)
+    {
+        if (_client is not null)
+        {
+            return null;
+        }
+
+        using var patience = new CancellationTokenSource(settings.Patience, time);
+        using var waiting = CancellationTokenSource.CreateLinkedTokenSource(stop, patience.Token);
+        try
+        {
+            string? password = settings.User is null ? null : settings.ReadPassword();
+            _client = new CheckingClient(settings.Authorities?.Read()) { Timeout = Timeout.Infinite };
+            SecureSocketOptions security = settings.StartsPlain ? SecureSocketOptions.StartTls : SecureSocketOptions.SslOnConnect;
+            await _client.ConnectAsync(settings.Host, settings.Port, security, waiting.Token);
+            if (password is not null)
+            {
+                await _client.AuthenticateAsync(settings.User!, password, waiting.Token);
+            }
+
+            return null;
+        }
+        catch (Exception failure) when (!stop.IsCancellationRequested)
+        {
+            string why = failure is OperatorException
+                ? failure.Message
+                : $"the mail server {settings.Name} {WhyNotConnected(failure, patience.IsCancellationRequested)}";
+            Dispose();
+            return new DeliveryFailure(FailureStage.Before, why);
+        }
+    }
+
+    /// <returns>Null if the mail server has taken the mail.</returns>
+    internal async Task<DeliveryFailure?> SendAsync(MailLetter letter, CancellationToken stop)
+    {
+        if (await ConnectAsync(stop) is { } unconnected)
+        {
+            return unconnected;
+        }
+
+        using var patience = new CancellationTokenSource(settings.Patience, time);
+        using var waiting = CancellationTokenSource.CreateLinkedTokenSource(stop, patience.Token);
+        try
+        {
+            using MimeMessage message = letter.ToMessage(server, settings.From, time.GetUtcNow());
+            await _client!.SendAsync(message, waiting.Token);
+            return null;
+        }
+        catch (Exception failure) when (!stop.IsCancellationRequested)
+        {
+            (FailureStage stage, string why) = WhyNotSent(failure);
+            if (stage != FailureStage.Refused || !_client!.IsConnected)
+            {
+                Dispose();
+            }
+
+            return new DeliveryFailure(stage, $"the mail server {settings.Name} {why}");
+        }
+    }
+
+    /// <summary>Ends the connection in good order, if there is one.</summary>
+    internal async Task CloseAsync()
+    {
+        if (_client is not null)
+        {
+            using var patience = new CancellationTokenSource(GoodbyePatience, time);
+            await _client.DisconnectAsync(quit: true, patience.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            Dispose();
+        }
+    }
+
+    /// <summary>Drops the connection. The next mail makes a new one.</summary>
+    public void Dispose()
+    {
+        _client?.Dispose();
+        _client = null;
+    }
+
+    private string WhyNotConnected(Exception failure, bool isLate)
+    {
+        const string PortAndSecurity = $"check {Section}:port and {Section}:security";
+        return _client?.CertificateProblem
+            ?? failure switch
+            {
+                _ when isLate => $"does not answer in time; check {Section}:host, {Section}:port and {Section}:security",
+                SocketException socket => $"{DeliveryFailure.Describe(socket)}; check {Section}:host and {Section}:port",
+                SslHandshakeException => $"does not speak TLS 1.2 or 1.3 there; {PortAndSecurity}",
+                AuthenticationException => $"refuses the login; check {Section}:user and {Section}:password_file",
+                NotSupportedException when _client is { IsSecure: true } => $"offers no login with a password; check {Section}:user",
+                NotSupportedException => $"does not offer STARTTLS; {PortAndSecurity}",
+                SmtpCommandException refusal => $"refuses the connection with status {(int)refusal.StatusCode}; check {Section}:host",
+                _ => $"ends the connection, or does not speak SMTP; {PortAndSecurity}",
+            };
+    }
+
+    private static (FailureStage, string) WhyNotSent(Exception failure) =>
+        failure switch
+        {
+            ServiceNotAuthenticatedException => (FailureStage.Before, $"wants a login; set {Section}:user and {Section}:password_file"),
+            SmtpCommandException { ErrorCode: SmtpErrorCode.SenderNotAccepted } refusal => (
+                FailureStage.Before,
+                $"refuses the sender with status {(int)refusal.StatusCode}; check {Section}:from"
+            ),
+            SmtpCommandException { StatusCode: not SmtpStatusCode.ServiceNotAvailable } refusal => (
+                FailureStage.Refused,
+                $"refuses a mail with status {(int)refusal.StatusCode}; its own log says why. If it refuses all, check {Section}:user"
+            ),
+            OperationCanceledException => (FailureStage.During, $"does not take a mail within {Section}:wait_s"),
+            _ => (FailureStage.During, $"did not take a mail ({failure.GetType().Name}); its own log may say why"),
+        };
+
+    /// <summary>Takes only a certificate without any fault. The library's own check makes exceptions for some providers.</summary>
+    private sealed class CheckingClient(X509ChainPolicy? authorities) : SmtpClient
+    {
+        internal string? CertificateProblem { get; private set; }
+
+        protected override SslClientAuthenticationOptions GetSslClientAuthenticationOptions(
+            string host,
+            RemoteCertificateValidationCallback remoteCertificateValidationCallback
+        ) =>
+            new()
+            {
+                TargetHost = host,
+                EnabledSslProtocols = TlsRules.Versions,
+                CertificateChainPolicy = authorities,
+                RemoteCertificateValidationCallback = (_, _, chain, errors) =>
+                    (CertificateProblem = DeliveryFailure.OfCertificate(chain, errors, $"{Section}:host", $"{Section}:ca_file")) is null,
+            };
+    }
+}

@@ -1,0 +1,88 @@
+using Custodian.Server.Settings;
+
+namespace Custodian.Server.Delivery;
+
+/// <summary>The operator's mail server: the settings <c>notices:mail:*</c>.</summary>
+/// <param name="StartsPlain">Whether TLS begins with STARTTLS. No mail and no password is ever sent without TLS.</param>
+/// <param name="From">The sender's address.</param>
+internal sealed record MailSettings(string Host, int Port, bool StartsPlain, string From)
+{
+    internal const string Section = "notices:mail";
+
+    private const string Credential = "mail-password";
+
+    /// <summary>Null if the mail server needs no login.</summary>
+    internal string? User { get; init; }
+
+    internal SecretFile? Password { get; init; }
+
+    /// <summary>Null for the system's authorities.</summary>
+    internal AuthorityFile? Authorities { get; init; }
+
+    /// <summary>How long the connection with its login may take, and how long each mail.</summary>
+    internal TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>The mail server's name in messages.</summary>
+    internal string Name => Host.Contains(':') ? $"[{Host}]:{Port}" : $"{Host}:{Port}";
+
+    /// <summary>Reads the settings, and notes their mistakes. Null if none of them is set.</summary>
+    internal static MailSettings? Read(SettingsReader settings)
+    {
+        if (!settings.HasSection(Section))
+        {
+            return null;
+        }
+
+        bool startsPlain = settings.Choice($"{Section}:security", "starttls", "tls") == "starttls";
+        int port = settings.Number($"{Section}:port", startsPlain ? 587 : 465, 1, ushort.MaxValue);
+        var read = new MailSettings(ReadHost(settings), port, startsPlain, ReadFrom(settings))
+        {
+            User = settings.Optional($"{Section}:user"),
+            Password = SecretFile.Find(settings, $"{Section}:password_file", Credential),
+            Authorities = AuthorityFile.Find(settings, $"{Section}:ca_file"),
+            Patience = TimeSpan.FromSeconds(settings.Number($"{Section}:wait_s", 30, 1, 600)),
+        };
+        if (read.User is not null)
+        {
+            settings.TryFile($"{Section}:password_file", () => read.ReadPassword());
+        }
+        else if (settings.Optional($"{Section}:password_file") is not null)
+        {
+            settings.Mistake($"{Section}:user", "is missing; the user whom the password belongs to");
+        }
+
+        return read;
+    }
+
+    /// <exception cref="OperatorException">There is no file, or it cannot be used.</exception>
+    internal string ReadPassword() =>
+        Password?.Read()
+        ?? throw new OperatorException(
+            $"{Section}:password_file: is missing; name a file with the user's password, or load the credential '{Credential}'"
+        );
+
+    private static string ReadHost(SettingsReader settings)
+    {
+        const string Form = "the name or IP address of a mail server, such as mail.example.com, without a port";
+        string host = settings.Required($"{Section}:host", Form);
+        if (host.Length > 0 && (Uri.CheckHostName(host) == UriHostNameType.Unknown || host.StartsWith('[')))
+        {
+            // The text is not shown: it may be an address with a password in it.
+            settings.Mistake($"{Section}:host", $"must be {Form}");
+        }
+
+        return host;
+    }
+
+    private static string ReadFrom(SettingsReader settings)
+    {
+        const string Form = "the sender's address alone, such as notices@example.com";
+        string from = settings.Required($"{Section}:from", Form);
+        if (from.Length > 0 && !(System.Text.Ascii.IsValid(from) && AddressForm.IsValid(from.ToLowerInvariant())))
+        {
+            settings.Mistake($"{Section}:from", $"must be {Form}");
+        }
+
+        return from;
+    }
+}
