@@ -8,6 +8,7 @@ namespace Custodian.Server.Notices;
 /// <remarks>No statement here returns rows, so a notice costs PostgreSQL no round trip.</remarks>
 internal sealed class NoticeWriter
 {
+    private static readonly string NewWebhookKey = NewKeyIn("notice_webhooks");
     private static readonly string MailToAccount = MailTo("account = ?1 AND (ends_ms = 0 OR ends_ms > ?3)");
     private static readonly string MailToAddress = MailTo("id = ?1");
 
@@ -52,7 +53,7 @@ internal sealed class NoticeWriter
         _sql.Write(
             $"""
             INSERT INTO notice_webhooks (id, place, name, body, stored_ms, due_ms, tries)
-            VALUES ({RowKeys.Next("notice_webhooks")}, ?1, ?2, ?3, ?4, ?4, 0)
+            VALUES ({NewWebhookKey}, ?1, ?2, ?3, ?4, ?4, 0)
             """,
             _account.Place,
             name,
@@ -79,11 +80,14 @@ internal sealed class NoticeWriter
         }
     }
 
+    /// <summary>A damaged row with the highest possible key must not stop all events.</summary>
+    private static string NewKeyIn(string table) => RowKeys.New((table, "id"), (table, "id"));
+
     /// <summary>A further event joins the row that is there, and leaves its <c>due_ms</c> alone. A damaged count cannot overflow.</summary>
     private static string MailTo(string addresses) =>
         $"""
             INSERT INTO notice_mails (id, address, kind, topic, events, first_ms, last_ms, until_ms, due_ms, tries)
-            SELECT {RowKeys.Next("notice_mails")} - 1 + row_number() OVER (ORDER BY id), id, ?2, 0, 1, ?3, ?3, ?4, ?3, 0
+            SELECT {NewKeyIn("notice_mails")} - 1 + row_number() OVER (ORDER BY id), id, ?2, 0, 1, ?3, ?3, ?4, ?3, 0
             FROM notice_addresses WHERE {addresses}
             ON CONFLICT (address, kind, topic) DO UPDATE SET
               events = CASE WHEN notice_mails.events BETWEEN 1 AND {int.MaxValue - 1} THEN notice_mails.events + 1 ELSE 1 END,

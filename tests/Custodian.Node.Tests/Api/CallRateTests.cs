@@ -150,6 +150,21 @@ public abstract class CallRateTests(Carrier carrier)
         await user.Node.DeleteAsync(record.DeleteMessage(RecordState.Active), user.Token);
     }
 
+    [Fact]
+    public async Task SetAddresses_PastTheRateOfUnsignedWrites_IsOverloadedOnlyIfItChangesSomething_AndTheOwnerCanEnrol()
+    {
+        await using Limited limited = await Limited.StartAsync(carrier, new CallLimits { AccountWrites = new Rate(1, 1, Seconds: 60) });
+        limited.Node.Store.NoticeWays = new(Mail: true, []);
+        TestUser user = limited.Node.NewUser();
+        NoticeState first = await user.Node.SetAddressesAsync(ClientRequests.SetAddresses("ann@example.com"), user.Token);
+
+        Refused refused = await Refused.ByAsync(user.Node.SetAddressesAsync(ClientRequests.SetAddresses(), user.Token));
+
+        Assert.Equal("OVERLOADED", refused.Reason);
+        Assert.Equal(first, await user.Node.SetAddressesAsync(ClientRequests.SetAddresses("ann@example.com"), user.Token));
+        await user.EnrolAsync();
+    }
+
     /// <summary>A user has an account for each set_id, also for those under which users start over. The limits are of the user.</summary>
     [Fact]
     public async Task Deposit_UnderAnotherSetId_IsHeldToTheSameRateOfWrites()

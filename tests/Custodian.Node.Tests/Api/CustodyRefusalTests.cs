@@ -24,6 +24,8 @@ public abstract class CustodyRefusalTests(TestNode node, Carrier carrier) : ICla
         "Delete",
         "History",
         "EndLogins",
+        "GetNotices",
+        "SetAddresses",
     ];
 
     public static TheoryData<string> AllMethods => [.. Methods];

@@ -47,6 +47,8 @@ internal static class RequestFaults
             .. Delete,
             .. History,
             .. EndLogins,
+            .. GetNotices,
+            .. SetAddresses,
         ];
 
     /// <summary>A valid request for a record.</summary>
@@ -63,6 +65,8 @@ internal static class RequestFaults
             "Delete" => record.DeleteMessage(RecordState.Active),
             "History" => ClientRequests.History(),
             "EndLogins" => ClientRequests.EndLogins(),
+            "GetNotices" => ClientRequests.GetNotices(),
+            "SetAddresses" => SetAddressesRequest(),
             _ => throw new ArgumentOutOfRangeException(nameof(method)),
         };
 
@@ -91,6 +95,19 @@ internal static class RequestFaults
     private static IEnumerable<RequestFault> Describe => Sets("Describe", ClientRequests.Describe, (m, set) => m.SetId = set);
 
     private static IEnumerable<RequestFault> EndLogins => Sets("EndLogins", ClientRequests.EndLogins, (m, set) => m.SetId = set);
+
+    private static IEnumerable<RequestFault> GetNotices => Sets("GetNotices", ClientRequests.GetNotices, (m, set) => m.SetId = set);
+
+    private static IEnumerable<RequestFault> SetAddresses =>
+        [
+            .. Sets("SetAddresses", SetAddressesRequest, (m, set) => m.SetId = set),
+            Fault("SetAddresses", "addresses", "three", SetAddressesRequest, m => m.Addresses.Add("cy@example.com")),
+            Fault("SetAddresses", "addresses[0]", "empty", SetAddressesRequest, m => m.Addresses[0] = ""),
+            Fault("SetAddresses", "addresses[1]", "a line break", SetAddressesRequest, m => m.Addresses[1] += "\r\n"),
+            .. new[] { "", "e", "EN", "de-ch" }.Select(l =>
+                Fault("SetAddresses", "language", $"'{l}'", SetAddressesRequest, m => m.Language = l)
+            ),
+        ];
 
     private static IEnumerable<RequestFault> History =>
         [
@@ -145,6 +162,8 @@ internal static class RequestFaults
             HeaderFault("header.account_id", "another account", h => h.AccountId = Bytes(32)),
             HeaderFault("header.participants", "without this node", h => h.Participants[0].NodeId = "node-z.example"),
         ];
+
+    private static SetAddressesRequest SetAddressesRequest() => ClientRequests.SetAddresses("ann@example.com", "ben@example.com");
 
     private static EvaluateRequest EvaluateRequest() => Record.Evaluate(Attempt);
 

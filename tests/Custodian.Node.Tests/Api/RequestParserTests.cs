@@ -2,6 +2,7 @@ using System.Collections.Frozen;
 using Custodian.Node.Calls;
 using Custodian.Node.Calls.Requests;
 using Custodian.Server;
+using Custodian.Server.Notices;
 using Google.Protobuf;
 
 namespace Custodian.Node.Tests.Api;
@@ -152,6 +153,8 @@ public sealed class RequestParserTests
             ActivateRequest m => (AccountIn(m.SetId), RequestParser.Activate(m)),
             DescribeRequest m => AccountIn(m.SetId),
             EndLoginsRequest m => AccountIn(m.SetId),
+            GetNoticesRequest m => AccountIn(m.SetId),
+            SetAddressesRequest m => (AccountIn(m.SetId), AddressRule.Parse(m.Addresses, m.Language)),
             EvaluateRequest m => (AccountIn(m.SetId), RequestParser.Evaluate(m)),
             ConfirmRequest m => (AccountIn(m.SetId), RequestParser.Confirm(m)),
             RetireRequest m => (AccountIn(m.SetId), RequestParser.Retire(m)),

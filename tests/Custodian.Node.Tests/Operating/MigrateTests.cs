@@ -38,17 +38,28 @@ public sealed class MigrateTests : IDisposable
     }
 
     [Fact]
-    public async Task Serve_OnTheSchemaWithoutEndedLogins_TakesWrites_AndHasTheTableAfterMigrate()
+    public async Task Serve_OnTheSchemaWithoutEndedLoginsAndNotices_TakesWrites_AndHasTheTablesAfterMigrate()
     {
-        _folder.Tamper($"DROP TABLE ended_logins; UPDATE log_head SET schema = {NodeSchema.WithEndedLogins - 1}");
+        _folder.Tamper(
+            $"DROP TABLE ended_logins, notice_addresses, notice_mails, notice_webhooks; UPDATE log_head SET schema = {NodeSchema.WithEndedLogins - 1}"
+        );
         await using NodeStore store = _folder.Open();
-        await store.AddNewAsync();
+        store.NoticeWays = new NoticeWays(Mail: true, [ClientRecord.Set.Value]);
+        await EnrolAndDestroyAsync("ann");
         Assert.False(await store.Database.ReadAsync(store.IsMigrated, CancellationToken.None));
 
         MigrateCommand.Run(_folder.Options);
 
-        await store.AddNewAsync();
+        await EnrolAndDestroyAsync("ben");
         Assert.True(await store.Database.ReadAsync(store.IsMigrated, CancellationToken.None));
+        Assert.Equal(["key.deleted"], await store.TakeWebhookTypesAsync());
+
+        async Task EnrolAndDestroyAsync(string subject)
+        {
+            var name = new AccountName(ClientRecord.Set, ClientRecord.Issuer, subject);
+            await store.DecideAsync(name, account => Samples.Add(account, Samples.Record(name.Id)), CancellationToken.None);
+            await store.DecideAsync(name, DeleteRule.DecideForOperator, CancellationToken.None);
+        }
     }
 
     [Fact]

@@ -94,6 +94,16 @@ internal static class ClientRequests
 
     internal static EndLoginsRequest EndLogins() => new() { SetId = Set };
 
+    internal static GetNoticesRequest GetNotices() => new() { SetId = Set };
+
+    internal static SetAddressesRequest SetAddresses(params string[] addresses) =>
+        new()
+        {
+            SetId = Set,
+            Addresses = { addresses },
+            Language = "en",
+        };
+
     private static ByteString Bytes(RecordId id) => ByteString.CopyFrom(id.ToArray());
 
     private static ByteString Bytes(AttemptId id) => ByteString.CopyFrom(id.ToArray());

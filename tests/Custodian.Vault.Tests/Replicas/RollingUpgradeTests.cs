@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using Custodian.Server.Data;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Service.Store;
+using Custodian.Vault.Tests.Notices;
 using Custodian.Vault.Tests.Service;
 using Grpc.Core;
 using Microsoft.Extensions.Logging;
@@ -9,7 +10,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Custodian.Vault.Tests.Replicas;
 
-/// <summary>Replicas get the program that knows EndLogins and owner slots, and the operator runs <c>migrate</c> later.</summary>
+/// <summary>Replicas get the program that knows EndLogins, owner slots and notices, and the operator runs <c>migrate</c> later.</summary>
 [Trait("Effort", "All")]
 public sealed class RollingUpgradeTests : IAsyncLifetime, IDisposable
 {
@@ -21,7 +22,14 @@ public sealed class RollingUpgradeTests : IAsyncLifetime, IDisposable
     public async Task InitializeAsync()
     {
         Assert.Equal(0, await _folder.RunAsync("init"));
-        _folder.Edit($"DROP TABLE ended_logins; ALTER TABLE slots DROP COLUMN kind; UPDATE log_head SET schema = {Former}");
+        _folder.Edit(
+            $"""
+            DROP TABLE ended_logins, notice_addresses, notice_mails, notice_webhooks;
+            ALTER TABLE slots DROP COLUMN kind;
+            ALTER TABLE accounts DROP COLUMN reminded_ms;
+            UPDATE log_head SET schema = {Former}
+            """
+        );
     }
 
     public Task DisposeAsync() => Task.CompletedTask;
@@ -54,6 +62,25 @@ public sealed class RollingUpgradeTests : IAsyncLifetime, IDisposable
         Assert.Equal(slots, await owner.GetSlotsAsync());
         Assert.True(await thief.IsEndedAsync());
         Assert.Equal(0, await _folder.RunAsync("verify"));
+    }
+
+    [Fact]
+    public async Task Replica_WithNoticesOnBeforeMigrate_HasNone_AndTellsAfterwardsWithoutARestart()
+    {
+        await using ServedVault vault = await ServedVault.StartAsync(_folder);
+        vault.StoreNotices();
+        Device anna = await new Device(vault.ClientFor("anna"), new Person("anna")).BeginAsync();
+        await anna.AddSlotAsync();
+        await anna.AskForResetAsync();
+        await vault.TidyAsync();
+        Assert.Equal(StatusCode.Unimplemented, (await Assert.ThrowsAsync<RpcException>(anna.GetNoticesAsync)).StatusCode);
+        Assert.Equal(StatusCode.Unimplemented, (await Assert.ThrowsAsync<RpcException>(() => anna.SetAddressesAsync())).StatusCode);
+
+        Assert.Equal(0, await _folder.RunAsync("migrate"));
+
+        await anna.SetAddressesAsync("anna@mail.example");
+        await anna.AddSlotAsync();
+        Assert.Equal(["anna@mail.example addresses.changed", "anna@mail.example vault.passkey_added"], await vault.TakeMailsAsync(anna));
     }
 
     [Fact]
