@@ -1,11 +1,13 @@
 export { FieldError } from "../base/json.js";
 export { CustodianLogKeys } from "../log/log-keys.js";
+export * from "../notices/index.js";
 export type { TrustOptions } from "../transport/address.js";
 export type { NodeCondition, NodeOutcome, NodeRefusal } from "../transport/outcome.js";
 export { type AttemptStore, MemoryAttemptStore, StorageAttemptStore } from "./attempt-store.js";
 export { CustodianClient, type RecoverySession } from "./client.js";
 export * from "./errors.js";
 export type * from "./history/results.js";
+export { mainAccountOf } from "./main-account.js";
 export type * from "./options.js";
 export type { StretchingCost } from "./protocol/header.js";
 export type { RecoverResult } from "./recover-result.js";

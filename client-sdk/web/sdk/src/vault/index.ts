@@ -1,5 +1,6 @@
 export { FieldError } from "../base/json.js";
 export { CustodianLogKeys } from "../log/log-keys.js";
+export * from "../notices/index.js";
 export type { TrustOptions } from "../transport/address.js";
 export type { NodeCondition, NodeOutcome, NodeRefusal } from "../transport/outcome.js";
 export { VaultClient } from "./client.js";

@@ -1,0 +1,62 @@
+/** Nodes and vault have the same two calls for notices. This file hides how each is reached. */
+import type { CustodianClient } from "../custody/client.js";
+import { Custody } from "../generated/custodian/v1/custody_pb.js";
+import type { NoticeState } from "../generated/custodian/v1/notices_pb.js";
+import { Vault } from "../generated/custodian/vault/v1/vault_pb.js";
+import type { UserServers } from "../new-key/options.js";
+import { UNANSWERED } from "../transport/outcome.js";
+import type { Reply } from "../transport/server.js";
+import { Calls } from "../vault/account/calls.js";
+import { VaultError } from "../vault/errors.js";
+import type { VaultOptions } from "../vault/options.js";
+import type { ServerRole } from "./results.js";
+
+export interface NoticeServer {
+  readonly name: string;
+  readonly role: ServerRole;
+  get(): Promise<Reply<NoticeState>>;
+  set(request: { addresses: string[]; language: string }): Promise<Reply<NoticeState>>;
+}
+
+export function noticeServersOf({ custodians, service, vault, signal }: UserServers): NoticeServer[] {
+  return [
+    ...(custodians ? nodesOf(custodians, "custodian", signal) : []),
+    ...(service ? nodesOf(service.client, "service", signal) : []),
+    ...(vault ? [vaultOf(vault, signal)] : []),
+  ];
+}
+
+function nodesOf(client: CustodianClient, role: ServerRole, signal: AbortSignal | undefined): NoticeServer[] {
+  const operation = client.begin({ signal });
+  return client.custodians.participants.map(({ id }) => {
+    const reply = (answer: NoticeState | undefined): Reply<NoticeState> =>
+      answer ? { answer } : { failure: operation.outcomes.get(id) ?? UNANSWERED };
+    return {
+      name: id,
+      role,
+      get: () => operation.call(id, Custody.method.getNotices, {}, signal).then(reply),
+      set: (request) => operation.call(id, Custody.method.setAddresses, request, signal).then(reply),
+    };
+  });
+}
+
+function vaultOf(options: VaultOptions, signal: AbortSignal | undefined): NoticeServer {
+  const calls = new Calls(options);
+  return {
+    name: options.vault.id,
+    role: "vault",
+    get: () => replyOf(calls.unary(Vault.method.getNotices, {}, { signal })),
+    set: (request) => replyOf(calls.unary(Vault.method.setAddresses, request, { signal })),
+  };
+}
+
+async function replyOf(call: Promise<NoticeState>): Promise<Reply<NoticeState>> {
+  try {
+    return { answer: await call };
+  } catch (thrown) {
+    if (thrown instanceof VaultError && thrown.outcome) {
+      return { failure: thrown.outcome };
+    }
+    throw thrown;
+  }
+}
