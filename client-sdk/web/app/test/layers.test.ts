@@ -10,7 +10,7 @@ import { inside } from "../src/texts/en.js";
 const ORDERS: Record<string, string> = {
   "": "settings bridge engine texts page ui parts screens main.tsx",
   "engine/": "account entrance things sharing activity protection passkeys new-key features.ts engine.ts engine.worker.ts",
-  "parts/": "things sharing secret key-file levels logins passkeys tasks",
+  "parts/": "things sharing secret key-file levels logins passkeys email tasks",
   "screens/":
     "rescue entrance key-only things shared contacts request activity new-key protection frame " +
     "not-saved.tsx unfit-browser.tsx broken.tsx later.ts app.tsx",

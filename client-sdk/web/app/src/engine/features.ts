@@ -8,6 +8,7 @@ import { Walk } from "./new-key/walk.js";
 import { Passkeys } from "./passkeys/passkeys.js";
 import { Practice } from "./passkeys/practice.js";
 import { Deletion } from "./protection/deletion.js";
+import { EmailAlerts } from "./protection/email-alerts.js";
 import { Export } from "./protection/export.js";
 import { Key } from "./protection/key.js";
 import { Contacts } from "./sharing/contacts.js";
@@ -20,7 +21,7 @@ import { Transfers } from "./things/transfers.js";
 
 /** These need no vault. */
 export function featuresOfKey(key: HeldKey) {
-  return { key: new Key(key) };
+  return { emailAlerts: new EmailAlerts(key), key: new Key(key) };
 }
 
 export function featuresOfVault(session: Session) {

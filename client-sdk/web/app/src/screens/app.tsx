@@ -1,4 +1,4 @@
-import { type ReactNode, Suspense, useEffect, useSyncExternalStore } from "react";
+import { type ReactNode, Suspense, useEffect, useState, useSyncExternalStore } from "react";
 import { I18nProvider } from "react-aria-components";
 import type { Problem } from "../bridge/problem.js";
 import { mayNotBeSaved } from "../page/download.js";
@@ -8,7 +8,7 @@ import { useLocale } from "../page/language.js";
 import { FOR_OTHER_TAB } from "../page/login.js";
 import { useSite } from "../page/site.js";
 import { Endangered } from "./entrance/endangered.js";
-import { FirstTime, Keyless, WithService } from "./entrance/later.js";
+import { FirstAddress, FirstTime, Keyless, WithService } from "./entrance/later.js";
 import { Looking, Unknown } from "./entrance/looking.js";
 import { OrPasskey } from "./entrance/or-passkey.js";
 import { SignIn, SignInForOtherTab } from "./entrance/sign-in.js";
@@ -42,6 +42,10 @@ function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
   const stage = useTopic("stage");
   const { vault } = useSite().settings;
   const hasKey = stage.name === "open" || stage.name === "troubled";
+  const [isFirstUse, setIsFirstUse] = useState(false);
+  if (stage.name === "new" && !isFirstUse) {
+    setIsFirstUse(true);
+  }
   useAutomaticLock(hasKey);
   useLeaveWarning();
   // The screens behind the secret load while the person types.
@@ -71,7 +75,7 @@ function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
       case "troubled":
         return <Troubled problem={stage.problem} />;
       case "open":
-        return vault ? <Inside /> : <KeyIsBack />;
+        return isFirstUse ? <FirstAddress onDone={() => setIsFirstUse(false)} /> : vault ? <Inside /> : <KeyIsBack />;
     }
   }
 }

@@ -111,6 +111,60 @@ export const outside: Outside = {
   },
 
   // Unlocking
+  email: {
+    title: "Warnungen per E-Mail",
+    ask: "Wo sollen wir Sie warnen?",
+    why: "Erhalten Sie eine E-Mail, wenn jemand Ihr Geheimnis zu erraten versucht oder Ihren Schlüssel oder Tresor ersetzt oder löscht.",
+    address: "E-Mail-Adresse",
+    advice:
+      "Nehmen Sie eine Adresse, die Sie ohne diese Anmeldung lesen können. Sonst könnte ein Dieb Ihrer Anmeldung die Warnungen löschen.",
+    mistake: "Geben Sie eine Adresse wie name@example.com ein. Vor dem @ darf sie keine Umlaute oder Akzente haben.",
+    save: "Adresse speichern",
+    skip: "Jetzt nicht",
+    next: "Weiter",
+    back: "Zurück",
+    fromBefore: "Zu Ihrer Anmeldung gibt es schon Adressen. Entfernen Sie alle, die Sie nicht kennen.",
+    none: "Sie haben keine Adresse für Warnungen.",
+    full: "Sie können zwei Adressen haben. Für eine andere entfernen Sie zuerst eine.",
+    add: "Adresse hinzufügen",
+    addAgain: "Wieder hinzufügen",
+    added:
+      "Die Adresse ist gespeichert. Jeder Server schickt ihr eine erste E-Mail. Kommt keine, prüfen Sie die Schreibweise und Ihren Spam-Ordner.",
+    remove: "Entfernen",
+    removeTitle: (address: string) => `${address} entfernen?`,
+    removeEffect:
+      "Wir teilen es dieser Adresse mit, und sie erhält noch 30 Tage lang Warnungen. So kann kein Dieb Ihre Warnungen abstellen.",
+    removed: "Die Adresse ist entfernt.",
+    removedUntil: (date: string) => `Entfernt. Sie erhält Warnungen noch bis zum ${date}.`,
+    partial: (count: number, all: number) => `Nur ${count} von ${all} Servern ${count === 1 ? "hat" : "haben"} diese Adresse.`,
+    missingAt: (servers: string) => `Sie fehlt bei: ${servers}.`,
+    whose: "Kennen Sie die Adresse nicht, hat jemand Ihre Anmeldung. Ändern Sie deren Passwort, und entfernen Sie die Adresse.",
+    mine: "Sie gehört mir: überall eintragen",
+    notEverywhere: "Nicht jeder Server hat die Änderung übernommen",
+    notRead: "Nicht jeder Server hat seine Adressen gezeigt",
+    retry: "Erneut versuchen",
+    vault: "Tresor-Server",
+    telling: (count: number, all: number) => `Server, die Warnungen senden: ${count} von ${all}`,
+    states: {
+      mail: "Sendet E-Mails",
+      noAddress: "Hat keine Adresse",
+      app: "Meldet es Ihrem Anbieter",
+      none: "Warnt nicht",
+      tooOld: "Zu alt für Warnungen",
+      unreachable: "Antwortet nicht",
+      refused: "Lehnt ab",
+      faulty: "Antwortet falsch",
+    },
+    failures: {
+      unreachable: "Keine Antwort. Versuchen Sie es später noch einmal.",
+      refused: "Die Anfrage wurde abgelehnt. Bleibt das so, sagen Sie es dem Support.",
+      faulty: "Die Antwort war falsch. Sagen Sie es dem Support.",
+      twoAddresses: "Dort stehen zwei andere Adressen. Entfernen Sie zuerst eine.",
+      fourAddresses:
+        "Dort erhalten vier Adressen Warnungen, die entfernten mitgezählt. Warten Sie, bis eine endet, oder fügen Sie eine davon wieder hinzu.",
+      delayed: "Diese Adresse wurde heute zu oft eingetragen. Versuchen Sie es morgen wieder.",
+    },
+  },
   unlock: {
     vault: "Tresor entsperren",
     key: "Schlüssel zurückholen",
@@ -1009,6 +1063,11 @@ export const inside: Inside = {
     other: "Eine frühere Änderung wurde nicht abgeschlossen",
     finish:
       "Entsperren Sie mit dem Geheimnis, das Sie zuletzt gewählt haben. Bleibt dieser Hinweis oder haben Sie es vergessen, wählen Sie „Mein Gerät wurde gestohlen“.",
+  },
+  checkAddresses: {
+    theft: "Der Dieb könnte Ihre Adressen für Warnungen geändert haben. Entfernen Sie alle, die Sie nicht kennen.",
+    move: "Wer Ihren Schlüssel jetzt hütet, kann Sie noch nicht warnen, denn dort fehlt Ihre E-Mail-Adresse.",
+    check: "Meine Adressen prüfen",
   },
   task: { back: "Schutz" },
   confirmHolder: { show: "Zeigen Sie zuerst, dass Sie Ihre jetzige Schlüsseldatei haben." },

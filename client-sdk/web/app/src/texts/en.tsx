@@ -5,6 +5,7 @@ import type { ReactNode } from "react";
 import type { ProblemKind } from "../bridge/problem.js";
 import type { Step } from "../bridge/topics.js";
 import type { EntryKind } from "../engine/activity/entries.js";
+import type { AlertServer, Failure } from "../engine/protection/email-view.js";
 import type { Level } from "../settings/levels.js";
 import { BUILT_IN } from "./built-in.js";
 import { type LevelTexts, type Pair, type Sentence, typed } from "./shapes.js";
@@ -118,6 +119,56 @@ export const outside = {
   },
 
   // Unlocking
+  email: {
+    title: "Email alerts",
+    ask: "Where should we warn you?",
+    why: "Get an email if somebody tries to guess your secret, or replaces or deletes your key or your vault.",
+    address: "Email address",
+    advice: "Take an address that you can read without this sign-in. Otherwise a thief of your sign-in could delete the warnings.",
+    mistake: "Type one address, such as name@example.com. Before the @, it can have no accents or umlauts.",
+    save: "Save the address",
+    skip: "Not now",
+    next: "Continue",
+    back: "Back",
+    fromBefore: "Your sign-in has addresses from before. Remove any that you do not know.",
+    none: "You have no address for warnings.",
+    full: "You can have two addresses. To add another, remove one first.",
+    add: "Add an address",
+    addAgain: "Add again",
+    added: "The address is saved. Each server sends it a first email. If none comes, check the spelling and your spam folder.",
+    remove: "Remove",
+    removeTitle: (address: string) => `Remove ${address}?`,
+    removeEffect: "We tell this address, and it gets warnings for 30 more days. So a thief cannot turn your warnings off.",
+    removed: "The address is removed.",
+    removedUntil: (date: string) => `Removed. It gets warnings until ${date}.`,
+    partial: (count: number, all: number) => `Only ${count} of ${all} servers ${count === 1 ? "has" : "have"} this address.`,
+    missingAt: (servers: string) => `It is missing at: ${servers}.`,
+    whose: "If you do not know it, somebody has your sign-in. Change its password, and remove the address.",
+    mine: "It is mine: add it everywhere",
+    notEverywhere: "Not every server has taken the change",
+    notRead: "Not every server has shown its addresses",
+    retry: "Try again",
+    vault: "Vault server",
+    telling: (count: number, all: number) => `Servers that send warnings: ${count} of ${all}`,
+    states: typed<Record<AlertServer["state"], string>>({
+      mail: "Sends email",
+      noAddress: "Has no address",
+      app: "Tells your provider",
+      none: "Sends no warnings",
+      tooOld: "Too old for warnings",
+      unreachable: "Does not answer",
+      refused: "Refuses",
+      faulty: "Answers wrongly",
+    }),
+    failures: typed<Record<Failure, string>>({
+      unreachable: "No answer. Try again later.",
+      refused: "The request was refused. If that lasts, tell support.",
+      faulty: "The answer was wrong. Tell support.",
+      twoAddresses: "Two other addresses are there. Remove one first.",
+      fourAddresses: "Four addresses get warnings there, with the removed ones. Wait until one ends, or add one of them again.",
+      delayed: "This address was added too often today. Try again tomorrow.",
+    }),
+  },
   unlock: {
     vault: "Unlock your vault",
     key: "Get your key back",
@@ -926,6 +977,11 @@ export const inside = {
     again: "Check again",
     other: "An earlier change did not finish",
     finish: "Unlock with the newest secret that you chose. If this note stays, or you forgot that secret, use “My device was stolen”.",
+  },
+  checkAddresses: {
+    theft: "The thief may have changed your addresses for email alerts. Remove any that you do not know.",
+    move: "Those who now keep your key cannot warn you yet, because they lack your email address.",
+    check: "Check my addresses",
   },
   task: { back: "Protection" },
   confirmHolder: { show: "First show that you have your present key file." },

@@ -6,7 +6,7 @@ import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
 export const DESKTOP = { width: 1280, height: 800 };
-const PHONE = { width: 320, height: 640 };
+export const PHONE = { width: 320, height: 640 };
 
 const LOOKS = [
   { size: "desktop", theme: "light", language: "en" },
@@ -52,7 +52,7 @@ async function show(page: Page, { size, theme, language }: (typeof LOOKS)[number
   await page.evaluate(() => new Promise(requestAnimationFrame));
 }
 
-async function violations(page: Page): Promise<string[]> {
+export async function violations(page: Page): Promise<string[]> {
   if (!(await page.evaluate("'axe' in window"))) {
     await page.evaluate(axe.source);
   }

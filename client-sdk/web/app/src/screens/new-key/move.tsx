@@ -7,6 +7,7 @@ import { useTexts } from "../../page/language.js";
 import { go } from "../../page/route.js";
 import { useSite } from "../../page/site.js";
 import { useOnce } from "../../page/work.js";
+import { CheckAddresses } from "../../parts/email/check-addresses.js";
 import { KeyFileChoice } from "../../parts/key-file/key-file-choice.js";
 import { LeftWithCustodians } from "../../parts/levels/left-with-custodians.js";
 import { LevelChoice } from "../../parts/levels/level-choice.js";
@@ -83,6 +84,7 @@ function Afterwards(): ReactNode {
   return (
     <Task title={t.done}>
       <LeftWithCustodians />
+      <CheckAddresses after="move" />
       <Points
         points={[
           [UserCheck, t.contacts],

@@ -7,6 +7,7 @@ import type { Wish } from "../../bridge/walk.js";
 import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useSite } from "../../page/site.js";
+import { CheckAddresses } from "../../parts/email/check-addresses.js";
 import { LeftWithCustodians } from "../../parts/levels/left-with-custodians.js";
 import { LevelChoice } from "../../parts/levels/level-choice.js";
 import { LockOutNotice, SignInFirst } from "../../parts/logins/lock-out.js";
@@ -62,6 +63,7 @@ function Afterwards({ lockOut }: { lockOut: LockOut | undefined }): ReactNode {
       {!isLockedOut && <LockOutNotice lockOut={lockOut} isTheft={false} />}
       {!isLockedOut && level === "service" && <p>{t.repeat}</p>}
       <LeftWithCustodians />
+      <CheckAddresses after="theft" />
       <Points
         points={[
           [History, t.changes],

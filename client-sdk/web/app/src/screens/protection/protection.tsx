@@ -15,6 +15,7 @@ import { LeaveCustodians, Move } from "../new-key/move.js";
 import { Stolen } from "../new-key/stolen.js";
 import { DeleteAll } from "./delete-all.js";
 import { DownloadKey } from "./download-key.js";
+import { EmailSection, EmailTask } from "./email-alerts.js";
 import { ExportAll } from "./export-all.js";
 import { AddPasskey } from "./passkeys/add.js";
 import { ForgotSecret, PractiseSecret } from "./passkeys/practice.js";
@@ -83,6 +84,8 @@ export function Protection(): ReactNode {
           <SignOutOthers afterwards={<Button onPress={leaveTask}>{lockOut.done}</Button>} />
         </Task>
       );
+    case "email":
+      return <EmailTask />;
     case "move":
       return <Move />;
     case "leave":
@@ -112,6 +115,7 @@ function Overview(): ReactNode {
         </Rows>
       </Section>
       <PasskeySection />
+      <EmailSection />
       <WhoHolds />
       <Section title={t.data}>
         <Rows>

@@ -1,0 +1,166 @@
+/** The screens for email alerts. The servers are real, but a script answers their two calls of notices. The demo's story has real mail. */
+import { expect, test } from "vitest";
+import { NEW_SECRET } from "../../sdk/test/harness/owner.js";
+import { Person, SECRET } from "../../sdk/test/harness/person.js";
+import { refusal, ScriptedNotices } from "../../sdk/test/harness/scripted-notices.js";
+import { APP } from "../../sdk/test/harness/servers.js";
+import { realm } from "../../sdk/test/harness/user.js";
+import { useApp } from "./harness/app.js";
+import { ALL_LEVELS, chooseLevel, keyFile, saveNewKey } from "./harness/levels.js";
+import type { Tab } from "./harness/tab.js";
+import { skipFormerKey, typeSecret } from "./harness/theft.js";
+import { choose } from "./harness/things.js";
+
+const [ANNA, THIEF] = ["anna@example.com", "a.very.long.address.that.nobody.knows@somewhere-else.example"];
+
+const OPERATORS = ["Alder", "Birch", "Cedar", "Dogwood", "Elm"];
+
+const app = useApp({ custodians: { ...realm.set, nodes: realm.set.nodes.map((node, at) => ({ ...node, operator: OPERATORS[at] })) } });
+
+/** A browser for which all servers send mail. */
+async function setUp() {
+  const [scripted, tab] = [new ScriptedNotices(), await app.newDevice()];
+  await tab.page.context().route(/\/(GetNotices|SetAddresses)$/, async (route) => {
+    const call = route.request();
+    const sending = scripted.fetch(call.url(), { method: "POST", headers: call.headers(), body: new Uint8Array(call.postDataBuffer()!) });
+    const answer = await sending.catch(() => undefined);
+    const headers = { ...Object.fromEntries(answer?.headers ?? []), "access-control-allow-origin": APP };
+    await (answer ? route.fulfill({ headers, body: Buffer.from(await answer.arrayBuffer()) }) : route.abort());
+  });
+  const [nodes, vault] = [realm.set.nodes.map(({ address }) => scripted.at(address)), scripted.at(realm.vault.address)];
+  return { tab, nodes, vault, all: [...nodes, vault] };
+}
+
+async function arrive(tab: Tab): Promise<void> {
+  await tab.visit();
+  await tab.signIn(new Person());
+}
+
+async function giveAddress(tab: Tab, address: string): Promise<void> {
+  await tab.fill("Email address", address);
+  await tab.press("Save the address");
+}
+
+test("FirstUse_ATypoAndThenServersThatFail_NamesThemRepeatsAndLeadsOn", async () => {
+  const { tab, nodes, vault, all } = await setUp();
+  await arrive(tab);
+  await tab.chooseSecret(SECRET, "Create my vault");
+  await giveAddress(tab, "anna@example");
+  await tab.sees("Type one address");
+  await tab.inspect("email-mistake");
+
+  nodes[1]!.isDown = nodes[2]!.isDown = true;
+  vault.onSet = () => {
+    throw refusal("DELAYED");
+  };
+  await giveAddress(tab, " Anna@Example.com ");
+  await tab.sees("Birch and Cedar: No answer");
+  await tab.sees("Vault server: This address was added too often today");
+  await tab.inspect("email-failed");
+  nodes[1]!.isDown = nodes[2]!.isDown = false;
+  vault.onSet = undefined;
+  await tab.press("Try again");
+  await tab.sees("The address is saved");
+  await tab.press("Continue");
+
+  await tab.seesHeading("My things");
+  expect(all.map(({ present }) => present)).toEqual(Array(6).fill([ANNA]));
+});
+
+test("FirstUse_NoServerAnswersOrOneHangs_LeadsIn", async () => {
+  app.settings = { ...app.settings, ...ALL_LEVELS };
+  const [down, hanging] = [await setUp(), await setUp()];
+  down.all.forEach((server) => (server.isDown = true));
+  await hanging.tab.page.context().route(`${realm.vault.address}/**/GetNotices`, () => undefined);
+  for (const { tab } of [down, hanging]) {
+    await arrive(tab);
+    await tab.press(/^Acme Vault keeps my key/);
+    await tab.press("Create my vault");
+  }
+
+  await down.tab.seesHeading("My things");
+  await hanging.tab.press("Continue");
+  await hanging.tab.seesHeading("My things");
+});
+
+test("FirstUse_WithAKeyFile_GivesTheAddressOnlyToTheVault", async () => {
+  app.settings.levels = ["own"];
+  const { tab, all } = await setUp();
+  await arrive(tab);
+  await saveNewKey(tab);
+  await giveAddress(tab, ANNA);
+  await tab.sees("Servers that send warnings: 1 of 1");
+
+  expect(all.map(({ present }) => present)).toEqual([[], [], [], [], [], [ANNA]]);
+});
+
+test("FirstUse_WithoutAVaultAndWithAnAddressFromBefore_ShowsItAndOffersItBehindTheSecret", async () => {
+  delete app.settings.vault;
+  const { tab, nodes } = await setUp();
+  nodes.forEach((node) => node.store([THIEF]));
+  await arrive(tab);
+  await choose(tab, "Choose the key file", keyFile(new Uint8Array(40).fill(7)));
+  await tab.chooseSecret(SECRET, "Keep my key");
+  await tab.sees("Your sign-in has addresses from before");
+  await tab.sees(THIEF);
+  await tab.press("Continue");
+
+  await tab.press("Email alerts");
+  await tab.press("Add an address");
+  await giveAddress(tab, ANNA);
+  await tab.sees("You can have two addresses");
+  await tab.inspect("email-key-only");
+  await tab.press("Back");
+  await tab.seesHeading("Your key is here");
+});
+
+test("Move_FromTheServiceToCustodians_PointsToTheAddressThatTheyLack", async () => {
+  app.settings = { ...app.settings, ...ALL_LEVELS };
+  const { tab, all } = await setUp();
+  await arrive(tab);
+  await tab.press(/^Acme Vault keeps my key/);
+  await tab.press("Create my vault");
+  await giveAddress(tab, ANNA);
+  await tab.sees("Servers that send warnings: 4 of 4");
+  await tab.press("Continue");
+  await tab.press("Protection");
+  await tab.press(/^Change who keeps my key/);
+  await chooseLevel(tab, "Custodians keep my key");
+  await skipFormerKey(tab);
+  await tab.chooseSecret(SECRET, "Move my key");
+
+  await tab.press("Check my addresses");
+  await tab.sees("It is missing at: Dogwood and Elm");
+  await tab.press(`It is mine: add it everywhere: ${ANNA}`);
+  await tab.sees("Servers that send warnings: 6 of 6");
+  expect(all.map(({ present }) => present)).toEqual(Array(6).fill([ANNA]));
+});
+
+test("Theft_TheThiefHasPutHisAddressInPlaceOfTheOwners_TheOwnerSeesAndMendsThat", async () => {
+  const [person, { tab, nodes, all }] = [new Person(), await setUp()];
+  await person.settleIn();
+  all.forEach((server) => server.store([ANNA]));
+  all.forEach((server) => server.store([]));
+  nodes[0]!.store([THIEF]);
+  await tab.enter(person, "#/protection/stolen");
+  await typeSecret(tab, SECRET);
+  await skipFormerKey(tab);
+  await tab.chooseSecret(NEW_SECRET, "Replace my key");
+  await tab.sees("The thief may have changed your addresses");
+  await tab.inspect("email-after-theft");
+
+  await tab.press("Check my addresses");
+  await tab.sees("Only 1 of 6 servers has this address");
+  await tab.sees("Removed. It gets warnings until 1 March 2031");
+  await tab.inspect("email-thief");
+  await tab.press(`Add again: ${ANNA}`);
+  await tab.sees("Servers that send warnings: 6 of 6");
+  await tab.press(`Remove: ${THIEF}`);
+  await tab.sees("for 30 more days");
+  await tab.inspect("email-remove");
+  await tab.press("Remove");
+  await tab.sees("The address is removed");
+
+  expect(all.map(({ present }) => present)).toEqual(Array(6).fill([ANNA]));
+  expect(all.filter(({ asked }) => asked.flat().includes(THIEF))).toEqual([nodes[0]]);
+});
