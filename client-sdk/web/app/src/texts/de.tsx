@@ -114,10 +114,13 @@ export const outside: Outside = {
   email: {
     title: "Warnungen per E-Mail",
     ask: "Wo sollen wir Sie warnen?",
-    why: "Erhalten Sie eine E-Mail, wenn jemand Ihr Geheimnis zu erraten versucht oder Ihren Schlüssel oder Tresor ersetzt oder löscht.",
+    why: (level) =>
+      level === "custodians"
+        ? "Erhalten Sie eine E-Mail, wenn jemand Ihr Geheimnis zu erraten versucht, Ihren Schlüssel ersetzt oder Ihre Daten löscht."
+        : "Erhalten Sie eine E-Mail, wenn jemand Ihren Schlüssel ersetzt oder Ihren Tresor zurücksetzt oder löscht.",
     address: "E-Mail-Adresse",
     advice:
-      "Nehmen Sie eine Adresse, die Sie ohne diese Anmeldung lesen können. Sonst könnte ein Dieb Ihrer Anmeldung die Warnungen löschen.",
+      "Wenn Sie sich hier mit einem E-Mail-Konto anmelden, nehmen Sie ein anderes. Sonst könnte ein Dieb Ihrer Anmeldung die Warnungen löschen.",
     mistake: "Geben Sie eine Adresse wie name@example.com ein. Vor dem @ darf sie keine Umlaute oder Akzente haben.",
     save: "Adresse speichern",
     skip: "Jetzt nicht",
@@ -133,7 +136,7 @@ export const outside: Outside = {
     remove: "Entfernen",
     removeTitle: (address: string) => `${address} entfernen?`,
     removeEffect:
-      "Wir teilen es dieser Adresse mit, und sie erhält noch 30 Tage lang Warnungen. So kann kein Dieb Ihre Warnungen abstellen.",
+      "Wir teilen es dieser Adresse mit, und sie erhält noch 30 Tage lang Warnungen. So kann niemand Ihre Warnungen heimlich abstellen. Eine Warnung enthält keine Ihrer Daten.",
     removed: "Die Adresse ist entfernt.",
     removedUntil: (date: string) => `Entfernt. Sie erhält Warnungen noch bis zum ${date}.`,
     partial: (count: number, all: number) => `Nur ${count} von ${all} Servern ${count === 1 ? "hat" : "haben"} diese Adresse.`,

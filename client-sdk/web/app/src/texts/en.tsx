@@ -122,9 +122,12 @@ export const outside = {
   email: {
     title: "Email alerts",
     ask: "Where should we warn you?",
-    why: "Get an email if somebody tries to guess your secret, or replaces or deletes your key or your vault.",
+    why: (level: Level): string =>
+      level === "custodians"
+        ? "Get an email if somebody tries to guess your secret, replaces your key, or deletes your data."
+        : "Get an email if somebody replaces your key, or resets or deletes your vault.",
     address: "Email address",
-    advice: "Take an address that you can read without this sign-in. Otherwise a thief of your sign-in could delete the warnings.",
+    advice: "If you sign in here with an email account, take another one. Otherwise a thief of your sign-in could delete the warnings.",
     mistake: "Type one address, such as name@example.com. Before the @, it can have no accents or umlauts.",
     save: "Save the address",
     skip: "Not now",
@@ -138,7 +141,8 @@ export const outside = {
     added: "The address is saved. Each server sends it a first email. If none comes, check the spelling and your spam folder.",
     remove: "Remove",
     removeTitle: (address: string) => `Remove ${address}?`,
-    removeEffect: "We tell this address, and it gets warnings for 30 more days. So a thief cannot turn your warnings off.",
+    removeEffect:
+      "We tell this address, and it gets warnings for 30 more days. So nobody can turn your warnings off in secret. A warning has none of your data.",
     removed: "The address is removed.",
     removedUntil: (date: string) => `Removed. It gets warnings until ${date}.`,
     partial: (count: number, all: number) => `Only ${count} of ${all} servers ${count === 1 ? "has" : "have"} this address.`,

@@ -1,5 +1,6 @@
 import { Mail } from "lucide-react";
 import { type ReactNode, useEffect } from "react";
+import { useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useAction } from "../../page/work.js";
 import { useAddressField } from "../../parts/email/address-field.js";
@@ -46,10 +47,11 @@ export function FirstAddress({ onDone }: { onDone: () => void }): ReactNode {
 
 function Ask({ addresses, onSkip }: { addresses: Addresses; onSkip: () => void }): ReactNode {
   const t = useTexts().email;
+  const level = useTopic("level");
   const { field, add } = useAddressField(addresses);
   const { run, isRunning, problem } = useAction();
   return (
-    <Gate icon={Mail} title={t.ask} lead={t.why}>
+    <Gate icon={Mail} title={t.ask} lead={t.why(level)}>
       <Form onSubmit={() => run(add)}>
         {field}
         <ProblemNotice problem={problem} />

@@ -20,7 +20,7 @@ export function KeyIsBack(): ReactNode {
   const [task, setTask] = useState<"secret" | "email">();
   if (task === "email" && addresses.data) {
     return (
-      <Gate isWide icon={Mail} title={email.title} lead={email.why}>
+      <Gate isWide icon={Mail} title={email.title} lead={email.why("custodians")}>
         <AddressList addresses={addresses} view={addresses.data} />
         <Button look="quiet" onPress={() => setTask(undefined)}>
           {email.back}

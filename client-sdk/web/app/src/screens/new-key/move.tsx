@@ -84,7 +84,6 @@ function Afterwards(): ReactNode {
   return (
     <Task title={t.done}>
       <LeftWithCustodians />
-      <CheckAddresses after="move" />
       <Points
         points={[
           [UserCheck, t.contacts],
@@ -93,6 +92,7 @@ function Afterwards(): ReactNode {
           [FileLock, t.files],
         ]}
       />
+      <CheckAddresses after="move" />
       <LinkButton look="primary" href="#/things">
         {t.toThings}
       </LinkButton>

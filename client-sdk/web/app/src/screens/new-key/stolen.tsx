@@ -63,7 +63,6 @@ function Afterwards({ lockOut }: { lockOut: LockOut | undefined }): ReactNode {
       {!isLockedOut && <LockOutNotice lockOut={lockOut} isTheft={false} />}
       {!isLockedOut && level === "service" && <p>{t.repeat}</p>}
       <LeftWithCustodians />
-      <CheckAddresses after="theft" />
       <Points
         points={[
           [History, t.changes],
@@ -74,6 +73,7 @@ function Afterwards({ lockOut }: { lockOut: LockOut | undefined }): ReactNode {
           [FileLock, t.files],
         ]}
       />
+      <CheckAddresses after="theft" />
       <LinkButton look="primary" href="#/contacts">
         {t.toContacts}
       </LinkButton>

@@ -1,20 +1,21 @@
 import type { ReactNode } from "react";
+import { useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { AddressList } from "../../parts/email/address-list.js";
 import { useAddresses } from "../../parts/email/use-addresses.js";
-import { Task } from "../../parts/tasks/task.js";
 import { Loaded } from "../../ui/problem-notice.js";
-import { Section } from "../../ui/screen.js";
+import { Screen, Section } from "../../ui/screen.js";
 
 /** A part of "Protection". It is left out if the servers tell nobody. */
 export function EmailSection(): ReactNode {
   const t = useTexts().email;
   const addresses = useAddresses();
+  const level = useTopic("level");
   const { data: view } = addresses;
   return (
     view?.isOffered && (
       <Section title={t.title}>
-        <p className="muted">{t.why}</p>
+        <p className="muted">{t.why(level)}</p>
         <AddressList addresses={addresses} view={view} />
       </Section>
     )
@@ -22,12 +23,12 @@ export function EmailSection(): ReactNode {
 }
 
 /** The same on a screen of its own, to which other screens point. */
-export function EmailTask(): ReactNode {
-  const t = useTexts().email;
+export function EmailScreen(): ReactNode {
+  const { email: t, task } = useTexts();
   const addresses = useAddresses();
   return (
-    <Task title={t.title} lead={t.why}>
+    <Screen title={t.title} lead={t.why(useTopic("level"))} back={{ href: "#/protection", label: task.back }}>
       <Loaded query={addresses}>{(view) => <AddressList addresses={addresses} view={view} />}</Loaded>
-    </Task>
+    </Screen>
   );
 }

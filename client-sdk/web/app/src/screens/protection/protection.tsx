@@ -15,7 +15,7 @@ import { LeaveCustodians, Move } from "../new-key/move.js";
 import { Stolen } from "../new-key/stolen.js";
 import { DeleteAll } from "./delete-all.js";
 import { DownloadKey } from "./download-key.js";
-import { EmailSection, EmailTask } from "./email-alerts.js";
+import { EmailScreen, EmailSection } from "./email-alerts.js";
 import { ExportAll } from "./export-all.js";
 import { AddPasskey } from "./passkeys/add.js";
 import { ForgotSecret, PractiseSecret } from "./passkeys/practice.js";
@@ -85,7 +85,7 @@ export function Protection(): ReactNode {
         </Task>
       );
     case "email":
-      return <EmailTask />;
+      return <EmailScreen />;
     case "move":
       return <Move />;
     case "leave":
