@@ -35,6 +35,7 @@ tests endtoend-hostile "floods, slow connections and mutated calls" .Hostile.
 tests endtoend-attacks "lying nodes, thieves and races" .Attacks. .Concurrency.
 tests endtoend-promotions "replicas, while a standby of PostgreSQL is promoted" .Failover.PromotionTests
 tests endtoend-failover "replicas, while they, PostgreSQL and S3 are killed, frozen and put back" .Failover.
+tests endtoend-notices "mails and webhooks, while servers and replicas are killed and the mail server is frozen" Tests.Notices.
 tests endtoend-hsm "an HSM that is killed, stopped and starved under load" HsmWeatherTests IsolationTests
 tests endtoend-keys "a node's keys: rotated, adopted, retired and cloned" KeyLifeTests KeyAdoptionTests CloneTests
 tests endtoend-node "the operators' other commands, overload, and faults of a node's disk" Tests.Node.

@@ -14,6 +14,7 @@ tests=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 short_packages=(
   softhsm2-util:softhsm2 node:nodejs npm:npm chromium:chromium python3:python3 strace:strace cc:gcc /usr/include/dlfcn.h:libc6-dev
   /usr/lib/x86_64-linux-gnu/libsoftokn3.so:libnss3 /usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1:libfaketime
+  /usr/lib/python3/dist-packages/aiosmtpd:python3-aiosmtpd
 )
 further_packages=(
   argon2:argon2 sslscan:sslscan gcore:gdb zbarimg:zbar-tools curl:curl /usr/bin/black:black /usr/bin/flake8:flake8

@@ -53,7 +53,8 @@ public sealed class MetricsTests(MetricsTests.MeasuredNode measured) : IClassFix
     {
         string[] asked = AlertsTests.Metrics();
         await using WitnessedVault vault = await WitnessedVault.CreateAsync(measured.Realm, nodesKeys: null, OnSharedServers);
-        await vault.StartAsync(settings: MetricsPage.Setting);
+        await using var mail = new MailServer(measured.Realm);
+        await vault.StartAsync(settings: [MetricsPage.Setting, .. mail.Settings]);
 
         MetricsPage node = await MetricsPage.WithProviderKeysAsync(measured.Realm.Nodes[0]);
         MetricsPage replica = await MetricsPage.ReadAsync(vault.Process);

@@ -33,6 +33,13 @@ internal sealed class SettingsFolder : IDisposable
         File.WriteAllText(System.IO.Path.Combine(Path, "node.json"), json.ToJsonString());
     }
 
+    /// <summary>Writes a file beside the settings that only its owner can read.</summary>
+    internal void WriteSecret(string name, string text)
+    {
+        File.WriteAllText(System.IO.Path.Combine(Path, name), text);
+        File.SetUnixFileMode(System.IO.Path.Combine(Path, name), UnixFileMode.UserRead | UnixFileMode.UserWrite);
+    }
+
     internal NodeConfiguration Load(params string[] overrides)
     {
         LoadedConfiguration<NodeConfiguration> loaded = Read(overrides);
