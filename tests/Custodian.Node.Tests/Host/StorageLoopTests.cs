@@ -22,7 +22,7 @@ public sealed class StorageLoopTests : IDisposable
     [Fact]
     public async Task Database_FullAndThenNot_MakesTheNodeUnreadyAndReadyAgain()
     {
-        await using NodeStore store = _folder.Open(_folder.Options with { MaxPageCount = 70 });
+        await using NodeStore store = _folder.Open(_folder.Options with { MaxPageCount = 79 });
         await store.Database.ProbeAsync(CancellationToken.None);
         var stored = new Dictionary<AccountId, RecordId>();
         StorageException full = await FillAsync(store, stored);
