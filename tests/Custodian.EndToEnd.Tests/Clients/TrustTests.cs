@@ -40,8 +40,18 @@ public sealed class TrustTests(FiveNodes five)
     {
         await node.KillAsync();
         Realm.Surroundings.Authority.Issue(node.Folder, host);
-        await node.StartAsync();
-        return new Recertified(Realm, node);
+        var recertified = new Recertified(Realm, node);
+        try
+        {
+            await node.StartAsync();
+            return recertified;
+        }
+        catch
+        {
+            // Later tests share this node.
+            await recertified.DisposeAsync();
+            throw;
+        }
     }
 
     private sealed class Recertified(Realm realm, NodeProcess node) : IAsyncDisposable
