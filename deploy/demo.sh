@@ -10,8 +10,9 @@ usage() {
   cat <<'TXT'
 deploy/demo.sh [--port N] [--settings FILE] [--sources FOLDER] [--no-build] [--ready-file FILE]
 
-Starts five custodians, a vault, a node of the vault's operator, a login server with trial accounts, the web app and the sample bank,
-and prints their addresses. Only this machine can reach them. Ctrl-C stops them, and deletes all that they have stored.
+Starts five custodians, a vault, a node of the vault's operator, a login server with trial accounts, the web app, the sample bank
+and an inbox for the servers' mails, and prints their addresses.
+Only this machine can reach them. Ctrl-C stops them, and deletes all that they have stored.
 
   --port N            the app's port. The demo also takes the ten ports after it. By default it picks eleven free ones
   --settings FILE     JSON with settings of the app to change, such as name and accent; see docs/operators/web-app.md
@@ -88,9 +89,11 @@ for name in $(for i in 1 2 3 4 5; do node_name "$i"; done) keys.acme; do
   SOFTHSM2_CONF="$work/$name/softhsm2.conf" "$custodian" log keys --json --config "$work/$name/node.json" >"$work/$name/log-keys.json"
 done
 make_vault
+mkdir "$work/inbox"
+make_certificate "$work/inbox" inbox
 took "their files are in $work"
 
-step "starting them, the login server, the app and the bank"
+step "starting them, the login server, the inbox, the app and the bank"
 node "$web/demo/dist/demo.js" --folder "$work" --app "$web/app/dist" --node "$custodian" --vault "$custodian_vault" --bank "$bank" \
   --port "$port" --settings "$settings" --sources "$sources" --ready-file "$ready_file" 2>"$work/demo.log" &
 pids+=($!)

@@ -10,6 +10,7 @@ const ALL = [
   "sdk/test/browser/**",
   "sdk/test/new-key/!(story).served.test.ts",
   "sdk/test/vault/large-change.served.test.ts",
+  "demo/test/notices.served.test.ts",
   "demo/test/site.test.ts",
 ];
 const LEFT_OUT = { whole: [], short: [...LONG, ...ALL] }[process.env.TESTS_EFFORT ?? ""] ?? LONG;

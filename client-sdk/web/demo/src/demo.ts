@@ -10,16 +10,18 @@ const { values } = parseArgs({
 });
 
 function announce(addresses: Addresses): void {
-  const { app, bank, guide } = addresses;
+  const { app, bank, guide, inbox } = addresses;
   process.stdout.write(`
   The app:       ${app}
   A bank:        ${bank}
   What to try:   ${guide}
+  The inbox:     ${inbox}
 
   1. Open the app, sign in with a trial account, let Acme Vault keep your key, and store any picture as your passport.
   2. Under "Protection", hand your key to the custodians, and add a passkey.
   3. Open an account at the bank. You answer from the app, with one consent.
   4. Stop two custodians on the page "What to try". Then get everything back in a private window.
+  5. Give the app any email address, and type a wrong secret four times. The custodians' warnings arrive in the inbox.
 
 Ctrl-C ends the demo, and deletes all that you stored.
 `);

@@ -5,7 +5,9 @@ import { serveApp } from "./http/app.js";
 import { openPorts, type Port } from "./http/ports.js";
 import { proxyTo } from "./http/proxy.js";
 import { APP_CLIENT, SCOPE, serveLogin } from "./login/provider.js";
+import { Inbox } from "./mail/inbox.js";
 import { serveGuide } from "./pages/guide.js";
+import { INBOX_PATH } from "./pages/inbox.js";
 import { makeBank } from "./servers/bank.js";
 import type { Program } from "./servers/program.js";
 import {
@@ -20,6 +22,11 @@ import {
   THRESHOLD,
 } from "./servers/realm.js";
 import { checkSettings } from "./site/files.js";
+
+const APP_NAME = "Acme Vault";
+
+/** It runs the app, the vault and the service's node. */
+const OPERATOR = "Acme";
 
 export interface TrialPlan {
   /** deploy/demo.sh has set up the servers here. */
@@ -43,6 +50,7 @@ export interface Addresses {
   readonly app: string;
   readonly bank: string;
   readonly guide: string;
+  readonly inbox: string;
   readonly login: string;
   readonly staff_password: string;
   readonly custodians: readonly string[];
@@ -55,6 +63,7 @@ type Ports = [app: Port, bank: Port, guide: Port, login: Port, vault: Port, serv
 export class Trial {
   #ports: readonly Port[] = [];
   readonly #programs: Program[] = [];
+  #inbox: Inbox | undefined;
   #isStopped = false;
   #stopVite: (() => Promise<void>) | undefined;
 
@@ -69,18 +78,26 @@ export class Trial {
     login.serve(serveLogin({ issuer: login.origin, app: app.origin, guide: guide.origin, bankSecret: clientSecret }));
 
     const issuer = { issuer: login.origin, client_ids: [APP_CLIENT] };
-    // Eight servers start at once, perhaps on a slow machine.
-    const common = { web: { origins: [app.origin] }, limits: { call_wait_s: 120, handshake_s: 120, headers_s: 120 } };
-    const custodians = findCustodians(folder, this.plan.node, { ...common, issuers: [issuer] });
-    const service = findService(folder, this.plan.node, { ...common, issuers: [issuer] });
+    const pem = (name: string): string => readFileSync(join(folder, name), "utf8");
+    const inbox = (this.#inbox = new Inbox({ key: pem("inbox/tls.key"), cert: pem("inbox/tls.pem") }));
+    const mail = await inbox.open();
+    const common = (operator: string): object => ({
+      issuers: [issuer],
+      web: { origins: [app.origin] },
+      // Eight servers start at once, perhaps on a slow machine.
+      limits: { call_wait_s: 120, handshake_s: 120, headers_s: 120 },
+      notices: noticesOf(operator, mail, this.plan.settings),
+    });
+    const custodians = findCustodians(folder, this.plan.node, common);
+    const service = findService(folder, this.plan.node, common(OPERATOR));
     // The bank has access tokens. A trial's folder may be on a small disk.
     const vault = findVault(folder, this.plan.vault, {
-      ...common,
+      ...common(OPERATOR),
       issuers: [{ ...issuer, access_tokens: true }],
       quota: { reserve_mib: 64 },
     });
     const settings = checkSettings({ ...settingsOf(ports, vault, service, custodians), ...this.plan.settings });
-    const authority = readFileSync(join(folder, "ca.pem"), "utf8");
+    const authority = pem("ca.pem");
     const servers = [vault, service, ...custodians];
     serverPorts.forEach((port, at) => port.serve(proxyTo(() => servers[at]?.program.address, authority)));
     await Promise.all(servers.map(({ program }) => this.#run(program)));
@@ -96,8 +113,8 @@ export class Trial {
     } else {
       app.serve(serveApp(this.plan.app, settings));
     }
-    guide.serve(serveGuide({ app: app.origin, bank: bank.origin, staffPassword, custodians }));
-    const origins = { app: app.origin, bank: bank.origin, guide: guide.origin, login: login.origin };
+    guide.serve(serveGuide({ app: app.origin, bank: bank.origin, staffPassword, custodians, threads: () => inbox.threads() }));
+    const origins = { app: app.origin, bank: bank.origin, guide: guide.origin, inbox: guide.origin + INBOX_PATH, login: login.origin };
     return { ...origins, staff_password: staffPassword, custodians: custodians.map(({ id }) => id), folder };
   }
 
@@ -108,6 +125,7 @@ export class Trial {
     await this.#stopVite?.();
     await Promise.all(this.#ports.map((port) => port.close()));
     await Promise.all(this.#programs.map((program) => program.stop()));
+    await this.#inbox?.close();
   }
 
   async #run(program: Program): Promise<void> {
@@ -119,13 +137,19 @@ export class Trial {
   }
 }
 
+/** A server's settings under `notices`. Its mails call the app by the name that the app shows. */
+function noticesOf(operator: string, mail: object, { name }: { name?: unknown }): object {
+  const from = `notices@${operator.toLowerCase().replace(/[^a-z]+/g, "-")}.example`;
+  return { server_name: operator, app_name: name ?? APP_NAME, mail: { ...mail, from, ca_file: "../ca.pem" } };
+}
+
 /** The app's settings.json. */
 function settingsOf(ports: Ports, vault: Server, service: Server, custodians: readonly Custodian[]): object {
   const [, , , login, vaultPort, servicePort, ...custodianPorts] = ports;
-  const own = { node_id: service.id, region: "eu-west", operator: "Acme", address: servicePort.origin };
+  const own = { node_id: service.id, region: "eu-west", operator: OPERATOR, address: servicePort.origin };
   const nodes = custodians.map(({ id, region, operator }, at) => ({ node_id: id, region, operator, address: custodianPorts[at]?.origin }));
   return {
-    name: "Acme Vault",
+    name: APP_NAME,
     trial: true,
     levels: ["service", "custodians", "own"],
     service: { set_id: SERVICE_SET_ID, threshold: 1, nodes: [own] },

@@ -54,6 +54,7 @@ test.each(["Firefox", "WebKit"] as const)(
     await first.press("Continue");
     await first.fill("Type the secret once more", SECRET);
     await first.press("Create my vault");
+    await first.press("Not now");
     await first.sees("Your vault is ready");
     await first.chooseFile(join(first.folder, "passport.png"));
     await first.sees("The file is stored");

@@ -52,11 +52,12 @@ async function openVaultOf(name: string): Promise<VaultClient> {
 }
 
 test("Demo_NewUser_MakesAVaultAndOpensItAgainWithoutTwoCustodians", async () => {
-  expect(demo.output.match(/http:\/\/localhost:\d+/g)).toEqual([demo.app, demo.bank, demo.guide]);
+  expect(demo.output.match(/http:\/\/localhost:\S+/g)).toEqual([demo.app, demo.bank, demo.guide, demo.inbox]);
   const phone = await openOnNewDevice(demo.app);
   await signInAs(phone, "Anna Lindqvist");
   await phone.press(/^Acme Vault keeps my key/);
   await phone.press("Create my vault");
+  await phone.press("Not now");
   await phone.press("Protection");
   await phone.press(/^Change who keeps my key/);
   await chooseLevel(phone, "Custodians keep my key");

@@ -54,6 +54,7 @@ test("Dev_EditedTextAndComponent_ShowInTheOpenVault", async () => {
   await tab.press("Anna Lindqvist");
   await tab.press(/^Custodians keep my key/);
   await tab.chooseSecret(SECRET, "Create my vault");
+  await tab.press("Not now");
   await tab.seesHeading("My things");
 
   await edit("texts/en.tsx", 'things: { title: "My things"', 'things: { title: "My treasures"');

@@ -1,7 +1,9 @@
-/** The page that says what to try, and stops and starts custodians. */
+/** The page that says what to try, and stops and starts custodians. Its port also serves the inbox. */
 import { readOwnForm } from "../http/form.js";
 import type { Handler } from "../http/ports.js";
+import type { Thread } from "../mail/inbox.js";
 import { type Custodian, THRESHOLD } from "../servers/realm.js";
+import { INBOX_PATH, inboxPage } from "./inbox.js";
 import { html, type Markup, page, sendPage } from "./page.js";
 import { type Words, wordsFor } from "./words.js";
 
@@ -10,13 +12,15 @@ export interface Guide {
   readonly bank: string;
   readonly staffPassword: string;
   readonly custodians: readonly Custodian[];
+  readonly threads: () => readonly Thread[];
 }
 
 /** The form has `stop` or `start` with a custodian's id. Its answer comes when that is done. */
 export function serveGuide(guide: Guide): Handler {
   return async (request, response) => {
     if (request.method !== "POST") {
-      sendPage(response, 200, guidePage(wordsFor(request), guide));
+      const words = wordsFor(request);
+      sendPage(response, 200, request.url === INBOX_PATH ? inboxPage(words, guide.threads()) : guidePage(words, guide));
       return;
     }
     const form = await readOwnForm(request);
@@ -60,6 +64,11 @@ function guidePage(words: Words, { app, bank, staffPassword, custodians }: Guide
           ${words.running(running, custodians.length)}
           ${running < THRESHOLD ? words.tooFew : running < custodians.length ? words.enough : ""}
         </p>
+      </section>
+      <section>
+        <h2>5. ${words.warn}</h2>
+        <p>${words.warnHow}</p>
+        <a class="button" href="${INBOX_PATH}" target="_blank">${words.openInbox}</a>
       </section>`,
   );
 }

@@ -1,3 +1,4 @@
+import { INBOX_PATH } from "./inbox.js";
 import { html, type Markup, page } from "./page.js";
 import type { Words } from "./words.js";
 
@@ -15,7 +16,9 @@ export function loginPage(words: Words, accounts: ReadonlyMap<string, string>, g
     "narrow",
     html`<p class="lead">${words.madeUp}</p>
       <form class="list" method="post">${buttons}</form>
-      <p><a href="${guide}/" target="_blank">${words.whatToTry}</a></p>`,
+      <p>
+        <a href="${guide}/" target="_blank">${words.whatToTry}</a> · <a href="${guide}${INBOX_PATH}" target="_blank">${words.inbox}</a>
+      </p>`,
   );
 }
 

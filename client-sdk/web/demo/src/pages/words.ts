@@ -31,6 +31,15 @@ const ENGLISH = {
   running: (count: number, all: number): string => `Running: ${count} of ${all}.`,
   enough: "That is enough to get a key back. A new secret needs all five.",
   tooFew: "A key comes back only when three run. Nothing is lost.",
+  warn: "Get a warning",
+  warnHow:
+    "Give the app any email address, at the start or under “Protection”. Then play the thief: lock the app, and type a wrong secret four times. The custodians write to you.",
+  inbox: "Inbox",
+  openInbox: "Open the inbox",
+  inboxWhy: "Every email of this trial arrives here, whatever its address. None leaves your machine.",
+  lookAgain: "Look for new email",
+  noMail: "No email has come yet. Give the app any address, such as anna@example.com.",
+  mailsTo: (count: number, to: string): string => `${count === 1 ? "One email" : `${count} emails`} to ${to}`,
 };
 
 export type Words = typeof ENGLISH;
@@ -68,6 +77,15 @@ const GERMAN: Words = {
   running: (count, all) => `In Betrieb: ${count} von ${all}.`,
   enough: "Das genügt, um einen Schlüssel zurückzuholen. Ein neues Geheimnis braucht alle fünf.",
   tooFew: "Ein Schlüssel kommt erst zurück, wenn drei laufen. Nichts ist verloren.",
+  warn: "Eine Warnung bekommen",
+  warnHow:
+    "Geben Sie der App eine beliebige E-Mail-Adresse, am Anfang oder unter „Schutz“. Spielen Sie dann den Dieb: Sperren Sie die App, und geben Sie viermal ein falsches Geheimnis ein. Die Verwahrer schreiben Ihnen.",
+  inbox: "Posteingang",
+  openInbox: "Posteingang öffnen",
+  inboxWhy: "Jede E-Mail dieses Tests kommt hier an, gleich an welche Adresse. Keine verlässt Ihren Rechner.",
+  lookAgain: "Neue E-Mails abrufen",
+  noMail: "Noch ist keine E-Mail gekommen. Geben Sie der App eine beliebige Adresse, etwa anna@example.com.",
+  mailsTo: (count, to) => `${count === 1 ? "Eine E-Mail" : `${count} E-Mails`} an ${to}`,
 };
 
 /** Browsers list their languages with the best one first. */

@@ -25,14 +25,13 @@ export interface Custodian extends Server {
   readonly region: string;
 }
 
-/** @param settings They replace those of the same name in each custodian's file. */
-export function findCustodians(folder: string, file: string, settings: object): Custodian[] {
+/** @param settingsOf Gives the settings that replace those of the same name in a custodian's file. */
+export function findCustodians(folder: string, file: string, settingsOf: (operator: string) => object): Custodian[] {
   const names = readdirSync(folder).filter((name) => name.startsWith("node-"));
-  return names.sort().map((id, at) => ({
-    ...findNode(folder, id, file, settings),
-    operator: OPERATORS[at] ?? id,
-    region: id.slice(id.indexOf(".") + 1),
-  }));
+  return names.sort().map((id, at) => {
+    const operator = OPERATORS[at] ?? id;
+    return { ...findNode(folder, id, file, settingsOf(operator)), operator, region: id.slice(id.indexOf(".") + 1) };
+  });
 }
 
 /** The one node with which the vault's operator keeps keys itself. */
