@@ -161,3 +161,15 @@ groups:
         annotations:
           summary: "requests of {{ $labels.instance }} to S3 keep failing: {{ $labels.cause }}"
           runbook: docs/operators/runbook.md#s3-failing
+
+      - alert: CustodianNoticesFailing
+        # A refused mail is put off, and then does not count as waiting. So the second part looks at refusals. One bad address is not enough.
+        expr: >
+          custodian_notices_age_seconds > 1200
+          or (sum without (cause) (increase(custodian_notices_failures_total{cause="refused"}[20m])) > 20
+              and increase(custodian_notices_sent_total[20m]) == 0)
+        for: 10m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} cannot deliver its notices by {{ $labels.way }}"
+          runbook: docs/operators/runbook.md#notices-failing

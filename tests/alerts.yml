@@ -221,3 +221,22 @@ tests:
         exp_alerts:
           - exp_labels: { severity: page, instance: b, cause: refused }
             exp_annotations: { summary: "requests of b to S3 keep failing: refused", runbook: docs/operators/runbook.md#s3-failing }
+
+  - name: notices that arrive, that wait, and that are all refused
+    interval: 1m
+    input_series:
+      - { series: 'custodian_notices_age_seconds{instance="a",way="mail"}', values: "1x40" }
+      - { series: 'custodian_notices_failures_total{instance="a",way="mail",cause="refused"}', values: "0+5x40" }
+      - { series: 'custodian_notices_sent_total{instance="a",way="mail"}', values: "0+50x40" }
+      - { series: 'custodian_notices_age_seconds{instance="b",way="webhook"}', values: "0+60x40" }
+      - { series: 'custodian_notices_failures_total{instance="c",way="mail",cause="refused"}', values: "0+5x40" }
+      - { series: 'custodian_notices_sent_total{instance="c",way="mail"}', values: "7x40" }
+    alert_rule_test:
+      - { eval_time: 10m, alertname: CustodianNoticesFailing, exp_alerts: [] }
+      - eval_time: 35m
+        alertname: CustodianNoticesFailing
+        exp_alerts:
+          - exp_labels: { severity: ticket, instance: b, way: webhook }
+            exp_annotations: { summary: b cannot deliver its notices by webhook, runbook: docs/operators/runbook.md#notices-failing }
+          - exp_labels: { severity: ticket, instance: c, way: mail }
+            exp_annotations: { summary: c cannot deliver its notices by mail, runbook: docs/operators/runbook.md#notices-failing }

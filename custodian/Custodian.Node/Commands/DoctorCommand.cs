@@ -72,7 +72,13 @@ internal static class DoctorCommand
             (parsed, configuration, cancellation) =>
                 RunAsync(
                     configuration,
-                    new Wish(parsed.GetValue(make), parsed.GetValue(check), parsed.GetValue(inMemory), trial.Read(parsed, configuration.Notices), parsed.GetValue(common.Json)),
+                    new Wish(
+                        parsed.GetValue(make),
+                        parsed.GetValue(check),
+                        parsed.GetValue(inMemory),
+                        trial.Read(parsed, configuration.Notices),
+                        parsed.GetValue(common.Json)
+                    ),
                     cancellation
                 )
         );

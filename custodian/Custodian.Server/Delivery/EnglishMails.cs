@@ -10,8 +10,10 @@ internal sealed class EnglishMails : MailLanguage
     private const string ReplaceKey = "Unlock the app. Under “Protection”, press “My device was stolen”. That gives you a new key.";
     private const string SpareWay = "If your secret does not work, use a passkey. Or press “I can't get in”, and use your key file.";
     private const string AskSupport = "Tell the app's support today, and show them this mail. They may have a backup.";
-    private const string CheckAddresses = "Unlock the app. Under “Protection” and “Email alerts”, remove addresses that are not yours, and add your own.";
-    private const string KeepOpen = "If the app is still open on one of your devices, keep it open. Under “Protection”, export your things.";
+    private const string CheckAddresses =
+        "Unlock the app. Under “Protection” and “Email alerts”, remove addresses that are not yours, and add your own.";
+    private const string KeepOpen =
+        "If the app is still open on one of your devices, keep it open. Under “Protection”, export your things.";
     private const string Nothing = "There is nothing to do.";
 
     internal override string IfYou => "If that was you:";

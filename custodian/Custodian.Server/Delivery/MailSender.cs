@@ -47,9 +47,10 @@ internal sealed class MailSender(MailSettings settings, string server, TimeProvi
         }
         catch (Exception failure) when (!stop.IsCancellationRequested)
         {
-            string why = failure is OperatorException
-                ? failure.Message
-                : $"the mail server {settings.Name} {WhyNotConnected(failure, patience.IsCancellationRequested)}";
+            string why =
+                failure is OperatorException
+                    ? failure.Message
+                    : $"the mail server {settings.Name} {WhyNotConnected(failure, patience.IsCancellationRequested)}";
             Dispose();
             return new DeliveryFailure(FailureStage.Before, why);
         }
@@ -135,8 +136,17 @@ internal sealed class MailSender(MailSettings settings, string server, TimeProvi
         };
 
     /// <summary>Takes only a certificate without any fault. The library's own check makes exceptions for some providers.</summary>
-    private sealed class CheckingClient(X509ChainPolicy? authorities) : SmtpClient
+    private sealed class CheckingClient : SmtpClient
     {
+        private readonly X509ChainPolicy? _authorities;
+
+        internal CheckingClient(X509ChainPolicy? authorities)
+        {
+            _authorities = authorities;
+            ServerCertificateValidationCallback = (_, _, chain, errors) =>
+                (CertificateProblem = DeliveryFailure.OfCertificate(chain, errors, $"{Section}:host", $"{Section}:ca_file")) is null;
+        }
+
         internal string? CertificateProblem { get; private set; }
 
         protected override SslClientAuthenticationOptions GetSslClientAuthenticationOptions(
@@ -147,9 +157,9 @@ internal sealed class MailSender(MailSettings settings, string server, TimeProvi
             {
                 TargetHost = host,
                 EnabledSslProtocols = TlsRules.Versions,
-                CertificateChainPolicy = authorities,
-                RemoteCertificateValidationCallback = (_, _, chain, errors) =>
-                    (CertificateProblem = DeliveryFailure.OfCertificate(chain, errors, $"{Section}:host", $"{Section}:ca_file")) is null,
+                CertificateChainPolicy = _authorities,
+                // The library's stream has this callback already, and refuses any other. It calls the one above.
+                RemoteCertificateValidationCallback = remoteCertificateValidationCallback,
             };
     }
 }

@@ -20,5 +20,8 @@ internal sealed record MailText(string Subject, string Body)
 
     /// <summary>The mail that an operator asks <c>doctor</c> for.</summary>
     internal static MailText Trial(string server) =>
-        new("A trial of Custodian's notices", $"The operator of {server} has sent this mail to try its settings. There is nothing to do.\n");
+        new(
+            "A trial of Custodian's notices",
+            $"The operator of {server} has sent this mail to try its settings. There is nothing to do.\n"
+        );
 }

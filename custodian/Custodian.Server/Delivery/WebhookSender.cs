@@ -81,12 +81,18 @@ internal sealed class WebhookSender : IDisposable
         string check = $"check {_settings.Section}:url";
         return failure switch
         {
-            HttpRequestException { InnerException: SocketException socket } =>
-                Failure(FailureStage.Before, $"{DeliveryFailure.Describe(socket)}; {check}"),
-            HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError } =>
-                Failure(FailureStage.Before, _certificateProblem ?? $"does not speak TLS 1.2 or 1.3; {check}"),
-            HttpRequestException { HttpRequestError: HttpRequestError.ProxyTunnelError } =>
-                Failure(FailureStage.Before, $"cannot be reached through the proxy; {check}, HTTPS_PROXY and NO_PROXY"),
+            HttpRequestException { InnerException: SocketException socket } => Failure(
+                FailureStage.Before,
+                $"{DeliveryFailure.Describe(socket)}; {check}"
+            ),
+            HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError } => Failure(
+                FailureStage.Before,
+                _certificateProblem ?? $"does not speak TLS 1.2 or 1.3; {check}"
+            ),
+            HttpRequestException { HttpRequestError: HttpRequestError.ProxyTunnelError } => Failure(
+                FailureStage.Before,
+                $"cannot be reached through the proxy; {check}, HTTPS_PROXY and NO_PROXY"
+            ),
             HttpRequestException => Failure(FailureStage.During, $"ends the connection, or does not speak HTTP; {check}"),
             _ => Failure(FailureStage.During, $"does not answer in time; {check}"),
         };

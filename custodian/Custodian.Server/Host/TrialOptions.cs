@@ -9,7 +9,8 @@ internal sealed class TrialOptions
     internal Option<string?> Mail { get; } =
         new("--trial-mail") { Description = "also send a trial mail to this address", HelpName = "address" };
 
-    internal Option<bool> Webhook { get; } = new("--trial-webhook") { Description = "also send a notice of the type trial to each webhook" };
+    internal Option<bool> Webhook { get; } =
+        new("--trial-webhook") { Description = "also send a notice of the type trial to each webhook" };
 
     /// <exception cref="OperatorException">The address is none, or the way is off.</exception>
     internal NoticeTrial Read(ParseResult parsed, NoticeSettings settings)

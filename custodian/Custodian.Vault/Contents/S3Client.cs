@@ -111,7 +111,12 @@ internal sealed class S3Client : AmazonS3Client
         private static SocketsHttpHandler Connect(S3Settings settings) =>
             new()
             {
-                SslOptions = { CertificateChainPolicy = settings.CaFile is { } file ? new AuthorityFile($"{S3Settings.Section}:ca_file", file).Read() : null },
+                SslOptions =
+                {
+                    CertificateChainPolicy = settings.CaFile is { } file
+                        ? new AuthorityFile($"{S3Settings.Section}:ca_file", file).Read()
+                        : null,
+                },
                 AllowAutoRedirect = false,
                 ActivityHeadersPropagator = DistributedContextPropagator.CreateNoOutputPropagator(),
                 ConnectTimeout = settings.Silence,

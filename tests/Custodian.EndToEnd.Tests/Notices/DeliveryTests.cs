@@ -40,7 +40,11 @@ public sealed class DeliveryTests(ITestOutputHelper output)
         ReceivedMail[] mails = await mail.UntilAsync(all => all.Length >= 4);
         Assert.Equal([2, 2], mails.CountBy(one => one.To).Select(count => count.Value));
         Assert.Equal(3, mails.DistinctBy(one => one.Subject).Count());
-        await Task.WhenAll(webhook.UntilAsync("key.attempts"), webhook.UntilAsync("vault.reset"), webhook.UntilAsync("addresses.changed", 2));
+        await Task.WhenAll(
+            webhook.UntilAsync("key.attempts"),
+            webhook.UntilAsync("vault.reset"),
+            webhook.UntilAsync("addresses.changed", 2)
+        );
         await node.LoggedAsync("refuses a mail with status 550");
         Assert.DoesNotContain("@example.com", node.Logs + vault.Process.Output.SoFar, StringComparison.Ordinal);
     }
@@ -59,7 +63,8 @@ public sealed class DeliveryTests(ITestOutputHelper output)
         await mail.UntilAsync(all => all.Length == 1);
         Expect.Success(await node.StopAsync());
 
-        Expect.Success(await node.RunAsync(DESTROY));
+        string[] account = ["--set", realm.SetId, "--issuer", realm.Issuer.Name, "--subject", user.Caller.Subject!];
+        Expect.Success(await node.RunAsync(["account", "destroy", "--yes", .. account]));
         await node.StartAsync();
 
         await mail.UntilAsync(all => all.DistinctBy(one => one.Subject).Count() == 2);

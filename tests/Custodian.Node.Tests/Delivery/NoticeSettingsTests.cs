@@ -92,7 +92,10 @@ public sealed class NoticeSettingsTests : IDisposable
     [Fact]
     public void Secret_Mutated_IsRefusedOrHasOneSpelling()
     {
-        (string Text, byte[]? Key)[] read = [.. Mutants.OfText(Secret, 500, "secrets").Select(text => (text, WebhookSignature.KeyOf(text)))];
+        (string Text, byte[]? Key)[] read =
+        [
+            .. Mutants.OfText(Secret, 500, "secrets").Select(text => (text, WebhookSignature.KeyOf(text))),
+        ];
 
         Assert.Contains(read, one => one.Key is null);
         Assert.Contains(read, one => one.Key is not null);

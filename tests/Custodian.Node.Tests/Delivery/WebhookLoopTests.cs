@@ -17,7 +17,12 @@ public sealed class WebhookLoopTests() : DeliveryTests(isMail: false)
     public void Signature_OfTheStandardsExample_IsTheStandards() =>
         Assert.Equal(
             "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=",
-            WebhookSignature.Of([WebhookSignature.KeyOf(Secret)!], "msg_p5jXN8AQM9LWM0D4loKWxJek", "1614265330", """{"test": 2432232314}"""u8.ToArray())
+            WebhookSignature.Of(
+                [WebhookSignature.KeyOf(Secret)!],
+                "msg_p5jXN8AQM9LWM0D4loKWxJek",
+                "1614265330",
+                """{"test": 2432232314}"""u8.ToArray()
+            )
         );
 
     [Theory]

@@ -31,7 +31,8 @@ public sealed partial class MailTextTests
         Assert.Distinct(subjects);
         Assert.Equal(
             subjects,
-            Facts(language).Select(facts => MailText.Of(facts with { App = "B", Server = "C", Events = 2, Last = Morning.AddDays(1) }).Subject)
+            Facts(language)
+                .Select(facts => MailText.Of(facts with { App = "B", Server = "C", Events = 2, Last = Morning.AddDays(1) }).Subject)
         );
     }
 
@@ -40,7 +41,10 @@ public sealed partial class MailTextTests
     public void Of_EveryKind_QuotesOnlyLabelsThatTheAppHas(string language)
     {
         string catalogue = Repository.Read($"client-sdk/web/app/src/texts/{language}.tsx");
-        string[] labels = [.. Facts(language).SelectMany(facts => Quoted().Matches(MailText.Of(facts).Body)).Select(m => m.Groups[1].Value)];
+        string[] labels =
+        [
+            .. Facts(language).SelectMany(facts => Quoted().Matches(MailText.Of(facts).Body)).Select(m => m.Groups[1].Value),
+        ];
 
         Assert.NotEmpty(labels);
         Assert.All(labels.Distinct(), label => Assert.True(catalogue.Contains($"\"{label}\"", StringComparison.Ordinal), label));
