@@ -19,8 +19,8 @@ export class ScriptedServer {
   readonly asked: string[][] = [];
   isDown = false;
   /** They run before a call, and may throw or give another answer. */
-  onGet: (() => NoticeState | void) | undefined;
-  onSet: (() => NoticeState | void) | undefined;
+  onGet: (() => NoticeState | undefined) | undefined;
+  onSet: (() => NoticeState | undefined) | undefined;
 
   get present(): string[] {
     return this.state.addresses.filter(({ removed }) => !removed).map(({ address }) => address);
