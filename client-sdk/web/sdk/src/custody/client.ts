@@ -16,12 +16,13 @@ import { stateForChange, usualState } from "./flows/usual-state.js";
 import type { AccountHistory } from "./history/results.js";
 import type { CallOptions, CustodianClientOptions, EnrollOptions, RecoverOptions, RemoveOptions, ReplaceOptions } from "./options.js";
 import { type Header, isStretchingCost, MOST_ATTEMPTS } from "./protocol/header.js";
+import { ownNameOf } from "./protocol/set-names.js";
 import type { SigningKey } from "./protocol/signatures.js";
 import type { RecoverResult } from "./recover-result.js";
 import type { AccountDescription, CheckResult, EnrollResult, RecordId, RemovalResult } from "./results.js";
 import { throwIfWeak } from "./secrets/advice.js";
 import { TypedSecret } from "./secrets/typed-secret.js";
-import { CustodianSet } from "./set.js";
+import type { CustodianSet } from "./set.js";
 
 const RESTARTS = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
@@ -156,12 +157,11 @@ export class CustodianClient {
    * @param number 1 to 9.
    */
   forRestart(number: number): CustodianClient {
-    const { id, threshold, minThreshold, nodes } = this.custodians;
-    const name = `${id.replace(/\.again-[1-9]$/, "")}.again-${number}`;
+    const name = `${ownNameOf(this.custodians.id)}.again-${number}`;
     if (!RESTARTS.includes(number) || !isName(name)) {
       throw new RangeError("number should be 1 to 9, and the set_id at most 55 characters");
     }
-    return new CustodianClient(new CustodianSet(name, threshold, minThreshold, nodes), this.#settings);
+    return new CustodianClient(this.custodians.named(name), this.#settings);
   }
 
   /** What the nodes hold under each number of {@link forRestart}. Numbers under which they certainly hold no key are left out. */

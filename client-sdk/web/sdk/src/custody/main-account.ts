@@ -1,6 +1,7 @@
 import { toHex } from "../base/bytes.js";
 import type { User } from "../transport/token.js";
 import { accountIdOf } from "./protocol/header.js";
+import { ownNameOf } from "./protocol/set-names.js";
 
 /**
  * The id of a login's main account, as a node's webhook has it in `account`: 64 hexadecimal digits. Store it beside each user.
@@ -8,5 +9,5 @@ import { accountIdOf } from "./protocol/header.js";
  * @param user The token's `iss`, and its `sub` or the claim that the nodes take in its place.
  */
 export function mainAccountOf(setId: string, user: User): string {
-  return toHex(accountIdOf(setId.replace(/\.again-[1-9]$/, ""), user));
+  return toHex(accountIdOf(ownNameOf(setId), user));
 }

@@ -1,13 +1,11 @@
 import { CustodianClient } from "./client.js";
 import type { AccountHistory } from "./history/results.js";
 import type { CallOptions, CustodianClientOptions, RecoverOptions } from "./options.js";
-import { MOST_ATTEMPTS } from "./protocol/header.js";
+import { CHEAPEST, MOST_ATTEMPTS } from "./protocol/header.js";
 import type { RecoverResult } from "./recover-result.js";
 import type { AccountDescription, EnrollResult, RecordId, RemovalResult } from "./results.js";
 import { PUBLIC_SECRET } from "./secrets/advice.js";
 import type { CustodianSet } from "./set.js";
-
-const CHEAPEST = { memoryKib: 19456, iterations: 1, parallelism: 1 };
 
 export type ServiceCustodyOptions = Omit<CustodianClientOptions, "stretching" | "maxAttempts" | "allowWeakSecret">;
 

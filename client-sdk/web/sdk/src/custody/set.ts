@@ -38,6 +38,14 @@ export class CustodianSet {
   }
 
   /**
+   * The same nodes, for the accounts under another name.
+   * @internal
+   */
+  named(id: string): CustodianSet {
+    return new CustodianSet(id, this.threshold, this.minThreshold, this.nodes);
+  }
+
+  /**
    * Reads a set file. Ship it with the app: whoever can change it can take the keys that users enrol.
    * @param file The file's text, or its parsed JSON.
    * @throws {FieldError} It names the first field that is wrong.

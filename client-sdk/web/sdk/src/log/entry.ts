@@ -24,6 +24,12 @@ const NODE_EVENTS = [
   "restored",
   "resealed",
   "logContinued",
+  "claimed",
+  "warned",
+  "evaluatedByToken",
+  "evaluatedByLogin",
+  "stopped",
+  "resumed",
 ] as const;
 const VAULT_EVENTS = [
   "put",

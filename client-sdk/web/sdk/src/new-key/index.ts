@@ -8,4 +8,5 @@ export { canChangeForgottenSecret, changeForgottenSecret, type ForgottenSecretOp
 export { madeFor, makeRoot, type RootHolder, rootInFile } from "./roots.js";
 export type { NewKeyGoal, NewKeyObstacle, NewKeyStep } from "./rule.js";
 export { opensVault } from "./saved-keys.js";
+export { mayBecomeRoot } from "./sheets.js";
 export { replaceKey } from "./walk.js";

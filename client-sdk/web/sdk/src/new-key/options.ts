@@ -4,6 +4,7 @@ import type { RecoverResult } from "../custody/recover-result.js";
 import type { LeftoverRecord } from "../custody/results.js";
 import type { ServiceCustody } from "../custody/service-custody.js";
 import type { NodeId } from "../custody/set.js";
+import type { OwnSheet } from "../sheets/results.js";
 import type { VaultOptions } from "../vault/options.js";
 import type { RootHolder } from "./roots.js";
 import type { NewKeyGoal, NewKeyStep } from "./rule.js";
@@ -58,6 +59,11 @@ export interface NewKeyQuestions {
   readonly isOwnWalk?: (stored: Date | undefined) => boolean | Promise<boolean>;
   /** Returns whether the walk may destroy these records, which the secret does not open. Default no: the walk stops. */
   readonly giveUpOthers?: (records: readonly LeftoverRecord[]) => boolean | Promise<boolean>;
+  /**
+   * These recovery sheets hold the present key, so the walk deletes them. Returns whether it may go on. Default yes: a sheet of a stolen key
+   * is of use only to a thief.
+   */
+  readonly deleteSheets?: (sheets: readonly OwnSheet[]) => boolean | Promise<boolean>;
 }
 
 export interface FormerKeyOptions extends UserServers {
@@ -91,6 +97,8 @@ export interface NewKeyOptions extends FormerKeyOptions {
   readonly useNewKey?: (key: Uint8Array) => void | Promise<void>;
   /** After a theft, says what is safe by now: before the first question, and again if the sharing could end only with the secret. */
   readonly onLockOut?: (lockOut: LockOut) => void;
+  /** These nodes may still have sheets of the former key. The walk goes on. Stop the sheets when the nodes are back. */
+  readonly onSheetsLeft?: (left: readonly OwnSheet[], missing: readonly NodeId[]) => void;
   /** A step begins. */
   readonly onStep?: (at: number, steps: readonly NewKeyStep[]) => void;
 }

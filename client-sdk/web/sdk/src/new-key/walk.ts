@@ -12,6 +12,7 @@ import { RecordHolder } from "./record-holder.js";
 import { madeFor, makeRoot, type RootHolder } from "./roots.js";
 import { type Findings, type NewKeyStep, type Plan, planOf } from "./rule.js";
 import { SavedKeys } from "./saved-keys.js";
+import { askAboutSheets, deleteFormerSheets } from "./sheets.js";
 import { type Holders, lookAtKey, lookAtNodes, type PresentKey } from "./survey.js";
 
 /**
@@ -116,6 +117,9 @@ class Walk {
     const isOwnWalk = isAsked ? ((await options.ask.isOwnWalk?.(present.stored)) ?? false) : null;
     const plan = planOrStop({ ...found, key: { ...found.key, isOwnWalk } }, missing);
 
+    if (plan.steps.includes("prepare")) {
+      await askAboutSheets(options, present.root);
+    }
     const finished = isOwnWalk ? present.unfinished : undefined;
     for (const question of plan.questions) {
       if (question === "giveUpOthers") {
@@ -142,7 +146,9 @@ class Walk {
     const { to } = this.#holders;
     switch (step) {
       case "prepare":
-        return this.#prepare();
+        await this.#prepare();
+        // Only the former key can delete its sheets, and a second try may no longer have that key.
+        return deleteFormerSheets(this.options, this.#root, this.#session);
       case "addRoot":
         return changeRoot(this.#vault, this.#next, this.#root, { endsSharing: true });
       case "deposit":

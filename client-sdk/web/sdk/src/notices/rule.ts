@@ -3,7 +3,7 @@ import { FieldError } from "../base/json.js";
 import type { NoticeState } from "../generated/custodian/v1/notices_pb.js";
 import { isTransient, type NodeOutcome } from "../transport/outcome.js";
 import { isAddress, isLanguage, parseAddress } from "./address.js";
-import type { AddressChange, NoticeProblem } from "./results.js";
+import type { AddressChange, NoticeProblem, ServerNotices } from "./results.js";
 
 const MOST_PRESENT = 2;
 const MOST_TOLD = 4;
@@ -39,6 +39,15 @@ export function nextAddresses(present: readonly string[], { add, remove, removeO
   const kept = removeOthers ? [] : present.filter((address) => !remove.includes(address));
   const next = [...new Set([...kept, ...add])];
   return next.length <= MOST_PRESENT ? next : undefined;
+}
+
+/** Whether the user will hear from a server once it has had this change. A removed address does not count, because it ends. */
+export function willTell({ sendsMail, hasWebhook, addresses }: ServerNotices, change: CheckedChange): boolean {
+  const known = addresses.map(({ address }) => address);
+  const present = addresses.filter(({ isRemoved }) => !isRemoved).map(({ address }) => address);
+  const next = nextAddresses(present, change);
+  const isTaken = next && new Set([...known, ...next]).size <= MOST_TOLD;
+  return hasWebhook || (sendsMail && (isTaken ? next : present).length > 0);
 }
 
 export function presentIn({ addresses }: NoticeState): string[] {

@@ -1,7 +1,11 @@
 import { Vault } from "../generated/custodian/vault/v1/vault_pb.js";
+import type { KeyTokens } from "../sheets/key-tokens.js";
+import type { OpenedSheet } from "../sheets/opened-sheet.js";
+import type { TransportOptions } from "../transport/server.js";
 import { Calls } from "./account/calls.js";
 import { heldVersion, inForce, newestVersion } from "./account/device-state.js";
 import type { Session } from "./account/session.js";
+import { openByPass, refusingAll } from "./flows/by-pass.js";
 import { dateOf, itemOf, newestItems, oldItems, quotaOf } from "./flows/listing.js";
 import { changeRoot, isFormerRoot, markRoot, replaceKeys, settleRoot } from "./flows/new-keys.js";
 import { describe, open, undoReset } from "./flows/opening.js";
@@ -19,6 +23,7 @@ import { Contacts } from "./sharing/contacts.js";
 import { Requests } from "./sharing/requests.js";
 import type { GrantId } from "./sharing/results.js";
 import { Shares } from "./sharing/shares.js";
+import { Passes } from "./slots/passes.js";
 import { Slots } from "./slots/slots.js";
 
 /**
@@ -45,10 +50,20 @@ export class VaultClient {
   readonly asks: Asks;
   readonly requests: Requests;
   readonly slots: Slots;
+  /** @internal */
+  readonly passes: Passes;
+  /** For all that a sheet's pass allows. */
+  readonly #reading: Session;
+  /** For all that needs the owner's login. */
   readonly #session: Session;
+  readonly #pass: KeyTokens | undefined;
 
-  private constructor(session: Session) {
+  private constructor(reading: Session, pass?: KeyTokens) {
+    const session = pass ? refusingAll(reading) : reading;
+    this.#reading = reading;
     this.#session = session;
+    this.#pass = pass;
+    this.passes = new Passes(session);
     this.contacts = new Contacts(session);
     this.shares = new Shares(session);
     this.asks = new Asks(session);
@@ -62,6 +77,21 @@ export class VaultClient {
    */
   static async open(root: Uint8Array, options: VaultOptions): Promise<VaultClient> {
     return new VaultClient(await open(root, options));
+  }
+
+  /**
+   * Opens the vault of a recovery sheet's owner. It needs no login, and keeps no state. The client lists and reads the owner's things.
+   * Everything else fails with the cause `openedBySheet`. The owner's history shows each use.
+   * @param sheet The client keeps its own copies, so the caller may dispose it.
+   */
+  static async openBySheet(sheet: OpenedSheet, options: Pick<VaultOptions, "vault"> & TransportOptions): Promise<VaultClient> {
+    const pass = sheet.passTokens();
+    try {
+      return new VaultClient(await openByPass(sheet.key, pass, options), pass);
+    } catch (thrown) {
+      pass.dispose();
+      throw thrown;
+    }
   }
 
   /** Asks whether the user has an account. It needs no root, so it takes the vault's word. */
@@ -90,62 +120,66 @@ export class VaultClient {
     return this.#session;
   }
 
+  get isOpenedBySheet(): boolean {
+    return this.#pass !== undefined;
+  }
+
   /** When a reset sets the account aside. Show it to the user: somebody else may have their login. */
   get resetTime(): Date | undefined {
-    return dateOf(this.#session.told.state.resetMs);
+    return dateOf(this.#reading.told.state.resetMs);
   }
 
   /** Whether nobody can read the user's shares until the next change: after a restored backup, or after `lockOut` under two roots. */
   get isPaused(): boolean {
-    return this.#session.told.state.paused;
+    return this.#reading.told.state.paused;
   }
 
   /** With `discardStore`: what this device knew, and the vault has lost. Show it to the user, because only this client knows it. */
   get lost(): VaultLoss | undefined {
-    return this.#session.lost;
+    return this.#reading.lost;
   }
 
   /** Whether two roots open the account. Until {@link settleRoot}, clients can only read. */
   get isRootChanging(): boolean {
-    return this.#session.state.isRootChanging;
+    return this.#reading.state.isRootChanging;
   }
 
   /** Whether the account still has the keys that its root is meant to replace. Until {@link replaceKeys}, clients can only read. */
   get hasFormerKeys(): boolean {
-    return this.#session.hasFormerKeys;
+    return this.#reading.hasFormerKeys;
   }
 
   /** Whether the root was marked, and its change is complete. The former root then opens nothing that is stored from now on. */
   get hasReplacedKeys(): boolean {
-    return this.#session.hasReplacedKeys;
+    return this.#reading.hasReplacedKeys;
   }
 
   get quota(): VaultQuota | undefined {
-    return quotaOf(this.#session.told.state.quota, this.#session.state);
+    return quotaOf(this.#reading.told.state.quota, this.#reading.state);
   }
 
   /** The vault's time, by which grants end. */
   get now(): Date {
-    return new Date(this.#session.calls.now);
+    return new Date(this.#reading.calls.now);
   }
 
   /** Why the store could not save the last state. The client goes on, but the next start may not notice a vault that goes back. */
   get storeError(): unknown {
-    return this.#session.storeError;
+    return this.#reading.storeError;
   }
 
   /** Reads the changes of other devices. */
   async refresh(): Promise<void> {
-    return this.#session.refresh();
+    return this.#reading.refresh();
   }
 
   /** The newest version of each attribute, in the order of their names. */
   list(): VaultItem[] {
-    return newestItems(this.#session.state);
+    return newestItems(this.#reading.state);
   }
 
   listOldVersions(): VaultItem[] {
-    return oldItems(this.#session.state);
+    return oldItems(this.#reading.state);
   }
 
   /** Stores a new attribute. */
@@ -179,11 +213,11 @@ export class VaultClient {
 
   /** Reads the newest version. The data has no media type, so that no browser runs it. Display only pictures and plain text. */
   async get(id: AttributeId, options: DownloadOptions = {}): Promise<{ item: VaultItem; data: Blob }> {
-    return this.getVersion(id, newestVersion(this.#session.state, id), options);
+    return this.getVersion(id, newestVersion(this.#reading.state, id), options);
   }
 
   async getVersion(id: AttributeId, version: number, options: DownloadOptions = {}): Promise<{ item: VaultItem; data: Blob }> {
-    return { item: itemOf(heldVersion(this.#session.state, id, version)), data: await get(this.#session, id, version, options) };
+    return { item: itemOf(heldVersion(this.#reading.state, id, version)), data: await get(this.#reading, id, version, options) };
   }
 
   /** Deletes all versions of an attribute, and ends their grants. */
@@ -267,6 +301,7 @@ export class VaultClient {
 
   /** Forgets the key, once the changes that are running have ended. */
   dispose(): void {
-    this.#session.dispose();
+    this.#reading.dispose();
+    this.#pass?.dispose();
   }
 }

@@ -48,7 +48,11 @@ export type VaultCause =
   /** The website that the request names does not confirm it. The request may be forged. */
   | "domainMismatch"
   /** The website was not reached. A browser reports an answer without the CORS header in the same way. */
-  | "domainUnreachable";
+  | "domainUnreachable"
+  /** A recovery sheet has opened the vault, so the client only lists and reads. */
+  | "openedBySheet"
+  /** The vault has no pass of this sheet. The owner has stopped or deleted the sheet, or has deleted the vault. */
+  | "passRejected";
 
 const FAILURES = new Map<string | undefined, [VaultFailure, VaultCause?]>([
   ["RECORD_NOT_FOUND", ["notFound"]],

@@ -60,7 +60,7 @@ export function readDescription(answer: DescribeResponse, node: NodeId, set: Cus
   }
 }
 
-function isTombstone({ state, header, recordId }: RecordStatus): boolean {
+export function isTombstone({ state, header, recordId }: RecordStatus): boolean {
   return state === RecordState.DESTROYED && header.length === 0 && recordId.length === RECORD_ID_SIZE;
 }
 
@@ -88,7 +88,7 @@ function readReport(status: RecordStatus, node: NodeId, set: CustodianSet, accou
   };
 }
 
-function demand(holds: boolean, field: string, expected: string): void {
+export function demand(holds: boolean, field: string, expected: string): void {
   if (!holds) {
     throw new FieldError(field, expected);
   }

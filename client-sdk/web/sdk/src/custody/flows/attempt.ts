@@ -9,7 +9,7 @@ import type { Header } from "../protocol/header.js";
 import { Blinding } from "../protocol/oprf.js";
 import { RecordKeys } from "../protocol/record-keys.js";
 import { interpolate, type Share } from "../protocol/shamir.js";
-import { isSigned } from "../protocol/signatures.js";
+import { isSigned, type SigningKey } from "../protocol/signatures.js";
 import type { NodeId } from "../set.js";
 import type { Operation } from "./operation.js";
 
@@ -47,13 +47,17 @@ export class Attempt {
     private readonly operation: Operation,
     readonly header: Header,
     questions: readonly Question[],
+    private readonly claimKey: SigningKey | undefined,
   ) {
     this.#calls = new Map(questions.map((question) => [question.node, this.#ask(question)]));
     this.#answers = new Arrivals(operation.begin("evaluating", [...this.#calls.keys()], async (node) => this.#calls.get(node)));
   }
 
-  /** Sends the attempt. From then on no signal ends it: only its answers can give the attempt back. */
-  static async send(operation: Operation, header: Header, stretched: Uint8Array): Promise<Attempt> {
+  /**
+   * Sends the attempt. From then on no signal ends it: only its answers can give the attempt back.
+   * @param claimKey It signs each request, if the login opens a recovery sheet.
+   */
+  static async send(operation: Operation, header: Header, stretched: Uint8Array, claimKey?: SigningKey): Promise<Attempt> {
     const questions = await Promise.all(
       header.participants.map(async ({ nodeId: node, index }) => {
         const blinding = await Blinding.make({ accountId: header.accountId, recordId: header.recordId, node, stretched });
@@ -65,7 +69,7 @@ export class Attempt {
     } catch {
       // A full storage must not keep somebody from their key. The attempt may later look like somebody else's.
     }
-    return new Attempt(operation, header, questions);
+    return new Attempt(operation, header, questions, claimKey);
   }
 
   /** How many answers have passed all checks. */
@@ -151,6 +155,7 @@ export class Attempt {
       recordId: this.header.recordId,
       attemptId,
       blinded: blinding.blinded,
+      claimSignature: this.claimKey?.sign({ purpose: "evaluate", node, header: this.header, attemptId, blinded: blinding.blinded }),
     });
     const fault = answer && faultOf(answer, node, this.header);
     const mask = answer && !fault ? await blinding.mask(answer.evaluated) : undefined;

@@ -1,13 +1,11 @@
-import { zero } from "../../base/bytes.js";
 import { Custody } from "../../generated/custodian/v1/custody_pb.js";
 import { RecordState, type SecretPayload } from "../../generated/custodian/v1/messages_pb.js";
-import { faulty, isTokenTrouble } from "../../transport/outcome.js";
+import { isTokenTrouble } from "../../transport/outcome.js";
 import type { AccountView } from "../account/account-view.js";
-import { shortage, summaryOf } from "../account/description.js";
+import { summaryOf } from "../account/description.js";
 import { afterChange } from "../account/destroying.js";
 import { type CustodyError, EnrollmentRefusedError, TokenRejectedError } from "../errors.js";
-import type { Header } from "../protocol/header.js";
-import { Blinding } from "../protocol/oprf.js";
+import { type Header, nodesOf } from "../protocol/header.js";
 import type { EnrollResult } from "../results.js";
 import type { TypedSecret } from "../secrets/typed-secret.js";
 import type { NodeId } from "../set.js";
@@ -15,6 +13,7 @@ import { destroy } from "./destruction.js";
 import { NewRecord } from "./new-record.js";
 import type { OpenedRecord } from "./opened-record.js";
 import type { Operation } from "./operation.js";
+import { type Deposit, prepare } from "./preparation.js";
 import { activate } from "./usual-state.js";
 
 /** The record that a change replaces. */
@@ -23,21 +22,16 @@ export interface Replaced {
   readonly isKept: boolean;
 }
 
-interface Prepared {
-  readonly sealedKey: Uint8Array;
-  readonly maskedShare: Uint8Array;
-}
-
 /** Puts a new record into effect at all participants, or at none (protocol.md, section 14, "Enrol"). */
 export class Enrolment {
   readonly #nodes: readonly NodeId[];
-  readonly #prepared = new Map<NodeId, Prepared>();
 
   /** @param view An account in a usual state. */
   private constructor(
     private readonly operation: Operation,
     private readonly view: AccountView,
     private readonly record: NewRecord,
+    private readonly deposits: ReadonlyMap<NodeId, Deposit>,
     private readonly replaced: Replaced | undefined,
   ) {
     this.#nodes = operation.set.participants.map(({ id }) => id);
@@ -50,46 +44,17 @@ export class Enrolment {
     secret: TypedSecret,
     replaced?: Replaced,
   ): Promise<EnrollResult> {
-    const record = await NewRecord.make(operation, view.nextGeneration, payload, replaced?.record.header);
+    const record = await NewRecord.make(operation, view.nextGeneration, payload, { former: replaced?.record.header });
     try {
-      const enrolment = new Enrolment(operation, view, record, replaced);
       // A crash here leaves nothing.
-      await enrolment.#prepare(secret);
+      const deposits = await prepare(operation, record, secret, nodesOf(record.header));
+      const enrolment = new Enrolment(operation, view, record, deposits, replaced);
       // A crash here leaves a PENDING record. If t nodes have it, its secret recovers it. Else the next enrolment displaces it.
       await enrolment.#deposit();
       // From here on the client only goes forward. After a crash, the next recovery with the new secret does the rest.
       return await enrolment.#putIntoEffect();
     } finally {
       record.dispose();
-    }
-  }
-
-  async #prepare(secret: TypedSecret): Promise<void> {
-    const { operation } = this;
-    const { header } = this.record;
-    operation.report({ stage: "stretching", done: 0, total: 1 });
-    const stretched = await secret.stretchedFor(header, operation.signal);
-    const prepared = await operation.run("preparing", this.#nodes, async (node) => {
-      const blinding = await Blinding.make({ accountId: header.accountId, recordId: header.recordId, node, stretched });
-      const answer = await operation.call(
-        node,
-        Custody.method.prepare,
-        { recordId: header.recordId, blinded: blinding.blinded },
-        operation.signal,
-      );
-      const mask = answer && (await blinding.mask(answer.evaluated));
-      if (answer && mask) {
-        this.#prepared.set(node, { sealedKey: answer.sealedKey, maskedShare: this.record.maskedShare(node, mask) });
-      } else if (answer) {
-        operation.note(node, faulty("its evaluation is no point of the curve"));
-      }
-      blinding.dispose();
-      zero(mask);
-      return this.#prepared.has(node);
-    });
-    operation.signal?.throwIfAborted();
-    if (prepared.length < this.#nodes.length) {
-      throw shortage(this.#nodes.length, prepared.length, operation.outcomes);
     }
   }
 
@@ -108,19 +73,12 @@ export class Enrolment {
   }
 
   async #depositAt(nodes: readonly NodeId[]): Promise<boolean> {
-    const { header, envelope, keys } = this.record;
     const stored = await this.operation.run("depositing", nodes, async (node) => {
-      const prepared = this.#prepared.get(node);
-      const answer =
-        prepared &&
-        (await this.operation.call(node, Custody.method.deposit, {
-          ...prepared,
-          header: header.bytes,
-          envelope,
-          depositSignature: keys.owner.sign({ purpose: "deposit", node, header, maskedShare: prepared.maskedShare }),
-          replacesPending: this.#pendingAt(node)?.recordId,
-          ...this.#replacement(node),
-        }));
+      const answer = await this.operation.call(node, Custody.method.deposit, {
+        ...this.deposits.get(node),
+        replacesPending: this.#pendingAt(node)?.recordId,
+        ...this.#replacement(node),
+      });
       return answer?.state === RecordState.PENDING || answer?.state === RecordState.ACTIVE;
     });
     return stored.length === nodes.length;

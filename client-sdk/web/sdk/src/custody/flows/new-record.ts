@@ -6,6 +6,7 @@ import {
   KdfParametersSchema,
   type SecretPayload,
   SecretPayloadSchema,
+  type SheetTerms,
 } from "../../generated/custodian/v1/messages_pb.js";
 import type { AccountView } from "../account/account-view.js";
 import { KeyTooLargeError } from "../errors.js";
@@ -58,6 +59,12 @@ export function withFormerRecords(payload: SecretPayload, former: OpenedRecord, 
   return sizeOf(whole) <= LONGEST_PAYLOAD ? whole : { ...whole, sameKey: [] };
 }
 
+/** What makes a record a recovery sheet. */
+export interface SheetPlan {
+  readonly terms: SheetTerms;
+  recoveryKeyFor(recordId: Uint8Array): Uint8Array;
+}
+
 /** A record that no node has yet. */
 export class NewRecord {
   private constructor(
@@ -67,12 +74,17 @@ export class NewRecord {
     private readonly shares: ReadonlyMap<NodeId, Uint8Array>,
   ) {}
 
-  /** @param former The replaced record. The new one is stretched at least as much, and takes no more attempts. */
-  static async make(operation: Operation, generation: bigint, payload: SecretPayload, former?: Header): Promise<NewRecord> {
+  /** `former` is the replaced record. The new one is stretched at least as much, and takes no more attempts. */
+  static async make(
+    operation: Operation,
+    generation: bigint,
+    payload: SecretPayload,
+    { former, sheet }: { former?: Header; sheet?: SheetPlan },
+  ): Promise<NewRecord> {
     const { set, settings, accountId } = operation;
     const place = { accountId, recordId: randomBytes(RECORD_ID_SIZE), generation };
     const participants = set.participants.map(({ id }, at) => ({ nodeId: id, index: at + 1 }));
-    const recoveryKey = randomBytes(WORD);
+    const recoveryKey = sheet?.recoveryKeyFor(place.recordId) ?? randomBytes(WORD);
     const coefficients = Array.from({ length: set.threshold - 1 }, () => randomBytes(WORD));
     const shares = new Map(participants.map(({ nodeId, index }) => [nodeId, shareOf(recoveryKey, coefficients, index)]));
     const keys = new RecordKeys(recoveryKey, place.recordId);
@@ -97,6 +109,7 @@ export class NewRecord {
       maxAttempts: Math.min(settings.maxAttempts, former?.maxAttempts ?? Infinity),
       envelopeDigest: sha256(envelope),
       confirmPublicKey: keys.confirm.publicKey,
+      sheet: sheet?.terms,
     });
     return new NewRecord(header, envelope, keys, shares);
   }

@@ -15,6 +15,8 @@ export interface Settings extends CustodianClientOptions {
   readonly attemptStore: AttemptStore;
   readonly slowNodeGraceMs: number;
   readonly patienceMs: number;
+  /** `token` signs with a sheet's claim key. Its tokens name no user. */
+  readonly isBySheet?: true;
 }
 
 /** Makes the calls of one operation of one user, and notes how each node fared. */
@@ -37,11 +39,32 @@ export class Operation {
   }
 
   /** It is known once a node has answered. */
-  get accountId(): Uint8Array {
+  get user(): User {
     if (!this.#user) {
       throw new Error("no token has named the user yet");
     }
-    return accountIdOf(this.set.id, this.#user);
+    return this.#user;
+  }
+
+  get accountId(): Uint8Array {
+    return accountIdOf(this.set.id, this.user);
+  }
+
+  /** Asks the app for tokens until one names the user. It calls no node. */
+  async identify(): Promise<User | undefined> {
+    for (const { id } of this.set.nodes) {
+      if (!this.#user) {
+        await this.#tokenFor(id);
+      }
+    }
+    return this.#user;
+  }
+
+  /** A new operation of the same user, in the account under another name. */
+  in(setId: string, settings: Partial<Settings> = {}): Operation {
+    const other = new Operation(this.set.named(setId), { ...this.settings, ...settings }, this.options);
+    other.#user = this.#user;
+    return other;
   }
 
   /** The node's answer; else undefined, and the node's outcome says why. Never throws. */
@@ -53,7 +76,7 @@ export class Operation {
   ): Promise<MessageShape<O> | undefined> {
     this.note(node, UNANSWERED);
     const address = this.set.nodes.find(({ id }) => id === node)?.address;
-    const token = await this.#tokenFor(node);
+    const token = address === undefined ? undefined : await this.#tokenFor(node);
     if (address === undefined || token === undefined) {
       return undefined;
     }
@@ -68,6 +91,11 @@ export class Operation {
     if (this.#outcomes.get(node)?.condition !== "faulty") {
       this.#outcomes.set(node, outcome);
     }
+  }
+
+  /** The node has refused a call or does not know it, and that is an answer here. */
+  excuse(node: NodeId): void {
+    this.#outcomes.set(node, ANSWERED);
   }
 
   /** Begins a stage at all these nodes at once. */
@@ -100,6 +128,9 @@ export class Operation {
   async #tokenFor(node: NodeId): Promise<string | undefined> {
     const { token, audience, subjectClaim = "sub" } = this.settings;
     try {
+      if (this.settings.isBySheet) {
+        return await token(node);
+      }
       const checked = checkToken(await token(node), audience?.(node) ?? node, subjectClaim, this.#user);
       this.#user ??= checked;
       return checked.text;

@@ -3,13 +3,25 @@ import { create, fromBinary, type MessageInitShape, toBinary } from "@bufbuild/p
 import { equalBytes, labelled, sha256, toHex } from "../../base/bytes.js";
 import { FieldError } from "../../base/json.js";
 import { isName } from "../../base/text.js";
-import { type KdfParameters, type RecordHeader, RecordHeaderSchema } from "../../generated/custodian/v1/messages_pb.js";
+import {
+  type KdfParameters,
+  type RecordHeader,
+  RecordHeaderSchema,
+  SheetKind,
+  type SheetTerms,
+} from "../../generated/custodian/v1/messages_pb.js";
 import type { User } from "../../transport/token.js";
 import { decompress, WORD } from "./curve.js";
+import { sheetNumberOf } from "./set-names.js";
 
 export const MOST_PARTICIPANTS = 16;
 export const MOST_ATTEMPTS = 100;
 export const RECORD_ID_SIZE = 16;
+/** The longest wait of a recovery sheet: 90 days. */
+export const LONGEST_WAIT_S = 90 * 24 * 3600;
+
+/** The least cost of Argon2id, for a secret that nobody has chosen. */
+export const CHEAPEST: StretchingCost = { memoryKib: 19456, iterations: 1, parallelism: 1 };
 
 const LONGEST_HEADER = 2048;
 const HIGHEST_GENERATION = 2n ** 62n;
@@ -72,7 +84,18 @@ export function parseHeader(bytes: Uint8Array): Header {
   demand(isWithin(header.maxAttempts, 1, MOST_ATTEMPTS), "max_attempts", "1 to 100");
   demand(header.envelopeDigest.length === WORD, "envelope_digest", "32 bytes");
   demand(decompress(header.confirmPublicKey) !== undefined, "confirm_public_key", "a compressed point");
+  if (header.sheet) {
+    checkTerms(header.sheet, header.setId);
+  }
   return { ...header, kdf, bytes, hash: sha256(bytes), id: toHex(header.recordId) };
+}
+
+function checkTerms({ claimPublicKey, passPublicKey, waitS, kind }: SheetTerms, setId: string): void {
+  demand(sheetNumberOf(setId) !== undefined, "sheet", "only in the account of a sheet");
+  demand(decompress(claimPublicKey) !== undefined, "sheet.claim_public_key", "a compressed point");
+  demand(decompress(passPublicKey) !== undefined, "sheet.pass_public_key", "a compressed point");
+  demand(isWithin(waitS, 1, LONGEST_WAIT_S), "sheet.wait_s", "1 s to 90 days");
+  demand(kind === SheetKind.DRAWER || kind === SheetKind.TRUSTED, "sheet.kind", "a known one");
 }
 
 function decode(bytes: Uint8Array): RecordHeader {

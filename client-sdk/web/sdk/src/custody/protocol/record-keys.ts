@@ -46,7 +46,8 @@ function derive(recoveryKey: Uint8Array, recordId: Uint8Array, purpose: string, 
   return derived;
 }
 
-function signingKey(uniform: Uint8Array): SigningKey {
+/** Takes 48 uniform bytes, and zeroes them. */
+export function signingKey(uniform: Uint8Array): SigningKey {
   const key = new SigningKey(numberToBytesBE(scalarFrom(uniform), WORD));
   zero(uniform);
   return key;

@@ -1,4 +1,4 @@
-/** What owner and confirm keys sign (protocol.md, section 10). */
+/** What owner, confirm and claim keys sign (protocol.md, section 10; sheets.md, section 3). */
 import { p256 } from "@noble/curves/nist.js";
 import { concat, equalBytes, labelled, sha256, u8, u64, zero } from "../../base/bytes.js";
 import type { Header } from "./header.js";
@@ -6,7 +6,8 @@ import type { Header } from "./header.js";
 /** One signed statement about one record, for one node. */
 export type Statement = { readonly node: string; readonly header: Header } & (
   | { readonly purpose: "replace" | "activate" | "retire" }
-  | { readonly purpose: "deposit"; readonly maskedShare: Uint8Array }
+  | { readonly purpose: "deposit" | "sheet"; readonly maskedShare: Uint8Array }
+  | { readonly purpose: "evaluate"; readonly attemptId: Uint8Array; readonly blinded: Uint8Array }
   | { readonly purpose: "confirm"; readonly attemptId: Uint8Array; readonly sequence: bigint }
   | { readonly purpose: "delete"; readonly state: number }
 );
@@ -49,7 +50,10 @@ export function messageOf(statement: Statement): Uint8Array {
 function bodyOf(statement: Statement): Uint8Array {
   switch (statement.purpose) {
     case "deposit":
+    case "sheet":
       return concat(statement.header.hash, sha256(statement.maskedShare));
+    case "evaluate":
+      return concat(statement.attemptId, statement.blinded);
     case "confirm":
       return concat(statement.attemptId, u64(statement.sequence));
     case "delete":

@@ -19,7 +19,11 @@ export class Calls {
   #user: User | undefined;
   #aheadMs = 0;
 
-  constructor(readonly options: VaultOptions) {
+  /** @param explain Makes the error for a call that failed. */
+  constructor(
+    readonly options: VaultOptions,
+    private readonly explain = errorOf,
+  ) {
     this.#server = new Server(options.vault.address, options);
   }
 
@@ -61,7 +65,7 @@ export class Calls {
     const reply = await this.#server.persist(async () => exchange({ ...extras, token: (await this.#token()).text }), extras.signal);
     if ("failure" in reply) {
       extras.signal?.throwIfAborted();
-      throw errorOf(reply.failure);
+      throw this.explain(reply.failure);
     }
     return reply.answer;
   }

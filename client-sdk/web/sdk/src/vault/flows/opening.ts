@@ -58,8 +58,8 @@ export async function openIfFitting(root: Uint8Array, options: VaultOptions): Pr
   }
 }
 
-export async function open(root: Uint8Array, options: VaultOptions): Promise<Session> {
-  return begin(root, options, async (session) => {
+export async function open(root: Uint8Array, options: VaultOptions, calls = new Calls(options)): Promise<Session> {
+  return begin(root, calls, async (session) => {
     await session.refresh();
     if (session.state.keyring) {
       await endBroughtBack(session);
@@ -73,7 +73,7 @@ export async function open(root: Uint8Array, options: VaultOptions): Promise<Ses
 
 /** @param isRecovered Whether custody has just returned the root. If two roots open the account, only this one does afterwards. */
 export async function undoReset(root: Uint8Array, options: VaultOptions, isRecovered: boolean): Promise<Session> {
-  return begin(root, options, async (session) => {
+  return begin(root, new Calls(options), async (session) => {
     await session.refresh().catch(async (thrown: unknown) => {
       if (!isFailure(thrown, "replaced")) {
         throw thrown;
@@ -115,10 +115,10 @@ async function askState(calls: Calls): Promise<AccountState> {
   );
 }
 
-async function begin(root: Uint8Array, options: VaultOptions, work: (session: Session) => Promise<void>): Promise<Session> {
+async function begin(root: Uint8Array, calls: Calls, work: (session: Session) => Promise<void>): Promise<Session> {
+  const { options } = calls;
   const facts = factsOf(root, options.vault.id);
   const { key } = facts;
-  const calls = new Calls(options);
   try {
     const text = await options.store?.load();
     const saved = (await openState(text ?? "", key)) ?? NO_ACCOUNT;

@@ -24,7 +24,11 @@ export const Slot = v.strictObject({
 export const SlotRemoval = v.strictObject({ v: v.literal(1), ...ACCOUNT, slot: Hash });
 /** The slot with the owner key of the custodians' record (new-key.md, section 7). */
 export const OwnerSlot = v.strictObject({ v: v.literal(1), ...ACCOUNT, change: Hash, set: VaultName, record: Id, key: SEALED_ROOT.root });
+/** The pass of a recovery sheet (sheets.md, section 6). */
+export const Pass = v.strictObject({ v: v.literal(1), ...ACCOUNT, change: Hash, set: VaultName, record: Id, key: binary(33), time: Time });
 
+export type Pass = v.InferOutput<typeof Pass>;
+export type HeldPass = Pass & Pick<HeldSlot, "id" | "jws">;
 export type Slot = v.InferOutput<typeof Slot>;
 export type OwnerSlot = v.InferOutput<typeof OwnerSlot>;
 
@@ -42,6 +46,11 @@ export function readSlot(jws: string): HeldSlot | undefined {
 /** The same for the slot with the owner key. */
 export function readOwnerSlot(jws: string): OwnerSlot | undefined {
   return readPayload(OwnerSlot, jws);
+}
+
+/** The same for a pass. */
+export function readPass(jws: string): HeldPass | undefined {
+  return readPayload(Pass, jws);
 }
 
 function readPayload<T>(form: v.GenericSchema<unknown, T>, jws: string): (T & Pick<HeldSlot, "id" | "jws">) | undefined {

@@ -10,6 +10,7 @@ import type { VaultEvent, VaultHistoryEvent } from "./results.js";
 /**
  * @param entries Newest first, as the result.
  * @param slots By the hashes of their JWS.
+ * @param sheets The numbers of recovery sheets, by the hashes of their passes' JWS and public keys.
  */
 export function describeEntries(
   entries: readonly VaultEntry[],
@@ -17,6 +18,7 @@ export function describeEntries(
   state: Pick<DeviceState, "given" | "versions">,
   contactOf: (user: User) => VaultContact,
   slots: ReadonlyMap<Hash, VaultSlot> = new Map(),
+  sheets: ReadonlyMap<Hash, number | undefined> = new Map(),
 ): VaultHistoryEvent[] {
   const versions = new Map(state.versions.map((held) => [nameOf(held), held]));
   const grants = new GrantsOverTime(state.given);
@@ -30,8 +32,10 @@ export function describeEntries(
 
   const events = entries.toReversed().map((entry): VaultHistoryEvent => {
     const about = grants.follow(entry);
+    // Only a sheet's pass reads without another account.
+    const isBySheet = entry.event === "read" && entry.other === "";
     // Both sides of a reading get the same entry. Only the owner's chain has a grant before it.
-    const isUnexplained = entry.event === "read" && !about;
+    const isUnexplained = entry.event === "read" && !about && !isBySheet;
     const held = isUnexplained ? undefined : versions.get(nameOf(entry));
     return {
       time: new Date(entry.ms),
@@ -42,6 +46,7 @@ export function describeEntries(
       other: others.get(entry.other),
       grants: about?.map(({ grant }) => grant.id) ?? [],
       slot: entry.event === "keyringChanged" ? slots.get(entry.signed) : undefined,
+      sheet: isBySheet || (entry.event === "keyringChanged" && sheets.has(entry.signed)) ? { number: sheets.get(entry.signed) } : undefined,
       isOwnReading: entry.event !== "read" || (isUnexplained && isCutOff) ? undefined : isUnexplained,
     };
   });

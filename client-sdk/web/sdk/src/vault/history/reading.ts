@@ -1,4 +1,6 @@
+import { fromBase64Url } from "../../base/base64.js";
 import { accountIdOf } from "../../custody/protocol/header.js";
+import { sheetNumberOf } from "../../custody/protocol/set-names.js";
 import { Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
 import { AccountLog, type HistoryPage, LogFault } from "../../log/account-log.js";
 import { readVaultEntry, type VaultEntry } from "../../log/entry.js";
@@ -20,20 +22,26 @@ export async function readHistory(session: Session, signal?: AbortSignal): Promi
     throw thrown instanceof LogFault ? contradiction(thrown.message) : thrown;
   });
   const keyring = await session.openKeyring();
-  const slots = await slotsByHash(session, signal);
-  const events = describeEntries(entries, isCutOff, session.state, (user) => describeContact(keyring, user), slots);
+  const { slots, sheets } = await slotsByHash(session, signal);
+  const events = describeEntries(entries, isCutOff, session.state, (user) => describeContact(keyring, user), slots, sheets);
   return { events, lastRead: lastReadings(events), isSigned, isCutOff };
 }
 
 /** After a restore, a vault can refuse its slots and still show its log. */
-async function slotsByHash(session: Session, signal?: AbortSignal): Promise<Map<Hash, VaultSlot>> {
-  const slots = await verifiedSlots(session, signal).catch((thrown: unknown) => {
+async function slotsByHash(
+  session: Session,
+  signal?: AbortSignal,
+): Promise<{ slots: Map<Hash, VaultSlot>; sheets: Map<Hash, number | undefined> }> {
+  const { slots, passes } = await verifiedSlots(session, signal).catch((thrown: unknown) => {
     if (thrown instanceof VaultError) {
-      return [];
+      return { slots: [], passes: [] };
     }
     throw thrown;
   });
-  return new Map(slots.map((held) => [hashOf(held.jws), slotOf(held)]));
+  return {
+    slots: new Map(slots.map((held) => [hashOf(held.jws), slotOf(held)])),
+    sheets: new Map(passes.flatMap(({ jws, key, set }) => [jws, fromBase64Url(key)].map((named) => [hashOf(named), sheetNumberOf(set)]))),
+  };
 }
 
 async function readLog({ calls, account }: Session, signal?: AbortSignal): Promise<AccountLog<VaultEntry>> {

@@ -24,6 +24,11 @@ export interface VaultHistoryEvent {
   readonly grants: readonly GrantId[];
   /** For `keyringChanged`: the slot that was added or renamed then, if the vault still has it. */
   readonly slot?: VaultSlot;
+  /**
+   * For a reading: somebody used a recovery sheet. Without an attribute, they opened the vault. For `keyringChanged`: the sheet's pass was
+   * added. The device knows the sheet's number only while the vault still has that pass.
+   */
+  readonly sheet?: { readonly number: number | undefined };
   /** For a reading: true if the user read something of others, false if a reader read the user's. Undefined if the history is too short to tell. */
   readonly isOwnReading: boolean | undefined;
 }

@@ -1,8 +1,17 @@
 import { Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
 import { Calls } from "../account/calls.js";
 import { VaultError } from "../errors.js";
-import { isSameAccount } from "../formats/forms.js";
-import { type HeldSlot, LONGEST_SLOT, MOST_SLOTS, type OwnerSlot, readOwnerSlot, readSlot } from "../formats/slot.js";
+import { type Account, isSameAccount } from "../formats/forms.js";
+import {
+  type HeldPass,
+  type HeldSlot,
+  LONGEST_SLOT,
+  MOST_SLOTS,
+  type OwnerSlot,
+  readOwnerSlot,
+  readPass,
+  readSlot,
+} from "../formats/slot.js";
 import type { VaultOptions } from "../options.js";
 import type { FoundSlots } from "./results.js";
 
@@ -20,20 +29,25 @@ export async function findSlots(options: VaultOptions): Promise<FoundSlots> {
   return { owner: await calls.account(), slots: sealedOf(slots), older: sealedOf(older) };
 }
 
+export interface FetchedSlots {
+  readonly slots: HeldSlot[];
+  readonly older: HeldSlot[];
+  readonly ownerKey: OwnerSlot | undefined;
+  readonly passes: HeldPass[];
+}
+
 /** Leaves out what is no slot of this account: one bad slot must not keep the others from opening. */
-export async function fetchSlots(
-  calls: Calls,
-  signal?: AbortSignal,
-): Promise<Record<"slots" | "older", HeldSlot[]> & { ownerKey?: OwnerSlot }> {
+export async function fetchSlots(calls: Calls, signal?: AbortSignal): Promise<FetchedSlots> {
   const account = await calls.account();
-  const { slots, older, ownerKey } = await calls
+  const { slots, older, ownerKey, passes } = await calls
     .unary(Vault.method.getSlots, {}, { limit: LONGEST_ANSWER, signal })
     .catch((thrown: unknown) => {
       if (thrown instanceof VaultError && thrown.outcome?.isUnknownCall) {
-        return { slots: [], older: [], ownerKey: "" };
+        return { slots: [], older: [], ownerKey: "", passes: [] };
       }
       throw thrown;
     });
-  const own = (all: string[]): HeldSlot[] => all.flatMap((jws) => readSlot(jws) ?? []).filter((slot) => isSameAccount(slot, account));
-  return { slots: own(slots), older: own(older), ownerKey: readOwnerSlot(ownerKey) };
+  const own = <T extends Account>(all: string[], read: (jws: string) => T | undefined): T[] =>
+    all.flatMap((jws) => read(jws) ?? []).filter((slot) => isSameAccount(slot, account));
+  return { slots: own(slots, readSlot), older: own(older, readSlot), ownerKey: readOwnerSlot(ownerKey), passes: own(passes, readPass) };
 }

@@ -5,10 +5,11 @@ import type { PasskeyTouch } from "../../passkey/ceremonies.js";
 import { sealRoot } from "../../passkey/sealing.js";
 import { rootIsChanging, type Session, type Turn } from "../account/session.js";
 import { isFailure, VaultError } from "../errors.js";
-import { moment } from "../formats/forms.js";
+import { type Account, moment } from "../formats/forms.js";
 import { SignedKind } from "../formats/jose.js";
 import { keyOfRoot } from "../formats/keyring.js";
-import { type HeldSlot, LONGEST_SLOT, readSlot, Slot, SlotRemoval } from "../formats/slot.js";
+import type { PrivatePoint } from "../formats/keys.js";
+import { type HeldPass, type HeldSlot, LONGEST_SLOT, Pass, readSlot, Slot, SlotRemoval } from "../formats/slot.js";
 import { fetchSlots } from "./finding.js";
 import type { VaultSlot } from "./results.js";
 
@@ -16,6 +17,8 @@ const MOST_ROUNDS = 20;
 
 /** @internal */
 export const signedSlots = new SignedKind("slot", Slot);
+/** @internal */
+export const signedPasses = new SignedKind("pass", Pass);
 /** @internal */
 export const slotRemovals = new SignedKind("slot-removal", SlotRemoval);
 
@@ -35,7 +38,7 @@ export class Slots {
 
   /** Oldest first. It has only slots that the account's key has signed. The vault can leave one out, or show one that was removed. */
   async list(): Promise<VaultSlot[]> {
-    return (await verifiedSlots(this.#session)).map(slotOf);
+    return (await verifiedSlots(this.#session)).slots.map(slotOf);
   }
 
   /**
@@ -64,7 +67,7 @@ export class Slots {
   async rename(id: string, name: string): Promise<VaultSlot> {
     const renamed = await this.#session.inTurn((turn) =>
       this.#put(turn, async () => {
-        const slot = (await verifiedSlots(this.#session)).find((held) => held.id === id);
+        const slot = (await verifiedSlots(this.#session)).slots.find((held) => held.id === id);
         if (!slot) {
           throw new VaultError("notFound", "the vault has no such slot");
         }
@@ -78,45 +81,68 @@ export class Slots {
 
   /** The vault no longer gives the slot out. A copy of it still opens with the passkey, until the root changes. */
   async remove(id: string): Promise<void> {
-    const session = this.#session;
-    await session.refresh();
-    const removal = await slotRemovals.sign({ v: 1, ...session.account, slot: id }, (await session.openKeyring()).signing);
-    await session.calls.unary(Vault.method.removeSlot, { removal }).catch(withDoubt);
+    return removeSigned(this.#session, id);
   }
 
-  /** A slot names the last Change. So it is signed again if another device was faster. */
   async #put(turn: Turn, contentOf: () => Promise<Content>): Promise<VaultSlot> {
-    const session = this.#session;
-    for (let round = 0; round < MOST_ROUNDS; round++) {
-      await turn.refresh();
-      if (session.isReadOnly) {
-        throw rootIsChanging();
-      }
-      const { signing } = await session.openKeyring();
-      const change = session.state.lastChange ?? "";
-      const slot = readSlot(await signedSlots.sign({ v: 1, ...session.account, change, ...(await contentOf()) }, signing));
+    const put = await putSigned(this.#session, turn, async (place, signing) => {
+      const slot = readSlot(await signedSlots.sign({ ...place, ...(await contentOf()) }, signing));
       if (!slot) {
         throw new FieldError("slot", `at most ${LONGEST_SLOT} bytes, with its root`);
       }
-      try {
-        await session.calls.unary(Vault.method.putSlot, { slot: slot.jws });
-        return slotOf(slot);
-      } catch (thrown) {
-        if (!isFailure(thrown, "contended")) {
-          withDoubt(thrown);
-        }
-      }
-    }
-    throw new VaultError("contended", `other devices changed the account ${MOST_ROUNDS} times in a row; try again`);
+      return slot;
+    });
+    return slotOf(put);
   }
 }
 
+/**
+ * Stores a slot or a pass. It names the last Change, so it is signed again if another device was faster.
+ * @internal
+ */
+export async function putSigned<T extends { jws: string }>(
+  session: Session,
+  turn: Turn,
+  sign: (place: Account & Pick<Slot, "v" | "change">, signing: PrivatePoint) => Promise<T>,
+): Promise<T> {
+  for (let round = 0; round < MOST_ROUNDS; round++) {
+    await turn.refresh();
+    if (session.isReadOnly) {
+      throw rootIsChanging();
+    }
+    const { signing } = await session.openKeyring();
+    const signed = await sign({ v: 1, ...session.account, change: session.state.lastChange ?? "" }, signing);
+    try {
+      await session.calls.unary(Vault.method.putSlot, { slot: signed.jws });
+      return signed;
+    } catch (thrown) {
+      if (!isFailure(thrown, "contended")) {
+        withDoubt(thrown);
+      }
+    }
+  }
+  throw new VaultError("contended", `other devices changed the account ${MOST_ROUNDS} times in a row; try again`);
+}
+
 /** @internal */
-export async function verifiedSlots(session: Session, signal?: AbortSignal): Promise<HeldSlot[]> {
-  const { slots } = await fetchSlots(session.calls, signal);
+export async function removeSigned(session: Session, id: string): Promise<void> {
+  await session.refresh();
+  const removal = await slotRemovals.sign({ v: 1, ...session.account, slot: id }, (await session.openKeyring()).signing);
+  await session.calls.unary(Vault.method.removeSlot, { removal }).catch(withDoubt);
+}
+
+/**
+ * The slots and passes that the account's present key has signed.
+ * @internal
+ */
+export async function verifiedSlots(session: Session, signal?: AbortSignal): Promise<{ slots: HeldSlot[]; passes: HeldPass[] }> {
+  const { slots, passes } = await fetchSlots(session.calls, signal);
   const { signing } = await session.openKeyring();
-  const areSigned = await Promise.all(slots.map(({ jws }) => signedSlots.isSignedBy(jws, signing)));
-  return slots.filter((_, at) => areSigned[at]);
+  const signedOf = async <T extends { jws: string }>(all: T[], kind: Pick<SignedKind<unknown>, "isSignedBy">): Promise<T[]> => {
+    const areSigned = await Promise.all(all.map(({ jws }) => kind.isSignedBy(jws, signing)));
+    return all.filter((_, at) => areSigned[at]);
+  };
+  return { slots: await signedOf(slots, signedSlots), passes: await signedOf(passes, signedPasses) };
 }
 
 /** @internal */

@@ -1,0 +1,47 @@
+import { zero } from "../../base/bytes.js";
+import { Custody } from "../../generated/custodian/v1/custody_pb.js";
+import type { DepositRequest } from "../../generated/custodian/v1/messages_pb.js";
+import { faulty } from "../../transport/outcome.js";
+import { shortage } from "../account/description.js";
+import { Blinding } from "../protocol/oprf.js";
+import type { TypedSecret } from "../secrets/typed-secret.js";
+import type { NodeId } from "../set.js";
+import type { NewRecord } from "./new-record.js";
+import type { Operation } from "./operation.js";
+
+/** The fields that every Deposit has. */
+export type Deposit = Pick<DepositRequest, "sealedKey" | "maskedShare" | "header" | "envelope" | "depositSignature">;
+
+/** Sends Prepare to these nodes, and makes the Deposit for each. It throws unless all of them answer. No node stores anything. */
+export async function prepare(
+  operation: Operation,
+  record: NewRecord,
+  secret: TypedSecret,
+  nodes: readonly NodeId[],
+): Promise<Map<NodeId, Deposit>> {
+  const { header, envelope, keys } = record;
+  const { accountId, recordId } = header;
+  const deposits = new Map<NodeId, Deposit>();
+  operation.report({ stage: "stretching", done: 0, total: 1 });
+  const stretched = await secret.stretchedFor(header, operation.signal);
+  await operation.run("preparing", nodes, async (node) => {
+    const blinding = await Blinding.make({ accountId, recordId, node, stretched });
+    const answer = await operation.call(node, Custody.method.prepare, { recordId, blinded: blinding.blinded }, operation.signal);
+    const mask = answer && (await blinding.mask(answer.evaluated));
+    if (answer && mask) {
+      const maskedShare = record.maskedShare(node, mask);
+      const depositSignature = keys.owner.sign({ purpose: "deposit", node, header, maskedShare });
+      deposits.set(node, { sealedKey: answer.sealedKey, maskedShare, header: header.bytes, envelope, depositSignature });
+    } else if (answer) {
+      operation.note(node, faulty("its evaluation is no point of the curve"));
+    }
+    blinding.dispose();
+    zero(mask);
+    return deposits.has(node);
+  });
+  operation.signal?.throwIfAborted();
+  if (deposits.size < nodes.length) {
+    throw shortage(nodes.length, deposits.size, operation.outcomes);
+  }
+  return deposits;
+}

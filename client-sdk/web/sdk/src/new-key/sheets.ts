@@ -1,0 +1,43 @@
+/** What recovery sheets mean for a root: one that a sheet gives back, and one that a walk replaces (sheets.md, section 7). */
+import { deleteAtNodes, removePasses } from "../sheets/deletion.js";
+import { listSheets } from "../sheets/listing.js";
+import type { OpenedSheet } from "../sheets/opened-sheet.js";
+import type { Session } from "../vault/account/session.js";
+import { accountsOpenedBy } from "../vault/flows/opening.js";
+import type { VaultOptions } from "../vault/options.js";
+import { Passes } from "../vault/slots/passes.js";
+import { NewKeyError } from "./errors.js";
+import type { NewKeyOptions } from "./options.js";
+
+/**
+ * Whether a sheet's key may become the root of this login: the sheet is this login's, and its key opens this login's present vault. Anybody
+ * can make a sheet with a key of their choice. So if this is false, store nothing under the key: only read and export.
+ * @throws {VaultError}
+ */
+export async function mayBecomeRoot(sheet: OpenedSheet, vault: VaultOptions): Promise<boolean> {
+  return sheet.isOwn && (await accountsOpenedBy(sheet.key, vault)).present === "opened";
+}
+
+/** @internal */
+export async function askAboutSheets({ custodians, ask, signal }: NewKeyOptions, key: Uint8Array): Promise<void> {
+  if (custodians && ask.deleteSheets) {
+    const sheets = (await listSheets(custodians, { key, signal })).sheets.filter(({ holdsKey, state }) => holdsKey && state !== "deleted");
+    if (sheets.length > 0 && !(await ask.deleteSheets(sheets))) {
+      throw new NewKeyError("declined");
+    }
+  }
+}
+
+/** @internal */
+export async function deleteFormerSheets(options: NewKeyOptions, key: Uint8Array, session: Session | undefined): Promise<void> {
+  const { custodians, signal, onSheetsLeft } = options;
+  if (!custodians) {
+    return;
+  }
+  const { deletion, sheets } = await deleteAtNodes({ custodians, key, signal });
+  // If this fails, the vault drops the passes with the former root, a few steps later.
+  await removePasses(session && new Passes(session), custodians.custodians.id, sheets).catch(() => undefined);
+  if (!deletion.isComplete) {
+    onSheetsLeft?.(deletion.left, deletion.missing);
+  }
+}

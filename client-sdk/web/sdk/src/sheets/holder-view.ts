@@ -1,0 +1,51 @@
+/** A sheet as its holder sees it (sheets.md, section 7, "The holder"). Pure. It takes a threshold's word. */
+import type { SheetState } from "./results.js";
+import { type Answers, inState, type ShownSheet, shownIn, silentIn } from "./shown-sheets.js";
+
+export interface Standing {
+  readonly state: SheetState;
+  /** When a waiting sheet opens, or an open one closes. */
+  readonly untilMs?: number;
+}
+
+/** The header that a threshold of its participants shows. Of several, the one that most show. */
+export function heldSheet(answers: Answers): ShownSheet | undefined {
+  return shownIn(answers)
+    .filter(({ header, reports }) => reports.length >= header.threshold)
+    .sort((one, other) => other.reports.length - one.reports.length)[0];
+}
+
+/** Why {@link heldSheet} finds none. */
+export function absenceOf(answers: Answers): "deleted" | "unknown" | "tooFewNodes" {
+  const { set, nodes } = answers;
+  if (nodes.filter(({ accounts }) => accounts.some(({ tombstones }) => tombstones.length > 0)).length >= set.minThreshold) {
+    return "deleted";
+  }
+  const showing = nodes.filter(({ accounts }) => accounts.some(({ live }) => live));
+  return showing.length + silentIn(answers).length < set.minThreshold ? "unknown" : "tooFewNodes";
+}
+
+export function standingOf(sheet: ShownSheet): Standing {
+  const { threshold } = sheet.header;
+  const timesOf = (state: SheetState): number[] =>
+    inState(sheet, state)
+      .map(({ untilMs }) => untilMs)
+      .sort((one, other) => one - other);
+  const [closing, opening] = [timesOf("open"), timesOf("waiting")];
+  if (closing.length >= threshold) {
+    return { state: "open", untilMs: closing.at(-threshold) };
+  }
+  if (closing.length + opening.length >= threshold) {
+    return { state: "waiting", untilMs: opening[threshold - closing.length - 1] };
+  }
+  return { state: unstopped(sheet) + sheet.silent.length + sheet.gone.length < threshold ? "stopped" : "idle" };
+}
+
+/** How many nodes would answer an Evaluate. */
+export function wouldAnswer(sheet: ShownSheet, by: "token" | "login"): number {
+  return by === "login" ? unstopped(sheet) : inState(sheet, "open").length;
+}
+
+function unstopped(sheet: ShownSheet): number {
+  return inState(sheet, "idle", "waiting", "open").length;
+}

@@ -1,0 +1,12 @@
+export { SheetCode, SheetCodeError, type SheetCodeFault } from "./code.js";
+export { deleteSheet, deleteSheets } from "./deletion.js";
+export { beginSheet, type SheetDraft } from "./draft.js";
+export { SheetError, type SheetProblem } from "./errors.js";
+export { SheetHolder } from "./holder.js";
+export { listSheets } from "./listing.js";
+export type { OpenedSheet } from "./opened-sheet.js";
+export type * from "./options.js";
+export type * from "./results.js";
+export { resumeSheet, stopSheet } from "./stopping.js";
+export { DEFAULT_WAIT_MS, LONGEST_WAIT_MS } from "./terms.js";
+export { tidySheets } from "./tidying.js";

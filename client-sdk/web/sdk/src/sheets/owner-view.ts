@@ -1,0 +1,104 @@
+/** The sheets as their owner sees them (sheets.md, section 7, "The owner"). Pure. One node's word is enough for a claim or an Evaluate. */
+import { equalBytes, toHex } from "../base/bytes.js";
+import { dateOf, type SheetReport, termsOf, type Tombstone } from "./node-sheets.js";
+import { holdsKey } from "./recovery-key.js";
+import type { OwnSheet, SheetState } from "./results.js";
+import { type Answers, inState, nodesIn, type ShownSheet, shownIn } from "./shown-sheets.js";
+
+const NUMBERS = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+
+/** The live sheets, and the deleted ones that somebody has opened. */
+export function ownSheets(answers: Answers, key?: Uint8Array): OwnSheet[] {
+  const shown = shownIn(answers);
+  const orphans = tombstonesIn(answers).filter((tombstone) => !shown.some((sheet) => isOf(tombstone, { ...sheet.header, ...sheet })));
+  const opened = orphans.filter(({ byTokenMs, byLoginMs }) => byTokenMs > 0 || byLoginMs > 0);
+  const deleted = opened
+    .filter((tombstone) => opened.find((first) => isOf(first, tombstone)) === tombstone)
+    .map((first) =>
+      deletedSheet(
+        first,
+        orphans.filter((tombstone) => isOf(tombstone, first)),
+        key,
+      ),
+    );
+  return [...shown.map((sheet) => ownSheet(sheet, answers, key)), ...deleted].sort(
+    (one, other) => one.number - other.number || other.nodes.length - one.nodes.length || one.id.localeCompare(other.id),
+  );
+}
+
+export function ownSheet(sheet: ShownSheet, answers: Answers, key?: Uint8Array): OwnSheet {
+  const { number, header, reports, lacking } = sheet;
+  const state = stateOf(sheet);
+  const stopped = inState(sheet, "stopped");
+  const times = inState(sheet, state).map(({ untilMs }) => untilMs);
+  const unstopped = stopped.length > 0 ? reports.filter((report) => !stopped.includes(report)) : [];
+  return {
+    number,
+    id: header.id,
+    state,
+    ...termsOf(header),
+    claimed: earliest(inState(sheet, "waiting", "open").map(({ claimedMs }) => claimedMs)),
+    until: state === "waiting" ? earliest(times) : state === "open" ? dateOf(Math.max(...times)) : undefined,
+    ...evaluations([...reports, ...tombstonesIn(answers).filter((tombstone) => isOf(tombstone, { ...header, number }))]),
+    holdsKey: key && holdsKey(header, key),
+    stoppedAt: nodesIn(stopped),
+    disagreeing: [...nodesIn(unstopped), ...lacking].sort(),
+    canBeHeld: canBeHeld(sheet),
+    shouldBeReplaced: shouldBeReplaced(sheet, answers),
+    nodes: nodesIn(reports),
+  };
+}
+
+export function canBeHeld({ header, reports, silent }: ShownSheet): boolean {
+  return reports.length + silent.length >= header.threshold;
+}
+
+/** The lowest number at which no node shows a live record. */
+export function freeNumber({ nodes }: Answers): number | undefined {
+  const used = nodes.flatMap(({ accounts }) => accounts.filter(({ live, unread }) => live !== undefined || unread !== undefined));
+  return NUMBERS.find((free) => !used.some(({ number }) => number === free));
+}
+
+function stateOf(sheet: ShownSheet): SheetState {
+  const claimed = (["open", "waiting"] as const).find((state) => inState(sheet, state).length > 0);
+  return claimed ?? (inState(sheet, "idle").length + sheet.silent.length === 0 ? "stopped" : "idle");
+}
+
+/** A retired node counts as one that has left. */
+function shouldBeReplaced({ header, lacking }: ShownSheet, { set }: Answers): boolean {
+  const staying = header.participants.filter(({ nodeId }) => set.participants.some(({ id }) => id === nodeId) && !lacking.includes(nodeId));
+  return staying.length < header.participants.length && staying.length <= header.threshold + 1;
+}
+
+function deletedSheet(first: Tombstone, tombstones: readonly Tombstone[], key: Uint8Array | undefined): OwnSheet {
+  return {
+    ...{
+      number: first.number,
+      id: toHex(first.recordId),
+      state: "deleted",
+      ...evaluations(tombstones),
+      holdsKey: key && holdsKey(first, key),
+    },
+    ...{ kind: undefined, waitMs: undefined, created: undefined, claimed: undefined, until: undefined },
+    ...{ stoppedAt: [], disagreeing: [], canBeHeld: false, shouldBeReplaced: false, nodes: [] },
+  };
+}
+
+function evaluations(words: readonly (SheetReport | Tombstone)[]): Pick<OwnSheet, "evaluatedByToken" | "evaluatedByLogin"> {
+  return {
+    evaluatedByToken: dateOf(Math.max(...words.map(({ byTokenMs }) => byTokenMs))),
+    evaluatedByLogin: dateOf(Math.max(...words.map(({ byLoginMs }) => byLoginMs))),
+  };
+}
+
+function earliest(times: readonly number[]): Date | undefined {
+  return dateOf(Math.min(...times.filter((ms) => ms > 0)));
+}
+
+function tombstonesIn({ nodes }: Answers): Tombstone[] {
+  return nodes.flatMap(({ accounts }) => accounts.flatMap(({ tombstones }) => tombstones));
+}
+
+function isOf(tombstone: Tombstone, { number, recordId, commitment }: Pick<Tombstone, "number" | "recordId" | "commitment">): boolean {
+  return tombstone.number === number && equalBytes(tombstone.recordId, recordId) && equalBytes(tombstone.commitment, commitment);
+}

@@ -1,0 +1,55 @@
+/** What a device changes after unlocking (sheets.md, section 7, "After unlocking"). Pure. It needs a threshold's word for each change. */
+import { fromBase64Url, toBase64Url } from "../base/base64.js";
+import { toHex } from "../base/bytes.js";
+import { sheetNameOf, sheetNumberOf } from "../custody/protocol/set-names.js";
+import type { SheetPass } from "../vault/slots/passes.js";
+import type { SheetHeader } from "./node-sheets.js";
+import { canBeHeld } from "./owner-view.js";
+import { holdsKey } from "./recovery-key.js";
+import { type Answers, inState, type ShownSheet, shownIn, silentIn } from "./shown-sheets.js";
+
+/** Another device may still be making a younger sheet. */
+const UNFINISHED_AFTER_MS = 15 * 60 * 1000;
+
+export function passOf({ setId, recordId, sheet }: SheetHeader): SheetPass {
+  return { set: setId, record: toBase64Url(recordId), key: toBase64Url(sheet.passPublicKey) };
+}
+
+export function isSamePass(one: SheetPass, other: SheetPass): boolean {
+  return one.set === other.set && one.record === other.record && one.key === other.key;
+}
+
+/** The passes that the vault should have, and lacks. */
+export function missingPasses(answers: Answers, key: Uint8Array, held: readonly SheetPass[]): SheetPass[] {
+  return shownIn(answers)
+    .filter((sheet) => deservesPass(sheet, answers, key))
+    .map(({ header }) => passOf(header))
+    .filter((pass) => !held.some((other) => isSamePass(pass, other)));
+}
+
+export function deservesPass(sheet: ShownSheet, { set }: Answers, key: Uint8Array): boolean {
+  const showing = inState(sheet, "idle", "waiting", "open").length;
+  return showing >= Math.max(sheet.header.threshold, set.threshold) && holdsKey(sheet.header, key);
+}
+
+/** Whether the pass belongs to a sheet of this set that is stopped or gone. */
+export function isVoid(pass: Pick<SheetPass, "set" | "record">, answers: Answers): boolean {
+  const { set, nodes } = answers;
+  const [number = 0, id] = [sheetNumberOf(pass.set), toHex(fromBase64Url(pass.record))];
+  if (number === 0 || pass.set !== sheetNameOf(set.id, number)) {
+    return false;
+  }
+  const accounts = nodes.flatMap((node) => node.accounts.filter((account) => account.number === number));
+  const reports = accounts.flatMap(({ live }) => (live?.header.id === id ? live : []));
+  // A later version may have made a header that this one refuses.
+  const showing = reports.filter(({ state }) => state !== "stopped").length + accounts.filter(({ unread }) => unread === id).length;
+  const threshold = reports.length > 0 ? Math.min(...reports.map(({ header }) => header.threshold)) : set.minThreshold;
+  return nodes.length - showing >= set.threshold && showing + silentIn(answers).length < threshold;
+}
+
+/** What is left of sheets that hold this key, and that nobody can open. */
+export function unfinishedSheets(answers: Answers, key: Uint8Array, nowMs: number): ShownSheet[] {
+  return shownIn(answers).filter(
+    (sheet) => !canBeHeld(sheet) && nowMs - Number(sheet.header.createdUnixMs) > UNFINISHED_AFTER_MS && holdsKey(sheet.header, key),
+  );
+}
