@@ -61,7 +61,8 @@ export async function deleteAtNodes(owner: OwnerOptions): Promise<{ deletion: Sh
 }
 
 /**
- * A silent node may hold a part of any sheet, so it counts as missing. A crash leaves sheets that the next listing shows.
+ * A silent node may hold a part of any sheet, so it counts as missing. A retired one may be gone for good, and counts only while other nodes
+ * show one of its sheets. A crash leaves sheets that the next listing shows.
  * @internal
  */
 export async function deleteShown(
@@ -69,12 +70,14 @@ export async function deleteShown(
   sheets: readonly ShownSheet[],
   key: Uint8Array,
 ): Promise<{ change: SheetChange; left: ShownSheet[] }> {
-  const [outcomes, missing, left] = [new Map(listing.outcomes), silentIn(listing), [] as ShownSheet[]];
+  const outcomes = new Map(listing.outcomes);
+  const missing = silentIn(listing).filter((node) => listing.set.participants.some(({ id }) => id === node));
+  const left: ShownSheet[] = [];
   await Promise.all(
     sheets.map(async (sheet) => {
       const change = await deleteAt(listing.operation.in(sheet.header.setId), sheet.header, nodesIn(sheet.reports), key);
       [...change.nodes].filter(([node]) => change.missing.includes(node)).forEach(([node, outcome]) => outcomes.set(node, outcome));
-      missing.push(...change.missing);
+      missing.push(...change.missing, ...sheet.silent);
       left.push(...(change.isComplete && sheet.silent.length === 0 ? [] : [sheet]));
     }),
   );

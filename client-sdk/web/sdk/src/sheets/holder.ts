@@ -120,9 +120,7 @@ export class SheetHolder {
   /** Zeroes the keys, once the running calls have ended. */
   dispose(): void {
     this.#isDisposed = true;
-    if (this.#running === 0) {
-      this.#keys.dispose();
-    }
+    this.#zeroIfDone();
   }
 
   async #using<T>(work: () => Promise<T>): Promise<T> {
@@ -134,13 +132,13 @@ export class SheetHolder {
       return await work();
     } finally {
       this.#running--;
-      this.#disposeIfAsked();
+      this.#zeroIfDone();
     }
   }
 
-  #disposeIfAsked(): void {
-    if (this.#isDisposed) {
-      this.dispose();
+  #zeroIfDone(): void {
+    if (this.#isDisposed && this.#running === 0) {
+      this.#keys.dispose();
     }
   }
 
@@ -174,8 +172,8 @@ export class SheetHolder {
   async #describe(operation: Operation, node: NodeId): Promise<NodeSheets | undefined> {
     const answer = await operation.call(node, Custody.method.describe, {}, operation.signal);
     const refusal = operation.outcomes.get(node)?.refusal;
-    // That is a node's word for a claim key that it does not know. With a field, the refusal is about the token's times.
-    if (refusal?.reason === "TOKEN_REJECTED" && !refusal.field) {
+    // A node names a time or the audience only to a key that it knows. One that is too old for sheets names other fields.
+    if (refusal?.reason === "TOKEN_REJECTED" && refusal.clockAheadMs === undefined && refusal.field !== "aud") {
       operation.excuse(node);
       return { node, accounts: [] };
     }
@@ -197,7 +195,7 @@ export class SheetHolder {
     const match = await attempt.match();
     void attempt.dispose();
     if (!match && attempt.goodAnswers < header.threshold) {
-      throw shortage(header.threshold, attempt.goodAnswers, operation.outcomes);
+      throw endOf(header, operation) ?? shortage(header.threshold, attempt.goodAnswers, operation.outcomes);
     }
     if (!match && !attempt.isConclusive) {
       // The header has this code's claim key, so the secret is right and a node lies. More nodes can outvote it.
@@ -226,6 +224,14 @@ async function claimAt(node: NodeId, { operation, sheet }: Found): Promise<Parti
     operation.note(node, faulty("it took the claim, and shows no wait"));
   }
   return operation.outcomes.get(node)?.refusal?.reason === "WRONG_STATE" ? { state: "stopped" } : undefined;
+}
+
+/** The owner may have stopped or deleted the sheet between Describe and Evaluate. */
+function endOf({ participants, threshold }: SheetHeader, { outcomes }: Operation): SheetError | undefined {
+  const isEndedBy = (reason: string): boolean =>
+    participants.filter(({ nodeId }) => outcomes.get(nodeId)?.refusal?.reason !== reason).length < threshold;
+  const problem = isEndedBy("RECORD_DESTROYED") ? "deleted" : isEndedBy("WRONG_STATE") ? "stopped" : undefined;
+  return problem && new SheetError(problem, outcomes);
 }
 
 /** The owner's login opens only a sheet for the drawer. */

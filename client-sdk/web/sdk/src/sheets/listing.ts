@@ -12,6 +12,8 @@ import { freeNumber, ownSheets } from "./owner-view.js";
 import type { SheetList } from "./results.js";
 import { type Answers, nodesIn, silentIn } from "./shown-sheets.js";
 
+const USUAL_SHORTEST_WAIT_S = 24 * 3600;
+
 /** @internal */
 export interface Listing extends Answers {
   readonly operation: Operation;
@@ -43,12 +45,13 @@ export async function askForSheets(custodians: CustodianClient, { progress, sign
 
 /** @internal */
 export function listOf(listing: Listing, key: Uint8Array | undefined): SheetList {
-  const { nodes, outcomes } = listing;
+  const { set, nodes, outcomes } = listing;
+  const waits = set.participants.flatMap(({ id }) => nodes.find(({ node }) => node === id)?.shortestWaitS ?? []);
   return {
     sheets: ownSheets(listing, key),
     silent: silentIn(listing),
     tooOld: nodesIn(nodes.filter(({ shortestWaitS }) => shortestWaitS === undefined)),
-    shortestWaitMs: 1000 * Math.max(1, ...nodes.map(({ shortestWaitS = 0 }) => shortestWaitS)),
+    shortestWaitMs: 1000 * (waits.length > 0 ? Math.max(...waits) : USUAL_SHORTEST_WAIT_S),
     freeNumber: freeNumber(listing),
     nodes: outcomes,
   };

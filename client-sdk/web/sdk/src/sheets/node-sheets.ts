@@ -92,9 +92,10 @@ export function readSheets(answer: SheetsResponse, node: NodeId, set: CustodianS
 export function readHeld(answer: DescribeResponse, node: NodeId, set: CustodianSet, claimKey: Uint8Array): NodeSheets | NodeOutcome {
   return orFaulty(() => {
     demand(answer.setId === set.id, "set_id", "that of the request");
-    const account = readAccount(answer, node, set, ({ sheet }) => equalBytes(sheet.claimPublicKey, claimKey));
-    demand(account.unread === undefined, "header", "that of a sheet with this code");
-    return { node, accounts: [account] };
+    const account = readAccount(answer, node, set, () => true);
+    demand(account.unread === undefined, "header", "that of a sheet");
+    const isOfOtherCode = account.live && !equalBytes(account.live.header.sheet.claimPublicKey, claimKey);
+    return { node, accounts: isOfOtherCode ? [] : [account] };
   });
 }
 

@@ -48,7 +48,7 @@ export interface SheetList {
   readonly silent: readonly NodeId[];
   /** Nodes whose version has no sheets. */
   readonly tooOld: readonly NodeId[];
-  /** The shortest wait that all nodes take which have answered. */
+  /** The shortest wait that every answering node takes. A day if none has said it. */
   readonly shortestWaitMs: number;
   /** The number that a new sheet would get. Undefined if all nine are in use. */
   readonly freeNumber: number | undefined;

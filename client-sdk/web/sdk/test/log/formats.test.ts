@@ -110,10 +110,16 @@ test("ReadEntry_KnownBytesOfBothVersions_HaveTheseFields", () => {
   expect(new Date(readNodeEntry(knownEntry(2))!.ms).getUTCFullYear()).toBe(9999);
 });
 
+test("ReadEntry_EventsOfASheet_HaveTheirNames", () => {
+  const events = [14, 15, 16, 17, 18, 19].map((event) => readNodeEntry(knownEntry(2).with(19, event))?.event);
+
+  expect(events).toEqual(["claimed", "warned", "evaluatedByToken", "evaluatedByLogin", "stopped", "resumed"]);
+});
+
 test("ReadEntry_OtherVersionEventOrHalfALink_IsNone", () => {
   const halves = [`${"0".repeat(16)}00000020${"f".repeat(64)}`, `${"0".repeat(15)}700000000`].map((link) => knownEntry(2, link));
 
-  for (const bytes of [knownEntry(0), knownEntry(3), knownEntry(2).with(19, 0), knownEntry(2).with(19, 14), ...halves]) {
+  for (const bytes of [knownEntry(0), knownEntry(3), knownEntry(2).with(19, 0), knownEntry(2).with(19, 20), ...halves]) {
     expect([readNodeEntry(bytes), readVaultEntry(bytes)]).toEqual([undefined, undefined]);
   }
 });

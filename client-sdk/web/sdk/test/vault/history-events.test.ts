@@ -45,3 +45,13 @@ test("History_UserReadsAStrangersItemWithTheIdOfHerOwn_IsNoReadingOfHers", () =>
 test("History_CutOffBeforeTheGrant_DoesNotSayWhoRead", () => {
   expect(eventsOf("Ben", true)[0]).toMatchObject({ isOwnReading: undefined, grants: [] });
 });
+
+test.each([false, true])("History_UseOfASheetsPass_IsTheSheetsAndNeverTheOwners: cut off %s", (isCutOff) => {
+  const entries = ["known", "removed"].map((signed) => ({ ...VERSION, ms: 1, event: "read", signed, other: "" }) as VaultEntry);
+
+  const events = describeEntries(entries, isCutOff, state, () => expect.unreachable(), new Map(), new Map([["known", 4]]));
+
+  expect(events).toMatchObject(
+    [4, undefined].map((number) => ({ sheet: { number }, isOwnReading: false, item: { card: { name: "Passport" } }, grants: [] })),
+  );
+});

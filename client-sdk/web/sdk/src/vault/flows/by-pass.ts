@@ -33,9 +33,9 @@ export function refusingAll(session: Session): Session {
   });
 }
 
-/** A refusal that names a field is about the token's times. */
+/** A vault names its time only to a key that it knows. */
 function explain(outcome: NodeOutcome): VaultError {
-  return outcome.refusal?.reason === "TOKEN_REJECTED" && !outcome.refusal.field
+  return outcome.refusal?.reason === "TOKEN_REJECTED" && outcome.refusal.clockAheadMs === undefined
     ? new VaultError("refused", "the vault has no pass of this recovery sheet", { outcome, cause: "passRejected" })
     : errorOf(outcome);
 }

@@ -1,0 +1,33 @@
+import { readFileSync } from "node:fs";
+import { dirname, join, relative } from "node:path";
+import { expect, test } from "vitest";
+import { ROOT } from "../harness/repository.js";
+
+const SOURCES = join(ROOT, "client-sdk/web/sdk/src");
+
+/** The modules that run when these are imported. */
+function loadedBy(...files: string[]): string[] {
+  const loaded = new Set(files);
+  for (const file of loaded) {
+    for (const [, path] of readFileSync(join(SOURCES, file), "utf8").matchAll(
+      /^(?:import|export) (?!type )[^;]*?from "(\.[^"]*)\.js";/gm,
+    )) {
+      loaded.add(relative(SOURCES, join(SOURCES, dirname(file), `${path}.ts`)));
+    }
+  }
+  return [...loaded];
+}
+
+test("Sheets_InAnAppWithoutAVault_LoadNoMoreOfTheVaultThanCustodyDoes", () => {
+  const ofVault = (entry: string) => loadedBy(entry).filter((file) => file.startsWith("vault/"));
+
+  expect(ofVault("sheets/index.ts").sort()).toEqual(ofVault("custody/index.ts").sort());
+  expect(ofVault("sheets/index.ts")).not.toContain("vault/account/session.ts");
+});
+
+test("ListingAndStopping_BeforeUnlocking_LoadNeitherVaultNorHolderNorMaking", () => {
+  const loaded = loadedBy("sheets/listing.ts", "sheets/stopping.ts");
+
+  expect(loaded).toContain("sheets/owner-view.ts");
+  expect(loaded.filter((file) => /^(vault|new-key|notices)\/|^sheets\/(holder|draft|deletion|code)/.test(file))).toEqual([]);
+});
