@@ -6,6 +6,7 @@ import { missingParts } from "./page/browser.js";
 import { startEngine, stopEngine, unsavedNow } from "./page/engine.js";
 import { startLanguage } from "./page/language.js";
 import { FOR_OTHER_TAB, Login } from "./page/login.js";
+import { followSheetRoute, takeSheetLinks } from "./page/sheet-route.js";
 import { SiteContext } from "./page/site.js";
 import { carryOverReloads, dropped, NOTHING } from "./page/unsaved.js";
 import { App } from "./screens/app.js";
@@ -15,6 +16,8 @@ import { parseSettings, type Settings } from "./settings/settings.js";
 import "./ui/base.css";
 import "./ui/controls.css";
 import "./ui/layout.css";
+
+takeSheetLinks();
 
 const root = createRoot(document.getElementById("app") ?? document.body);
 
@@ -53,6 +56,9 @@ async function start(): Promise<ReactNode> {
   login.onChange(() => void reloadIfAnother(login, user?.subject));
   if (user && location.hash !== FOR_OTHER_TAB) {
     startEngine(settings, user);
+  }
+  if (settings.custodians) {
+    followSheetRoute(settings, user);
   }
   return (
     <SiteContext value={{ settings, login, user }}>

@@ -4,15 +4,15 @@ import { posix } from "node:path";
 import { fileURLToPath } from "node:url";
 import ts from "typescript";
 import { expect, test } from "vitest";
-import { inside } from "../src/texts/en.js";
+import { loadCatalogue } from "../src/texts/catalogues.js";
 
 /** For each folder, all that is directly in it. Each uses only those before it. */
 const ORDERS: Record<string, string> = {
   "": "settings bridge engine texts page ui parts screens main.tsx",
-  "engine/": "account entrance things sharing activity protection passkeys new-key features.ts engine.ts engine.worker.ts",
+  "engine/": "account entrance things sharing activity protection passkeys new-key sheet-holder features.ts engine.ts engine.worker.ts",
   "parts/": "things sharing secret key-file levels logins passkeys email tasks",
   "screens/":
-    "rescue entrance key-only things shared contacts request activity new-key protection frame " +
+    "rescue entrance key-only things shared contacts request activity new-key protection sheet-holder frame " +
     "not-saved.tsx unfit-browser.tsx broken.tsx later.ts app.tsx",
 };
 
@@ -21,6 +21,9 @@ const HOSTS = ["frame", "later.ts", "app.tsx"];
 
 /** Whole screens that another screen leads to. Anything else that two screens need belongs in parts/. */
 const DOORS = ["screens/rescue/later.ts", "screens/new-key/stolen.tsx", "screens/new-key/move.tsx"];
+
+/** The inner half of the catalogue loads with these. */
+const WITH_INSIDE_TEXTS = ["screens/frame/inside.tsx", "screens/frame/with-sheet.tsx"];
 
 const SOURCE = fileURLToPath(new URL("../src/", import.meta.url));
 const FILES = readdirSync(SOURCE, { recursive: true, encoding: "utf8" }).filter((file) => /\.tsx?$/.test(file));
@@ -59,10 +62,11 @@ test("Page_FromTheEngine_ImportsOnlyTypes", () => {
   expect(fromOutside.filter(({ isType }) => !isType)).toEqual([]);
 });
 
-test("Screens_BeforeTheVaultIsOpen_NeedNoTextThatLoadsWithIt", () => {
+test("Screens_BeforeTheVaultIsOpen_NeedNoTextThatLoadsWithIt", async () => {
+  const outerHalf = await loadCatalogue("en", false);
   const outside = new Set(["main.tsx"]);
   for (const file of outside) {
-    IMPORTS.filter(({ from, to }) => from === file && FILES.includes(to) && to !== "screens/frame/inside.tsx").forEach(({ to }) =>
+    IMPORTS.filter(({ from, to }) => from === file && FILES.includes(to) && !WITH_INSIDE_TEXTS.includes(to)).forEach(({ to }) =>
       outside.add(to),
     );
   }
@@ -71,7 +75,13 @@ test("Screens_BeforeTheVaultIsOpen_NeedNoTextThatLoadsWithIt", () => {
   );
   expect(sections.map(({ name }) => name)).toContain("unlock");
   // A call that names no section could take any.
-  expect(sections.filter(({ name }) => name === "" || name in inside)).toEqual([]);
+  expect(sections.filter(({ name }) => !(name in outerHalf))).toEqual([]);
+});
+
+test("Catalogues_WithTheirFurtherFiles_HaveTheSameSections", async () => {
+  const [english, german] = await Promise.all([loadCatalogue("en", true), loadCatalogue("de", true)]);
+  expect(Object.keys(english)).toContain("sheetCode");
+  expect(Object.keys(german).sort()).toEqual(Object.keys(english).sort());
 });
 
 function importsOf(from: string): { from: string; to: string; isType: boolean }[] {

@@ -22,7 +22,7 @@ export type ProblemKind =
   | `passkey.${PasskeyFailure | "otherOutput" | "removed" | "tooMany"}`
   | `secret.${SecretProblem}`
   | `custody.${(typeof CUSTODY)[keyof typeof CUSTODY]}`
-  | `vault.${VaultFailure | Exclude<VaultCause, "other" | "tokenRejected">}`
+  | `vault.${VaultFailure | Exclude<VaultCause, "other" | "tokenRejected" | "openedBySheet">}`
   | `key.${"tooShort" | "empty" | "other" | "notNew" | "noSpare" | "stillNeeded"}`;
 
 export interface Problem {
@@ -113,7 +113,9 @@ function kindByName(error: Error): ProblemKind {
       if (lacksChanges) {
         return "vault.lacksChanges";
       }
-      return cause === "tokenRejected" ? ofRejectedTokens([outcome]) : `vault.${cause === "other" ? failure : cause}`;
+      return cause === "tokenRejected"
+        ? ofRejectedTokens([outcome])
+        : `vault.${cause === "other" || cause === "openedBySheet" ? failure : cause}`;
     }
     default:
       return error.name in CUSTODY ? `custody.${CUSTODY[error.name as keyof typeof CUSTODY]}` : "unexpected";

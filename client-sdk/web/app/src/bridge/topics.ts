@@ -3,6 +3,7 @@ import type { CustodyStage } from "@custodian/client/custody";
 import type { PasskeyInput } from "@custodian/client/passkey";
 import type { VaultStage } from "@custodian/client/vault";
 import type { Level } from "../settings/levels.js";
+import type { SheetStage } from "./held-sheet.js";
 import type { Problem } from "./problem.js";
 import type { Stage } from "./stage.js";
 
@@ -18,6 +19,8 @@ export interface Topics {
   readonly busy: number;
   readonly passkeys?: PasskeyOffer;
   readonly transfers?: TransferList;
+  /** Undefined unless the worker has the code of a recovery sheet. */
+  readonly heldSheet?: SheetStage;
 }
 
 export interface Step {

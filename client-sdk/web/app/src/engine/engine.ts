@@ -3,6 +3,7 @@ import type { OpenIdUser } from "@custodian/client/login";
 import { expose } from "comlink";
 import { carryProblems } from "../bridge/carry-problems.js";
 import type { Publish } from "../bridge/topics.js";
+import { serversOf } from "../settings/servers.js";
 import type { Settings } from "../settings/settings.js";
 import { Account } from "./account/account.js";
 import { findClosedServers } from "./account/closed-servers.js";
@@ -11,47 +12,68 @@ import { PasskeyUnlocking } from "./entrance/passkey-unlocking.js";
 import { Rescue } from "./entrance/rescue.js";
 import { WaysIn } from "./entrance/ways-in.js";
 import type { Features } from "./features.js";
+import type { HeldSheet, SignedIn } from "./sheet-holder/held-sheet.js";
 
 export interface Engine extends Features {
   readonly life: {
-    /** @param topics The worker posts `[name, value]` here. */
-    start(settings: Settings, user: OpenIdUser, topics: MessagePort): void;
+    /**
+     * @param user Without one, the worker serves only the holder of a recovery sheet.
+     * @param topics The worker posts `[name, value]` here.
+     */
+    start(settings: Settings, user: OpenIdUser | undefined, topics: MessagePort): void;
     /** Loads the code behind the secret, while the person types it. */
     warmUp(): Promise<void>;
+    /** Adds `heldSheet`. */
+    loadHeldSheet(): Promise<void>;
+    /** Zeroes all keys. */
+    forget(): void;
   };
   readonly servers: { findClosed(): Promise<string[]> };
   readonly entrance: Entrance;
   readonly waysIn: WaysIn;
   readonly withPasskey: PasskeyUnlocking;
   readonly rescue: Rescue;
+  readonly heldSheet: HeldSheet;
 }
 
-const engine: Partial<Engine> = {
+let makeHeldSheet: () => Promise<HeldSheet>;
+
+const engine: { -readonly [Feature in keyof Engine]?: Engine[Feature] } = {
   life: {
     start(settings, user, topics) {
       const publish: Publish = (name, value) => topics.postMessage([name, value]);
-      const account = new Account(settings, user, publish);
-      const entrance = new Entrance(account, async (key, session) => {
-        const { featuresOfKey, featuresOfVault } = await import("./features.js");
-        Object.assign(engine, featuresOfKey(key), session && featuresOfVault(session));
-      });
-      const withPasskey = new PasskeyUnlocking(account, entrance);
-      // If the vault fails, the person has the other ways in, and they say what is wrong.
-      withPasskey.look().catch(() => undefined);
-      const servers: Engine["servers"] = { findClosed: () => findClosedServers(account.servers) };
-      Object.assign(engine, {
-        servers,
-        entrance,
-        withPasskey,
-        waysIn: new WaysIn(account, entrance),
-        rescue: new Rescue(account, entrance),
-      });
+      const signedIn = user && startEntrance(new Account(settings, user, publish));
+      engine.servers = { findClosed: () => findClosedServers(serversOf(settings)) };
+      makeHeldSheet = async () => {
+        const { HeldSheet } = await import("./sheet-holder/held-sheet.js");
+        return new HeldSheet(settings, publish, signedIn, ({ features }) => Object.assign(engine, features));
+      };
     },
     async warmUp() {
       await Promise.all([import("./features.js"), loadVaultClient()]);
     },
+    async loadHeldSheet() {
+      engine.heldSheet ??= await makeHeldSheet();
+    },
+    forget() {
+      engine.entrance?.forget();
+      engine.heldSheet?.forget();
+    },
   },
 };
+
+function startEntrance(account: Account): SignedIn {
+  const entrance = new Entrance(account, async (key, session) => {
+    const { featuresOfKey, featuresOfVault } = await import("./features.js");
+    Object.assign(engine, featuresOfKey(key), session && featuresOfVault(session));
+  });
+  const withPasskey = new PasskeyUnlocking(account, entrance);
+  // If the vault fails, the person has the other ways in, and they say what is wrong.
+  withPasskey.look().catch(() => undefined);
+  const [waysIn, rescue] = [new WaysIn(account, entrance), new Rescue(account, entrance)];
+  Object.assign(engine, { entrance, withPasskey, waysIn, rescue });
+  return { account, waysIn, rescue };
+}
 
 export function serve(port: MessagePort): void {
   carryProblems();

@@ -4,8 +4,9 @@ const typedIn = new WeakSet<EventTarget>();
 
 addEventListener("input", ({ target }) => target && typedIn.add(target), { capture: true });
 
-/** A search and a secret are no drafts. */
-const FIELDS = "textarea, input:not([type=search], [type=checkbox], [type=radio], [type=file], [autocomplete$=password])";
+/** A search, a secret and the code of a sheet are no drafts. */
+const FIELDS =
+  "textarea:not([name=sheet-code]), input:not([type=search], [type=checkbox], [type=radio], [type=file], [autocomplete$=password])";
 
 export function hasDraft(): boolean {
   return Array.from(document.querySelectorAll<HTMLInputElement>(FIELDS)).some((field) => typedIn.has(field) && field.value.trim() !== "");

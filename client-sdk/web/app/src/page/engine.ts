@@ -14,7 +14,7 @@ import { noteDropped, type Unsaved } from "./unsaved.js";
 export type RemoteEngine = { readonly [Feature in keyof Engine]: Remote<Engine[Feature]> };
 
 const locking = new BroadcastChannel("lock");
-const topics = new Store(AT_FIRST);
+export const topics = new Store(AT_FIRST);
 let running: { readonly remote: RemoteEngine; stop(): void; restart(): void } | undefined;
 
 carryProblems();
@@ -27,7 +27,8 @@ export function engine(): RemoteEngine {
   return running.remote;
 }
 
-export function startEngine(settings: Settings, user: OpenIdUser): void {
+/** @param user Undefined for the holder of a recovery sheet who is not signed in. */
+export function startEngine(settings: Settings, user: OpenIdUser | undefined): void {
   running?.stop();
   const worker = new Worker(new URL("../engine/engine.worker.ts", import.meta.url), { type: "module" });
   const { port1: calling, port2: served } = new MessageChannel();
@@ -48,14 +49,14 @@ export function startEngine(settings: Settings, user: OpenIdUser): void {
       worker.onerror = null;
       // A worker's memory is not wiped when it ends. So it zeroes its keys first, unless it hangs.
       const end = (): void => worker.terminate();
-      remote.entrance.forget().then(end, end);
+      remote.life.forget().then(end, end);
       setTimeout(end, 2000);
     },
   };
   topics.set(AT_FIRST);
   remote.life
     .start(settings, user, transfer(telling, [telling]))
-    .then(() => remote.entrance.look())
+    .then(() => user && remote.entrance.look())
     .catch(fail);
 }
 

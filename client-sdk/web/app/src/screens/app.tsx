@@ -6,6 +6,7 @@ import { useTopic } from "../page/engine.js";
 import { useAutomaticLock, useLeaveWarning } from "../page/guards.js";
 import { useLocale } from "../page/language.js";
 import { FOR_OTHER_TAB } from "../page/login.js";
+import { isForSheet } from "../page/sheet-route.js";
 import { useSite } from "../page/site.js";
 import { Endangered } from "./entrance/endangered.js";
 import { FirstAddress, FirstTime, Keyless, WithService } from "./entrance/later.js";
@@ -13,7 +14,7 @@ import { Looking, Unknown } from "./entrance/looking.js";
 import { OrPasskey } from "./entrance/or-passkey.js";
 import { SignIn, SignInForOtherTab } from "./entrance/sign-in.js";
 import { Unlock } from "./entrance/unlock.js";
-import { Inside, KeepKey, KeyIsBack, NotSaved, Troubled, warmUp } from "./later.js";
+import { Inside, KeepKey, KeyIsBack, NotSaved, Troubled, warmUp, WithSheet } from "./later.js";
 
 interface AppProps {
   /** Whether the provider has just sent the person back. */
@@ -24,10 +25,15 @@ interface AppProps {
 
 export function App({ isAnswered, refusal }: AppProps): ReactNode {
   const { user } = useSite();
+  const hasSheet = useSyncExternalStore(isForSheet.subscribe, isForSheet.get);
   return (
     <I18nProvider locale={useLocale()}>
       {location.hash === FOR_OTHER_TAB ? (
         <SignInForOtherTab isAnswered={isAnswered} refusal={refusal} />
+      ) : hasSheet ? (
+        <Suspense fallback={<Looking />}>
+          <WithSheet />
+        </Suspense>
       ) : user ? (
         <SignedIn refusal={refusal} />
       ) : (

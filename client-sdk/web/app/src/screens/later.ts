@@ -24,6 +24,11 @@ export function Inside(): ReactNode {
   return createElement(screen);
 }
 
+export const WithSheet = lazy(async () => {
+  const [screens] = await Promise.all([import("./frame/with-sheet.js"), loadInsideTexts()]);
+  return { default: screens.WithSheet };
+});
+
 export const Troubled = lazy(async () => ({ default: (await import("./rescue/troubled.js")).Troubled }));
 export const KeepKey = lazy(async () => ({ default: (await import("./key-only/keep-key.js")).KeepKey }));
 export const KeyIsBack = lazy(async () => ({ default: (await import("./key-only/key-is-back.js")).KeyIsBack }));

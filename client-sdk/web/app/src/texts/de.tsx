@@ -52,6 +52,7 @@ export const outside: Outside = {
     consent: "Sie bestimmen, wer was sieht und wie lange.",
     signIn: "Anmelden",
     firstTime: "Neu hier? Mit demselben Knopf geht es los.",
+    sheet: "Ich habe ein Wiederherstellungsblatt",
     signedOut: (host: string) => `Hier sind Sie abgemeldet. Melden Sie sich an einem fremden Computer auch bei ${host} ab.`,
     again: "Erneut anmelden",
     ended: "Zu Ihrer Sicherheit gilt eine Anmeldung nur kurze Zeit.",
@@ -245,6 +246,7 @@ export const outside: Outside = {
     ways: {
       unsure: ["Ich bin beim Geheimnis unsicher", "Was Sie vor dem Versuch prüfen können"],
       moving: ["Ich wollte gerade zu den Verwahrern wechseln", "Den Tresor wie bisher öffnen und neu beginnen"],
+      sheet: ["Ich habe ein Wiederherstellungsblatt", "Mit dem Code auf der gedruckten Seite hineinkommen"],
       keyFile: ["Ich habe meinen Schlüssel als Datei", "Damit hineinkommen und alles behalten"],
       otherKeys: ["Ich habe schon einmal neu begonnen", "Den Schlüssel dieses Neubeginns verwenden"],
       stolen: ["Mein Gerät wurde gestohlen", "Den Dieb abmelden, auch wenn Sie nicht hineinkommen"],
@@ -539,6 +541,7 @@ export const outside: Outside = {
     ],
     "vault.localRequest": ["Diese Anfrage kommt von keiner echten Website", "Beantworten Sie sie nicht."],
     "vault.domainMismatch": ["Diese Anfrage könnte gefälscht sein", "Die genannte Website bestätigt sie nicht. Beantworten Sie sie nicht."],
+    "vault.passRejected": ["Dieses Blatt öffnet den Tresor nicht mehr", "Es wurde gestoppt oder gelöscht. Fragen Sie den Besitzer."],
     "vault.domainUnreachable": [
       "Die Website des Absenders antwortet nicht",
       "Ohne sie lässt sich die Anfrage nicht prüfen. Versuchen Sie es später.",

@@ -9,10 +9,11 @@ import type { AlertServer, Failure } from "../engine/protection/email-view.js";
 import type { Level } from "../settings/levels.js";
 import { BUILT_IN } from "./built-in.js";
 import { type LevelTexts, type Pair, type Sentence, typed } from "./shapes.js";
+import type * as sheetHolder from "./sheet-holder/inside-en.js";
 
 export type Outside = typeof outside;
 export type Inside = typeof inside;
-export type Texts = Outside & Inside;
+export type Texts = Outside & Inside & typeof sheetHolder;
 
 /** All that a person can see before their vault is open. */
 export const outside = {
@@ -60,6 +61,7 @@ export const outside = {
     consent: "You decide who sees what, and for how long.",
     signIn: "Sign in",
     firstTime: "New here? The same button gets you started.",
+    sheet: "I have a recovery sheet",
     signedOut: (host: string) => `You are signed out here. On a shared computer, also sign out at ${host}.`,
     again: "Sign in again",
     ended: "For your safety, a sign-in lasts only a short time.",
@@ -245,6 +247,7 @@ export const outside = {
     ways: {
       unsure: ["I am not sure of my secret", "Some things to check before you try"],
       moving: ["I was moving my key to the custodians", "Open the vault as before, and begin again"],
+      sheet: ["I have a recovery sheet", "Get in with the code on the printed page"],
       keyFile: ["I have my key as a file", "Get in with it, and keep everything"],
       otherKeys: ["I have started over before", "Use the key of that fresh start"],
       stolen: ["My device was stolen", "Sign the thief out, also if you cannot get in"],
@@ -470,6 +473,7 @@ export const outside = {
     "vault.otherVault": ["This link is for another service", "It does not work with your vault. Tell the sender which service you use."],
     "vault.localRequest": ["This request comes from no real website", "Do not answer it."],
     "vault.domainMismatch": ["This request may be forged", "The website that it names does not confirm it. Do not answer it."],
+    "vault.passRejected": ["This sheet no longer opens the vault", "It was stopped or deleted. Ask its owner."],
     "vault.domainUnreachable": ["The sender's website does not answer", "The request cannot be checked without it. Try again later."],
   }),
 };

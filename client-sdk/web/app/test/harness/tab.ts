@@ -13,8 +13,8 @@ export class Tab {
   }
 
   /** Presses "Sign in", and fills in the provider's forms. */
-  async signIn({ name }: Person): Promise<void> {
-    await this.press("Sign in");
+  async signIn({ name }: Person, button = "Sign in"): Promise<void> {
+    await this.press(button);
     await this.page.locator("input[name=login]").fill(name);
     await this.page.locator("input[name=password]").fill("any");
     await this.page.getByRole("button", { name: "Sign-in" }).click();

@@ -60,12 +60,12 @@ async function write(place: string, folder: Folder): Promise<void> {
 }
 
 /** The names in the rows that are drawn. */
-export function rowsOf({ page }: Tab): Promise<string[]> {
-  return page.getByRole("list", { name: "My things" }).locator("bdi").allTextContents();
+export function rowsOf({ page }: Tab, list = "My things"): Promise<string[]> {
+  return page.getByRole("list", { name: list }).locator("bdi").allTextContents();
 }
 
-export async function open(tab: Tab, name: string): Promise<void> {
-  await tab.page.getByRole("list", { name: "My things" }).getByRole("link").filter({ hasText: name }).click();
+export async function open(tab: Tab, name: string, list = "My things"): Promise<void> {
+  await tab.page.getByRole("list", { name: list }).getByRole("link").filter({ hasText: name }).click();
   await tab.seesHeading(name);
 }
 

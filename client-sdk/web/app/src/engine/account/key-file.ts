@@ -9,8 +9,14 @@ export function fileOf(key: Uint8Array, name: string): File {
   return new File([key as Uint8Array<ArrayBuffer>], madeFor(key) ? `${name}.txt` : name);
 }
 
+/** A file that the person has chosen, or the key from their recovery sheet. */
+export type KeySource = Blob | Uint8Array;
+
 /** The caller zeroes it. */
-export async function keyIn(file: Blob): Promise<Uint8Array> {
+export async function keyIn(file: KeySource): Promise<Uint8Array> {
+  if (file instanceof Uint8Array) {
+    return file.slice();
+  }
   if (file.size === 0 || file.size > LARGEST_KEY) {
     throw ProblemError.of(file.size === 0 ? "key.empty" : "custody.tooLarge");
   }

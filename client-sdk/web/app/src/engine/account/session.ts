@@ -101,8 +101,15 @@ export function openingOptions({ account, level, root }: HeldKey): VaultOptions 
   return { ...account.vaultOptionsOrThrow(), holder: level === "service" && madeFor(root) !== "service" ? "platform" : "user" };
 }
 
-/** An open vault. */
-export class Session {
+/** What things, transfers and the export need. They also serve a vault that a recovery sheet has opened. */
+export interface OpenVault {
+  readonly vault: VaultClient;
+  readonly account: Pick<Account, "busy" | "publish">;
+  change<T>(work: (vault: VaultClient) => Promise<T>): Promise<T>;
+}
+
+/** The open vault of the person who is signed in. */
+export class Session implements OpenVault {
   readonly account: Account;
   readonly #otherTabs = new BroadcastChannel("vault");
   #vault: VaultClient;

@@ -2,7 +2,7 @@ import { isBeingReplaced, type LockOut } from "@custodian/client/new-key";
 import { ProblemError } from "../../bridge/problem.js";
 import { isInUse } from "../../bridge/stage.js";
 import type { Account } from "../account/account.js";
-import { fileOf, keyIn } from "../account/key-file.js";
+import { fileOf, keyIn, type KeySource } from "../account/key-file.js";
 import { type Entrance, loadVaultClient, type Opener } from "./entrance.js";
 
 const NUMBERS = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9];
@@ -63,14 +63,14 @@ export class Rescue {
   }
 
   /** Whether {@link changeSecret} works. Otherwise the person needs a fresh start. */
-  async canChangeSecret(file: Blob): Promise<boolean> {
+  async canChangeSecret(file: KeySource): Promise<boolean> {
     const { canChangeSecret } = await import("./rescue-calls.js");
     const root = await keyIn(file);
     return canChangeSecret(this.account, root).finally(() => root.fill(0));
   }
 
   /** Gives the key in this file a new secret in place of the forgotten one, and unlocks. */
-  async changeSecret(file: Blob, secret: string): Promise<void> {
+  async changeSecret(file: KeySource, secret: string): Promise<void> {
     const { changeSecret } = await import("./rescue-calls.js");
     const root = await keyIn(file);
     (await changeSecret(this.account, root, secret).finally(() => root.fill(0)))?.dispose();
@@ -79,7 +79,7 @@ export class Rescue {
   }
 
   /** Keeps the person's own key under a new secret. The keys under other numbers stay. */
-  async keep(file: Blob, secret: string, number?: number): Promise<void> {
+  async keep(file: KeySource, secret: string, number?: number): Promise<void> {
     const key = await keyIn(file);
     this.account.chooseRestart(number ?? (await this.account.restart()));
     return this.entrance.begin(secret, key).finally(() => this.account.chooseRestart(undefined));

@@ -3,7 +3,7 @@ import { ProblemError } from "../../bridge/problem.js";
 import type { New } from "../../bridge/stage.js";
 import type { Account } from "../account/account.js";
 import { atService, describeAt, lookAfter } from "../account/at-service.js";
-import { keyIn } from "../account/key-file.js";
+import { keyIn, type KeySource } from "../account/key-file.js";
 import { type Entrance, loadVaultClient, type Opening } from "./entrance.js";
 
 /** The ways into a vault that need no secret: the service's key, and a key file. */
@@ -61,7 +61,7 @@ export class WaysIn {
     });
   }
 
-  async openWithFile(file: Blob): Promise<void> {
+  async openWithFile(file: KeySource): Promise<void> {
     const root = await keyIn(file);
     try {
       if (!(await this.entrance.fitsVault(root))) {

@@ -2,7 +2,7 @@ import type { VaultClient, VaultItem } from "@custodian/client/vault";
 import { makeZip } from "client-zip";
 import { FileNames } from "../../bridge/file-names.js";
 import { type Problem, problemOf } from "../../bridge/problem.js";
-import type { Session } from "../account/session.js";
+import type { OpenVault } from "../account/session.js";
 
 /** The names of the zip's two folders, in the person's language. */
 export interface ExportFolders {
@@ -34,7 +34,7 @@ export class Export {
   #running: AbortController | undefined;
 
   constructor(
-    private readonly session: Session,
+    private readonly session: OpenVault,
     private readonly pausesMs: readonly number[] = PAUSES_MS,
   ) {}
 
@@ -163,6 +163,9 @@ async function contentsOf(vault: VaultClient, packed: readonly Entry[], failed: 
   const described = ({ id, version, card, changed }: VaultItem): object => ({ id, version, ...card, changed });
   const things = packed.map(({ path, item }) => ({ path, ...described(item) }));
   const missing = failed.map(({ item, problem }) => ({ ...described(item), reason: problem.detail }));
+  if (vault.isOpenedBySheet) {
+    return JSON.stringify({ missing, things }, undefined, 2);
+  }
   const shares = (await vault.shares.list()).map(({ attribute, version, reader, from, until, withdrawn, consent, question }) => ({
     thing: attribute,
     version,

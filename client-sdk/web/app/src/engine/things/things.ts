@@ -1,6 +1,6 @@
 import type { AttributeId, VaultItem, VaultQuota } from "@custodian/client/vault";
 import { ProblemError } from "../../bridge/problem.js";
-import type { Session } from "../account/session.js";
+import type { OpenVault } from "../account/session.js";
 import { FreeNames } from "./names.js";
 
 /** As the command `custody` stores a text. */
@@ -16,7 +16,7 @@ export interface Thing {
 
 /** The person's facts and files. */
 export class Things {
-  constructor(private readonly session: Session) {}
+  constructor(private readonly session: OpenVault) {}
 
   /** The newest version of each, in the order of their names. */
   list(): VaultItem[] {
@@ -30,7 +30,7 @@ export class Things {
   /** Null if the vault has no such thing. */
   async find(id: AttributeId): Promise<Thing | null> {
     const { vault } = this.session;
-    const shares = await vault.shares.list();
+    const shares = vault.isOpenedBySheet ? [] : await vault.shares.list();
     const newest = vault.list().find((item) => item.id === id);
     const older = vault.listOldVersions().filter((item) => item.id === id);
     const sharedVersions = shares

@@ -1,7 +1,7 @@
 import type { TransferOptions, VaultItem } from "@custodian/client/vault";
 import { type Problem, type ProblemKind, problemOf } from "../../bridge/problem.js";
 import type { Transfer } from "../../bridge/topics.js";
-import type { Session } from "../account/session.js";
+import type { OpenVault } from "../account/session.js";
 import { FreeNames, tidy } from "./names.js";
 import { Upload } from "./upload.js";
 
@@ -34,7 +34,7 @@ export class Transfers {
   #isSending = false;
   #shouldLook = false;
 
-  constructor(private readonly session: Session) {}
+  constructor(private readonly session: OpenVault) {}
 
   /** Each file becomes a new thing. */
   add(files: readonly NewFile[]): void {
@@ -51,7 +51,7 @@ export class Transfers {
 
   /** Goes on with the uploads that wait, also with those of a tab that has ended. */
   wake(): void {
-    this.#shouldLook = true;
+    this.#shouldLook = !this.session.vault.isOpenedBySheet;
     this.#goOn();
   }
 

@@ -1,10 +1,11 @@
-import { CircleCheck, EyeOff, Handshake, LifeBuoy, LogIn } from "lucide-react";
+import { CircleCheck, EyeOff, Handshake, LifeBuoy, LogIn, ScrollText } from "lucide-react";
 import { type ReactNode, useEffect, useEffectEvent } from "react";
 import type { Problem } from "../../bridge/problem.js";
 import { useTexts } from "../../page/language.js";
+import { SHEET_ROUTE } from "../../page/sheet-route.js";
 import { useSite } from "../../page/site.js";
 import { useAction } from "../../page/work.js";
-import { Button } from "../../ui/button.js";
+import { Button, LinkButton } from "../../ui/button.js";
 import { Gate, Points } from "../../ui/gate.js";
 import { Notice } from "../../ui/notice.js";
 import { ProblemNotice } from "../../ui/problem-notice.js";
@@ -29,6 +30,11 @@ export function SignIn({ refusal }: { refusal?: Problem }): ReactNode {
         {t.signIn}
       </Button>
       {!user && <p className="muted small centred">{t.firstTime}</p>}
+      {settings.custodians && (
+        <LinkButton icon={ScrollText} href={SHEET_ROUTE}>
+          {t.sheet}
+        </LinkButton>
+      )}
     </Gate>
   );
 }

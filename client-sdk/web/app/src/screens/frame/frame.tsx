@@ -25,7 +25,7 @@ export function Frame({ place, children }: { place: Place; children: ReactNode }
             </a>
           ))}
         </nav>
-        <LockButton />
+        <LockButton onLock={lockAllTabs} />
       </header>
       <main className="stack">{children}</main>
       <footer>
@@ -39,22 +39,17 @@ export function Frame({ place, children }: { place: Place; children: ReactNode }
   );
 }
 
-function LockButton(): ReactNode {
+export function LockButton({ onLock }: { onLock: () => void }): ReactNode {
   const t = useTexts().frame;
   const isBusy = useTopic("busy") + countUnkept(useTopic("transfers")) > 0;
   const [isAsking, setIsAsking] = useState(false);
   return (
     <>
-      <Button icon={Lock} onPress={() => (isBusy ? setIsAsking(true) : lockAllTabs())}>
+      <Button icon={Lock} onPress={() => (isBusy ? setIsAsking(true) : onLock())}>
         {t.lock}
       </Button>
       {isAsking && (
-        <FormDialog
-          title={t.busy}
-          action={t.lockAnyway}
-          onSubmit={() => Promise.resolve().then(lockAllTabs)}
-          onClose={() => setIsAsking(false)}
-        >
+        <FormDialog title={t.busy} action={t.lockAnyway} onSubmit={() => Promise.resolve().then(onLock)} onClose={() => setIsAsking(false)}>
           <p>{t.breaksOff}</p>
         </FormDialog>
       )}

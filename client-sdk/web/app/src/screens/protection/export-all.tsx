@@ -15,8 +15,10 @@ import { toast } from "../../ui/toast.js";
 /** The file contents.json in the zip lists all. */
 const MOST_NAMED = 20;
 
-export function ExportAll(): ReactNode {
+/** The holder of a recovery sheet gets other words for what the zip has, and for the folder of the things. */
+export function ExportAll({ has, folder }: { has?: string; folder?: string }): ReactNode {
   const t = useTexts().exportAll;
+  const folders = { ...t.folders, things: folder ?? t.folders.things };
   const { run, isRunning, problem } = useAction();
   const [share, setShare] = useState(0);
   const [missing, setMissing] = useState<readonly Missing[]>([]);
@@ -31,9 +33,9 @@ export function ExportAll(): ReactNode {
       return;
     }
     if (file) {
-      conclude(await engine().export.toFile(file, t.folders, report));
+      conclude(await engine().export.toFile(file, folders, report));
     } else {
-      const made = await engine().export.toBlob(t.folders, report);
+      const made = await engine().export.toBlob(folders, report);
       download(made.zip, name);
       conclude(made.missing);
     }
@@ -50,7 +52,7 @@ export function ExportAll(): ReactNode {
   }
   return (
     <>
-      <p>{t.has}</p>
+      <p>{has ?? t.has}</p>
       <Notice tone="warning" title={t.warning}>
         {t.keep}
       </Notice>

@@ -1,7 +1,20 @@
-import { Building2, CircleHelp, FileKey, KeyRound, LifeBuoy, Lightbulb, RotateCcw, Search, SearchX, ShieldAlert } from "lucide-react";
+import {
+  Building2,
+  CircleHelp,
+  FileKey,
+  KeyRound,
+  LifeBuoy,
+  Lightbulb,
+  RotateCcw,
+  ScrollText,
+  Search,
+  SearchX,
+  ShieldAlert,
+} from "lucide-react";
 import { type ReactNode, useState } from "react";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
+import { SHEET_ROUTE } from "../../page/sheet-route.js";
 import { useSite } from "../../page/site.js";
 import { useAction, useOnce } from "../../page/work.js";
 import { Button, LinkButton } from "../../ui/button.js";
@@ -16,13 +29,21 @@ import { WithKeyFile } from "./with-key-file.js";
 type Reason = "asked" | "exhausted" | "keyless" | "fileLost" | "remains";
 type Way = keyof typeof ICONS;
 
-const ICONS = { unsure: Lightbulb, moving: Building2, keyFile: FileKey, otherKeys: RotateCcw, stolen: ShieldAlert, lostBoth: SearchX };
+const ICONS = {
+  unsure: Lightbulb,
+  moving: Building2,
+  sheet: ScrollText,
+  keyFile: FileKey,
+  otherKeys: RotateCcw,
+  stolen: ShieldAlert,
+  lostBoth: SearchX,
+};
 
 /** Every way from here ends in a next step. */
 export function CantGetIn({ reason, onBack }: { reason: Reason; onBack?: () => void }): ReactNode {
   const t = useTexts().cantGetIn;
   const { help, custodians } = useSite().settings;
-  const [way, setWay] = useState<Exclude<Way, "moving">>();
+  const [way, setWay] = useState<Exclude<Way, "moving" | "sheet">>();
   const { data: isMoving, problem } = useOnce(() => engine().waysIn.isMoveBrokenOff());
   const opening = useAction();
   const back = (
@@ -30,6 +51,15 @@ export function CantGetIn({ reason, onBack }: { reason: Reason; onBack?: () => v
       {t.back}
     </Button>
   );
+  function take(chosen: Way): void {
+    if (chosen === "moving") {
+      opening.run(() => engine().waysIn.openWithService());
+    } else if (chosen === "sheet") {
+      location.assign(SHEET_ROUTE);
+    } else {
+      setWay(chosen);
+    }
+  }
   switch (way) {
     case "unsure":
       return (
@@ -56,6 +86,7 @@ export function CantGetIn({ reason, onBack }: { reason: Reason; onBack?: () => v
       const isOffered = {
         unsure: reason === "asked",
         moving: isMoving,
+        sheet: !!custodians,
         keyFile: true,
         otherKeys: !!custodians,
         stolen: true,
@@ -71,7 +102,7 @@ export function CantGetIn({ reason, onBack }: { reason: Reason; onBack?: () => v
               icon: ICONS[name],
               title: t.ways[name][0],
               detail: t.ways[name][1],
-              onPress: () => (name === "moving" ? opening.run(() => engine().waysIn.openWithService()) : setWay(name)),
+              onPress: () => take(name),
             }))}
           />
           {help && (

@@ -1,6 +1,6 @@
 import type { VaultItem, VaultQuota } from "@custodian/client/vault";
 import { ChevronRight, FolderLock, Plus, Search, SearchX, Upload } from "lucide-react";
-import { type ReactNode, useDeferredValue, useMemo, useState } from "react";
+import { type ReactNode, use, useDeferredValue, useMemo, useState } from "react";
 import { engine } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
@@ -12,7 +12,7 @@ import { addFiles, DropArea, FileButton } from "./adding-files.js";
 import { AddFactDialog } from "./edit-dialogs.js";
 import { LongList } from "./long-list.js";
 import { searchIn } from "./search.js";
-import { iconOf, useWords } from "./words.js";
+import { iconOf, IsReadOnly, useWords } from "./words.js";
 
 interface OverviewProps {
   readonly search: string;
@@ -22,9 +22,12 @@ interface OverviewProps {
 
 export function Overview(props: OverviewProps): ReactNode {
   const t = useTexts().thingsOverview;
+  const ofSheet = useTexts().sheetVault;
   const query = useQuery(async () => ({ items: await engine().things.list(), room: await engine().things.room() }));
   const [isAdding, setIsAdding] = useState(false);
-  const actions = (
+  const isReadOnly = use(IsReadOnly);
+  const { empty, emptyAdvice } = { ...t, ...(isReadOnly && ofSheet) };
+  const actions = !isReadOnly && (
     <>
       <FileButton look="primary" icon={Upload} allowsMultiple onChoose={addFiles}>
         {t.addFiles}
@@ -36,14 +39,14 @@ export function Overview(props: OverviewProps): ReactNode {
   );
   return (
     <Screen title={useWords().title} actions={Boolean(query.data?.items.length) && actions}>
-      <DropArea />
+      {!isReadOnly && <DropArea />}
       <Loaded query={query}>
         {({ items, room }) =>
           items.length > 0 ? (
-            <Found {...props} items={items} room={room} />
+            <Found {...props} items={items} room={isReadOnly ? undefined : room} />
           ) : (
-            <Empty icon={FolderLock} title={t.empty} actions={actions}>
-              {t.emptyAdvice}
+            <Empty icon={FolderLock} title={empty} actions={actions}>
+              {emptyAdvice}
             </Empty>
           )
         }
@@ -86,7 +89,7 @@ function Found({ items, room, search, onSearch, lastOpened }: OverviewProps & { 
           {(item) => {
             const Icon = iconOf(item);
             return (
-              <a className="row" href={`#/things/${item.id}`}>
+              <a className="row" href={`${words.route}/${item.id}`}>
                 <span className="tile">
                   <Icon />
                 </span>

@@ -1,6 +1,6 @@
 import type { VaultItem } from "@custodian/client/vault";
 import { Download, FileQuestionMark, Pencil, Share2, Trash2, Upload } from "lucide-react";
-import { type ReactNode, useState } from "react";
+import { type ReactNode, use, useState } from "react";
 import type { Thing } from "../../engine/things/things.js";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
@@ -20,25 +20,20 @@ import { EditFactDialog, RenameDialog } from "./edit-dialogs.js";
 import { isFact } from "./search.js";
 import { ShareDialog } from "./share-dialog.js";
 import { Versions } from "./versions.js";
-import { useWords } from "./words.js";
+import { IsReadOnly, useWords } from "./words.js";
 
 type Asking = "share" | "edit" | "rename" | "delete";
 
 export function ThingPage({ id }: { id: string }): ReactNode {
   const t = useTexts().thing;
-  const { title, nameOf, detailOf } = useWords();
+  const { title, route, nameOf, detailOf } = useWords();
   const query = useQuery(() => engine().things.find(id));
   // A dialog is about the thing as the person saw it, and stays if another tab changes or deletes that.
   const [asked, setAsked] = useState<{ about: Asking; thing: Thing }>();
   const item = query.data?.newest;
   return (
-    <Screen
-      title={title}
-      heading={item && <bdi>{nameOf(item)}</bdi>}
-      lead={item && detailOf(item)}
-      back={{ href: "#/things", label: title }}
-    >
-      <DropArea />
+    <Screen title={title} heading={item && <bdi>{nameOf(item)}</bdi>} lead={item && detailOf(item)} back={{ href: route, label: title }}>
+      {!use(IsReadOnly) && <DropArea />}
       <Loaded query={query}>
         {(thing) =>
           thing ? (
@@ -59,19 +54,29 @@ function Details({ thing, onAsk }: { thing: Thing; onAsk: (about: Asking) => voi
   const t = useTexts().thing;
   const { newest: item, sharedVersions } = thing;
   const { id, version, card, size } = item;
+  const isReadOnly = use(IsReadOnly);
+  const download = (
+    <Button look={isReadOnly ? "primary" : "plain"} icon={Download} onPress={() => void save(item)}>
+      {t.download}
+    </Button>
+  );
   return (
     <>
       <div className="actions thing-actions">
-        <Button look="primary" icon={Share2} onPress={() => onAsk("share")}>
-          {t.share}
-        </Button>
-        <Button icon={Download} onPress={() => void save(item)}>
-          {t.download}
-        </Button>
-        <Changes item={item} onAsk={onAsk} />
-        <Button icon={Trash2} onPress={() => onAsk("delete")}>
-          {t.delete}
-        </Button>
+        {isReadOnly ? (
+          download
+        ) : (
+          <>
+            <Button look="primary" icon={Share2} onPress={() => onAsk("share")}>
+              {t.share}
+            </Button>
+            {download}
+            <Changes item={item} onAsk={onAsk} />
+            <Button icon={Trash2} onPress={() => onAsk("delete")}>
+              {t.delete}
+            </Button>
+          </>
+        )}
       </div>
       {sharedVersions.length > 0 && (
         <Notice>

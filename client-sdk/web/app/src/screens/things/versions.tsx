@@ -1,6 +1,6 @@
 import type { VaultItem } from "@custodian/client/vault";
 import { Download, Eye, Trash2 } from "lucide-react";
-import { type ReactNode, useState } from "react";
+import { type ReactNode, use, useState } from "react";
 import type { Thing } from "../../engine/things/things.js";
 import { engine } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
@@ -12,10 +12,12 @@ import { Dialog, FormDialog } from "../../ui/dialog.js";
 import { Badge } from "../../ui/notice.js";
 import { Row, Rows, Section } from "../../ui/screen.js";
 import { toast } from "../../ui/toast.js";
+import { IsReadOnly } from "./words.js";
 
 export function Versions({ newest: { id }, older, sharedVersions }: Thing): ReactNode {
   const t = useTexts().versions;
   const formats = useFormats();
+  const mayDelete = !use(IsReadOnly);
   const [shown, setShown] = useState<VaultItem>();
   const [doomed, setDoomed] = useState<{ title: string; versions: readonly number[] }>();
   async function remove(versions: readonly number[]): Promise<void> {
@@ -35,17 +37,19 @@ export function Versions({ newest: { id }, older, sharedVersions }: Thing): Reac
                   <div>
                     <IconButton icon={Eye} label={t.show(version)} onPress={() => setShown(item)} />
                     <IconButton icon={Download} label={t.download(version)} onPress={() => void save(item)} />
-                    <IconButton
-                      icon={Trash2}
-                      label={t.deleteOne(version)}
-                      onPress={() => setDoomed({ title: t.deleteOne(version), versions: [version] })}
-                    />
+                    {mayDelete && (
+                      <IconButton
+                        icon={Trash2}
+                        label={t.deleteOne(version)}
+                        onPress={() => setDoomed({ title: t.deleteOne(version), versions: [version] })}
+                      />
+                    )}
                   </div>
                 </Row>
               );
             })}
           </Rows>
-          {older.length > 1 && (
+          {mayDelete && older.length > 1 && (
             <div>
               <Button look="quiet" onPress={() => setDoomed({ title: t.deleteAll, versions: older.map(({ version }) => version) })}>
                 {t.deleteAll}

@@ -1,13 +1,20 @@
 /** How the screens name and picture a thing. */
 import type { VaultItem } from "@custodian/client/vault";
 import { File, FileText, Image, type LucideIcon, StickyNote } from "lucide-react";
+import { createContext, use } from "react";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
+import { SHEET_ROUTE } from "../../page/sheet-route.js";
 import { isFact } from "./search.js";
 import { usualFact } from "./usual-facts.js";
 
+/** True in a vault that a recovery sheet has opened. The screens then offer no change. */
+export const IsReadOnly = createContext(false);
+
 interface Words {
   readonly title: string;
+  /** The address of the list. That of a thing adds its id. */
+  readonly route: string;
   readonly nameOf: (item: VaultItem) => string;
   /** Such as `1.2 MB · Saved on 26 December 2026`. */
   readonly detailOf: (item: VaultItem) => string;
@@ -16,8 +23,9 @@ interface Words {
 export function useWords(): Words {
   const t = useTexts().things;
   const formats = useFormats();
+  const ofSheet = useTexts().sheetVault;
   return {
-    title: t.title,
+    ...(use(IsReadOnly) ? { title: ofSheet.things, route: SHEET_ROUTE } : { title: t.title, route: "#/things" }),
     nameOf: ({ card }) => card.name || t.unnamed,
     detailOf: (item) => `${isFact(item) ? "" : `${formats.size(item.size)} · `}${t.saved} ${formats.date(item.changed)}`,
   };

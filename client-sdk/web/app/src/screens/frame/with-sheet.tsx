@@ -1,0 +1,69 @@
+import { Download, FolderLock } from "lucide-react";
+import type { ReactNode } from "react";
+import { lock } from "../../page/engine.js";
+import { useTexts } from "../../page/language.js";
+import { useRoute } from "../../page/route.js";
+import { SHEET_ROUTE } from "../../page/sheet-route.js";
+import "../../parts/tasks/task.css";
+import { Brand, LanguageChoice } from "../../ui/brand.js";
+import { Notice } from "../../ui/notice.js";
+import { Screen } from "../../ui/screen.js";
+import { Toast } from "../../ui/toast.js";
+import { ExportAll } from "../protection/export-all.js";
+import { SheetHolder } from "../sheet-holder/sheet-holder.js";
+import { Things } from "../things/things.js";
+import { Transfers } from "../things/transfers.js";
+import { IsReadOnly } from "../things/words.js";
+import { LockButton } from "./frame.js";
+
+/** Everything behind "I have a recovery sheet". */
+export function WithSheet(): ReactNode {
+  return (
+    <SheetHolder>
+      <ReadOnlyVault />
+    </SheetHolder>
+  );
+}
+
+/** It does not name the person who is signed in, because the vault may be somebody else's. */
+function ReadOnlyVault(): ReactNode {
+  const t = useTexts().sheetVault;
+  const isExport = useRoute()[1] === "export";
+  return (
+    <IsReadOnly value>
+      <div className="frame">
+        <header>
+          <Brand />
+          <nav>
+            <a href={SHEET_ROUTE} aria-current={isExport ? undefined : "page"}>
+              <FolderLock />
+              {t.things}
+            </a>
+            <a href={`${SHEET_ROUTE}/export`} aria-current={isExport ? "page" : undefined}>
+              <Download />
+              {t.export}
+            </a>
+          </nav>
+          <LockButton onLock={lock} />
+        </header>
+        <main className="stack">
+          <Notice title={t.readOnly}>{t.why}</Notice>
+          {isExport ? (
+            <Screen title={t.export} lead={t.exportLead}>
+              <div className="card stack task">
+                <ExportAll has={t.has} folder={t.things} />
+              </div>
+            </Screen>
+          ) : (
+            <Things />
+          )}
+          <Transfers />
+        </main>
+        <footer>
+          <LanguageChoice />
+        </footer>
+      </div>
+      <Toast />
+    </IsReadOnly>
+  );
+}

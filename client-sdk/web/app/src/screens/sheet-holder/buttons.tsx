@@ -1,0 +1,30 @@
+import type { ComponentProps, ReactNode } from "react";
+import { useTexts } from "../../page/language.js";
+import { leaveSheet } from "../../page/sheet-route.js";
+import { useAction } from "../../page/work.js";
+import { Button } from "../../ui/button.js";
+import { ProblemNotice } from "../../ui/problem-notice.js";
+
+type StepProps = { readonly label: string; readonly work: () => Promise<unknown> } & Pick<ComponentProps<typeof Button>, "look" | "icon">;
+
+/** A button for one call of the worker. It says why that failed. */
+export function Step({ label, work, look = "primary", icon }: StepProps): ReactNode {
+  const { run, isRunning, problem } = useAction();
+  return (
+    <>
+      <ProblemNotice problem={problem} />
+      <Button look={look} icon={icon} isPending={isRunning} onPress={() => run(work)}>
+        {label}
+      </Button>
+    </>
+  );
+}
+
+/** The worker forgets the code. */
+export function Leave(): ReactNode {
+  return (
+    <Button look="quiet" onPress={leaveSheet}>
+      {useTexts().sheetCode.leave}
+    </Button>
+  );
+}

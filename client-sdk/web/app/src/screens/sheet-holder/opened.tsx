@@ -1,0 +1,82 @@
+/** The screens of a sheet that has given its key, or never will. */
+import { Download, FileX, KeyRound, ShieldCheck } from "lucide-react";
+import { type ReactNode, useState } from "react";
+import { download } from "../../page/download.js";
+import { engine, lock } from "../../page/engine.js";
+import { useTexts } from "../../page/language.js";
+import { useSite } from "../../page/site.js";
+import { useAction } from "../../page/work.js";
+import { ForgottenSecret } from "../../parts/secret/forgotten-secret.js";
+import type { Level } from "../../settings/levels.js";
+import { Button, LinkButton } from "../../ui/button.js";
+import { Gate } from "../../ui/gate.js";
+import { Leave, Step } from "./buttons.js";
+
+export function ChooseSecret(): ReactNode {
+  const t = useTexts().sheetOpened;
+  const action = useAction();
+  return (
+    <Gate icon={KeyRound} title={t.secret} lead={t.secretLead}>
+      <ForgottenSecret
+        canChange={() => engine().heldSheet.canChangeSecret()}
+        action={action}
+        onChosen={(secret, number) => engine().heldSheet.chooseSecret(secret, number)}
+      />
+      {!action.isRunning && <Step look="quiet" label={t.onlyRead} work={() => engine().heldSheet.read()} />}
+    </Gate>
+  );
+}
+
+/** For an owner who has no secret. One who keeps the key alone has lost its file, and needs a new one for the next visit. */
+export function OwnKey({ level }: { level: Level }): ReactNode {
+  const t = useTexts().sheetOpened;
+  const [needsFile, setNeedsFile] = useState(level === "own");
+  return (
+    <Gate icon={ShieldCheck} tone="good" title={t.back} lead={level === "own" ? t.newFile : undefined}>
+      {level === "own" && (
+        <Step
+          look={needsFile ? "primary" : "plain"}
+          icon={Download}
+          label={t.download}
+          work={() => saveKey().then(() => setNeedsFile(false))}
+        />
+      )}
+      {!needsFile && <Step label={t.enter} work={() => engine().heldSheet.enter()} />}
+      <Leave />
+    </Gate>
+  );
+}
+
+/** What an app without a vault shows. */
+export function BareKey(): ReactNode {
+  const t = useTexts().sheetOpened;
+  return (
+    <Gate icon={ShieldCheck} tone="good" title={t.key} lead={t.keyLead}>
+      <Step icon={Download} label={t.download} work={saveKey} />
+      <Leave />
+    </Gate>
+  );
+}
+
+export function OpensNothing({ reason }: { reason: "deleted" | "damaged" | "noPass" }): ReactNode {
+  const t = useTexts().sheetFails;
+  const { help } = useSite().settings;
+  const [title, lead] = t.reasons[reason];
+  return (
+    <Gate icon={FileX} tone="warning" title={title} lead={lead}>
+      {reason === "noPass" && <Step label={t.retry} work={() => engine().heldSheet.read()} />}
+      <Button onPress={lock}>{t.other}</Button>
+      {help && (
+        <LinkButton href={help} target="_blank" rel="noreferrer">
+          {t.help}
+        </LinkButton>
+      )}
+      <Leave />
+    </Gate>
+  );
+}
+
+async function saveKey(): Promise<void> {
+  const file = await engine().heldSheet.keyFile();
+  download(file, file.name);
+}

@@ -1,0 +1,43 @@
+import { type ReactNode, useState, useSyncExternalStore } from "react";
+import { useTopic } from "../../page/engine.js";
+import { useAutomaticLock, useLeaveWarning } from "../../page/guards.js";
+import { linkedCode } from "../../page/sheet-route.js";
+import { CodeForm } from "./code-form.js";
+import { BareKey, ChooseSecret, OpensNothing, OwnKey } from "./opened.js";
+import "./sheet-holder.css";
+import { Idle, Ready, Stopped, Waiting } from "./standing.js";
+
+/** The way of somebody who has the code of a recovery sheet. The children show the vault, once the sheet has opened it. */
+export function SheetHolder({ children }: { children: ReactNode }): ReactNode {
+  const sheet = useTopic("heldSheet");
+  const linked = useSyncExternalStore(linkedCode.subscribe, linkedCode.get);
+  const [wasOfUse, setWasOfUse] = useState(false);
+  const isOfUse = sheet !== undefined && !["deleted", "damaged", "noPass"].includes(sheet.name);
+  if (sheet && isOfUse !== wasOfUse) {
+    setWasOfUse(isOfUse);
+  }
+  // A page that waits gives a passer-by nothing, and it must keep the code to notice the end of the wait.
+  useAutomaticLock(sheet !== undefined && (sheet.name !== "waiting" || sheet.canOpen));
+  useLeaveWarning();
+  switch (sheet?.name) {
+    case undefined:
+      return <CodeForm key={linked} linked={linked} hasLocked={wasOfUse} />;
+    case "idle":
+      return sheet.canOpen ? <Ready sheet={sheet} /> : <Idle sheet={sheet} />;
+    case "waiting":
+    case "open":
+      return sheet.canOpen ? <Ready sheet={sheet} /> : <Waiting sheet={sheet} />;
+    case "stopped":
+      return <Stopped sheet={sheet} />;
+    case "deleted":
+    case "damaged":
+    case "noPass":
+      return <OpensNothing reason={sheet.name} />;
+    case "own":
+      return sheet.level === "custodians" ? <ChooseSecret /> : <OwnKey level={sheet.level} />;
+    case "key":
+      return <BareKey />;
+    case "reading":
+      return children;
+  }
+}
