@@ -1,6 +1,8 @@
 /** A sheet as its holder sees it (sheets.md, section 7, "The holder"). Pure. It takes a threshold's word. */
+import type { NodeId } from "../custody/set.js";
+import { type SheetReport, termsOf } from "./node-sheets.js";
 import type { SheetState } from "./results.js";
-import { type Answers, inState, type ShownSheet, shownIn, silentIn } from "./shown-sheets.js";
+import { type Answers, inState, nodesIn, type ShownSheet, shownIn, silentIn } from "./shown-sheets.js";
 
 export interface Standing {
   readonly state: SheetState;
@@ -38,14 +40,24 @@ export function standingOf(sheet: ShownSheet): Standing {
   if (closing.length + opening.length >= threshold) {
     return { state: "waiting", untilMs: opening[threshold - closing.length - 1] };
   }
-  return { state: unstopped(sheet) + sheet.silent.length + sheet.gone.length < threshold ? "stopped" : "idle" };
+  return { state: unstopped(sheet).length + sheet.silent.length + sheet.gone.length < threshold ? "stopped" : "idle" };
 }
 
-/** How many nodes would answer an Evaluate. */
-export function wouldAnswer(sheet: ShownSheet, by: "token" | "login"): number {
-  return by === "login" ? unstopped(sheet) : inState(sheet, "open").length;
+/** The nodes that get a Claim. */
+export function toClaim(sheet: ShownSheet): NodeId[] {
+  return standingOf(sheet).state === "stopped" ? [] : nodesIn(inState(sheet, "idle"));
 }
 
-function unstopped(sheet: ShownSheet): number {
-  return inState(sheet, "idle", "waiting", "open").length;
+/** The owner's login opens only a sheet for the drawer. */
+export function opensByLogin({ header }: ShownSheet, isOwn: boolean): boolean {
+  return isOwn && termsOf(header).kind === "drawer";
+}
+
+/** The nodes that would answer an Evaluate. */
+export function wouldAnswer(sheet: ShownSheet, isOwn: boolean): NodeId[] {
+  return nodesIn(opensByLogin(sheet, isOwn) ? unstopped(sheet) : inState(sheet, "open"));
+}
+
+function unstopped(sheet: ShownSheet): SheetReport[] {
+  return inState(sheet, "idle", "waiting", "open");
 }

@@ -16,14 +16,14 @@ import type { SecretPayload } from "../generated/custodian/v1/messages_pb.js";
 import { faulty } from "../transport/outcome.js";
 import type { SheetCode } from "./code.js";
 import { SheetError } from "./errors.js";
-import { absenceOf, heldSheet, standingOf, wouldAnswer } from "./holder-view.js";
+import { absenceOf, heldSheet, opensByLogin, standingOf, toClaim, wouldAnswer } from "./holder-view.js";
 import { KeyTokens } from "./key-tokens.js";
 import { CodeKeys } from "./keys.js";
 import { dateOf, type NodeSheets, readHeld, readStatus, type SheetHeader, termsOf } from "./node-sheets.js";
 import { OpenedSheet } from "./opened-sheet.js";
 import type { SheetHolderOptions } from "./options.js";
 import type { HeldSheet } from "./results.js";
-import { type Answers, inState, nodesIn, type ShownSheet } from "./shown-sheets.js";
+import { type Answers, inState, type ShownSheet } from "./shown-sheets.js";
 
 /** What one Describe at all nodes has found. */
 interface Found {
@@ -79,12 +79,10 @@ export class SheetHolder {
   async claim(options: CallOptions = {}): Promise<HeldSheet> {
     return this.#using(async () => {
       const found = await this.#find(options);
-      const { operation, sheet } = found;
-      if (standingOf(sheet).state === "stopped") {
-        throw new SheetError("stopped", operation.outcomes);
-      }
+      const { sheet } = found;
+      const nodes = toClaim(sheet);
       const reports = await Promise.all(
-        sheet.reports.map(async (report) => (report.state === "idle" ? { ...report, ...(await claimAt(report.node, found)) } : report)),
+        sheet.reports.map(async (report) => (nodes.includes(report.node) ? { ...report, ...(await claimAt(report.node, found)) } : report)),
       );
       options.signal?.throwIfAborted();
       const after = { ...found, sheet: { ...sheet, reports } };
@@ -234,13 +232,11 @@ function endOf({ participants, threshold }: SheetHeader, { outcomes }: Operation
   return problem && new SheetError(problem, outcomes);
 }
 
-/** The owner's login opens only a sheet for the drawer. */
 function loginFor({ own, sheet }: Found): Operation | undefined {
-  return termsOf(sheet.header).kind === "drawer" ? own : undefined;
+  return opensByLogin(sheet, own !== undefined) ? own : undefined;
 }
 
-function heldOf(found: Found): HeldSheet {
-  const { operation, sheet, own } = found;
+function heldOf({ operation, sheet, own }: Found): HeldSheet {
   const { state, untilMs } = standingOf(sheet);
   return {
     number: sheet.number,
@@ -248,8 +244,8 @@ function heldOf(found: Found): HeldSheet {
     ...termsOf(sheet.header),
     until: dateOf(untilMs),
     isOwn: own !== undefined,
-    canOpen: wouldAnswer(sheet, loginFor(found) ? "login" : "token") >= sheet.header.threshold,
-    unclaimed: nodesIn(inState(sheet, "idle")),
+    canOpen: wouldAnswer(sheet, own !== undefined).length >= sheet.header.threshold,
+    unclaimed: toClaim(sheet),
     silent: [...sheet.silent, ...sheet.gone].sort(),
     nodes: operation.outcomes,
   };
@@ -257,7 +253,7 @@ function heldOf(found: Found): HeldSheet {
 
 function refusalOf(found: Found, { state, until, nodes }: HeldSheet): Error {
   if (state !== "stopped" && loginFor(found)) {
-    return shortage(found.sheet.header.threshold, wouldAnswer(found.sheet, "login"), nodes);
+    return shortage(found.sheet.header.threshold, wouldAnswer(found.sheet, true).length, nodes);
   }
   return new SheetError(state === "stopped" || state === "waiting" ? state : "notClaimed", nodes, { until });
 }

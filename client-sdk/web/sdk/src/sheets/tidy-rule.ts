@@ -43,11 +43,8 @@ export function isVoid(pass: Pick<SheetPass, "set" | "record">, answers: Answers
   const reports = accounts.flatMap(({ live }) => (live?.header.id === id ? live : []));
   // A later version may have made a header that this one refuses.
   const showing = reports.filter(({ state }) => state !== "stopped").length + accounts.filter(({ unread }) => unread === id).length;
-  const [most] = shownIn(answers)
-    .filter((sheet) => sheet.number === number && sheet.header.id === id)
-    .sort((one, other) => other.reports.length - one.reports.length);
-  const silent = most ? most.silent.length + most.gone.length : silentIn(answers).length;
-  return nodes.length - showing >= set.threshold && showing + silent < (most?.header.threshold ?? set.minThreshold);
+  const threshold = reports.length > 0 ? Math.min(...reports.map(({ header }) => header.threshold)) : set.minThreshold;
+  return nodes.length - showing >= set.threshold && showing + silentIn(answers).length < threshold;
 }
 
 /** What is left of sheets that hold this key, and that nobody can open. */
