@@ -9,13 +9,17 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=tools.sh
 . "$here/tools.sh"
 need_root
-mapfile -t missing < <(lacking debootstrap:debootstrap systemd-nspawn:systemd-container openssl:openssl)
+mapfile -t missing < <(lacking debootstrap:debootstrap systemd-nspawn:systemd-container openssl:openssl \
+  /usr/lib/python3/dist-packages/aiosmtpd:python3-aiosmtpd)
 need_packages "${missing[@]}"
 
 work=$(mktemp -d)
 system="$work/system"
 container=
+mail_server=
 halt() {
+  [ -z "$mail_server" ] || kill "$mail_server" 2>/dev/null || true
+  mail_server=
   [ -n "$container" ] || return 0
   kill -TERM "$container" 2>/dev/null || true
   wait "$container" || true
@@ -157,6 +161,38 @@ until_true vault status
 inside env HOME=/root custody vault get certificate --out /root/again.pem "${document[@]}" >/dev/null
 cmp "$system/root/issued/ca.pem" "$system/root/again.pem"
 
+echo "sending mail, with a password that only root can read"
+# The mail server runs outside the system, but on its loopback.
+mkdir "$work/mail"
+cp "$system/root/issued/fullchain.pem" "$work/mail/tls.pem"
+cp "$system/root/issued/privkey.pem" "$work/mail/tls.key"
+echo 'a password' >"$work/mail/password"
+nsenter -t "$init" -n /usr/bin/python3 "$here/python/mail_server.py" 127.0.0.1 587 starttls "$work/mail" >"$work/mails" 2>"$work/mail.log" &
+mail_server=$!
+until_true grep -qx ready "$work/mails"
+mail='"notices": { "mail": { "host": "127.0.0.1", "ca_file": "mail-ca.pem", "from": "notices@example.com", "user": "custodian" } }'
+has_mail() { grep -qF "\"To\": \"$1\"" "$work/mails"; }
+turn_mail_on() {
+  local name=$1 file=/etc/$1/$2
+  inside systemctl stop "$name"
+  install -m 0644 "$system/root/issued/ca.pem" "$system/etc/$name/mail-ca.pem"
+  install -m 0600 "$work/mail/password" "$system/etc/$name/mail-password"
+  printf '[Service]\nLoadCredential=mail-password:/etc/%s/mail-password\n' "$name" |
+    install -D -m 0644 /dev/stdin "$system/etc/systemd/system/$name.service.d/mail.conf"
+  sed -i "1a $mail," "$system$file"
+  inside "$name" doctor --config "$file" --trial-mail "$name@example.com" >"$work/doctor" || fail "$(cat "$work/doctor")"
+  until_true has_mail "$name@example.com"
+  inside systemctl daemon-reload
+  inside systemctl start "$name"
+  until_true inside "$name" status --config "$file"
+}
+turn_mail_on custodian node.json
+turn_mail_on custodian-vault vault.json
+inside custody notices add at-node@example.com "${client[@]:0:4}"
+inside env HOME=/root custody notices add at-vault@example.com --vault-only --vault /root/vault.json --tokens /root/vault.jwt
+until_true has_mail at-node@example.com
+until_true has_mail at-vault@example.com
+
 echo "moving node and vault to PostgreSQL and S3, with credentials that only root can read"
 # The servers run outside the system, but on its loopback. PostgreSQL runs as another user, who must reach its folder.
 chmod 711 "$work"
@@ -205,6 +241,8 @@ move_to_sqlite() {
 }
 move_to_sqlite custodian node.json
 move_to_sqlite custodian-vault vault.json
+inside custody notices "${client[@]:0:4}" >"$work/notices"
+grep -q at-node@example.com "$work/notices" || fail "the moves lost an address"
 
 inside dpkg --purge custodian-vault 2>/dev/null
 [ -e "$system/var/lib/custodian-vault/vault.db" ] || fail "purging the package deleted the vault's database"
