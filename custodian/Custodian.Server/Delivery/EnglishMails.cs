@@ -8,7 +8,8 @@ internal sealed class EnglishMails : MailLanguage
 {
     private const string SecureLogin = "Change the password with which you sign in to the app, and sign out everywhere.";
     private const string ReplaceKey = "Unlock the app. Under “Protection”, press “My device was stolen”. That gives you a new key.";
-    private const string SpareWay = "If your secret does not work, use a passkey. Or press “I can't get in”, and use your key file.";
+    private const string SpareWay =
+        "If your secret does not work, use a passkey. Or press “I can't get in”, and use your key file if you have one.";
     private const string AskSupport = "Tell the app's support today, and show them this mail. They may have a backup.";
     private const string CheckAddresses =
         "Unlock the app. Under “Protection” and “Email alerts”, remove addresses that are not yours, and add your own.";

@@ -8,9 +8,9 @@ internal sealed class GermanMails : MailLanguage
 {
     private const string SecureLogin = "Ändern Sie das Passwort, mit dem Sie sich bei der App anmelden, und melden Sie sich überall ab.";
     private const string ReplaceKey =
-        "Entsperren Sie die App. Wählen Sie unter „Schutz“ „Mein Gerät wurde gestohlen“. So bekommen Sie einen neuen Schlüssel.";
+        "Entsperren Sie die App. Öffnen Sie „Schutz“ und wählen Sie „Mein Gerät wurde gestohlen“. So bekommen Sie einen neuen Schlüssel.";
     private const string SpareWay =
-        "Gilt Ihr Geheimnis nicht, nehmen Sie einen Passkey. Oder wählen Sie „Ich komme nicht hinein“ und nehmen Sie Ihre Schlüsseldatei.";
+        "Gilt Ihr Geheimnis nicht, nehmen Sie einen Passkey. Oder wählen Sie „Ich komme nicht hinein“ und nehmen Sie Ihre Schlüsseldatei, falls Sie eine haben.";
     private const string AskSupport =
         "Wenden Sie sich noch heute an den Support der App und zeigen Sie diese E-Mail. Vielleicht gibt es eine Sicherung.";
     private const string CheckAddresses =
@@ -40,7 +40,7 @@ internal sealed class GermanMails : MailLanguage
                 "Lassen Sie sich Zeit und suchen Sie Ihre Notiz mit dem Geheimnis. Mit dem richtigen bekommen Sie alle Versuche zurück.",
                 SecureLogin,
                 "Entsperren Sie die App mit Ihrem Geheimnis. So bekommen Sie alle Versuche zurück.",
-                "Sehen Sie unter „Verlauf“ nach. Hat jemand anderes entsperrt, wählen Sie unter „Schutz“ „Mein Gerät wurde gestohlen“."
+                "Sehen Sie unter „Verlauf“ nach. Hat jemand anderes entsperrt, öffnen Sie „Schutz“ und wählen Sie „Mein Gerät wurde gestohlen“."
             ),
             NoticeKind.KeyLocked => new(
                 "Der letzte Versuch für Ihr Geheimnis ist verbraucht",
@@ -56,12 +56,12 @@ internal sealed class GermanMails : MailLanguage
                 Nothing,
                 SecureLogin,
                 $"{ReplaceKey} {SpareWay}",
-                "Kommen Sie nicht hinein, wenden Sie sich noch heute an den Support der App."
+                "Wenn Sie nicht hineinkommen, wenden Sie sich noch heute an den Support der App."
             ),
             NoticeKind.KeyDeleted => new(
                 "Ein Verwahrer hat seinen Teil Ihres Schlüssels gelöscht",
                 "Ein Verwahrer hütet einen Teil Ihres Schlüssels, damit Sie ihn auf einem neuen Gerät zurückbekommen. Dieser hat seinen Teil gelöscht.",
-                "Haben Sie Ihre Daten gelöscht oder geändert, wer Ihren Schlüssel hütet, müssen Sie nichts tun.",
+                "Wenn Sie Ihre Daten gelöscht haben oder Ihren Schlüssel jetzt anders verwahren lassen, müssen Sie nichts tun.",
                 KeepOpen,
                 SecureLogin,
                 AskSupport
@@ -75,7 +75,7 @@ internal sealed class GermanMails : MailLanguage
             ),
             NoticeKind.VaultReset => new(
                 "Jemand will Ihren Tresor zurücksetzen",
-                $"Jemand hat mit Ihrer Anmeldung einen neuen, leeren Tresor verlangt. Brechen Sie das nicht ab, wird Ihr Tresor am {Time(until)} geschlossen.",
+                $"Jemand hat mit Ihrer Anmeldung einen neuen, leeren Tresor verlangt. Wenn Sie das nicht abbrechen, wird Ihr Tresor am {Time(until)} geschlossen.",
                 "Nach diesem Datum können Sie den neuen Tresor anlegen. Ihr bisheriger wird ein Jahr später gelöscht. Bis zum Zurücksetzen erinnern wir Sie jede Woche.",
                 "Entsperren Sie die App vor diesem Datum und wählen Sie „Zurücksetzen abbrechen“.",
                 SecureLogin
@@ -93,7 +93,7 @@ internal sealed class GermanMails : MailLanguage
                 "Laden Sie einen neuen Ersatzschlüssel herunter, falls Sie einen aufbewahren, und fügen Sie Ihre Passkeys wieder hinzu.",
                 SecureLogin,
                 ReplaceKey,
-                "Kommen Sie nicht hinein, wenden Sie sich noch heute an den Support der App. Behalten Sie Ihr Geheimnis und Ihre Schlüsseldatei."
+                "Wenn Sie nicht hineinkommen, wenden Sie sich noch heute an den Support der App. Behalten Sie Ihr Geheimnis und Ihre Schlüsseldatei."
             ),
             NoticeKind.VaultDeleted => new(
                 "Ihr Tresor wurde gelöscht",
@@ -106,7 +106,7 @@ internal sealed class GermanMails : MailLanguage
                 "Ihre Adressen für Warnungen wurden geändert",
                 "Jemand hat eine Adresse für Warnungen eingetragen oder entfernt. Diese Adresse bekommt eine E-Mail, wenn mit dem Schlüssel oder dem Tresor etwas Wichtiges geschieht.",
                 "Diese E-Mail zeigt, dass die Adresse stimmt. Sie müssen nichts tun.",
-                "Nutzen Sie diese App nicht, hat sich jemand vertippt, und Sie können diese E-Mail ignorieren. Sonst lesen Sie weiter.",
+                "Wenn Sie diese App nicht nutzen, hat sich jemand vertippt, und Sie können diese E-Mail ignorieren. Sonst lesen Sie weiter.",
                 SecureLogin,
                 CheckAddresses
             ),
