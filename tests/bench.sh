@@ -23,6 +23,7 @@ forty minutes, and 3 GB of disk while it runs. Nothing else should run at the sa
                   scale       a million accounts against a thousand
                   log         the audit log: its cost for an Evaluate, and a million entries
                   memory      the memory that an Evaluate allocates, and the garbage collections
+                  notices     Evaluate and memory while mail server and webhook are dead, and 100,000 notices wait
                   business    the time until a waiting business has an answer, and for each of many answers
                   vault       encrypt a large file against age, and open a long list, also on a new device
                   transfer    store a file in a vault and fetch it, against curl and nginx

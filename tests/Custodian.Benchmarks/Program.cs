@@ -50,6 +50,7 @@ for (int i = 1; isUnderstood && i < args.Length; i += 2)
     ("scale", ScaleBenchmark.Run),
     ("log", LogBenchmark.Run),
     ("memory", MemoryBenchmark.Run),
+    ("notices", NoticesBenchmark.Run),
     ("business", BusinessBenchmark.Run),
     ("vault", VaultBenchmark.Run),
     ("transfer", TransferBenchmark.Run),
