@@ -74,8 +74,8 @@ internal sealed class EnglishMails : MailLanguage
             NoticeKind.VaultReset => new(
                 "Somebody has asked to reset your vault",
                 $"Somebody who is signed in as you has asked for a new, empty vault. Unless you cancel that, your vault closes on {Time(until)}.",
-                "You can begin the new vault after that date. Your former vault is deleted a year later. We remind you each week until the reset.",
-                "Unlock the app before that date, and press “Cancel the reset”.",
+                "You can begin the new vault once your present one has closed. That one is deleted a year later. We remind you each week until the reset.",
+                $"Unlock the app before {Time(until)}, and press “Cancel the reset”.",
                 SecureLogin
             ),
             NoticeKind.VaultPasskeyAdded => new(

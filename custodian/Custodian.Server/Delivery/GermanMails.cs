@@ -76,8 +76,8 @@ internal sealed class GermanMails : MailLanguage
             NoticeKind.VaultReset => new(
                 "Jemand will Ihren Tresor zurücksetzen",
                 $"Jemand hat mit Ihrer Anmeldung einen neuen, leeren Tresor verlangt. Wenn Sie das nicht abbrechen, wird Ihr Tresor am {Time(until)} geschlossen.",
-                "Nach diesem Datum können Sie den neuen Tresor anlegen. Ihr bisheriger wird ein Jahr später gelöscht. Bis zum Zurücksetzen erinnern wir Sie jede Woche.",
-                "Entsperren Sie die App vor diesem Datum und wählen Sie „Zurücksetzen abbrechen“.",
+                "Sobald Ihr bisheriger Tresor geschlossen ist, können Sie den neuen anlegen. Der bisherige wird ein Jahr später gelöscht. Bis zum Zurücksetzen erinnern wir Sie jede Woche.",
+                $"Entsperren Sie die App vor dem {Time(until)}, und wählen Sie „Zurücksetzen abbrechen“.",
                 SecureLogin
             ),
             NoticeKind.VaultPasskeyAdded => new(
