@@ -28,7 +28,7 @@ internal static class Limits
     internal const ulong MaxGenerationClaimStep = 1UL << 16;
 
     /// <summary>
-    /// The longest header in bytes: with every field at its longest a header that passes section 9 takes 1478, so this bound refuses none,
+    /// The longest header in bytes: with every field at its longest a header that passes section 9 takes less than 1600, so this bound refuses none,
     /// and keeps a hostile one from being parsed at all.
     /// </summary>
     internal const int MaxHeaderSize = 2048;

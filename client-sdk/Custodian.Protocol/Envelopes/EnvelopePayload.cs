@@ -39,6 +39,12 @@ internal sealed class EnvelopePayload : IDisposable
     /// <summary>Earlier records that hold the same private key, so nobody needs them beside this one.</summary>
     internal ImmutableArray<RecordId> SameKey { get; set; } = [];
 
+    /// <summary>The issuer of the owner's login in a recovery sheet; else empty.</summary>
+    internal string Issuer { get; set; } = "";
+
+    /// <summary>The subject of that login.</summary>
+    internal string Subject { get; set; } = "";
+
     /// <summary>Opens a record's envelope and reads it. False if either fails.</summary>
     /// <param name="keys">The record's keys.</param>
     /// <param name="header">Its header.</param>
@@ -95,6 +101,8 @@ internal sealed class EnvelopePayload : IDisposable
             Label = Label,
             FormerOwners = { FormerOwners.Select(former => former.ToMessage()) },
             SameKey = { SameKey.Select(record => ByteString.CopyFrom(record.ToArray())) },
+            Issuer = Issuer,
+            Subject = Subject,
         };
         byte[] bytes = Pinned.Bytes(message.CalculateSize());
         message.WriteTo(bytes.AsSpan());

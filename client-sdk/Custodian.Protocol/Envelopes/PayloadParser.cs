@@ -1,4 +1,5 @@
 using System.Text;
+using Texts = (string ContentType, string Label, string Issuer, string Subject);
 
 namespace Custodian.Protocol;
 
@@ -9,8 +10,13 @@ internal static class PayloadParser
     {
         var formerOwners = ImmutableArray.CreateBuilder<FormerOwnerKey>();
         var sameKey = ImmutableArray.CreateBuilder<RecordId>();
-        payload = TryReadFields(bytes, formerOwners, sameKey, out ReadOnlySpan<byte> secret, out string contentType, out string label)
-            ? new EnvelopePayload(secret, contentType, label, formerOwners.ToImmutable()) { SameKey = sameKey.ToImmutable() }
+        payload = TryReadFields(bytes, formerOwners, sameKey, out ReadOnlySpan<byte> secret, out Texts texts)
+            ? new EnvelopePayload(secret, texts.ContentType, texts.Label, formerOwners.ToImmutable())
+            {
+                SameKey = sameKey.ToImmutable(),
+                Issuer = texts.Issuer,
+                Subject = texts.Subject,
+            }
             : null;
         if (payload is null)
         {
@@ -25,12 +31,11 @@ internal static class PayloadParser
         ImmutableArray<FormerOwnerKey>.Builder formerOwners,
         ImmutableArray<RecordId>.Builder sameKey,
         out ReadOnlySpan<byte> secret,
-        out string contentType,
-        out string label
+        out Texts texts
     )
     {
         secret = default;
-        contentType = label = "";
+        texts = ("", "", "", "");
         WireReader reader = new(bytes);
         while (!reader.IsAtEnd)
         {
@@ -46,10 +51,18 @@ internal static class PayloadParser
                     secret = content;
                     break;
                 case PayloadTags.ContentType:
-                    isGood = TryReadText(content, out contentType);
+                    isGood = TryReadText(content, out texts.ContentType);
                     break;
                 case PayloadTags.Label:
-                    isGood = TryReadText(content, out label);
+                    isGood = TryReadText(content, out texts.Label);
+                    break;
+
+                // A login that is no text stays empty. It must not cost the user the key.
+                case PayloadTags.Issuer:
+                    _ = TryReadText(content, out texts.Issuer);
+                    break;
+                case PayloadTags.Subject:
+                    _ = TryReadText(content, out texts.Subject);
                     break;
                 case PayloadTags.FormerOwners:
                     ReadFormerOwner(content, formerOwners);

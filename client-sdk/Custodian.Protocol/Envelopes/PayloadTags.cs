@@ -10,6 +10,8 @@ internal static class PayloadTags
     internal const byte Label = (3 << 3) | 2;
     internal const byte FormerOwners = (4 << 3) | 2;
     internal const byte SameKey = (5 << 3) | 2;
+    internal const byte Issuer = (6 << 3) | 2;
+    internal const byte Subject = (7 << 3) | 2;
 
     internal const byte FormerRecordId = (1 << 3) | 2;
     internal const byte FormerPrivateKey = (2 << 3) | 2;

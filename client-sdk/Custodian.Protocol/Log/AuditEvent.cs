@@ -44,6 +44,24 @@ internal enum AuditKind : byte
     /// checkpoints under another origin from here on.
     /// </summary>
     LogContinued = 13,
+
+    /// <summary>A recovery sheet's wait began. This event and those below appear only in the accounts of sheets.</summary>
+    SheetClaimed = 14,
+
+    /// <summary>The node warned the owner again of a claim.</summary>
+    SheetWarned = 15,
+
+    /// <summary>A sheet was evaluated for its token.</summary>
+    SheetEvaluatedByToken = 16,
+
+    /// <summary>A sheet for the drawer was evaluated for the login.</summary>
+    SheetEvaluatedByLogin = 17,
+
+    /// <summary>The login stopped a sheet.</summary>
+    SheetStopped = 18,
+
+    /// <summary>The login resumed a sheet.</summary>
+    SheetResumed = 19,
 }
 
 /// <summary>One event of the audit log, and the record that it is about. If it is about none, the record_id is zeros.</summary>

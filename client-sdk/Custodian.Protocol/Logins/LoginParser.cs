@@ -1,6 +1,6 @@
-using System.Buffers.Text;
 using System.Text;
 using System.Text.Json;
+using static Custodian.Protocol.TokenJson;
 
 namespace Custodian.Protocol;
 
@@ -11,8 +11,6 @@ namespace Custodian.Protocol;
 internal static class LoginParser
 {
     private const int Parts = 3;
-
-    private static readonly JsonDocumentOptions Strict = new() { AllowDuplicateProperties = false, MaxDepth = 8 };
 
     /// <inheritdoc cref="LoginToken.Read"/>
     internal static LoginReading? Read(string text)
@@ -32,9 +30,8 @@ internal static class LoginParser
                 ? Read(head, claims, idToken, $"{header}.{payload}", signature)
                 : null;
         }
-        catch (Exception malformed) when (malformed is JsonException or InvalidOperationException)
+        catch (Exception thrown) when (IsMalformed(thrown))
         {
-            // The runtime throws InvalidOperationException for a text that is not Unicode.
             return null;
         }
     }
@@ -107,24 +104,5 @@ internal static class LoginParser
             && Time(payload, "exp") is { } expires
             ? new LoginClaims(issuer, subjectClaim, subject, audience, scope, issued, expires, idToken)
             : null;
-    }
-
-    private static JsonElement? ReadObject(string part) =>
-        Decode(part) is { } json && JsonElement.Parse(json, Strict) is { ValueKind: JsonValueKind.Object } value ? value : null;
-
-    private static string? Text(JsonElement members, string name) =>
-        members.TryGetProperty(name, out JsonElement value) && value.ValueKind == JsonValueKind.String ? value.GetString() : null;
-
-    private static long? Time(JsonElement members, string name) =>
-        members.TryGetProperty(name, out JsonElement value) && value.ValueKind == JsonValueKind.Number && value.TryGetUInt32(out uint time)
-            ? time
-            : null;
-
-    /// <summary>The runtime's decoder also takes blanks and padding. Then many texts would be the same token.</summary>
-    private static byte[]? Decode(string? text)
-    {
-        byte[] bytes = new byte[Base64Url.GetMaxDecodedLength(text?.Length ?? 0)];
-        _ = Base64Url.DecodeFromChars(text, bytes, out _, out _);
-        return Base64Url.EncodeToString(bytes) == text ? bytes : null;
     }
 }

@@ -9,7 +9,11 @@ public readonly record struct SetId : IComparable<SetId>, IParsable<SetId>
     /// <summary>How often a user can start over.</summary>
     internal const int MaxStartOvers = 9;
 
+    /// <summary>How many recovery sheets a user can have.</summary>
+    internal const int MaxSheets = 9;
+
     private const string StartOverSuffix = ".again-";
+    private const string SheetSuffix = ".sheet-";
 
     private readonly string? _value;
 
@@ -19,21 +23,13 @@ public readonly record struct SetId : IComparable<SetId>, IParsable<SetId>
     public string Value => _value ?? "";
 
     /// <summary>The set whose users start over under this name; null if the name is of a set itself. Never a suffix on a suffix.</summary>
-    internal SetId? StartOverOf
-    {
-        get
-        {
-            int length = Value.Length - StartOverSuffix.Length - 1;
-            return
-                length > 0
-                && Value.AsSpan(length).StartsWith(StartOverSuffix, StringComparison.Ordinal)
-                && Value[^1] is >= '1' and <= '9'
-                && TryParse(Value[..length], out SetId original)
-                && original.StartOverOf is null
-                ? original
-                : null;
-        }
-    }
+    internal SetId? StartOverOf => Before(StartOverSuffix) is { StartOverOf: null } original ? original : null;
+
+    /// <summary>The set whose users keep a recovery sheet under this name; null for any other name.</summary>
+    internal SetId? SheetOf => Before(SheetSuffix) is { StartOverOf: null, SheetOf: null } original ? original : null;
+
+    /// <summary>The N of a name <c>.sheet-N</c>; 0 for any other name.</summary>
+    internal int SheetNumber => SheetOf is null ? 0 : Value[^1] - '0';
 
     /// <summary>Reads a name. Returns false, and <c>default</c>, when the text is not of the form.</summary>
     public static bool TryParse([NotNullWhen(true)] string? text, out SetId name)
@@ -56,8 +52,13 @@ public readonly record struct SetId : IComparable<SetId>, IParsable<SetId>
     internal SetId? StartOver(int number) =>
         StartOverOf is null && TryParse($"{Value}{StartOverSuffix}{number}", out SetId name) && name.StartOverOf == this ? name : null;
 
+    /// <summary>The name of a recovery sheet of this set; null if this name has a suffix, or more than 55 characters.</summary>
+    /// <param name="number">The sheet's number, 1..9.</param>
+    internal SetId? Sheet(int number) => TryParse($"{Value}{SheetSuffix}{number}", out SetId name) && name.SheetOf == this ? name : null;
+
     /// <summary>Whether a node that is configured to serve these sets serves this one.</summary>
-    internal bool IsServedWith(IEnumerable<SetId> sets) => sets.Contains(this) || (StartOverOf is { } original && sets.Contains(original));
+    internal bool IsServedWith(IEnumerable<SetId> sets) =>
+        sets.Contains(this) || ((StartOverOf ?? SheetOf) is { } original && sets.Contains(original));
 
     /// <inheritdoc/>
     public int CompareTo(SetId other) => string.CompareOrdinal(Value, other.Value);
@@ -80,4 +81,17 @@ public readonly record struct SetId : IComparable<SetId>, IParsable<SetId>
     static SetId IParsable<SetId>.Parse(string s, IFormatProvider? provider) => Parse(s);
 
     static bool IParsable<SetId>.TryParse(string? s, IFormatProvider? provider, out SetId result) => TryParse(s, out result);
+
+    /// <summary>The name in front of this suffix and a digit from 1 to 9; null if the name does not end so.</summary>
+    private SetId? Before(string suffix)
+    {
+        int length = Value.Length - suffix.Length - 1;
+        return
+            length > 0
+            && Value.AsSpan(length).StartsWith(suffix, StringComparison.Ordinal)
+            && Value[^1] is >= '1' and <= '9'
+            && TryParse(Value[..length], out SetId original)
+            ? original
+            : null;
+    }
 }

@@ -66,6 +66,9 @@ internal sealed class Header
     /// <inheritdoc cref="HeaderFields.EnvelopeDigest"/>
     internal ReadOnlyMemory<byte> EnvelopeDigest => _fields.EnvelopeDigest;
 
+    /// <inheritdoc cref="HeaderFields.Sheet"/>
+    internal SheetFields? Sheet => _fields.Sheet;
+
     /// <summary>Serialises a new record's header, once.</summary>
     /// <exception cref="ArgumentException">A value is outside section 9; the message names it.</exception>
     internal static Header Create(HeaderFields fields)

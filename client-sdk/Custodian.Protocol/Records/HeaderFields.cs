@@ -47,6 +47,9 @@ internal sealed record HeaderFields
     /// <summary>H(envelope), 32 bytes (section 9).</summary>
     internal ReadOnlyMemory<byte> EnvelopeDigest { get; init; }
 
+    /// <summary>The terms of a recovery sheet; null in any other record.</summary>
+    internal SheetFields? Sheet { get; init; }
+
     /// <summary>The message of section 12. Values out of range stay so: <see cref="HeaderRules"/> finds them.</summary>
     internal RecordHeader ToMessage()
     {
@@ -71,6 +74,7 @@ internal sealed record HeaderFields
             MaxAttempts = unchecked((uint)MaxAttempts),
             EnvelopeDigest = ByteString.CopyFrom(EnvelopeDigest.Span),
             ConfirmPublicKey = ByteString.CopyFrom(ConfirmPublicKey.Span),
+            Sheet = Sheet?.ToMessage(),
         };
         message.Participants.AddRange(Participants.Select(p => new Participant { NodeId = p.Node.Value, Index = p.Index }));
         return message;

@@ -8,6 +8,8 @@ namespace Custodian.Protocol;
 /// </summary>
 internal static class HeaderRules
 {
+    private const string PointForm = "a P-256 point, 33 bytes, SEC1 compressed";
+
     /// <summary>Applies every rule; the typed values when none finds a fault.</summary>
     internal static FieldFault? Apply(RecordHeader message, out HeaderFields? fields)
     {
@@ -17,7 +19,8 @@ internal static class HeaderRules
             ?? CheckNumbers(message)
             ?? CheckParticipants(message, out participants)
             ?? CheckKdf(message.Kdf, out kdf)
-            ?? CheckBytes(message);
+            ?? CheckBytes(message)
+            ?? CheckSheet(message.Sheet, set);
         fields = fault is not null
             ? null
             : new HeaderFields
@@ -35,6 +38,7 @@ internal static class HeaderRules
                 ConfirmPublicKey = message.ConfirmPublicKey.Memory,
                 MaxAttempts = (int)message.MaxAttempts,
                 EnvelopeDigest = message.EnvelopeDigest.Memory,
+                Sheet = message.Sheet is null ? null : SheetFields.Of(message.Sheet),
             };
         return fault;
     }
@@ -113,8 +117,21 @@ internal static class HeaderRules
     private static FieldFault? CheckBytes(RecordHeader message) =>
         FaultUnless(message.Commitment.Length == Limits.WordSize, "header.commitment", "32 bytes")
         ?? FaultUnless(message.EnvelopeDigest.Length == Limits.WordSize, "header.envelope_digest", "32 bytes")
-        ?? FaultUnless(IsPoint(message.OwnerPublicKey), "header.owner_public_key", "a P-256 point, 33 bytes, SEC1 compressed")
-        ?? FaultUnless(IsPoint(message.ConfirmPublicKey), "header.confirm_public_key", "a P-256 point, 33 bytes, SEC1 compressed");
+        ?? FaultUnless(IsPoint(message.OwnerPublicKey), "header.owner_public_key", PointForm)
+        ?? FaultUnless(IsPoint(message.ConfirmPublicKey), "header.confirm_public_key", PointForm);
+
+    private static FieldFault? CheckSheet(SheetTerms? sheet, SetId set) =>
+        sheet is null
+            ? null
+            : FaultUnless(set.SheetOf is not null, "header.sheet", "absent, unless the set_id ends with .sheet-1 to .sheet-9")
+                ?? FaultUnless(IsPoint(sheet.ClaimPublicKey), "header.sheet.claim_public_key", PointForm)
+                ?? FaultUnless(IsPoint(sheet.PassPublicKey), "header.sheet.pass_public_key", PointForm)
+                ?? FaultUnless(
+                    sheet.WaitS >= 1 && sheet.WaitS <= SheetFields.LongestWait.TotalSeconds,
+                    "header.sheet.wait_s",
+                    "1 s to 90 days"
+                )
+                ?? FaultUnless(sheet.Kind is SheetKind.Drawer or SheetKind.Trusted, "header.sheet.kind", "DRAWER or TRUSTED");
 
     private static bool IsPoint(ByteString sec1) => P256.IsCompressedPoint(sec1.Span);
 

@@ -55,6 +55,8 @@ internal static class OwnerSignature
             SignaturePurpose.Confirm => "confirm",
             SignaturePurpose.Retire => "retire",
             SignaturePurpose.Delete => "delete",
+            SignaturePurpose.Sheet => "sheet",
+            SignaturePurpose.Evaluate => "evaluate",
             _ => throw new ArgumentOutOfRangeException(nameof(purpose)),
         };
 }

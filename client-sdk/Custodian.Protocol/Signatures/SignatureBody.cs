@@ -26,6 +26,9 @@ internal static class SignatureBody
     internal static byte[] Delete(RecordState state, ReadOnlySpan<byte> headerHash) =>
         new LengthPrefixed().U8(checked((byte)state)).Raw(Hash(headerHash)).ToArray();
 
+    /// <summary><c>attempt_id || blinded</c>.</summary>
+    internal static byte[] Evaluate(AttemptId attempt, ReadOnlySpan<byte> blinded) => [.. attempt.ToArray(), .. blinded];
+
     private static ReadOnlySpan<byte> Hash(ReadOnlySpan<byte> headerHash)
     {
         ArgumentOutOfRangeException.ThrowIfNotEqual(headerHash.Length, SHA256.HashSizeInBytes, nameof(headerHash));

@@ -20,4 +20,10 @@ internal enum SignaturePurpose
 
     /// <summary>By the record's owner key, over u8(state) || header_hash.</summary>
     Delete,
+
+    /// <summary>By a sheet's claim key, over the body of <see cref="Deposit"/>.</summary>
+    Sheet,
+
+    /// <summary>By a sheet's claim key, over attempt_id || blinded.</summary>
+    Evaluate,
 }

@@ -15,6 +15,10 @@ internal sealed class EnglishMails : MailLanguage
         "Unlock the app. Under “Protection” and “Email alerts”, remove addresses that are not yours, and add your own.";
     private const string KeepOpen =
         "If the app is still open on one of your devices, keep it open. Under “Protection”, export your things.";
+    private const string StopSheet = "Open the app before that time, sign in, and press “Stop it”. You do not need your secret for that.";
+    private const string DeleteSheet = "Unlock the app. Under “Protection” and “Recovery sheets”, delete this sheet, and make a new one.";
+    private const string ComeBack = "Come back with the sheet after that time. Do the same if you have asked somebody to use it for you.";
+    private const string EndSheets = $"{ReplaceKey} All sheets then stop working.";
     private const string Nothing = "There is nothing to do.";
 
     internal override string IfYou => "If that was you:";
@@ -26,7 +30,7 @@ internal sealed class EnglishMails : MailLanguage
         + "Our mails have no link, and never ask for your secret or your key. Open the app as you always do.";
 
     internal override string Details(MailFacts facts) =>
-        $"App: {facts.App}\nReported by: {facts.Server}\nWhen: "
+        $"App: {facts.App}\n{(facts.Sheet > 0 ? $"Recovery sheet: number {facts.Sheet}\n" : "")}Reported by: {facts.Server}\nWhen: "
         + (facts.Events > 1 ? $"{facts.Events} times, from {Time(facts.First)} to {Time(facts.Last)}" : Time(facts.Last));
 
     internal override MailWording Wording(NoticeKind kind, DateTimeOffset until) =>
@@ -115,8 +119,70 @@ internal sealed class EnglishMails : MailLanguage
                 SecureLogin,
                 CheckAddresses
             ),
+            NoticeKind.SheetMade => new(
+                "You have a new recovery sheet",
+                "Somebody who is signed in as you has made a recovery sheet. Whoever has that page can get your key after a waiting time.",
+                "Keep the page in a safe place. We write to you if somebody starts its waiting time.",
+                SecureLogin,
+                "Unlock the app, and look under “Protection” and “Recovery sheets”. If that sheet holds your key, press “My device was stolen”."
+            ),
+            NoticeKind.SheetDeleted => new(
+                "A recovery sheet was deleted",
+                "A custodian has deleted its part of one of your recovery sheets. That also happens when you get a new key.",
+                "The page no longer works. Make a new sheet if you want one.",
+                SecureLogin,
+                ReplaceKey
+            ),
+            NoticeKind.SheetClaimed => Warning("Somebody is using your recovery sheet", until),
+            NoticeKind.SheetHalfway => Warning("Reminder: somebody is using your recovery sheet", until),
+            NoticeKind.SheetLastWarning => Warning("Last warning: your recovery sheet opens soon", until),
+            NoticeKind.SheetEvaluated => new(
+                "Your recovery sheet was opened",
+                "Somebody has used one of your recovery sheets to get your key. They can now read everything in your vault.",
+                Nothing,
+                SecureLogin,
+                EndSheets
+            ),
+            NoticeKind.SheetStopped => new(
+                "A recovery sheet was stopped",
+                "Somebody who is signed in as you has stopped one of your recovery sheets. It opens nothing until you resume it.",
+                "If a stranger may have seen the page, delete the sheet in the app, and make a new one.",
+                SecureLogin,
+                "Unlock the app. Under “Protection” and “Recovery sheets”, press “Resume”."
+            ),
+            NoticeKind.SheetResumed => new(
+                "A stopped recovery sheet works again",
+                "Somebody who is signed in as you has resumed one of your recovery sheets. Whoever has that page can start its waiting time.",
+                Nothing,
+                SecureLogin,
+                DeleteSheet
+            ),
+            NoticeKind.VaultPassAdded => new(
+                "A recovery sheet can now open your vault",
+                "Somebody has allowed a recovery sheet to open your vault. That happens when you make a sheet, or resume one.",
+                Nothing,
+                SecureLogin,
+                EndSheets
+            ),
+            NoticeKind.VaultPassUsed => new(
+                "Your vault was opened with a recovery sheet",
+                "Somebody has opened your vault with one of your recovery sheets. They can read everything in it.",
+                Nothing,
+                SecureLogin,
+                EndSheets,
+                "Look under “Activity” to see what they have read."
+            ),
             _ => throw new ArgumentOutOfRangeException(nameof(kind)),
         };
+
+    private static MailWording Warning(string subject, DateTimeOffset until) =>
+        new(
+            subject,
+            $"Somebody has the code of one of your recovery sheets, and has started its waiting time. Unless you stop that, they get your key and everything in your vault on {Time(until)}.",
+            ComeBack,
+            StopSheet,
+            DeleteSheet
+        );
 
     private static string Time(DateTimeOffset time) => time.UtcDateTime.ToString("d MMMM yyyy, HH:mm 'UTC'", CultureInfo.InvariantCulture);
 }

@@ -17,6 +17,13 @@ internal sealed class GermanMails : MailLanguage
         "Entsperren Sie die App. Entfernen Sie unter „Schutz“ bei „Warnungen per E-Mail“ fremde Adressen und tragen Sie Ihre eigene ein.";
     private const string KeepOpen =
         "Ist die App auf einem Ihrer Geräte noch offen, lassen Sie sie offen. Exportieren Sie unter „Schutz“ Ihre Ablage.";
+    private const string StopSheet =
+        "Öffnen Sie vorher die App, melden Sie sich an und wählen Sie „Stoppen“. Ihr Geheimnis brauchen Sie dafür nicht.";
+    private const string DeleteSheet =
+        "Entsperren Sie die App. Löschen Sie unter „Schutz“ bei „Wiederherstellungsblätter“ dieses Blatt und erstellen Sie ein neues.";
+    private const string ComeBack =
+        "Kommen Sie danach mit dem Blatt wieder. Das gilt auch, wenn Sie jemanden gebeten haben, es für Sie zu nutzen.";
+    private const string EndSheets = $"{ReplaceKey} Danach gilt keines der bisherigen Blätter mehr.";
     private const string Nothing = "Sie müssen nichts tun.";
 
     internal override string IfYou => "Wenn Sie das waren:";
@@ -28,7 +35,7 @@ internal sealed class GermanMails : MailLanguage
         + "Unsere E-Mails enthalten keinen Link und fragen nie nach Ihrem Geheimnis oder Schlüssel. Öffnen Sie die App wie gewohnt.";
 
     internal override string Details(MailFacts facts) =>
-        $"App: {facts.App}\nGemeldet von: {facts.Server}\nWann: "
+        $"App: {facts.App}\n{(facts.Sheet > 0 ? $"Wiederherstellungsblatt: Nummer {facts.Sheet}\n" : "")}Gemeldet von: {facts.Server}\nWann: "
         + (facts.Events > 1 ? $"{facts.Events}-mal, von {Time(facts.First)} bis {Time(facts.Last)}" : Time(facts.Last));
 
     internal override MailWording Wording(NoticeKind kind, DateTimeOffset until) =>
@@ -117,8 +124,70 @@ internal sealed class GermanMails : MailLanguage
                 SecureLogin,
                 CheckAddresses
             ),
+            NoticeKind.SheetMade => new(
+                "Sie haben ein neues Wiederherstellungsblatt",
+                "Jemand hat mit Ihrer Anmeldung ein Wiederherstellungsblatt erstellt. Wer dieses Blatt hat, kann nach einer Wartezeit Ihren Schlüssel bekommen.",
+                "Bewahren Sie das Blatt sicher auf. Wir schreiben Ihnen, wenn jemand seine Wartezeit startet.",
+                SecureLogin,
+                "Entsperren Sie die App und sehen Sie unter „Schutz“ bei „Wiederherstellungsblätter“ nach. Enthält das Blatt Ihren Schlüssel, wählen Sie „Mein Gerät wurde gestohlen“."
+            ),
+            NoticeKind.SheetDeleted => new(
+                "Ein Wiederherstellungsblatt wurde gelöscht",
+                "Ein Verwahrer hat seinen Teil eines Ihrer Wiederherstellungsblätter gelöscht. Das geschieht auch, wenn Sie einen neuen Schlüssel bekommen.",
+                "Das Blatt gilt nicht mehr. Erstellen Sie ein neues, wenn Sie eines möchten.",
+                SecureLogin,
+                ReplaceKey
+            ),
+            NoticeKind.SheetClaimed => Warning("Jemand nutzt Ihr Wiederherstellungsblatt", until),
+            NoticeKind.SheetHalfway => Warning("Erinnerung: Jemand nutzt Ihr Wiederherstellungsblatt", until),
+            NoticeKind.SheetLastWarning => Warning("Letzte Warnung: Ihr Wiederherstellungsblatt öffnet bald Ihren Tresor", until),
+            NoticeKind.SheetEvaluated => new(
+                "Ihr Wiederherstellungsblatt wurde eingelöst",
+                "Jemand hat mit einem Ihrer Wiederherstellungsblätter Ihren Schlüssel bekommen und kann jetzt alles in Ihrem Tresor lesen.",
+                Nothing,
+                SecureLogin,
+                EndSheets
+            ),
+            NoticeKind.SheetStopped => new(
+                "Ein Wiederherstellungsblatt wurde gestoppt",
+                "Jemand hat mit Ihrer Anmeldung eines Ihrer Wiederherstellungsblätter gestoppt. Es öffnet nichts, bis Sie es wieder freigeben.",
+                "Könnte ein Fremder das Blatt gesehen haben, löschen Sie es in der App und erstellen Sie ein neues.",
+                SecureLogin,
+                "Entsperren Sie die App. Wählen Sie unter „Schutz“ bei „Wiederherstellungsblätter“ „Wieder freigeben“."
+            ),
+            NoticeKind.SheetResumed => new(
+                "Ein gestopptes Wiederherstellungsblatt gilt wieder",
+                "Jemand hat mit Ihrer Anmeldung eines Ihrer Wiederherstellungsblätter wieder freigegeben. Wer dieses Blatt hat, kann seine Wartezeit starten.",
+                Nothing,
+                SecureLogin,
+                DeleteSheet
+            ),
+            NoticeKind.VaultPassAdded => new(
+                "Ein Wiederherstellungsblatt kann jetzt Ihren Tresor öffnen",
+                "Jemand hat einem Wiederherstellungsblatt erlaubt, Ihren Tresor zu öffnen. Das geschieht, wenn Sie ein Blatt erstellen oder wieder freigeben.",
+                Nothing,
+                SecureLogin,
+                EndSheets
+            ),
+            NoticeKind.VaultPassUsed => new(
+                "Ihr Tresor wurde mit einem Wiederherstellungsblatt geöffnet",
+                "Jemand hat mit einem Ihrer Wiederherstellungsblätter Ihren Tresor geöffnet und kann alles darin lesen.",
+                Nothing,
+                SecureLogin,
+                EndSheets,
+                "Unter „Verlauf“ sehen Sie, was gelesen wurde."
+            ),
             _ => throw new ArgumentOutOfRangeException(nameof(kind)),
         };
+
+    private static MailWording Warning(string subject, DateTimeOffset until) =>
+        new(
+            subject,
+            $"Jemand hat den Code eines Ihrer Wiederherstellungsblätter und hat die Wartezeit gestartet. Stoppen Sie das nicht, bekommt diese Person am {Time(until)} Ihren Schlüssel und alles in Ihrem Tresor.",
+            ComeBack,
+            StopSheet,
+            DeleteSheet
+        );
 
     private static string Time(DateTimeOffset time) => time.UtcDateTime.ToString("dd.MM.yyyy, HH:mm 'UTC'", CultureInfo.InvariantCulture);
 }

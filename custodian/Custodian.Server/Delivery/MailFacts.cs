@@ -10,7 +10,7 @@ namespace Custodian.Server.Delivery;
 /// <param name="Events">How often it happened since the last mail.</param>
 /// <param name="First">The time of the first of these events.</param>
 /// <param name="Last">The time of the last one.</param>
-/// <param name="Until">When a reset takes effect. Null for other kinds.</param>
+/// <param name="Until">When a reset takes effect, or a sheet opens. Null for other kinds.</param>
 internal sealed record MailFacts(
     NoticeKind Kind,
     string Language,
@@ -20,4 +20,8 @@ internal sealed record MailFacts(
     DateTimeOffset First,
     DateTimeOffset Last,
     DateTimeOffset? Until
-);
+)
+{
+    /// <summary>The number of the recovery sheet that the event is about; 0 if it is about none.</summary>
+    internal long Sheet { get; init; }
+}

@@ -104,6 +104,9 @@ internal sealed class MailLoop(NoticeSettings settings, DeliveryContext context)
                     TimeOf(mail.LastMs),
                     mail.UntilMs == 0 ? null : TimeOf(mail.UntilMs)
                 )
+                {
+                    Sheet = mail.Sheet,
+                }
             )
             : null;
 

@@ -17,6 +17,9 @@ internal sealed record DueMail(
     DueMail.Recipient? To
 )
 {
+    /// <summary>The number of the recovery sheet that the mail is about; 0 if it is about none.</summary>
+    internal long Sheet { get; init; }
+
     /// <param name="Address">Sealed.</param>
     internal sealed record Recipient(byte[] Account, string Place, byte[] Address, string Language, long EndsMs);
 }
@@ -42,7 +45,7 @@ internal static class MailQueue
     internal static List<DueMail> Read(Sql sql, (long From, long To) due) =>
         sql.ReadAll(
             $"""
-            SELECT m.id, kind, events, first_ms, last_ms, until_ms, due_ms, tries, account, place, a.address, language, ends_ms
+            SELECT m.id, kind, events, first_ms, last_ms, until_ms, due_ms, tries, account, place, a.address, language, ends_ms, topic
             FROM (SELECT * FROM notice_mails WHERE due_ms BETWEEN ?1 AND ?2 ORDER BY due_ms LIMIT {PageSize}) AS m
             LEFT JOIN notice_addresses AS a ON a.id = m.address ORDER BY due_ms, m.id
             """,
@@ -56,7 +59,10 @@ internal static class MailQueue
                 row.Number(6),
                 row.Number(7),
                 row.IsNull(8) ? null : new(row.Blob(8), row.Text(9), row.Blob(10), row.Text(11), row.Number(12))
-            ),
+            )
+            {
+                Sheet = row.Number(13),
+            },
             due.From,
             due.To
         );

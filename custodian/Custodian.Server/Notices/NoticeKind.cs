@@ -15,6 +15,16 @@ internal enum NoticeKind
     VaultDeleted = 10,
     AddressesChanged = 11,
     AddressesRemoved = 12,
+    SheetMade = 13,
+    SheetDeleted = 14,
+    SheetClaimed = 15,
+    SheetHalfway = 16,
+    SheetLastWarning = 17,
+    SheetEvaluated = 18,
+    SheetStopped = 19,
+    SheetResumed = 20,
+    VaultPassAdded = 21,
+    VaultPassUsed = 22,
 }
 
 /// <summary>The names of the kinds outside the server.</summary>
@@ -38,6 +48,16 @@ internal static class NoticeKinds
                 NoticeKind.VaultDeleted => "vault.deleted",
                 NoticeKind.AddressesChanged => "addresses.changed",
                 NoticeKind.AddressesRemoved => "addresses.removed",
+                NoticeKind.SheetMade => "sheet.made",
+                NoticeKind.SheetDeleted => "sheet.deleted",
+                NoticeKind.SheetClaimed => "sheet.claimed",
+                NoticeKind.SheetHalfway => "sheet.halfway",
+                NoticeKind.SheetLastWarning => "sheet.last_warning",
+                NoticeKind.SheetEvaluated => "sheet.evaluated",
+                NoticeKind.SheetStopped => "sheet.stopped",
+                NoticeKind.SheetResumed => "sheet.resumed",
+                NoticeKind.VaultPassAdded => "vault.pass_added",
+                NoticeKind.VaultPassUsed => "vault.pass_used",
                 _ => throw new ArgumentOutOfRangeException(nameof(kind)),
             };
     }

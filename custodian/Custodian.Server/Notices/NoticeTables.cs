@@ -4,7 +4,8 @@ namespace Custodian.Server.Notices;
 /// <remarks>
 /// <para>In <c>notice_addresses</c>, <c>account</c> is the name of the main account's row, and <c>place</c> its set or vault.
 /// <c>address</c> is sealed. <c>tag</c> is a keyed hash of it, for counting the accounts that add it. <c>ends_ms</c> is 0 for never.</para>
-/// <para><c>notice_mails</c> has one row for each address, kind and <c>topic</c>. <c>events</c> counts what its next mail tells of, and
+/// <para><c>notice_mails</c> has one row for each address, kind and <c>topic</c>, which is a sheet's number or 0.
+/// <c>events</c> counts what its next mail tells of, and
 /// <c>due_ms</c> is the earliest time for that mail. After a mail, the row stays for a day with no events, so that the next one waits.</para>
 /// <para><c>notice_webhooks</c> has one row for each event. <c>body</c> is sealed, and <c>name</c> is its <c>webhook-id</c>.</para>
 /// </remarks>

@@ -33,14 +33,14 @@ internal sealed class NoticeWriter
     {
         if (_store.NoticeWays.Mail && kind != NoticeKind.KeyRecovered)
         {
-            _sql.Run(MailToAccount, _account.Row, (long)kind, _nowMs, untilMs);
+            _sql.Run(MailToAccount, _account.Row, (long)kind, _nowMs, untilMs, (long)_account.Sheet);
         }
 
         TellApp(kind, untilMs);
     }
 
     /// <param name="address">The key of the address's row.</param>
-    internal void TellAddress(long address, NoticeKind kind) => _sql.Run(MailToAddress, address, (long)kind, _nowMs, 0L);
+    internal void TellAddress(long address, NoticeKind kind) => _sql.Run(MailToAddress, address, (long)kind, _nowMs, 0L, 0L);
 
     internal void TellApp(NoticeKind kind, long untilMs = 0)
     {
@@ -87,7 +87,7 @@ internal sealed class NoticeWriter
     private static string MailTo(string addresses) =>
         $"""
             INSERT INTO notice_mails (id, address, kind, topic, events, first_ms, last_ms, until_ms, due_ms, tries)
-            SELECT {NewKeyIn("notice_mails")} - 1 + row_number() OVER (ORDER BY id), id, ?2, 0, 1, ?3, ?3, ?4, ?3, 0
+            SELECT {NewKeyIn("notice_mails")} - 1 + row_number() OVER (ORDER BY id), id, ?2, ?5, 1, ?3, ?3, ?4, ?3, 0
             FROM notice_addresses WHERE {addresses}
             ON CONFLICT (address, kind, topic) DO UPDATE SET
               events = CASE WHEN notice_mails.events BETWEEN 1 AND {int.MaxValue - 1} THEN notice_mails.events + 1 ELSE 1 END,

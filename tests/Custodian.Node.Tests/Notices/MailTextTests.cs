@@ -40,7 +40,10 @@ public sealed partial class MailTextTests
     [MemberData(nameof(Languages))]
     public void Of_EveryKind_QuotesOnlyLabelsThatTheAppHas(string language)
     {
-        string catalogue = Repository.Read($"client-sdk/web/app/src/texts/{language}.tsx");
+        string texts = Path.Combine(Repository.Root, "client-sdk/web/app/src/texts");
+        string catalogue = string.Concat(
+            Directory.GetFiles(texts, $"{language}*.tsx", SearchOption.AllDirectories).Select(File.ReadAllText)
+        );
         string[] labels =
         [
             .. Facts(language).SelectMany(facts => Quoted().Matches(MailText.Of(facts).Body)).Select(m => m.Groups[1].Value),
@@ -62,6 +65,19 @@ public sealed partial class MailTextTests
 
         Assert.Contains(when, body, StringComparison.Ordinal);
         Assert.Contains(until, body, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("en", "Recovery sheet: number 2\n", "on 8 March 2026, 09:30 UTC")]
+    [InlineData("de", "Wiederherstellungsblatt: Nummer 2\n", "am 08.03.2026, 09:30 UTC")]
+    public void Of_AClaim_NamesTheSheetAndWhenItOpens(string language, string sheet, string opens)
+    {
+        string body = MailText
+            .Of(new(NoticeKind.SheetClaimed, language, "Safe", "Acme", Events: 1, Morning, Morning, Morning.AddDays(7)) { Sheet = 2 })
+            .Body;
+
+        Assert.Contains(sheet, body, StringComparison.Ordinal);
+        Assert.Contains(opens, body, StringComparison.Ordinal);
     }
 
     private static IEnumerable<MailFacts> Facts(string language) =>
