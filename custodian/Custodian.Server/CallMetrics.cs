@@ -29,7 +29,7 @@ internal sealed class CallMetrics
         _overloads = meter.CreateCounter<long>(
             "custodian.overloads",
             "{call}",
-            "Calls that met a limit, by which: address, account, account_writes, issuer, calls, address_calls, account_calls, "
+            "Calls that met a limit, by which: address, account, account_writes, issuer, calls, address_calls, account_calls, key_lookups, "
                 + "plain_calls, account_hsm_calls, hsm or store."
         );
     }

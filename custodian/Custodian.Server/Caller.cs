@@ -15,7 +15,13 @@ internal sealed record AccessDecision(Caller? Caller, Refusal? Refusal)
 
     /// <summary>The provider's <c>iat</c>, in seconds of Unix time: that of the access token, or of a bound login's ID token.</summary>
     internal long Issued { get; init; }
+
+    /// <summary>Null for a login. For a key's token, <see cref="Login"/> is SHA-256 of the key, and the caller has no account.</summary>
+    internal KeyHolder? Holder { get; init; }
 }
+
+/// <summary>A caller whose token a known key has signed (sheets.md section 4). Each service adds what it knows of the key.</summary>
+internal abstract record KeyHolder;
 
 /// <summary>
 /// The one place where a call's bearer token is checked (protocol.md section 12). Never throws for anything a caller sent.

@@ -13,6 +13,7 @@ namespace Custodian.Server.Calls;
 /// </summary>
 internal sealed class CallGate(
     AccessCheck checkAccess,
+    KeyGate keys,
     EndedLogins ended,
     CallRates rates,
     CallLimits limits,
@@ -40,7 +41,7 @@ internal sealed class CallGate(
     {
         long started = time.GetTimestamp();
         IPAddress? client = context.Connection.RemoteIpAddress;
-        if ((rates.ByAddress(client) ?? await CheckCallerAsync(context)) is { } unwelcome)
+        if ((rates.ByAddress(client) ?? await CheckCallerAsync(context, method)) is { } unwelcome)
         {
             await RefuseAsync(context, method, unwelcome, started);
             return;
@@ -60,9 +61,11 @@ internal sealed class CallGate(
     }
 
     /// <summary>Returns null if the token is good and its user may call now. Then <see cref="CallPipeline"/> finds the decision.</summary>
-    private async ValueTask<Refusal?> CheckCallerAsync(HttpContext context)
+    private async ValueTask<Refusal?> CheckCallerAsync(HttpContext context, string method)
     {
-        AccessDecision decision = await checkAccess(context);
+        AccessDecision decision = await (
+            keys.TokenOf(context) is { } token ? keys.CheckAsync(token, context, method) : checkAccess(context)
+        );
         context.Features.Set(decision);
 
         // An ended login must not use up the rate of its account.

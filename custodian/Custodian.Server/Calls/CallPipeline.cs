@@ -153,7 +153,7 @@ internal sealed class CallPipeline(
     {
         AccessDecision decision = http.Features.GetRequiredFeature<AccessDecision>();
         Caller caller = decision.Caller!;
-        (scope.Caller, scope.Login, scope.Issued) = (caller, decision.Login, decision.Issued);
+        (scope.Caller, scope.Login, scope.Issued, scope.Holder) = (caller, decision.Login, decision.Issued, decision.Holder);
         scope.Place = http.Features.Get<Limits.CallPlace>();
 
         // A thief could have begun this call before the owner ended the login, and have sent its request only now.

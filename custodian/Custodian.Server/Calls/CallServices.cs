@@ -22,6 +22,7 @@ internal static class CallServices
         services.AddSingleton<BrowserGate>();
         services.AddSingleton<CallMetrics>();
         services.AddSingleton<CallRates>();
+        services.AddSingleton<KeyGate>();
         services.AddSingleton<CallGate>();
         services.AddSingleton<AnonymousRequestGate>();
         services.AddSingleton<BoundedCallLog>();

@@ -73,11 +73,18 @@ internal static class LoginRules
             return new Refusal(RefusalReason.TokenRejected, new FieldFault("id_token.iat", "a time in seconds since 1970"));
         }
 
-        long at = now.ToUnixTimeSeconds();
-        return LifeFault(known, (long)life.TotalSeconds, at) is { } fault ? new Refusal(RefusalReason.TokenRejected, fault)
-            : ClockFault(known, at) is { } clock ? new Refusal(RefusalReason.TokenRejected, clock) { ServerTime = now }
-            : null;
+        return LifeFault(known, (long)life.TotalSeconds, now.ToUnixTimeSeconds()) is { } fault
+            ? new Refusal(RefusalReason.TokenRejected, fault)
+            : RefusalOf(known.Issued, known.Expires, now);
     }
+
+    /// <summary>The same for the <c>iat</c> and <c>exp</c> that a device has signed.</summary>
+    internal static Refusal? RefusalOf(long issued, long expires, DateTimeOffset now) =>
+        expires - issued is <= 0 or > LoginToken.LongestLifeSeconds
+            ? new Refusal(RefusalReason.TokenRejected, new FieldFault("exp", $"1 to {LoginToken.LongestLifeSeconds} s after iat"))
+        : ClockFault(issued, expires, now.ToUnixTimeSeconds()) is { } clock
+            ? new Refusal(RefusalReason.TokenRejected, clock) { ServerTime = now }
+        : null;
 
     private static AccessDecision Rejected(FieldFault fault) => new(null, new Refusal(RefusalReason.TokenRejected, fault));
 
@@ -114,13 +121,11 @@ internal static class LoginRules
         times.Began > at + Leeway ? new FieldFault("id_token.iat", "in the past; compare the clocks of provider and server")
         : times.NotBefore > at + Leeway ? new FieldFault("id_token.nbf", "in the past; compare the clocks of provider and server")
         : at - times.Began > life ? new FieldFault(LoginFaults.Ended, $"at most {life} s old; log in again")
-        : times.Expires - times.Issued is <= 0 or > LoginToken.LongestLifeSeconds
-            ? new FieldFault("exp", $"1 to {LoginToken.LongestLifeSeconds} s after iat")
         : null;
 
-    private static FieldFault? ClockFault(LoginTimes times, long at) =>
-        times.Issued > at + Leeway ? new FieldFault("iat", "in the past; compare the clocks of device and server")
-        : at >= times.Expires + Leeway ? new FieldFault("exp", "in the future; compare the clocks of device and server")
+    private static FieldFault? ClockFault(long issued, long expires, long at) =>
+        issued > at + Leeway ? new FieldFault("iat", "in the past; compare the clocks of device and server")
+        : at >= expires + Leeway ? new FieldFault("exp", "in the future; compare the clocks of device and server")
         : null;
 
     private static string? SoleText(JsonWebToken token, string claim) =>

@@ -117,7 +117,8 @@ internal sealed class TokenAccess(ImmutableArray<TrustedIssuer> issuers, TimePro
     private static AccessDecision OtherForm(string type) =>
         new(null, new Refusal(RefusalReason.TokenRejected, new FieldFault("typ", type)));
 
-    private static string? BearerOf(HttpContext context) =>
+    /// <summary>The call's token; null if it has none, or one that is too long.</summary>
+    internal static string? BearerOf(HttpContext context) =>
         context.Request.Headers.Authorization is [{ } header]
         && header.StartsWith(Bearer, StringComparison.OrdinalIgnoreCase)
         && header.Length <= Bearer.Length + LoginToken.Longest
