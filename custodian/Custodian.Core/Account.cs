@@ -36,6 +36,25 @@ internal sealed record Account
 
     internal Tombstone? FindTombstone(RecordId id) => Tombstones.FirstOrDefault(t => t.Id == id);
 
+    /// <summary>The sheet with this claim key, whether it lives or has a tombstone; null if there is none.</summary>
+    internal (RecordId Id, SetId Set)? FindSheet(ReadOnlySpan<byte> claimKey)
+    {
+        if (Active?.Header is { Sheet: { } terms } header && terms.ClaimPublicKey.Span.SequenceEqual(claimKey))
+        {
+            return (header.RecordId, header.SetId);
+        }
+
+        foreach (Tombstone tombstone in Tombstones)
+        {
+            if (tombstone.Sheet is { } sheet && sheet.ClaimKey.Span.SequenceEqual(claimKey))
+            {
+                return (tombstone.Id, sheet.Set);
+            }
+        }
+
+        return null;
+    }
+
     /// <summary>Returns the account with one record replaced by its changed version.</summary>
     internal Account With(StoredRecord changed) => this with { Records = [.. Records.Select(r => r.Id == changed.Id ? changed : r)] };
 
@@ -50,7 +69,7 @@ internal sealed record Account
     /// <summary>Returns the account with a tombstone in place of the record.</summary>
     internal Account Destroy(StoredRecord record, DestroyReason reason)
     {
-        var tombstones = Tombstones.Add(new Tombstone(record.Id, record.Header.Generation, reason));
+        var tombstones = Tombstones.Add(new Tombstone(record.Id, record.Header.Generation, reason) { Sheet = DestroyedSheet.Of(record) });
         Account next = this with { Records = Records.Remove(record), Tombstones = tombstones };
         return tombstones.Length <= TombstonesKept ? next : next.ForgetLowestTombstone();
     }

@@ -23,8 +23,15 @@ internal sealed record Change(Account Next, AuditEvent Event)
     internal ReadOnlyMemory<byte> Login { get; init; }
 
     /// <summary>H(blinded) of the attempt that the event is about; empty if it is about none, or the attempt is settled.</summary>
-    internal ReadOnlyMemory<byte> Blinded =>
-        Event.Attempt is { } attempt && Next.Find(Event.Record)?.FindCharge(attempt) is { } charge ? charge.BlindedDigest : default;
+    /// <remarks>A sheet keeps no charge, so its rule sets this.</remarks>
+    internal ReadOnlyMemory<byte> Blinded
+    {
+        get => Event.Attempt is { } attempt && Next.Find(Event.Record)?.FindCharge(attempt) is { } charge ? charge.BlindedDigest : field;
+        init;
+    }
+
+    /// <summary>Whether it only corrects times in the future, and repeats an earlier event (<see cref="ClockRule"/>).</summary>
+    internal bool IsCorrection { get; init; }
 }
 
 /// <summary>

@@ -58,6 +58,9 @@ internal sealed record StoredRecord
     /// <summary>The sequence of the last Confirm, 0 before the first.</summary>
     internal ulong ConfirmedSequence { get; init; }
 
+    /// <summary>Null unless the header is a sheet's. A sheet is ACTIVE, and has no charges.</summary>
+    internal StoredSheet? Sheet { get; init; }
+
     internal RecordId Id => Header.RecordId;
 
     internal uint AttemptsUsed => (uint)Charges.Length;

@@ -17,4 +17,8 @@ internal enum DestroyReason : byte
 }
 
 /// <summary>Remembers a destroyed record. It contains no key material (protocol.md section 11).</summary>
-internal sealed record Tombstone(RecordId Id, ulong Generation, DestroyReason Reason);
+internal sealed record Tombstone(RecordId Id, ulong Generation, DestroyReason Reason)
+{
+    /// <summary>Null unless the record was a sheet.</summary>
+    internal DestroyedSheet? Sheet { get; init; }
+}

@@ -13,6 +13,11 @@ internal static class ActivateRule
             return Decision<StateAnswer>.Refuse(Missing.Reason(account, call.Record));
         }
 
+        if (record.Sheet is not null)
+        {
+            return Decision<StateAnswer>.Refuse(RefusalReason.WrongState);
+        }
+
         byte[] body = SignatureBody.Activate(record.Header.Hash.Span);
         var place = new SignedPlace(node, accountId, record.Id);
         if (!place.IsSigned(SignaturePurpose.Activate, record.Header.OwnerPublicKey, body, call.Signature))

@@ -22,14 +22,23 @@ internal static class ClockRule
         }
 
         Account next = account with { Records = [.. account.Records.Select(r => IsAhead(r, nowMs) ? Correct(r, nowMs) : r)] };
-        return new Change(next, EventOf(account.Records.First(r => IsAhead(r, nowMs)), nowMs));
+        return new Change(next, EventOf(account.Records.First(r => IsAhead(r, nowMs)), nowMs)) { IsCorrection = true };
     }
 
     /// <summary>
     /// Whether a time that the rules use is in the future. They use the time of storing only while the record is PENDING.
     /// </summary>
     private static bool IsAhead(StoredRecord record, long nowMs) =>
-        HasChargeAhead(record, nowMs) || (record.State == RecordState.Pending && record.StoredMs > nowMs);
+        HasChargeAhead(record, nowMs)
+        || (record.State == RecordState.Pending && record.StoredMs > nowMs)
+        || EventAhead(record.Sheet, nowMs) is not null;
+
+    /// <summary>The first of a sheet's events whose time is in the future; null if there is none.</summary>
+    private static AuditKind? EventAhead(StoredSheet? sheet, long nowMs) =>
+        sheet?.Claim?.ClaimedMs > nowMs ? AuditKind.SheetClaimed
+        : sheet?.Claim?.WarnedMs > nowMs ? AuditKind.SheetWarned
+        : sheet?.ResumedMs > nowMs ? AuditKind.SheetResumed
+        : null;
 
     private static bool HasChargeAhead(StoredRecord record, long nowMs) => record.Charges.Any(c => c.ChargedMs > nowMs);
 
@@ -38,11 +47,21 @@ internal static class ClockRule
         {
             StoredMs = Math.Min(record.StoredMs, nowMs),
             Charges = [.. record.Charges.Select(c => c.ChargedMs > nowMs ? c with { ChargedMs = nowMs } : c)],
+            Sheet = record.Sheet is { } sheet ? Correct(sheet, nowMs) : null,
+        };
+
+    private static StoredSheet Correct(StoredSheet sheet, long nowMs) =>
+        sheet with
+        {
+            Claim = sheet.Claim is { } claim
+                ? new SheetClaim(Math.Min(claim.ClaimedMs, nowMs), claim.Warning, Math.Min(claim.WarnedMs, nowMs))
+                : null,
+            ResumedMs = Math.Min(sheet.ResumedMs, nowMs),
         };
 
     /// <summary>The audit log repeats the entry whose time was wrong; the repeated entry has the right time.</summary>
     private static AuditEvent EventOf(StoredRecord record, long nowMs) =>
         HasChargeAhead(record, nowMs)
             ? AuditEvent.Of(AuditKind.Charged, record, record.Charges.Last(c => c.ChargedMs > nowMs).Attempt)
-            : AuditEvent.Of(AuditKind.Deposited, record);
+            : AuditEvent.Of(EventAhead(record.Sheet, nowMs) ?? AuditKind.Deposited, record);
 }

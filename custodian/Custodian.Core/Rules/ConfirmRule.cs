@@ -16,6 +16,11 @@ internal static class ConfirmRule
             return Decision<StateAnswer>.Refuse(Missing.Reason(account, call.Record));
         }
 
+        if (record.Sheet is not null)
+        {
+            return Decision<StateAnswer>.Refuse(RefusalReason.WrongState);
+        }
+
         if (!IsSigned(record, call, accountId, node))
         {
             return Decision<StateAnswer>.Refuse(RefusalReason.BadSignature);

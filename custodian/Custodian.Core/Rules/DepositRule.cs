@@ -17,6 +17,9 @@ internal sealed record Deposit
     internal Replacement? Replacement { get; init; }
 
     internal RecordId? ReplacesPending { get; init; }
+
+    /// <summary>Set exactly if the header is a sheet's.</summary>
+    internal SheetDeposit? Sheet { get; init; }
 }
 
 /// <summary>
@@ -62,19 +65,21 @@ internal static class DepositRule
 
         byte[] body = SignatureBody.Deposit(header.Hash.Span, deposit.MaskedShare.Span);
         var place = new SignedPlace(node, account, header.RecordId);
-        return place.IsSigned(SignaturePurpose.Deposit, header.OwnerPublicKey, body, deposit.DepositSignature)
-            ? null
-            : new Refusal(RefusalReason.BadSignature);
+        return !place.IsSigned(SignaturePurpose.Deposit, header.OwnerPublicKey, body, deposit.DepositSignature)
+                ? new Refusal(RefusalReason.BadSignature)
+            : deposit.Sheet is { } sheet ? SheetDepositRule.Verify(deposit, sheet, place)
+            : null;
     }
 
     /// <summary>Checks whether the account has a place for the record. Returns null if it has.</summary>
     internal static Refusal? Check(Account account, Deposit deposit, AccountId accountId, NodeId node, long nowMs) =>
-        CheckGeneration(account, deposit.Header.Generation)
+        (deposit.Sheet is null ? null : SheetDepositRule.Check(account, deposit.Header))
+        ?? CheckGeneration(account, deposit.Header.Generation)
         ?? CheckReplacement(account, deposit, accountId, node)
         ?? CheckPending(account, deposit, nowMs)
         ?? CheckRoom(account);
 
-    /// <summary>Stores the record as PENDING. Destroys the PENDING record that it replaces, if there is one.</summary>
+    /// <summary>Stores the record as PENDING, and a sheet as ACTIVE. Destroys the PENDING record that it replaces, if there is one.</summary>
     internal static Decision<StateAnswer> Decide(
         Account account,
         Deposit deposit,
@@ -113,7 +118,8 @@ internal static class DepositRule
             DepositSignature = deposit.DepositSignature,
             Replacement = deposit.Replacement,
             StoredMs = nowMs,
-            State = RecordState.Pending,
+            State = deposit.Sheet is null ? RecordState.Pending : RecordState.Active,
+            Sheet = deposit.Sheet is { } sheet ? new StoredSheet(sheet.Owner) : null,
         };
 
     private static Refusal? CheckGeneration(Account account, ulong generation)

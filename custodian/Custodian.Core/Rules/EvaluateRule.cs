@@ -56,6 +56,12 @@ internal static class EvaluateRule
             return Decision<EvaluateGrant>.Refuse(Missing.Reason(account, call.Record));
         }
 
+        if (record.Sheet is not null)
+        {
+            // Only SheetEvaluateRule opens a sheet.
+            return Decision<EvaluateGrant>.Refuse(RefusalReason.WrongState);
+        }
+
         if (record.FindCharge(call.Attempt) is { } charged)
         {
             return Resend(account, record, charged, call);

@@ -2,7 +2,8 @@ namespace Custodian.Core.Rules;
 
 /// <summary>
 /// The changes to each account after a restore from a copy (protocol.md section 11). The copy has forgotten the attempts that were charged
-/// since. Therefore each record has at most one attempt until its next Confirm.
+/// since. Therefore each record has at most one attempt until its next Confirm. A sheet has no attempts. Its claim ends, because the copy
+/// may have forgotten a Stop.
 /// </summary>
 internal static class RestoreRule
 {
@@ -17,7 +18,7 @@ internal static class RestoreRule
             return Decision<StateAnswer>.Keep(new StateAnswer(RecordState.Destroyed, 0));
         }
 
-        Account next = account with { Records = [.. account.Records.Select(LimitToOneAttempt)] };
+        Account next = account with { Records = [.. account.Records.Select(Limit)] };
         StoredRecord newest = next.Records.MaxBy(r => r.Header.Generation)!;
         return Decision<StateAnswer>.Write(
             new StateAnswer(newest.State, newest.AttemptsRemaining),
@@ -56,6 +57,9 @@ internal static class RestoreRule
     private static bool IsDestroyed(StoredRecord record, Account former) =>
         former.FindTombstone(record.Id) is not null
         || (record.Header.Generation <= former.ForgottenGeneration && former.Find(record.Id) is null);
+
+    private static StoredRecord Limit(StoredRecord record) =>
+        record.Sheet is { } sheet ? record with { Sheet = sheet with { Claim = null } } : LimitToOneAttempt(record);
 
     private static StoredRecord LimitToOneAttempt(StoredRecord record)
     {

@@ -14,7 +14,8 @@ internal sealed class CustodyService(
     DescribeFlow describe,
     HistoryFlow history,
     EndLoginsFlow logins,
-    NoticesFlow notices
+    NoticesFlow notices,
+    SheetFlow sheets
 ) : IServiceMethodProvider<CustodyService>
 {
     internal const string FullName = "custodian.v1.Custody";
@@ -34,5 +35,9 @@ internal sealed class CustodyService(
         table.Add(new CallRoute<EndLoginsRequest, EndLoginsResponse>("EndLogins", EndLoginsRequest.Parser, logins.ExecuteAsync));
         table.Add(new CallRoute<GetNoticesRequest, NoticeState>("GetNotices", GetNoticesRequest.Parser, notices.GetAsync));
         table.Add(new CallRoute<SetAddressesRequest, NoticeState>("SetAddresses", SetAddressesRequest.Parser, notices.SetAsync));
+        table.Add(new CallRoute<SheetsRequest, SheetsResponse>("Sheets", SheetsRequest.Parser, describe.SheetsAsync));
+        table.Add(new CallRoute<SheetRequest, SheetStatus>("Claim", SheetRequest.Parser, sheets.ClaimAsync));
+        table.Add(new CallRoute<SheetRequest, SheetStatus>("Stop", SheetRequest.Parser, sheets.StopAsync));
+        table.Add(new CallRoute<SheetRequest, SheetStatus>("Resume", SheetRequest.Parser, sheets.ResumeAsync));
     }
 }

@@ -41,6 +41,8 @@ internal static class CustodyServices
         LoginEnding.Add(services);
         services.AddSingleton<EndLoginsFlow>();
         services.AddSingleton<NoticesFlow>();
+        services.AddSingleton<SheetFlow>();
+        services.AddSingleton<IKeyDirectory, ClaimKeys>();
         services.AddSingleton<CustodyService>();
         services.AddSingleton<IServiceMethodProvider<CustodyService>>(provider => provider.GetRequiredService<CustodyService>());
         return services;

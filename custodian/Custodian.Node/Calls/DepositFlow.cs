@@ -17,7 +17,12 @@ internal sealed class DepositFlow(NodeProfile profile, IHsm hsm, HsmQueue queue,
         AccountName name = profile.NameOf(caller, wire.SetId);
         AccountId account = name.Id;
         SealedDeposit call = DepositParser.Parse(wire, account, profile.Node);
-        Deposit deposit = call.Deposit;
+        Deposit deposit = call.Deposit with { Sheet = DepositParser.ParseSheet(wire, name, profile.ShortestWait) };
+        if (deposit.Sheet is not null)
+        {
+            await store.Database.ReadAsync(RequireSheetTable, scope.Waiting);
+        }
+
         if (CheckWithoutHsm(await store.ReadCorrectedAsync(account, scope.Waiting), account, deposit) is { } early)
         {
             return early;
@@ -38,6 +43,12 @@ internal sealed class DepositFlow(NodeProfile profile, IHsm hsm, HsmQueue queue,
                 scope.Waiting
             )
         );
+    }
+
+    private bool RequireSheetTable(Sql sql)
+    {
+        store.RequireMigrated(sql);
+        return true;
     }
 
     /// <summary>The answer or refusal, if the HSM is not needed for it. Otherwise null.</summary>

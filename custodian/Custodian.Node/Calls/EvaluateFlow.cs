@@ -9,7 +9,8 @@ namespace Custodian.Node.Calls;
 
 /// <summary>
 /// Evaluate (protocol.md section 11). The attempt's charge is durable before the HSM is asked, so that no crash and no cancelled call gives
-/// a free guess. After the charge, only a failing HSM stops the operation.
+/// a free guess. After the charge, only a failing HSM stops the operation. For a sheet, the time of the call takes the place of the
+/// charge.
 /// </summary>
 internal sealed class EvaluateFlow(
     NodeProfile profile,
@@ -26,7 +27,7 @@ internal sealed class EvaluateFlow(
     internal async Task<Outcome<EvaluateResponse>> ExecuteAsync(EvaluateRequest wire, Caller caller, CallScope scope)
     {
         AccountName account = profile.NameOf(caller, wire.SetId);
-        PointedEvaluate pointed = RequestParser.Evaluate(wire);
+        PointedEvaluate pointed = RequestParser.Evaluate(wire, account.IsOfSheet);
         if (!auditLog.TakesEntries)
         {
             // The database is older than it was, and has forgotten attempts: the operator must accept that first. Or the node has just
@@ -36,31 +37,41 @@ internal sealed class EvaluateFlow(
         }
 
         using HsmPlace place = await queue.EnterAsync(scope);
-        Decision<EvaluateGrant> decision = await store.DecideAsync(account, now => Decide(now, pointed.Call, scope), scope.Waiting);
+        var holder = scope.Holder as ClaimKeyHolder;
+        Func<Account, Decision<EvaluateGrant>> decide = now => Decide(now, account.Set, pointed, scope);
+        Decision<EvaluateGrant> decision = await (
+            holder is null ? store.DecideAsync(account, decide, scope.Waiting) : store.DecideAsync(holder.Row, decide, scope.Waiting)
+        );
         if (decision.Answer is not { } grant)
         {
             return decision.Refusal!;
         }
 
         // A crash after this leaves the charge. If the client sends the same attempt again, it is not charged again.
-        return await EvaluateAsync(place.Admission, account.Id, pointed, grant, scope);
+        return await EvaluateAsync(place.Admission, holder?.Row ?? store.RowOf(account.Id), pointed, grant, scope);
     }
 
     /// <summary>Runs inside the transaction. That may be the first to use a new connection, or to find another replica's restore mark.</summary>
-    private Decision<EvaluateGrant> Decide(Account account, EvaluateCall call, CallScope scope) =>
+    private Decision<EvaluateGrant> Decide(Account account, SetId set, PointedEvaluate pointed, CallScope scope) =>
         auditLog.TakesEntries
-            ? writes.Limit(scope, EvaluateRule.Decide(account, call, profile.Attempts, store.NowMs())).By(scope.Login)
+            ? writes.Limit(scope, ApplyRule(account, set, pointed, scope.Holder as ClaimKeyHolder)).By(scope.Login)
             : Decision<EvaluateGrant>.Refuse(RefusalReason.StorageUnavailable);
+
+    private Decision<EvaluateGrant> ApplyRule(Account account, SetId set, PointedEvaluate pointed, ClaimKeyHolder? holder) =>
+        holder?.Check(account, set, pointed.Call.Record) is { } refusal ? Decision<EvaluateGrant>.Refuse(refusal)
+        : holder is not null ? SheetEvaluateRule.ByToken(account, pointed.Call, store.NowMs())
+        : pointed.Proof is { } proof ? SheetEvaluateRule.ByLogin(account, pointed.Call, proof, profile.Node, store.NowMs())
+        : EvaluateRule.Decide(account, pointed.Call, profile.Attempts, store.NowMs());
 
     private async Task<Outcome<EvaluateResponse>> EvaluateAsync(
         HsmAdmission admission,
-        AccountId account,
+        ReadOnlyMemory<byte> row,
         PointedEvaluate pointed,
         EvaluateGrant grant,
         CallScope scope
     )
     {
-        byte[] aad = SealedContext.OfRecord(profile.Node, store.RowOf(account).Span, grant.Record.Id);
+        byte[] aad = SealedContext.OfRecord(profile.Node, row.Span, grant.Record.Id);
         try
         {
             Evaluation evaluation = await metrics.TimeAsync("evaluate", () =>
@@ -68,9 +79,9 @@ internal sealed class EvaluateFlow(
             );
             return ToResponse(evaluation, grant, scope);
         }
-        catch (HsmException failure)
+        catch (HsmException failure) when (grant.Record.Sheet is null)
         {
-            await RefundAsync(failure, account, pointed.Call, grant, scope);
+            await RefundAsync(failure, row, pointed.Call, grant, scope);
             return new Refusal(RefusalReason.HsmUnavailable);
         }
     }
@@ -79,13 +90,19 @@ internal sealed class EvaluateFlow(
     /// Takes the charge back, because the HSM reported that it returned nothing. This happens even if the caller has gone. After a crash or
     /// a database failure here the charge stays, but sending the same attempt again is free.
     /// </summary>
-    private async Task RefundAsync(HsmException hsmFailure, AccountId account, EvaluateCall call, EvaluateGrant grant, CallScope scope)
+    private async Task RefundAsync(
+        HsmException hsmFailure,
+        ReadOnlyMemory<byte> row,
+        EvaluateCall call,
+        EvaluateGrant grant,
+        CallScope scope
+    )
     {
         string message = CustodyLog.MessageOf(hsmFailure);
         try
         {
             Decision<StateAnswer> decision = await store.DecidePatientlyAsync(
-                store.RowOf(account),
+                row,
                 now => EvaluateRule.Refund(now, call.Record, call.Attempt, grant.Sequence),
                 CancellationToken.None
             );

@@ -8,21 +8,21 @@ namespace Custodian.Node.Calls;
 /// <param name="Attempts">The delays between attempts.</param>
 internal sealed record NodeProfile(NodeId Node, FrozenSet<SetId> Sets, AttemptPolicy Attempts)
 {
+    /// <summary>The shortest wait of a sheet that the node takes. Default 24 h.</summary>
+    internal TimeSpan ShortestWait { get; init; } = SheetWait.UsualShortest;
+
     /// <summary>The caller's account in a set. Issuer and subject come from the verified token, never from the request.</summary>
     /// <param name="setId">The set that the request names.</param>
     /// <exception cref="RefusedException">The node does not serve this set.</exception>
     internal AccountId AccountOf(Caller caller, string setId) => NameOf(caller, setId).Id;
 
     /// <inheritdoc cref="AccountOf"/>
-    internal AccountName NameOf(Caller caller, string setId)
-    {
-        if (!SetId.TryParse(setId, out SetId set))
-        {
-            throw RefusedException.Invalid("set_id", DnsLikeName.Form);
-        }
+    internal AccountName NameOf(Caller caller, string setId) => new(SetOf(setId), caller.Issuer, caller.Subject);
 
-        return set.IsServedWith(Sets)
-            ? new AccountName(set, caller.Issuer, caller.Subject)
-            : throw RefusedException.Invalid("set_id", "one of the sets that this node serves");
-    }
+    /// <summary>The set that a request names, with its suffix.</summary>
+    /// <exception cref="RefusedException">The node does not serve this set.</exception>
+    internal SetId SetOf(string setId) =>
+        !SetId.TryParse(setId, out SetId set) ? throw RefusedException.Invalid("set_id", DnsLikeName.Form)
+        : set.IsServedWith(Sets) ? set
+        : throw RefusedException.Invalid("set_id", "one of the sets that this node serves");
 }

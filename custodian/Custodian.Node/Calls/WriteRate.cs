@@ -7,12 +7,16 @@ namespace Custodian.Node.Calls;
 internal sealed class WriteRate(CallRates rates)
 {
     /// <summary>
-    /// Replaces the decision by OVERLOADED if it is a new attempt or a new record and comes too soon. Other entries can only follow these,
-    /// a few for each, so they need no limit. Therefore a thief of a token cannot keep the owner from a Confirm, Activate or Delete.
+    /// Replaces the decision by OVERLOADED if it is a new attempt, a sheet's Evaluate or a new record, and comes too soon. Other entries can only follow these,
+    /// a few for each, so they need no limit. Therefore a thief of a token cannot keep the owner from a Confirm, Activate, Delete or Stop.
     /// </summary>
     internal Decision<T> Limit<T>(CallScope scope, Decision<T> decision)
         where T : class =>
-        decision.Change?.Event.Kind is AuditKind.Charged or AuditKind.Deposited
+        decision.Change?.Event.Kind
+            is AuditKind.Charged
+                or AuditKind.Deposited
+                or AuditKind.SheetEvaluatedByToken
+                or AuditKind.SheetEvaluatedByLogin
         && rates.ByWrites(CallRates.KeyOf(scope.Caller)) is { } refusal
             ? Decision<T>.Refuse(refusal)
             : decision;

@@ -7,7 +7,8 @@ internal sealed class AccountOptions(bool required)
 {
     private readonly Option<string?> _set = new("--set")
     {
-        Description = "the set_id; with .again-1 to .again-9 what the user enrolled after starting over",
+        Description =
+            "the set_id; with .again-1 to .again-9 what the user enrolled after starting over; with .sheet-1 to .sheet-9 a recovery sheet",
         Required = required,
     };
     private readonly Option<string?> _issuer = new("--issuer") { Description = "the 'iss' of the user's tokens", Required = required };

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json.Serialization;
 
 namespace Custodian.Node.Commands;
 
@@ -19,6 +20,7 @@ internal sealed record AccountView(IReadOnlyList<RecordView> Records, IReadOnlyL
             text.WriteLine(
                 $"            {record.Threshold} of {record.Participants} nodes, attempts used {record.AttemptsUsed}, left {record.AttemptsRemaining}, next in {record.NextAttemptInSeconds} s"
             );
+            record.Sheet?.WriteTo(text);
         }
 
         foreach (TombstoneView tombstone in Tombstones)
@@ -40,6 +42,10 @@ internal sealed record RecordView(
     long NextAttemptInSeconds
 )
 {
+    /// <summary>Null unless the record is a recovery sheet.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public SheetView? Sheet { get; init; }
+
     internal static RecordView Of(StoredRecord record, AttemptPolicy policy, long nowMs) =>
         new(
             record.Id.ToString(),
@@ -51,7 +57,48 @@ internal sealed record RecordView(
             record.AttemptsUsed,
             record.AttemptsRemaining,
             (long)Math.Ceiling(policy.WaitFor(record, nowMs).TotalSeconds)
+        )
+        {
+            Sheet = record.Sheet is null ? null : SheetView.Of(record, nowMs),
+        };
+}
+
+/// <summary>A recovery sheet. A time is null if the sheet has no such event.</summary>
+/// <param name="Until">While it is waiting: when it opens, at the earliest. While it is open: when it closes.</param>
+internal sealed record SheetView(
+    string Kind,
+    long WaitSeconds,
+    string State,
+    string? Claimed,
+    string? Until,
+    string? EvaluatedByToken,
+    string? EvaluatedByLogin
+)
+{
+    internal static SheetView Of(StoredRecord sheet, long nowMs)
+    {
+        SheetPhase phase = SheetWait.PhaseOf(sheet, nowMs);
+        return new SheetView(
+            sheet.Header.Sheet!.Kind.ToString().ToUpperInvariant(),
+            SheetWait.Of(sheet).WaitMs / 1000,
+            phase.State.ToString().ToUpperInvariant(),
+            TimeOf(phase.ClaimedMs),
+            TimeOf(phase.UntilMs),
+            TimeOf(sheet.Sheet!.Evaluated.ByTokenMs),
+            TimeOf(sheet.Sheet.Evaluated.ByLoginMs)
         );
+    }
+
+    internal void WriteTo(TextWriter text)
+    {
+        string claim = Claimed is null ? "" : $" until {Until}, claimed {Claimed}";
+        text.WriteLine($"            sheet {Kind}, wait {WaitSeconds} s, {State}{claim}");
+        text.WriteLine(
+            $"            last evaluated by its token: {EvaluatedByToken ?? "never"}; by the login: {EvaluatedByLogin ?? "never"}"
+        );
+    }
+
+    private static string? TimeOf(long ms) => ms == 0 ? null : UnixTime.FromMs(ms).ToString("u", CultureInfo.InvariantCulture);
 }
 
 internal sealed record TombstoneView(string RecordId, ulong Generation, string Reason);

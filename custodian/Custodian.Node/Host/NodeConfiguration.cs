@@ -28,6 +28,9 @@ internal sealed record NodeConfiguration : ServerSettings
 
     internal required AttemptPolicy Attempts { get; init; }
 
+    /// <inheritdoc cref="NodeProfile.ShortestWait"/>
+    internal TimeSpan ShortestWait { get; init; } = SheetWait.UsualShortest;
+
     /// <summary>How much of the HSM one account may take.</summary>
     internal required HsmLimits HsmLimits { get; init; }
 
@@ -101,6 +104,7 @@ internal sealed record NodeConfiguration : ServerSettings
             Hsm = hsm,
             Issuers = IssuerSettings.ReadAll(settings),
             Attempts = ReadAttempts(settings),
+            ShortestWait = ReadShortestWait(settings),
             Limits = LimitSettings.Read(settings, hsmLimits.CallsOfAccount),
             HsmLimits = hsmLimits,
             Deadlines = DeadlineSettings.Read(settings),
@@ -172,6 +176,19 @@ internal sealed record NodeConfiguration : ServerSettings
             Isolation = IsolationSettings.Read(settings),
             ResealRate = settings.Number("hsm:reseal_rate", 100, 0, 100_000),
         };
+    }
+
+    private static TimeSpan ReadShortestWait(SettingsReader settings)
+    {
+        const string Name = "sheets:shortest_wait_s";
+        int usual = (int)SheetWait.UsualShortest.TotalSeconds;
+        int seconds = settings.Number(Name, usual, 1, usual);
+        if (seconds < usual)
+        {
+            settings.Warn(Name, $"is {seconds}, so a recovery sheet can open before its owner reads a warning; use this only for trials");
+        }
+
+        return TimeSpan.FromSeconds(seconds);
     }
 
     private static AttemptPolicy ReadAttempts(SettingsReader settings)

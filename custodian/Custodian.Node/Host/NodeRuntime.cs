@@ -168,9 +168,13 @@ internal sealed class NodeRuntime(NodeConfiguration configuration, Readiness rea
         services.AddSingleton<ServerStore>(Store);
         services.AddSingleton(Configuration.HsmLimits);
         services.AddCustodyService(
-            new NodeProfile(Configuration.NodeId, Configuration.Sets.ToFrozenSet(), Configuration.Attempts),
+            new NodeProfile(Configuration.NodeId, Configuration.Sets.ToFrozenSet(), Configuration.Attempts)
+            {
+                ShortestWait = Configuration.ShortestWait,
+            },
             Configuration.Deadlines.CallWait
         );
+        services.AddLoop<WarningLoop>();
         services.AddLoop(provider => new HealthLoop(
             Hsm.ProbeAsync,
             Readiness,

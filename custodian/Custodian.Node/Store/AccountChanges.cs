@@ -2,9 +2,9 @@ namespace Custodian.Node.Store;
 
 /// <summary>
 /// Runs rules on accounts, in the writer's transaction. Notices rows and entries that were put back while this process ran. Only the
-/// writer's thread may use it, except for <see cref="Load"/> and <see cref="IsConfirmed"/>.
+/// writer's thread may use it, except for <see cref="Load"/>, <see cref="TryLoad"/> and <see cref="IsConfirmed"/>.
 /// </summary>
-internal sealed class AccountChanges(NodeId node, NodeSecrets secrets, TimeProvider time)
+internal sealed class AccountChanges(NodeId node, NodeSecrets secrets, SheetNotices sheetNotices, TimeProvider time)
 {
     private const int BodyCacheBytes = 16 * 1024 * 1024;
     private const int RememberedAccounts = 65_536;
@@ -17,6 +17,19 @@ internal sealed class AccountChanges(NodeId node, NodeSecrets secrets, TimeProvi
 
     /// <inheritdoc cref="AccountReader.Load"/>
     internal LoadedAccount Load(Sql sql, byte[] row) => new AccountReader(sql, secrets, _bodies).Load(row);
+
+    /// <summary>The same; null if one of the account's rows does not authenticate.</summary>
+    internal LoadedAccount? TryLoad(Sql sql, byte[] row)
+    {
+        try
+        {
+            return Load(sql, row);
+        }
+        catch (StorageException failure) when (failure.Fault == StorageFault.Tampered)
+        {
+            return null;
+        }
+    }
 
     /// <summary>
     /// Whether this process has committed since the account's last change. Standbys receive commits in their order, so a standby that
@@ -38,7 +51,7 @@ internal sealed class AccountChanges(NodeId node, NodeSecrets secrets, TimeProvi
     }
 
     /// <summary>Has the rule decide, and writes its change.</summary>
-    /// <param name="notices">Null for a change that nobody is told of.</param>
+    /// <param name="notices">Null if the change is told only where it is a sheet's.</param>
     internal Written<Decision<T>> Decide<T>(Sql sql, byte[] row, Func<Account, Decision<T>> rule, KeyNotices? notices = null)
         where T : class
     {
@@ -61,6 +74,7 @@ internal sealed class AccountChanges(NodeId node, NodeSecrets secrets, TimeProvi
         }
 
         WrittenChange written = new AccountWriter(sql, node, secrets, time).Write(loaded, change);
+        sheetNotices.Note(sql, loaded.Account, change);
         notices?.Note(sql, loaded.Account, change);
         return new(decision, written.Destroyed ? WriteEffect.Destroyed : WriteEffect.Changed)
         {

@@ -1,23 +1,24 @@
 namespace Custodian.Node.Store;
 
 /// <summary>An account as a call or the operator names it. Notices need this, because no account's id leads to the login's other accounts.</summary>
-/// <param name="Set">The set, or a name under which the login starts over.</param>
+/// <param name="Set">The set, a name under which the login starts over, or that of a sheet.</param>
 internal sealed record AccountName(SetId Set, string Issuer, string Subject)
 {
     internal AccountId Id { get; } = AccountId.Derive(Set, Issuer, Subject);
 
     /// <summary>The login's account in the set itself.</summary>
-    internal AccountName Main => Set.StartOverOf is { } original ? new AccountName(original, Issuer, Subject) : this;
+    internal AccountName Main => (Set.StartOverOf ?? Set.SheetOf) is { } original ? new AccountName(original, Issuer, Subject) : this;
 
-    /// <summary>N for the account <c>.again-N</c>; 0 for the main account.</summary>
-    internal int StartOver => Set.StartOverOf is null ? 0 : Set.Value[^1] - '0';
+    /// <summary>Whether it is a <c>.sheet-N</c> account.</summary>
+    internal bool IsOfSheet => Set.SheetOf is not null;
 
-    /// <summary>The main account, and all in which the login can start over.</summary>
+    /// <summary>The accounts of the login's sheets, by their numbers. There are none if the set's name is too long for the suffix.</summary>
+    internal IEnumerable<AccountName> Sheets => Numbered(SetId.MaxSheets, Main.Set.Sheet);
+
+    /// <summary>The main account, all in which the login can start over, and those of its sheets.</summary>
     internal IEnumerable<AccountId> Family =>
-        Enumerable
-            .Range(1, SetId.MaxStartOvers)
-            .Select(Main.Set.StartOver)
-            .OfType<SetId>()
-            .Select(set => AccountId.Derive(set, Issuer, Subject))
-            .Prepend(Main.Id);
+        Numbered(SetId.MaxStartOvers, Main.Set.StartOver).Concat(Sheets).Prepend(Main).Select(name => name.Id);
+
+    private IEnumerable<AccountName> Numbered(int count, Func<int, SetId?> nameOf) =>
+        Enumerable.Range(1, count).Select(nameOf).OfType<SetId>().Select(set => new AccountName(set, Issuer, Subject));
 }

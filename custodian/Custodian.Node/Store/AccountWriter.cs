@@ -41,8 +41,10 @@ internal sealed class AccountWriter(Sql sql, NodeId node, NodeSecrets secrets, T
         RETURNING id
         """;
 
+    /// <exception cref="RefusedException">See <see cref="SheetTable.Follow"/>.</exception>
     internal WrittenChange Write(LoadedAccount loaded, Change change)
     {
+        SheetTable.Follow(sql, secrets, loaded.Row, loaded.Account, change.Next);
         Dictionary<RecordId, StoredRecord> next = change.Next.Records.ToDictionary(r => r.Id);
         List<LoadedRecord> gone = [.. loaded.Records.Where(r => !next.ContainsKey(r.Record.Id))];
         List<(ulong Generation, byte[] Mac)> macs = [];

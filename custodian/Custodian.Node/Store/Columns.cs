@@ -30,7 +30,7 @@ internal readonly record struct RecordColumns(
         new(
             record.Id.ToArray(),
             (byte)record.State,
-            ListColumns.Encode(record.Charges),
+            record.Sheet is { } sheet ? SheetColumns.Encode(sheet) : ListColumns.Encode(record.Charges),
             record.LastSequence,
             record.ConfirmedAttempt?.ToArray() ?? [],
             record.ConfirmedSequence,

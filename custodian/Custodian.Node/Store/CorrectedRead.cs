@@ -8,9 +8,17 @@ internal static class CorrectedRead
     /// the wait can end. And a failover must not take back what the caller is told: a client destroys old records once it sees new ones.
     /// </summary>
     /// <exception cref="StorageException">The account cannot be read, its rows do not authenticate, or no standby confirms it.</exception>
-    internal static async Task<Account> ReadCorrectedAsync(this NodeStore store, AccountId account, CancellationToken cancellationToken)
+    internal static Task<Account> ReadCorrectedAsync(this NodeStore store, AccountId account, CancellationToken cancellationToken) =>
+        store.ReadCorrectedAsync(store.RowOf(account), cancellationToken);
+
+    /// <summary>The same for an account with this row name.</summary>
+    internal static async Task<Account> ReadCorrectedAsync(
+        this NodeStore store,
+        ReadOnlyMemory<byte> row,
+        CancellationToken cancellationToken
+    )
     {
-        (Account found, bool isDurable) = await store.ReadWithStandingAsync(account, cancellationToken).ConfigureAwait(false);
+        (Account found, bool isDurable) = await store.ReadWithStandingAsync(row, cancellationToken).ConfigureAwait(false);
         Change? corrected = ClockRule.Correct(found, store.NowMs());
         if (isDurable && corrected is null)
         {
@@ -20,7 +28,7 @@ internal static class CorrectedRead
         try
         {
             Decision<Account> decision = await store
-                .DecideAsync(account, now => ClockRule.Decide(now, store.NowMs()), cancellationToken)
+                .DecideAsync(row, now => ClockRule.Decide(now, store.NowMs()), cancellationToken)
                 .ConfigureAwait(false);
             return decision.Answer!;
         }

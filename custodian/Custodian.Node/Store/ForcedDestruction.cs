@@ -23,6 +23,7 @@ internal sealed class ForcedDestruction(Sql sql, NodeId node, NodeSecrets secret
         int removed = suspects.Rows.Count(Remove);
         int erased = own.Count(Erase);
         WriteAccount(suspects.Account);
+        SheetTable.RemoveAll(sql, suspects.Account);
         sql.Run("DELETE FROM refused_accounts WHERE row = ?1", suspects.Account);
         if (removed + erased > 0)
         {

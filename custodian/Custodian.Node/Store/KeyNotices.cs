@@ -4,29 +4,39 @@ using Custodian.Server.Notices;
 namespace Custodian.Node.Store;
 
 /// <summary>Stores the notices of an account's changes, inside their transaction. They belong to the login's main account.</summary>
+/// <remarks>For a sheet's account it only keeps or ends the addresses. <see cref="SheetNotices"/> tells of the sheet.</remarks>
 internal sealed class KeyNotices(NodeStore store, AccountName name)
 {
-    internal NoticeAccount Account()
+    /// <summary>Whom the notices of an account go to.</summary>
+    /// <param name="set">The account's set_id, with its suffix.</param>
+    /// <param name="main">The main account of its login.</param>
+    internal static NoticeAccount AccountOf(NodeStore store, SetId set, AccountId main)
     {
-        AccountName main = name.Main;
+        string place = (set.StartOverOf ?? set.SheetOf ?? set).Value;
         var names = new JsonObject
         {
             ["node"] = store.Node.Value,
-            ["set"] = main.Set.Value,
-            ["account"] = main.Id.ToString(),
+            ["set"] = place,
+            ["account"] = main.ToString(),
         };
-        if (name.StartOver > 0)
+        if (set.StartOverOf is not null)
         {
-            names["started_over"] = name.StartOver;
+            names["started_over"] = set.Value[^1] - '0';
+        }
+        else if (set.SheetOf is not null)
+        {
+            names["sheet"] = set.SheetNumber;
         }
 
-        return new NoticeAccount(store.RowOf(main.Id).ToArray(), main.Set.Value, names);
+        return new NoticeAccount(store.RowOf(main).ToArray(), place, names, set.SheetNumber);
     }
+
+    internal NoticeAccount Account() => AccountOf(store, name.Set, name.Main.Id);
 
     /// <summary>Follows a change that was just written. An ordinary attempt runs no statement here.</summary>
     internal void Note(Sql sql, Account before, Change change)
     {
-        NoticeKind[] kinds = KeyNoticeRule.Decide(before, change, name.StartOver > 0);
+        NoticeKind[] kinds = name.IsOfSheet ? [] : KeyNoticeRule.Decide(before, change, name.Set.StartOverOf is not null);
         bool isStored = change.Event.Kind == AuditKind.Deposited;
         bool isEmptied = change.Next.Records.IsEmpty && !before.Records.IsEmpty;
         if (kinds.Length > 0 || isStored || isEmptied)
@@ -36,7 +46,8 @@ internal sealed class KeyNotices(NodeStore store, AccountName name)
     }
 
     /// <summary>Follows a <see cref="ForcedDestruction"/>, which no rule decides.</summary>
-    internal void NoteDestruction(Sql sql) => Write(sql, [NoticeKind.KeyDeleted], isStored: false, isEmptied: true);
+    internal void NoteDestruction(Sql sql) =>
+        Write(sql, [name.IsOfSheet ? NoticeKind.SheetDeleted : NoticeKind.KeyDeleted], isStored: false, isEmptied: true);
 
     /// <summary>Whether the login has a record in any of its accounts of the set.</summary>
     internal bool HasRecord(Sql sql)

@@ -4,7 +4,7 @@ using System.Collections.Immutable;
 namespace Custodian.Node.Store;
 
 /// <summary>
-/// Encodes the two lists that are stored in one column each. Entries have a fixed length, and the oldest is first. They are decoded only
+/// Encodes the two lists that are stored in one column each. The oldest entry is first. They are decoded only
 /// after the row's MAC was checked, so an invalid list comes from another program.
 /// </summary>
 internal static class ListColumns
@@ -12,6 +12,7 @@ internal static class ListColumns
     private const int DigestSize = 32;
     private const int ChargeSize = AttemptId.Size + DigestSize + sizeof(long) + sizeof(ulong) + sizeof(uint);
     private const int TombstoneSize = RecordId.Size + sizeof(ulong) + sizeof(byte);
+    private const byte OfSheet = 0x80;
 
     /// <summary>Each charge as <c>attempt_id || H(blinded) || u64(ms) || u64(sequence) || u32(evaluations)</c>.</summary>
     internal static byte[] Encode(ImmutableArray<Charge> charges)
@@ -54,41 +55,47 @@ internal static class ListColumns
         return charges.MoveToImmutable();
     }
 
-    /// <summary>Each tombstone as <c>record_id || u64(generation) || u8(reason)</c>.</summary>
+    /// <summary>
+    /// Each tombstone as <c>record_id || u64(generation) || u8(reason)</c>. That of a sheet has <see cref="OfSheet"/> in its reason, and goes
+    /// on as <see cref="SheetColumns"/> says.
+    /// </summary>
     internal static byte[] Encode(ImmutableArray<Tombstone> tombstones)
     {
-        byte[] column = new byte[tombstones.Length * TombstoneSize];
-        Span<byte> rest = column;
+        var column = new LengthPrefixed();
         foreach (Tombstone tombstone in tombstones)
         {
-            tombstone.Id.CopyTo(rest);
-            BinaryPrimitives.WriteUInt64BigEndian(rest[RecordId.Size..], tombstone.Generation);
-            rest[TombstoneSize - 1] = (byte)tombstone.Reason;
-            rest = rest[TombstoneSize..];
+            column.Raw(tombstone.Id.ToArray()).U64(tombstone.Generation);
+            _ = tombstone.Sheet is { } sheet
+                ? column.U8((byte)((byte)tombstone.Reason | OfSheet)).Raw(SheetColumns.Encode(sheet))
+                : column.U8((byte)tombstone.Reason);
         }
 
-        return column;
+        return column.ToArray();
     }
 
     /// <exception cref="FormatException">The column has no valid list of tombstones.</exception>
     internal static ImmutableArray<Tombstone> DecodeTombstones(ReadOnlyMemory<byte> column)
     {
-        var tombstones = ImmutableArray.CreateBuilder<Tombstone>(Count(column, TombstoneSize));
-        for (ReadOnlySpan<byte> rest = column.Span; !rest.IsEmpty; rest = rest[TombstoneSize..])
+        var tombstones = ImmutableArray.CreateBuilder<Tombstone>(column.Length / TombstoneSize);
+        while (!column.IsEmpty)
         {
-            var reason = (DestroyReason)rest[TombstoneSize - 1];
+            ReadOnlySpan<byte> entry = SheetColumns.Take(ref column, TombstoneSize).Span;
+            var reason = (DestroyReason)(entry[^1] & ~OfSheet);
             tombstones.Add(
                 Enum.IsDefined(reason)
                     ? new Tombstone(
-                        RecordId.Read(rest[..RecordId.Size]),
-                        BinaryPrimitives.ReadUInt64BigEndian(rest[RecordId.Size..]),
+                        RecordId.Read(entry[..RecordId.Size]),
+                        BinaryPrimitives.ReadUInt64BigEndian(entry[RecordId.Size..]),
                         reason
                     )
+                    {
+                        Sheet = (entry[^1] & OfSheet) == 0 ? null : SheetColumns.TakeDestroyed(ref column),
+                    }
                     : throw new FormatException("a tombstone of an unknown reason")
             );
         }
 
-        return tombstones.MoveToImmutable();
+        return tombstones.DrainToImmutable();
     }
 
     private static int Count(ReadOnlyMemory<byte> column, int size) =>

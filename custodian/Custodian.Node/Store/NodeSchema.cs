@@ -34,7 +34,7 @@ internal static class NodeSchema
     /// <summary>The first schema with the tables for the log's tree.</summary>
     internal const int WithLogTree = 4;
 
-    /// <summary>The first schema with the <see cref="EndedLoginTable"/> and the <see cref="NoticeTables"/>.</summary>
+    /// <summary>The first schema with the <see cref="EndedLoginTable"/>, the <see cref="NoticeTables"/> and the <see cref="SheetTable"/>.</summary>
     internal const int WithEndedLogins = 6;
 
     /// <summary>All migrations in order.</summary>
@@ -169,7 +169,11 @@ internal static class NodeSchema
             """,
             NodePostgresTables.Schema5
         ),
-        new(6, $"{EndedLoginTable.Script}\n{NoticeTables.Script}", $"{EndedLoginTable.PostgresScript}\n{NoticeTables.PostgresScript}"),
+        new(
+            6,
+            $"{EndedLoginTable.Script}\n{NoticeTables.Script}\n{SheetTable.Script}",
+            $"{EndedLoginTable.PostgresScript}\n{NoticeTables.PostgresScript}\n{SheetTable.PostgresScript}"
+        ),
     ];
 
     /// <summary>The schema of this program. Its application_id is "CUST".</summary>

@@ -33,7 +33,7 @@ internal sealed class NodeStore : ServerStore
     {
         (Node, _secrets, _metrics, Time, _logger) = (node, secrets, metrics, time, logger);
         (Log, Signing) = (new AuditTable(secrets), new SigningKeys(node, secrets));
-        _accounts = new AccountChanges(node, secrets, time);
+        _accounts = new AccountChanges(node, secrets, new SheetNotices(this), time);
         _steps = new NodeRestore(node, secrets, time);
         ReplicaChecks = options.IsShared ? new ReplicaChecks(this, _accounts.Forget) : null;
         bool isAwaited = false;
@@ -150,6 +150,9 @@ internal sealed class NodeStore : ServerStore
 
     internal override byte[] NameOf(Caller caller) => RowMacs.NameOf(_secrets, caller);
 
+    /// <inheritdoc cref="RowMacs.NameOfClaimKey"/>
+    internal byte[] NameOfClaimKey(ReadOnlySpan<byte> publicKey) => RowMacs.NameOfClaimKey(_secrets, publicKey);
+
     internal override bool IsMigrated(Sql sql) => sql.SchemaVersion >= NodeSchema.WithEndedLogins;
 
     internal override byte[] Seal(byte[] plain, byte[] context) => BodyCipher.SealWhole(_secrets, plain, context);
@@ -158,13 +161,13 @@ internal sealed class NodeStore : ServerStore
 
     /// <exception cref="StorageException">The account cannot be read, or its rows do not authenticate.</exception>
     internal async Task<Account> ReadAsync(AccountId account, CancellationToken waiting) =>
-        (await ReadWithStandingAsync(account, waiting).ConfigureAwait(false)).Account;
+        (await ReadWithStandingAsync(RowOf(account), waiting).ConfigureAwait(false)).Account;
 
     /// <summary>Also says whether the account is surely durable. A shared database may show a commit that no standby has yet.</summary>
     /// <inheritdoc cref="ReadAsync"/>
-    internal async Task<(Account Account, bool IsDurable)> ReadWithStandingAsync(AccountId account, CancellationToken waiting)
+    internal async Task<(Account Account, bool IsDurable)> ReadWithStandingAsync(ReadOnlyMemory<byte> name, CancellationToken waiting)
     {
-        byte[] row = RowMacs.NameOf(_secrets, account);
+        byte[] row = name.ToArray();
         LoadedAccount loaded = await NoteIfTamperedAsync(row, Database.ReadAsync(Load, waiting)).ConfigureAwait(false);
         return (loaded.Account, !Database.Options.IsShared || _accounts.IsConfirmed(loaded));
 
@@ -173,6 +176,14 @@ internal sealed class NodeStore : ServerStore
             AccountReader.Expect(sql, row);
             return _accounts.Load(sql, row);
         }
+    }
+
+    /// <summary>Whether the node has ever stored anything in each of these accounts, in one round trip. A tampered one counts as stored.</summary>
+    internal bool[] AreStored(Sql sql, IEnumerable<AccountId> accounts)
+    {
+        byte[][] rows = [.. accounts.Select(account => RowMacs.NameOf(_secrets, account))];
+        Array.ForEach(rows, row => AccountReader.Expect(sql, row));
+        return Array.ConvertAll(rows, row => _accounts.TryLoad(sql, row) is not { Id: null });
     }
 
     /// <summary>
@@ -189,7 +200,11 @@ internal sealed class NodeStore : ServerStore
     internal Task<Decision<T>> DecideAsync<T>(AccountName name, Func<Account, Decision<T>> decide, CancellationToken waiting)
         where T : class => DecideAsync(RowMacs.NameOf(_secrets, name.Id), decide, WriteTurn.IfRoom, waiting, new KeyNotices(this, name));
 
-    /// <summary>The same for an account with this row name. It waits even if many calls wait already.</summary>
+    /// <summary>The same for an account with this row name.</summary>
+    internal Task<Decision<T>> DecideAsync<T>(ReadOnlyMemory<byte> row, Func<Account, Decision<T>> decide, CancellationToken waiting)
+        where T : class => DecideAsync(row.ToArray(), decide, WriteTurn.IfRoom, waiting);
+
+    /// <summary>The same, but it waits even if many calls wait already.</summary>
     /// <exception cref="StorageException">Nothing was written.</exception>
     internal Task<Decision<T>> DecidePatientlyAsync<T>(
         ReadOnlyMemory<byte> row,

@@ -18,18 +18,25 @@ internal sealed record RecordBody(
     private const int SignatureSize = 64;
     private const int ReplacementSize = RecordId.Size + SignatureSize;
 
+    /// <summary>See <see cref="StoredSheet.Owner"/>. Null unless the header is a sheet's.</summary>
+    internal AccountId? SheetOwner { get; init; }
+
     internal static RecordBody Of(StoredRecord record) =>
-        new(record.Header, record.MaskedShareDigest, record.DepositSignature, record.Replacement, record.Envelope);
+        new(record.Header, record.MaskedShareDigest, record.DepositSignature, record.Replacement, record.Envelope)
+        {
+            SheetOwner = record.Sheet?.Owner,
+        };
 
     /// <summary>Its approximate size in memory, in bytes.</summary>
     internal int Weight => 1024 + (3 * Header.Bytes.Length) + Envelope.Length;
 
     /// <summary>
     /// <c>lp(header) || lp(H(masked)) || lp(deposit signature) || lp(replaced record_id || signature, or nothing) || envelope</c>.
+    /// A sheet replaces nothing, and has its owner in that place.
     /// </summary>
     internal byte[] Encode()
     {
-        byte[] replacement = Replacement is { } by ? [.. by.Replaced.ToArray(), .. by.Signature.Span] : [];
+        byte[] replacement = Replacement is { } by ? [.. by.Replaced.ToArray(), .. by.Signature.Span] : SheetOwner?.ToArray() ?? [];
         return new LengthPrefixed()
             .Lp(Header.Bytes.Span)
             .Lp(MaskedShareDigest.Span)
@@ -46,9 +53,11 @@ internal sealed record RecordBody(
         ReadOnlyMemory<byte> digest = Take(ref bytes);
         ReadOnlyMemory<byte> signature = Take(ref bytes);
         ReadOnlyMemory<byte> replacement = Take(ref bytes);
-        return Header.TryParse(header.Span, out Header? parsed, out _)
-            ? new RecordBody(parsed, digest, signature, DecodeReplacement(replacement), bytes)
-            : throw new FormatException("a stored header that is none");
+        return !Header.TryParse(header.Span, out Header? parsed, out _) ? throw new FormatException("a stored header that is none")
+            : parsed.Sheet is null ? new RecordBody(parsed, digest, signature, DecodeReplacement(replacement), bytes)
+            : AccountId.TryRead(replacement.Span, out AccountId owner)
+                ? new RecordBody(parsed, digest, signature, null, bytes) { SheetOwner = owner }
+            : throw new FormatException("a stored sheet without its owner");
     }
 
     private static Replacement? DecodeReplacement(ReadOnlyMemory<byte> bytes) =>

@@ -37,6 +37,10 @@ internal static class RowMacs
     internal static byte[] NameOf(NodeSecrets secrets, Caller caller) =>
         HMACSHA256.HashData(secrets.LookupKey, new LengthPrefixed("custodian/store/1 person").Lp(caller.Issuer).Lp(caller.Subject).Span);
 
+    /// <summary>The name of a claim key in the <see cref="SheetTable"/>, 32 bytes.</summary>
+    internal static byte[] NameOfClaimKey(NodeSecrets secrets, ReadOnlySpan<byte> publicKey) =>
+        HMACSHA256.HashData(secrets.LookupKey, new LengthPrefixed("custodian/store/1 claim key").Lp(publicKey).Span);
+
     internal static byte[] OfRecord(NodeSecrets secrets, ReadOnlySpan<byte> account, RecordColumns record) =>
         Mac(
             secrets,

@@ -13,7 +13,7 @@ internal static class StatusQuery
     internal static StoreStatus Read(Sql sql, AccountChanges accounts, NodeRestore restore, long tamperedSeen)
     {
         List<RefusedAccount> refused = RefusedAccounts.Read(sql, MostRefused);
-        int still = refused.Count(account => IsRefused(sql, accounts, account.Row));
+        int still = refused.Count(account => sql.InSnapshot(_ => accounts.TryLoad(sql, account.Row)) is null);
         return sql.InSnapshot(_ =>
         {
             Restoration? restoration = restore.Read(sql);
@@ -30,19 +30,6 @@ internal static class StatusQuery
                 sql.Size
             );
         });
-    }
-
-    private static bool IsRefused(Sql sql, AccountChanges accounts, byte[] row)
-    {
-        try
-        {
-            sql.InSnapshot(_ => accounts.Load(sql, row));
-            return false;
-        }
-        catch (StorageException failure) when (failure.Fault == StorageFault.Tampered)
-        {
-            return true;
-        }
     }
 
     private static Dictionary<RecordState, long> CountRecords(Sql sql)

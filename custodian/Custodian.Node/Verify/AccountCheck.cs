@@ -67,6 +67,7 @@ internal sealed class AccountCheck(Sql sql, NodeSecrets secrets, Dictionary<long
             foreach (StoredRecord record in loaded.Account.Records)
             {
                 Tally(record);
+                CheckSheetRow(row, record);
             }
         }
         catch (StorageException tampered) when (tampered.Fault == StorageFault.Tampered)
@@ -85,6 +86,20 @@ internal sealed class AccountCheck(Sql sql, NodeSecrets secrets, Dictionary<long
         else
         {
             report.UnreadableRecords++;
+        }
+    }
+
+    private void CheckSheetRow(byte[] row, StoredRecord record)
+    {
+        if (record.Header.Sheet is not { } terms)
+        {
+            return;
+        }
+
+        SheetRow? found = SheetTable.Exists(sql) ? SheetTable.Find(sql, RowMacs.NameOfClaimKey(secrets, terms.ClaimPublicKey.Span)) : null;
+        if (found is null || !found.Account.AsSpan().SequenceEqual(row) || found.DueMs != (SheetWait.NextWarningMs(record) ?? 0))
+        {
+            Add("sheet", row, record.Id.ToString(), "the sheet's row in the table sheet_keys is gone or was edited", FindingAdvice.Sheet);
         }
     }
 

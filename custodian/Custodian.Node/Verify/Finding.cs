@@ -1,8 +1,8 @@
 namespace Custodian.Node.Verify;
 
 /// <summary>Something that others than the node changed.</summary>
-/// <param name="Part">The place: <c>file</c>, <c>schema</c>, <c>account</c>, <c>record</c>, <c>audit</c>, <c>slot</c>, <c>body</c> or
-/// <c>key</c>.</param>
+/// <param name="Part">The place: <c>file</c>, <c>schema</c>, <c>account</c>, <c>record</c>, <c>audit</c>, <c>slot</c>, <c>body</c>,
+/// <c>sheet</c> or <c>key</c>.</param>
 /// <param name="Account">The first eight bytes of the account row's name, in hexadecimal. Null if it does not concern a single
 /// account.</param>
 /// <param name="Record">The record_id in hexadecimal, or the key of another row. Null if it does not concern a single row.</param>
@@ -13,7 +13,7 @@ internal sealed record Finding(string Part, string? Account, string? Record, str
     /// Whether all records could still be counted, because no record depends on the changed data and nothing was left unchecked.
     /// </summary>
     internal bool AreCountsReliable =>
-        Next == FindingAdvice.Unused
+        Next is FindingAdvice.Unused or FindingAdvice.Sheet
         || (Part, Next) is ("slot" or "body", FindingAdvice.Stray) or ("audit", FindingAdvice.Audit) or ("key", FindingAdvice.Key);
 }
 
@@ -75,6 +75,10 @@ internal static class FindingAdvice
         "the node refuses every call for this account, and serves the others; keep a copy of the database for the investigation, then destroy "
         + "the account here ('custodian account destroy --tampered', it needs the user's issuer and subject) so that the user can enrol again, "
         + "or restore a backup, which takes every account back to the backup's time";
+
+    internal const string Sheet =
+        "the recovery sheet may not open at this node; ask who could write to this file; the node writes the row again when the owner stops "
+        + "the sheet, or when you run 'custodian account show' with the sheet's --set";
 
     internal const string Key =
         "the node refuses to evaluate these records, and serves the others; bring the key back from the HSM's backup; if it was retired on "

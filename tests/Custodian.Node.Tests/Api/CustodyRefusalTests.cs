@@ -26,6 +26,10 @@ public abstract class CustodyRefusalTests(TestNode node, Carrier carrier) : ICla
         "EndLogins",
         "GetNotices",
         "SetAddresses",
+        "Sheets",
+        "Claim",
+        "Stop",
+        "Resume",
     ];
 
     public static TheoryData<string> AllMethods => [.. Methods];

@@ -296,6 +296,20 @@ public sealed class ConfigurationTests : IDisposable
     }
 
     [Fact]
+    public void Load_ShortestWaitOfSheets_IsADay_WarnsOfLess_AndRefusesMoreOrNone()
+    {
+        Assert.Equal(TimeSpan.FromDays(1), _settings.Load().ShortestWait);
+        Assert.Equal(TimeSpan.FromMinutes(1), _settings.Load("sheets:shortest_wait_s=60").ShortestWait);
+        Assert.EndsWith(
+            "only for trials",
+            Assert.Single(_settings.Warnings("sheets:shortest_wait_s=60")).Problem,
+            StringComparison.Ordinal
+        );
+        Assert.Equal("sheets:shortest_wait_s", Assert.Single(_settings.Mistakes("sheets:shortest_wait_s=0")).Setting);
+        Assert.Equal("sheets:shortest_wait_s", Assert.Single(_settings.Mistakes("sheets:shortest_wait_s=86401")).Setting);
+    }
+
+    [Fact]
     public void Load_PinAsASetting_IsAMistakeThatDoesNotRepeatIt()
     {
         SettingMistake mistake = Assert.Single(_settings.Mistakes("hsm:pin=1234-5678"));

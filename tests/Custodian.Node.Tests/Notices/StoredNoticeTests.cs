@@ -22,7 +22,7 @@ public sealed class StoredNoticeTests : StoreTests
     {
         await using NodeStore store = await OpenWithAnnAsync();
         using NodeSecrets secrets = _folder.Secrets();
-        var accounts = new AccountChanges(StoreFolder.Node, secrets, _folder.Time);
+        var accounts = new AccountChanges(StoreFolder.Node, secrets, new SheetNotices(store), _folder.Time);
 
         await Assert.ThrowsAsync<RefusedException>(() =>
             store.Database.WriteAsync<bool>(

@@ -41,7 +41,7 @@ public sealed class MigrateTests : IDisposable
     public async Task Serve_OnTheSchemaWithoutEndedLoginsAndNotices_TakesWrites_AndHasTheTablesAfterMigrate()
     {
         _folder.Tamper(
-            $"DROP TABLE ended_logins, notice_addresses, notice_mails, notice_webhooks; UPDATE log_head SET schema = {NodeSchema.WithEndedLogins - 1}"
+            $"DROP TABLE ended_logins, notice_addresses, notice_mails, notice_webhooks, sheet_keys; UPDATE log_head SET schema = {NodeSchema.WithEndedLogins - 1}"
         );
         await using NodeStore store = _folder.Open();
         store.NoticeWays = new NoticeWays(Mail: true, [ClientRecord.Set.Value]);

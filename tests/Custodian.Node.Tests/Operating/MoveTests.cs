@@ -43,6 +43,25 @@ public sealed class MoveTests : StoreTests
         AssertRefused(Shared, $"has moved to {File.Name}");
     }
 
+    [Fact]
+    public async Task Move_ThereAndBack_KeepsAClaimedSheetAndItsRowInTheIndex()
+    {
+        var sheet = new ClientSheet();
+        await using (NodeStore store = _folder.Open())
+        {
+            await store.DecideAsync(sheet.Name, account => sheet.Store(account, store.NowMs()), CancellationToken.None);
+            await store.DecideAsync(sheet.Name, account => SheetRule.Claim(account, sheet.Id, store.NowMs()), CancellationToken.None);
+        }
+
+        await MoveAsync(toPostgres: true);
+        await MoveAsync(toPostgres: false);
+
+        await using NodeStore back = _folder.Open(File);
+        Assert.Equal(_folder.Time.Ms, (await back.ReadAsync(sheet.Name.Id)).Active!.Sheet!.Claim!.ClaimedMs);
+        Assert.Equal(1, _folder.Number("SELECT count(*) FROM sheet_keys WHERE due_ms > 0"));
+        Assert.True(_folder.Verify().IsSound);
+    }
+
     /// <summary>A move cleans nothing up when it fails, so an exception before a step leaves what a crash there would.</summary>
     [Theory]
     [InlineData(true)]

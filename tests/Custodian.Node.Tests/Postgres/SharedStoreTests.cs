@@ -51,7 +51,7 @@ public sealed class SharedStoreTests : IDisposable
         AccountId account = Samples.NewAccount();
         using NodeSecrets secrets = _folder.Secrets();
         using Sql sql = _folder.Options.OpenWriter();
-        var accounts = new AccountChanges(StoreFolder.Node, secrets, _folder.Time);
+        var accounts = new AccountChanges(StoreFolder.Node, secrets, new SheetNotices(store), _folder.Time);
 
         long read = sql.InTransaction(() =>
         {

@@ -14,7 +14,8 @@ internal sealed class ClientRecord
         int maxAttempts = 5,
         AccountId? account = null,
         int envelopeSize = 285,
-        SetId? set = null
+        SetId? set = null,
+        SheetFields? sheet = null
     )
     {
         Envelope = RandomNumberGenerator.GetBytes(envelopeSize);
@@ -34,6 +35,7 @@ internal sealed class ClientRecord
             ConfirmPublicKey = Confirmer.PublicKey.ToArray(),
             MaxAttempts = maxAttempts,
             EnvelopeDigest = SHA256.HashData(Envelope),
+            Sheet = sheet,
         };
         Header = Header.Create(Fields);
     }

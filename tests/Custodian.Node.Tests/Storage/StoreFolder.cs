@@ -20,7 +20,7 @@ internal sealed class StoreFolder : IDisposable
         (3, ["key_uses", "key_list"]),
         (4, ["log_blocks", "log_checkpoint"]),
         (5, ["witnessed_logs", "log_forks", "safe_checkpoint", "audit_key_peers"]),
-        (6, ["ended_logins", "notice_addresses", "notice_mails", "notice_webhooks"]),
+        (6, ["ended_logins", "notice_addresses", "notice_mails", "notice_webhooks", "sheet_keys"]),
     ];
 
     private readonly byte[] _keys = RandomNumberGenerator.GetBytes(NodeSecrets.KeySize * 3);

@@ -31,6 +31,25 @@ internal static class DepositParser
         return new SealedDeposit(deposit, sealedKey);
     }
 
+    /// <summary>Reads the further parts of a sheet's Deposit. Null for the Deposit of another record.</summary>
+    /// <param name="name">The caller's account. The header is a sheet's exactly if this is a sheet's.</param>
+    internal static SheetDeposit? ParseSheet(DepositRequest wire, AccountName name, TimeSpan shortestWait)
+    {
+        if (!name.IsOfSheet && wire.ClaimSignature.IsEmpty)
+        {
+            return null;
+        }
+
+        ReadOnlyMemory<byte> signature = Field.ClaimSignature(wire.ClaimSignature, name.IsOfSheet);
+        string? replacing =
+            !wire.ReplaceSignature.IsEmpty ? "replace_signature"
+            : !wire.ReplacesPending.IsEmpty ? "replaces_pending"
+            : null;
+        return replacing is null
+            ? new SheetDeposit(signature, name.Main.Id, shortestWait)
+            : throw RefusedException.Invalid(replacing, "empty: nothing replaces a sheet");
+    }
+
     private static Header ReadHeader(DepositRequest wire, AccountId account, NodeId node)
     {
         if (!Header.TryParse(wire.Header.Span, out Header? header, out FieldFault? fault))
@@ -39,7 +58,8 @@ internal static class DepositParser
         }
 
         return header.CheckFor(SetId.Parse(wire.SetId), account, record: null, node) is { } foreign
-            ? throw RefusedException.Invalid(foreign.Field, foreign.Expected)
+                ? throw RefusedException.Invalid(foreign.Field, foreign.Expected)
+            : header is { SetId.SheetOf: not null, Sheet: null } ? throw RefusedException.Invalid("header.sheet", "the terms of a sheet")
             : header;
     }
 

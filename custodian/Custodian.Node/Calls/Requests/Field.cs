@@ -19,6 +19,12 @@ internal static class Field
     internal static AttemptId Attempt(ByteString bytes) =>
         AttemptId.TryRead(bytes.Span, out AttemptId id) ? id : throw RefusedException.Invalid("attempt_id", "16 bytes");
 
+    /// <summary>A claim_signature of 64 bytes, which only a sheet's account takes.</summary>
+    internal static ReadOnlyMemory<byte> ClaimSignature(ByteString bytes, bool isOfSheet) =>
+        isOfSheet
+            ? Exactly("claim_signature", bytes, OwnerSignature.Size)
+            : throw RefusedException.Invalid("claim_signature", "empty, except for a sheet");
+
     /// <summary>Bytes of one length.</summary>
     internal static ReadOnlyMemory<byte> Exactly(string field, ByteString bytes, int length) =>
         bytes.Length == length ? bytes.Memory : throw RefusedException.Invalid(field, $"{length} bytes");

@@ -21,9 +21,17 @@ internal sealed class TestAccess
     /// <summary>How many tokens were checked.</summary>
     internal int Checks => _checks;
 
+    /// <summary>A check that takes the place of this one; null for none.</summary>
+    internal AccessCheck? Instead { get; set; }
+
     internal ValueTask<AccessDecision> CheckAsync(HttpContext context)
     {
         Interlocked.Increment(ref _checks);
+        if (Instead is { } check)
+        {
+            return check(context);
+        }
+
         string header = context.Request.Headers.Authorization.ToString();
         AccessDecision decision = header switch
         {

@@ -18,6 +18,8 @@ internal sealed class TestUser(TestNode node, GrpcChannel channel, string subjec
     /// <summary>A record of the same user in the account for another set_id.</summary>
     internal ClientRecord NewRecordIn(SetId set) => new(1, account: AccountId.Derive(set, ClientRecord.Issuer, subject), set: set);
 
+    internal string Subject => subject;
+
     /// <summary>The same user at another replica.</summary>
     internal TestUser At(TestNode replica) => new(replica, replica.Channel, subject);
 

@@ -1,0 +1,42 @@
+using Custodian.Server.Calls;
+
+namespace Custodian.Node.Calls;
+
+/// <summary>A caller with a sheet's token.</summary>
+/// <param name="Row">The name of the account's row that the index gives for the key. Only the account itself can confirm that.</param>
+/// <param name="ClaimKey">The public key that has signed the token.</param>
+internal sealed record ClaimKeyHolder(ReadOnlyMemory<byte> Row, ReadOnlyMemory<byte> ClaimKey) : KeyHolder
+{
+    /// <summary>Null if the account has the sheet with this key, and the request names that sheet.</summary>
+    /// <param name="record">Null for a request that names no record.</param>
+    internal Refusal? Check(Account account, SetId set, RecordId? record) =>
+        account.FindSheet(ClaimKey.Span) is not { } own ? KeyGate.Unknown
+        : own.Set != set ? NotAllowed("set_id")
+        : record is { } named && named != own.Id ? NotAllowed("record_id")
+        : null;
+
+    private static Refusal NotAllowed(string field) => new(RefusalReason.ScopeMissing, new FieldFault(field, "that of the token's sheet"));
+}
+
+/// <summary>Finds the sheet of a token's claim key (sheets.md section 5).</summary>
+internal sealed class ClaimKeys(NodeProfile profile, NodeStore store) : IKeyDirectory
+{
+    /// <summary>Saves PostgreSQL a query for each token, once the table is there.</summary>
+    private volatile bool _hasTable;
+
+    public string TokenType => KeyToken.SheetType;
+
+    public string Audience => profile.Node.Value;
+
+    public bool Allows(string method) => method is "Describe" or "Claim" or "Evaluate";
+
+    public async Task<KeyHolder?> FindAsync(KeyToken token, CancellationToken waiting)
+    {
+        byte[] name = store.NameOfClaimKey(token.PublicKey);
+        SheetRow? found = await store.Database.ReadAsync(
+            sql => (_hasTable = _hasTable || SheetTable.Exists(sql)) ? SheetTable.Find(sql, name) : null,
+            waiting
+        );
+        return found is { Account.Length: RowMacs.Size } ? new ClaimKeyHolder(found.Account, token.PublicKey) : null;
+    }
+}
