@@ -9,7 +9,7 @@ function viewOf(...given: Partial<ServerNotices>[]) {
   const usual = { role: "custodian", sendsMail: false, hasWebhook: false, addresses: [], outcome: { condition: "answered" } };
   const servers = given.map((server, at) => ({ ...usual, name: `node-${at}`, ...server }) as ServerNotices);
   const nodes = servers.map(({ name }, at) => ({ id: name, operator: "ABCDEF"[at]!, region: "", address: "", retired: false }));
-  return emailViewOf({ servers, failed: servers.filter(({ problem }) => problem && problem !== "tooOld") }, nodes);
+  return emailViewOf({ servers, failed: servers.filter(({ problem }) => problem && problem !== "tooOld") }, { custodian: nodes });
 }
 
 test("EmailView_AddressesThatDiffer_CountsAsMissingOnlyAtServersThatAnsweredAndSendMail", () => {

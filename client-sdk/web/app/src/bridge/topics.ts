@@ -5,6 +5,7 @@ import type { VaultStage } from "@custodian/client/vault";
 import type { Level } from "../settings/levels.js";
 import type { SheetStage } from "./held-sheet.js";
 import type { Problem } from "./problem.js";
+import type { SheetNews } from "./sheets.js";
 import type { Stage } from "./stage.js";
 
 export interface Topics {
@@ -17,6 +18,8 @@ export interface Topics {
   readonly revision: number;
   /** How many operations are running that the user should not break off. */
   readonly busy: number;
+  /** The person's own recovery sheets. Undefined until the custodians have answered. */
+  readonly sheets?: SheetNews;
   readonly passkeys?: PasskeyOffer;
   readonly transfers?: TransferList;
   /** Undefined unless the worker has the code of a recovery sheet. */

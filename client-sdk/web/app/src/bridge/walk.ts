@@ -1,6 +1,8 @@
 /** What page and worker say to each other during a walk to a new key. The SDK takes the steps, and the page only asks and shows. */
 import type { KeyToSave, LockOut, NewKeyGoal, NewKeyStep } from "@custodian/client/new-key";
+import type { OwnSheet } from "@custodian/client/sheets";
 import type { Level } from "../settings/levels.js";
+import type { SheetsLeft } from "./sheets.js";
 
 export interface Wish {
   /** `leave` destroys a key that a move has left with the custodians. */
@@ -14,11 +16,15 @@ export interface Wish {
 export type Prompt =
   | { readonly name: "secret" | "showFile" | "giveUp" | "newSecret" | "newFile" | "done" }
   | { readonly name: "ownWalk"; readonly stored: Date | undefined }
+  | { readonly name: "deleteSheets"; readonly sheets: readonly OwnSheet[] }
   | ({ readonly name: "saveKey" } & Omit<KeyToSave, "read">);
 
 /** How far the walk is. */
 export interface WalkNews {
   readonly lockOut?: LockOut;
+  /** Whether the person has agreed that their recovery sheets go. */
+  readonly hadSheets?: boolean;
+  readonly sheetsLeft?: SheetsLeft;
   readonly steps?: readonly NewKeyStep[];
   /** The place of the step that has begun last. */
   readonly at?: number;

@@ -13,6 +13,7 @@ import { Rescue } from "./entrance/rescue.js";
 import { WaysIn } from "./entrance/ways-in.js";
 import type { Features } from "./features.js";
 import type { HeldSheet, SignedIn } from "./sheet-holder/held-sheet.js";
+import { SheetWatch } from "./sheets/watch.js";
 
 export interface Engine extends Features {
   readonly life: {
@@ -33,6 +34,7 @@ export interface Engine extends Features {
   readonly waysIn: WaysIn;
   readonly withPasskey: PasskeyUnlocking;
   readonly rescue: Rescue;
+  readonly sheetWatch: SheetWatch;
   readonly heldSheet: HeldSheet;
 }
 
@@ -63,15 +65,18 @@ const engine: { -readonly [Feature in keyof Engine]?: Engine[Feature] } = {
 };
 
 function startEntrance(account: Account): SignedIn {
+  const sheetWatch = new SheetWatch(account);
+  // Nothing waits for this. If it fails, unlocking looks again.
+  sheetWatch.look().catch(() => undefined);
   const entrance = new Entrance(account, async (key, session) => {
     const { featuresOfKey, featuresOfVault } = await import("./features.js");
-    Object.assign(engine, featuresOfKey(key), session && featuresOfVault(session));
+    Object.assign(engine, featuresOfKey(key, sheetWatch), session && featuresOfVault(session, sheetWatch));
   });
   const withPasskey = new PasskeyUnlocking(account, entrance);
   // If the vault fails, the person has the other ways in, and they say what is wrong.
   withPasskey.look().catch(() => undefined);
   const [waysIn, rescue] = [new WaysIn(account, entrance), new Rescue(account, entrance)];
-  Object.assign(engine, { entrance, withPasskey, waysIn, rescue });
+  Object.assign(engine, { entrance, withPasskey, waysIn, rescue, sheetWatch });
   return { account, waysIn, rescue };
 }
 

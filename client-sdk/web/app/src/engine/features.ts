@@ -14,34 +14,40 @@ import { Key } from "./protection/key.js";
 import { Contacts } from "./sharing/contacts.js";
 import { Requests } from "./sharing/requests.js";
 import { Shares } from "./sharing/shares.js";
+import { SheetMaking } from "./sheets/making.js";
+import { Sheets } from "./sheets/sheets.js";
+import type { SheetWatch } from "./sheets/watch.js";
 import { Things } from "./things/things.js";
 import { Transfers } from "./things/transfers.js";
 
 /* eslint-disable @typescript-eslint/explicit-function-return-type -- These two lists are the definition of the type. */
 
 /** These need no vault. */
-export function featuresOfKey(key: HeldKey) {
-  return { emailAlerts: new EmailAlerts(key), key: new Key(key) };
+export function featuresOfKey(key: HeldKey, watch: SheetWatch) {
+  return { emailAlerts: new EmailAlerts(key, watch), key: new Key(key) };
 }
 
-export function featuresOfVault(session: Session) {
+export function featuresOfVault(session: Session, watch: SheetWatch) {
   // If this fails, the next recovery tries again.
   session.key.afterEachRecovery((recovered) => void keepOwnerKey(session.vault, recovered).catch(() => undefined));
   const transfers = new Transfers(session);
+  const looseEnds = new LooseEnds(session);
   return {
     activity: new Activity(session),
     alerts: new Alerts(session),
     contacts: new Contacts(session),
     deletion: new Deletion(session, transfers),
     export: new Export(session),
-    looseEnds: new LooseEnds(session),
+    looseEnds,
     passkeys: new Passkeys(session),
     practice: new Practice(session),
     requests: new Requests(session),
     shares: new Shares(session),
+    sheetMaking: new SheetMaking(session, watch, () => new EmailAlerts(session.key, watch).forSheet()),
+    sheets: new Sheets(session, watch, async () => (await looseEnds.unfinished()).isTheft),
     things: new Things(session),
     transfers,
-    walk: new Walk(session),
+    walk: new Walk(session, watch),
   };
 }
 

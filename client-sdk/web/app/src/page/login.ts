@@ -8,10 +8,15 @@ export const FOR_OTHER_TAB = "#/sign-in-again";
 const RETURN_TO = "return-to";
 const SIGNED_OUT = "signed-out";
 
+/** Where the app is served. */
+export function appAddress(): string {
+  return location.origin + location.pathname.replace(/index\.html$/, "");
+}
+
 export class Login {
   readonly #tokens: OpenIdTokens;
   readonly #otherTabs = new BroadcastChannel("login");
-  readonly #address = location.origin + location.pathname.replace(/index\.html$/, "");
+  readonly #address = appAddress();
 
   constructor(settings: Settings) {
     this.#tokens = new OpenIdTokens(loginOf(settings), { redirectUri: this.#address });

@@ -2,12 +2,14 @@ import { type ReactNode, Suspense, useEffect, useState, useSyncExternalStore } f
 import { I18nProvider } from "react-aria-components";
 import type { Problem } from "../bridge/problem.js";
 import { mayNotBeSaved } from "../page/download.js";
-import { useTopic } from "../page/engine.js";
+import { engine, useTopic } from "../page/engine.js";
 import { useAutomaticLock, useLeaveWarning } from "../page/guards.js";
 import { useLocale } from "../page/language.js";
 import { FOR_OTHER_TAB } from "../page/login.js";
 import { isForSheet } from "../page/sheet-route.js";
 import { useSite } from "../page/site.js";
+import { SheetClaims } from "../parts/sheets/claims.js";
+import { GateBanners } from "../ui/gate.js";
 import { Endangered } from "./entrance/endangered.js";
 import { FirstAddress, FirstTime, Keyless, WithService } from "./entrance/later.js";
 import { Looking, Unknown } from "./entrance/looking.js";
@@ -46,7 +48,8 @@ export function App({ isAnswered, refusal }: AppProps): ReactNode {
 
 function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
   const stage = useTopic("stage");
-  const { vault } = useSite().settings;
+  const { login, settings } = useSite();
+  const { vault } = settings;
   const hasKey = stage.name === "open" || stage.name === "troubled";
   const [isFirstUse, setIsFirstUse] = useState(false);
   if (stage.name === "new" && !isFirstUse) {
@@ -54,13 +57,28 @@ function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
   }
   useAutomaticLock(hasKey);
   useLeaveWarning();
+  // The custodians show claims only to a fresh login. If this fails, unlocking looks again.
+  useEffect(
+    () =>
+      login.onChange(
+        () =>
+          void engine()
+            .sheetWatch.look()
+            .catch(() => undefined),
+      ),
+    [login],
+  );
   // The screens behind the secret load while the person types.
   useEffect(() => {
     addEventListener("input", warmUp, { once: true });
     return () => removeEventListener("input", warmUp);
   }, []);
   const screen = <Suspense fallback={<Looking />}>{screenOf()}</Suspense>;
-  return hasKey || stage.name === "endangered" ? screen : <OrPasskey onAsking={warmUp}>{screen}</OrPasskey>;
+  return (
+    <GateBanners value={<SheetClaims />}>
+      {hasKey || stage.name === "endangered" ? screen : <OrPasskey onAsking={warmUp}>{screen}</OrPasskey>}
+    </GateBanners>
+  );
 
   function screenOf(): ReactNode {
     switch (stage.name) {

@@ -333,6 +333,27 @@ export const outside: Outside = {
   },
   noVault: { begin: "Leeren Tresor anlegen", help: "Hilfe holen", retry: "Erneut nachsehen" },
 
+  // The person's own recovery sheets
+  sheetNames: {
+    name: (number) => `Blatt ${number}`,
+    kinds: { drawer: "Für die eigene Schublade", trusted: "Für eine Vertrauensperson" },
+    made: (date) => `Erstellt am ${date}`,
+    existing: "Sie haben Wiederherstellungsblätter",
+    wayBack: "Ein Blatt bringt den Tresor zurück, für den es erstellt wurde. Wenn Sie eines davon haben, verwenden Sie es zuerst.",
+    use: "Ein Blatt verwenden",
+  },
+  sheetClaims: {
+    claimed: (number) => `Jemand verwendet Ihr Wiederherstellungs\u00adblatt ${number}`,
+    opens: (time) => `Wenn Sie es nicht stoppen, öffnet es Ihren Tresor am ${time}.`,
+    open: "Seine Wartezeit ist vorbei. Es öffnet Ihren Tresor jetzt.",
+    used: (time) => `Es wurde am ${time} geöffnet.`,
+    stop: "Stoppen",
+    partly: (number) => `Blatt ${number} ist noch nicht überall gestoppt`,
+    missing: (names) => `Es fehlt noch: ${names}. Lassen Sie diese Seite offen. Sie versucht es weiter.`,
+    stopped: (number) => `Blatt ${number} ist gestoppt`,
+    safe: "Niemand kann es jetzt verwenden.",
+  },
+
   // An app without a vault
   keepKey: {
     title: "Einen Schlüssel verwahren",
@@ -1012,6 +1033,13 @@ export const inside: Inside = {
       "vault.readByMe": "Sie haben etwas gelesen, das mit Ihnen geteilt wurde",
       "vault.keysChanged": "Ihr Tresor bekam neue Schlüssel",
       "vault.passkey": (name) => <>Ein Passkey wurde hinzugefügt oder umbenannt: {name}</>,
+      "sheet.added": (_, sheet) => <>Ihr Tresor lässt sich jetzt mit {sheet} öffnen</>,
+      "sheet.opened": (_, sheet) => <>Ihr Tresor wurde mit {sheet} geöffnet</>,
+      "sheet.read": (thing, sheet) => (
+        <>
+          Gelesen mit {sheet}: {thing}
+        </>
+      ),
       "vault.deleted": "Ihr Tresor wurde gelöscht",
       "vault.resetAsked": "Jemand wollte Ihren Tresor zurücksetzen",
       "vault.resetCancelled": "Das Zurücksetzen wurde abgebrochen",

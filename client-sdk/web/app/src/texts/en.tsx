@@ -10,10 +10,11 @@ import type { Level } from "../settings/levels.js";
 import { BUILT_IN } from "./built-in.js";
 import { type LevelTexts, type Pair, type Sentence, typed } from "./shapes.js";
 import type * as sheetHolder from "./sheet-holder/inside-en.js";
+import type * as sheets from "./sheets/inside-en.js";
 
 export type Outside = typeof outside;
 export type Inside = typeof inside;
-export type Texts = Outside & Inside & typeof sheetHolder;
+export type Texts = Outside & Inside & typeof sheetHolder & typeof sheets;
 
 /** All that a person can see before their vault is open. */
 export const outside = {
@@ -334,6 +335,27 @@ export const outside = {
     }),
   },
   noVault: { begin: "Begin an empty vault", help: "Get help", retry: "Look again" },
+
+  // The person's own recovery sheets
+  sheetNames: {
+    name: (number: number) => `Sheet ${number}`,
+    kinds: { drawer: "For my own drawer", trusted: "For somebody I trust" },
+    made: (date: string) => `Made on ${date}`,
+    existing: "You have recovery sheets",
+    wayBack: "A sheet brings back the vault for which it was made. If you have one of them, use it first.",
+    use: "Use a sheet",
+  },
+  sheetClaims: {
+    claimed: (number: number) => `Somebody is using your recovery sheet ${number}`,
+    opens: (time: string) => `Unless you stop it, it opens your vault on ${time}.`,
+    open: "Its waiting time is over, so it opens your vault now.",
+    used: (time: string) => `It was opened on ${time}.`,
+    stop: "Stop it",
+    partly: (number: number) => `Sheet ${number} is not stopped everywhere yet`,
+    missing: (names: string) => `Still missing: ${names}. Keep this page open. It goes on trying.`,
+    stopped: (number: number) => `Sheet ${number} is stopped`,
+    safe: "Nobody can use it now.",
+  },
 
   // An app without a vault
   keepKey: {
@@ -934,6 +956,13 @@ export const inside = {
       "vault.readByMe": "You read something that was shared with you",
       "vault.keysChanged": "Your vault got new keys",
       "vault.passkey": (name) => <>A passkey was added or renamed: {name}</>,
+      "sheet.added": (_, sheet) => <>Your vault can now be opened with {sheet}</>,
+      "sheet.opened": (_, sheet) => <>Your vault was opened with {sheet}</>,
+      "sheet.read": (thing, sheet) => (
+        <>
+          Read with {sheet}: {thing}
+        </>
+      ),
       "vault.deleted": "Your vault was deleted",
       "vault.resetAsked": "Somebody asked to reset your vault",
       "vault.resetCancelled": "The reset was cancelled",

@@ -16,6 +16,8 @@ interface Notes {
   readonly secretTyped?: number;
   /** When the person last put off the question for the secret, in Unix ms. */
   readonly practicePutOff?: number;
+  /** When recovery sheets were opened by somebody whom the person knows, in Unix ms. */
+  readonly sheetOpenings?: readonly number[];
 }
 
 const MOST_ATTEMPTS = 2000;

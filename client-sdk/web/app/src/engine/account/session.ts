@@ -112,6 +112,7 @@ export interface OpenVault {
 export class Session implements OpenVault {
   readonly account: Account;
   readonly #otherTabs = new BroadcastChannel("vault");
+  readonly #onEnd: (() => void)[] = [];
   #vault: VaultClient;
   #revision = 0;
 
@@ -157,7 +158,13 @@ export class Session implements OpenVault {
     this.#announce();
   }
 
+  /** The listener zeroes keys of its own. */
+  onEnd(listener: () => void): void {
+    this.#onEnd.push(listener);
+  }
+
   dispose(): void {
+    this.#onEnd.forEach((listener) => listener());
     this.#otherTabs.close();
     this.vault.dispose();
   }

@@ -13,6 +13,7 @@ export type EntryKind =
   | `vault.${Exclude<VaultEvent, "keyringChanged">}`
   | "vault.readByMe"
   | "vault.passkey"
+  | `sheet.${"added" | "opened" | "read"}`
   | `service.${(typeof OF_SERVICE)[number]}`;
 
 export interface Entry {
@@ -22,6 +23,8 @@ export interface Entry {
   readonly thing?: string;
   /** The contact or business on the other side. */
   readonly other?: string;
+  /** The number of the recovery sheet, if the vault still knows it. */
+  readonly sheet?: number;
   readonly isNewVersion?: boolean;
   /** Undefined if the entry is no attempt, or if the logs do not tell. */
   readonly isFromThisDevice?: boolean;
@@ -59,9 +62,13 @@ function ofKey({ time, kind, isFromThisDevice, nodes }: HistoryEvent, isOfServic
 }
 
 function ofVault(
-  { time, event, item, version, other, grants, slot, isOwnReading }: VaultHistoryEvent,
+  { time, event, attribute, item, version, other, grants, slot, sheet, isOwnReading }: VaultHistoryEvent,
   domains: ReadonlyMap<string, string>,
 ): Entry[] {
+  if (sheet) {
+    const kind = event === "keyringChanged" ? "sheet.added" : attribute ? "sheet.read" : "sheet.opened";
+    return [{ time, kind, thing: item?.card.name || undefined, sheet: sheet.number }];
+  }
   if (event === "keyringChanged") {
     return slot ? [{ time, kind: "vault.passkey", thing: slot.name }] : [];
   }

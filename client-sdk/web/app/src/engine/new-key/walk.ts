@@ -14,6 +14,8 @@ import { atService } from "../account/at-service.js";
 import { withHints } from "../account/hints.js";
 import { fileOf, NewKeyFile } from "../account/key-file.js";
 import { openingOptions, type Session } from "../account/session.js";
+import { sheetsLeftOf } from "../sheets/news.js";
+import type { SheetWatch } from "../sheets/watch.js";
 import { Dialogue } from "./dialogue.js";
 
 /** What one try at the walk holds between the page's calls. */
@@ -31,7 +33,10 @@ class Try {
 export class Walk {
   #try = new Try();
 
-  constructor(private readonly session: Session) {}
+  constructor(
+    private readonly session: Session,
+    private readonly watch: SheetWatch,
+  ) {}
 
   async begin(wish: Wish, onNews: (news: WalkNews) => void): Promise<Prompt> {
     this.#try.dialogue.cancel();
@@ -99,6 +104,7 @@ export class Walk {
       // The person has just unlocked with the secret that they chose for this move.
       recovered: (goal === "finish" && key.lastRecovery) || recovered,
       onLockOut: (lockOut) => onNews({ lockOut }),
+      onSheetsLeft: (left, missing) => onNews({ sheetsLeft: sheetsLeftOf(left, missing, custodians?.custodians.nodes ?? []) }),
       onStep(at, steps) {
         onNews({ at, steps });
         // A browser that cannot store these notes must still go on.
@@ -116,6 +122,7 @@ export class Walk {
       key.keep({ root, level, isFromHolder: true, mayBeginVault: false }, custodians);
       this.session.goOnWith(await VaultClient.open(root, { ...openingOptions(key), createAccount: false }));
     } finally {
+      void this.watch.look().catch(() => undefined);
       await this.session.tellAllTabs();
     }
   }
@@ -125,6 +132,7 @@ export class Walk {
     return {
       secret: (which) => (which === "new" ? dialogue.ask({ name: "newSecret" }) : secrets[which]),
       isOwnWalk: (stored) => dialogue.ask({ name: "ownWalk", stored }),
+      deleteSheets: (sheets) => dialogue.ask({ name: "deleteSheets", sheets }),
       giveUpOthers: () => dialogue.ask({ name: "giveUp" }),
       saveKey: async (key) => {
         // An open tab alone must not be enough to get the key, or to replace it. At the custodians, the secret has come first.

@@ -1,12 +1,15 @@
 import { opensVault } from "@custodian/client/new-key";
+import { deleteSheets } from "@custodian/client/sheets";
 import { VaultClient } from "@custodian/client/vault";
 import { ProblemError } from "../../bridge/problem.js";
+import type { SheetsLeft } from "../../bridge/sheets.js";
 import { deleteAt, describeAt } from "../account/at-service.js";
 import { requireOnlyKey } from "../account/holders.js";
 import type { Session } from "../account/session.js";
+import { sheetsLeftOf } from "../sheets/news.js";
 import type { Transfers } from "../things/transfers.js";
 
-/** Deletes the vault, and then the key. The other order could leave a vault that nobody can open or delete. */
+/** Deletes the recovery sheets and the vault, and then the key. The other order could leave a vault that nobody can open or delete. */
 export class Deletion {
   constructor(
     private readonly session: Session,
@@ -14,11 +17,16 @@ export class Deletion {
   ) {}
 
   /** At the custodians' level, call `key.confirm` first. After a failure, call this again: the secret may no longer open what is left of the key. */
-  async run(): Promise<void> {
+  async run(): Promise<SheetsLeft | undefined> {
     const { account, vault } = this.session;
     return account.inTurn(async () => {
-      if (account.vaultOptions && (await VaultClient.describe(account.vaultOptions)).hasAccount) {
+      const hasVault = account.vaultOptions && (await VaultClient.describe(account.vaultOptions)).hasAccount;
+      if (hasVault) {
         await this.#requireDeletableKey();
+      }
+      // Only this key can delete its sheets, so they go first. Their passes go with the vault.
+      const left = await this.#deleteSheets();
+      if (hasVault) {
         // A browser that remembered the vault after a crash would take its absence for an attack.
         await account.vaultStore.clear();
         // An upload after the deletion would begin another vault, under the key that is about to go.
@@ -30,7 +38,17 @@ export class Deletion {
       await account.vaultStore.clear();
       await this.#deleteKey();
       await account.device.forget();
+      return left;
     });
+  }
+
+  async #deleteSheets(): Promise<SheetsLeft | undefined> {
+    const { account, key } = this.session;
+    if (!account.firstCustody) {
+      return undefined;
+    }
+    const { left, missing } = await deleteSheets({ custodians: await account.patientCustody(0), key: key.root });
+    return sheetsLeftOf(left, missing, account.firstCustody.custodians.nodes);
   }
 
   /** The vault stays if the key's holder would refuse its part. */

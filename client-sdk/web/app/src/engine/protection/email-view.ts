@@ -1,5 +1,5 @@
 /** Turns what each server says about its notices into one list of addresses. Pure. */
-import type { CustodianNode, NoticeOverview, NoticeProblem, ServerNotices } from "@custodian/client/custody";
+import type { CustodianNode, NoticeOverview, NoticeProblem, ServerNotices, ServerRole } from "@custodian/client/custody";
 
 export type Failure = Exclude<NoticeProblem, "tooOld">;
 
@@ -32,9 +32,9 @@ export interface EmailView {
   readonly removed: readonly { readonly address: string; readonly ends: number }[];
 }
 
-export function emailViewOf({ servers, failed }: NoticeOverview, nodes: readonly CustodianNode[]): EmailView {
+export function emailViewOf({ servers, failed }: NoticeOverview, nodes: Partial<Record<ServerRole, readonly CustodianNode[]>>): EmailView {
   const shown = (server: ServerNotices): AlertServer => {
-    const node = server.role === "vault" ? undefined : nodes.find(({ id }) => id === server.name);
+    const node = nodes[server.role]?.find(({ id }) => id === server.name);
     const failure = server.problem === "tooOld" ? undefined : server.problem;
     return { id: `${server.role} ${server.name}`, operator: node?.operator, region: node?.region, state: stateOf(server), failure };
   };

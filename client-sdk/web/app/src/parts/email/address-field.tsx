@@ -6,7 +6,7 @@ import { Field } from "../../ui/fields.js";
 import type { Addresses } from "./use-addresses.js";
 
 /** The field for a new address, and the work of its form. If the text is no address, the field says so, and the work ends as cancelled. */
-export function useAddressField({ change }: Addresses): { field: ReactNode; add: () => Promise<void> } {
+export function useAddressField({ change }: Pick<Addresses, "change">): { field: ReactNode; add: () => Promise<void> } {
   const t = useTexts().email;
   const [typed, setTyped] = useState("");
   const [refused, setRefused] = useState<string>();

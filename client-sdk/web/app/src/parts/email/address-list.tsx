@@ -136,7 +136,7 @@ function ChangeButton(props: { addresses: Addresses; change: AddressChange; labe
   );
 }
 
-function AddDialog({ addresses, onClose }: { addresses: Addresses; onClose: () => void }): ReactNode {
+export function AddDialog({ addresses, onClose }: { addresses: Pick<Addresses, "change">; onClose: () => void }): ReactNode {
   const t = useTexts().email;
   const { field, add } = useAddressField(addresses);
   return (

@@ -1,6 +1,7 @@
 import {
   Eye,
   FilePlus,
+  FileText,
   Fingerprint,
   History,
   KeyRound,
@@ -40,6 +41,9 @@ const LOOKS: Partial<Record<EntryKind, readonly [LucideIcon, Tone?]>> = {
   "vault.read": [Eye],
   "vault.readByMe": [Eye],
   "vault.passkey": [Fingerprint],
+  "sheet.added": [FileText],
+  "sheet.opened": [FileText, "warning"],
+  "sheet.read": [Eye, "warning"],
   "vault.resetAsked": [TriangleAlert, "danger"],
   "vault.setAside": [TriangleAlert, "danger"],
 };
@@ -126,10 +130,12 @@ function Days({ story: { entries, custodians, isCutOff } }: { story: Story }): R
 function EntryRow({ entry, all }: { entry: Entry; all: number }): ReactNode {
   const t = useTexts().activity;
   const { sentences, unknownThing, unknownOther } = useTexts().activityEntries;
+  const { name: sheetName } = useTexts().sheetActivity;
   const { timeOfDay } = useFormats();
   const { kind, thing, other, isFromThisDevice, custodians = all } = entry;
   const sentence = sentences[kind === "vault.put" && entry.isNewVersion ? "newVersion" : kind];
   const [icon = KeyRound, tone] = LOOKS[kind] ?? [];
+  const who = kind.startsWith("sheet.") ? sheetName(entry.sheet) : other ? <bdi>{other}</bdi> : unknownOther;
   const details = [
     timeOfDay(entry.time),
     isFromThisDevice !== undefined && (isFromThisDevice ? t.thisDevice : t.otherDevice),
@@ -139,11 +145,7 @@ function EntryRow({ entry, all }: { entry: Entry; all: number }): ReactNode {
     <Row
       icon={icon}
       tone={tone}
-      title={
-        typeof sentence === "string"
-          ? sentence
-          : sentence(thing ? <bdi>{thing}</bdi> : unknownThing, other ? <bdi>{other}</bdi> : unknownOther)
-      }
+      title={typeof sentence === "string" ? sentence : sentence(thing ? <bdi>{thing}</bdi> : unknownThing, who)}
       detail={details.filter(Boolean).join(" · ")}
     />
   );

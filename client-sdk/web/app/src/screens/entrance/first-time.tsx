@@ -10,6 +10,7 @@ import { NewKeyFile } from "../../parts/key-file/new-key-file.js";
 import { LevelChoice } from "../../parts/levels/level-choice.js";
 import { LEVEL_ICONS, useLevelTexts } from "../../parts/levels/level-texts.js";
 import { NewSecret } from "../../parts/secret/new-secret.js";
+import { ExistingSheets } from "../../parts/sheets/names.js";
 import { type Level, LEVELS } from "../../settings/levels.js";
 import { Button } from "../../ui/button.js";
 import { Checkbox } from "../../ui/fields.js";
@@ -28,6 +29,7 @@ export function FirstTime({ stage }: { stage: New }): ReactNode {
     <AtLevel level={level} onOther={levels.length > 1 ? () => setLevel(undefined) : undefined} />
   ) : (
     <Gate isWide icon={KeyRound} title={t.who} lead={t.why}>
+      <ExistingSheets />
       <RequestWaits />
       <LevelChoice levels={levels} onChosen={setLevel} />
       <p className="muted small">
@@ -62,6 +64,7 @@ function AtLevel({ level, onOther }: { level: Level; onOther: (() => void) | und
       title={hasSecret ? t.title : words.title}
       lead={hasSecret ? t.lead : words.choice}
     >
+      <ExistingSheets />
       <RequestWaits />
       {level !== "own" && (
         <Checkbox isChecked={wantsSpare} onChange={setWantsSpare}>

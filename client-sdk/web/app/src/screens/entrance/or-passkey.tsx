@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, use, useEffect, useState } from "react";
 import { useTopic } from "../../page/engine.js";
 import { GateBanners, GateEnd } from "../../ui/gate.js";
 
@@ -10,6 +10,7 @@ type Screens = typeof import("./passkey-unlock.js");
  */
 export function OrPasskey({ onAsking, children }: { onAsking: () => void; children: ReactNode }): ReactNode {
   const offer = useTopic("passkeys");
+  const banners = use(GateBanners);
   const hasBegun = useHasBegun();
   const [screens, setScreens] = useState<Screens>();
   const [way, setWay] = useState<"passkey" | "other">();
@@ -26,7 +27,14 @@ export function OrPasskey({ onAsking, children }: { onAsking: () => void; childr
     return <screens.UnlockWithPasskey offer={offer} onAsking={onAsking} onOtherWay={() => setWay("other")} />;
   }
   return (
-    <GateBanners value={isOffered && <screens.OtherOutputNotice />}>
+    <GateBanners
+      value={
+        <>
+          {banners}
+          {isOffered && <screens.OtherOutputNotice />}
+        </>
+      }
+    >
       <GateEnd value={<WithoutJump>{isOffered && <screens.UsePasskey onPress={() => setWay("passkey")} />}</WithoutJump>}>
         {children}
       </GateEnd>

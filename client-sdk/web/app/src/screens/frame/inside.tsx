@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import { isRequest, useFragment, useRoute } from "../../page/route.js";
+import { SheetOffer } from "../../parts/sheets/offer.js";
 import { GateBanners } from "../../ui/gate.js";
 import { Toast } from "../../ui/toast.js";
 import { Request } from "../request/request.js";
@@ -9,15 +10,18 @@ import { Frame } from "./frame.js";
 import { LevelLine } from "./level-line.js";
 import { PasskeyBanners } from "./passkey-banners.js";
 import { placeOf, PLACES } from "./places.js";
+import { SheetBanners } from "./sheet-banners.js";
 import { UnfinishedBanner } from "./unfinished-banner.js";
 
 /** Everything behind the secret. */
 export function Inside(): ReactNode {
   const fragment = useFragment();
-  const place = placeOf(useRoute()[0]);
+  const [first, second] = useRoute();
+  const place = placeOf(first);
   const { screen: Shown } = PLACES[place];
   const banners = (
     <>
+      <SheetBanners />
       <LevelLine />
       <Banners />
       <UnfinishedBanner />
@@ -34,6 +38,7 @@ export function Inside(): ReactNode {
         <Frame place={place}>
           {banners}
           <Shown />
+          {place === "things" && !second && <SheetOffer />}
           <Transfers />
         </Frame>
       )}

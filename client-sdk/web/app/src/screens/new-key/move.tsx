@@ -1,7 +1,7 @@
 /** "Change who keeps my key", and the ways on after a move that was broken off. */
 import { FileKey, FileLock, Handshake, UserCheck } from "lucide-react";
 import { type ReactNode, useEffect, useState } from "react";
-import type { Wish } from "../../bridge/walk.js";
+import type { WalkNews, Wish } from "../../bridge/walk.js";
 import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { go } from "../../page/route.js";
@@ -11,6 +11,7 @@ import { CheckAddresses } from "../../parts/email/check-addresses.js";
 import { KeyFileChoice } from "../../parts/key-file/key-file-choice.js";
 import { LeftWithCustodians } from "../../parts/levels/left-with-custodians.js";
 import { LevelChoice } from "../../parts/levels/level-choice.js";
+import { FormerSheets } from "../../parts/sheets/left.js";
 import { leaveTask, Task } from "../../parts/tasks/task.js";
 import { type Level, levelsAbove } from "../../settings/levels.js";
 import { Button, LinkButton } from "../../ui/button.js";
@@ -29,7 +30,7 @@ export function Move(): ReactNode {
   const found = useOnce(() => engine().looseEnds.unfinished(), String(round));
 
   if (typeof phase === "object") {
-    return <Walk wish={phase} done={() => (phase.goal === "undo" ? <Leaving message={t.undone} /> : <Afterwards />)} />;
+    return <Walk wish={phase} done={(news) => (phase.goal === "undo" ? <Leaving message={t.undone} /> : <Afterwards {...news} />)} />;
   }
   if (phase && phase !== "choosing") {
     return <NewHolder level={phase} onAgreed={(wish) => setPhase({ ...wish, goal: "move" })} />;
@@ -79,7 +80,7 @@ function Interrupted({ onAnew, onNewKey, onUndo }: Record<"onAnew" | "onNewKey" 
   );
 }
 
-function Afterwards(): ReactNode {
+function Afterwards(news: WalkNews): ReactNode {
   const t = useTexts().move;
   return (
     <Task title={t.done}>
@@ -92,6 +93,7 @@ function Afterwards(): ReactNode {
           [FileLock, t.files],
         ]}
       />
+      <FormerSheets {...news} />
       <CheckAddresses after="move" />
       <LinkButton look="primary" href="#/things">
         {t.toThings}

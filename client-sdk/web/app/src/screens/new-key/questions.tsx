@@ -1,5 +1,6 @@
 /** The questions of a walk, but for the one that saves a key. Each stands before something that cannot be taken back. */
 import type { LockOut } from "@custodian/client/new-key";
+import type { OwnSheet } from "@custodian/client/sheets";
 import { type ReactNode, useState } from "react";
 import type { Wish } from "../../bridge/walk.js";
 import { engine } from "../../page/engine.js";
@@ -11,6 +12,7 @@ import { LockOutNotice } from "../../parts/logins/lock-out.js";
 import { AskSecret } from "../../parts/secret/ask-secret.js";
 import { isSameSecret } from "../../parts/secret/change-secret.js";
 import { NewSecret } from "../../parts/secret/new-secret.js";
+import { SheetNames } from "../../parts/sheets/names.js";
 import { Confirm } from "../../parts/tasks/confirm.js";
 import { Task } from "../../parts/tasks/task.js";
 import { Button, LinkButton } from "../../ui/button.js";
@@ -57,6 +59,22 @@ export function WhoseSecret({ stored, onAnswer }: { stored: Date | undefined; on
       <p>{t.doubt}</p>
       <Button onPress={() => onAnswer(true)}>{t.yes}</Button>
       <Button onPress={() => onAnswer(false)}>{t.no}</Button>
+    </Task>
+  );
+}
+
+export function DeleteSheets(props: { sheets: readonly OwnSheet[]; lockOut: LockOut | undefined; onAgreed: () => void }): ReactNode {
+  const t = useTexts().sheetsThatGo;
+  return (
+    <Task title={t.title} lead={t.forNewKey}>
+      <LockOutNotice lockOut={props.lockOut} />
+      <SheetNames sheets={props.sheets} />
+      <Button look="primary" onPress={props.onAgreed}>
+        {t.agree}
+      </Button>
+      <LinkButton look="quiet" href="#/protection">
+        {t.cancel}
+      </LinkButton>
     </Task>
   );
 }

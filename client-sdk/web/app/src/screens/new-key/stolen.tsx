@@ -1,9 +1,8 @@
 /** "My device was stolen": what only the person can do, before the walk and after it. */
-import type { LockOut } from "@custodian/client/new-key";
 import { FileLock, Fingerprint, Handshake, History, KeyRound, MonitorSmartphone, Undo2, UserCheck } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import type { Problem } from "../../bridge/problem.js";
-import type { Wish } from "../../bridge/walk.js";
+import type { WalkNews, Wish } from "../../bridge/walk.js";
 import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useSite } from "../../page/site.js";
@@ -11,6 +10,7 @@ import { CheckAddresses } from "../../parts/email/check-addresses.js";
 import { LeftWithCustodians } from "../../parts/levels/left-with-custodians.js";
 import { LevelChoice } from "../../parts/levels/level-choice.js";
 import { LockOutNotice, SignInFirst } from "../../parts/logins/lock-out.js";
+import { FormerSheets } from "../../parts/sheets/left.js";
 import { Task } from "../../parts/tasks/task.js";
 import { type Level, levelsAbove } from "../../settings/levels.js";
 import { LinkButton } from "../../ui/button.js";
@@ -38,7 +38,7 @@ export function Stolen({ isFileLost = false }: { isFileLost?: boolean }): ReactN
     return <NewHolder level={phase} onAgreed={(wish) => setPhase({ ...wish, goal: "theft" })} />;
   }
   return phase ? (
-    <Walk wish={phase} wayOut={otherHolders} done={({ lockOut }) => <Afterwards lockOut={lockOut} />} />
+    <Walk wish={phase} wayOut={otherHolders} done={(news) => <Afterwards {...news} />} />
   ) : (
     <Task title={isFileLost ? passkeys.lostFile : t.title} lead={isFileLost ? t.fileMayBeFound : t.lead}>
       <SignInFirst onSignedIn={begin}>
@@ -54,7 +54,7 @@ export function Stolen({ isFileLost = false }: { isFileLost?: boolean }): ReactN
   );
 }
 
-function Afterwards({ lockOut }: { lockOut: LockOut | undefined }): ReactNode {
+function Afterwards({ lockOut, ...news }: WalkNews): ReactNode {
   const t = useTexts().stolen;
   const level = useTopic("level");
   const isLockedOut = [lockOut?.vault, ...(lockOut?.nodes.values() ?? [])].every((result) => result === "ended");
@@ -73,6 +73,7 @@ function Afterwards({ lockOut }: { lockOut: LockOut | undefined }): ReactNode {
           [FileLock, t.files],
         ]}
       />
+      <FormerSheets {...news} />
       <CheckAddresses after="theft" />
       <LinkButton look="primary" href="#/contacts">
         {t.toContacts}

@@ -6,7 +6,7 @@ import type { Prompt, WalkNews, Wish } from "../../bridge/walk.js";
 import { engine, lock, useTopic } from "../../page/engine.js";
 import { useAction } from "../../page/work.js";
 import { useForgettingPasskeys } from "../../parts/passkeys/former.js";
-import { GiveUpOthers, NewFile, NewSecretOfWalk, PresentSecret, ShowFile, WhoseSecret } from "./questions.js";
+import { DeleteSheets, GiveUpOthers, NewFile, NewSecretOfWalk, PresentSecret, ShowFile, WhoseSecret } from "./questions.js";
 import { SaveKey } from "./save-key.js";
 import { Steps } from "./steps.js";
 
@@ -56,6 +56,10 @@ function OneTry({ wish, done, wayOut, onAnew }: WalkProps & { onAnew: () => void
     setSecret(typed);
     answer(true);
   }
+  function deleteSheets(): void {
+    hear({ hadSheets: true });
+    answer(true);
+  }
   switch (prompt.name) {
     case "secret":
       return <PresentSecret goal={wish.goal} lockOut={news.lockOut} onSecret={trySecret} />;
@@ -63,6 +67,8 @@ function OneTry({ wish, done, wayOut, onAnew }: WalkProps & { onAnew: () => void
       return <ShowFile lockOut={news.lockOut} onShown={() => answer(true)} />;
     case "ownWalk":
       return <WhoseSecret stored={prompt.stored} onAnswer={answer} />;
+    case "deleteSheets":
+      return <DeleteSheets sheets={prompt.sheets} lockOut={news.lockOut} onAgreed={deleteSheets} />;
     case "giveUp":
       return <GiveUpOthers onAgreed={() => answer(true)} onOtherSecret={onAnew} />;
     case "saveKey":

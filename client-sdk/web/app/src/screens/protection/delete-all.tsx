@@ -1,8 +1,11 @@
 import { type ReactNode, useState } from "react";
+import { liveSheets, type SheetsLeft } from "../../bridge/sheets.js";
 import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { signOut, useSite } from "../../page/site.js";
 import { useAction, useOnce } from "../../page/work.js";
+import { SheetsLeftNotice } from "../../parts/sheets/left.js";
+import { SheetNames } from "../../parts/sheets/names.js";
 import { Confirm } from "../../parts/tasks/confirm.js";
 import { Button, LinkButton } from "../../ui/button.js";
 import { Dialog } from "../../ui/dialog.js";
@@ -26,8 +29,27 @@ export function DeleteAll(): ReactNode {
       <Notice tone="danger" title={t.warning} actions={!isConfirmed && waysOut}>
         {t.what}
       </Notice>
+      <SheetsThatGo />
       {isConfirmed ? <LastStep /> : <Confirm label={t.next} onConfirmed={() => setIsConfirmed(true)} />}
     </>
+  );
+}
+
+function SheetsThatGo(): ReactNode {
+  const t = useTexts().sheetsThatGo;
+  useOnce(() => engine().sheetWatch.look());
+  const [news, level] = [useTopic("sheets"), useTopic("level")];
+  const sheets = liveSheets(news).filter(({ holdsKey }) => holdsKey);
+  // The custodians take a login for a shorter time than the vault. At the other levels, the deletion itself needs a fresh one.
+  if (news?.isLoginEnded && level === "own") {
+    return <ProblemNotice problem={{ kind: "login.ended", detail: "" }} />;
+  }
+  return (
+    sheets.length > 0 && (
+      <Notice tone="warning" title={t.forGood}>
+        <SheetNames sheets={sheets} />
+      </Notice>
+    )
   );
 }
 
@@ -37,13 +59,14 @@ function LastStep(): ReactNode {
   const { run, isRunning, problem } = useAction();
   const [isUnderstood, setIsUnderstood] = useState(false);
   const [isDone, setIsDone] = useState(false);
+  const [left, setLeft] = useState<SheetsLeft>();
 
   function leave(): void {
     history.replaceState(null, "", location.pathname);
     void signOut(login);
   }
   async function deleteAll(): Promise<void> {
-    await engine().deletion.run();
+    setLeft(await engine().deletion.run());
     setIsDone(true);
   }
   return (
@@ -65,6 +88,7 @@ function LastStep(): ReactNode {
       {isDone && (
         <Dialog title={t.done} onClose={leave}>
           <p>{t.gone}</p>
+          <SheetsLeftNotice left={left} />
           <OtherKeys />
           <Button look="primary" onPress={leave}>
             {t.signOut}

@@ -1,8 +1,9 @@
-import { FileArchive, FileKey, LogOut, RectangleEllipsis, ShieldAlert, Trash2 } from "lucide-react";
+import { FileArchive, FileKey, FileText, LogOut, RectangleEllipsis, ShieldAlert, Trash2 } from "lucide-react";
 import type { ReactNode } from "react";
 import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useRoute } from "../../page/route.js";
+import { useSite } from "../../page/site.js";
 import { SignOutOthers } from "../../parts/logins/lock-out.js";
 import { AskSecret } from "../../parts/secret/ask-secret.js";
 import { ChangeSecret } from "../../parts/secret/change-secret.js";
@@ -21,6 +22,8 @@ import { AddPasskey } from "./passkeys/add.js";
 import { ForgotSecret, PractiseSecret } from "./passkeys/practice.js";
 import { PasskeySection } from "./passkeys/section.js";
 import "./protection.css";
+import { SheetList } from "./sheets/list.js";
+import { MakeSheet } from "./sheets/make.js";
 import { WhoHolds } from "./who-holds.js";
 
 /** The tasks that make no sense at a level. */
@@ -33,7 +36,8 @@ const LACKING: Record<Level, readonly string[]> = {
 export function Protection(): ReactNode {
   const { protection: t, lockOut } = useTexts();
   const [, route = ""] = useRoute();
-  const task = LACKING[useTopic("level")].includes(route) ? "" : route;
+  const withoutCustodians = useSite().settings.custodians ? [] : ["sheets", "new-sheet"];
+  const task = [...LACKING[useTopic("level")], ...withoutCustodians].includes(route) ? "" : route;
 
   function end(message: string): void {
     toast(message);
@@ -86,6 +90,10 @@ export function Protection(): ReactNode {
       );
     case "email":
       return <EmailScreen />;
+    case "sheets":
+      return <SheetList />;
+    case "new-sheet":
+      return <MakeSheet />;
     case "move":
       return <Move />;
     case "leave":
@@ -102,7 +110,8 @@ export function Protection(): ReactNode {
 }
 
 function Overview(): ReactNode {
-  const { protection: t, lockOut } = useTexts();
+  const { protection: t, lockOut, sheets } = useTexts();
+  const { custodians } = useSite().settings;
   const level = useTopic("level");
   return (
     <Screen title={t.title}>
@@ -110,6 +119,7 @@ function Overview(): ReactNode {
         <Rows>
           {level === "custodians" && <Row icon={RectangleEllipsis} title={t.secret} detail={t.secretWhy} href="#/protection/secret" />}
           {level !== "own" && <Row icon={FileKey} title={t.spare} detail={t.spareWhy} href="#/protection/spare" />}
+          {custodians && <Row icon={FileText} title={sheets.title} detail={sheets.why} href="#/protection/sheets" />}
           <Row icon={LogOut} title={lockOut.others} detail={lockOut.othersWhy} href="#/protection/others" />
           <Row icon={ShieldAlert} tone="warning" title={t.stolen} detail={t.stolenWhy} href="#/protection/stolen" />
         </Rows>

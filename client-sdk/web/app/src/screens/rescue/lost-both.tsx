@@ -5,6 +5,7 @@ import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
 import { useAction, useOnce } from "../../page/work.js";
 import { FreshStart } from "../../parts/secret/fresh-start.js";
+import { ExistingSheets } from "../../parts/sheets/names.js";
 import { Button } from "../../ui/button.js";
 import { Gate } from "../../ui/gate.js";
 import { Notice } from "../../ui/notice.js";
@@ -13,7 +14,8 @@ import { Loaded, ProblemNotice } from "../../ui/problem-notice.js";
 export function LostBoth({ back }: { back: ReactNode }): ReactNode {
   const t = useTexts().lostBoth;
   const { dateAndTime } = useFormats();
-  const vault = useOnce(() => engine().rescue.vault());
+  // The buttons wait for the list of sheets, because one of those may make all this needless.
+  const vault = useOnce(async () => (await Promise.all([engine().rescue.vault(), engine().sheetWatch.look()]))[0]);
   const { run, isRunning, problem } = useAction();
   const button = (label: string, work: () => Promise<void>): ReactNode => (
     <Button look="primary" isPending={isRunning} onPress={() => run(work)}>
@@ -22,6 +24,7 @@ export function LostBoth({ back }: { back: ReactNode }): ReactNode {
   );
   return (
     <Gate icon={SearchX} title={t.title} lead={t.lead}>
+      <ExistingSheets />
       <ProblemNotice problem={problem} />
       <Loaded query={vault}>
         {({ isInUse, resetTime }) =>

@@ -1,0 +1,63 @@
+/** What the page knows of the person's own recovery sheets, and what it says about them. Pure. */
+import type { OwnSheet } from "@custodian/client/sheets";
+
+/** Its lists of custodians name their operators. */
+export interface Sheet extends Omit<OwnSheet, "nodes" | "disagreeing" | "stoppedAt"> {
+  /** They have answered without it. */
+  readonly lackingAt: readonly string[];
+  /** They have stopped it, although it is not stopped everywhere. */
+  readonly onlyStoppedAt: readonly string[];
+  /** Undefined unless the person has stopped it since the app was last locked. */
+  readonly stop: Stop | undefined;
+}
+
+export interface Stop {
+  /** The app goes on asking these. */
+  readonly missing: readonly string[];
+  readonly isLoginEnded: boolean;
+}
+
+export interface SheetNews {
+  readonly sheets: readonly Sheet[];
+  readonly silent: readonly string[];
+  /** The custodians take the login no longer. */
+  readonly isLoginEnded: boolean;
+  /** False if a custodian is too old for sheets. */
+  readonly isSupported: boolean;
+  readonly shortestWaitMs: number;
+}
+
+/** The sheets that a deletion has left at some custodians. */
+export interface SheetsLeft {
+  /** Empty if no custodian has answered. */
+  readonly numbers: readonly number[];
+  readonly missing: readonly string[];
+}
+
+export const DAY_MS = 86_400_000;
+
+export function isClaimed({ state }: Pick<Sheet, "state">): boolean {
+  return state === "waiting" || state === "open";
+}
+
+/** The sheets that are not deleted. */
+export function liveSheets(news: SheetNews | undefined): Sheet[] {
+  return news?.sheets.filter(({ state }) => state !== "deleted") ?? [];
+}
+
+/** Whether the custodians disagree about the sheet, or too few of them keep it. */
+export function needsCare({ lackingAt, onlyStoppedAt, canBeHeld, shouldBeReplaced }: Sheet): boolean {
+  return lackingAt.length + onlyStoppedAt.length > 0 || !canBeHeld || shouldBeReplaced;
+}
+
+/** The waits that a person can choose, from the shortest on. Only custodians for trials take less than a day. */
+export function waitsFrom(shortestMs: number): number[] {
+  const days = Array.from({ length: 90 }, (_, at) => (at + 1) * DAY_MS).filter((ms) => ms >= shortestMs);
+  return shortestMs > 0 && shortestMs < DAY_MS ? [shortestMs, ...days] : days;
+}
+
+/** The wait that the form proposes. */
+export function firstWait(kind: NonNullable<Sheet["kind"]>, shortestMs: number): number | undefined {
+  const usual = { drawer: 7, trusted: 30 }[kind] * DAY_MS;
+  return waitsFrom(shortestMs).find((ms) => ms < DAY_MS || ms >= usual);
+}

@@ -1,0 +1,133 @@
+import { beginSheet, type SheetDraft, SheetError, type SheetKind } from "@custodian/client/sheets";
+import { ProblemError } from "../../bridge/problem.js";
+import type { Session } from "../account/session.js";
+import { operatorsOf } from "./news.js";
+import { ownerOf } from "./sheets.js";
+import type { SheetWatch } from "./watch.js";
+
+export interface SheetWish {
+  readonly kind: SheetKind;
+  readonly waitMs: number;
+  /** The app's address, for the link. */
+  readonly address: string;
+  /** The language of the mails, at custodians that do not have the person's addresses yet. */
+  readonly language: string;
+}
+
+/** All that the page to print shows. The page must not store it. */
+export interface Draft extends Omit<SheetWish, "language"> {
+  readonly number: number;
+  readonly code: string;
+  readonly link: string;
+  readonly created: Date;
+  readonly threshold: number;
+  readonly custodians: readonly { readonly operator: string; readonly region: string }[];
+  /** The operators of the custodians that will not tell the person of a claim. */
+  readonly notTelling: readonly string[];
+  /** Whether one of them would, if it had an address. */
+  readonly lacksAddress: boolean;
+}
+
+const OBSTACLES = ["keyNotRandom", "nodesTooOld", "vaultTooOld", "noFreeNumber", "waitTooShort", "notStored", "numberTaken"] as const;
+
+export interface Obstacle {
+  readonly obstacle: (typeof OBSTACLES)[number];
+  /** The operators of the custodians at which it lies. */
+  readonly at: readonly string[];
+}
+
+/** Makes one recovery sheet at a time. Nothing is stored before {@link finish}. */
+export class SheetMaking {
+  #draft: SheetDraft | undefined;
+
+  /** @param addresses Gives those to which the custodians should send their warnings. */
+  constructor(
+    private readonly session: Session,
+    private readonly watch: SheetWatch,
+    private readonly addresses: () => Promise<readonly string[]>,
+  ) {
+    session.onEnd(() => {
+      this.#draft?.dispose();
+      this.#draft = undefined;
+    });
+  }
+
+  async begin({ language, ...wish }: SheetWish): Promise<Draft | Obstacle> {
+    await this.giveUp();
+    const add = await this.addresses();
+    const owner = await ownerOf(this.session);
+    const { threshold, participants } = owner.custodians.custodians;
+    try {
+      const addresses = add.length > 0 ? { add, language } : undefined;
+      const draft = (this.#draft = await beginSheet({ ...owner, kind: wish.kind, waitMs: wish.waitMs, addresses }));
+      const { number, created, code, notTelling, notices } = draft;
+      return {
+        ...{ ...wish, number, created, threshold, code: code.format(), link: code.link(wish.address) },
+        custodians: participants.map(({ operator, region }) => ({ operator, region })),
+        notTelling: operatorsOf(notTelling, participants),
+        lacksAddress: notices.servers.some(({ name, sendsMail }) => sendsMail && notTelling.some((id) => id === name)),
+      };
+    } catch (thrown) {
+      return this.#obstacleOf(thrown);
+    }
+  }
+
+  isLastGroup(typed: string): boolean {
+    return this.#present.isLastGroup(typed);
+  }
+
+  /** Stores the sheet. After a failure, call it again, or {@link giveUp}. */
+  async finish(lastGroup: string): Promise<Obstacle | undefined> {
+    const [{ account }, draft] = [this.session, this.#present];
+    try {
+      await account.inTurn(async () => {
+        await draft.finish(lastGroup, account.reporting);
+        draft.dispose();
+        this.#draft = undefined;
+      });
+      return undefined;
+    } catch (thrown) {
+      return this.#obstacleOf(thrown);
+    } finally {
+      void this.watch.look().catch(() => undefined);
+    }
+  }
+
+  /**
+   * Deletes what is stored of a sheet that was not finished. It waits for a {@link finish} that is running.
+   * @returns Whether the page is certainly void. Undefined if no sheet was unfinished.
+   */
+  async giveUp(): Promise<boolean | undefined> {
+    const draft = this.#draft;
+    return (
+      draft &&
+      this.session.account.inTurn(async () => {
+        if (this.#draft !== draft) {
+          return undefined;
+        }
+        this.#draft = undefined;
+        try {
+          return (await draft.giveUp()).isComplete;
+        } finally {
+          draft.dispose();
+          void this.watch.look().catch(() => undefined);
+        }
+      })
+    );
+  }
+
+  get #present(): SheetDraft {
+    if (!this.#draft) {
+      throw ProblemError.of("cancelled");
+    }
+    return this.#draft;
+  }
+
+  #obstacleOf(thrown: unknown): Obstacle {
+    const obstacle = thrown instanceof SheetError && OBSTACLES.find((known) => known === thrown.problem);
+    if (!obstacle) {
+      throw thrown;
+    }
+    return { obstacle, at: operatorsOf(thrown.missing, this.session.account.servers.custodians?.nodes ?? []) };
+  }
+}

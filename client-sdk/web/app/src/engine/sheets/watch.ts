@@ -1,0 +1,92 @@
+import type { CustodianClient } from "@custodian/client/custody";
+import { listSheets, type SheetChange, type SheetList, type SheetName, stopSheet } from "@custodian/client/sheets";
+import { isClaimed } from "../../bridge/sheets.js";
+import type { Account } from "../account/account.js";
+import type { HeldKey } from "../account/session.js";
+import { newsOf } from "./news.js";
+
+const FIRST_PAUSE_MS = 2000;
+const LONGEST_PAUSE_MS = 60_000;
+
+/** Tells the page of the person's recovery sheets, and stops them. It needs only the login. */
+export class SheetWatch {
+  readonly #stops = new Map<string, SheetChange>();
+  readonly #timers = new Map<string, ReturnType<typeof setTimeout>>();
+  #list: SheetList | undefined;
+  #key: HeldKey | undefined;
+  #onStopped: (() => void) | undefined;
+  #begun = 0;
+  #shown = 0;
+
+  constructor(private readonly account: Account) {}
+
+  /** Whether the custodians have shown a sheet. */
+  get hasSheets(): boolean {
+    return this.#list?.sheets.some(({ state }) => state !== "deleted") ?? false;
+  }
+
+  /** From now on, the list says which sheets hold this key. */
+  unlocked(key: HeldKey, onStopped: () => void): void {
+    [this.#key, this.#onStopped] = [key, onStopped];
+  }
+
+  /** One call to each custodian. */
+  async look(): Promise<void> {
+    return this.show((custodians) => listSheets(custodians, { key: this.#key?.root }));
+  }
+
+  /** Shows the list that this work gives, unless work that began later has been faster. */
+  async show(read: (custodians: CustodianClient) => Promise<SheetList>): Promise<void> {
+    if (!this.account.firstCustody) {
+      return;
+    }
+    const turn = ++this.#begun;
+    const list = await read(await this.account.patientCustody(0));
+    if (turn > this.#shown) {
+      [this.#shown, this.#list] = [turn, list];
+      // Somebody has resumed these sheets since they were stopped, and may have claimed them again.
+      list.sheets
+        .filter((sheet) => this.#stops.get(sheet.id)?.isComplete && (isClaimed(sheet) || sheet.stoppedAt.length === 0))
+        .forEach(({ id }) => this.#stops.delete(id));
+      this.#publish();
+    }
+  }
+
+  /** Returns after one round. It goes on in the background until all custodians have stopped the sheet. */
+  async stop({ number, id }: SheetName): Promise<void> {
+    await this.account.busy(() => this.#round({ number, id }, FIRST_PAUSE_MS));
+  }
+
+  /** The person resumes or deletes the sheet, or has read that it is stopped. */
+  endStop(id: string): void {
+    clearTimeout(this.#timers.get(id));
+    this.#timers.delete(id);
+    this.#stops.delete(id);
+    this.#publish();
+  }
+
+  async #round(sheet: SheetName, pauseMs: number): Promise<void> {
+    const before = this.#stops.get(sheet.id);
+    const change = await stopSheet(await this.account.patientCustody(0), sheet);
+    if (before && !this.#stops.has(sheet.id)) {
+      return;
+    }
+    clearTimeout(this.#timers.get(sheet.id));
+    this.#stops.set(sheet.id, change);
+    this.#publish();
+    if (!change.isComplete) {
+      const again = (): void => void this.#round(sheet, Math.min(2 * pauseMs, LONGEST_PAUSE_MS)).catch(() => undefined);
+      this.#timers.set(sheet.id, setTimeout(again, pauseMs));
+    }
+    if (change.missing.length !== before?.missing.length) {
+      // A list that was asked for before this Stop would bring the claim back.
+      this.#shown = this.#begun;
+      (this.#onStopped ?? (() => void this.look().catch(() => undefined)))();
+    }
+  }
+
+  #publish(): void {
+    const { account } = this;
+    account.publish("sheets", this.#list && newsOf(this.#list, this.#stops, account.servers.custodians?.nodes ?? []));
+  }
+}

@@ -1,0 +1,146 @@
+import { FileText, Plus } from "lucide-react";
+import { type ReactNode, useState } from "react";
+import { isClaimed, type Sheet, type SheetNews } from "../../../bridge/sheets.js";
+import { engine, useTopic } from "../../../page/engine.js";
+import { useFormats } from "../../../page/formats.js";
+import { useTexts } from "../../../page/language.js";
+import { useAction, useOnce } from "../../../page/work.js";
+import { type SheetChange, SheetDialog } from "../../../parts/sheets/changes.js";
+import { Button, LinkButton } from "../../../ui/button.js";
+import { Badge, Notice, type Tone } from "../../../ui/notice.js";
+import { Loaded, ProblemNotice } from "../../../ui/problem-notice.js";
+import { Empty, Row, Rows, Screen } from "../../../ui/screen.js";
+import "./sheets.css";
+import { useWaitName } from "./wait.js";
+
+const TONES: Record<Sheet["state"], Tone | undefined> = {
+  idle: "good",
+  waiting: "danger",
+  open: "danger",
+  stopped: undefined,
+  deleted: undefined,
+};
+
+export function SheetList(): ReactNode {
+  const { sheets: t, task } = useTexts();
+  const look = useOnce(() => engine().sheetWatch.look());
+  const news = useTopic("sheets");
+  const [asked, setAsked] = useState<SheetChange>();
+  const make = news?.isSupported && (
+    <LinkButton look="primary" icon={Plus} href="#/protection/new-sheet">
+      {t.make}
+    </LinkButton>
+  );
+  return (
+    <Screen title={t.title} lead={t.lead} back={{ href: "#/protection", label: task.back }}>
+      <Loaded query={{ ...look, data: news }}>
+        {(read) => (
+          <>
+            <Unanswered news={read} />
+            {read.sheets.length > 0 ? (
+              <div className="sheets stack">
+                <Rows>
+                  {read.sheets.map((sheet) => (
+                    <SheetRow key={sheet.id} sheet={sheet} onAsk={(change) => setAsked({ change, sheet })} />
+                  ))}
+                </Rows>
+                <div className="actions">{make}</div>
+              </div>
+            ) : (
+              read.silent.length === 0 && (
+                <Empty icon={FileText} title={t.none} actions={make}>
+                  {read.isSupported ? t.noneWhy : t.tooOld}
+                </Empty>
+              )
+            )}
+          </>
+        )}
+      </Loaded>
+      {asked && <SheetDialog {...asked} onClose={() => setAsked(undefined)} />}
+    </Screen>
+  );
+}
+
+/** Says which custodians have not answered, and asks them again. */
+export function Unanswered({ news: { silent, isLoginEnded } }: { news: SheetNews }): ReactNode {
+  const t = useTexts().sheets;
+  const { list } = useFormats();
+  const { run, isRunning } = useAction();
+  const retry = (): void => run(() => engine().sheetWatch.look());
+  if (isLoginEnded) {
+    return <ProblemNotice problem={{ kind: "login.ended", detail: "" }} onRetry={retry} />;
+  }
+  const button = (
+    <Button isPending={isRunning} onPress={retry}>
+      {t.retry}
+    </Button>
+  );
+  return (
+    silent.length > 0 && (
+      <Notice tone="warning" title={t.silent(list(silent))} actions={button}>
+        {t.incomplete}
+      </Notice>
+    )
+  );
+}
+
+function SheetRow({ sheet, onAsk }: { sheet: Sheet; onAsk: (change: SheetChange["change"]) => void }): ReactNode {
+  const { sheets: t, sheetNames } = useTexts();
+  const { date } = useFormats();
+  const waitName = useWaitName();
+  const { run, isRunning, problem } = useAction();
+  const { number, state, kind, created, waitMs, holdsKey } = sheet;
+  const name = sheetNames.name(number);
+  const isSplit = sheet.onlyStoppedAt.length > 0;
+  const [label, tone]: [string, Tone | undefined] =
+    state !== "idle" || (sheet.canBeHeld && !isSplit) ? [t.states[state], TONES[state]] : [isSplit ? t.partly : t.broken, "warning"];
+  const button = (text: string, onPress: () => void, isPending = false): ReactNode => (
+    <Button aria-label={`${text}: ${name}`} isPending={isPending} onPress={onPress}>
+      {text}
+    </Button>
+  );
+  const title = (
+    <>
+      {kind ? `${name}: ${sheetNames.kinds[kind]}` : name} <Badge tone={tone}>{label}</Badge>
+    </>
+  );
+  const detail = (
+    <>
+      <p>{[created && sheetNames.made(date(created)), waitMs && t.wait(waitName(waitMs))].filter(Boolean).join(" · ")}</p>
+      <Remarks sheet={sheet} />
+      {state !== "deleted" && (
+        <div className="actions">
+          {state !== "stopped" && button(isSplit ? t.stopAll : t.stop, () => run(() => engine().sheetWatch.stop(sheet)), isRunning)}
+          {(state === "stopped" || isSplit) && button(t.resume, () => onAsk("resume"))}
+          {holdsKey && button(t.delete, () => onAsk("delete"))}
+        </div>
+      )}
+      <ProblemNotice problem={problem} />
+    </>
+  );
+  return <Row icon={FileText} tone={isClaimed(sheet) ? "danger" : undefined} title={title} detail={detail} />;
+}
+
+function Remarks({ sheet }: { sheet: Sheet }): ReactNode {
+  const t = useTexts().sheets;
+  const { dateAndTime, list } = useFormats();
+  const { state, until, evaluatedByToken, evaluatedByLogin, holdsKey, onlyStoppedAt, lackingAt, canBeHeld, shouldBeReplaced } = sheet;
+  const isLive = state !== "deleted";
+  const remarks = [
+    isClaimed(sheet) && until && (state === "waiting" ? t.opens : t.closes)(dateAndTime(until)),
+    evaluatedByToken && t.opened(dateAndTime(evaluatedByToken)),
+    evaluatedByLogin && t.openedByLogin(dateAndTime(evaluatedByLogin)),
+    isLive && holdsKey === false && t.otherKey,
+    isLive && onlyStoppedAt.length > 0 && t.onlyStoppedAt(list(onlyStoppedAt)),
+    isLive && lackingAt.length > 0 && t.lackingAt(list(lackingAt)),
+    isLive && holdsKey && (canBeHeld ? shouldBeReplaced && t.replace : t.tooFew),
+  ];
+  return remarks.map(
+    (remark) =>
+      remark && (
+        <p key={remark} className="remark">
+          {remark}
+        </p>
+      ),
+  );
+}

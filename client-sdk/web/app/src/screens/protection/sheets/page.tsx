@@ -1,0 +1,65 @@
+import { Fragment, type ReactNode } from "react";
+import type { Draft } from "../../../engine/sheets/making.js";
+import { useFormats } from "../../../page/formats.js";
+import { useTexts } from "../../../page/language.js";
+import { useSite } from "../../../page/site.js";
+import { QrCode } from "../../../parts/sharing/qr-code.js";
+import "./page.css";
+import { useWaitName } from "./wait.js";
+
+/** The page to print. Its reader may never have heard of this app. While it is on the screen, the browser prints nothing else. */
+export function SheetPage({ draft }: { draft: Draft }): ReactNode {
+  const t = useTexts().sheetPage;
+  const { settings, user } = useSite();
+  const { date } = useFormats();
+  const waitName = useWaitName();
+  const { number, created, address, code, link, kind, waitMs, threshold, custodians } = draft;
+  return (
+    <article className="sheet-page">
+      <div>
+        <h2>{t.title}</h2>
+        <p>
+          {t.of(number, date(created))} <bdi>{user?.name}</bdi>
+        </p>
+      </div>
+      <p>{t.what(settings.name)}</p>
+      <div className="sheet-key">
+        <dl>
+          <dt>{t.address}</dt>
+          <dd className="code">{address}</dd>
+          <dt>{t.code}</dt>
+          <dd className="code sheet-code" translate="no">
+            {code.split(/(?<=-)/).map((group, at) => (
+              <Fragment key={at}>
+                <span>{group}</span>
+                <wbr />
+              </Fragment>
+            ))}
+          </dd>
+        </dl>
+        <QrCode text={link} label={t.qr} />
+      </div>
+      <div>
+        <h3>{t.how}</h3>
+        <ol>
+          {t.steps(waitName(waitMs)).map((step) => (
+            <li key={step}>{step}</li>
+          ))}
+        </ol>
+        {kind === "drawer" && <p>{t.owner}</p>}
+      </div>
+      <div>
+        <h3>{t.custodians}</h3>
+        <p>{t.parts(threshold, custodians.length)}</p>
+        <ul>
+          {custodians.map(({ operator, region }, at) => (
+            <li key={at}>
+              <bdi>{operator}</bdi> (<bdi>{region}</bdi>)
+            </li>
+          ))}
+        </ul>
+      </div>
+      <strong>{t.safe}</strong>
+    </article>
+  );
+}

@@ -1,0 +1,163 @@
+import type * as English from "./inside-en.js";
+
+/** On a phone, the word is wider than a heading. It breaks at its soft hyphen. */
+const SHEET = "Wiederherstellungs\u00adblatt";
+
+export const sheets: typeof English.sheets = {
+  title: "Wiederherstellungs\u00adblätter",
+  why: "Eine gedruckte Seite, mit der Sie oder eine Vertrauensperson in Ihren Tresor kommen.",
+  lead: "Ein Blatt öffnet Ihren Tresor nach einer Wartezeit, ohne Ihr Geheimnis und ohne Ihre Anmeldung. Bis dahin können Sie es stoppen.",
+  make: "Wiederherstellungsblatt erstellen",
+  none: `Sie haben kein ${SHEET}`,
+  noneWhy:
+    "Drucken Sie eines für Ihre Schublade, falls Sie nicht mehr hineinkommen. Drucken Sie ein weiteres für Ihre Familie, falls Ihnen etwas zustößt.",
+  tooOld: "Ihre Verwahrer bieten noch keine Wiederherstellungsblätter an.",
+  silent: (names) => `Keine Antwort kam von ${names}`,
+  incomplete: "Diese Liste kann daher unvollständig sein. Für ein neues Blatt werden alle Verwahrer gebraucht.",
+  retry: "Erneut versuchen",
+  states: { idle: "Bereit", waiting: "Wartezeit läuft", open: "Offen", stopped: "Gestoppt", deleted: "Gelöscht" },
+  partly: "Teilweise gestoppt",
+  broken: "Unbrauchbar",
+  wait: (time) => `Wartezeit: ${time}`,
+  opens: (time) => `Jemand hat seine Wartezeit gestartet. Es öffnet sich am ${time}.`,
+  closes: (time) => `Wer es hat, kann es bis zum ${time} öffnen.`,
+  opened: (time) => `Am ${time} ohne Ihre Anmeldung geöffnet.`,
+  openedByLogin: (time) => `Am ${time} mit Ihrer Anmeldung geöffnet.`,
+  otherKey:
+    "Dieses Blatt gehört zu einem anderen Schlüssel. Es kann der einzige Weg zu einem früheren Tresor sein. Nur jener Schlüssel kann es löschen.",
+  onlyStoppedAt: (names) =>
+    `Nur diese Verwahrer zeigen es als gestoppt: ${names}. Stoppen Sie es bei allen, oder geben Sie es wieder frei.`,
+  lackingAt: (names) => `Es fehlt bei: ${names}.`,
+  replace:
+    "Es sollte ersetzt werden, weil nur noch wenige seiner Verwahrer übrig sind. Erstellen Sie ein neues Blatt, und löschen Sie dann dieses.",
+  tooFew: "Zu wenige Verwahrer haben es. Erstellen Sie ein neues Blatt, und löschen Sie dieses.",
+  stop: "Stoppen",
+  stopAll: "Überall stoppen",
+  resume: "Wieder freigeben",
+  resumeTitle: (number) => `Blatt ${number} wieder freigeben?`,
+  resumeEffect: "Wer seinen Code hat, kann die Wartezeit wieder starten. Könnte ein Fremder ihn haben, löschen Sie das Blatt besser.",
+  delete: "Löschen",
+  deleteTitle: (number) => `Blatt ${number} löschen?`,
+  deleteEffect: "Sein Code gilt dann nie wieder. Sagen Sie es der Person, die die Seite hat.",
+  deleted: (number) => `Blatt ${number} ist gelöscht`,
+  notEverywhere: "Nicht jeder Verwahrer hat die Änderung übernommen",
+  missing: (names) => `Es fehlt noch: ${names}. Versuchen Sie es später noch einmal.`,
+  onceADay: (time) => `Ein Blatt lässt sich nur einmal am Tag freigeben. Bis zum nächsten Versuch dauert es noch ${time}.`,
+};
+
+export const sheetBanners: typeof English.sheetBanners = {
+  offer: "Was, wenn Sie eines Tages nicht hineinkommen?",
+  offerWhy: `Ein ${SHEET} ist eine gedruckte Seite. Damit kommen Sie wieder hinein, oder Ihre Familie, falls Ihnen etwas zustößt.`,
+  decline: "Nein, danke",
+  deleteAdvice: "Niemand kann es jetzt verwenden. Wenn Sie nicht wissen, wer seinen Code hatte, löschen Sie es.",
+  delete: "Blatt löschen",
+  keep: "Behalten",
+  opened: (number) => `Jemand hat Ihren Tresor mit Blatt ${number} geöffnet`,
+  openedAdvice: (time) => `Das war am ${time}. Diese Person hat jetzt Ihren Schlüssel. Wenn Sie das nicht wollten, ersetzen Sie ihn.`,
+  replaceKey: "Schlüssel ersetzen",
+  known: "Ich weiß, wer es war",
+  care: (number) => `Bitte prüfen Sie Ihr ${SHEET} ${number}`,
+  see: "Blätter ansehen",
+  later: "Später",
+  void: "Die begonnene Seite ist ungültig",
+  voidAdvice: "Das Blatt wurde nicht fertiggestellt. Sein Code öffnet daher nichts. Wenn Sie es gedruckt haben, werfen Sie es weg.",
+  unsure: "Die begonnene Seite gilt vielleicht nicht",
+  unsureAdvice: (number) =>
+    `Blatt ${number} wurde nicht fertiggestellt. Steht es in Ihrer Liste, löschen Sie es dort. Erstellen Sie dann ein neues.`,
+  understood: "Verstanden",
+};
+
+export const sheetsThatGo: typeof English.sheetsThatGo = {
+  title: "Ihre Wiederherstellungs\u00adblätter werden gelöscht",
+  forNewKey: "Sie enthalten Ihren jetzigen Schlüssel. Erstellen Sie danach neue, und sagen Sie es allen, die eines haben.",
+  forGood: "Auch diese Wiederherstellungs\u00adblätter werden gelöscht:",
+  agree: "Löschen und fortfahren",
+  cancel: "Abbrechen",
+  gone: "Ihre Wiederherstellungs\u00adblätter gehörten zum früheren Schlüssel. Erstellen Sie neue.",
+  left: (numbers) => `Nicht jeder Verwahrer hat diese Blätter gelöscht: ${numbers}`,
+  unknown: "Falls Sie Wiederherstellungs\u00adblätter haben, sind sie nicht gelöscht",
+  leftAdvice: (names) => `Es fehlt noch: ${names}. Vernichten Sie die gedruckten Seiten.`,
+};
+
+export const newSheet: typeof English.newSheet = {
+  title: `${SHEET} erstellen`,
+  lead: "Sie brauchen einen Drucker oder einen Stift.",
+  who: "Für wen ist es?",
+  kinds: {
+    drawer: "Mit Ihrer Anmeldung öffnet es sofort, ohne sie erst nach der Wartezeit.",
+    trusted: "Es öffnet immer erst nach der Wartezeit. Die Person kann dann Ihre ganze Ablage lesen.",
+  },
+  wait: "Wartezeit",
+  waitHint: "Verwendet jemand das Blatt, haben Sie so lange Zeit, es zu stoppen. Wählen Sie mehr als Ihren längsten Urlaub.",
+  forTrials: (time) => `${time} (zum Ausprobieren)`,
+  next: "Weiter",
+  confirm: "Ein Blatt öffnet Ihren Tresor. Zeigen Sie daher zuerst, dass Sie es sind.",
+  untold: "Sie werden vielleicht nicht gewarnt",
+  untoldWhy: "Verwendet jemand das Blatt, und Sie bemerken es nicht, kommt diese Person nach der Wartezeit in Ihren Tresor.",
+  notTelling: (names) => `Diese Verwahrer werden Sie nicht warnen: ${names}.`,
+  onlyHere: "Diese App zeigt es Ihnen bei jeder Anmeldung.",
+  addAddress: "E-Mail-Adresse hinzufügen",
+  anyway: "Ohne Warnungen fortfahren",
+  print: "Drucken Sie Ihr Blatt",
+  printLead: "Die Seite gilt noch nicht. Sie gilt erst nach dem nächsten Schritt.",
+  printNow: "Drucken",
+  printed: "Ich habe es gedruckt",
+  byHand: "Kein Drucker? Schreiben Sie Adresse und Code ab. Bewahren Sie kein Foto und keine Datei davon auf.",
+  cancel: "Abbrechen",
+  check: "Prüfen Sie das Papier",
+  checkLead: "Die Seite gilt erst, wenn dieser Schritt beendet ist.",
+  lastGroup: "Letzte Gruppe des Codes",
+  lastGroupHint: "Die letzten vier Zeichen, wie sie auf dem Papier stehen.",
+  differs: "Das ist nicht die letzte Gruppe dieses Codes. Sehen Sie noch einmal auf das Papier.",
+  finish: "Fertigstellen",
+  retry: "Erneut versuchen",
+  showAgain: "Seite noch einmal zeigen",
+  notYet: "Die Seite gilt noch nicht",
+  notYetAdvice: "Versuchen Sie es erneut, oder geben Sie auf. Dann ist die Seite ungültig.",
+  giveUp: "Aufgeben",
+  done: "Ihr Blatt gilt jetzt",
+  keep: {
+    drawer: "Bewahren Sie es sicher auf, getrennt von Ihrem Telefon und Ihren Passwörtern.",
+    trusted: "Geben Sie es Ihrer Vertrauensperson. Sie braucht kein Konto.",
+  },
+  stopAdvice: "Verwendet es jemand gegen Ihren Willen, melden Sie sich hier an, und drücken Sie „Stoppen“.",
+  newKey: "Es gilt weiter, wenn Sie Ihr Geheimnis ändern. Nach einem neuen Schlüssel brauchen Sie ein neues Blatt.",
+  toList: "Fertig",
+  at: (names) => `Das betrifft: ${names}.`,
+  obstacles: {
+    keyNotRandom: "Ein Blatt nimmt nur einen Schlüssel, den diese App oder der Befehl „custody“ erzeugt hat. Ihrer stammt von anderswo.",
+    nodesTooOld: "Ihre Verwahrer bieten noch keine Wiederherstellungsblätter an.",
+    vaultTooOld: "Der Tresor-Server bietet noch keine Wiederherstellungsblätter an.",
+    noFreeNumber: "Sie können neun Blätter haben. Für ein weiteres löschen Sie zuerst eines.",
+    waitTooShort: "Die Verwahrer verlangen eine längere Wartezeit.",
+    notStored: "Nicht jeder Server hat das Blatt gespeichert.",
+    numberTaken: "Ein anderes Gerät hat gerade ein Blatt mit dieser Nummer erstellt. Geben Sie auf, und erstellen Sie ein neues.",
+  },
+};
+
+export const sheetPage: typeof English.sheetPage = {
+  title: SHEET,
+  of: (number, date) => `Blatt ${number}, erstellt am ${date} von`,
+  what: (service) =>
+    `Diese Seite öffnet einen Tresor bei ${service}: die Dokumente und Angaben, die eine Person dort aufbewahrt. Verwenden Sie die Seite, wenn diese Person nicht mehr hineinkommt oder gestorben ist.`,
+  address: "Adresse",
+  code: "Code",
+  qr: "Adresse und Code als QR-Code",
+  how: "So gehen Sie vor",
+  steps: (wait) => [
+    "Scannen Sie das Quadrat mit der Kamera eines Telefons. Oder öffnen Sie die Adresse im Browser, drücken Sie „Ich habe ein Wiederherstellungsblatt“, und geben Sie den Code ein. Sie brauchen kein Konto.",
+    `Starten Sie die Wartezeit. Sie dauert ${wait}. Die Person, der der Tresor gehört, kann das sehen und stoppen.`,
+    "Sie können den Browser so lange schließen. Der Bildschirm sagt Ihnen, wann Sie wiederkommen können.",
+    "Kommen Sie danach binnen 30 Tagen wieder, und geben Sie denselben Code ein. Dann können Sie alles lesen und herunterladen.",
+  ],
+  owner:
+    "Gehört der Tresor Ihnen, und können Sie sich noch anmelden, tun Sie das zuerst. Das Blatt öffnet dann sofort, und Sie wählen ein neues Geheimnis.",
+  custodians: "Die Verwahrer",
+  parts: (threshold, all) =>
+    `Jeder von ihnen hat einen Teil des Schlüssels und wacht selbst über die Wartezeit. Das Blatt braucht ${threshold} der ${all}. Funktioniert die Adresse nicht mehr, fragen Sie einen von ihnen.`,
+  safe: "Hüten Sie diese Seite wie einen Schlüssel. Schicken Sie den Code niemandem, auch nicht dem Support.",
+};
+
+export const sheetActivity: typeof English.sheetActivity = {
+  name: (number) => (number ? `${SHEET} ${number}` : `einem ${SHEET}`),
+};
