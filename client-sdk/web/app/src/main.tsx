@@ -11,7 +11,6 @@ import { SiteContext } from "./page/site.js";
 import { carryOverReloads, dropped, NOTHING } from "./page/unsaved.js";
 import { App } from "./screens/app.js";
 import { Broken, Safety } from "./screens/broken.js";
-import { UnfitBrowser } from "./screens/unfit-browser.js";
 import { parseSettings, type Settings } from "./settings/settings.js";
 import "./ui/base.css";
 import "./ui/controls.css";
@@ -41,6 +40,7 @@ function stop(thrown: unknown): void {
 async function start(): Promise<ReactNode> {
   const missing = missingParts();
   if (missing.length > 0) {
+    const { UnfitBrowser } = await import("./screens/unfit-browser.js");
     return <UnfitBrowser missing={missing} />;
   }
   carryOverReloads(unsavedNow);

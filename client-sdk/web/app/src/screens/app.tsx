@@ -8,7 +8,6 @@ import { useLocale } from "../page/language.js";
 import { FOR_OTHER_TAB } from "../page/login.js";
 import { isForSheet } from "../page/sheet-route.js";
 import { useSite } from "../page/site.js";
-import { SheetClaims } from "../parts/sheets/claims.js";
 import { GateBanners } from "../ui/gate.js";
 import { Endangered } from "./entrance/endangered.js";
 import { FirstAddress, FirstTime, Keyless, WithService } from "./entrance/later.js";
@@ -16,7 +15,7 @@ import { Looking, Unknown } from "./entrance/looking.js";
 import { OrPasskey } from "./entrance/or-passkey.js";
 import { SignIn, SignInForOtherTab } from "./entrance/sign-in.js";
 import { Unlock } from "./entrance/unlock.js";
-import { Inside, KeepKey, KeyIsBack, NotSaved, Troubled, warmUp, WithSheet } from "./later.js";
+import { Inside, KeepKey, KeyIsBack, NotSaved, SheetClaims, Troubled, warmUp, WithSheet } from "./later.js";
 
 interface AppProps {
   /** Whether the provider has just sent the person back. */
@@ -51,6 +50,7 @@ function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
   const { login, settings } = useSite();
   const { vault } = settings;
   const hasKey = stage.name === "open" || stage.name === "troubled";
+  const hasSheets = Boolean(useTopic("sheets")?.sheets.length);
   const [isFirstUse, setIsFirstUse] = useState(false);
   if (stage.name === "new" && !isFirstUse) {
     setIsFirstUse(true);
@@ -75,7 +75,15 @@ function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
   }, []);
   const screen = <Suspense fallback={<Looking />}>{screenOf()}</Suspense>;
   return (
-    <GateBanners value={<SheetClaims />}>
+    <GateBanners
+      value={
+        hasSheets && (
+          <Suspense>
+            <SheetClaims />
+          </Suspense>
+        )
+      }
+    >
       {hasKey || stage.name === "endangered" ? screen : <OrPasskey onAsking={warmUp}>{screen}</OrPasskey>}
     </GateBanners>
   );

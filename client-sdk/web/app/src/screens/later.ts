@@ -33,3 +33,4 @@ export const Troubled = lazy(async () => ({ default: (await import("./rescue/tro
 export const KeepKey = lazy(async () => ({ default: (await import("./key-only/keep-key.js")).KeepKey }));
 export const KeyIsBack = lazy(async () => ({ default: (await import("./key-only/key-is-back.js")).KeyIsBack }));
 export const NotSaved = lazy(async () => ({ default: (await import("./not-saved.js")).NotSaved }));
+export const SheetClaims = lazy(async () => ({ default: (await import("../parts/sheets/claims.js")).SheetClaims }));
