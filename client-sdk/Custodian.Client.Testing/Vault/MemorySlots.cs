@@ -28,7 +28,23 @@ internal sealed class MemorySlots
         _stored.Add((slot, jws));
     }
 
-    internal GetSlotsResponse Read() => new() { Slots = { Of(SlotKind.Passkey) }, OwnerKey = Of(SlotKind.OwnerKey).SingleOrDefault("") };
+    /// <summary>Removes a slot for good, also one that is still on its way.</summary>
+    internal void Remove(ObjectHash id)
+    {
+        _known.Add(id);
+        _stored.RemoveAll(each => each.Slot.Id == id);
+    }
+
+    /// <param name="key">The hash of the pass's public key.</param>
+    internal bool HasPass(ObjectHash key) => _stored.Exists(each => each.Slot.PassKey == key);
+
+    internal GetSlotsResponse Read() =>
+        new()
+        {
+            Slots = { Of(SlotKind.Passkey) },
+            OwnerKey = Of(SlotKind.OwnerKey).SingleOrDefault(""),
+            Passes = { Of(SlotKind.Pass) },
+        };
 
     internal void Clear() => _stored.Clear();
 

@@ -18,6 +18,7 @@ internal sealed class MemoryVault(VaultId id, TimeProvider time)
     private readonly Dictionary<ObjectHash, MemoryStream> _uploads = [];
     private readonly List<(VaultAccount Owner, ReceivedAsk Ask)> _asks = [];
     private readonly HashSet<UInt128> _reads = [];
+    private readonly Dictionary<(VaultAccount, ObjectHash Pass, AttributeId?, uint), DateTimeOffset> _passUses = [];
     private readonly MemoryLog _log = new(id, time);
 
     internal VaultId Id { get; } = id;
@@ -65,6 +66,17 @@ internal sealed class MemoryVault(VaultId id, TimeProvider time)
         foreach ((_, ReceivedAsk ask) in _asks.Where(asked => asked.Owner == caller))
         {
             yield return new OpenResponse { Ask = ask };
+        }
+    }
+
+    /// <summary>Logs the use of a pass, unless the same one was logged within the last hour.</summary>
+    internal void NotePassUse(VaultAccount owner, ObjectHash pass, AttributeId? attribute, uint version)
+    {
+        var use = (owner, pass, attribute, version);
+        if (!_passUses.TryGetValue(use, out DateTimeOffset last) || time.GetUtcNow() - last > TimeSpan.FromHours(1))
+        {
+            _passUses[use] = time.GetUtcNow();
+            _log.Add(owner, VaultEvent.Read, pass, attribute, version, other: null);
         }
     }
 

@@ -19,11 +19,7 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
             throw RefusedCall.Because(RefusalReason.Overloaded);
         }
 
-        foreach (
-            OpenResponse message in Answer(context, caller =>
-                script.Open(vault.Open(caller, (long)request.Since, request.WithoutGrants)).ToList()
-            )
-        )
+        foreach (OpenResponse message in AnswerAlsoPass(context, (caller, pass) => script.Open(Open(request, caller, pass)).ToList()))
         {
             message.State?.Paused |= script.IsPaused;
             message.State?.Quota = script.Quota;
@@ -80,7 +76,7 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
 
     public override async Task Read(ReadRequest request, IServerStreamWriter<ReadResponse> responseStream, ServerCallContext context)
     {
-        (ReadStart start, byte[] content) = Answer(context, caller => vault.Read(caller, request));
+        (ReadStart start, byte[] content) = AnswerAlsoPass(context, (caller, pass) => Read(request, caller, pass));
         content = script.Read(start, content);
         await responseStream.WriteAsync(new ReadResponse { Start = start });
         int end = script.BreakReads.TryDequeue(out int after) ? (int)request.Offset + after : int.MaxValue;
@@ -155,13 +151,21 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
             {
                 MemoryAccount account = Find(caller.Issuer, caller.Subject);
                 var slot = Slot.Verify(request.Slot, caller, account.Signing!);
-                if (script.LacksOwnerSlots && slot.Kind == SlotKind.OwnerKey)
+                if ((script.LacksOwnerSlots && slot.Kind == SlotKind.OwnerKey) || (script.LacksPasses && slot.Kind == SlotKind.Pass))
                 {
                     throw new VaultFormatException($"{Slot.Type}.typ", Slot.Type);
                 }
 
                 account.Slots.Put(slot, request.Slot, account.LastChange);
                 return new PutSlotResponse();
+            }));
+
+    public override Task<RemoveSlotResponse> RemoveSlot(RemoveSlotRequest request, ServerCallContext context) =>
+        Task.FromResult(Answer(context, caller =>
+            {
+                MemoryAccount account = Find(caller.Issuer, caller.Subject);
+                account.Slots.Remove(SlotRemoval.Verify(request.Removal, caller, account.Signing!).Slot);
+                return new RemoveSlotResponse();
             }));
 
     public override Task<GetSlotsResponse> GetSlots(GetSlotsRequest request, ServerCallContext context) =>
@@ -189,10 +193,56 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
             ? known
             : throw RefusedCall.Because(RefusalReason.RecordNotFound);
 
+    private IEnumerable<OpenResponse> Open(OpenRequest request, VaultAccount caller, ObjectHash? pass)
+    {
+        IEnumerable<OpenResponse> all = vault.Open(caller, (long)request.Since, request.WithoutGrants);
+        if (pass is { } key)
+        {
+            vault.NotePassUse(caller, key, attribute: null, version: 0);
+        }
+
+        return all.Where(message => pass is null || message.State is not null || message.Change is not null);
+    }
+
+    private (ReadStart, byte[]) Read(ReadRequest request, VaultAccount caller, ObjectHash? pass)
+    {
+        var found =
+            pass is null || request.Read.Length == 0 ? vault.Read(caller, request) : throw RefusedCall.Because(RefusalReason.ScopeMissing);
+        if (pass is { } key && AttributeId.TryRead(request.Attribute.Span, out AttributeId attribute))
+        {
+            vault.NotePassUse(caller, key, attribute, request.Version);
+        }
+
+        return found;
+    }
+
+    /// <summary>Does a call that the token of a pass allows too. The call gets the hash of that pass's key, or null for a login.</summary>
+    private T AnswerAlsoPass<T>(ServerCallContext context, Func<VaultAccount, ObjectHash?, T> call)
+    {
+        if (KeyToken.Read(TokenOf(context), KeyToken.PassType) is not { Owner: var (issuer, subject) } token)
+        {
+            return Answer(context, caller => call(caller, null));
+        }
+
+        var owner = new VaultAccount(vault.Id, issuer, subject);
+        ObjectHash pass = ObjectHash.Of(token.PublicKey);
+        lock (vault)
+        {
+            return vault.Account(owner).Slots.HasPass(pass) && token.IsSigned() && token.Audience == vault.Id.Value
+                ? call(owner, pass)
+                : throw RefusedCall.Because(RefusalReason.TokenRejected);
+        }
+    }
+
     /// <summary>Does a call for the account that the token names, one call at a time.</summary>
     private T Answer<T>(ServerCallContext context, Func<VaultAccount, T> call)
     {
         string token = TokenOf(context);
+        if (KeyToken.Read(token, KeyToken.PassType) is not null)
+        {
+            throw AnswerAlsoPass(context, (_, _) => RefusedCall.Because(RefusalReason.ScopeMissing));
+        }
+
         if (TestTokens.Read(token) is not { } claims || claims.Audience != vault.Id.Value || !script.Accepts(token))
         {
             throw RefusedCall.Because(RefusalReason.TokenRejected);

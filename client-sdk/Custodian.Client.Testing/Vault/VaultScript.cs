@@ -59,6 +59,9 @@ internal sealed class VaultScript
     /// <summary>Whether it refuses an owner slot, as older vaults.</summary>
     internal bool LacksOwnerSlots { get; set; }
 
+    /// <summary>Whether it refuses a pass, as older vaults.</summary>
+    internal bool LacksPasses { get; set; }
+
     /// <summary>Changes a page of the log.</summary>
     internal Action<HistoryResponse> History { get; set; } = _ => { };
 }

@@ -15,13 +15,16 @@ public enum VaultEvent : byte
     /// <summary>The owner ended a grant.</summary>
     Withdrawn = 4,
 
-    /// <summary>A reader read a granted version. One entry is in the owner's chain, another in the reader's.</summary>
+    /// <summary>
+    /// A reader read a granted version. One entry is in the owner's chain, another in the reader's. Or the holder of a recovery sheet opened
+    /// the account, or read a version.
+    /// </summary>
     Read = 5,
 
     /// <summary>The account has new public keys. The first Change brings the first ones.</summary>
     KeysChanged = 6,
 
-    /// <summary>A Change brought only a new keyring, for example after a contact was added. Or a passkey was added or removed.</summary>
+    /// <summary>A Change brought only a new keyring, for example after a contact was added. Or a passkey or a pass was added or removed.</summary>
     KeyringChanged = 7,
 
     /// <summary>The owner deleted the account's data.</summary>

@@ -12,7 +12,7 @@ namespace Custodian.Vault.Protocol;
 /// <param name="Version">The attribute's version; 0 if the event is about none.</param>
 /// <param name="Signed">
 /// Hash of the JWS that the event is about: manifest, grant, withdrawal, the reader's request, a slot or its removal. For other events of an
-/// owner, the hash of the Change. Empty if the vault itself acted.
+/// owner, the hash of the Change. For the use of a pass, the hash of its public key. Empty if the vault itself acted.
 /// </param>
 /// <param name="Login">SHA-256 of the access token without its signature, 32 bytes. Empty if the vault or its operator acted.</param>
 /// <param name="Previous">The number of the account's entry before this one; 0 for the first.</param>
@@ -38,6 +38,9 @@ internal sealed record VaultLogEntry(
 
     private const byte Format = 3;
     private const int DigestSize = SHA256.HashSizeInBytes;
+
+    /// <summary>Whether it tells of the use of a sheet's pass. Every other reading has another side.</summary>
+    internal bool IsByPass => Event == VaultEvent.Read && OtherAccountRow.IsEmpty;
 
     internal byte[] Encode() =>
         new LengthPrefixed()

@@ -8,6 +8,9 @@ internal enum SlotKind
 
     /// <summary>An <see cref="OwnerSlot"/>.</summary>
     OwnerKey = 1,
+
+    /// <summary>A <see cref="SheetPass"/>.</summary>
+    Pass = 2,
 }
 
 /// <summary>A small signed object beside an account's chain of Changes, as far as the vault needs to know it.</summary>
@@ -27,6 +30,9 @@ internal sealed record Slot(ObjectHash Id, ObjectHash Change, SlotKind Kind)
     private const int SaltBytes = 32;
     private const int MaxNameLength = 100;
 
+    /// <summary>See <see cref="SheetPass.KeyHash"/>; null for the other kinds.</summary>
+    internal ObjectHash? PassKey { get; private init; }
+
     /// <summary>Checks a slot of any kind.</summary>
     /// <exception cref="VaultFormatException">It is no slot of this account, or not signed by this key.</exception>
     internal static Slot Verify(string jws, VaultAccount account, PublicJwk owner)
@@ -40,6 +46,12 @@ internal sealed record Slot(ObjectHash Id, ObjectHash Change, SlotKind Kind)
         {
             ObjectHash change = OwnerSlot.Verify(jws, account, owner).Change;
             return new Slot(ObjectHash.Of(Jws.ReadUnverified(OwnerSlot.Type, jws)), change, SlotKind.OwnerKey);
+        }
+
+        if (JoseHeader.IsSignedAs(jws, SheetPass.Type, Type))
+        {
+            var pass = SheetPass.Verify(jws, account, owner);
+            return new Slot(SheetPass.IdOf(jws), pass.Change, SlotKind.Pass) { PassKey = pass.KeyHash };
         }
 
         byte[] payload = Jws.Verify(Type, jws, owner);

@@ -16,4 +16,11 @@ internal sealed record SlotRemoval(VaultAccount Account, ObjectHash Slot)
                 ? new SlotRemoval(account, fields.Hash("slot"))
                 : throw fields.Wrong("sub", "the account of the access token")
         );
+
+    /// <summary>The JWS for RemoveSlot.</summary>
+    internal string Sign(PrivateJwk signing) => Jws.Sign(Type, signing, json =>
+        {
+            Account.Write(json);
+            json.WriteHash("slot", Slot);
+        });
 }

@@ -4,7 +4,8 @@ using Custodian.Vault.Protocol.Wire;
 namespace Custodian.Vault.Service.Calls;
 
 /// <summary>
-/// Handles Open: returns the Changes since a counter, the grants that others gave the caller, and their questions. Changes nothing.
+/// Handles Open: returns the Changes since a counter, the grants that others gave the caller, and their questions. Changes nothing,
+/// except that the use of a pass is logged.
 /// </summary>
 /// <remarks>
 /// One transaction reads the whole answer, so that all of it shows the same moment. A slow device must not keep this transaction open. So
@@ -15,6 +16,7 @@ internal sealed class OpenFlow(
     VaultStore store,
     LongReads reads,
     FailoverGuard failover,
+    PassAccess passes,
     CallLimits limits,
     TimeProvider time
 )
@@ -46,10 +48,20 @@ internal sealed class OpenFlow(
             throw RefusedException.Invalid("since", "the counter of a Change");
         }
 
+        var holder = scope.Holder as PassHolder;
+        if (holder is not null)
+        {
+            await passes.NoteOpenAsync(holder, scope);
+        }
+
         // Answers may use half of the disk's reserve: the owner of an account must be able to open it on a full disk, to delete something.
         using var spool = new Spool(store.Contents, profile.Quotas.ReserveBytes / 2);
         using var waiting = CancellationTokenSource.CreateLinkedTokenSource(scope.Waiting, end);
-        UnsafeEntry? newest = await reads.ReadAsync(caller, sql => Write(sql, row, wire, spool), waiting.Token);
+        UnsafeEntry? newest = await reads.ReadAsync(
+            caller,
+            sql => holder is null ? Write(sql, row, wire, spool) : WriteOwn(sql, holder, wire, spool),
+            waiting.Token
+        );
         await failover.SecureAsync(newest, waiting.Token);
         foreach (OpenResponse message in spool.Read(OpenResponse.Parser))
         {
@@ -73,5 +85,12 @@ internal sealed class OpenFlow(
         }
 
         return head.Counter > (long)wire.Since ? failover.Note(sql, row) : null;
+    }
+
+    private UnsafeEntry? WriteOwn(Sql sql, PassHolder holder, OpenRequest wire, Spool spool)
+    {
+        var open = new OpenAnswer(sql, PassAccess.AccountOf(sql, holder), profile.Quotas, spool.Add) { HasGrants = false };
+        open.WriteOwn((long)wire.Since, time.GetUtcNow().ToUnixTimeMilliseconds());
+        return failover.Note(sql, holder.Row);
     }
 }

@@ -7,13 +7,14 @@ using Google.Protobuf;
 namespace Custodian.Vault.Service.Calls;
 
 /// <summary>
-/// Handles Read: sends one version of an attribute to its owner, or to the reader of a grant. The vault logs a reader's request before it
-/// sends the first byte.
+/// Handles Read: sends one version of an attribute to its owner, to the reader of a grant, or to the holder of a pass. For the last two,
+/// the vault logs the request before it sends the first byte.
 /// </summary>
 internal sealed class ReadFlow(
     VaultProfile profile,
     VaultStore store,
     RollbackGate database,
+    PassAccess passes,
     CallRates rates,
     CallLimits limits,
     TimeProvider time
@@ -51,9 +52,9 @@ internal sealed class ReadFlow(
         }
 
         ReadableVersion version =
-            wire.Read.Length == 0
-                ? await FindOwnAsync(row, attribute, wire.Version, scope.Waiting)
-                : await FindGrantedAsync(row, wire.Read, attribute, wire.Version, scope);
+            scope.Holder is PassHolder holder ? await FindByPassAsync(holder, wire, attribute, scope)
+            : wire.Read.Length == 0 ? await FindOwnAsync(row, attribute, wire.Version, scope.Waiting)
+            : await FindGrantedAsync(row, wire.Read, attribute, wire.Version, scope);
         if (wire.Offset > (ulong)version.Stored.Size)
         {
             throw RefusedException.Invalid("offset", "within the content");
@@ -106,6 +107,16 @@ internal sealed class ReadFlow(
         );
         database.Require();
         return stored is null ? throw new RefusedException(RefusalReason.RecordNotFound) : new ReadableVersion(stored, stored.Key);
+    }
+
+    private async Task<ReadableVersion> FindByPassAsync(PassHolder holder, ReadRequest wire, AttributeId attribute, CallScope scope)
+    {
+        // The holder has the owner's signing key, and so could sign the reading of what others share with the owner.
+        StoredVersion stored =
+            wire.Read.Length == 0
+                ? await passes.FindVersionAsync(holder, attribute, wire.Version, scope)
+                : throw new RefusedException(RefusalReason.ScopeMissing);
+        return new ReadableVersion(stored, stored.Key);
     }
 
     private async Task<ReadableVersion> FindGrantedAsync(byte[] row, string signed, AttributeId attribute, uint version, CallScope scope)

@@ -5,7 +5,7 @@ using Custodian.Vault.Protocol.Wire;
 namespace Custodian.Vault.Service.Calls;
 
 /// <summary>
-/// Handles PutSlot, GetSlots and RemoveSlot. One transaction writes the row and a passkey's entry in the log. After a crash, both are
+/// Handles PutSlot, GetSlots and RemoveSlot. One transaction writes the row and its entry in the log. After a crash, both are
 /// there or neither, and the same call succeeds if it is repeated.
 /// </summary>
 /// <remarks>A call that changes nothing is still a write. Its commit waits until a standby has what the answer relies on.</remarks>
@@ -24,9 +24,7 @@ internal sealed class SlotFlow(
         VaultAccount account = profile.AccountOf(caller, wire.VaultId);
         AccountHead owner = await FindAsync(account, scope.Waiting);
         var slot = Slot.Verify(wire.Slot, account, owner.Signing!);
-        await WriteAsync(owner, new SignedCall(slot.Id, wire.Slot, scope) { Kind = slot.Kind }, (head, known) =>
-            SlotRule.Put(head, known, slot)
-        );
+        await WriteAsync(owner, new SignedCall(slot.Id, wire.Slot, scope) { New = slot }, (head, known) => SlotRule.Put(head, known, slot));
         return new PutSlotResponse();
     }
 
@@ -61,6 +59,7 @@ internal sealed class SlotFlow(
             Slots = { present[SlotKind.Passkey] },
             Older = { AccountTable.ReadOlder(sql, head, NowMs()).SelectMany(older => SlotTable.Read(sql, older.Id)[SlotKind.Passkey]) },
             OwnerKey = present[SlotKind.OwnerKey].LastOrDefault(""),
+            Passes = { present[SlotKind.Pass] },
         };
         return (response, failover.Note(sql, row));
     }
@@ -129,10 +128,11 @@ internal sealed class SlotFlow(
                 SlotTable.Remove(sql, head, former.Id);
             }
 
-            SlotTable.Add(sql, head, call.Slot, call.Kind, call.Jws);
-            if (call.Kind == SlotKind.Passkey)
+            SlotTable.Add(sql, head, call.New!, call.Jws);
+            if (call.Kind != SlotKind.OwnerKey)
             {
-                new VaultNotices(sql, store, NowMs()).Tell(head, NoticeKind.VaultPasskeyAdded);
+                NoticeKind added = call.Kind == SlotKind.Pass ? NoticeKind.VaultPassAdded : NoticeKind.VaultPasskeyAdded;
+                new VaultNotices(sql, store, NowMs()).Tell(head, added);
             }
         }
         else
@@ -141,7 +141,7 @@ internal sealed class SlotFlow(
             SlotTable.Remove(sql, head, call.Slot);
         }
 
-        if ((known.Find(each => each.Id == call.Slot)?.Kind ?? call.Kind) == SlotKind.Passkey)
+        if ((known.Find(each => each.Id == call.Slot)?.Kind ?? call.Kind) != SlotKind.OwnerKey)
         {
             // Released clients refuse a history with an event that they do not know.
             var about = new LoggedEvent(VaultEvent.KeyringChanged, ObjectHash.Of(call.Jws));
@@ -155,7 +155,10 @@ internal sealed class SlotFlow(
     /// <param name="Slot">The slot's id.</param>
     private sealed record SignedCall(ObjectHash Slot, string Jws, CallScope Scope)
     {
+        /// <summary>The slot to store; null for a removal.</summary>
+        internal Slot? New { get; init; }
+
         /// <summary>The kind of a new slot. A removal names none.</summary>
-        internal SlotKind Kind { get; init; }
+        internal SlotKind Kind => New?.Kind ?? SlotKind.Passkey;
     }
 }

@@ -36,6 +36,8 @@ internal static class VaultServices
         services.AddSingleton<RollbackGate>();
         services.AddSingleton<FailoverGuard>();
         services.AddSingleton<LongReads>();
+        services.AddSingleton<PassAccess>();
+        services.AddSingleton<IKeyDirectory>(provider => provider.GetRequiredService<PassAccess>());
         services.AddSingleton<OpenFlow>();
         services.AddSingleton<UploadFlow>();
         services.AddSingleton<ChangeFlow>();

@@ -19,11 +19,11 @@ internal enum SlotStep
     Remember,
 }
 
-/// <summary>Decides about slots and removals (docs/spec/passkeys.md, section 3, and new-key.md, section 7).</summary>
+/// <summary>Decides about slots and removals (docs/spec/passkeys.md, section 3, new-key.md, section 7, and sheets.md, section 6).</summary>
 /// <remarks>A slot must name the last Change. So the vault needs to remember a removal only until the next Change.</remarks>
 internal static class SlotRule
 {
-    /// <summary>How many passkeys an account can have.</summary>
+    /// <summary>How many passkeys an account can have, and how many passes beside them.</summary>
     internal const int MostSlots = 16;
 
     /// <summary>
@@ -64,7 +64,7 @@ internal static class SlotRule
         accepted.Change.ForgetKeyrings || (accepted.Keys is { } keys && keys.Signing.Thumbprint != before.Signing?.Thumbprint);
 
     private static bool IsFull(IReadOnlyList<KnownSlot> known, SlotKind kind) =>
-        kind == SlotKind.Passkey && known.Count(each => each is { Kind: SlotKind.Passkey, IsRemoved: false }) >= MostSlots;
+        kind != SlotKind.OwnerKey && known.Count(each => each.Kind == kind && !each.IsRemoved) >= MostSlots;
 
     private static bool IsExhausted(AccountHead head, IReadOnlyList<KnownSlot> known) =>
         known.Count(each => each.Counter == head.Counter) >= MostOfChange;

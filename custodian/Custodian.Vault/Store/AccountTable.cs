@@ -38,6 +38,24 @@ internal static class AccountTable
         ];
     }
 
+    /// <summary>
+    /// Finds the person's account that holds a pass, also a replaced one. Anybody with the login can see a pass's key, and register it in
+    /// a later account. So the oldest account counts.
+    /// </summary>
+    /// <param name="key">The hash of the pass's public key.</param>
+    internal static AccountHead? FindByPass(Sql sql, byte[] row, ObjectHash key)
+    {
+        const string Holders =
+            "row >= ?1 AND row < ?2 AND length(keys) > 0 AND EXISTS (SELECT 1 FROM slots WHERE account = accounts.id AND pass_key = ?3)";
+        return SlotTable.HasKinds(sql) && Read(sql, Holders, row, EndOfReplaced(row), key.ToArray()).MinBy(head => head.Id) is { } oldest
+            ? oldest with
+            {
+                Row = row,
+                IsReplaced = oldest.Row.Length > row.Length,
+            }
+            : null;
+    }
+
     /// <summary>Whether a person has an account, or a replaced one that can come back.</summary>
     internal static bool HasAny(Sql sql, byte[] row) =>
         sql.Finds("SELECT 1 FROM accounts WHERE row >= ?1 AND row < ?2 AND length(keys) > 0", row, EndOfReplaced(row));

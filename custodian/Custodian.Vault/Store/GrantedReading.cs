@@ -17,11 +17,6 @@ internal sealed class GrantedReading(Sql sql, VaultLogWriter log, long nowMs)
     /// </summary>
     internal static readonly TimeSpan Freshness = TimeSpan.FromDays(1);
 
-    /// <summary>
-    /// How long a broken reading can go on under its entry. Without a limit, one entry could stand for readings on several days.
-    /// </summary>
-    private static readonly TimeSpan ResumeTime = TimeSpan.FromHours(1);
-
     /// <summary>Finds what a grant allows to read now.</summary>
     /// <exception cref="RefusedException">There is no such grant to the reader, or it has ended.</exception>
     internal ReadableVersion Find(byte[] reader, GrantedRead read, AttributeId attribute, uint version)
@@ -68,17 +63,7 @@ internal sealed class GrantedReading(Sql sql, VaultLogWriter log, long nowMs)
     )
     {
         byte[] name = [.. Identifier16.ToArray(read.Read), .. read.Grant.ToArray()];
-        bool isNew = sql.Finds(
-            $"""
-            INSERT INTO reads (id, reader, read, logged_ms) VALUES ({RowKeys.Next("reads")}, ?1, ?2, ?3)
-            ON CONFLICT (reader, read) DO UPDATE SET logged_ms = ?3 WHERE reads.logged_ms < ?3 - ?4 RETURNING id
-            """,
-            reader,
-            name,
-            nowMs,
-            (long)ResumeTime.TotalMilliseconds
-        );
-        if (!isNew)
+        if (!ReadTable.TryAdd(sql, reader, name, nowMs))
         {
             return;
         }

@@ -26,17 +26,7 @@ internal sealed class OpenAnswer(Sql sql, AccountHead head, Quotas quotas, Actio
     /// <param name="since">The counter of the last Change that the device knows.</param>
     internal void Write(long since, long nowMs)
     {
-        Protocol.Wire.AccountState state = State();
-        state.TimeMs = nowMs;
-        send(new OpenResponse { State = state });
-
-        foreach (
-            (long counter, byte[] signed) in ChangeTable.Read(sql, head.Holder, since, each => ChangeObjects.Expect(sql, head.Id, each))
-        )
-        {
-            WriteChange(counter, signed);
-        }
-
+        WriteOwn(since, nowMs);
         foreach (AccountHead older in AccountTable.ReadOlder(sql, head, nowMs))
         {
             send(new OpenResponse { Older = Describe(older) });
@@ -54,6 +44,22 @@ internal sealed class OpenAnswer(Sql sql, AccountHead head, Quotas quotas, Actio
             head.Row,
             head.Holder
         );
+    }
+
+    /// <summary>Writes only the state and the Changes. The holder of a pass gets nothing else.</summary>
+    /// <param name="since">The counter of the last Change that the device knows.</param>
+    internal void WriteOwn(long since, long nowMs)
+    {
+        Protocol.Wire.AccountState state = State();
+        state.TimeMs = nowMs;
+        send(new OpenResponse { State = state });
+
+        foreach (
+            (long counter, byte[] signed) in ChangeTable.Read(sql, head.Holder, since, each => ChangeObjects.Expect(sql, head.Id, each))
+        )
+        {
+            WriteChange(counter, signed);
+        }
     }
 
     /// <summary>Writes the next part of a long list of grants.</summary>

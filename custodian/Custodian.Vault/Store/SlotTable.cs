@@ -2,6 +2,11 @@ using System.Text;
 
 namespace Custodian.Vault.Service.Store;
 
+/// <summary>A row that lets a key read an account.</summary>
+/// <param name="Account">The key of the account's row.</param>
+/// <param name="Key">The hash of the public key.</param>
+internal sealed record StoredPass(long Id, long Account, byte[] Key, string Jws);
+
 /// <summary>The rows of slots. A row whose <c>slot</c> is empty remembers a removal.</summary>
 /// <remarks>Replicas serve the schema without the column <c>kind</c> until <c>migrate</c> has run. It has only passkeys.</remarks>
 internal static class SlotTable
@@ -32,34 +37,61 @@ internal static class SlotTable
             account
         );
 
-    internal static void Add(Sql sql, AccountHead head, ObjectHash id, SlotKind kind, string slot)
+    /// <summary>The passes of all accounts that are not deleted.</summary>
+    internal static IEnumerable<StoredPass> ReadAllPasses(Sql sql) =>
+        Paging.Walk(
+            RowKeys.Lowest,
+            after =>
+                sql.ReadAll(
+                    $"""
+                    SELECT slots.id, account, pass_key, slot FROM slots JOIN accounts ON accounts.id = account
+                    WHERE slots.id > ?1 AND length(pass_key) > 0 AND length(keys) > 0 ORDER BY slots.id LIMIT {Paging.Size}
+                    """,
+                    found => new StoredPass(found.Number(0), found.Number(1), found.Blob(2), Encoding.UTF8.GetString(found.Blob(3))),
+                    after
+                ),
+            pass => pass.Id
+        );
+
+    internal static void Add(Sql sql, AccountHead head, Slot slot, string jws)
+    {
+        Insert(sql, head, slot.Id, jws);
+        if (slot.Kind != SlotKind.Passkey)
+        {
+            sql.Write(
+                "UPDATE slots SET kind = ?3, pass_key = ?4 WHERE account = ?1 AND hash = ?2",
+                head.Id,
+                slot.Id.ToArray(),
+                (long)slot.Kind,
+                slot.PassKey?.ToArray() ?? []
+            );
+        }
+    }
+
+    /// <summary>Remembers the removal of a slot that is not there.</summary>
+    internal static void AddRemoved(Sql sql, AccountHead head, ObjectHash id) => Insert(sql, head, id, jws: "");
+
+    internal static void Remove(Sql sql, AccountHead head, ObjectHash id)
+    {
+        string emptied = HasKinds(sql) ? "slot = ?3, pass_key = ?3" : "slot = ?3";
+        sql.Write($"UPDATE slots SET {emptied} WHERE account = ?1 AND hash = ?2", head.Id, id.ToArray(), Array.Empty<byte>());
+        ForgetOldRemovals(sql, head);
+    }
+
+    /// <summary>Deletes all rows of an account. Only a Change may do that, because it makes the remembered removals needless.</summary>
+    internal static void DeleteAll(Sql sql, long account) => sql.Run("DELETE FROM slots WHERE account = ?1", account);
+
+    private static void Insert(Sql sql, AccountHead head, ObjectHash id, string jws)
     {
         sql.Write(
             $"INSERT INTO slots (id, account, hash, counter, slot) VALUES ({RowKeys.Next(Name)}, ?1, ?2, ?3, ?4)",
             head.Id,
             id.ToArray(),
             head.Counter,
-            Encoding.UTF8.GetBytes(slot)
+            Encoding.UTF8.GetBytes(jws)
         );
-        if (kind != SlotKind.Passkey)
-        {
-            sql.Write("UPDATE slots SET kind = ?3 WHERE account = ?1 AND hash = ?2", head.Id, id.ToArray(), (long)kind);
-        }
-
         ForgetOldRemovals(sql, head);
     }
-
-    /// <summary>Remembers the removal of a slot that is not there.</summary>
-    internal static void AddRemoved(Sql sql, AccountHead head, ObjectHash id) => Add(sql, head, id, SlotKind.Passkey, slot: "");
-
-    internal static void Remove(Sql sql, AccountHead head, ObjectHash id)
-    {
-        sql.Write("UPDATE slots SET slot = ?3 WHERE account = ?1 AND hash = ?2", head.Id, id.ToArray(), Array.Empty<byte>());
-        ForgetOldRemovals(sql, head);
-    }
-
-    /// <summary>Deletes all rows of an account. Only a Change may do that, because it makes the remembered removals needless.</summary>
-    internal static void DeleteAll(Sql sql, long account) => sql.Run("DELETE FROM slots WHERE account = ?1", account);
 
     private static string KindColumn(Sql sql) => HasKinds(sql) ? "kind" : "CAST(0 AS BIGINT)";
 

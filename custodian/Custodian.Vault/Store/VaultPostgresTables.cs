@@ -222,6 +222,7 @@ internal static class VaultPostgresTables
     /// <summary>Changes schema 6 to schema 7. A column with a constant default rewrites no row.</summary>
     internal static readonly string Step7 = $"""
         ALTER TABLE slots ADD COLUMN kind BIGINT NOT NULL DEFAULT 0;
+        ALTER TABLE slots ADD COLUMN pass_key BYTEA NOT NULL DEFAULT '';
         ALTER TABLE accounts ADD COLUMN reminded_ms BIGINT NOT NULL DEFAULT 0;
         {EndedLoginTable.PostgresScript}
         {NoticeTables.PostgresScript}

@@ -23,8 +23,8 @@ namespace Custodian.Vault.Service.Store;
 /// it from being used twice. <c>first</c> is the number of the first event in the same group, and <c>entry</c> a key of <c>log</c>.
 /// <c>ended_grants</c> has the grants of deleted accounts (<see cref="EndedGrantTable"/>). A row of <c>own_answers</c> counts in the
 /// <c>bytes</c> of its grant, and is deleted with it.</para>
-/// <para><c>slots.hash</c> is a slot's id (<see cref="SlotTable"/>), and <c>kind</c> a <see cref="SlotKind"/>. Slots do not count for the
-/// quota: an account has few.</para>
+/// <para><c>slots.hash</c> is a slot's id (<see cref="SlotTable"/>), and <c>kind</c> a <see cref="SlotKind"/>. <c>pass_key</c> is the hash of
+/// a pass's public key, and else empty. Slots do not count for the quota: an account has few.</para>
 /// </remarks>
 internal static class VaultSchema
 {
@@ -34,7 +34,7 @@ internal static class VaultSchema
     /// <summary>The first schema with the table <c>grant_events</c>.</summary>
     internal const int WithGrantEvents = 5;
 
-    /// <summary>The first schema with the column <c>slots.kind</c>.</summary>
+    /// <summary>The first schema with the columns <c>slots.kind</c> and <c>slots.pass_key</c>.</summary>
     internal const int WithSlotKinds = 7;
 
     /// <summary>The first schema with the <see cref="EndedLoginTable"/>, the <see cref="NoticeTables"/> and <c>accounts.reminded_ms</c>.</summary>
@@ -256,6 +256,7 @@ internal static class VaultSchema
             7,
             $"""
             ALTER TABLE slots ADD COLUMN kind INTEGER NOT NULL DEFAULT 0;
+            ALTER TABLE slots ADD COLUMN pass_key BLOB NOT NULL DEFAULT x'';
             ALTER TABLE accounts ADD COLUMN reminded_ms INTEGER NOT NULL DEFAULT 0;
             {EndedLoginTable.Script}
             {NoticeTables.Script}

@@ -33,6 +33,7 @@ internal sealed class VaultVerifier(DatabaseOptions database, VaultId vault)
         CheckFile(sql);
         (long accounts, long changes) = CheckChains(sql);
         GrantEventCheck.Run(sql, _findings);
+        PassCheck.Run(sql, _findings);
         long entries = VaultLogCheck.Run(sql, _findings);
 
         // Reading the contents can take days. The database would have to keep its old rows for so long.

@@ -26,6 +26,7 @@ public sealed class RollingUpgradeTests : IAsyncLifetime, IDisposable
             $"""
             DROP TABLE ended_logins, notice_addresses, notice_mails, notice_webhooks;
             ALTER TABLE slots DROP COLUMN kind;
+            ALTER TABLE slots DROP COLUMN pass_key;
             ALTER TABLE accounts DROP COLUMN reminded_ms;
             UPDATE log_head SET schema = {Former}
             """
