@@ -48,7 +48,7 @@ export default async function setup(project: TestProject) {
   const settings = { issuers, web: { origins: [APP] }, limits: { call_wait_s: 120, handshake_s: 120, headers_s: 120 } };
   const starts = await Promise.allSettled([
     startVault(folder, "vault", settings),
-    ...NODES.map((name) => startNode(folder, name, { ...settings, sets: ["test-set", "test-service"] })),
+    ...NODES.map((name) => startNode(folder, name, { ...settings, sets: ["test-set", "test-service"], sheets: { shortest_wait_s: 1 } })),
   ]);
   const servers = starts.flatMap((start) => (start.status === "fulfilled" ? [start.value] : []));
   async function teardown() {
