@@ -57,6 +57,10 @@ namespace Custodian.Client;
 /// cref="EnrollOptions.RemoveOtherRecords"/> remove them.
 /// </para>
 /// <para>
+/// <b>Recovery sheets.</b> <see cref="BeginSheetAsync"/> makes a printed code that brings the key back after a wait, without the secret and
+/// without the login. <see cref="SheetsAsync"/> shows the owner a claim, and <see cref="SheetHolder"/> is for whoever has the code.
+/// </para>
+/// <para>
 /// <b>Weak secrets.</b> Where people choose their secret, set <see cref="CustodianClientOptions.AllowWeakSecret"/> to false. After a wrong
 /// one, <see cref="SecretAdvice.AfterWrong"/> names what they may have overlooked, such as a blank at the end.
 /// </para>

@@ -167,6 +167,14 @@ public sealed class CustodianClientOptions
         return copy;
     }
 
+    /// <summary>A copy that has this function if <see cref="Token"/> is not set.</summary>
+    internal CustodianClientOptions WithTokenOr(Func<NodeId, CancellationToken, ValueTask<string>> token)
+    {
+        var copy = (CustodianClientOptions)MemberwiseClone();
+        copy.Token ??= token;
+        return copy;
+    }
+
     /// <summary>A copy that was checked.</summary>
     /// <exception cref="ArgumentException">An option is missing or out of range.</exception>
     internal CustodianClientOptions Checked()

@@ -17,7 +17,8 @@ public sealed class LayersTests
             "Accounts",
             "Retirement",
             "Recovery",
-            "Enrolment"
+            "Enrolment",
+            "Sheets"
         );
 
     [Fact]

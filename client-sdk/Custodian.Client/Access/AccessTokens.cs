@@ -8,12 +8,13 @@ namespace Custodian.Client.Access;
 /// must name the same user: the account's name is made from issuer and subject (protocol.md section 3), and the nodes evaluate the secret
 /// under that name.
 /// </summary>
-internal sealed class AccessTokens(CustodianSet set, CustodianClientOptions options)
+internal sealed class AccessTokens(CustodianSet set, CustodianClientOptions options) : INodeTokens
 {
     private readonly ConcurrentDictionary<NodeId, CachedToken> _tokens = [];
     private readonly Lock _naming = new();
-    private string? _issuer;
-    private string? _subject;
+
+    /// <summary>The first token's claims, which name the user; null before it.</summary>
+    internal TokenClaims? User { get; private set; }
 
     /// <summary>The account that the tokens name; null before the first token.</summary>
     internal AccountId? Account { get; private set; }
@@ -21,10 +22,7 @@ internal sealed class AccessTokens(CustodianSet set, CustodianClientOptions opti
     /// <summary>Whether two tokens named two users.</summary>
     internal bool Disagree { get; private set; }
 
-    /// <summary>The token for a node.</summary>
-    /// <exception cref="NoTokenException">There is none, or it is not the user's, or not for this node alone.</exception>
-    /// <exception cref="OperationCanceledException">Cancelled.</exception>
-    internal async ValueTask<string> GetAsync(NodeId node, CancellationToken cancellation)
+    public async ValueTask<string> GetAsync(NodeId node, CancellationToken cancellation)
     {
         if (_tokens.TryGetValue(node, out CachedToken? kept) && kept.IsFresh(options.TimeProvider))
         {
@@ -49,11 +47,9 @@ internal sealed class AccessTokens(CustodianSet set, CustodianClientOptions opti
         return token;
     }
 
-    /// <summary>Whether the next call to a node may use a token that was asked for before.</summary>
-    internal bool IsKept(NodeId node) => _tokens.ContainsKey(node);
+    public bool IsKept(NodeId node) => _tokens.ContainsKey(node);
 
-    /// <summary>Forgets a node's token, after the node has rejected it.</summary>
-    internal void Forget(NodeId node) => _tokens.TryRemove(node, out _);
+    public void Forget(NodeId node) => _tokens.TryRemove(node, out _);
 
     [SuppressMessage(
         "Design",
@@ -80,12 +76,12 @@ internal sealed class AccessTokens(CustodianSet set, CustodianClientOptions opti
     {
         lock (_naming)
         {
-            if (Account is null)
+            if (User is null)
             {
-                (_issuer, _subject) = (claims.Issuer, claims.Subject);
+                User = claims;
                 Account = AccountId.Derive(set.Id, claims.Issuer, claims.Subject);
             }
-            else if (_issuer != claims.Issuer || _subject != claims.Subject)
+            else if (User.Issuer != claims.Issuer || User.Subject != claims.Subject)
             {
                 Disagree = true;
                 throw new NoTokenException("no token: this one names another user than the others");

@@ -48,7 +48,7 @@ internal sealed class AccountQuery : IDisposable
     {
         await CompleteAsync(cancellation).ConfigureAwait(false);
         AccountView view = View().Judged();
-        AccountReading.ThrowIfTokensDisagree(_operation, view);
+        AccountReading.ThrowIfTokensDisagree(_operation, view.Outcomes);
         return view;
     }
 

@@ -29,21 +29,21 @@ internal static class AccountReading
     /// <exception cref="CustodyException">There is none, or the tokens name different users.</exception>
     internal static HeldRecord ChosenOrThrow(Operation operation, AccountView view)
     {
-        ThrowIfTokensDisagree(operation, view);
+        ThrowIfTokensDisagree(operation, view.Outcomes);
         return view.Choice.Chosen ?? throw Absence.Explain(operation.Set, view);
     }
 
     /// <exception cref="TokenRejectedException">The tokens name different users: whose record is meant cannot be known.</exception>
-    internal static void ThrowIfTokensDisagree(Operation operation, AccountView view)
+    internal static void ThrowIfTokensDisagree(Operation operation, IReadOnlyDictionary<NodeId, NodeOutcome> nodes)
     {
         if (operation.TokensDisagree)
         {
-            throw new TokenRejectedException("the access tokens name different users", view.Outcomes);
+            throw new TokenRejectedException("the access tokens name different users", nodes);
         }
 
         if (!operation.HasAccount)
         {
-            throw new TokenRejectedException("no access token names the user", view.Outcomes);
+            throw new TokenRejectedException("no access token names the user", nodes);
         }
     }
 

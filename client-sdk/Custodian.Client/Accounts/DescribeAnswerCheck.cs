@@ -59,7 +59,7 @@ internal static class DescribeAnswerCheck
             return NodeOutcome.Faulty($"it shows a header that is refused: {fault}");
         }
 
-        if ((CheckHeader(header, status, node, set, account) ?? CheckAttempts(header, status)) is { } why)
+        if ((CheckHeader(header, status, node, set.Id, set.MinThreshold, account) ?? CheckAttempts(header, status)) is { } why)
         {
             return NodeOutcome.Faulty(why);
         }
@@ -87,16 +87,17 @@ internal static class DescribeAnswerCheck
             IsRestored = status.Restored,
         };
 
-    private static string? CheckHeader(Header header, Wire.RecordStatus status, NodeId node, CustodianSet set, AccountId account)
+    /// <summary>Why the client refuses a header that a node shows, or null.</summary>
+    internal static string? CheckHeader(Header header, Wire.RecordStatus status, NodeId node, SetId set, int minThreshold, AccountId account)
     {
-        if (header.CheckFor(set.Id, account, null, node) is { } fault)
+        if (header.CheckFor(set, account, null, node) is { } fault)
         {
             return $"it shows a header that is refused: {fault}";
         }
 
         return !status.RecordId.IsEmpty && !status.RecordId.Span.SequenceEqual(header.RecordId.ToArray())
                 ? "it shows a record_id that is not the header's"
-            : header.Threshold < set.MinThreshold ? $"it shows a header with threshold {header.Threshold}, below the set's lowest"
+            : header.Threshold < minThreshold ? $"it shows a header with threshold {header.Threshold}, below the set's lowest"
             : status.Generation != 0 && status.Generation != header.Generation ? "it shows a generation that is not the header's"
             : null;
     }

@@ -73,6 +73,28 @@ internal sealed class Deposits(Operation operation, AccountView view, OwnerKeyRi
                 or RefusalReason.TokenRejected
                 or RefusalReason.ScopeMissing;
 
+    /// <summary>The Deposit of a record that replaces none.</summary>
+    internal static DepositRequest RequestFor(Operation operation, NewRecord record, PreparedNode prepared)
+    {
+        NodeId node = prepared.Node;
+        byte[] masked = record.MaskedShare(prepared);
+        Header header = record.Header;
+        return new DepositRequest
+        {
+            SealedKey = prepared.SealedKey,
+            Header = ByteString.CopyFrom(header.Bytes.Span),
+            MaskedShare = ByteString.CopyFrom(masked),
+            Envelope = ByteString.CopyFrom(record.Envelope),
+            DepositSignature = operation.Sign(
+                record.Keys.Owner,
+                SignaturePurpose.Deposit,
+                node,
+                header.RecordId,
+                SignatureBody.Deposit(header.Hash.Span, masked)
+            ),
+        };
+    }
+
     private ReportedRecord? PendingAt(NodeId node) => view.At(node)?.InState(WireState.Pending);
 
     private void LeaveAlone(ImmutableArray<PreparedNode> held, StageProgress stage)
@@ -110,23 +132,8 @@ internal sealed class Deposits(Operation operation, AccountView view, OwnerKeyRi
 
     private DepositRequest Request(NewRecord record, PreparedNode prepared)
     {
-        NodeId node = prepared.Node;
-        byte[] masked = record.MaskedShare(prepared);
-        Header header = record.Header;
-        DepositRequest request = new()
-        {
-            SealedKey = prepared.SealedKey,
-            Header = ByteString.CopyFrom(header.Bytes.Span),
-            MaskedShare = ByteString.CopyFrom(masked),
-            Envelope = ByteString.CopyFrom(record.Envelope),
-            DepositSignature = operation.Sign(
-                record.Keys.Owner,
-                SignaturePurpose.Deposit,
-                node,
-                header.RecordId,
-                SignatureBody.Deposit(header.Hash.Span, masked)
-            ),
-        };
+        (NodeId node, Header header) = (prepared.Node, record.Header);
+        DepositRequest request = RequestFor(operation, record, prepared);
         if (owners.For(view.At(node)!) is { } old)
         {
             request.ReplacesRecordId = ByteString.CopyFrom(old.Replaced.RecordId.ToArray());

@@ -131,7 +131,6 @@ internal sealed class EnrolmentFlow
         return prepared;
     }
 
-    /// <summary>Returns a failure when cancelled. An exception would leave the other nodes' masks in memory.</summary>
     private async Task<Reply<PreparedNode>> PrepareAsync(
         RecordId record,
         NodeId node,
@@ -140,21 +139,14 @@ internal sealed class EnrolmentFlow
         CancellationToken cancellation
     )
     {
-        try
+        Reply<PreparedNode> reply = await PreparedNode.TryPrepareAsync(_operation, record, node, stretched, cancellation).ConfigureAwait(false);
+        if (!cancellation.IsCancellationRequested)
         {
-            Reply<PreparedNode> reply = await Task.Run(
-                    () => PreparedNode.PrepareAsync(_operation, record, node, stretched, cancellation),
-                    CancellationToken.None
-                )
-                .ConfigureAwait(false);
             _outcomes.Set(node, reply.Outcome);
             stage.Done(node, reply.Outcome);
-            return reply;
         }
-        catch (OperationCanceledException)
-        {
-            return Reply<PreparedNode>.Failed(NodeOutcome.Unanswered);
-        }
+
+        return reply;
     }
 
     private NewRecord MakeRecord(HeaderFields plan, KeyMaterial key)

@@ -29,12 +29,18 @@ internal sealed class NewRecord : IDisposable
     /// <exception cref="InvalidOperationException">The record does not open.</exception>
     internal static NewRecord Create(HeaderFields plan, ReadOnlySpan<byte> payload)
     {
-        Span<byte> recoveryKey = stackalloc byte[RecordKeys.RecoveryKeySize];
+        using SecretBytes recoveryKey = SecretBytes.Allocate(RecordKeys.RecoveryKeySize);
+        RandomNumberGenerator.Fill(recoveryKey.Span);
+        return Create(plan, payload, recoveryKey.Span);
+    }
+
+    /// <summary>The same under a given recovery key, as a sheet has it.</summary>
+    internal static NewRecord Create(HeaderFields plan, ReadOnlySpan<byte> payload, ReadOnlySpan<byte> recoveryKey)
+    {
         RecordKeys? keys = null;
         byte[] shares = Pinned.Bytes(plan.Participants.Length * Limits.ShareSize);
         try
         {
-            RandomNumberGenerator.Fill(recoveryKey);
             Shamir.Split(recoveryKey, plan.Threshold, Indexes(plan), shares);
             keys = RecordKeys.Derive(recoveryKey, plan.RecordId);
             byte[] nonce = RandomNumberGenerator.GetBytes(Limits.EnvelopeNonceSize);
@@ -56,10 +62,6 @@ internal sealed class NewRecord : IDisposable
             keys?.Dispose();
             CryptographicOperations.ZeroMemory(shares);
             throw;
-        }
-        finally
-        {
-            CryptographicOperations.ZeroMemory(recoveryKey);
         }
     }
 

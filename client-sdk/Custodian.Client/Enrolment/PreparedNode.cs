@@ -44,5 +44,26 @@ internal sealed class PreparedNode : IDisposable
         return Reply<PreparedNode>.Failed(NodeOutcome.Faulty("what it evaluated is no point of the curve"));
     }
 
+    /// <summary>
+    /// The same on the thread pool. Returns a failure when cancelled: an exception would leave the other nodes' masks in memory.
+    /// </summary>
+    internal static async Task<Reply<PreparedNode>> TryPrepareAsync(
+        Operation operation,
+        RecordId record,
+        NodeId node,
+        SecretBytes stretched,
+        CancellationToken cancellation
+    )
+    {
+        try
+        {
+            return await Task.Run(() => PrepareAsync(operation, record, node, stretched, cancellation), CancellationToken.None).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException)
+        {
+            return Reply<PreparedNode>.Failed(NodeOutcome.Unanswered);
+        }
+    }
+
     public void Dispose() => Mask.Dispose();
 }

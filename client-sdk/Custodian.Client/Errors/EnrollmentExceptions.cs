@@ -76,12 +76,18 @@ public sealed class AlreadyEnrolledException : CustodyException
 }
 
 /// <summary>
-/// The owner key is not that of the record that the nodes hold: a change, on this or another device, has replaced the record since.
+/// The owner key is not that of the record that the nodes hold: a change, on this or another device, has replaced the record since. Or
+/// the key is not the one that a recovery sheet keeps.
 /// </summary>
 public sealed class OwnerKeyRejectedException : CustodyException
 {
     internal OwnerKeyRejectedException(IReadOnlyDictionary<NodeId, NodeOutcome> nodes)
         : base("the owner key is not that of the user's present record", nodes) { }
+
+    private OwnerKeyRejectedException(string message)
+        : base(message, NoNodes) { }
+
+    internal static OwnerKeyRejectedException OfSheet() => new("the recovery sheet keeps another key, and only that key can delete it");
 }
 
 /// <summary>The user's secret cannot be used. Nothing was sent.</summary>

@@ -7,16 +7,18 @@ using Grpc.Core;
 namespace Custodian.Client.Operations;
 
 /// <summary>The calls of one operation, for one user, each at one node and with that node's token.</summary>
-internal sealed class Operation
+internal sealed partial class Operation
 {
-    private readonly AccessTokens _tokens;
+    private readonly AccessTokens _login;
+    private readonly INodeTokens _tokens;
 
     internal Operation(ClientCore core, GuardedProgress progress)
     {
         core.ThrowIfDisposed();
         Core = core;
         Progress = progress;
-        _tokens = new AccessTokens(core.Set, core.Options);
+        Set = core.Set;
+        _tokens = _login = new AccessTokens(core.Set, core.Options);
     }
 
     internal ClientCore Core { get; }
@@ -24,16 +26,17 @@ internal sealed class Operation
     /// <summary>Where the steps are told.</summary>
     internal GuardedProgress Progress { get; }
 
-    internal CustodianSet Set => Core.Set;
+    /// <summary>The set, under the name that the calls have.</summary>
+    internal CustodianSet Set { get; private init; }
 
     /// <summary>Whether some token has named the user.</summary>
-    internal bool HasAccount => _tokens.Account is not null;
+    internal bool HasAccount => _login.Account is not null;
 
     /// <summary>Whether tokens named different users.</summary>
-    internal bool TokensDisagree => _tokens.Disagree;
+    internal bool TokensDisagree => _login.Disagree;
 
     /// <summary>The user's account at this set.</summary>
-    internal AccountId Account => _tokens.Account ?? throw new InvalidOperationException("no token has named the user yet");
+    internal AccountId Account => KnownAccount ?? LoginAccount ?? throw new InvalidOperationException("no token has named the user yet");
 
     internal Task<Reply<DescribeResponse>> DescribeAsync(NodeId node, CancellationToken cancellation)
     {
@@ -90,6 +93,7 @@ internal sealed class Operation
     internal Task<Reply<EvaluateResponse>> EvaluateAsync(NodeId node, EvaluateRequest request, CancellationToken cancellation)
     {
         request.SetId = Set.Id.Value;
+        AddClaimSignature(node, request);
         return AskAsync(node, (stub, options) => stub.EvaluateAsync(request, options), cancellation);
     }
 

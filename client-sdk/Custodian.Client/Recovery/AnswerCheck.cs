@@ -22,7 +22,7 @@ internal static class AnswerCheck
         : !header.EnvelopeDigest.Span.SequenceEqual(Envelope.Digest(response.Envelope.Span))
             ? "its envelope is not the one that was deposited"
         : !P256.IsXCoordinate(response.Evaluated.Span) ? "what it evaluated is no point of the curve"
-        : response.AttemptsRemaining >= header.MaxAttempts ? "it shows no charge for the attempt"
+        : header.Sheet is null && response.AttemptsRemaining >= header.MaxAttempts ? "it shows no charge for the attempt"
         : null;
 
     private static bool IsDeposited(EvaluateResponse response, Header header, NodeId node, AccountId account)

@@ -56,8 +56,9 @@ internal sealed class NodeAttempt : IDisposable
                 Blinded = _input.Blind(),
             };
             cancellation.ThrowIfCancellationRequested();
-            _operation.Core.OwnTries.Remember(request.Blinded.Span);
-            Reply<EvaluateResponse> reply = await CountedAsync(request, cancellation).ConfigureAwait(false);
+
+            // A sheet has no attempts to count.
+            Reply<EvaluateResponse> reply = await (_header.Sheet is null ? CountedAsync(request, cancellation) : _operation.EvaluateAsync(Node, request, cancellation)).ConfigureAwait(false);
             return reply.IsAnswer ? TryCheck(reply.Value) : Answer(reply.Outcome);
         }
         catch (OperationCanceledException)
@@ -74,6 +75,7 @@ internal sealed class NodeAttempt : IDisposable
 
     private async Task<Reply<EvaluateResponse>> CountedAsync(EvaluateRequest request, CancellationToken cancellation)
     {
+        _operation.Core.OwnTries.Remember(request.Blinded.Span);
         AttemptLedger own = _operation.Core.Ledger;
         using AttemptLedger.Reading reading = own.Watch(Node);
         own.Add(_header.RecordId, Node);

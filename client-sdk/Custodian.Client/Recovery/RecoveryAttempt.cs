@@ -20,7 +20,7 @@ internal sealed class RecoveryAttempt : IDisposable
     private readonly StageProgress _progress;
     private RecordKeys? _keys;
 
-    private RecoveryAttempt(Operation operation, HeldRecord record, SecretBytes stretched)
+    private RecoveryAttempt(Operation operation, HeldRecord record, SecretBytes stretched, ImmutableArray<HeaderParticipant> asked)
     {
         _operation = operation;
         Record = record;
@@ -28,10 +28,10 @@ internal sealed class RecoveryAttempt : IDisposable
         Stretched = new SecretBytes(stretched.Span);
         _ending = CancellationTokenSource.CreateLinkedTokenSource(operation.Core.Closing);
         _search = new SubsetSearch(record.Header.Threshold, IsRecoveryKey);
-        _progress = new StageProgress(operation.Progress, CustodyStage.Evaluating, record.Header.Participants.Length);
+        _progress = new StageProgress(operation.Progress, CustodyStage.Evaluating, asked.Length);
         ImmutableArray<NodeAttempt> attempts =
         [
-            .. record.Header.Participants.Select(p => new NodeAttempt(operation, record, p, stretched)),
+            .. asked.Select(p => new NodeAttempt(operation, record, p, stretched)),
         ];
         _ = RunAllAsync(attempts, _ending.Token);
     }
@@ -60,7 +60,11 @@ internal sealed class RecoveryAttempt : IDisposable
 
     /// <summary>Sends the attempts. The stretched secret may be disposed when this returns.</summary>
     internal static RecoveryAttempt Start(Operation operation, HeldRecord record, SecretBytes stretched) =>
-        new(operation, record, stretched);
+        new(operation, record, stretched, record.Header.Participants);
+
+    /// <summary>The same at these participants alone.</summary>
+    internal static RecoveryAttempt StartAt(Operation operation, HeldRecord record, SecretBytes stretched, ImmutableArray<NodeId> nodes) =>
+        new(operation, record, stretched, [.. record.Header.Participants.Where(p => nodes.Contains(p.Node))]);
 
     /// <summary>
     /// Takes answers until some fit together. Returns false if all answers have come, or if the wait after the t-th good answer is over.
@@ -106,9 +110,12 @@ internal sealed class RecoveryAttempt : IDisposable
         }
     }
 
+    /// <summary>Cancels the calls that still run. They then count as unanswered.</summary>
+    internal void CancelCalls() => _ending.Cancel();
+
     public void Dispose()
     {
-        _ending.Cancel();
+        CancelCalls();
         Stretched.Dispose();
         _keys?.Dispose();
         _search.Dispose();

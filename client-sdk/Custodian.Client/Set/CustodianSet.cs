@@ -32,7 +32,6 @@ public sealed class CustodianSet
         _byId = Nodes.ToImmutableDictionary(n => n.Id);
     }
 
-    /// <summary>The same nodes and rules under another name.</summary>
     private CustodianSet(CustodianSet original, SetId id)
     {
         Id = id;
@@ -75,6 +74,9 @@ public sealed class CustodianSet
     /// <summary>The JSON schema of a set file.</summary>
     public static string Schema => SetSchema.Text;
 
+    /// <summary>The set's own name, also if this is the set of users who start over.</summary>
+    internal SetId OwnId => Id.StartOverOf ?? Id;
+
     /// <summary>
     /// The id of a login's main account at this set. A node's webhook names the user by its text, also after the user has started over.
     /// </summary>
@@ -85,7 +87,7 @@ public sealed class CustodianSet
     {
         ArgumentException.ThrowIfNullOrEmpty(issuer);
         ArgumentException.ThrowIfNullOrEmpty(subject);
-        return AccountId.Derive(Id.StartOverOf ?? Id, issuer, subject);
+        return AccountId.Derive(OwnId, issuer, subject);
     }
 
     /// <summary>Makes a set in code, under the same rules as a file.</summary>
@@ -210,7 +212,13 @@ public sealed class CustodianSet
         ];
 
     /// <summary>The set under the name at which its users start over; null if it has none.</summary>
-    internal CustodianSet? StartOver(int number) => Id.StartOver(number) is { } name ? new CustodianSet(this, name) : null;
+    internal CustodianSet? StartOver(int number) => Id.StartOver(number) is { } name ? Named(name) : null;
+
+    /// <summary>The same nodes and rules under another name.</summary>
+    internal CustodianSet Named(SetId name) => new(this, name);
+
+    /// <summary>The error for a set whose name cannot take the suffix of a sheet.</summary>
+    internal NotSupportedException HasNoSheets() => new($"the set {OwnId} can have no recovery sheets: its name cannot take a suffix");
 
     private static CustodianSet Build(SetDraft draft, List<SetFault> mistakes)
     {

@@ -1,0 +1,121 @@
+using System.Text;
+using Custodian.Client.Stretching;
+
+namespace Custodian.Client.Sheets;
+
+/// <summary>The characters of a sheet's code, its checksum, and how a person's text is read (sheets.md section 1). Pure.</summary>
+internal static class CodeText
+{
+    internal const int Length = 28;
+
+    internal const string LinkMark = "#sheet=";
+
+    private const int LongestText = 4096;
+
+    /// <summary>The largest prime that two characters can hold.</summary>
+    private const int Modulus = 1021;
+
+    internal static ReadOnlySpan<byte> Alphabet => "0123456789ABCDEFGHJKMNPQRSTVWXYZ"u8;
+
+    /// <summary>Reads exactly as many characters of the alphabet as <paramref name="ascii"/> holds, or names the first fault.</summary>
+    internal static SheetCodeFault Read(ReadOnlySpan<char> text, Span<byte> ascii)
+    {
+        if (text.Length > LongestText)
+        {
+            return SheetCodeFault.Length;
+        }
+
+        text = AfterLinkMark(text);
+        if (Ascii.IsValid(text) || !Nfkc.Platform.Works)
+        {
+            return ReadNormalised(text, ascii);
+        }
+
+        char[] normalised = [];
+        try
+        {
+            normalised = Nfkc.Platform.Normalise(text, out int length);
+            return ReadNormalised(normalised.AsSpan(0, length), ascii);
+        }
+        catch (ArgumentException)
+        {
+            // The platform refuses to normalise half of a character.
+            return SheetCodeFault.Character;
+        }
+        finally
+        {
+            Nfkc.Zero(normalised);
+        }
+    }
+
+    /// <summary>Whether 28 characters of the alphabet begin with a sheet's number, and end with their checksum.</summary>
+    internal static bool IsCode(ReadOnlySpan<byte> ascii) => ascii[0] is >= (byte)'1' and <= (byte)'9' && Remainder(ascii) == 0;
+
+    /// <summary>Sets the last two characters.</summary>
+    internal static void WriteChecksum(Span<byte> ascii)
+    {
+        ascii[^2..].Fill(Alphabet[0]);
+        int checksum = (Modulus - Remainder(ascii)) % Modulus;
+        (ascii[^2], ascii[^1]) = (Alphabet[checksum / Alphabet.Length], Alphabet[checksum % Alphabet.Length]);
+    }
+
+    private static int Remainder(ReadOnlySpan<byte> ascii)
+    {
+        int remainder = 0;
+        foreach (byte character in ascii)
+        {
+            remainder = ((remainder * Alphabet.Length) + Alphabet.IndexOf(character)) % Modulus;
+        }
+
+        return remainder;
+    }
+
+    private static ReadOnlySpan<char> AfterLinkMark(ReadOnlySpan<char> text)
+    {
+        for (int end = text.Length; end >= LinkMark.Length; end--)
+        {
+            if (Ascii.EqualsIgnoreCase(text[(end - LinkMark.Length)..end], LinkMark))
+            {
+                return text[end..];
+            }
+        }
+
+        return text;
+    }
+
+    private static SheetCodeFault ReadNormalised(ReadOnlySpan<char> text, Span<byte> ascii)
+    {
+        int count = 0;
+        foreach (char typed in text)
+        {
+            if (IsDropped(typed))
+            {
+                continue;
+            }
+
+            if (!char.IsAscii(typed) || !Alphabet.Contains(Meant(typed)))
+            {
+                return SheetCodeFault.Character;
+            }
+
+            if (count++ < ascii.Length)
+            {
+                ascii[count - 1] = Meant(typed);
+            }
+        }
+
+        return count == ascii.Length ? SheetCodeFault.None : SheetCodeFault.Length;
+    }
+
+    /// <summary>Blanks, invisible characters and dashes: text that was copied brings them along.</summary>
+    private static bool IsDropped(char typed) =>
+        char.IsWhiteSpace(typed) || typed is '-' or '\u00AD' or (>= '\u200B' and <= '\u2015') or '\u2212' or '\uFEFF';
+
+    private static byte Meant(char typed) =>
+        char.ToUpperInvariant(typed) switch
+        {
+            'O' => (byte)'0',
+            'I' or 'L' => (byte)'1',
+            var other => (byte)other,
+        };
+}

@@ -1,0 +1,110 @@
+using Custodian.Client.Accounts;
+
+namespace Custodian.Client.Sheets;
+
+/// <summary>The owner's rules of sheets.md section 7, over the nodes' answers to Sheets. Pure.</summary>
+/// <param name="set">The set, under its own name.</param>
+/// <param name="answers">The nodes that gave a usable answer. All others are silent.</param>
+internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, NodeSheets> answers)
+{
+    private static readonly TimeSpan s_timeToFinish = TimeSpan.FromMinutes(15);
+
+    internal ImmutableArray<NodeId> Silent => [.. Nodes.Where(node => !answers.ContainsKey(node))];
+
+    internal ImmutableArray<NodeId> TooOld => [.. Nodes.Where(node => answers.GetValueOrDefault(node) is { ShortestWait: null })];
+
+    internal TimeSpan ShortestWait => set.Participants.Max(node => answers.GetValueOrDefault(node.Id)?.ShortestWait) ?? TimeSpan.FromDays(1);
+
+    internal int? FreeNumber =>
+        Enumerable
+            .Range(1, SetId.MaxSheets)
+            .Where(number => set.Id.Sheet(number) is { } name && !Accounts.Any(account => account.Set == name && account.IsTaken))
+            .Cast<int?>()
+            .FirstOrDefault();
+
+    private IEnumerable<NodeId> Nodes => set.Nodes.Select(node => node.Id);
+
+    private IEnumerable<SheetAccount> Accounts => Nodes.SelectMany(node => answers.GetValueOrDefault(node)?.Accounts ?? []);
+
+    private IEnumerable<ShownSheet> Shown => Accounts.SelectMany(account => account.Shown);
+
+    /// <summary>Whether a sheet is the rest of a making or a deletion that was interrupted, and no device can still be at it.</summary>
+    internal static bool IsUnfinished(SheetSummary sheet, DateTimeOffset now) => sheet.CannotBeHeld && now - sheet.Created > s_timeToFinish;
+
+    /// <summary>The generation of a new sheet under this name.</summary>
+    internal ulong NextGeneration(SetId name) =>
+        GenerationChoice
+            .Choose([.. answers.Select(a => (a.Key, a.Value.Accounts.FirstOrDefault(s => s.Set == name)?.HighestClaim ?? 0))], set.Threshold)
+            .Next;
+
+    /// <summary>The sheets to list, by number. Under one number, the live sheet that most nodes show comes first.</summary>
+    /// <param name="holdsKey">Tells whether a sheet holds the caller's key, or gives null if the caller has none.</param>
+    internal SheetSummary[] Summarise(Func<ShownSheet, bool?> holdsKey)
+    {
+        ShownSheet[][] live = [.. ShownSheet.ByHeader(Shown)];
+        var tombstones = Shown.Where(s => s.Header is null).ToLookup(Identity);
+        IEnumerable<SheetSummary> deleted = tombstones
+            .Where(same => same.Any(s => s.WasEvaluated) && !live.Any(sheet => Identity(sheet[0]) == same.Key))
+            .Select(same => Summarise([], [.. same], holdsKey(same.First())));
+        return
+        [
+            .. live.Select(same => Summarise(same, [.. tombstones[Identity(same[0])]], holdsKey(same[0])))
+                .Concat(deleted)
+                .OrderBy(sheet => sheet.Number)
+                .ThenByDescending(sheet => sheet.AtNodes.Count),
+        ];
+    }
+
+    /// <summary>Whether so many nodes say that a sheet is stopped or gone that the vault should drop its pass. False for another set's.</summary>
+    internal bool VoidsPass(SetId sheetSet, RecordId record)
+    {
+        ShownSheet[] shown = [.. Shown.Where(s => s.Header is not null && s.Set == sheetSet && s.Record == record)];
+        Header? header = ShownSheet.ByHeader(shown).MaxBy(same => same.Length)?[0].Header;
+        int working = shown.Count(s => s.State != SheetState.Stopped);
+        int silent = (header?.Participants.Select(p => p.Node) ?? Nodes).Count(node => !answers.ContainsKey(node));
+        return sheetSet.SheetOf == set.Id
+            && answers.Count - working >= set.Threshold
+            && working + silent < (header?.Threshold ?? set.MinThreshold);
+    }
+
+    private static (SetId, RecordId, Google.Protobuf.ByteString) Identity(ShownSheet sheet) => (sheet.Set, sheet.Record, sheet.Commitment);
+
+    private static DateTimeOffset? TimeOf(long? ms) => ms > 0 ? UnixTime.FromMs(ms.Value) : null;
+
+    private static SheetState StateOf(ShownSheet[] live, bool isAnySilent) =>
+        live.Length == 0 ? SheetState.Deleted
+        : live.Any(s => s.State == SheetState.Open) ? SheetState.Open
+        : live.Any(s => s.State == SheetState.Waiting) ? SheetState.Waiting
+        : live.All(s => s.State == SheetState.Stopped) && !isAnySilent ? SheetState.Stopped
+        : SheetState.Idle;
+
+    private SheetSummary Summarise(ShownSheet[] live, ShownSheet[] tombstones, bool? holdsKey)
+    {
+        ShownSheet[] all = [.. live, .. tombstones];
+        Header? header = all[0].Header;
+        NodeId[] inSet = [.. Nodes.Where(node => header?.TryGetIndex(node, out _) == true)];
+        ImmutableArray<NodeId> silent = [.. inSet.Where(node => !answers.ContainsKey(node))];
+        ImmutableArray<NodeId> missing = [.. inSet.Except(silent).Except(live.Select(s => s.Node))];
+        SheetState state = StateOf(live, !silent.IsEmpty);
+        int remaining = inSet.Except(missing).Count(node => set.Participants.Any(p => p.Id == node));
+        int working = live.Count(s => s.State != SheetState.Stopped);
+        return new SheetSummary
+        {
+            Set = all[0].Set,
+            Record = all[0].Record,
+            Header = header,
+            State = state,
+            Claimed = live.Where(s => s.State is SheetState.Waiting or SheetState.Open).Min(s => TimeOf(s.Status.ClaimedUnixMs)),
+            Opens = state == SheetState.Waiting ? live.Where(s => s.State == state).Min(s => s.Until) : null,
+            Closes = state == SheetState.Open ? live.Where(s => s.State == state).Max(s => s.Until) : null,
+            OpenedByHolder = all.Max(s => TimeOf(s.Status.TokenEvaluatedUnixMs)),
+            OpenedByLogin = all.Max(s => TimeOf(s.Status.LoginEvaluatedUnixMs)),
+            AtNodes = live.ToImmutableDictionary(s => s.Node, s => s.State),
+            MissingAt = missing,
+            Silent = silent,
+            ShouldBeReplaced = remaining < header?.Participants.Length && remaining <= header.Threshold + 1,
+            HoldsKey = holdsKey,
+            DeservesPass = holdsKey == true && working >= header?.Threshold && working >= set.Threshold,
+        };
+    }
+}

@@ -1,0 +1,49 @@
+namespace Custodian.Client;
+
+/// <summary>How a recovery sheet is made. Label and content type are encrypted with the key.</summary>
+public sealed record SheetOptions
+{
+    private const int ShortestKey = 32;
+
+    private static readonly TimeSpan s_longestWait = TimeSpan.FromDays(90);
+
+    /// <summary>Who the sheet is for.</summary>
+    public required SheetKind Kind { get; init; }
+
+    /// <summary>
+    /// The time from a claim until the sheet opens, in whole seconds: from <see cref="SheetOverview.ShortestWait"/>, usually a day, to 90
+    /// days. Default null: 7 days for the drawer, and 30 days for somebody else.
+    /// </summary>
+    public TimeSpan? Wait { get; init; }
+
+    /// <summary>
+    /// Declares that a program drew the key at random, so that nobody can guess it. Must be true: each node can test guesses at the key of
+    /// a sheet without limit. Never set it for a password, or for a key that was derived from one. Default false.
+    /// </summary>
+    public bool KeyIsRandom { get; init; }
+
+    /// <inheritdoc cref="EnrollOptions.Label"/>
+    public string Label { get; init; } = "";
+
+    /// <inheritdoc cref="EnrollOptions.ContentType"/>
+    public string ContentType { get; init; } = "application/octet-stream";
+
+    internal TimeSpan ChosenWait => Wait ?? TimeSpan.FromDays(Kind == SheetKind.Drawer ? 7 : 30);
+
+    /// <exception cref="ArgumentException">No sheet can have these options, or keep a key of this length.</exception>
+    internal void ThrowIfUnfit(int keyLength)
+    {
+        string? why =
+            !Enum.IsDefined(Kind) ? $"{nameof(Kind)} must be {SheetKind.Drawer} or {SheetKind.Trusted}"
+            : ChosenWait <= TimeSpan.Zero || ChosenWait > s_longestWait || ChosenWait.Ticks % TimeSpan.TicksPerSecond != 0
+                ? $"{nameof(Wait)} must be whole seconds, more than zero and at most {s_longestWait.Days} days"
+            : keyLength < ShortestKey ? $"a sheet takes only a key of at least {ShortestKey} bytes, and this one has {keyLength}"
+            : !KeyIsRandom ? $"a sheet takes only a key that nobody can guess: set {nameof(KeyIsRandom)} if a program drew it at random"
+            : Label is null || ContentType is null ? $"{nameof(Label)} and {nameof(ContentType)} must not be null"
+            : null;
+        if (why is not null)
+        {
+            throw new ArgumentException(why);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+namespace Custodian.Client;
+
+/// <summary>
+/// A recovery sheet as its owner sees it (sheets.md section 7). One node's word is enough for a claim or an opening. Times are by the
+/// nodes' clocks.
+/// </summary>
+public sealed class SheetSummary
+{
+    internal SheetSummary() { }
+
+    /// <summary>The number on the page, 1..9. A later sheet may get it again.</summary>
+    public int Number => Set.SheetNumber!.Value;
+
+    /// <summary>The sheet's record. No other sheet has it.</summary>
+    public RecordId Record { get; internal init; }
+
+    /// <summary>Open or waiting if one node says so. Stopped only if all its nodes say so, or answer without it.</summary>
+    public SheetState State { get; internal init; }
+
+    /// <summary>Who it is for; null if it is deleted.</summary>
+    public SheetKind? Kind => (SheetKind?)Header?.Sheet!.Kind;
+
+    /// <summary>The time from a claim until it opens; null if it is deleted.</summary>
+    public TimeSpan? Wait => Header?.Sheet!.Wait;
+
+    /// <summary>When it was made, by the clock of that device; null if it is deleted.</summary>
+    public DateTimeOffset? Created => Header is null ? null : UnixTime.FromMs(Header.CreatedUnixMs);
+
+    /// <summary>When the first node got the claim; null unless it is waiting or open.</summary>
+    public DateTimeOffset? Claimed { get; internal init; }
+
+    /// <summary>The earliest time at which it opens; null unless it is waiting.</summary>
+    public DateTimeOffset? Opens { get; internal init; }
+
+    /// <summary>When the last node closes it again; null unless it is open.</summary>
+    public DateTimeOffset? Closes { get; internal init; }
+
+    /// <summary>When somebody last opened it after a wait; null if nobody did. Unless that was the owner, somebody else has the key.</summary>
+    public DateTimeOffset? OpenedByHolder { get; internal init; }
+
+    /// <summary>When somebody last opened it at once, with the code and the owner's login; null if nobody did.</summary>
+    public DateTimeOffset? OpenedByLogin { get; internal init; }
+
+    /// <summary>Its state at each node that has it.</summary>
+    public IReadOnlyDictionary<NodeId, SheetState> AtNodes { get; internal init; } = ImmutableDictionary<NodeId, SheetState>.Empty;
+
+    /// <summary>Its nodes that answered without it.</summary>
+    public ImmutableArray<NodeId> MissingAt { get; internal init; } = [];
+
+    /// <summary>Its nodes that gave no usable answer. Nodes that have left the set are not listed.</summary>
+    public ImmutableArray<NodeId> Silent { get; internal init; } = [];
+
+    /// <summary>Whether only some nodes have stopped it, or some lack it. Stop, resume or delete it again.</summary>
+    public bool NodesDisagree => !MissingAt.IsEmpty || AtNodes.Values.DistinctBy(state => state == SheetState.Stopped).Count() > 1;
+
+    /// <summary>Whether too few nodes of the set have it, even if the silent ones do. The page does not work.</summary>
+    public bool CannotBeHeld => Header is not null && AtNodes.Count + Silent.Length < Header.Threshold;
+
+    /// <summary>Whether it has lost a node, and has at most one to spare. Ask the owner to make a new sheet, and to delete this one.</summary>
+    public bool ShouldBeReplaced { get; internal init; }
+
+    /// <summary>
+    /// Whether it keeps the key that the caller gave; null if the caller gave none. A sheet of another key may be the only way to that
+    /// key, so never stop it unasked.
+    /// </summary>
+    public bool? HoldsKey { get; internal init; }
+
+    /// <summary>The <c>.sheet-N</c> name of its account.</summary>
+    internal SetId Set { get; init; }
+
+    /// <summary>Null if it is deleted.</summary>
+    internal Header? Header { get; init; }
+
+    /// <summary>The public half of its pass; empty if it is deleted.</summary>
+    internal ReadOnlyMemory<byte> PassPublicKey => Header?.Sheet!.PassPublicKey ?? default;
+
+    /// <summary>Whether it holds the key, and so many nodes show it and not as stopped that the vault should have its pass.</summary>
+    internal bool DeservesPass { get; init; }
+}
