@@ -20,22 +20,28 @@ internal sealed partial class NodeRules
                     : throw RefusedCall.Because(RefusalReason.RecordConflict);
             }
 
+            SheetAtNode? sheet = CheckSheet(account, id, header, request);
             CheckDeposit(account, id, header, request);
             if (account.In(Protocol.Wire.RecordState.Pending) is { } displaced)
             {
                 account.Destroy(displaced);
             }
 
-            account.Records.Add(
-                new StoredAtNode
-                {
-                    Header = header,
-                    Key = _prepared[request.SealedKey],
-                    Deposit = request,
-                    Stored = Now(),
-                }
-            );
-            return new DepositResponse { State = Protocol.Wire.RecordState.Pending };
+            StoredAtNode stored = new()
+            {
+                Header = header,
+                Key = _prepared[request.SealedKey],
+                Deposit = request,
+                Stored = Now(),
+            };
+            account.Records.Add(stored);
+            if (sheet is not null)
+            {
+                _sheets.Add(sheet);
+                stored.State = Protocol.Wire.RecordState.Active;
+            }
+
+            return new DepositResponse { State = stored.State };
         }
     }
 

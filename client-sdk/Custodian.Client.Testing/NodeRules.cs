@@ -72,6 +72,7 @@ internal sealed partial class NodeRules(NodeId node)
                     State = Protocol.Wire.RecordState.Destroyed,
                     RecordId = ByteString.CopyFrom(t.Record.ToArray()),
                     Generation = t.Generation,
+                    Sheet = SheetOf(id, t.Record)?.Tombstone(),
                 })
             );
             return response;
@@ -81,20 +82,18 @@ internal sealed partial class NodeRules(NodeId node)
     internal EvaluateResponse Evaluate(AccountId id, EvaluateRequest request)
     {
         StoredAtNode record = Find(id, request.RecordId);
+        if (record.Header.Sheet is not null)
+        {
+            return EvaluateSheet(record, request, isByToken: false);
+        }
+
+        RefuseClaimSignature(request.ClaimSignature);
         AttemptId attempt = AttemptId.Read(request.AttemptId.Span);
         lock (_lock)
         {
             ChargeAtNode charge = record.Charges.FirstOrDefault(c => c.Attempt == attempt) ?? Charge(record, attempt, request.Blinded);
             return charge.Blinded.AsSpan().SequenceEqual(request.Blinded.Span)
-                ? new EvaluateResponse
-                {
-                    Evaluated = Multiply(record.Key, request.Blinded),
-                    MaskedShare = record.Deposit.MaskedShare,
-                    Envelope = record.Deposit.Envelope,
-                    AttemptsRemaining = record.Remaining,
-                    DepositSignature = record.Deposit.DepositSignature,
-                    Sequence = charge.Sequence,
-                }
+                ? Evaluated(record, request, charge.Sequence)
                 : throw RefusedCall.Because(RefusalReason.AttemptReused);
         }
     }
@@ -191,6 +190,17 @@ internal sealed partial class NodeRules(NodeId node)
         }
     }
 
+    private static EvaluateResponse Evaluated(StoredAtNode record, EvaluateRequest request, ulong sequence) =>
+        new()
+        {
+            Evaluated = Multiply(record.Key, request.Blinded),
+            MaskedShare = record.Deposit.MaskedShare,
+            Envelope = record.Deposit.Envelope,
+            AttemptsRemaining = record.Remaining,
+            DepositSignature = record.Deposit.DepositSignature,
+            Sequence = sequence,
+        };
+
     private static ByteString Multiply(byte[] key, ByteString x)
     {
         byte[] result = new byte[32];
@@ -225,6 +235,7 @@ internal sealed partial class NodeRules(NodeId node)
             ReplaceSignature = record.Deposit.ReplaceSignature,
             ReplacesRecordId = record.Deposit.ReplacesRecordId,
             Attempts = { record.Charges.Select(c => ByteString.CopyFrom(SHA256.HashData(c.Blinded))) },
+            Sheet = SheetOf(record.Header.AccountId, record.Header.RecordId)?.Status(SheetTime),
         };
 
     private ChargeAtNode Charge(StoredAtNode record, AttemptId attempt, ByteString blinded)

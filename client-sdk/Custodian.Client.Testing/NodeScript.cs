@@ -46,6 +46,14 @@ internal sealed class NodeScript
     /// <summary>Whether it does not know EndLogins, as older nodes.</summary>
     internal bool LacksEndLogins { get; set; }
 
+    /// <summary>Whether it does not know the calls of recovery sheets, as older nodes.</summary>
+    internal bool LacksSheets { get; set; }
+
+    internal Action<SheetsResponse> Sheets { get; set; } = _ => { };
+
+    /// <summary>Changes the answers to Claim, Stop and Resume.</summary>
+    internal Action<SheetStatus> SheetStatus { get; set; } = _ => { };
+
     /// <summary>How often a method was called.</summary>
     internal int Count(string method) => Calls.Count(c => c == method);
 

@@ -87,6 +87,7 @@ internal sealed class ScriptedNode : IAsyncDisposable
             response.Headers[Probes.NodeIdHeader] = Script.ReportedId ?? Id.Value;
             return Results.StatusCode(Script.ReadyStatus);
         });
+        Rules.NoteStart();
         await _server.StartAsync();
     }
 
@@ -96,6 +97,7 @@ internal sealed class ScriptedNode : IAsyncDisposable
         if (_server is { } server)
         {
             _server = null;
+            Rules.NoteStop();
             using CancellationTokenSource atOnce = new();
             await atOnce.CancelAsync();
             await server.StopAsync(atOnce.Token);

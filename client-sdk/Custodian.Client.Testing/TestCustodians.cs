@@ -63,6 +63,19 @@ public sealed class TestCustodians : IAsyncDisposable
     }
 
     /// <summary>
+    /// Lets time pass for the recovery sheets at every node, so that no test has to wait for one. The clock for tokens stays the system's.
+    /// A node that is stopped during the last day of a wait opens the sheet a day after its start, as a real one does.
+    /// </summary>
+    /// <exception cref="ArgumentOutOfRangeException">The time is negative.</exception>
+    public void LetTimePass(TimeSpan time)
+    {
+        foreach (TestNode node in Nodes)
+        {
+            node.LetTimePass(time);
+        }
+    }
+
+    /// <summary>
     /// Options for a client of one user: with tokens for the nodes, and a secret that is stretched quickly. The client waits up to 3
     /// minutes for a slow node, so that a busy machine changes no result. It does not wait for a stopped node.
     /// </summary>
@@ -82,6 +95,16 @@ public sealed class TestCustodians : IAsyncDisposable
     /// <summary>A client of one user on a device that has nothing yet. Dispose it.</summary>
     /// <param name="user">The user; each has an account of their own.</param>
     public CustodianClient NewClient(string user = "user-1") => new(Set, OptionsFor(user));
+
+    /// <summary>A client of somebody who has a recovery sheet. Dispose it.</summary>
+    /// <param name="code">The sheet's code.</param>
+    /// <param name="user">The user as whom they are logged in; null for none.</param>
+    public SheetHolder NewHolder(SheetCode code, string? user = null)
+    {
+        CustodianClientOptions options = OptionsFor(user ?? "");
+        options.Token = user is null ? null : options.Token;
+        return new SheetHolder(Set, code, options);
+    }
 
     /// <summary>Stops the nodes and forgets what they stored.</summary>
     public async ValueTask DisposeAsync() =>

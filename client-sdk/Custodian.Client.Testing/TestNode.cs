@@ -38,6 +38,14 @@ public sealed class TestNode
     /// </summary>
     public Task StartAsync() => Scripted.StartAsync();
 
+    /// <summary>As <see cref="TestCustodians.LetTimePass"/>, at this node alone.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">The time is negative.</exception>
+    public void LetTimePass(TimeSpan time)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(time, TimeSpan.Zero);
+        Scripted.Rules.LetTimePass(time);
+    }
+
     internal CustodianNode Entry(int index) =>
         new()
         {

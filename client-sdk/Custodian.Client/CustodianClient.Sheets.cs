@@ -80,7 +80,7 @@ public sealed partial class CustodianClient
     /// <param name="key">The key. Copied before this returns.</param>
     /// <param name="cancellation">Cancels; what was deleted stays deleted.</param>
     /// <returns>A result for each sheet.</returns>
-    /// <exception cref="TooFewNodesException">So many nodes are silent that they alone could open a sheet. The sheets found are deleted.</exception>
+    /// <exception cref="TooFewNodesException">No sheet was found, but so many nodes are silent that they alone could open one.</exception>
     /// <exception cref="TokenRejectedException">The tokens name different users, or none does.</exception>
     public Task<IReadOnlyList<SheetChange>> DeleteSheetsAsync(ReadOnlySpan<byte> key, CancellationToken cancellation = default) =>
         WithKeyAsync(NewSheetFlow(), new SecretBytes(key), async (flow, copy) =>

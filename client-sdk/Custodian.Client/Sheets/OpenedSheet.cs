@@ -7,12 +7,14 @@ namespace Custodian.Client;
 /// </remarks>
 public sealed class OpenedSheet : IDisposable
 {
-    internal OpenedSheet(SheetStanding sheet, EnvelopePayload payload, SigningKey pass, IReadOnlyDictionary<NodeId, NodeOutcome> nodes)
+    private readonly SecretBytes _pass;
+
+    internal OpenedSheet(SheetStanding sheet, EnvelopePayload payload, SecretBytes pass, IReadOnlyDictionary<NodeId, NodeOutcome> nodes)
     {
         PrivateKey = new SecretBytes(payload.Secret);
         (Label, ContentType, Issuer, Subject) = (payload.Label, payload.ContentType, payload.Issuer, payload.Subject);
         (IsOwn, Number, Kind, Record, Set) = (sheet.IsOwn, sheet.Number, sheet.Kind, sheet.Header.RecordId, sheet.Header.SetId);
-        (Pass, Nodes) = (pass, nodes);
+        (_pass, Nodes) = (pass, nodes);
     }
 
     /// <summary>The private key.</summary>
@@ -45,9 +47,6 @@ public sealed class OpenedSheet : IDisposable
     /// <summary>How each node fared.</summary>
     public IReadOnlyDictionary<NodeId, NodeOutcome> Nodes { get; }
 
-    /// <summary>The key with which the holder reads the owner's vault.</summary>
-    internal SigningKey Pass { get; }
-
     /// <inheritdoc cref="SheetSummary.Set"/>
     internal SetId Set { get; }
 
@@ -55,6 +54,9 @@ public sealed class OpenedSheet : IDisposable
     public void Dispose()
     {
         PrivateKey.Dispose();
-        Pass.Dispose();
+        _pass.Dispose();
     }
+
+    /// <summary>The key with which the holder reads the owner's vault, for the caller to dispose.</summary>
+    internal SigningKey CopyPass() => SigningKey.Create(_pass.Span);
 }

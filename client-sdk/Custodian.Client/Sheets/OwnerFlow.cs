@@ -84,7 +84,7 @@ internal sealed class OwnerFlow(Operation operation)
         Operation calls = operation.Under(name, account);
         var outcomes = await Task.WhenAll(nodes.Select(async node => KeyValuePair.Create(node, await ChangeAtAsync(node).ConfigureAwait(false))))
             .ConfigureAwait(false);
-        return new SheetChange(name.SheetNumber!.Value, record, outcomes.ToImmutableDictionary());
+        return new SheetChange(name.SheetNumber, record, outcomes.ToImmutableDictionary());
 
         async Task<NodeOutcome> ChangeAtAsync(NodeId node)
         {

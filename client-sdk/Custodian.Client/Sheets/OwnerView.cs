@@ -88,11 +88,8 @@ internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, No
         SheetState state = StateOf(live, !silent.IsEmpty);
         int remaining = inSet.Except(missing).Count(node => set.Participants.Any(p => p.Id == node));
         int working = live.Count(s => s.State != SheetState.Stopped);
-        return new SheetSummary
+        return new SheetSummary(all[0])
         {
-            Set = all[0].Set,
-            Record = all[0].Record,
-            Header = header,
             State = state,
             Claimed = live.Where(s => s.State is SheetState.Waiting or SheetState.Open).Min(s => TimeOf(s.Status.ClaimedUnixMs)),
             Opens = state == SheetState.Waiting ? live.Where(s => s.State == state).Min(s => s.Until) : null,

@@ -34,6 +34,18 @@ public sealed class SheetDraft : IAsyncDisposable
     /// <inheritdoc cref="SheetSummary.Record"/>
     public RecordId Record => _making.Record;
 
+    /// <inheritdoc cref="SheetSummary.Set"/>
+    internal SetId Set => _making.Plan.SetId;
+
+    /// <summary>The public half of its pass.</summary>
+    internal ReadOnlyMemory<byte> PassPublicKey => _making.Plan.Sheet!.PassPublicKey;
+
+    /// <inheritdoc cref="OpenedSheet.Issuer"/>
+    internal string Issuer => _making.Owner.Issuer;
+
+    /// <inheritdoc cref="OpenedSheet.Subject"/>
+    internal string Subject => _making.Owner.Subject;
+
     /// <summary>Stores the sheet at every node. If that fails, call it again: the printed page stays the same.</summary>
     /// <param name="lastGroup">The code's last four characters, as the person has typed them from the paper.</param>
     /// <param name="cancellation">Cancels. Some nodes may have stored the sheet.</param>

@@ -21,7 +21,8 @@ internal sealed class SheetKeys : IDisposable
         using SecretBytes claim = Expand(prk, "custodian/v1 sheet claim"u8, WideSize);
         HKDF.Expand(HashAlgorithmName.SHA256, prk.Span, _passSalt.Span, PassLabel);
         Convert.TryToHexStringLower(secret.Span, Secret.Span, out _);
-        Claim = ToSigningKey(claim);
+        using SecretBytes scalar = ToScalar(claim);
+        Claim = SigningKey.Create(scalar.Span);
     }
 
     /// <summary>The record's secret: 64 hexadecimal digits, as UTF-8.</summary>
@@ -56,12 +57,12 @@ internal sealed class SheetKeys : IDisposable
             : CryptographicOperations.FixedTimeEquals(keys.Commitment, sheet.Commitment.Span);
     }
 
-    /// <summary>The pass, for the caller to dispose.</summary>
-    internal SigningKey Pass(ReadOnlySpan<byte> key)
+    /// <summary>The private scalar of the pass, for the caller to dispose.</summary>
+    internal SecretBytes Pass(ReadOnlySpan<byte> key)
     {
         using SecretBytes wide = SecretBytes.Allocate(WideSize);
         HKDF.DeriveKey(HashAlgorithmName.SHA256, key, wide.Span, _passSalt.Span, PassLabel);
-        return ToSigningKey(wide);
+        return ToScalar(wide);
     }
 
     public void Dispose()
@@ -96,10 +97,10 @@ internal sealed class SheetKeys : IDisposable
         return output;
     }
 
-    private static SigningKey ToSigningKey(SecretBytes wide)
+    private static SecretBytes ToScalar(SecretBytes wide)
     {
-        using SecretBytes scalar = SecretBytes.Allocate(P256.WordSize);
+        SecretBytes scalar = SecretBytes.Allocate(P256.WordSize);
         P256.ReduceToScalar(wide.Span, scalar.Span);
-        return SigningKey.Create(scalar.Span);
+        return scalar;
     }
 }

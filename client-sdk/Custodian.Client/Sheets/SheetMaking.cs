@@ -26,7 +26,8 @@ internal sealed class SheetMaking : IDisposable
         _payload = new EnvelopePayload(key.Key, options.ContentType, options.Label, []) { Issuer = login.Issuer, Subject = login.Subject };
         Code = SheetCode.Draw(number);
         _keys = new SheetKeys(Code, login.Set.Id);
-        using SigningKey pass = _keys.Pass(key.Key);
+        using SecretBytes scalar = _keys.Pass(key.Key);
+        using SigningKey pass = SigningKey.Create(scalar.Span);
         _plan = new HeaderFields
         {
             SetId = _calls.Set.Id,
@@ -38,7 +39,7 @@ internal sealed class SheetMaking : IDisposable
             Participants = [.. Nodes.Select((node, i) => new HeaderParticipant(node, (byte)(i + 1)))],
             Kdf = SheetAnswerCheck.Cost.WithSalt(RandomNumberGenerator.GetBytes(Limits.NewSaltSize)),
             CreatedUnixMs = 0,
-            Sheet = new SheetTerms(_keys.Claim.PublicKey.ToArray(), pass.PublicKey.ToArray(), options.ChosenWait, (Wire.SheetKind)options.Kind),
+            Sheet = new SheetFields(_keys.Claim.PublicKey.ToArray(), pass.PublicKey.ToArray(), options.ChosenWait, (Wire.SheetKind)options.Kind),
         };
     }
 
@@ -47,6 +48,10 @@ internal sealed class SheetMaking : IDisposable
     internal SheetOptions Options { get; }
 
     internal RecordId Record => _plan.RecordId;
+
+    internal HeaderFields Plan => _plan;
+
+    internal (string Issuer, string Subject) Owner => (_login.Issuer, _login.Subject);
 
     /// <summary>Whether every node has the sheet.</summary>
     internal bool IsStored => Nodes.All(_stored.Contains);

@@ -5,8 +5,6 @@ public sealed record SheetOptions
 {
     private const int ShortestKey = 32;
 
-    private static readonly TimeSpan s_longestWait = TimeSpan.FromDays(90);
-
     /// <summary>Who the sheet is for.</summary>
     public required SheetKind Kind { get; init; }
 
@@ -35,8 +33,8 @@ public sealed record SheetOptions
     {
         string? why =
             !Enum.IsDefined(Kind) ? $"{nameof(Kind)} must be {SheetKind.Drawer} or {SheetKind.Trusted}"
-            : ChosenWait <= TimeSpan.Zero || ChosenWait > s_longestWait || ChosenWait.Ticks % TimeSpan.TicksPerSecond != 0
-                ? $"{nameof(Wait)} must be whole seconds, more than zero and at most {s_longestWait.Days} days"
+            : ChosenWait <= TimeSpan.Zero || ChosenWait > SheetFields.LongestWait || ChosenWait.Ticks % TimeSpan.TicksPerSecond != 0
+                ? $"{nameof(Wait)} must be whole seconds, more than zero and at most {SheetFields.LongestWait.Days} days"
             : keyLength < ShortestKey ? $"a sheet takes only a key of at least {ShortestKey} bytes, and this one has {keyLength}"
             : !KeyIsRandom ? $"a sheet takes only a key that nobody can guess: set {nameof(KeyIsRandom)} if a program drew it at random"
             : Label is null || ContentType is null ? $"{nameof(Label)} and {nameof(ContentType)} must not be null"

@@ -6,7 +6,7 @@ public sealed class SheetStanding
     internal SheetStanding(Header header) => Header = header;
 
     /// <inheritdoc cref="SheetSummary.Number"/>
-    public int Number => Header.SetId.SheetNumber!.Value;
+    public int Number => Header.SetId.SheetNumber;
 
     /// <summary>Who it is for.</summary>
     public SheetKind Kind => (SheetKind)Header.Sheet!.Kind;

@@ -1,3 +1,5 @@
+using Custodian.Client.Sheets;
+
 namespace Custodian.Client;
 
 /// <summary>
@@ -6,13 +8,16 @@ namespace Custodian.Client;
 /// </summary>
 public sealed class SheetSummary
 {
-    internal SheetSummary() { }
+    private readonly ShownSheet _shown;
+
+    /// <param name="shown">The sheet or its tombstone at any of its nodes.</param>
+    internal SheetSummary(ShownSheet shown) => _shown = shown;
 
     /// <summary>The number on the page, 1..9. A later sheet may get it again.</summary>
-    public int Number => Set.SheetNumber!.Value;
+    public int Number => Set.SheetNumber;
 
     /// <summary>The sheet's record. No other sheet has it.</summary>
-    public RecordId Record { get; internal init; }
+    public RecordId Record => _shown.Record;
 
     /// <summary>Open or waiting if one node says so. Stopped only if all its nodes say so, or answer without it.</summary>
     public SheetState State { get; internal init; }
@@ -66,14 +71,17 @@ public sealed class SheetSummary
     public bool? HoldsKey { get; internal init; }
 
     /// <summary>The <c>.sheet-N</c> name of its account.</summary>
-    internal SetId Set { get; init; }
+    internal SetId Set => _shown.Set;
 
     /// <summary>Null if it is deleted.</summary>
-    internal Header? Header { get; init; }
+    internal Header? Header => _shown.Header;
 
     /// <summary>The public half of its pass; empty if it is deleted.</summary>
     internal ReadOnlyMemory<byte> PassPublicKey => Header?.Sheet!.PassPublicKey ?? default;
 
     /// <summary>Whether it holds the key, and so many nodes show it and not as stopped that the vault should have its pass.</summary>
     internal bool DeservesPass { get; init; }
+
+    /// <summary>Whether it keeps this key. Asks no node.</summary>
+    internal bool Holds(ReadOnlySpan<byte> key) => SheetKeys.IsKeptIn(key, _shown);
 }
