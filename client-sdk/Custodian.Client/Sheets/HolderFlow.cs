@@ -25,7 +25,7 @@ internal sealed class HolderFlow(Operation login, SheetKeys keys)
     {
         HolderView view = await DescribeAsync(needsAll: true, cancellation).ConfigureAwait(false);
         SheetStanding sheet = FindOrThrow(view);
-        NodeId[] idle = sheet.State == SheetState.Stopped ? [] : [.. sheet.NodesThatShow(state => state == SheetState.Idle)];
+        ImmutableArray<NodeId> idle = sheet.ToClaim;
         var replies = await Task.WhenAll(idle.Select(node => _byToken.ClaimAsync(node, sheet.Header.RecordId, cancellation))).ConfigureAwait(false);
         sheet = FindOrThrow(idle.Zip(replies).Aggregate(view, (before, claim) => AfterClaim(before, claim.First, claim.Second)));
         int claimed = sheet.NodesThatShow(state => state is SheetState.Waiting or SheetState.Open).Count();
@@ -141,7 +141,7 @@ internal sealed class HolderFlow(Operation login, SheetKeys keys)
                 return isUnknown ? (node, ImmutableArray<ShownSheet>.Empty, s_unknown) : (node, null, reply.Outcome);
             }
 
-            var (shown, why) = Read(node, reply.Value);
+            var (shown, why) = SheetAnswerCheck.ReadForHolder(reply.Value, node, login.Set, keys.Claim);
             if (why is not null)
             {
                 ClientLog.AnswerUnused(login.Core.Log, node.Value, why);
@@ -153,19 +153,5 @@ internal sealed class HolderFlow(Operation login, SheetKeys keys)
         {
             return (node, null, NodeOutcome.Unanswered);
         }
-    }
-
-    private (ImmutableArray<ShownSheet>? Shown, string? WhyFaulty) Read(NodeId node, Wire.DescribeResponse response)
-    {
-        if (SheetAnswerCheck.WhyFaulty(response, node, login.Set.Id) is { } why)
-        {
-            return (null, why);
-        }
-
-        SheetAccount account = SheetAnswerCheck.Read(response, node, login.Set.MinThreshold, account: null);
-        return account.Refusal is not null ? (null, account.Refusal)
-            : account.Shown.Any(s => s.Header?.Sheet!.ClaimPublicKey.Span.SequenceEqual(keys.Claim.PublicKey) == false)
-                ? (ImmutableArray<ShownSheet>.Empty, "it shows the sheet of another code")
-            : (account.Shown, null);
     }
 }

@@ -59,12 +59,11 @@ internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, No
     internal bool VoidsPass(SetId sheetSet, RecordId record)
     {
         ShownSheet[] shown = [.. Shown.Where(s => s.Header is not null && s.Set == sheetSet && s.Record == record)];
-        Header? header = ShownSheet.ByHeader(shown).MaxBy(same => same.Length)?[0].Header;
-        int working = shown.Count(s => s.State != SheetState.Stopped);
-        int silent = (header?.Participants.Select(p => p.Node) ?? Nodes).Count(node => !answers.ContainsKey(node));
-        return sheetSet.SheetOf == set.Id
-            && answers.Count - working >= set.Threshold
-            && working + silent < (header?.Threshold ?? set.MinThreshold);
+
+        // A later version may have made a header that this one refuses.
+        int working = shown.Count(s => s.State != SheetState.Stopped) + Accounts.Count(a => a.Set == sheetSet && a.RefusedRecord == record);
+        int threshold = shown.Min(s => s.Header?.Threshold) ?? set.MinThreshold;
+        return sheetSet.SheetOf == set.Id && answers.Count - working >= set.Threshold && working + Silent.Length < threshold;
     }
 
     private static (SetId, RecordId, Google.Protobuf.ByteString) Identity(ShownSheet sheet) => (sheet.Set, sheet.Record, sheet.Commitment);

@@ -49,9 +49,10 @@ internal static class SheetAnswerCheck
             return read;
         }
 
+        SheetAccount refused = read with { RefusedRecord = live.RecordId.Length == RecordId.Size ? RecordId.Read(live.RecordId.Span) : null };
         if (!Header.TryParse(live.Header.Span, out Header? header, out FieldFault? fault))
         {
-            return read with { Refusal = $"it shows a header that is refused: {fault}" };
+            return refused with { Refusal = $"it shows a header that is refused: {fault}" };
         }
 
         string? refusal =
@@ -60,7 +61,26 @@ internal static class SheetAnswerCheck
             : DescribeAnswerCheck.CheckHeader(header, live, node, name, minThreshold, account ?? header.AccountId);
         return refusal is null
             ? read with { Shown = tombstones.Add(new ShownSheet(node, name, header.RecordId, header, live.Sheet)) }
-            : read with { Refusal = refusal };
+            : refused with { Refusal = refusal };
+    }
+
+    /// <summary>Reads a node's answer to a holder's Describe. What it shows is null if the node counts as silent.</summary>
+    /// <param name="response">The answer.</param>
+    /// <param name="node">The node that gave it.</param>
+    /// <param name="set">The set, under the sheet's name.</param>
+    /// <param name="claim">The holder's claim key.</param>
+    internal static (ImmutableArray<ShownSheet>? Shown, string? WhyFaulty) ReadForHolder(Wire.DescribeResponse response, NodeId node, CustodianSet set, SigningKey claim)
+    {
+        if (WhyFaulty(response, node, set.Id) is { } why)
+        {
+            return (null, why);
+        }
+
+        SheetAccount account = Read(response, node, set.MinThreshold, account: null);
+        return account.Refusal is not null ? (null, account.Refusal)
+            : account.Shown.Any(s => s.Header?.Sheet!.ClaimPublicKey.Span.SequenceEqual(claim.PublicKey) == false)
+                ? (ImmutableArray<ShownSheet>.Empty, "it shows the sheet of another code")
+            : (account.Shown, null);
     }
 
     private static bool IsTombstone(Wire.RecordStatus status) => status.State == Wire.RecordState.Destroyed && status.Header.IsEmpty;

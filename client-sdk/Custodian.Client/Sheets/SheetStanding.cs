@@ -49,6 +49,9 @@ public sealed class SheetStanding
     /// <summary>The nodes that would answer an Evaluate.</summary>
     internal ImmutableArray<NodeId> Willing => [.. NodesThatShow(state => OpensByLogin ? state != SheetState.Stopped : state == SheetState.Open)];
 
+    /// <summary>The nodes that get a Claim.</summary>
+    internal ImmutableArray<NodeId> ToClaim => State == SheetState.Stopped ? [] : [.. NodesThatShow(state => state == SheetState.Idle)];
+
     internal IEnumerable<NodeId> NodesThatShow(Func<SheetState, bool> isWanted) =>
         AtNodes.Where(node => isWanted(node.Value)).Select(node => node.Key).Order();
 }
