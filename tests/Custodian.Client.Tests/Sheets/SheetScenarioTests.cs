@@ -1,0 +1,195 @@
+using System.Collections.Immutable;
+using System.Text.Json.Nodes;
+using Custodian.Client.Sheets;
+using Google.Protobuf;
+using Wire = Custodian.Protocol.Wire;
+
+namespace Custodian.Client.Tests.Sheets;
+
+/// <summary>The scenarios of sheet-rules-v1.json, which the SDK for browsers runs too. vectors/README.md has their format.</summary>
+public sealed class SheetScenarioTests
+{
+    private static readonly JsonNode File = JsonNode.Parse(
+        System.IO.File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "vectors", "sheet-rules-v1.json"))
+    )!;
+
+    private static readonly Dictionary<string, Header> Headers = File["sheets"]!.AsObject().ToDictionary(s => s.Key, s => HeaderOf(s.Value!));
+
+    [Fact]
+    public void OwnerView_EachScenario_GivesWhatItExpects() => Assert.All(File["owner"]!.AsArray(), scenario =>
+        {
+            CustodianSet set = SetOf(scenario!);
+            OwnerView view = new(set, Answering(scenario!).ToDictionary(n => n.Node, n => OwnersAnswer(set, n.Node, n.Reports)));
+            JsonNode expect = scenario!["expect"]!;
+            Assert.Equal(
+                expect["sheets"]!.AsArray().Select(sheet => Expected(sheet!)),
+                view.Summarise(sheet => SheetKeys.IsKeptIn(KeyOf("own"), sheet)).Select(Listed)
+            );
+            Assert.Equal((int?)expect["free_number"], view.FreeNumber);
+            Assert.Equal((bool)expect["voids_pass"]!, view.VoidsPass(Headers["S"].SetId, Headers["S"].RecordId));
+            Assert.False(view.VoidsPass(SetId.Parse("other-set.sheet-1"), Headers["S"].RecordId));
+        });
+
+    [Fact]
+    public void HolderView_EachScenario_GivesWhatItExpects() => Assert.All(File["holder"]!.AsArray(), scenario =>
+        {
+            CustodianSet set = SetOf(scenario!).Named(Headers["S"].SetId);
+            using SigningKey claim = ClaimKeyOf("own");
+            var answers = Answering(scenario!)
+                .ToImmutableDictionary(n => n.Node, n =>
+                    SheetAnswerCheck.ReadForHolder(Account(n.Node, set.Id, n.Reports ?? []), n.Node, set, claim).Shown!.Value
+                );
+            AccountId? login = (string?)scenario!["login"] is { } user ? AccountOf(set.Id, user) : null;
+            Assert.Equal(scenario["expect"]!.ToJsonString(), Standing(new HolderView(set, answers, [], login)).ToJsonString());
+        });
+
+    private static JsonObject Standing(HolderView view)
+    {
+        if (view.Find() is not { } sheet)
+        {
+            return new()
+            {
+                ["absent"] = view.ExplainAbsence() switch
+                {
+                    SheetDeletedException => "deleted",
+                    UnknownSheetException => "unknown",
+                    TooFewNodesException => "too_few_nodes",
+                    var other => other.Message,
+                },
+            };
+        }
+
+        JsonObject standing = new() { ["state"] = NameOf(sheet.State) };
+        if ((sheet.Opens ?? sheet.Closes) is { } until)
+        {
+            standing["until"] = until.ToUnixTimeMilliseconds();
+        }
+
+        (standing["claims"], standing["evaluates"]) = (string.Concat(sheet.ToClaim), sheet.CanOpen ? string.Concat(sheet.Willing) : "");
+        return standing;
+    }
+
+    private static string Expected(JsonNode sheet) =>
+        Text(File["usual_listed"]!.AsObject().Concat(sheet.AsObject()).GroupBy(member => member.Key, (_, same) => same.Last()));
+
+    private static string Listed(SheetSummary sheet) =>
+        Text(
+            new JsonObject
+            {
+                ["sheet"] = Headers.First(h => sheet.Header?.IsSameAs(h.Value) ?? h.Value.RecordId == sheet.Record).Key,
+                ["state"] = NameOf(sheet.State),
+                ["at"] = string.Concat(sheet.AtNodes.Keys.Order()),
+                ["claimed"] = sheet.Claimed?.ToUnixTimeMilliseconds(),
+                ["until"] = (sheet.Opens ?? sheet.Closes)?.ToUnixTimeMilliseconds(),
+                ["by_token"] = sheet.OpenedByHolder?.ToUnixTimeMilliseconds(),
+                ["by_login"] = sheet.OpenedByLogin?.ToUnixTimeMilliseconds(),
+                ["missing"] = string.Concat(sheet.MissingAt),
+                ["silent"] = string.Concat(sheet.Silent),
+                ["disagree"] = sheet.NodesDisagree,
+                ["cannot_be_held"] = sheet.CannotBeHeld,
+                ["should_be_replaced"] = sheet.ShouldBeReplaced,
+                ["holds_key"] = sheet.HoldsKey,
+                ["deserves_pass"] = sheet.DeservesPass,
+                ["unfinished"] = sheet.HoldsKey == true && OwnerView.IsUnfinished(sheet, UnixTime.FromMs((long)File["now"]!)),
+            }
+        );
+
+    private static string Text(IEnumerable<KeyValuePair<string, JsonNode?>> members) =>
+        string.Join(' ', members.Select(member => $"{member.Key}={member.Value}").Order(StringComparer.Ordinal));
+
+    private static string NameOf(SheetState state) => state.ToString().ToLowerInvariant();
+
+    /// <summary>The nodes that are not silent. The reports are null for a node that is too old.</summary>
+    private static IEnumerable<(NodeId Node, JsonArray? Reports)> Answering(JsonNode scenario) =>
+        scenario["shown"]!.AsObject().Where(node => node.Value is not null).Select(node => (NodeId.Parse(node.Key), node.Value as JsonArray));
+
+    private static NodeSheets OwnersAnswer(CustodianSet set, NodeId node, JsonArray? reports)
+    {
+        Wire.SheetsResponse response = new()
+        {
+            Accounts = { (reports ?? []).GroupBy(report => Headers[(string)report!["sheet"]!].SetId, (name, same) => Account(node, name, same)) },
+        };
+        Assert.Null(SheetAnswerCheck.WhyFaulty(response, node, set.Id));
+        var accounts = response.Accounts.Select(a => SheetAnswerCheck.Read(a, node, set.MinThreshold, AccountOf(SetId.Parse(a.SetId), "owner")));
+        return reports is null ? NodeSheets.TooOld : new NodeSheets([.. accounts], TimeSpan.FromDays(1));
+    }
+
+    private static Wire.DescribeResponse Account(NodeId node, SetId name, IEnumerable<JsonNode?> reports) =>
+        new()
+        {
+            NodeId = node.Value,
+            SetId = name.Value,
+            Records = { reports.Select(report => Status(report!)) },
+        };
+
+    private static Wire.RecordStatus Status(JsonNode report)
+    {
+        Header header = Headers[(string)report["sheet"]!];
+        bool isLive = Enum.TryParse((string)report["state"]!, ignoreCase: true, out Wire.SheetState state);
+        return new Wire.RecordStatus
+        {
+            Header = isLive ? ByteString.CopyFrom(header.Bytes.Span) : ByteString.Empty,
+            State = isLive ? Wire.RecordState.Active : Wire.RecordState.Destroyed,
+            RecordId = ByteString.CopyFrom(header.RecordId.ToArray()),
+            Sheet = new Wire.SheetStatus
+            {
+                State = state,
+                ClaimedUnixMs = (long?)report["claimed"] ?? 0,
+                UntilUnixMs = (long?)report["until"] ?? 0,
+                TokenEvaluatedUnixMs = (long?)report["by_token"] ?? 0,
+                LoginEvaluatedUnixMs = (long?)report["by_login"] ?? 0,
+                Commitment = isLive ? ByteString.Empty : ByteString.CopyFrom(header.Commitment.Span),
+            },
+        };
+    }
+
+    private static CustodianSet SetOf(JsonNode scenario)
+    {
+        JsonNode set = scenario["set"] ?? File["usual_set"]!;
+        IEnumerable<CustodianNode> nodes = ((string)set["nodes"]!).Select(node => new CustodianNode
+        {
+            Id = NodeId.Parse($"{node}"),
+            Region = $"region-{node}",
+            Operator = $"operator-{node}",
+            Address = new Uri($"https://{node}.test"),
+            Pins = [Convert.ToBase64String(Draws.Bytes($"pin of {node}", 32))],
+            Retired = ((string)set["retired"]!).Contains(node, StringComparison.Ordinal),
+        });
+        return CustodianSet.Create(ScriptedSet.Id, (int)set["threshold"]!, nodes, new CustodianSetOptions { MinThreshold = (int)set["min_threshold"]! });
+    }
+
+    private static AccountId AccountOf(SetId name, string user) => AccountId.Derive(name, TestTokens.Issuer, user);
+
+    private static byte[] KeyOf(string name) => Draws.Bytes($"{name} key", 32);
+
+    private static SigningKey ClaimKeyOf(string name) => SigningKey.Create([1, .. Draws.Bytes($"{name} code", 31)]);
+
+    private static Header HeaderOf(JsonNode sheet)
+    {
+        SetId name = ScriptedSet.Id.Sheet((int)sheet["number"]!)!.Value;
+        RecordId record = RecordId.Read(Draws.Bytes((string)sheet["record"]!, RecordId.Size));
+        using SecretBytes recoveryKey = SheetKeys.RecoveryKey(KeyOf((string)sheet["key"]!), record);
+        using RecordKeys keys = RecordKeys.Derive(recoveryKey.Span, record);
+        using SigningKey claim = ClaimKeyOf((string)sheet["code"]!);
+        var kind = Enum.Parse<Wire.SheetKind>((string)sheet["kind"]!, ignoreCase: true);
+        return Header.Create(
+            new HeaderFields
+            {
+                SetId = name,
+                AccountId = AccountOf(name, "owner"),
+                RecordId = record,
+                Generation = 1,
+                CreatedUnixMs = (long)sheet["created"]!,
+                Threshold = (int)sheet["threshold"]!,
+                MaxAttempts = Limits.MaxAttempts,
+                Participants = [.. ((string)sheet["participants"]!).Select((node, i) => new HeaderParticipant(NodeId.Parse($"{node}"), (byte)(i + 1)))],
+                Kdf = new StretchParameters([.. new byte[Limits.NewSaltSize]], (int)sheet["memory_kib"]!, 1, 1),
+                Commitment = keys.Commitment.ToArray(),
+                OwnerPublicKey = keys.Owner.PublicKey.ToArray(),
+                ConfirmPublicKey = keys.Confirm.PublicKey.ToArray(),
+                EnvelopeDigest = new byte[Limits.WordSize],
+                Sheet = new SheetFields(claim.PublicKey.ToArray(), claim.PublicKey.ToArray(), SheetSteps.Week, kind),
+            }
+        );
+    }
+}
