@@ -74,7 +74,11 @@ internal sealed partial class NodeRules
             .Range(1, SetId.MaxSheets)
             .Select(number => set.Sheet(number) ?? throw Invalid("set_id", "the set's own name"))
             .Select(name => Describe(AccountId.Derive(name, login.Issuer, login.Subject), new DescribeRequest { SetId = name.Value }));
-        return new SheetsResponse { Accounts = { accounts.Where(a => a.Records.Count > 0) }, ShortestWaitS = (uint)ShortestWait.TotalSeconds };
+        return new SheetsResponse
+        {
+            Accounts = { accounts.Where(a => a.Records.Count > 0) },
+            ShortestWaitS = (uint)ShortestWait.TotalSeconds,
+        };
     }
 
     internal DescribeResponse Describe(SheetAtNode sheet, DescribeRequest request)

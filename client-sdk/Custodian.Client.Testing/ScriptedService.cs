@@ -15,10 +15,23 @@ internal sealed class ScriptedService(ScriptedNode node) : Custody.CustodyBase
         Answer("Deposit", request.SetId, context, account => _rules.Deposit(account, request), _ => { });
 
     public override Task<ActivateResponse> Activate(ActivateRequest request, ServerCallContext context) =>
-        Answer("Activate", request.SetId, context, account => _rules.Activate(UnlessSheet(request.SetId, account), request), node.Script.Activate);
+        Answer(
+            "Activate",
+            request.SetId,
+            context,
+            account => _rules.Activate(UnlessSheet(request.SetId, account), request),
+            node.Script.Activate
+        );
 
     public override Task<DescribeResponse> Describe(DescribeRequest request, ServerCallContext context) =>
-        Answer("Describe", request.SetId, context, account => _rules.Describe(account, request), node.Script.Describe, sheet => _rules.Describe(sheet, request));
+        Answer(
+            "Describe",
+            request.SetId,
+            context,
+            account => _rules.Describe(account, request),
+            node.Script.Describe,
+            sheet => _rules.Describe(sheet, request)
+        );
 
     public override Task<EvaluateResponse> Evaluate(EvaluateRequest request, ServerCallContext context) =>
         Answer(
@@ -31,7 +44,13 @@ internal sealed class ScriptedService(ScriptedNode node) : Custody.CustodyBase
         );
 
     public override Task<ConfirmResponse> Confirm(ConfirmRequest request, ServerCallContext context) =>
-        Answer("Confirm", request.SetId, context, account => _rules.Confirm(UnlessSheet(request.SetId, account), request), node.Script.Confirm);
+        Answer(
+            "Confirm",
+            request.SetId,
+            context,
+            account => _rules.Confirm(UnlessSheet(request.SetId, account), request),
+            node.Script.Confirm
+        );
 
     public override Task<RetireResponse> Retire(RetireRequest request, ServerCallContext context) =>
         Answer("Retire", request.SetId, context, account => _rules.Retire(UnlessSheet(request.SetId, account), request), _ => { });
@@ -64,12 +83,25 @@ internal sealed class ScriptedService(ScriptedNode node) : Custody.CustodyBase
     public override Task<SheetsResponse> Sheets(SheetsRequest request, ServerCallContext context) =>
         node.Script.LacksSheets
             ? base.Sheets(request, context)
-            : Answer("Sheets", request.SetId, context, _ => _rules.Sheets(SetId.Parse(request.SetId), LoginOf(context)), node.Script.Sheets);
+            : Answer(
+                "Sheets",
+                request.SetId,
+                context,
+                _ => _rules.Sheets(SetId.Parse(request.SetId), LoginOf(context)),
+                node.Script.Sheets
+            );
 
     public override Task<SheetStatus> Claim(SheetRequest request, ServerCallContext context) =>
         node.Script.LacksSheets
             ? base.Claim(request, context)
-            : Answer("Claim", request.SetId, context, _ => throw RefusedCall.Because(RefusalReason.ScopeMissing), node.Script.SheetStatus, sheet => _rules.Claim(sheet, request));
+            : Answer(
+                "Claim",
+                request.SetId,
+                context,
+                _ => throw RefusedCall.Because(RefusalReason.ScopeMissing),
+                node.Script.SheetStatus,
+                sheet => _rules.Claim(sheet, request)
+            );
 
     public override Task<SheetStatus> Stop(SheetRequest request, ServerCallContext context) =>
         node.Script.LacksSheets
@@ -95,11 +127,19 @@ internal sealed class ScriptedService(ScriptedNode node) : Custody.CustodyBase
     }
 
     /// <param name="byToken">The answer to a sheet's token; null if such a token does not allow the call.</param>
-    private async Task<T> Answer<T>(string method, string set, ServerCallContext context, Func<AccountId, T> honest, Action<T> lie, Func<SheetAtNode, T>? byToken = null)
+    private async Task<T> Answer<T>(
+        string method,
+        string set,
+        ServerCallContext context,
+        Func<AccountId, T> honest,
+        Action<T> lie,
+        Func<SheetAtNode, T>? byToken = null
+    )
     {
         node.Script.Calls.Enqueue(method);
         await node.Script.Before(method, context.CancellationToken);
-        T answer = Holder(context) is not { } sheet ? honest(Caller(set, context))
+        T answer =
+            Holder(context) is not { } sheet ? honest(Caller(set, context))
             : byToken is not null && sheet.Header.SetId.Value == set ? byToken(sheet)
             : throw RefusedCall.Because(RefusalReason.ScopeMissing);
         lie(answer);

@@ -86,7 +86,8 @@ public sealed partial class CustodianClient
         WithKeyAsync(NewSheetFlow(), new SecretBytes(key), async (flow, copy) =>
         {
             var (view, nodes) = await flow.AskAsync(cancellation).ConfigureAwait(false);
-            IReadOnlyList<SheetChange> changes = await flow.DeleteAsync(view.Summarise(_ => null), copy, cancellation).ConfigureAwait(false);
+            IReadOnlyList<SheetChange> changes = await flow.DeleteAsync(view.Summarise(_ => null), copy, cancellation)
+                .ConfigureAwait(false);
             return changes.Count > 0 || view.Silent.Length < Custodians.MinThreshold
                 ? changes
                 : throw new TooFewNodesException(nodes.Count - Custodians.MinThreshold + 1, nodes.Count - view.Silent.Length, nodes);
@@ -125,6 +126,8 @@ public sealed partial class CustodianClient
     private SheetSummary OfThisSet(SheetSummary sheet)
     {
         ArgumentNullException.ThrowIfNull(sheet);
-        return sheet.Set.SheetOf == Custodians.OwnId ? sheet : throw new ArgumentException("the sheet belongs to another set", nameof(sheet));
+        return sheet.Set.SheetOf == Custodians.OwnId
+            ? sheet
+            : throw new ArgumentException("the sheet belongs to another set", nameof(sheet));
     }
 }

@@ -35,7 +35,6 @@ public sealed class SheetHolder : IAsyncDisposable, IDisposable
     {
         ArgumentNullException.ThrowIfNull(custodians);
         ArgumentNullException.ThrowIfNull(code);
-        ObjectDisposedException.ThrowIf(code.Ascii.IsEmpty, code);
         SetId name = custodians.OwnId.Sheet(code.Number) ?? throw custodians.HasNoSheets();
         _core = new ClientCore(
             custodians.Named(name),

@@ -88,7 +88,14 @@ internal static class DescribeAnswerCheck
         };
 
     /// <summary>Why the client refuses a header that a node shows, or null.</summary>
-    internal static string? CheckHeader(Header header, Wire.RecordStatus status, NodeId node, SetId set, int minThreshold, AccountId account)
+    internal static string? CheckHeader(
+        Header header,
+        Wire.RecordStatus status,
+        NodeId node,
+        SetId set,
+        int minThreshold,
+        AccountId account
+    )
     {
         if (header.CheckFor(set, account, null, node) is { } fault)
         {

@@ -139,7 +139,9 @@ internal sealed class EnrolmentFlow
         CancellationToken cancellation
     )
     {
-        Reply<PreparedNode> reply = await PreparedNode.TryPrepareAsync(_operation, record, node, stretched, cancellation).ConfigureAwait(false);
+        Reply<PreparedNode> reply = await PreparedNode
+            .TryPrepareAsync(_operation, record, node, stretched, cancellation)
+            .ConfigureAwait(false);
         if (!cancellation.IsCancellationRequested)
         {
             _outcomes.Set(node, reply.Outcome);

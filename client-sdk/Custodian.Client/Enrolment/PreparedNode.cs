@@ -57,7 +57,8 @@ internal sealed class PreparedNode : IDisposable
     {
         try
         {
-            return await Task.Run(() => PrepareAsync(operation, record, node, stretched, cancellation), CancellationToken.None).ConfigureAwait(false);
+            return await Task.Run(() => PrepareAsync(operation, record, node, stretched, cancellation), CancellationToken.None)
+                .ConfigureAwait(false);
         }
         catch (OperationCanceledException)
         {

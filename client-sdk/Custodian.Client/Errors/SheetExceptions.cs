@@ -53,7 +53,8 @@ public sealed class SheetNotClaimedException : CustodyException
 public sealed class SheetWaitingException : CustodyException
 {
     internal SheetWaitingException(DateTimeOffset opens, IReadOnlyDictionary<NodeId, NodeOutcome> nodes)
-        : base(string.Create(CultureInfo.InvariantCulture, $"the recovery sheet opens at {opens:u} at the earliest"), nodes) => Opens = opens;
+        : base(string.Create(CultureInfo.InvariantCulture, $"the recovery sheet opens at {opens:u} at the earliest"), nodes) =>
+        Opens = opens;
 
     /// <summary>The earliest time at which it opens, by the nodes' clocks.</summary>
     public DateTimeOffset Opens { get; }

@@ -58,7 +58,9 @@ internal sealed class NodeAttempt : IDisposable
             cancellation.ThrowIfCancellationRequested();
 
             // A sheet has no attempts to count.
-            Reply<EvaluateResponse> reply = await (_header.Sheet is null ? CountedAsync(request, cancellation) : _operation.EvaluateAsync(Node, request, cancellation)).ConfigureAwait(false);
+            Reply<EvaluateResponse> reply = await (
+                _header.Sheet is null ? CountedAsync(request, cancellation) : _operation.EvaluateAsync(Node, request, cancellation)
+            ).ConfigureAwait(false);
             return reply.IsAnswer ? TryCheck(reply.Value) : Answer(reply.Outcome);
         }
         catch (OperationCanceledException)

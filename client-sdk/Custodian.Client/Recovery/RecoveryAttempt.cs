@@ -29,10 +29,7 @@ internal sealed class RecoveryAttempt : IDisposable
         _ending = CancellationTokenSource.CreateLinkedTokenSource(operation.Core.Closing);
         _search = new SubsetSearch(record.Header.Threshold, IsRecoveryKey);
         _progress = new StageProgress(operation.Progress, CustodyStage.Evaluating, asked.Length);
-        ImmutableArray<NodeAttempt> attempts =
-        [
-            .. asked.Select(p => new NodeAttempt(operation, record, p, stretched)),
-        ];
+        ImmutableArray<NodeAttempt> attempts = [.. asked.Select(p => new NodeAttempt(operation, record, p, stretched))];
         _ = RunAllAsync(attempts, _ending.Token);
     }
 

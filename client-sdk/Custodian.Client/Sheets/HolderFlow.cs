@@ -26,7 +26,8 @@ internal sealed class HolderFlow(Operation login, SheetKeys keys)
         HolderView view = await DescribeAsync(needsAll: true, cancellation).ConfigureAwait(false);
         SheetStanding sheet = FindOrThrow(view);
         ImmutableArray<NodeId> idle = sheet.ToClaim;
-        var replies = await Task.WhenAll(idle.Select(node => _byToken.ClaimAsync(node, sheet.Header.RecordId, cancellation))).ConfigureAwait(false);
+        var replies = await Task.WhenAll(idle.Select(node => _byToken.ClaimAsync(node, sheet.Header.RecordId, cancellation)))
+            .ConfigureAwait(false);
         sheet = FindOrThrow(idle.Zip(replies).Aggregate(view, (before, claim) => AfterClaim(before, claim.First, claim.Second)));
         int claimed = sheet.NodesThatShow(state => state is SheetState.Waiting or SheetState.Open).Count();
         return sheet.State switch
@@ -85,14 +86,16 @@ internal sealed class HolderFlow(Operation login, SheetKeys keys)
             : good >= t ? new TooFewNodesException(good + 1, good, outcomes)
             : IsEnough(outcome => outcome.Refusal?.Reason == RefusalReason.RecordDestroyed) ? new SheetDeletedException(outcomes)
             : IsEnough(outcome => outcome.Refusal?.Reason == RefusalReason.WrongState) ? new SheetStoppedException(outcomes)
-            : sheet.OpensByLogin && IsEnough(Absence.IsTokenTrouble) ? new TokenRejectedException("too few nodes take the access tokens", outcomes)
+            : sheet.OpensByLogin && IsEnough(Absence.IsTokenTrouble)
+                ? new TokenRejectedException("too few nodes take the access tokens", outcomes)
             : HolderView.ExplainShortage(t, good, outcomes);
     }
 
     private OpenedSheet Read(SheetStanding sheet, RecoveryAttempt attempt, IReadOnlyDictionary<NodeId, NodeOutcome> outcomes)
     {
         using OpenedRecord opened = new(attempt);
-        return opened.Payload is { } payload && AccountId.Derive(sheet.Header.SetId, payload.Issuer, payload.Subject) == sheet.Header.AccountId
+        return
+            opened.Payload is { } payload && AccountId.Derive(sheet.Header.SetId, payload.Issuer, payload.Subject) == sheet.Header.AccountId
             ? new OpenedSheet(sheet, payload, keys.Pass(payload.Secret), outcomes)
             : throw new DamagedRecordException(outcomes);
     }
@@ -114,10 +117,16 @@ internal sealed class HolderFlow(Operation login, SheetKeys keys)
         using var either = CancellationTokenSource.CreateLinkedTokenSource(grace.Token, cancellation);
         HolderView view = new(login.Set, [], [], login.LoginAccount);
         bool isEnough = false;
-        await foreach (var call in Task.WhenEach(login.Set.Nodes.Select(node => DescribeAsync(node.Id, either.Token))).ConfigureAwait(false))
+        await foreach (
+            var call in Task.WhenEach(login.Set.Nodes.Select(node => DescribeAsync(node.Id, either.Token))).ConfigureAwait(false)
+        )
         {
             var (node, shown, outcome) = await call.ConfigureAwait(false);
-            view = view with { Answers = shown is { } known ? view.Answers.Add(node, known) : view.Answers, Outcomes = view.Outcomes.Add(node, outcome) };
+            view = view with
+            {
+                Answers = shown is { } known ? view.Answers.Add(node, known) : view.Answers,
+                Outcomes = view.Outcomes.Add(node, outcome),
+            };
             if (!needsAll && !isEnough && view.Find()?.CanOpen == true)
             {
                 isEnough = true;
@@ -129,7 +138,10 @@ internal sealed class HolderFlow(Operation login, SheetKeys keys)
         return view;
     }
 
-    private async Task<(NodeId Node, ImmutableArray<ShownSheet>? Shown, NodeOutcome Outcome)> DescribeAsync(NodeId node, CancellationToken cancellation)
+    private async Task<(NodeId Node, ImmutableArray<ShownSheet>? Shown, NodeOutcome Outcome)> DescribeAsync(
+        NodeId node,
+        CancellationToken cancellation
+    )
     {
         try
         {

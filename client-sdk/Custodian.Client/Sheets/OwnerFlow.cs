@@ -29,16 +29,22 @@ internal sealed class OwnerFlow(Operation operation)
         return new SheetOverview(view, view.Summarise(sheet => key.Length == 0 ? null : SheetKeys.IsKeptIn(key.Span, sheet)), outcomes);
     }
 
-    internal Task<SheetChange> StopAsync(SheetSummary sheet, CancellationToken cancellation) => ChangeAsync(sheet, async (calls, node) =>
+    internal Task<SheetChange> StopAsync(SheetSummary sheet, CancellationToken cancellation) =>
+        ChangeAsync(sheet, async (calls, node) =>
             Expect(await calls.StopAsync(node, sheet.Record, cancellation).ConfigureAwait(false), isStopped: true)
         );
 
-    internal Task<SheetChange> ResumeAsync(SheetSummary sheet, CancellationToken cancellation) => ChangeAsync(sheet, async (calls, node) =>
+    internal Task<SheetChange> ResumeAsync(SheetSummary sheet, CancellationToken cancellation) =>
+        ChangeAsync(sheet, async (calls, node) =>
             Expect(await calls.ResumeAsync(node, sheet.Record, cancellation).ConfigureAwait(false), isStopped: false)
         );
 
     /// <summary>Deletes those of these sheets that are live and hold the key. A crash in here leaves sheets that the next list shows.</summary>
-    internal async Task<IReadOnlyList<SheetChange>> DeleteAsync(IEnumerable<SheetSummary> sheets, SecretBytes key, CancellationToken cancellation)
+    internal async Task<IReadOnlyList<SheetChange>> DeleteAsync(
+        IEnumerable<SheetSummary> sheets,
+        SecretBytes key,
+        CancellationToken cancellation
+    )
     {
         SheetChange?[] changes = await Task.WhenAll(sheets.Select(sheet => TryDeleteAsync(sheet, key, cancellation))).ConfigureAwait(false);
         return [.. changes.OfType<SheetChange>()];
@@ -82,7 +88,9 @@ internal sealed class OwnerFlow(Operation operation)
     )
     {
         Operation calls = operation.Under(name, account);
-        var outcomes = await Task.WhenAll(nodes.Select(async node => KeyValuePair.Create(node, await ChangeAtAsync(node).ConfigureAwait(false))))
+        var outcomes = await Task.WhenAll(
+                nodes.Select(async node => KeyValuePair.Create(node, await ChangeAtAsync(node).ConfigureAwait(false)))
+            )
             .ConfigureAwait(false);
         return new SheetChange(name.SheetNumber, record, outcomes.ToImmutableDictionary());
 

@@ -13,7 +13,8 @@ internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, No
 
     internal ImmutableArray<NodeId> TooOld => [.. Nodes.Where(node => answers.GetValueOrDefault(node) is { ShortestWait: null })];
 
-    internal TimeSpan ShortestWait => set.Participants.Max(node => answers.GetValueOrDefault(node.Id)?.ShortestWait) ?? TimeSpan.FromDays(1);
+    internal TimeSpan ShortestWait =>
+        set.Participants.Max(node => answers.GetValueOrDefault(node.Id)?.ShortestWait) ?? TimeSpan.FromDays(1);
 
     internal int? FreeNumber =>
         Enumerable
@@ -34,7 +35,10 @@ internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, No
     /// <summary>The generation of a new sheet under this name.</summary>
     internal ulong NextGeneration(SetId name) =>
         GenerationChoice
-            .Choose([.. answers.Select(a => (a.Key, a.Value.Accounts.FirstOrDefault(s => s.Set == name)?.HighestClaim ?? 0))], set.Threshold)
+            .Choose(
+                [.. answers.Select(a => (a.Key, a.Value.Accounts.FirstOrDefault(s => s.Set == name)?.HighestClaim ?? 0))],
+                set.Threshold
+            )
             .Next;
 
     /// <summary>The sheets to list, by number. Under one number, the live sheet that most nodes show comes first.</summary>

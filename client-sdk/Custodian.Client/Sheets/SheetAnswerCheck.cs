@@ -41,7 +41,9 @@ internal static class SheetAnswerCheck
         SetId name = SetId.Parse(response.SetId);
         ImmutableArray<ShownSheet> tombstones =
         [
-            .. response.Records.Where(IsTombstone).Select(r => new ShownSheet(node, name, RecordId.Read(r.RecordId.Span), null, r.Sheet ?? new())),
+            .. response
+                .Records.Where(IsTombstone)
+                .Select(r => new ShownSheet(node, name, RecordId.Read(r.RecordId.Span), null, r.Sheet ?? new())),
         ];
         SheetAccount read = new(name, tombstones, null, response.Records.Select(r => r.Generation).DefaultIfEmpty().Max());
         if (response.Records.FirstOrDefault(r => !IsTombstone(r)) is not { } live)
@@ -49,7 +51,10 @@ internal static class SheetAnswerCheck
             return read;
         }
 
-        SheetAccount refused = read with { RefusedRecord = live.RecordId.Length == RecordId.Size ? RecordId.Read(live.RecordId.Span) : null };
+        SheetAccount refused = read with
+        {
+            RefusedRecord = live.RecordId.Length == RecordId.Size ? RecordId.Read(live.RecordId.Span) : null,
+        };
         if (!Header.TryParse(live.Header.Span, out Header? header, out FieldFault? fault))
         {
             return refused with { Refusal = $"it shows a header that is refused: {fault}" };
@@ -60,8 +65,14 @@ internal static class SheetAnswerCheck
             : StretchingCost.Of(header.Kdf) != Cost ? "it shows a sheet that stretches its secret at another cost"
             : DescribeAnswerCheck.CheckHeader(header, live, node, name, minThreshold, account ?? header.AccountId);
         return refusal is null
-            ? read with { Shown = tombstones.Add(new ShownSheet(node, name, header.RecordId, header, live.Sheet)) }
-            : refused with { Refusal = refusal };
+            ? read with
+            {
+                Shown = tombstones.Add(new ShownSheet(node, name, header.RecordId, header, live.Sheet)),
+            }
+            : refused with
+            {
+                Refusal = refusal,
+            };
     }
 
     /// <summary>Reads a node's answer to a holder's Describe. What it shows is null if the node counts as silent.</summary>
@@ -69,7 +80,12 @@ internal static class SheetAnswerCheck
     /// <param name="node">The node that gave it.</param>
     /// <param name="set">The set, under the sheet's name.</param>
     /// <param name="claim">The holder's claim key.</param>
-    internal static (ImmutableArray<ShownSheet>? Shown, string? WhyFaulty) ReadForHolder(Wire.DescribeResponse response, NodeId node, CustodianSet set, SigningKey claim)
+    internal static (ImmutableArray<ShownSheet>? Shown, string? WhyFaulty) ReadForHolder(
+        Wire.DescribeResponse response,
+        NodeId node,
+        CustodianSet set,
+        SigningKey claim
+    )
     {
         if (WhyFaulty(response, node, set.Id) is { } why)
         {

@@ -22,7 +22,8 @@ public sealed class SheetChange
     public bool IsComplete => Missing.IsEmpty;
 
     /// <summary>The time until a sheet can be resumed again, if a node refused because it takes that once a day. Otherwise null.</summary>
-    public TimeSpan? RetryAfter => Nodes.Values.Max(node => node.Refusal is { Reason: RefusalReason.Delayed } late ? late.RetryAfter : null);
+    public TimeSpan? RetryAfter =>
+        Nodes.Values.Max(node => node.Refusal is { Reason: RefusalReason.Delayed } late ? late.RetryAfter : null);
 
     /// <summary>How each node fared that was asked.</summary>
     public IReadOnlyDictionary<NodeId, NodeOutcome> Nodes { get; }

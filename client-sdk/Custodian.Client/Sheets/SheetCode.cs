@@ -78,7 +78,8 @@ public sealed class SheetCode : IDisposable
     public bool HasLastGroup(ReadOnlySpan<char> typed)
     {
         Span<byte> read = stackalloc byte[GroupSize];
-        bool matches = CodeText.Read(typed, read) == SheetCodeFault.None && CryptographicOperations.FixedTimeEquals(read, Ascii[^GroupSize..]);
+        bool matches =
+            CodeText.Read(typed, read) == SheetCodeFault.None && CryptographicOperations.FixedTimeEquals(read, Ascii[^GroupSize..]);
         CryptographicOperations.ZeroMemory(read);
         return matches;
     }

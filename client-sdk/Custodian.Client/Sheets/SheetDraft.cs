@@ -10,7 +10,11 @@ namespace Custodian.Client;
 /// </summary>
 public sealed class SheetDraft : IAsyncDisposable
 {
-    [SuppressMessage("Usage", "CA2213:Disposable fields should be disposed", Justification = "it has no wait handle, and late calls still pass it")]
+    [SuppressMessage(
+        "Usage",
+        "CA2213:Disposable fields should be disposed",
+        Justification = "it has no wait handle, and late calls still pass it"
+    )]
     private readonly SemaphoreSlim _turn = new(1);
     private readonly ClientCore _core;
     private readonly SheetMaking _making;
@@ -68,7 +72,8 @@ public sealed class SheetDraft : IAsyncDisposable
 
     /// <summary>Deletes what the nodes have stored, also of a finished sheet. The printed page is void. It can be repeated.</summary>
     /// <param name="cancellation">Cancels; what was deleted stays deleted.</param>
-    public Task<SheetChange> AbandonAsync(CancellationToken cancellation = default) => InTurnAsync(
+    public Task<SheetChange> AbandonAsync(CancellationToken cancellation = default) =>
+        InTurnAsync(
             () =>
             {
                 _isAbandoned = true;

@@ -39,7 +39,12 @@ internal sealed class SheetMaking : IDisposable
             Participants = [.. Nodes.Select((node, i) => new HeaderParticipant(node, (byte)(i + 1)))],
             Kdf = SheetAnswerCheck.Cost.WithSalt(RandomNumberGenerator.GetBytes(Limits.NewSaltSize)),
             CreatedUnixMs = 0,
-            Sheet = new SheetFields(_keys.Claim.PublicKey.ToArray(), pass.PublicKey.ToArray(), options.ChosenWait, (Wire.SheetKind)options.Kind),
+            Sheet = new SheetFields(
+                _keys.Claim.PublicKey.ToArray(),
+                pass.PublicKey.ToArray(),
+                options.ChosenWait,
+                (Wire.SheetKind)options.Kind
+            ),
         };
     }
 
@@ -63,7 +68,12 @@ internal sealed class SheetMaking : IDisposable
     /// <param name="key">The key. The caller disposes it.</param>
     /// <param name="options">Options that are fit.</param>
     /// <param name="cancellation">Cancels.</param>
-    internal static async Task<SheetMaking> BeginAsync(Operation login, KeyMaterial key, SheetOptions options, CancellationToken cancellation)
+    internal static async Task<SheetMaking> BeginAsync(
+        Operation login,
+        KeyMaterial key,
+        SheetOptions options,
+        CancellationToken cancellation
+    )
     {
         var (view, outcomes) = await new OwnerFlow(login).AskAsync(cancellation).ConfigureAwait(false);
         outcomes = outcomes.RemoveRange(login.Set.Nodes.Where(node => node.Retired).Select(node => node.Id));
@@ -75,10 +85,19 @@ internal sealed class SheetMaking : IDisposable
         ThrowUnlessAllAnswered(outcomes);
         if (options.ChosenWait < view.ShortestWait)
         {
-            throw new ArgumentException($"{nameof(options.Wait)} must be at least {view.ShortestWait.TotalSeconds:0} s at these nodes", nameof(options));
+            throw new ArgumentException(
+                $"{nameof(options.Wait)} must be at least {view.ShortestWait.TotalSeconds:0} s at these nodes",
+                nameof(options)
+            );
         }
 
-        SheetMaking making = new(login, view, view.FreeNumber ?? throw new SheetRefusedException(SheetRefusal.NoFreeNumber, outcomes), key, options);
+        SheetMaking making = new(
+            login,
+            view,
+            view.FreeNumber ?? throw new SheetRefusedException(SheetRefusal.NoFreeNumber, outcomes),
+            key,
+            options
+        );
         using SecretBytes payload = making.Serialise();
         if (payload.Length > Limits.MaxPayloadSize)
         {
@@ -104,8 +123,12 @@ internal sealed class SheetMaking : IDisposable
         }
 
         Wire.SheetStatus idle = new() { State = Wire.SheetState.Idle };
-        var answers = Nodes.ToDictionary(node => node, node =>
-            new NodeSheets([new SheetAccount(_plan.SetId, [new ShownSheet(node, _plan.SetId, Record, record.Header, idle)], null, 0)], null)
+        var answers = Nodes.ToDictionary(
+            node => node,
+            node => new NodeSheets(
+                [new SheetAccount(_plan.SetId, [new ShownSheet(node, _plan.SetId, Record, record.Header, idle)], null, 0)],
+                null
+            )
         );
         return new OwnerView(_login.Set, answers).Summarise(_ => true).Single();
     }
@@ -118,7 +141,9 @@ internal sealed class SheetMaking : IDisposable
             return new SheetChange(Code.Number, Record, CustodyException.NoNodes);
         }
 
-        SheetChange change = await new OwnerFlow(_login).DeleteAsync(_record.Header, _record.Keys.Owner, _sent, cancellation).ConfigureAwait(false);
+        SheetChange change = await new OwnerFlow(_login)
+            .DeleteAsync(_record.Header, _record.Keys.Owner, _sent, cancellation)
+            .ConfigureAwait(false);
         _sent.IntersectWith(change.Missing);
         return change;
     }
@@ -136,9 +161,10 @@ internal sealed class SheetMaking : IDisposable
         NodeOutcome[] failures = [.. outcomes.Values.Where(outcome => outcome.Condition != NodeCondition.Answered)];
         if (failures.Length > 0)
         {
-            throw failures.Any(f => f.Refusal?.Reason == RefusalReason.WrongState) ? new SheetRefusedException(SheetRefusal.NumberTaken, outcomes)
-                : failures.All(Absence.IsTokenTrouble) ? new TokenRejectedException("too few nodes take the access tokens", outcomes)
-                : new TooFewNodesException(outcomes.Count, outcomes.Count - failures.Length, outcomes);
+            throw failures.Any(f => f.Refusal?.Reason == RefusalReason.WrongState)
+                ? new SheetRefusedException(SheetRefusal.NumberTaken, outcomes)
+            : failures.All(Absence.IsTokenTrouble) ? new TokenRejectedException("too few nodes take the access tokens", outcomes)
+            : new TooFewNodesException(outcomes.Count, outcomes.Count - failures.Length, outcomes);
         }
     }
 
@@ -172,14 +198,17 @@ internal sealed class SheetMaking : IDisposable
     private async Task StoreAsync(NewRecord record, NodeId[] lacking, CancellationToken cancellation)
     {
         using SecretBytes stretched = await RecoveryFlow.StretchAsync(_calls, _keys.Secret, _plan.Kdf, cancellation).ConfigureAwait(false);
-        var replies = await Task.WhenAll(lacking.Select(node => PreparedNode.TryPrepareAsync(_calls, Record, node, stretched, cancellation)))
+        var replies = await Task.WhenAll(
+                lacking.Select(node => PreparedNode.TryPrepareAsync(_calls, Record, node, stretched, cancellation))
+            )
             .ConfigureAwait(false);
         try
         {
             cancellation.ThrowIfCancellationRequested();
             ThrowUnlessAllAnswered(WithStored(lacking, replies.Select(reply => reply.Outcome)));
             _sent.UnionWith(lacking);
-            NodeOutcome[] outcomes = await Task.WhenAll(replies.Select(r => DepositAsync(record, r.Value!, cancellation))).ConfigureAwait(false);
+            NodeOutcome[] outcomes = await Task.WhenAll(replies.Select(r => DepositAsync(record, r.Value!, cancellation)))
+                .ConfigureAwait(false);
             _stored.UnionWith(lacking.Where((_, i) => outcomes[i].Condition == NodeCondition.Answered));
             ThrowUnlessAllAnswered(WithStored(lacking, outcomes));
         }

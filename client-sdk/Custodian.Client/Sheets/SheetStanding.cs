@@ -47,7 +47,8 @@ public sealed class SheetStanding
     internal bool OpensByLogin => IsOwn && Kind == SheetKind.Drawer;
 
     /// <summary>The nodes that would answer an Evaluate.</summary>
-    internal ImmutableArray<NodeId> Willing => [.. NodesThatShow(state => OpensByLogin ? state != SheetState.Stopped : state == SheetState.Open)];
+    internal ImmutableArray<NodeId> Willing =>
+        [.. NodesThatShow(state => OpensByLogin ? state != SheetState.Stopped : state == SheetState.Open)];
 
     /// <summary>The nodes that get a Claim.</summary>
     internal ImmutableArray<NodeId> ToClaim => State == SheetState.Stopped ? [] : [.. NodesThatShow(state => state == SheetState.Idle)];

@@ -10,7 +10,11 @@ public sealed class SheetsPageTests
         await RunAsync(printed);
 
         string page = Repository.Read("docs/apps/sheets.md");
-        Assert.Contains($"{Excerpt.Of("tests/Custodian.Client.Tests/Readme/SheetsPageTests.cs", "page")}\n```", page, StringComparison.Ordinal);
+        Assert.Contains(
+            $"{Excerpt.Of("tests/Custodian.Client.Tests/Readme/SheetsPageTests.cs", "page")}\n```",
+            page,
+            StringComparison.Ordinal
+        );
         Assert.Contains($"```text\n{printed}```", page, StringComparison.Ordinal);
     }
 
@@ -25,7 +29,7 @@ public sealed class SheetsPageTests
         await using CustodianClient anna = custodians.NewClient("anna");
         await using SheetDraft draft = await anna.BeginSheetAsync(key, new SheetOptions { Kind = SheetKind.Trusted, KeyIsRandom = true });
         string paper = draft.Code.ToGroups();
-        await draft.FinishAsync(paper[^4..]);
+        await draft.FinishAsync(paper.AsSpan()[^4..]);
 
         // Her brother has the paper, and no login. In an app: new SheetHolder(set, code).
         using SheetCode code = SheetCode.Parse(paper);

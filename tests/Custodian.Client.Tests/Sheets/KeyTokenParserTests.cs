@@ -13,7 +13,10 @@ public sealed class KeyTokenParserTests : IDisposable
     public void Read_AnySignedToken_GivesItsClaimsUnderItsOwnTypeAlone()
     {
         Draws draws = new("claims of key tokens");
-        string Text() => string.Concat(Enumerable.Range(0, draws.Between(1, 40)).Select(_ => draws.Pick<string>(["a", "\"", "\\", "\0", ".", "é", "😀"])));
+        string Text() =>
+            string.Concat(
+                Enumerable.Range(0, draws.Between(1, 40)).Select(_ => draws.Pick<string>(["a", "\"", "\\", "\0", ".", "é", "😀"]))
+            );
         Assert.All(Effort.Rounds(20, 2000), _ =>
         {
             (string, string)? owner = draws.Chance(50) ? (Text(), Text()) : null;
@@ -33,7 +36,10 @@ public sealed class KeyTokenParserTests : IDisposable
         string good = KeyToken.Sign(_key, "node-1", Now);
         KeyToken?[] read =
         [
-            .. Mutants.OfText(good, Effort.Rounds(500, 50_000), "key tokens").Where(m => m != good).Select(m => KeyToken.Read(m, KeyToken.SheetType)),
+            .. Mutants
+                .OfText(good, Effort.Rounds(500, 50_000), "key tokens")
+                .Where(m => m != good)
+                .Select(m => KeyToken.Read(m, KeyToken.SheetType)),
         ];
         Assert.Contains(read, token => token is null);
         Assert.Contains(read, token => token is not null);

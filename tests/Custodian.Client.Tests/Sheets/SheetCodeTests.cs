@@ -21,12 +21,15 @@ public sealed class SheetCodeTests
     [Fact]
     public void Parse_EachWrongCharacter_IsCaught() => Assert.All(Codes, code =>
         {
-            IEnumerable<string> wrong = code.SelectMany((right, i) => Alphabet.Where(c => c != right).Select(c => $"{code[..i]}{c}{code[(i + 1)..]}"));
+            IEnumerable<string> wrong = code.SelectMany(
+                (right, i) => Alphabet.Where(c => c != right).Select(c => $"{code[..i]}{c}{code[(i + 1)..]}")
+            );
             Assert.Equal(Enumerable.Repeat(SheetCodeFault.Checksum, 28 * 31), wrong.Select(FaultOf));
         });
 
     [Fact]
-    public void Parse_EachSwapOfNeighbours_IsCaught() => Assert.All(Codes, code =>
+    public void Parse_EachSwapOfNeighbours_IsCaught() =>
+        Assert.All(Codes, code =>
             Assert.All(Enumerable.Range(0, 27).Where(i => code[i] != code[i + 1]), i =>
                 Assert.Equal(SheetCodeFault.Checksum, FaultOf($"{code[..i]}{code[i + 1]}{code[i]}{code[(i + 2)..]}"))
             )
@@ -36,14 +39,40 @@ public sealed class SheetCodeTests
     public void Parse_AsPeopleTypeAndPaste_GivesTheSameCode()
     {
         Draws draws = new("typed codes");
-        string[] fillers = ["", "", " ", "-", "\r\n", "\t", "\u00A0", "\u00AD", "\u200B", "\u200F", "\u2011", "\u2014", "\u2212", "\uFEFF", "\uFF0D"];
+        string[] fillers =
+        [
+            "",
+            "",
+            " ",
+            "-",
+            "\r\n",
+            "\t",
+            "\u00A0",
+            "\u00AD",
+            "\u200B",
+            "\u200F",
+            "\u2011",
+            "\u2014",
+            "\u2212",
+            "\uFEFF",
+            "\uFF0D",
+        ];
         string Typed(char c) =>
             draws.Pick(fillers)
-            + draws.Pick<char>([c, char.ToLowerInvariant(c), (char)(c + 0xFEE0), .. c == '0' ? "Oo" : c == '1' ? "IiLl" : ""]);
+            + draws.Pick<char>([
+                c,
+                char.ToLowerInvariant(c),
+                (char)(c + 0xFEE0),
+                .. c == '0' ? "Oo"
+                : c == '1' ? "IiLl"
+                : "",
+            ]);
         Assert.All(Effort.Rounds(200, 20_000), _ =>
         {
             string code = draws.Pick(Codes);
-            using SheetCode read = SheetCode.Parse(draws.Pick<string>(["", "https://app.test/#sheet=x#SHEET="]) + string.Concat(code.Select(Typed)));
+            using SheetCode read = SheetCode.Parse(
+                draws.Pick<string>(["", "https://app.test/#sheet=x#SHEET="]) + string.Concat(code.Select(Typed))
+            );
             Assert.Equal(code, Encoding.ASCII.GetString(read.Ascii));
         });
     }
@@ -66,7 +95,9 @@ public sealed class SheetCodeTests
     public void Parse_Mutants_NeverThrowsAndTakesOnlyWhatItWouldPrint()
     {
         using SheetCode good = SheetCode.Parse(Codes[0]);
-        var faults = Mutants.OfText(good.ToLink(new Uri("https://app.test/")), Effort.Rounds(2000, 200_000), "sheet codes").ToLookup(FaultOf);
+        var faults = Mutants
+            .OfText(good.ToLink(new Uri("https://app.test/")), Effort.Rounds(2000, 200_000), "sheet codes")
+            .ToLookup(FaultOf);
         Assert.Equal(4, faults.Count);
         Assert.All(faults[SheetCodeFault.None], text =>
         {
@@ -118,5 +149,7 @@ public sealed class SheetCodeTests
     }
 
     private static int Remainder(string code) =>
-        (int)(code.Aggregate(System.Numerics.BigInteger.Zero, (sum, c) => (sum * 32) + Alphabet.IndexOf(c, StringComparison.Ordinal)) % 1021);
+        (int)(
+            code.Aggregate(System.Numerics.BigInteger.Zero, (sum, c) => (sum * 32) + Alphabet.IndexOf(c, StringComparison.Ordinal)) % 1021
+        );
 }

@@ -12,7 +12,8 @@ public sealed class SheetHolderTests
     public async Task Open_WithoutALogin_GivesTheKeyOnlyBetweenTheWaitAndTheClosing()
     {
         await using ScriptedSet set = await ThreeNodesAsync();
-        await using SheetDraft draft = await set.NewClient().BeginSheetAsync(ScriptedSet.Key, Options() with { Label = "mine", ContentType = "a/b" });
+        await using SheetDraft draft = await set.NewClient()
+            .BeginSheetAsync(ScriptedSet.Key, Options() with { Label = "mine", ContentType = "a/b" });
         await draft.FinishAsync();
         await using SheetHolder holder = set.NewHolder(draft.Code.ToGroups());
 
@@ -30,7 +31,10 @@ public sealed class SheetHolderTests
         using OpenedSheet opened = await holder.OpenAsync();
         using SigningKey pass = opened.CopyPass();
         Assert.True(opened.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
-        Assert.Equal(("mine", "a/b", TestTokens.Issuer, set.Subject, false), (opened.Label, opened.ContentType, opened.Issuer, opened.Subject, opened.IsOwn));
+        Assert.Equal(
+            ("mine", "a/b", TestTokens.Issuer, set.Subject, false),
+            (opened.Label, opened.ContentType, opened.Issuer, opened.Subject, opened.IsOwn)
+        );
         Assert.Equal(draft.PassPublicKey.ToArray(), pass.PublicKey.ToArray());
         Assert.Equal([1, 1, 1], set.Counts("Evaluate"));
         Assert.Equal([0, 0, 0], set.Counts("Confirm"));
@@ -186,7 +190,9 @@ public sealed class SheetHolderTests
     {
         await using ScriptedSet set = await ThreeNodesAsync();
         string code = await set.NewClient().MakeAsync();
-        await using SheetHolder holder = set.NewHolder(code, configure: o => o.TimeProvider = new TestClock(TimeProvider.System.GetUtcNow().AddHours(hours)));
+        await using SheetHolder holder = set.NewHolder(code, configure: o =>
+            o.TimeProvider = new TestClock(TimeProvider.System.GetUtcNow().AddHours(hours))
+        );
 
         var wrong = await Assert.ThrowsAsync<WrongClockException>(() => holder.CheckAsync());
 
@@ -217,7 +223,8 @@ public sealed class SheetHolderTests
         SheetSummary sheet = await owner.OnlySheetAsync();
         foreach (ScriptedNode node in set.Nodes)
         {
-            node.Script.Before = (method, cancellation) => method == "Evaluate" ? owner.StopSheetAsync(sheet, cancellation) : Task.CompletedTask;
+            node.Script.Before = (method, cancellation) =>
+                method == "Evaluate" ? owner.StopSheetAsync(sheet, cancellation) : Task.CompletedTask;
         }
 
         await Assert.ThrowsAsync<SheetStoppedException>(() => holder.OpenAsync());

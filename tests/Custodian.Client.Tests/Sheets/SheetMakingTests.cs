@@ -10,10 +10,15 @@ public sealed class SheetMakingTests
     {
         await using ScriptedSet set = await ThreeNodesAsync();
         CustodianClient owner = set.NewClient();
-        await using SheetDraft draft = await owner.BeginSheetAsync(ScriptedSet.Key, new SheetOptions { Kind = SheetKind.Trusted, KeyIsRandom = true });
+        await using SheetDraft draft = await owner.BeginSheetAsync(
+            ScriptedSet.Key,
+            new SheetOptions { Kind = SheetKind.Trusted, KeyIsRandom = true }
+        );
         string group = draft.Code.ToGroups()[^4..];
 
-        var wrong = await Assert.ThrowsAsync<MistypedSheetCodeException>(() => draft.FinishAsync((group[0] == 'A' ? "B" : "A") + group[1..]));
+        var wrong = await Assert.ThrowsAsync<MistypedSheetCodeException>(() =>
+            draft.FinishAsync((group[0] == 'A' ? "B" : "A") + group[1..])
+        );
         Assert.Equal(SheetCodeFault.LastGroup, wrong.Fault);
         Assert.All(set.Nodes, node => Assert.Equal(["Sheets"], node.Script.Calls));
 
@@ -87,7 +92,8 @@ public sealed class SheetMakingTests
     public async Task Finish_AgainAfterANodeFailed_MakesTheSamePageWork(string step, int[] deposits)
     {
         await using ScriptedSet set = await ThreeNodesAsync();
-        await using SheetDraft draft = await set.NewClient(o => o.MaxRetries = 0).BeginSheetAsync(ScriptedSet.Key, Options(SheetKind.Drawer));
+        await using SheetDraft draft = await set.NewClient(o => o.MaxRetries = 0)
+            .BeginSheetAsync(ScriptedSet.Key, Options(SheetKind.Drawer));
         set.Break(step, 2);
         Assert.True((await Assert.ThrowsAsync<TooFewNodesException>(() => draft.FinishAsync())).IsTransient);
 

@@ -196,7 +196,12 @@ public sealed class SheetOwnerTests
         CustodianClient owner = set.NewClient();
         await owner.MakeAsync();
         byte[] good = set[0].Rules.Sheets(ScriptedSet.Id, new TestTokens.Claims(TestTokens.Issuer, set.Subject, "")).ToByteArray();
-        foreach (Wire.SheetsResponse mutant in Mutants.Of(good, Effort.Rounds(100, 5000), "answers to Sheets").Select(TryParse).OfType<Wire.SheetsResponse>())
+        foreach (
+            Wire.SheetsResponse mutant in Mutants
+                .Of(good, Effort.Rounds(100, 5000), "answers to Sheets")
+                .Select(TryParse)
+                .OfType<Wire.SheetsResponse>()
+        )
         {
             set[0].Script.Sheets = answer =>
             {

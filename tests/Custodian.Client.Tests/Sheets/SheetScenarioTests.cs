@@ -13,7 +13,9 @@ public sealed class SheetScenarioTests
         System.IO.File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "vectors", "sheet-rules-v1.json"))
     )!;
 
-    private static readonly Dictionary<string, Header> Headers = File["sheets"]!.AsObject().ToDictionary(s => s.Key, s => HeaderOf(s.Value!));
+    private static readonly Dictionary<string, Header> Headers = File["sheets"]!
+        .AsObject()
+        .ToDictionary(s => s.Key, s => HeaderOf(s.Value!));
 
     [Fact]
     public void OwnerView_EachScenario_GivesWhatItExpects() => Assert.All(File["owner"]!.AsArray(), scenario =>
@@ -36,8 +38,9 @@ public sealed class SheetScenarioTests
             CustodianSet set = SetOf(scenario!).Named(Headers["S"].SetId);
             using SigningKey claim = ClaimKeyOf("own");
             var answers = Answering(scenario!)
-                .ToImmutableDictionary(n => n.Node, n =>
-                    SheetAnswerCheck.ReadForHolder(Account(n.Node, set.Id, n.Reports ?? []), n.Node, set, claim).Shown!.Value
+                .ToImmutableDictionary(
+                    n => n.Node,
+                    n => SheetAnswerCheck.ReadForHolder(Account(n.Node, set.Id, n.Reports ?? []), n.Node, set, claim).Shown!.Value
                 );
             AccountId? login = (string?)scenario!["login"] is { } user ? AccountOf(set.Id, user) : null;
             Assert.Equal(scenario["expect"]!.ToJsonString(), Standing(new HolderView(set, answers, [], login)).ToJsonString());
@@ -101,16 +104,24 @@ public sealed class SheetScenarioTests
 
     /// <summary>The nodes that are not silent. The reports are null for a node that is too old.</summary>
     private static IEnumerable<(NodeId Node, JsonArray? Reports)> Answering(JsonNode scenario) =>
-        scenario["shown"]!.AsObject().Where(node => node.Value is not null).Select(node => (NodeId.Parse(node.Key), node.Value as JsonArray));
+        scenario["shown"]!
+            .AsObject()
+            .Where(node => node.Value is not null)
+            .Select(node => (NodeId.Parse(node.Key), node.Value as JsonArray));
 
     private static NodeSheets OwnersAnswer(CustodianSet set, NodeId node, JsonArray? reports)
     {
         Wire.SheetsResponse response = new()
         {
-            Accounts = { (reports ?? []).GroupBy(report => Headers[(string)report!["sheet"]!].SetId, (name, same) => Account(node, name, same)) },
+            Accounts =
+            {
+                (reports ?? []).GroupBy(report => Headers[(string)report!["sheet"]!].SetId, (name, same) => Account(node, name, same)),
+            },
         };
         Assert.Null(SheetAnswerCheck.WhyFaulty(response, node, set.Id));
-        var accounts = response.Accounts.Select(a => SheetAnswerCheck.Read(a, node, set.MinThreshold, AccountOf(SetId.Parse(a.SetId), "owner")));
+        var accounts = response.Accounts.Select(a =>
+            SheetAnswerCheck.Read(a, node, set.MinThreshold, AccountOf(SetId.Parse(a.SetId), "owner"))
+        );
         return reports is null ? NodeSheets.TooOld : new NodeSheets([.. accounts], TimeSpan.FromDays(1));
     }
 
@@ -155,7 +166,12 @@ public sealed class SheetScenarioTests
             Pins = [Convert.ToBase64String(Draws.Bytes($"pin of {node}", 32))],
             Retired = ((string)set["retired"]!).Contains(node, StringComparison.Ordinal),
         });
-        return CustodianSet.Create(ScriptedSet.Id, (int)set["threshold"]!, nodes, new CustodianSetOptions { MinThreshold = (int)set["min_threshold"]! });
+        return CustodianSet.Create(
+            ScriptedSet.Id,
+            (int)set["threshold"]!,
+            nodes,
+            new CustodianSetOptions { MinThreshold = (int)set["min_threshold"]! }
+        );
     }
 
     private static AccountId AccountOf(SetId name, string user) => AccountId.Derive(name, TestTokens.Issuer, user);
@@ -182,7 +198,10 @@ public sealed class SheetScenarioTests
                 CreatedUnixMs = (long)sheet["created"]!,
                 Threshold = (int)sheet["threshold"]!,
                 MaxAttempts = Limits.MaxAttempts,
-                Participants = [.. ((string)sheet["participants"]!).Select((node, i) => new HeaderParticipant(NodeId.Parse($"{node}"), (byte)(i + 1)))],
+                Participants =
+                [
+                    .. ((string)sheet["participants"]!).Select((node, i) => new HeaderParticipant(NodeId.Parse($"{node}"), (byte)(i + 1))),
+                ],
                 Kdf = new StretchParameters([.. new byte[Limits.NewSaltSize]], (int)sheet["memory_kib"]!, 1, 1),
                 Commitment = keys.Commitment.ToArray(),
                 OwnerPublicKey = keys.Owner.PublicKey.ToArray(),

@@ -13,14 +13,20 @@ internal static class SheetSteps
 
     internal static byte[] OtherKey { get; } = Draws.Bytes("another key of a sheet", 32);
 
-    internal static SheetOptions Options(SheetKind kind = SheetKind.Trusted) => new() { Kind = kind, Wait = Week, KeyIsRandom = true };
+    internal static SheetOptions Options(SheetKind kind = SheetKind.Trusted) =>
+        new()
+        {
+            Kind = kind,
+            Wait = Week,
+            KeyIsRandom = true,
+        };
 
     /// <summary>Two of three nodes: enough for most tests, and cheaper.</summary>
     internal static Task<ScriptedSet> ThreeNodesAsync() => ScriptedSet.StartAsync(3, 2);
 
     internal static Task<SheetDraft> BeginAsync(this CustodianClient client) => client.BeginSheetAsync(ScriptedSet.Key, Options());
 
-    internal static Task<SheetSummary> FinishAsync(this SheetDraft draft) => draft.FinishAsync(draft.Code.ToGroups()[^4..]);
+    internal static Task<SheetSummary> FinishAsync(this SheetDraft draft) => draft.FinishAsync(draft.Code.ToGroups().AsSpan()[^4..]);
 
     /// <summary>Makes a sheet, and gives its code.</summary>
     internal static async Task<string> MakeAsync(this CustodianClient client, SheetKind kind = SheetKind.Trusted, byte[]? key = null)
@@ -84,7 +90,12 @@ internal static class SheetSteps
     /// <param name="code">Its code.</param>
     /// <param name="edit">Changes its header.</param>
     /// <param name="subject">The subject in its payload; null for the true one.</param>
-    internal static async Task<NodeOutcome> DepositAsync(this ScriptedSet set, SheetCode code, Func<HeaderFields, HeaderFields> edit, string? subject = null)
+    internal static async Task<NodeOutcome> DepositAsync(
+        this ScriptedSet set,
+        SheetCode code,
+        Func<HeaderFields, HeaderFields> edit,
+        string? subject = null
+    )
     {
         await using ClientCore core = set.NewCore();
         Operation calls = await set.CallsAsync(core, code.Number);
@@ -107,14 +118,18 @@ internal static class SheetSteps
         using EnvelopePayload payload = new(OtherKey, "", "", []) { Issuer = TestTokens.Issuer, Subject = subject ?? set.Subject };
         using NewRecord record = NewRecord.Create(plan, payload.Serialize());
         using SecretBytes stretched = await RecoveryFlow.StretchAsync(calls, keys.Secret, plan.Kdf, CancellationToken.None);
-        NodeOutcome[] outcomes = await Task.WhenAll(set.Nodes.Select(async node =>
+        NodeOutcome[] outcomes = await Task.WhenAll(
+            set.Nodes.Select(async node =>
             {
-                using PreparedNode prepared = (await PreparedNode.PrepareAsync(calls, plan.RecordId, node.Id, stretched, CancellationToken.None)).Value!;
+                using PreparedNode prepared = (
+                    await PreparedNode.PrepareAsync(calls, plan.RecordId, node.Id, stretched, CancellationToken.None)
+                ).Value!;
                 Wire.DepositRequest request = Deposits.RequestFor(calls, record, prepared);
                 byte[] body = SignatureBody.Deposit(record.Header.Hash.Span, request.MaskedShare.Span);
                 request.ClaimSignature = calls.Sign(keys.Claim, SignaturePurpose.Sheet, node.Id, plan.RecordId, body);
                 return (await calls.DepositAsync(node.Id, request, CancellationToken.None)).Outcome;
-            }));
+            })
+        );
         return outcomes[0];
     }
 }

@@ -49,7 +49,10 @@ public sealed class SheetsAtTestNodesTests
         await set.NewClient().DeleteSheetsAsync(ScriptedSet.Key);
 
         Assert.Equal("header.sheet", (await set.DepositAsync(code, plan => plan with { Sheet = null })).Refusal?.Field);
-        Assert.Equal("header.sheet.wait_s", (await set.DepositAsync(code, p => p with { Sheet = p.Sheet! with { Wait = Week / 8 } })).Refusal?.Field);
+        Assert.Equal(
+            "header.sheet.wait_s",
+            (await set.DepositAsync(code, p => p with { Sheet = p.Sheet! with { Wait = Week / 8 } })).Refusal?.Field
+        );
         Assert.Equal(RefusalReason.RecordConflict, (await set.DepositAsync(code, plan => plan with { Generation = 2 })).Refusal?.Reason);
     }
 
