@@ -2,7 +2,9 @@ using Wire = Custodian.Protocol.Wire;
 
 namespace Custodian.Client.Testing;
 
-/// <summary>The state of a recovery sheet at a scripted node (sheets.md section 5). It outlives the record, as the tombstone does.</summary>
+/// <summary>
+/// The state of a recovery sheet at a scripted node (sheets.md section 5). It outlives the record, as the tombstone does.
+/// </summary>
 internal sealed class SheetAtNode(Header header)
 {
     private static readonly TimeSpan s_openFor = TimeSpan.FromDays(30);

@@ -21,7 +21,9 @@ public sealed class MistypedSheetCodeException : CustodyException
         };
 }
 
-/// <summary>These custodians know no sheet with this code. It is for other custodians, was never finished, or was deleted long ago.</summary>
+/// <summary>
+/// These custodians know no sheet with this code. It is for other custodians, was never finished, or was deleted long ago.
+/// </summary>
 public sealed class UnknownSheetException : CustodyException
 {
     internal UnknownSheetException(IReadOnlyDictionary<NodeId, NodeOutcome> nodes)

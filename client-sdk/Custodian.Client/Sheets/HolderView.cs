@@ -41,7 +41,9 @@ internal sealed record HolderView(
             _ => new SheetNotClaimedException(sheet.Nodes),
         };
 
-    /// <summary>Blames the device's clock if the nodes that complain of it would have been enough, and are more than those that took it.</summary>
+    /// <summary>
+    /// Blames the device's clock if the nodes that complain of it would have been enough, and are more than those that took it.
+    /// </summary>
     internal static CustodyException ExplainShortage(int needed, int done, IReadOnlyDictionary<NodeId, NodeOutcome> nodes)
     {
         TimeSpan[] ahead = [.. nodes.Values.Select(node => node.Refusal?.ClockAhead).OfType<TimeSpan>().Order()];

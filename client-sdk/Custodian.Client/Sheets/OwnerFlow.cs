@@ -39,7 +39,9 @@ internal sealed class OwnerFlow(Operation operation)
             Expect(await calls.ResumeAsync(node, sheet.Record, cancellation).ConfigureAwait(false), isStopped: false)
         );
 
-    /// <summary>Deletes those of these sheets that are live and hold the key. A crash in here leaves sheets that the next list shows.</summary>
+    /// <summary>
+    /// Deletes those of these sheets that are live and hold the key. A crash in here leaves sheets that the next list shows.
+    /// </summary>
     internal async Task<IReadOnlyList<SheetChange>> DeleteAsync(
         IEnumerable<SheetSummary> sheets,
         SecretBytes key,

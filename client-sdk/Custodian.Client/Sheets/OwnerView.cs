@@ -59,7 +59,9 @@ internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, No
         ];
     }
 
-    /// <summary>Whether so many nodes say that a sheet is stopped or gone that the vault should drop its pass. False for another set's.</summary>
+    /// <summary>
+    /// Whether so many nodes say that a sheet is stopped or gone that the vault should drop its pass. False for another set's.
+    /// </summary>
     internal bool VoidsPass(SetId sheetSet, RecordId record)
     {
         ShownSheet[] shown = [.. Shown.Where(s => s.Header is not null && s.Set == sheetSet && s.Record == record)];

@@ -24,7 +24,9 @@ public sealed class SheetCode : IDisposable
     /// <summary>The 28 characters.</summary>
     internal ReadOnlySpan<byte> Ascii => _ascii.Span;
 
-    /// <summary>Reads a code or a link, as people give it. Letter case, blanks and hyphens do not count. O is 0, and I and L are 1.</summary>
+    /// <summary>
+    /// Reads a code or a link, as people give it. Letter case, blanks and hyphens do not count. O is 0, and I and L are 1.
+    /// </summary>
     /// <returns>The code, for the caller to dispose.</returns>
     /// <exception cref="MistypedSheetCodeException">The text is no code.</exception>
     public static SheetCode Parse(ReadOnlySpan<char> text) =>
@@ -56,7 +58,9 @@ public sealed class SheetCode : IDisposable
             }
         });
 
-    /// <summary>The text for a QR code: the app's address, with the code as its fragment. A browser sends no fragment to a server.</summary>
+    /// <summary>
+    /// The text for a QR code: the app's address, with the code as its fragment. A browser sends no fragment to a server.
+    /// </summary>
     /// <param name="app">The app's absolute address. Its own fragment is left out.</param>
     /// <exception cref="ArgumentException">The address is relative.</exception>
     /// <exception cref="ObjectDisposedException">The code was disposed.</exception>

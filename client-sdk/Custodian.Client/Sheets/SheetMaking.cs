@@ -8,7 +8,9 @@ using Wire = Custodian.Protocol.Wire;
 
 namespace Custodian.Client.Sheets;
 
-/// <summary>Stores one new sheet at all nodes, in as many tries as it takes (sheets.md section 7). Not thread-safe. Zeroed on dispose.</summary>
+/// <summary>
+/// Stores one new sheet at all nodes, in as many tries as it takes (sheets.md section 7). Not thread-safe. Zeroed on dispose.
+/// </summary>
 internal sealed class SheetMaking : IDisposable
 {
     private readonly Operation _login;

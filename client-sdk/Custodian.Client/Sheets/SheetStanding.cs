@@ -1,6 +1,8 @@
 namespace Custodian.Client;
 
-/// <summary>A recovery sheet as its holder sees it (sheets.md section 7). Threshold nodes vouch for it. Times are by their clocks.</summary>
+/// <summary>
+/// A recovery sheet as its holder sees it (sheets.md section 7). Threshold nodes vouch for it. Times are by their clocks.
+/// </summary>
 public sealed class SheetStanding
 {
     internal SheetStanding(Header header) => Header = header;
@@ -32,7 +34,9 @@ public sealed class SheetStanding
     /// <summary>Whether enough nodes would give the key now: it is open, or it is for this login's drawer and not stopped.</summary>
     public bool CanOpen => Willing.Length >= Header.Threshold;
 
-    /// <summary>Its nodes at which no wait runs, or that are silent. Another claim starts the wait there, so that they are spare ones.</summary>
+    /// <summary>
+    /// Its nodes at which no wait runs, or that are silent. Another claim starts the wait there, so that they are spare ones.
+    /// </summary>
     public ImmutableArray<NodeId> Unclaimed { get; internal init; } = [];
 
     /// <summary>Its state at each node that has it.</summary>

@@ -40,7 +40,9 @@ public sealed class SheetSummary
     /// <summary>When the last node closes it again; null unless it is open.</summary>
     public DateTimeOffset? Closes { get; internal init; }
 
-    /// <summary>When somebody last opened it after a wait; null if nobody did. Unless that was the owner, somebody else has the key.</summary>
+    /// <summary>
+    /// When somebody last opened it after a wait; null if nobody did. Unless that was the owner, somebody else has the key.
+    /// </summary>
     public DateTimeOffset? OpenedByHolder { get; internal init; }
 
     /// <summary>When somebody last opened it at once, with the code and the owner's login; null if nobody did.</summary>
@@ -61,7 +63,9 @@ public sealed class SheetSummary
     /// <summary>Whether too few nodes of the set have it, even if the silent ones do. The page does not work.</summary>
     public bool CannotBeHeld => Header is not null && AtNodes.Count + Silent.Length < Header.Threshold;
 
-    /// <summary>Whether it has lost a node, and has at most one to spare. Ask the owner to make a new sheet, and to delete this one.</summary>
+    /// <summary>
+    /// Whether it has lost a node, and has at most one to spare. Ask the owner to make a new sheet, and to delete this one.
+    /// </summary>
     public bool ShouldBeReplaced { get; internal init; }
 
     /// <summary>

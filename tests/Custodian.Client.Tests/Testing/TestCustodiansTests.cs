@@ -148,6 +148,44 @@ public sealed partial class TestCustodiansTests
         Assert.Equal(3, (await device.DescribeAsync()).AttemptsLeft);
     }
 
+    [Fact]
+    public async Task Open_SheetForTheDrawer_OpensAtOnceOnlyWithTheLogin()
+    {
+        await using TestCustodians custodians = await TestCustodians.StartAsync(3, 2);
+        using SheetCode code = await PrintSheetAsync(custodians, SheetKind.Drawer);
+
+        // the holder of a [recovery sheet](sheets.md)
+        await using SheetHolder stranger = custodians.NewHolder(code);
+        await using SheetHolder owner = custodians.NewHolder(code, "user-1");
+
+        Assert.Equal((false, true), ((await stranger.CheckAsync()).CanOpen, (await owner.CheckAsync()).CanOpen));
+    }
+
+    [Fact]
+    public async Task Open_TimePassesAtOneNodeAndThenAtAll_OpensOnlyThen()
+    {
+        await using TestCustodians custodians = await TestCustodians.StartAsync(3, 2);
+        using SheetCode code = await PrintSheetAsync(custodians, SheetKind.Trusted);
+        await using SheetHolder holder = custodians.NewHolder(code);
+        await holder.ClaimAsync();
+
+        // the end of a sheet's wait
+        custodians.Nodes[0].LetTimePass(TimeSpan.FromDays(30));
+        await Assert.ThrowsAsync<SheetWaitingException>(() => holder.OpenAsync());
+        custodians.LetTimePass(TimeSpan.FromDays(30));
+
+        using OpenedSheet opened = await holder.OpenAsync();
+        Assert.True(opened.PrivateKey.FixedTimeEquals(s_key));
+    }
+
+    private static async Task<SheetCode> PrintSheetAsync(TestCustodians custodians, SheetKind kind)
+    {
+        await using CustodianClient device = custodians.NewClient();
+        await using SheetDraft draft = await device.BeginSheetAsync(s_key, new SheetOptions { Kind = kind, KeyIsRandom = true });
+        await draft.FinishAsync(draft.Code.ToGroups().AsSpan()[^4..]);
+        return SheetCode.Parse(draft.Code.ToGroups());
+    }
+
     private static async Task<TestCustodians> EnrolledAsync()
     {
         TestCustodians custodians = await TestCustodians.StartAsync();
