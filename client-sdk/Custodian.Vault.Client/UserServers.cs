@@ -6,8 +6,8 @@ namespace Custodian.Vault;
 
 /// <summary>
 /// All servers at which a user's login counts, and the operations that need them together: a new key after a theft or for another holder,
-/// a new secret for a forgotten one (new-key.md), and addresses for notices (notices.md). Leave out the servers that the app does not
-/// have. It disposes none of them.
+/// a new secret for a forgotten one (new-key.md), addresses for notices (notices.md), and recovery sheets (sheets.md). Leave out the
+/// servers that the app does not have. It disposes none of them.
 /// </summary>
 /// <example>
 /// <code>
@@ -16,7 +16,7 @@ namespace Custodian.Vault;
 /// using NewKeyResult done = await servers.ReplaceKeyAsync(new NewKeyOptions { Goal = NewKeyGoal.Theft, Ask = ask });
 /// </code>
 /// </example>
-public sealed class UserServers
+public sealed partial class UserServers
 {
     /// <summary>The custodians; null if the app has none.</summary>
     public CustodianClient? Custodians { get; init; }
@@ -32,8 +32,8 @@ public sealed class UserServers
 
     /// <summary>
     /// Gives the user a new key, and treats the former one as stolen. With a vault, it also ends all sharing, replaces every key in the
-    /// vault, and removes its passkeys. It cannot take back what a thief has read. After a theft, it begins with
-    /// <see cref="LockOutAsync"/>.
+    /// vault, and removes its passkeys. It deletes the recovery sheets of the former key. It cannot take back what a thief has read. After
+    /// a theft, it begins with <see cref="LockOutAsync"/>.
     /// </summary>
     /// <remarks>It keeps no note of its progress. If it fails, nothing is lost: call it again, on this device or another one.</remarks>
     /// <param name="options">The goal, the holders and the questions.</param>

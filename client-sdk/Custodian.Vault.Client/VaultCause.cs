@@ -38,4 +38,16 @@ public enum VaultCause
 
     /// <summary>The account still has the keys that its root replaces. See <see cref="VaultClient.HasFormerKeys"/>.</summary>
     FormerKeys,
+
+    /// <summary>A recovery sheet has opened the account, and this needs the owner's login.</summary>
+    OpenedWithSheet,
+
+    /// <summary>
+    /// The vault does not have the pass of this recovery sheet. The owner has stopped or deleted the sheet, replaced the key, or deleted the
+    /// account. Or the sheet is for another vault.
+    /// </summary>
+    PassRejected,
+
+    /// <summary>The vault's software takes no pass of a recovery sheet. Its operator must upgrade it.</summary>
+    TooOldForSheets,
 }

@@ -166,5 +166,9 @@ public sealed partial class VaultClient : IDisposable
     }
 
     /// <summary>Forgets the keys and closes the connection.</summary>
-    public void Dispose() => _session.Dispose();
+    public void Dispose()
+    {
+        _session.Dispose();
+        _options.Pass?.Dispose();
+    }
 }

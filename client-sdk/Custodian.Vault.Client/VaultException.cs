@@ -163,6 +163,34 @@ public sealed class VaultException : Exception
             Cause = VaultCause.FormerKeys,
         };
 
+    /// <summary>The root opens no keyring of the account.</summary>
+    internal static VaultException WrongRoot() => new(VaultFailure.WrongRoot, "this root does not open the account");
+
+    /// <summary>The holder of a recovery sheet wants more than to read.</summary>
+    internal static VaultException OpenedWithSheet() =>
+        new(VaultFailure.Refused, "a recovery sheet only lists, reads and exports the vault's own things; this needs the owner's login")
+        {
+            Cause = VaultCause.OpenedWithSheet,
+        };
+
+    /// <summary>The vault does not know the key that has signed a sheet's token.</summary>
+    internal static VaultException PassRejected(VaultException refusal) =>
+        new(
+            VaultFailure.Refused,
+            "the vault does not let this recovery sheet in: its owner has stopped it, or has no vault there under this key",
+            refusal
+        )
+        {
+            Cause = VaultCause.PassRejected,
+        };
+
+    /// <summary>The vault refuses a pass as a slot that it does not know.</summary>
+    internal static VaultException TooOldForSheets(VaultException refusal) =>
+        new(VaultFailure.Refused, "the vault is too old for recovery sheets; its operator must upgrade it", refusal)
+        {
+            Cause = VaultCause.TooOldForSheets,
+        };
+
     /// <summary>The app's token cannot be sent.</summary>
     internal static VaultException NoToken(string why) =>
         new(VaultFailure.Refused, $"the access token that the app gave was not sent: {why}") { Cause = VaultCause.TokenRejected };

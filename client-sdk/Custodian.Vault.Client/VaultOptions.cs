@@ -116,6 +116,9 @@ public sealed record VaultOptions
     /// <summary>Whether the client never reads the list of the grants that others gave it.</summary>
     internal bool LeavesOutGrants { get; init; }
 
+    /// <summary>The key of the recovery sheet that signs the tokens; null for a login. The client disposes it.</summary>
+    internal SigningKey? Pass { get; init; }
+
     /// <summary>Describes the vault as a node, because it uses the same transport as custodian nodes.</summary>
     internal CustodianNode Server =>
         new()

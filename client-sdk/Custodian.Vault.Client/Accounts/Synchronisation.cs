@@ -104,7 +104,7 @@ internal static class Synchronisation
             }
         }
 
-        throw new VaultException(VaultFailure.WrongRoot, "this root does not open the account");
+        throw VaultException.WrongRoot();
     }
 
     private static ImmutableDictionary<(AttributeId, uint), Card> ReadCards(DeviceState state, OpenAnswer answer, byte[] own)

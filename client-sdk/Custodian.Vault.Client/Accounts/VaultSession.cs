@@ -112,6 +112,16 @@ internal sealed class VaultSession : IDisposable
         }
     }
 
+    /// <exception cref="VaultException">The account <see cref="IsReadOnly"/>.</exception>
+    internal void RequireWritable()
+    {
+        RequireSettledRoot();
+        if (HasFormerKeys)
+        {
+            throw VaultException.FormerKeys();
+        }
+    }
+
     /// <summary>Runs the work while no other operation reads or changes the account.</summary>
     internal async Task InTurnAsync(Func<Task> work, CancellationToken cancellation)
     {

@@ -21,6 +21,7 @@ internal static class RequestSigning
     internal static BusinessLink Sign(VaultSession session, BusinessSite site, BusinessRequest request)
     {
         ArgumentNullException.ThrowIfNull(request);
+        session.Calls.RequireLogin();
         ArgumentOutOfRangeException.ThrowIfLessThan(request.ValidFor, TimeSpan.FromSeconds(1));
         RequestDomain domain = DomainOf(site);
         using Keyring keyring = session.OpenKeyring();

@@ -22,6 +22,7 @@ internal sealed class AnsweringFlow(VaultSession session, ContactFlow contacts, 
     /// <summary>Finds the request in a link, and checks it against the website that it names. Changes nothing.</summary>
     internal async Task<OpenedRequest> OpenAsync(string link, CancellationToken cancellation)
     {
+        session.Calls.RequireLogin();
         try
         {
             SignedRequest signed = Find(link);

@@ -21,7 +21,8 @@ internal sealed class ExportFlow(VaultSession session, StoringFlow storing, Shar
     internal async Task WriteAsync(string path, IProgress<VaultProgress>? progress, CancellationToken cancellation)
     {
         var folder = new ExportFolder(path);
-        Array.ForEach([Attributes, Consents, Received], folder.Make);
+        bool hasLogin = session.Options.Pass is null;
+        Array.ForEach<string>(hasLogin ? [Attributes, Consents, Received] : [Attributes, Consents], folder.Make);
         foreach (VaultItem item in session.State.ListAll())
         {
             string name = string.Create(CultureInfo.InvariantCulture, $"{item.Card.Name}, version {item.Version}");
@@ -29,8 +30,12 @@ internal sealed class ExportFlow(VaultSession session, StoringFlow storing, Shar
         }
 
         await WriteConsentsAsync(folder, cancellation).ConfigureAwait(false);
-        await TryAsync("what others share with you", () => WriteReceivedAsync(folder, cancellation), cancellation).ConfigureAwait(false);
-        await TryAsync("your history", () => WriteHistoryAsync(folder, cancellation), cancellation).ConfigureAwait(false);
+        if (hasLogin)
+        {
+            await TryAsync("what others share with you", () => WriteReceivedAsync(folder, cancellation), cancellation)
+                .ConfigureAwait(false);
+            await TryAsync("your history", () => WriteHistoryAsync(folder, cancellation), cancellation).ConfigureAwait(false);
+        }
 
         // The list comes last, so a folder without it is an export that did not end.
         await folder.WriteAsync(ExportList.Name, ExportList.Of(_written, _missing), cancellation).ConfigureAwait(false);

@@ -28,7 +28,10 @@ internal static class ExportText
             """;
 
     internal static string Of(VaultHistoryEvent entry) =>
-        Line($"{Time(entry.Time)}  {entry.Event}  {entry.Attribute}  {entry.Other?.Name}") + "\n";
+        Line($"{Time(entry.Time)}  {entry.Event}  {entry.Attribute}  {(entry.IsBySheet ? SheetOf(entry) : entry.Other?.Name)}") + "\n";
+
+    private static string SheetOf(VaultHistoryEvent entry) =>
+        entry.SheetNumber is { } number ? string.Create(CultureInfo.InvariantCulture, $"recovery sheet {number}") : "a recovery sheet";
 
     private static string Of(VaultContact contact) => $"{Line(contact.Name)} ({Line(contact.Subject)} at {Line(contact.Issuer)})";
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Custodian.Client;
 using Custodian.Protocol.Log;
+using Custodian.Vault.Sheets;
 using Google.Protobuf;
 
 namespace Custodian.Vault.Flows;
@@ -40,7 +41,23 @@ internal sealed class HistoryFlow(VaultSession session, CustodianLogKeys? keys)
             }
         }
 
-        return new VaultHistory(Describe(entries), !known.IsEmpty) { Evidence = JsonFormatter.Default.Format(answer) };
+        ImmutableArray<ListedPass> passes = entries.Exists(entry => entry.IsByPass)
+            ? await ListPassesAsync(cancellation).ConfigureAwait(false)
+            : [];
+        return new VaultHistory(Describe(entries, passes), !known.IsEmpty) { Evidence = JsonFormatter.Default.Format(answer) };
+    }
+
+    /// <summary>They only give sheets their numbers. A vault that is behind sends none, and must still show its history.</summary>
+    private async Task<ImmutableArray<ListedPass>> ListPassesAsync(CancellationToken cancellation)
+    {
+        try
+        {
+            return await Passes.ListAsync(session.Calls, cancellation).ConfigureAwait(false);
+        }
+        catch (VaultException)
+        {
+            return [];
+        }
     }
 
     /// <summary>
@@ -80,7 +97,7 @@ internal sealed class HistoryFlow(VaultSession session, CustodianLogKeys? keys)
     /// The log names the other side by a number that only the vault can compute. The entries about the owner's grants show which contact
     /// the number stands for.
     /// </summary>
-    private ImmutableArray<VaultHistoryEvent> Describe(List<VaultLogEntry> entries)
+    private ImmutableArray<VaultHistoryEvent> Describe(List<VaultLogEntry> entries, ImmutableArray<ListedPass> passes)
     {
         using Keyring keyring = session.OpenKeyring();
         Dictionary<string, VaultContact> readers = [];
@@ -94,6 +111,7 @@ internal sealed class HistoryFlow(VaultSession session, CustodianLogKeys? keys)
             }
         }
 
+        var sheets = passes.ToLookup(listed => listed.Pass.KeyHash, listed => (int?)listed.Pass.Set.SheetNumber);
         return
         [
             .. entries.Select(entry => new VaultHistoryEvent(
@@ -102,7 +120,12 @@ internal sealed class HistoryFlow(VaultSession session, CustodianLogKeys? keys)
                 entry.Attribute,
                 entry.Version,
                 readers.GetValueOrDefault(RowOf(entry))
-            )),
+            )
+            {
+                IsBySheet = entry.IsByPass,
+                SheetNumber =
+                    entry.IsByPass && ObjectHash.TryRead(entry.Signed.Span, out ObjectHash key) ? sheets[key].FirstOrDefault() : null,
+            }),
         ];
     }
 

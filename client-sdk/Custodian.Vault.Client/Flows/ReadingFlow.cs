@@ -12,6 +12,7 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
     /// </summary>
     internal async Task<IReadOnlyList<SharedItem>> ListAsync(CancellationToken cancellation)
     {
+        session.Calls.RequireLogin();
         IReadOnlyList<ReceivedGrant> grants = await ReceivedGrants.ReadAsync(session, cancellation).ConfigureAwait(false);
         return await Task.Run(() => List(grants), cancellation).ConfigureAwait(false);
     }
@@ -42,6 +43,7 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
         CancellationToken cancellation
     )
     {
+        session.Calls.RequireLogin();
         using Keyring keyring = session.OpenKeyring();
         var grant = Grant.ReadUnverified(signedGrant);
         ObjectHash hash = ObjectHash.Of(signedGrant);
@@ -110,6 +112,7 @@ internal sealed class ReadingFlow(VaultSession session, ContactFlow contacts)
     /// </summary>
     internal IReadOnlyList<VaultAsk> ListAsks()
     {
+        session.Calls.RequireLogin();
         using Keyring keyring = session.OpenKeyring();
         return [.. Asks().Select(ask => Describe(ask, keyring)).OfType<VaultAsk>()];
     }

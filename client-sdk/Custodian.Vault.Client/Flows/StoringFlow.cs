@@ -20,6 +20,7 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
         CancellationToken cancellation
     )
     {
+        session.Calls.RequireLogin();
         Input.Check(card);
         if (data.CanSeek)
         {

@@ -26,7 +26,7 @@ public enum NewKeyObstacle
     /// <summary>The root is the new one, or did not come from its holder, or the custodians keep a second one.</summary>
     CannotUndo,
 
-    /// <summary>The user has not saved a key that may still be needed, or has not given up other records.</summary>
+    /// <summary>The user has not saved a key that may still be needed, or has not given up other records or recovery sheets.</summary>
     Declined,
 
     /// <summary>Another device has changed the key meanwhile. It may be the thief's, so the user must end their sessions again.</summary>

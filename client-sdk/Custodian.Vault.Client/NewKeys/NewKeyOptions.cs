@@ -22,7 +22,7 @@ public enum NewKeyGoal
 /// <summary>A step of a walk. Section 4 of new-key.md says what a crash in each leaves.</summary>
 public enum NewKeyStep
 {
-    /// <summary>Draws the new key. The user chooses a new secret, or saves the new file.</summary>
+    /// <summary>Draws the new key. The user chooses a new secret, or saves the new file. Then the former key's sheets are deleted.</summary>
     Prepare,
 
     /// <summary>Lets both keys open the vault, and ends all grants.</summary>

@@ -46,6 +46,12 @@ public sealed class NewKeyQuestions
     /// </summary>
     public Func<RecordSummary, CancellationToken, Task<bool>>? IsOwnWalk { get; init; }
 
+    /// <summary>
+    /// These recovery sheets hold the present key, so the walk will delete them. Returns whether it may go on. It is asked before the
+    /// questions about keys to save, and only if there are such sheets. Default yes.
+    /// </summary>
+    public Func<ImmutableArray<SheetSummary>, CancellationToken, Task<bool>>? DeleteSheets { get; init; }
+
     /// <summary>Returns whether the walk may destroy these records, which the secret does not open. Default no: the walk stops.</summary>
     public Func<ImmutableArray<LeftoverRecord>, CancellationToken, Task<bool>>? GiveUpOthers { get; init; }
 }

@@ -19,6 +19,12 @@ public sealed class NewKeyResult : IDisposable
     /// <summary>Whether a client had made the former key. If not, the user may have used it elsewhere, and must revoke it there.</summary>
     public bool WasFormerKeyMade { get; internal init; }
 
+    /// <summary>
+    /// The recovery sheets of the former key that the walk has deleted, and those that are left. Null without custodians, and if this call
+    /// drew no new key.
+    /// </summary>
+    public SheetRemoval? Sheets { get; internal init; }
+
     /// <summary>Zeroes the key.</summary>
     public void Dispose() => Key.Dispose();
 }

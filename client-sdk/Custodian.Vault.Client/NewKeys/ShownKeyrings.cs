@@ -71,6 +71,13 @@ internal sealed record ShownKeyrings(VaultId Vault, string[] Present, string[] O
         }
     }
 
+    /// <summary>The spelling of a key that opens the present account, for the caller to dispose; null if none does.</summary>
+    internal SecretBytes? SpellingOf(SecretBytes key)
+    {
+        using var spellings = RootSpellings.Of(key.Span);
+        return spellings.All.FirstOrDefault(spelling => Opens(spelling, Present)) is { } root ? new SecretBytes(root) : null;
+    }
+
     internal Fit PresentFit(SecretBytes key) => FitOf(key, Present);
 
     internal Fit OlderFit(SecretBytes key) => FitOf(key, Older);

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Custodian.Client;
 using Custodian.Vault.Flows;
+using Custodian.Vault.Sheets;
 
 namespace Custodian.Vault.NewKeys;
 
@@ -19,6 +20,7 @@ internal sealed class Walk : IDisposable
     private LockOut? _lockOut;
     private VaultSession? _session;
     private bool _wasMade;
+    private SheetRemoval? _sheets;
 
     /// <summary>The root that its holder gave back last.</summary>
     private KeptRoot _kept = null!;
@@ -36,6 +38,9 @@ internal sealed class Walk : IDisposable
     private RootHolder NewHolder => _options.NewHolder ?? _options.Holder;
 
     private VaultSession Vault => _session ?? throw new InvalidOperationException("the rule names this step only for an open vault");
+
+    /// <summary>The sheets of the root that its holder gave back last; null without custodians.</summary>
+    private UserSheetsFlow? Sheets => _servers.Custodians is { } custodians ? new(custodians, _servers.Vault, _kept.Root) : null;
 
     /// <summary>Every other walk marks the new root.</summary>
     private bool MarksRecord => _options.Holder == RootHolder.Custodians && _from == _to;
@@ -60,6 +65,7 @@ internal sealed class Walk : IDisposable
             Record = recovered?.Record,
             HasVault = _session is not null,
             WasFormerKeyMade = _wasMade,
+            Sheets = _sheets,
         };
     }
 
@@ -114,6 +120,11 @@ internal sealed class Walk : IDisposable
         Plan plan = PlanOrStop(found with { Key = found.Key! with { IsOwnWalk = isOwnWalk } }, shortage);
         RecordMark? mark = isOwnWalk ? _kept.Unfinished : null;
         _wasMade = mark?.WasMade ?? found.Key.IsMade;
+        if (plan.Steps.Contains(NewKeyStep.Prepare))
+        {
+            await AskAboutSheetsAsync(cancellation).ConfigureAwait(false);
+        }
+
         foreach (Question question in plan.Questions)
         {
             await (
@@ -124,6 +135,20 @@ internal sealed class Walk : IDisposable
         }
 
         return plan.Steps;
+    }
+
+    private async Task AskAboutSheetsAsync(CancellationToken cancellation)
+    {
+        if (
+            _options.Ask.DeleteSheets is { } ask
+            && Sheets is { } flow
+            && await flow.TryListAsync(cancellation).ConfigureAwait(false) is { } seen
+            && flow.Holding(seen) is [_, ..] sheets
+            && !await ask(sheets, cancellation).ConfigureAwait(false)
+        )
+        {
+            throw new NewKeyException(NewKeyObstacle.Declined);
+        }
     }
 
     /// <summary>The service's other keys are left to <see cref="SavedKeys.ReleaseAsync"/>: no user has ever seen them.</summary>
@@ -180,7 +205,7 @@ internal sealed class Walk : IDisposable
             _ => DestroyFormerAsync(cancellation),
         };
 
-    private Task PrepareAsync(CancellationToken cancellation)
+    private async Task PrepareAsync(CancellationToken cancellation)
     {
         using SecretBytes plain = _options.NewKey is { } own ? new SecretBytes(own.Span) : VaultRoots.Make(NewHolder);
         using var spellings = RootSpellings.Of(plain.Span);
@@ -196,7 +221,10 @@ internal sealed class Walk : IDisposable
 
         using Keyring? keyring = MarksRecord ? null : _session?.OpenKeyring();
         _next = keyring is null ? new SecretBytes(plain.Span) : VaultRoots.Marked(plain, keyring.Signing.Public.Thumbprint);
-        return _to.PrepareAsync(_next, cancellation);
+        await _to.PrepareAsync(_next, cancellation).ConfigureAwait(false);
+
+        // Only the former key deletes its sheets, and after a crash in a later step no device may have it. So they go now.
+        _sheets = Sheets is { } flow ? await flow.DeleteAllAsync(cancellation).ConfigureAwait(false) : null;
     }
 
     /// <summary>The session has the new root already, and settles on it. So the holder must have given back that very root.</summary>

@@ -8,7 +8,17 @@ namespace Custodian.Vault;
 /// <param name="Attribute">The attribute that the event is about; null if there is none.</param>
 /// <param name="Version">The attribute's version; 0 without one.</param>
 /// <param name="Other">The contact on the other side; null if there is none, or if this device does not know it.</param>
-public sealed record VaultHistoryEvent(DateTimeOffset Time, VaultEvent Event, AttributeId? Attribute, uint Version, VaultContact? Other);
+public sealed record VaultHistoryEvent(DateTimeOffset Time, VaultEvent Event, AttributeId? Attribute, uint Version, VaultContact? Other)
+{
+    /// <summary>
+    /// Whether this <see cref="VaultEvent.Read"/> was by the holder of a recovery sheet. Without an attribute, the holder has opened the
+    /// vault. Never show it as the user's own reading.
+    /// </summary>
+    public bool IsBySheet { get; init; }
+
+    /// <summary>The number of that sheet; null for other events, and once the vault no longer has the sheet's pass.</summary>
+    public int? SheetNumber { get; init; }
+}
 
 /// <summary>The history of the user's account, from the vault's log.</summary>
 /// <param name="Events">The events, newest first. Each log entry names the one before, so none is missing.</param>

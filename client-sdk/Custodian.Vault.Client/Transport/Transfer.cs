@@ -69,7 +69,7 @@ internal static class Transfer
         while (!isWhole)
         {
             isWhole = await connection
-                .CallAsync(call => ReceiveAsync(call, request, accept, ciphertext, progress), cancellation)
+                .CallWithAnyTokenAsync(call => ReceiveAsync(call, request, accept, ciphertext, progress), cancellation)
                 .ConfigureAwait(false);
         }
     }

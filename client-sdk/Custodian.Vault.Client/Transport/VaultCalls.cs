@@ -18,6 +18,16 @@ internal sealed partial class VaultCalls(VaultOptions options) : IDisposable
 
     internal ValueTask<VaultAccount> AccountAsync(CancellationToken cancellation) => _connection.Tokens.AccountAsync(cancellation);
 
+    /// <summary>Refuses work that needs the login, before it begins.</summary>
+    /// <exception cref="VaultException">A recovery sheet has opened the account.</exception>
+    internal void RequireLogin()
+    {
+        if (options.Pass is not null)
+        {
+            throw VaultException.OpenedWithSheet();
+        }
+    }
+
     /// <summary>Reads the newest changes of the account.</summary>
     /// <param name="since">The counter of the last Change that the device knows.</param>
     /// <param name="cancellation">Cancels.</param>
@@ -26,7 +36,7 @@ internal sealed partial class VaultCalls(VaultOptions options) : IDisposable
     /// </param>
     /// <param name="withoutGrants">Whether to leave out the grants from others.</param>
     internal Task<OpenAnswer> OpenAsync(long since, CancellationToken cancellation, int grantsAfter = 0, bool withoutGrants = false) =>
-        _connection.CallAsync(
+        _connection.CallWithAnyTokenAsync(
             async call =>
             {
                 var answer = new OpenAnswer();
@@ -184,12 +194,18 @@ internal sealed partial class VaultCalls(VaultOptions options) : IDisposable
     internal Task PutSlotAsync(string slot, CancellationToken cancellation) =>
         UnaryAsync((stub, headers) => stub.PutSlotAsync(new PutSlotRequest { VaultId = _vault, Slot = slot }, headers), cancellation);
 
+    internal Task RemoveSlotAsync(string removal, CancellationToken cancellation) =>
+        UnaryAsync(
+            (stub, headers) => stub.RemoveSlotAsync(new RemoveSlotRequest { VaultId = _vault, Removal = removal }, headers),
+            cancellation
+        );
+
     internal Task<GetSlotsResponse> GetSlotsAsync(CancellationToken cancellation) =>
         UnaryAsync((stub, headers) => stub.GetSlotsAsync(new GetSlotsRequest { VaultId = _vault }, headers), cancellation);
 
     /// <summary>Reads only the first message of an Open.</summary>
     internal Task<Protocol.Wire.AccountState> StateAsync(CancellationToken cancellation) =>
-        _connection.CallAsync(
+        _connection.CallWithAnyTokenAsync(
             async call =>
             {
                 using var open = call.Stub.Open(new OpenRequest { VaultId = _vault, WithoutGrants = true }, call.Options);

@@ -56,7 +56,11 @@ internal sealed class VaultConnection : IDisposable
     /// <param name="cancellation">Cancels.</param>
     /// <exception cref="VaultException">The call failed.</exception>
     /// <exception cref="OperationCanceledException">Cancelled by the caller.</exception>
-    internal async Task<T> CallAsync<T>(Func<VaultCall, Task<T>> call, CancellationToken cancellation)
+    internal Task<T> CallAsync<T>(Func<VaultCall, Task<T>> call, CancellationToken cancellation) =>
+        _options.Pass is null ? CallWithAnyTokenAsync(call, cancellation) : Task.FromException<T>(VaultException.OpenedWithSheet());
+
+    /// <summary>The same for Open and Read, which the pass of a recovery sheet allows too.</summary>
+    internal async Task<T> CallWithAnyTokenAsync<T>(Func<VaultCall, Task<T>> call, CancellationToken cancellation)
     {
         bool isKept = Tokens.IsKept;
         try
@@ -90,7 +94,10 @@ internal sealed class VaultConnection : IDisposable
                 Tokens.Forget();
             }
 
-            throw explained;
+            // The refusal of a key that the vault knows names a field, such as the time.
+            bool isUnknownPass =
+                _options.Pass is not null && explained.Outcome?.Refusal is { Reason: RefusalReason.TokenRejected, Field: null };
+            throw isUnknownPass ? VaultException.PassRejected(explained) : explained;
         }
     }
 

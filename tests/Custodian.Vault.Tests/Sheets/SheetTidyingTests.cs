@@ -1,0 +1,156 @@
+using Custodian.Client;
+using Custodian.Client.Testing;
+using Custodian.Vault.Tests.Client;
+
+namespace Custodian.Vault.Tests.Sheets;
+
+/// <summary>A device with the root keeps the vault's passes in step with the sheets.</summary>
+public sealed class SheetTidyingTests : SheetOwnerTests
+{
+    [Fact]
+    public async Task Tidy_OfAVaultThatLacksOnePassAndKeepsAnother_MakesThemMatchTheSheets()
+    {
+        (SheetSummary stopped, _) = await MakeAsync();
+        await _servers.StopSheetAsync(stopped);
+        (_, string code) = await MakeAtNodesAsync();
+        using OpenedSheet opened = await OpenAsync(code, "anna");
+        Assert.Equal(VaultCause.PassRejected, (await Assert.ThrowsAsync<VaultException>(() => ReadWithAsync(opened))).Cause);
+
+        Assert.Equal((1, 1), await TidyAsync());
+
+        using VaultClient holder = await ReadWithAsync(opened);
+        Assert.Equal("P123", await People.ReadAsync(holder, _passport));
+        Assert.Single(Slots.Passes);
+        Vault.Script.OpensLeft = 0;
+        Assert.Equal((0, 0), await TidyAsync());
+    }
+
+    [Fact]
+    public async Task Tidy_WithoutTheWordOfAThreshold_ChangesNoPass()
+    {
+        await _servers.StopSheetAsync((await MakeAsync()).Sheet);
+        await MakeAtNodesAsync();
+
+        Refuse(1.., "Sheets");
+        Assert.Equal((0, 0), await TidyAsync());
+
+        Refuse(1..2);
+        Assert.Equal((1, 1), await TidyAsync());
+    }
+
+    [Fact]
+    public async Task Tidy_DuringAWalk_ChangesNoPass()
+    {
+        await _servers.StopSheetAsync((await MakeAsync()).Sheet);
+        await MakeAtNodesAsync();
+        string[] before = [.. Slots.Passes];
+        await _anna.ChangeRootAsync(People.RootOf("next"));
+
+        Assert.Equal((0, 0), await TidyAsync());
+
+        Assert.Equal(before, Slots.Passes);
+    }
+
+    [Fact]
+    public async Task Tidy_WhileAnotherDeviceMakesASheet_LeavesItsPass()
+    {
+        TaskCompletionSource made = new();
+        int answered = 0;
+        foreach (TestNode node in _nodes.Nodes)
+        {
+            // The first three answers are those to the tidying. They show no sheet, and arrive after it was made.
+            node.Scripted.Script.After = method =>
+                method == "Sheets" && Interlocked.Increment(ref answered) <= 3 ? made.Task : Task.CompletedTask;
+        }
+
+        Task<(int, int)> tidying = TidyAsync();
+        await Eventually.HoldsAsync(() => Volatile.Read(ref answered) == 3);
+        await MakeAsync();
+        made.SetResult();
+
+        Assert.Equal((0, 0), await tidying);
+        Assert.Single(Slots.Passes);
+    }
+
+    [Fact]
+    public async Task Sheet_OfAnotherKey_IsShownAsSuch_AndIsNeitherStoppedNorDeletedNorGivenAPass()
+    {
+        using SecretBytes former = VaultRoots.Make(RootHolder.Custodians);
+        (SheetSummary sheet, _) = await MakeAtNodesAsync(former);
+
+        await Assert.ThrowsAsync<OwnerKeyRejectedException>(() => _servers.DeleteSheetAsync(sheet, _root));
+        Assert.Empty((await _servers.DeleteSheetsAsync(_root)).Deleted);
+
+        SheetSummary shown = Assert.Single((await _servers.TidySheetsAsync(_root)).Overview.Sheets);
+        Assert.Equal((false, SheetState.Idle), (shown.HoldsKey, shown.State));
+        Assert.Empty(Slots.Passes);
+    }
+
+    [Fact]
+    public async Task Tidy_OfASheetThatTooFewNodesHave_DeletesItOnlyAfterFifteenMinutes()
+    {
+        Refuse(1.., "Deposit");
+        await using UserSheetDraft draft = await _servers.BeginSheetAsync(_root, Drawer);
+        await Assert.ThrowsAsync<TooFewNodesException>(() => draft.FinishAsync(LastGroup(draft.Code)));
+        Service.ShiftedClock clock = new();
+        await using CustodianClient later = new(_nodes.Set, OptionsOf(TestTokens.Issuer, clock));
+        UserServers other = new() { Custodians = later, Vault = _servers.Vault };
+        Assert.True(Assert.Single((await other.TidySheetsAsync(_root)).Overview.Sheets).CannotBeHeld);
+
+        clock.Advance(TimeSpan.FromMinutes(16));
+
+        Assert.Empty((await other.TidySheetsAsync(_root)).Overview.Sheets);
+    }
+
+    [Fact]
+    public async Task Stop_WithTheRoot_RemovesThePass_AndResumeBringsItBack()
+    {
+        (SheetSummary sheet, _) = await MakeAsync();
+
+        Assert.True((await _servers.StopSheetAsync(sheet, _root)).IsComplete);
+        Assert.Empty(Slots.Passes);
+
+        Assert.True((await _servers.ResumeSheetAsync(sheet, _root)).IsComplete);
+        Assert.Single(Slots.Passes);
+    }
+
+    [Fact]
+    public async Task Stop_WhileTheVaultRefuses_StopsTheSheet_AndTidyingRemovesThePassLater()
+    {
+        (SheetSummary sheet, _) = await MakeAsync();
+        Vault.Script.Accepts = _ => false;
+
+        UserSheetChange change = await _servers.StopSheetAsync(sheet, _root);
+
+        Assert.Equal((false, true, VaultCause.TokenRejected), (change.IsComplete, change.AtNodes.IsComplete, change.VaultError?.Cause));
+        TidiedSheets meanwhile = await _servers.TidySheetsAsync(_root);
+        Assert.Equal((SheetState.Stopped, true), (meanwhile.Overview.Sheets[0].State, meanwhile.VaultError is not null));
+        Vault.Script.Accepts = _ => true;
+        Assert.Equal((0, 1), await TidyAsync());
+    }
+
+    [Fact]
+    public async Task DeleteSheets_DeletesAllOfTheKeyWithTheirPasses_AndNamesWhatIsLeft()
+    {
+        await MakeAsync();
+        await MakeAsync();
+        Refuse(..1, "Delete");
+
+        SheetRemoval first = await _servers.DeleteSheetsAsync(_root);
+        Assert.Equal([1, 2], first.Left.ToArray());
+        Assert.Equal(_nodes.Nodes[0].Id, Assert.Single(first.Missing));
+        Assert.Empty(Slots.Passes);
+
+        Refuse(..1);
+        SheetRemoval second = await _servers.DeleteSheetsAsync(_root);
+        Assert.True(second is { IsComplete: true, Deleted: [1, 2], Left: [] });
+        Assert.Empty((await _servers.SheetsAsync()).Sheets);
+    }
+
+    private async Task<(int Added, int Removed)> TidyAsync()
+    {
+        TidiedSheets tidied = await _servers.TidySheetsAsync(_root);
+        Assert.Null(tidied.VaultError);
+        return (tidied.AddedPasses, tidied.RemovedPasses);
+    }
+}
