@@ -53,6 +53,7 @@ tests packages "the packages for .NET, and the sample bank built on them"
 script quickstarts "deploy/quickstart.sh and deploy/vault.sh, also with replicas" quickstarts
 script upgrade "nodes of the first release, upgraded one at a time and rolled back" upgrade
 script released-custody "the custody of the second release, at today's vault" released_custody
+script released-sheets "the custody of the third release, at a vault that recovery sheets have opened" released_sheets
 script native "custody as a native program" native
 script debian "the Debian packages under systemd; needs root" debian
 script container "the container images, with the Kubernetes manifests; needs root" container
@@ -63,6 +64,12 @@ web_release() {
   local old
   old=$("$here/release.sh" 469ac0ce)
   TESTS_RELEASED_CUSTODY="$old/custody/custody" run_whole web --filter Release_Filled --filter Walk_That
+}
+
+released_sheets() {
+  local old
+  old=$("$here/release.sh" 469ac0ce)
+  TESTS_RELEASED_CUSTODY="$old/custody/custody" run_whole endtoend --filter SheetStoryTests
 }
 
 quickstarts() {

@@ -51,6 +51,7 @@ public sealed class LayersTests
             "Trial",
             "Vault",
             "Notices",
+            "Sheets",
             "Recovery",
             "Enrolment",
             "Theft"

@@ -6,6 +6,7 @@ using Custodian.Cli.Commands.Enrolment;
 using Custodian.Cli.Commands.Notices;
 using Custodian.Cli.Commands.Recovery;
 using Custodian.Cli.Commands.Sets;
+using Custodian.Cli.Commands.Sheets;
 using Custodian.Cli.Commands.Theft;
 using Custodian.Cli.Commands.Trial;
 using Custodian.Cli.Commands.Vault;
@@ -24,6 +25,7 @@ internal static class CustodyCommand
           custody enroll --new-key private.pem                   make a key and keep it; without --new-key, keep one that you have
           custody recover private.pem                            get it back, on a new device after the same setup
           custody stolen                                         replace it, after a theft
+          custody sheet make sheet.html                          print a way back, in case you forget the secret
         """;
 
     // An enrolment that is interrupted takes back what it has stored; after this the process ends all the same.
@@ -40,7 +42,8 @@ internal static class CustodyCommand
         root.Add(StatusCommand.Build(environment));
         root.Add(HistoryCommand.Build(environment));
         root.Add(NoticesCommand.Build(environment));
-        root.Add(KitAndReminderCommand.BuildKit(environment));
+        root.Add(SheetCommand.Build(environment));
+        root.Add(KitSheet.AddTo(KitAndReminderCommand.BuildKit(environment), environment));
         root.Add(KitAndReminderCommand.BuildReminder(environment));
         root.Add(RenewCommand.Build(environment));
         root.Add(ChangeSecretCommand.Build(environment));
@@ -66,6 +69,12 @@ internal static class CustodyCommand
     /// <summary>Parses and runs a command line. A signal interrupts it as <paramref name="cancellation"/> does.</summary>
     internal static async Task<int> RunAsync(string[] arguments, CommandEnvironment environment, CancellationToken cancellation = default)
     {
+        if (SheetCommand.RefuseCode(arguments) is { } refusal)
+        {
+            new Reporter(environment, arguments.Contains(OutputOptions.JsonName), quiet: false).Fail(refusal);
+            return refusal.ExitCode;
+        }
+
         // No response files: a subject may begin with '@'.
         ParseResult parsed = Build(environment)
             .Parse(WithoutHelpCommand(arguments), new ParserConfiguration { ResponseFileTokenReplacer = null });

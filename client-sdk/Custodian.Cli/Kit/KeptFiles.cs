@@ -10,9 +10,21 @@ internal sealed class KeptFiles(CommandEnvironment environment, Reporter reporte
     /// <exception cref="CommandFailedException">It cannot be written.</exception>
     internal string WriteKit(string path, bool overwrite)
     {
+        RecoveryKit kit = Kit();
+        using PrivateFile file = ClaimKit(kit, path, overwrite);
+        return Write(file, KitPage.Html(kit));
+    }
+
+    /// <summary>Claims the place of a recovery kit, as <see cref="WriteKit"/> does.</summary>
+    /// <exception cref="CommandFailedException">It cannot be written.</exception>
+    internal static PrivateFile ClaimKit(RecoveryKit kit, string path, bool overwrite) =>
+        PrivateFile.Claim(path, overwrite || BeginsWith(path, KitPage.Beginning(KitPage.Html(kit))));
+
+    /// <summary>What the recovery kit says today.</summary>
+    internal RecoveryKit Kit()
+    {
         var today = DateOnly.FromDateTime(environment.Time.GetLocalNow().DateTime);
-        string page = KitPage.Html(RecoveryKit.Of(setup, StateFolder.Required(environment), SavedVault.Find(environment)?.Place, today));
-        return Write(path, overwrite || BeginsWith(path, KitPage.Beginning(page)), page);
+        return RecoveryKit.Of(setup, StateFolder.Required(environment), SavedVault.Find(environment)?.Place, today);
     }
 
     /// <summary>Writes the reminder.</summary>
@@ -20,7 +32,8 @@ internal sealed class KeptFiles(CommandEnvironment environment, Reporter reporte
     internal string WriteReminder(string path, bool overwrite)
     {
         (CustodianSet set, CustodianLogin? login) = setup.Current.Parse();
-        return Write(path, overwrite, Reminder.Calendar(set.Id, hasLogin: login is not null, environment.Time.GetLocalNow()));
+        using PrivateFile file = PrivateFile.Claim(path, overwrite);
+        return Write(file, Reminder.Calendar(set.Id, hasLogin: login is not null, environment.Time.GetLocalNow()));
     }
 
     private static bool BeginsWith(string path, string beginning)
@@ -43,9 +56,8 @@ internal sealed class KeptFiles(CommandEnvironment environment, Reporter reporte
         }
     }
 
-    private string Write(string path, bool overwrite, string content)
+    private string Write(PrivateFile file, string content)
     {
-        using PrivateFile file = PrivateFile.Claim(path, overwrite);
         reporter.WarnIfUnsynced(file.Commit(Encoding.UTF8.GetBytes(content)));
         return file.FullPath;
     }

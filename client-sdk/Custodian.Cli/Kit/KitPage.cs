@@ -1,52 +1,27 @@
-using System.Globalization;
-using System.Net;
-using QRCoder;
+using static Custodian.Cli.Kit.PageParts;
 
 namespace Custodian.Cli.Kit;
 
 /// <summary>The recovery kit as a page to print, on A4 or Letter. It needs nothing from the network.</summary>
 internal static class KitPage
 {
-    private const string Style = """
-        @page { margin: 11mm 13mm }
-        body { font: 9.5pt/1.3 sans-serif; color: #000; background: #fff; max-width: 184mm; margin: auto }
-        @media screen { body { padding: 8mm 5mm } }
-        h1 { font-size: 18pt; margin: 0 0 1mm }
-        h2 { font-size: 11pt; margin: 3.5mm 0 1.2mm; padding-top: 1.5mm; border-top: .2mm solid #888; break-after: avoid }
-        p, ol { margin: 1mm 0 }
-        ol { padding-left: 6mm }
-        li { margin: 1.2mm 0 }
-        li::marker { font-weight: bold }
-        code { font: bold 9.5pt monospace; display: inline-block; max-width: 100%; overflow-wrap: anywhere }
-        .type { display: block; margin: .5mm 0; padding: .3mm 2mm; border-left: .7mm solid #000; background: #eee }
-        .fingerprint { font-size: 14pt; letter-spacing: .2mm; margin: .5mm 0 0 2mm; padding: .5mm 3mm; border: .4mm solid #000 }
-        .form { display: flex; flex-wrap: wrap; align-items: baseline; gap: 2mm; margin: 3mm 0 1mm }
-        .write { flex: 1; min-width: 16mm; border-bottom: .2mm solid #000 }
-        .codes { display: flex; flex-wrap: wrap; gap: 2mm }
-        figure { margin: 0; width: 60mm; text-align: center; font-size: 8pt; break-inside: avoid }
-        svg { width: 60mm; height: 60mm; display: block }
+    private const string WithoutSheet = """
+        <p>For the day when your device is lost or broken. <b>This page holds no secret and no private key.</b> Print it, and keep it where you
+        find it without your device. Without your secret, nobody can get the key back: keep it in your head, or elsewhere.</p>
         """;
 
     /// <summary>The beginning that all pages for the same custodians share, up to the title.</summary>
     internal static string Beginning(string page) => page[..page.IndexOf("<style>", StringComparison.Ordinal)];
 
-    /// <summary>The page.</summary>
-    internal static string Html(RecoveryKit kit) =>
+    /// <summary>The page. With a sheet it has another title, so that no later kit replaces it unasked.</summary>
+    /// <param name="sheet">A sheet for the drawer; null for none.</param>
+    internal static string Html(RecoveryKit kit, PrintedSheet? sheet = null) =>
+        Page($"Recovery kit{(sheet is null ? "" : " and sheet")}: {kit.Set.Id.Value}", Body(kit, sheet));
+
+    private static string Body(RecoveryKit kit, PrintedSheet? sheet) =>
         $"""
-            <!DOCTYPE html>
-            <html lang="en">
-            <head>
-            <meta charset="utf-8">
-            <meta name="viewport" content="width=device-width">
-            <title>Recovery kit: {Text(kit.Set.Id.Value)}</title>
-            <style>
-            {Style}
-            </style>
-            </head>
-            <body>
             <h1>How to get your private key{(kit.Vault is null ? "" : " and your vault")} back</h1>
-            <p>For the day when your device is lost or broken. <b>This page holds no secret and no private key.</b> Print it, and keep it where you
-            find it without your device. Without your secret, nobody can get the key back: keep it in your head, or elsewhere.</p>
+            {(sheet is null ? WithoutSheet : WithSheet(kit, sheet))}
             {Login(kit)}
             <h2>Steps, on a new device</h2>
             <ol>
@@ -61,10 +36,16 @@ internal static class KitPage
             </ol>
             {Codes(kit)}
             {Custodians(kit)}
-            </body>
-            </html>
-
             """;
+
+    private static string WithSheet(RecoveryKit kit, PrintedSheet sheet) =>
+        SheetPage.CodeBox(
+            sheet,
+            $"""
+            <b>Keep this page locked away.</b> With your login, this code gives your key at once; without it, after {SheetPage.Wait(sheet)}.
+            If you forgot your secret, type this in step 4: <code>custody sheet claim recovered{Text(Tokens(kit))}</code>
+            """
+        );
 
     private static string Login(RecoveryKit kit) =>
         $"""
@@ -110,11 +91,8 @@ internal static class KitPage
         $"""
             <h2>Your custodians</h2>
             <p>Any {Number(kit.Set.Threshold)} of these {Number(kit.Set.Participants.Length)} and your secret give the key back:
-            {string.Join("; ", kit.Set.Participants.Select(node => Text($"{node.Operator} ({node.Region})")))}.</p>
-            <p>Made on <b>{kit.Made.ToString(
-                "d MMMM yyyy",
-                CultureInfo.InvariantCulture
-            )}</b>. When <code>custody setup</code> says that this page is
+            {Operators(kit.Set)}.</p>
+            <p>Made on <b>{Day(kit.Made)}</b>. When <code>custody setup</code> says that this page is
             out of date, print a new one.</p>
             <p class="form">I tried my secret with <code>custody check</code> on {string.Concat(Enumerable.Repeat(OrLine(null), 5))}</p>
             """;
@@ -132,36 +110,8 @@ internal static class KitPage
                 With the paper alone, {scan}<br>
                 The fingerprint is the same. Then try <code>custody setup</code> for today's list, and go on with step 4.</p>
                 """;
-        IEnumerable<string> figures = parts.Select(
-            (part, i) => $"<figure>{Code(part)}<figcaption>{Number(i + 1)} of {Number(parts.Length)}</figcaption></figure>"
-        );
-        return $"""
-            {advice}
-            <div class="codes">
-            {string.Join('\n', figures)}
-            </div>
-            <pre hidden>
-            {string.Join('\n', parts)}
-            </pre>
-            """;
+        return $"{advice}\n{Figures(parts)}";
     }
-
-    /// <summary>Each command has a line of its own, so that nobody types a full stop with it.</summary>
-    private static string ToType(params string[] commands) => $"""<code class="type">{string.Join("<br>", commands.Select(Text))}</code>""";
 
     private static string Tokens(RecoveryKit kit) => kit.Issuer is null ? " --tokens FOLDER" : "";
-
-    private static string Code(string text)
-    {
-        using QRCodeData data = QRCodeGenerator.GenerateQrCode(text, QRCodeGenerator.ECCLevel.M);
-        using SvgQRCode code = new(data);
-        return code.GetGraphic(1, "#000", "#fff", drawQuietZones: true, SvgQRCode.SizingMode.ViewBoxAttribute);
-    }
-
-    /// <summary>The person's answer, or a line to write it on.</summary>
-    private static string OrLine(string? text) => text is null ? """<span class="write">&nbsp;</span>""" : $"<b>{Text(text)}</b>";
-
-    private static string Text(string text) => WebUtility.HtmlEncode(text);
-
-    private static string Number(int number) => number.ToString(CultureInfo.InvariantCulture);
 }

@@ -49,7 +49,7 @@ internal static class ExitCode
             1  failed for a reason without a number of its own
             2  the command line, the set file or an input cannot be used; no attempt was spent
             3  wrong secret; the message says how many attempts are left
-            4  locked: a delay is running, or all attempts are used; the message says until when
+            4  locked: a delay is running, all attempts are used, or a recovery sheet is not open yet; the message says until when
             5  too few custodians answered, or the vault did not; the message says why
             6  tokens were missing or rejected
             7  no key is enrolled for this account, or the vault has no such thing

@@ -36,13 +36,12 @@ internal sealed class Terminal : IDisposable
     /// <summary>Asks for a secret; what is typed is not shown.</summary>
     /// <exception cref="CommandFailedException">Nothing was typed, or too much, or it is not UTF-8.</exception>
     /// <exception cref="OperationCanceledException">Cancelled; the echo is on again.</exception>
-    internal async Task<SecretText> AskSecretAsync(string question, CancellationToken cancellation)
-    {
-        void Ask() => Write($"{question}: ");
-        using IDisposable hidden = _device.Hide(Ask);
-        Ask();
-        return await ReadLineAsync(line => SecretText.Decode(line), cancellation);
-    }
+    internal Task<SecretText> AskSecretAsync(string question, CancellationToken cancellation) =>
+        AskHiddenAsync(question, line => SecretText.Decode(line), cancellation);
+
+    /// <summary>As <see cref="AskSecretAsync"/>, but null for an empty line. Bytes that are not UTF-8 become U+FFFD.</summary>
+    internal Task<SecretText?> AskSecretOrNothingAsync(string question, CancellationToken cancellation) =>
+        AskHiddenAsync(question, line => line.IsEmpty ? null : SecretText.Decode(line, Encoding.UTF8), cancellation);
 
     /// <summary>Asks for a line of text, and returns it without blanks at its ends.</summary>
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
@@ -60,6 +59,14 @@ internal sealed class Terminal : IDisposable
     public void Dispose() => _device.Dispose();
 
     private delegate T LineReading<T>(ReadOnlySpan<byte> line);
+
+    private async Task<T> AskHiddenAsync<T>(string question, LineReading<T> read, CancellationToken cancellation)
+    {
+        void Ask() => Write($"{question}: ");
+        using IDisposable hidden = _device.Hide(Ask);
+        Ask();
+        return await ReadLineAsync(read, cancellation);
+    }
 
     // A read of a terminal cannot be cancelled. Cancellation only ends the wait for it; the read itself ends with the process.
     private async Task<T> ReadLineAsync<T>(LineReading<T> read, CancellationToken cancellation)

@@ -102,7 +102,8 @@ internal sealed class DeviceWithVault : IAsyncDisposable
         return this;
     }
 
-    private Task<(int Status, string Output, string Messages)> RunAsync(string[] arguments, string terminal, string input)
+    /// <summary>Runs a command with the person's tokens.</summary>
+    internal Task<(int Status, string Output, string Messages)> RunAsync(string[] arguments, string terminal, string input)
     {
         var tokens = JsonNode.Parse(Custodians.Tokens())!.AsObject();
         tokens["test-vault"] = TestTokens.For("test-vault", "anna");

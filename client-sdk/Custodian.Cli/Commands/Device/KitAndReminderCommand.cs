@@ -12,6 +12,9 @@ internal static class KitAndReminderCommand
         An older page for the same custodians is replaced.
 
         custody setup reads the page's file on a new device. From the paper alone, scan its QR codes with a phone.
+
+        With --sheet, the page also has the code of a recovery sheet for your drawer, which helps if you forget the secret. Lock that page
+        away. All other options go with --sheet.
         """;
 
     private const string ReminderDetails = """

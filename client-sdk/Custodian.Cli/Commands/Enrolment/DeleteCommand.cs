@@ -11,6 +11,7 @@ internal static class DeleteCommand
         give the owner key, the file that --owner-key of custody enroll wrote.
 
         If this key opens your vault, the vault is lost with the last file that has the key. So custody refuses then, without --without-vault.
+        With the secret, the recovery sheets that hold this key are deleted too.
         """;
 
     private static readonly InterruptionHint Interrupted = new(
@@ -41,6 +42,8 @@ internal static class DeleteCommand
                 ? (await StoredOwnerKey.FindAsync(call, cancellation)).OwnerKey
                 : null;
             List<string> doubts = vaults.BeforeDeletion(call);
+            SheetsOfKey sheets = await SheetsOfKey.FindAsync(call, stored is null && call.Parsed.GetValue(ownerKey) is null, cancellation);
+            doubts.AddRange(sheets.Plan);
             if (call.Parsed.GetValue(yes))
             {
                 doubts.ForEach(doubt => call.Reporter.Warn(doubt));
@@ -55,13 +58,13 @@ internal static class DeleteCommand
             DeleteResult deleted =
                 stored is not null ? await call.Client.DeleteAsync(stored, call.Progress, cancellation)
                 : call.Parsed.GetValue(ownerKey) is { } path ? await WithOwnerKeyAsync(call, path, cancellation)
-                : await WithSecretAsync(call, cancellation);
+                : await WithSecretAsync(call, sheets, cancellation);
             if (deleted.IsComplete)
             {
                 call.State?.Forget(call.Reporter);
             }
 
-            Report(call, deleted);
+            Report(call, deleted, sheets.Left);
         });
         return command;
     }
@@ -72,14 +75,15 @@ internal static class DeleteCommand
         return await call.Client.DeleteAsync(ownerKey, call.Progress, cancellation);
     }
 
-    private static async Task<DeleteResult> WithSecretAsync(KeyCommandContext call, CancellationToken cancellation)
+    private static async Task<DeleteResult> WithSecretAsync(KeyCommandContext call, SheetsOfKey sheets, CancellationToken cancellation)
     {
         using SecretText secret = await call.Secrets.AskAsync("secret", cancellation);
+        await sheets.DeleteAsync(secret, cancellation);
         return await call.Client.DeleteAsync(secret.Span, call.Progress, cancellation);
     }
 
     // The lowest threshold ever used decides: with as many nodes left, a record of that time could still be recovered.
-    private static void Report(KeyCommandContext call, DeleteResult deleted)
+    private static void Report(KeyCommandContext call, DeleteResult deleted, int[] sheets)
     {
         string remaining = NodeReport.Join(deleted.Remaining);
         if (deleted.Remaining.Length >= call.Set.MinThreshold)
@@ -100,6 +104,8 @@ internal static class DeleteCommand
             call.Reporter.Warn($"not reached: {remaining}", "too few to give the key back; run the command again to delete their parts");
         }
 
+        string end =
+            sheets.Length == 0 ? "the key cannot be recovered any more" : $"{SheetReport.Names(sheets)} may still give the key back";
         call.Reporter.Result(
             new JsonObject
             {
@@ -108,7 +114,7 @@ internal static class DeleteCommand
                 ["complete"] = deleted.IsComplete,
                 ["nodes"] = Reporter.ToJson(NodeReport.Lines(deleted.Nodes)),
             },
-            $"deleted at {Wording.Count(deleted.Empty.Length, "custodian")}; the key cannot be recovered any more\n"
+            $"deleted at {Wording.Count(deleted.Empty.Length, "custodian")}; {end}\n"
         );
     }
 }

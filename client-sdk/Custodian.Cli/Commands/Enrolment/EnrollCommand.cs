@@ -115,6 +115,7 @@ internal static class EnrollCommand
     {
         await call.RequireLoginAsync(cancellation);
         await RefuseSecondAsync(call, call.Client, cancellation);
+        SheetWarnings.BeforeNewBeginning(call.Reporter, await SheetLook.AskAsync(call, cancellation));
         if (!options.Vaults.IsWaived(call.Parsed))
         {
             await FirstKey.RefuseVaultAsync(call, cancellation);

@@ -1,3 +1,4 @@
+using Custodian.Cli.Commands.Sheets;
 using Custodian.Cli.Secrets;
 
 namespace Custodian.Cli.Commands.Recovery;
@@ -23,15 +24,19 @@ internal static class CheckCommand
     {
         DateTimeOffset begun = call.Environment.Time.GetUtcNow();
         await call.RequireLoginAsync(cancellation);
+        await using SheetLook sheets = new(call, cancellation);
         using SecretText secret = await call.Secrets.AskAsync("secret", cancellation);
         using RecoverySession session = await call.Client.PrepareRecoveryAsync(call.Progress, cancellation);
         using RecoverResult recovered = await session.RecoverAsync(secret.Span, cancellation);
         secret.Dispose();
+        sheets.Tell();
         call.Note(recovered);
+        await SheetTidying.AfterAsync(call, sheets, recovered, cancellation);
         using SecretBytes? ownerKey = LeftoverRemoval.OwnerKeyFor(call, recovered);
         recovered.Dispose();
         await SettlementWait.AwaitAllAndWarnAsync(call, recovered, ForeignAttempts.Advice, cancellation);
         SettlementReport settlement = await recovered.Settlement;
+        sheets.Tell();
         Report(call, recovered, settlement, await session.FindLackingAsync(recovered, cancellation));
         await RecentEventsNotice.TellAsync(call, begun, cancellation);
         return await LeftoverRemoval.OfferAsync(call, ownerKey, recovered, settlement, cancellation);

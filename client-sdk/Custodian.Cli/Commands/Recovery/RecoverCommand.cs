@@ -1,3 +1,4 @@
+using Custodian.Cli.Commands.Sheets;
 using Custodian.Cli.Secrets;
 using Custodian.Cli.State.Keys;
 
@@ -49,7 +50,9 @@ internal static class RecoverCommand
     private static async Task RunAsync(KeyCommandContext call, KeyOutput output, PrivateFile? ownerKeyFile, CancellationToken cancellation)
     {
         DateTimeOffset begun = call.Environment.Time.GetUtcNow();
+        await using SheetLook sheets = new(call, cancellation);
         using RecoverySession session = await call.Client.PrepareRecoveryAsync(call.Progress, cancellation);
+        sheets.Tell();
         call.RefuseLocked(session);
         call.Reporter.Step(
             InterruptedChange.Text(session.Account.Attempts, call.Environment.Time.GetUtcNow())
@@ -82,6 +85,7 @@ internal static class RecoverCommand
             SavedKeyFile.Offer(call.Environment, file);
         }
 
+        await SheetTidying.AfterAsync(call, sheets, recovered, cancellation);
         using SecretBytes? ownerKey = LeftoverRemoval.OwnerKeyFor(call, recovered);
 
         // Nodes that do not answer may keep this process for seconds more, and a core image of it would hold the key.
@@ -90,6 +94,7 @@ internal static class RecoverCommand
         // An interruption from here on ends the waiting, and not the command: the person has the key.
         call.Reporter.Step("the key is written; waiting for slow custodians");
         SettlementReport? settlement = await SettlementWait.AwaitAndWarnAsync(call, recovered, cancellation);
+        sheets.Tell();
         Report(call, recovered, settlement, output.Path, others, ownerKeyPath);
         await RecentEventsNotice.TellAsync(call, begun, cancellation);
         await LeftoverRemoval.OfferAsync(call, ownerKey, recovered, settlement, cancellation);

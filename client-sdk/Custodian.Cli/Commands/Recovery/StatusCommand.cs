@@ -9,9 +9,9 @@ internal static class StatusCommand
         Asks every custodian what it holds for you. Needs no secret, and costs no attempt. A key that is enrolled but locked is no failure
         here: the exit status is 0.
 
-        With --check, the exit status is 10 if you should do something: attempts came from another device, a custodian lacks your key, so
-        few custodians can be reached that not one more may fail, they keep another version of your key too, or the key once opened your
-        vault and may no longer do so. Let your system run this every day: custody status --check --quiet
+        With --check, the exit status is 10 if you should do something: somebody has claimed a recovery sheet, attempts came from another
+        device, a custodian lacks your key, so few custodians can be reached that not one more may fail, they keep another version of your
+        key too, or the key once opened your vault and may no longer do so. Let your system run this every day: custody status --check --quiet
         """;
 
     internal static Command Build(CommandEnvironment environment)
@@ -26,7 +26,10 @@ internal static class StatusCommand
 
     private static async Task RunAsync(KeyCommandContext call, bool isCheck, CancellationToken cancellation)
     {
+        await using SheetLook sheets = new(call, cancellation);
         AccountDescription account = await call.Client.DescribeAsync(call.Progress, cancellation);
+        SheetOverview? overview = await sheets.Answer;
+        bool isClaimed = sheets.Tell();
         if (account.Absence is { } absence)
         {
             throw absence;
@@ -37,10 +40,13 @@ internal static class StatusCommand
         bool areFew = AccountReport.WarnIfFew(call.Reporter, account);
         bool isVaultAtRisk = call.WarnOfVaults(account.Record.Id);
         bool hasLeftover = LeftoverReport.Warn(call.Reporter, account.Leftovers);
-        Report(call, account);
+        Report(call, account, overview);
         await RecentEventsNotice.TellAsync(call, begun: null, cancellation);
         hasLeftover = hasLeftover && !await OfferRemovalAsync(call, account, cancellation);
-        if (isCheck && (areFew || isVaultAtRisk || hasLeftover || account.ForeignAttempts.Count > 0 || !account.MissingAt.IsEmpty))
+        if (
+            isCheck
+            && (isClaimed || areFew || isVaultAtRisk || hasLeftover || account.ForeignAttempts.Count > 0 || !account.MissingAt.IsEmpty)
+        )
         {
             call.Reporter.ExitStatus = ExitCode.NeedsYou;
         }
@@ -55,12 +61,16 @@ internal static class StatusCommand
             && await CheckCommand.RunAsync(call, cancellation);
     }
 
-    private static void Report(KeyCommandContext call, AccountDescription account)
+    private static void Report(KeyCommandContext call, AccountDescription account, SheetOverview? sheets)
     {
         JsonObject members = AccountReport.ToJson(account, call.Set);
         IEnumerable<KnownVault> vaults = call.State?.IsKeyInUse == true ? KnownVault.All(call.Environment) : [];
         members["vault_roots"] = RootReport.ToJson(vaults, call.Roots.Ties, account.Record!.Id.ToString());
         members["leftovers"] = LeftoverReport.ToJson(account.Leftovers);
-        call.Reporter.Result(members, AccountReport.Text(account, call.Set, call.Environment.Time.GetUtcNow()));
+        members["sheets"] = SheetReport.ToJson(sheets?.Sheets ?? []);
+        string named = SheetReport.Live(sheets) is { Length: > 0 } live
+            ? $"you have {SheetReport.Names(live)}: see custody sheet list\n"
+            : "";
+        call.Reporter.Result(members, AccountReport.Text(account, call.Set, call.Environment.Time.GetUtcNow()) + named);
     }
 }

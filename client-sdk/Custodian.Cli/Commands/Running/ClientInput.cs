@@ -44,6 +44,15 @@ internal sealed record ClientInput(
         return options;
     }
 
+    /// <summary>How a client without any login works on this device.</summary>
+    internal static CustodianClientOptions WithoutLogin(CommandEnvironment environment)
+    {
+        CustodianClientOptions options = new() { TimeProvider = environment.Time };
+        environment.Timeouts.ApplyTo(options);
+        environment.Adjust(options);
+        return options;
+    }
+
     /// <summary>Waits until a login that is kept on this device is in order.</summary>
     public ValueTask DisposeAsync() => Tokens.DisposeAsync();
 }

@@ -53,8 +53,13 @@ internal sealed class ClientOptions
     /// <summary>Whether the command line names a set.</summary>
     internal bool NamesSet(ParseResult parsed) => parsed.GetValue(_set) is not null;
 
+    /// <summary>Whether the command line says where the tokens are.</summary>
+    internal bool NamesTokens(ParseResult parsed) =>
+        (parsed.GetValue(_tokens) ?? parsed.GetValue(_tokensVariable) ?? parsed.GetValue(_tokensCommand)) is not null;
+
     /// <param name="isFirst">Whether it enrols a key, and so finds its place by itself.</param>
-    internal void AddTo(Command command, bool isFirst)
+    /// <param name="needsTokens">False if the command also works without a login.</param>
+    internal void AddTo(Command command, bool isFirst, bool needsTokens = true)
     {
         if (!isFirst)
         {
@@ -70,7 +75,7 @@ internal sealed class ClientOptions
             result =>
             {
                 int given = sources.Count(source => result.GetResult(source) is not null);
-                return given > 1 || (given == 0 && result.GetResult(_set) is not null);
+                return given > 1 || (given == 0 && needsTokens && result.GetResult(_set) is not null);
             },
             "give the tokens with one of --tokens, --tokens-env and --tokens-command"
         );

@@ -13,7 +13,8 @@ internal static class StolenCommand
         your older logins at the custodians and the vault. That needs no secret, and works also while custodians are missing.
 
         It then asks for your secret and a new one. It makes a new key, and has your custodians keep it in place of the stolen one. If you
-        have a vault, it ends all permissions, and replaces every key in it. It cannot take back what the thief has read.
+        have a vault, it ends all permissions, and replaces every key in it. It deletes the recovery sheets of the stolen key. It cannot
+        take back what the thief has read.
 
         The new key goes into new-key.pem and the former one into former-key, beside your key's file or in the present folder. No file is
         replaced. If an app must make your keys, make a new one there, and name it with --key.

@@ -41,6 +41,7 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
                 Secret = _secrets.AskAsync,
                 IsOwnWalk = async (record, stop) => _isResumed = await _secrets.IsPresentNewAsync(record, stop),
                 GiveUpOthers = GiveUpAsync,
+                DeleteSheets = TellOfSheets,
                 SaveKey = SaveAsync,
             },
             OnLockOut = _lockOut.Tell,
@@ -50,6 +51,7 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
         using NewKeyResult done = await WalkAsync(servers, options, cancellation);
         call.State?.Keeper.NextKey = null;
         await ForgetFormerAsync(done, cancellation);
+        SheetWarnings.OfRemoval(call.Reporter, done.Sheets);
         TheftReport.End(call, done, _lockOut.Safe!, files, options.LeavesVaultOut, _isResumed ? Present.Record : null);
     }
 
@@ -110,6 +112,16 @@ internal sealed class TheftDialogue(KeyCommandContext call, TheftChoices choices
         }
 
         return true;
+    }
+
+    /// <summary>The person is asked for a new secret next, and can still stop there.</summary>
+    private Task<bool> TellOfSheets(ImmutableArray<SheetSummary> sheets, CancellationToken _)
+    {
+        call.Reporter.Warn(
+            $"this deletes your {SheetReport.Names(sheets)}, because a sheet holds the stolen key",
+            "afterwards, make a new one with custody sheet make FILE"
+        );
+        return Task.FromResult(true);
     }
 
     /// <summary>With <c>--discard-former-key</c>, the person says that they have a copy, or no longer need that key.</summary>

@@ -31,7 +31,7 @@ internal static class Failures
             KeyTooLargeException large => KeyTooLarge(large.Excess),
             SeveralKeysException { Count: 1, Leftovers.Length: > 0 } other => LeftoverReport.Refusal(other),
             SeveralKeysException several => SeveralKeys.Refusal(several.Count, several.Nodes),
-            CustodyException custody => OfCustody(custody),
+            CustodyException custody => SheetFailures.Of(custody) ?? OfCustody(custody),
             LoginException login => OfLogin(login),
             VaultException vault => VaultFailures.Of(vault),
             TemporaryFileException temporary => VaultFailures.Of(temporary),

@@ -61,6 +61,7 @@ internal static class VaultFailures
                 "open your vault in the app, and finish the move there; or run custody vault change-root --finish FILE with this key's file, "
                     + "and --own-root if you keep it yourself. If you saw the move finish, the vault shows older data: tell the makers of the app"
             ),
+            VaultCause.TooOldForSheets => new(ExitCode.Failed, "vault_too_old", message, "ask the makers of the app to update the vault"),
             _ => OfRequest(cause, message),
         };
 

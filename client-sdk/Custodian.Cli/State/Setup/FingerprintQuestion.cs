@@ -17,6 +17,8 @@ internal sealed class FingerprintQuestion(CommandEnvironment environment, SetupF
         "type the fingerprint of these custodians: 20 letters and digits; they are on the page that you printed, or the makers of the app "
         + "gave them to you separately from the address\n";
 
+    private const string OfSheet = "type the fingerprint from the sheet: 20 letters and digits. This is not the code yet\n";
+
     private const string Changed =
         "your custodians have changed much since you last typed their fingerprint; if they are false, they could guess your secret\n"
         + "type the new fingerprint: 20 letters and digits that the makers of the app gave you\n";
@@ -24,6 +26,9 @@ internal sealed class FingerprintQuestion(CommandEnvironment environment, SetupF
     private const string Offer =
         "there are new files for your vault or for checking your history; to take them, type the newest fingerprint that the makers of "
         + "the app gave you\nto go on without them, press Enter\n";
+
+    /// <summary>Whether the fingerprint is from a recovery sheet. Its holder has no setup, and may not know the app.</summary>
+    internal bool IsOfSheet { get; init; }
 
     /// <summary>Checks a fingerprint from the command line.</summary>
     /// <exception cref="CommandFailedException">It is wrong.</exception>
@@ -39,7 +44,11 @@ internal sealed class FingerprintQuestion(CommandEnvironment environment, SetupF
         }
 
         using Terminal terminal = Terminal.Open(environment.TerminalPath, "add the fingerprint with --fingerprint");
-        terminal.Write(isFirst ? First : Changed);
+        terminal.Write(
+            IsOfSheet ? OfSheet
+            : isFirst ? First
+            : Changed
+        );
         return await AskAsync(terminal, maySkip: false, cancellation);
     }
 
@@ -82,10 +91,11 @@ internal sealed class FingerprintQuestion(CommandEnvironment environment, SetupF
             "the fingerprint is not that of these custodians; nothing was changed",
             "compare it character by character, and the address too; "
                 + (
-                    isFirst
+                    IsOfSheet ? "the custodians may have changed since the sheet was printed: then use its large QR codes, as it says; "
+                    : isFirst
                         ? "if it is from a page that you printed, your custodians may have changed since then: run custody setup kit.html with the "
                             + "page's file, or with a file of its codes, and then custody setup; "
-                        : ""
+                    : ""
                 )
                 + "if all is right, ask the makers of the app before you go on"
         );

@@ -52,6 +52,7 @@ internal static class VaultChangeRootCommand
                 throw ServiceOpening.OnlyInTheApp();
             }
 
+            await WarnOfSheetsAsync(call, access, root, cancellation);
             await (
                 call.Parsed.GetValue(finish)
                     ? FinishAsync(call, access, root, call.Parsed.GetValue(stolen), call.Parsed.GetValue(ownRoot), cancellation)
@@ -59,6 +60,24 @@ internal static class VaultChangeRootCommand
             );
         });
         return command;
+    }
+
+    /// <summary>A sheet keeps the key with which it was made. Only that key can delete it.</summary>
+    private static async Task WarnOfSheetsAsync(
+        VaultCommandContext call,
+        VaultAccess access,
+        VaultRoot root,
+        CancellationToken cancellation
+    )
+    {
+        SheetOverview? overview = await access.Custody(call.Caller).SheetsAsync(root, cancellation);
+        if (SheetReport.Live(overview).Where(sheet => sheet.HoldsKey != true).ToArray() is { Length: > 0 } sheets)
+        {
+            call.Reporter.Warn(
+                $"after the last step, your {SheetReport.Names(sheets)} cannot open your vault, but can still give the former key",
+                "run custody sheet delete NUMBER --key FILE with the former key, and then make a new sheet"
+            );
+        }
     }
 
     private static async Task BeginAsync(VaultCommandContext call, VaultRoot root, CancellationToken cancellation)

@@ -15,8 +15,17 @@ internal static class VaultDeleteCommand
     {
         Option<bool> yes = new("--yes") { Description = "do not ask for confirmation" };
         DocumentedCommand command = new("delete", "delete your whole vault", Details) { yes };
-        VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
+        VaultAccess access = new();
+        VaultCommandRunner.Attach(command, environment, access, async (call, cancellation) =>
         {
+            if (SheetReport.Live(await access.Custody(call.Caller).SheetsAsync(root: null, cancellation)) is { Length: > 0 } sheets)
+            {
+                call.Reporter.Warn(
+                    $"this does not delete your {SheetReport.Names(sheets)}: a sheet still gives your key, and opens a new vault under that key",
+                    "custody sheet delete NUMBER deletes one"
+                );
+            }
+
             int count = call.Client.List().Count;
             if (!call.Parsed.GetValue(yes))
             {

@@ -19,38 +19,49 @@ internal static class VaultExportCommand
         VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
         {
             string path = Path.GetFullPath(call.Parsed.GetRequiredValue(folder));
-            if (File.Exists(path) || (Directory.Exists(path) && Directory.EnumerateFileSystemEntries(path).Any()))
-            {
-                throw new CommandFailedException(ExitCode.Output, "output", $"{path} is not empty", "name a new folder");
-            }
-
-            PrivateFolder.Create(path);
-            try
-            {
-                await call.Client.ExportAsync(path, new TransferProgress(call.Reporter), cancellation);
-            }
-            catch (VaultException missing) when (missing.IsPartial)
-            {
-                throw Incomplete(missing, path);
-            }
-            catch (Exception stopped)
-                when (stopped
-                        is VaultException
-                            or IOException
-                            or UnauthorizedAccessException
-                            or OperationCanceledException
-                            or CommandFailedException
-                )
-            {
-                throw Unfinished(stopped, path);
-            }
-
+            RequireEmpty(path);
+            await WriteAsync(call.Client, call.Reporter, path, cancellation);
             call.Reporter.Result(
                 new JsonObject { ["folder"] = path },
                 $"everything is in {path}; it is not encrypted, so keep it where only you can read it\n"
             );
         });
         return command;
+    }
+
+    /// <exception cref="CommandFailedException">Something is there.</exception>
+    internal static void RequireEmpty(string path)
+    {
+        if (File.Exists(path) || (Directory.Exists(path) && Directory.EnumerateFileSystemEntries(path).Any()))
+        {
+            throw new CommandFailedException(ExitCode.Output, "output", $"{path} is not empty", "name a new folder");
+        }
+    }
+
+    /// <summary>Makes the folder, and writes everything into it.</summary>
+    /// <exception cref="CommandFailedException">Something is missing.</exception>
+    internal static async Task WriteAsync(VaultClient client, Reporter reporter, string path, CancellationToken cancellation)
+    {
+        PrivateFolder.Create(path);
+        try
+        {
+            await client.ExportAsync(path, new TransferProgress(reporter), cancellation);
+        }
+        catch (VaultException missing) when (missing.IsPartial)
+        {
+            throw Incomplete(missing, path);
+        }
+        catch (Exception stopped)
+            when (stopped
+                    is VaultException
+                        or IOException
+                        or UnauthorizedAccessException
+                        or OperationCanceledException
+                        or CommandFailedException
+            )
+        {
+            throw Unfinished(stopped, path);
+        }
     }
 
     private static CommandFailedException Incomplete(VaultException missing, string path)

@@ -77,6 +77,8 @@ internal static class VaultHistoryCommand
             ["attribute"] = entry.Attribute?.ToString(),
             ["version"] = entry.Version,
             ["contact"] = entry.Other is { } other ? VaultReport.ToJson(other) : null,
+            ["by_sheet"] = entry.IsBySheet,
+            ["sheet"] = entry.SheetNumber,
         };
 
     private static string Text(VaultHistoryEvent entry, Dictionary<AttributeId, string> names, ContactNames contacts)
@@ -84,8 +86,11 @@ internal static class VaultHistoryCommand
         string? what = entry.Attribute is { } id ? names.GetValueOrDefault(id) : null;
         string who = entry.Other is { Name.Length: > 0 } contact ? contacts.Of(contact) : "somebody";
         string thing = what ?? "something that is no longer here";
+        string sheet = entry.SheetNumber is { } number ? $"recovery sheet {number}" : "a recovery sheet";
         return entry.Event switch
         {
+            VaultEvent.Read when entry.IsBySheet =>
+                $"somebody with {sheet} {(entry.Attribute is null ? "opened your vault" : $"read {thing}")}",
             VaultEvent.Put => $"you stored {thing}, version {entry.Version}",
             VaultEvent.Removed => $"you removed {thing}, version {entry.Version}",
             VaultEvent.Granted => $"you let {who} read {thing}",

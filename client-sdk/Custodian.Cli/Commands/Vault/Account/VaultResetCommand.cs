@@ -32,6 +32,7 @@ internal static class VaultResetCommand
         {
             Caller caller = new(parsed, environment, reporter);
             WarnIfKept(environment, reporter, access.Vault(caller).Place.Id);
+            SheetWarnings.BeforeNewBeginning(reporter, await access.Custody(caller).SheetsAsync(root: null, cancellation));
             if (!parsed.GetValue(yes))
             {
                 await TypedConfirmation.RequireAsync(environment, "in 30 days, this sets your whole vault aside", "reset", cancellation);

@@ -38,7 +38,9 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
         }
     }
 
-    private static async Task<VaultRoot> RecoverAsync(KeyCommandContext call, CancellationToken cancellation)
+    /// <summary>The same with custodians that a command has already.</summary>
+    /// <exception cref="CommandFailedException">It cannot be had, or there are several.</exception>
+    internal static async Task<VaultRoot> RecoverAsync(KeyCommandContext call, CancellationToken cancellation)
     {
         using RecoverySession session = await call.Client.PrepareRecoveryAsync(call.Progress, cancellation);
         call.RefuseLocked(session);
@@ -148,14 +150,23 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
             >= record.Threshold
         && account.OtherRecords.All(other => other.Generation < record.Generation);
 
+    /// <summary>The person's recovery sheets; null if there are no custodians, or they cannot be asked.</summary>
+    /// <param name="root">Tells which sheets hold it; null for none.</param>
+    internal async Task<SheetOverview?> SheetsAsync(VaultRoot? root, CancellationToken cancellation) =>
+        IsSetUp ? await AskAsync(call => call.Client.SheetsAsync(root?.Bytes, cancellation), cancellation) : null;
+
+    private Task<AccountDescription?> DescribeAsync(CancellationToken cancellation) =>
+        AskAsync(call => call.Client.DescribeAsync(call.Progress, cancellation), cancellation);
+
     /// <summary>Null if the custodians cannot be asked: a script may have a token for the vault alone.</summary>
-    private async Task<AccountDescription?> DescribeAsync(CancellationToken cancellation)
+    private async Task<T?> AskAsync<T>(Func<KeyCommandContext, Task<T>> ask, CancellationToken cancellation)
+        where T : class
     {
         try
         {
             await using ClientInput input = await ReadAsync(cancellation);
             await using KeyCommandContext call = await OpenAsync(input, cancellation);
-            return await call.Client.DescribeAsync(call.Progress, cancellation);
+            return await ask(call);
         }
         catch (Exception error) when (error is CustodyException or LoginException or CommandFailedException)
         {

@@ -80,6 +80,9 @@ internal sealed class VaultAccess
         command.Add(_restored);
     }
 
+    /// <summary>For a command that only needs to know where the vault is.</summary>
+    internal void AddVaultTo(Command command) => command.Add(_vault);
+
     /// <summary>For a command that needs only the login, at the vault and at those who keep the root.</summary>
     internal void AddServersTo(Command command)
     {

@@ -1,0 +1,55 @@
+using Custodian.Cli.Commands.Vault.Opening;
+using Custodian.Vault;
+
+namespace Custodian.Cli.Commands.Sheets;
+
+/// <summary><c>custody sheet list</c>.</summary>
+internal static class SheetListCommand
+{
+    private const string Details = """
+        Shows your recovery sheets, and whether somebody has claimed or opened one. Needs only your login. If this device has your key's
+        file, it also shows which sheets hold another key, removes what is left of unfinished ones, and tells your vault which sheets may read.
+        """;
+
+    internal static Command Build(CommandEnvironment environment)
+    {
+        DocumentedCommand command = new("list", "your sheets, and whether somebody has claimed one", Details);
+        SheetOwner owner = new(command);
+        KeyCommandRunner.Attach(
+            command,
+            environment,
+            adjust: null,
+            takesSecret: false,
+            interrupted: null,
+            isFirst: true,
+            work: async (call, cancellation) =>
+            {
+                using SecretBytes? key = owner.FindKey(call);
+                await using VaultOfKey? vault = key is null ? null : owner.FindVault(call);
+                UserServers servers = SheetOwner.Servers(call, vault);
+                using IDisposable wait = call.Reporter.Wait("your servers");
+                TidiedSheets? tidied = key is null ? null : await servers.TidySheetsAsync(key, cancellation);
+                SheetOverview overview = tidied?.Overview ?? await servers.SheetsAsync(root: null, cancellation);
+                SheetWarnings.OfClaims(call.Reporter, overview);
+                if (overview.Silent.Length == overview.Nodes.Count)
+                {
+                    throw SheetFailures.Unanswered("no custodian has shown your sheets", overview.Nodes);
+                }
+
+                if (!overview.Silent.IsEmpty)
+                {
+                    call.Reporter.Warn($"{NodeReport.Join(overview.Silent)} did not answer", "a claim there is not shown");
+                }
+
+                SheetTidying.WarnOfVault(call.Reporter, SheetReport.Live(overview).Length > 0 ? tidied?.VaultError : null);
+                call.Reporter.Result(
+                    new JsonObject { ["sheets"] = SheetReport.ToJson(overview.Sheets), ["silent"] = RecordReport.Names(overview.Silent) },
+                    overview.Sheets.Count == 0
+                        ? "you have no recovery sheet; custody sheet make sheet.html makes one\n"
+                        : string.Concat(overview.Sheets.Select(SheetReport.Text))
+                );
+            }
+        );
+        return command;
+    }
+}

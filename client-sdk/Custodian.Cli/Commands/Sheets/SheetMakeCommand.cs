@@ -1,0 +1,71 @@
+using Custodian.Cli.Commands.Vault.Opening;
+using Custodian.Cli.Kit;
+using Custodian.Cli.State.Setup;
+
+namespace Custodian.Cli.Commands.Sheets;
+
+/// <summary><c>custody sheet make</c>.</summary>
+internal static class SheetMakeCommand
+{
+    private const string Details = """
+        Writes a page with a code. The code brings your key and your vault back without your secret, and without your login. Each custodian
+        first waits, and tells you: you can stop the sheet in that time. A sheet for your drawer opens at once if you are logged in. A sheet
+        for somebody you trust always waits. You can have nine sheets.
+
+        Print the page, and type the last group of its code from the paper. Only then is the sheet stored, and the file is removed. A script
+        is asked nothing: it must print and delete the file itself. All custodians must answer.
+
+        If this device has no file with your key, custody asks for your secret.
+        """;
+
+    internal static Command Build(CommandEnvironment environment)
+    {
+        Argument<string> output = FileArgument.Argument<string>("FILE", "where the page is written, such as sheet.html");
+        Option<bool> trusted = new("--trusted") { Description = "the sheet is for somebody you trust, and not for your own drawer" };
+        Option<bool> force = new("--force") { Description = "replace a file that is there" };
+        DocumentedCommand command = new("make", "make a sheet to print", Details) { output, trusted, force };
+        SheetMaking making = new(command);
+        KeyCommandRunner.Attach(
+            command,
+            environment,
+            adjust: null,
+            takesSecret: true,
+            SheetMaking.Interrupted,
+            async (call, cancellation) =>
+            {
+                string path = call.Parsed.GetRequiredValue(output);
+                making.Owner.RequireOther(call, path);
+                using PrivateFile file = PrivateFile.Claim(path, call.Parsed.GetValue(force));
+                KitContent content = await ContentAsync(call, making.Owner, cancellation);
+                var today = DateOnly.FromDateTime(environment.Time.GetLocalNow().DateTime);
+                SheetKind kind = call.Parsed.GetValue(trusted) ? SheetKind.Trusted : SheetKind.Drawer;
+                await making.RunAsync(call, kind, file, sheet => SheetPage.Html(sheet, content, today), cancellation);
+            }
+        );
+        return command;
+    }
+
+    /// <summary>The page is all that its holder has. If the setup's address does not lead to the owner's vault, only the QR codes do.</summary>
+    private static async Task<KitContent> ContentAsync(KeyCommandContext call, SheetOwner owner, CancellationToken cancellation)
+    {
+        (string source, SetCopy copy) = call.Parsed.GetValue<string>("--set") is { } path
+            ? await new SetSource(call.Environment, call.Reporter).ReadAsync(path, cancellation)
+            : Of(SavedSetup.Required(call.Environment, call.Parsed.CommandResult.Command));
+        await using VaultOfKey? vault = owner.FindVault(call);
+        if (vault is null || vault.Options.Vault == copy.CompanionsOrNone.Place?.Id)
+        {
+            return new KitContent(SetSource.IsAddress(source) ? source : null, copy);
+        }
+
+        SavedVault own = owner.VaultFile(call);
+        return new KitContent(
+            Source: null,
+            copy with
+            {
+                Companions = new CompanionFiles(LogKeys: null, own.Text, own.Certificates, VaultKeys: null),
+            }
+        );
+    }
+
+    private static FoundSet Of(SavedSetup setup) => new(setup.Source, setup.Current);
+}

@@ -1,0 +1,162 @@
+using Custodian.Cli.Commands.Vault.Account;
+using Custodian.Cli.Commands.Vault.Opening;
+using Custodian.Cli.Secrets;
+using Custodian.Vault;
+
+namespace Custodian.Cli.Commands.Sheets;
+
+/// <summary>
+/// Writes what an open sheet gives. Anybody can make a sheet with a key of their choice. So the device never remembers this key, and only
+/// the owner is told how to go on with it.
+/// </summary>
+internal sealed class SheetOutput
+{
+    private const string NotYours =
+        "others may know this key: never enrol it, and begin no vault with it. Store what you need in a vault of your own";
+
+    private readonly string _folder;
+    private readonly VaultAccess _access;
+
+    /// <exception cref="CommandFailedException">The folder cannot take the results.</exception>
+    internal SheetOutput(string folder, VaultAccess access)
+    {
+        (_folder, _access) = (Path.GetFullPath(folder), access);
+        VaultExportCommand.RequireEmpty(File.Exists(_folder) ? _folder : ExportPath);
+    }
+
+    private string KeyPath => Path.Combine(_folder, "private.pem");
+
+    private string ExportPath => Path.Combine(_folder, "vault");
+
+    /// <summary>The key comes first. If the vault fails, the same command goes on with the same folder.</summary>
+    internal async Task WriteAsync(HolderContext call, OpenedSheet sheet, CancellationToken cancellation)
+    {
+        Reporter reporter = call.Caller.Reporter;
+        WriteKey(reporter, sheet.PrivateKey);
+        bool isUsable = sheet.IsOwn && call.Login is { } login && await MayGoOnAsync(login, sheet, cancellation);
+        bool isExported = !isUsable && call.Vault is { } vault && await ExportAsync(call.Caller, vault, sheet, cancellation);
+        if (!isUsable)
+        {
+            reporter.Warn(
+                sheet.IsOwn ? "the key of this sheet does not open your present vault" : "this sheet was not opened with its owner's login",
+                NotYours
+            );
+        }
+
+        reporter.Result(
+            new JsonObject
+            {
+                ["number"] = sheet.Number,
+                ["key_file"] = KeyPath,
+                ["vault"] = isExported ? ExportPath : null,
+                ["issuer"] = sheet.Issuer,
+                ["subject"] = sheet.Subject,
+                ["own"] = sheet.IsOwn,
+                ["may_become_root"] = isUsable,
+            },
+            $"the key is in {KeyPath}\n"
+                + (
+                    isExported
+                        ? $"all that is in the vault is in {ExportPath}; it is not encrypted, so keep it where only you can read it\n"
+                        : ""
+                )
+        );
+        if (isUsable)
+        {
+            reporter.Step(
+                $"next, if you printed this sheet yourself, choose a new secret: {await NewSecretAsync(call.Login!, cancellation)}"
+            );
+        }
+    }
+
+    private void WriteKey(Reporter reporter, SecretBytes key)
+    {
+        PrivateFolder.Create(_folder);
+        if (File.Exists(KeyPath))
+        {
+            using SecretBytes? there = FileIdentity.IsPipeOrDevice(KeyPath)
+                ? null
+                : SecretFile.Read(KeyPath, content => new SecretBytes(content));
+            _ =
+                there?.FixedTimeEquals(key) == true
+                    ? there
+                    : throw new CommandFailedException(ExitCode.Output, "output", $"{KeyPath} has another content", "name a new folder");
+            return;
+        }
+
+        using PrivateFile file = PrivateFile.Claim(KeyPath, overwrite: false);
+        reporter.WarnIfUnsynced(key.WithBytes(bytes => file.Commit(bytes)));
+    }
+
+    /// <summary>Whether the key opens the login's vault, or the login has none.</summary>
+    private async Task<bool> MayGoOnAsync(KeyCommandContext login, OpenedSheet sheet, CancellationToken cancellation)
+    {
+        try
+        {
+            await using VaultOfKey? vault = VaultOfKey.Find(login, _access);
+            return vault is null
+                || !await vault.HasAccountAsync(cancellation)
+                || await SheetOwner.Servers(login, vault).MayBecomeRootAsync(sheet, cancellation);
+        }
+        catch (Exception error) when (error is VaultException or CommandFailedException)
+        {
+            throw AfterKey(error);
+        }
+    }
+
+    /// <summary>Returns false if the vault knows no such sheet: its owner may have none.</summary>
+    private async Task<bool> ExportAsync(Caller caller, VaultPlace place, OpenedSheet sheet, CancellationToken cancellation)
+    {
+        VaultOptions options = new()
+        {
+            Vault = place.Id,
+            Address = place.Address,
+            Pins = place.Pins,
+            Authorities = place.Authorities,
+            Token = _ => throw new InvalidOperationException("a sheet needs no login"),
+            TimeProvider = caller.Environment.Time,
+        };
+        try
+        {
+            using VaultClient vault = await VaultClient.OpenWithSheetAsync(
+                sheet,
+                caller.Environment.Timeouts.AppliedTo(options),
+                cancellation
+            );
+            await VaultExportCommand.WriteAsync(vault, caller.Reporter, ExportPath, cancellation);
+            return true;
+        }
+        catch (VaultException closed) when (closed.Cause == VaultCause.PassRejected || closed.Failure == VaultFailure.WrongRoot)
+        {
+            caller.Reporter.Warn(
+                $"the vault {place.Id} does not open with this sheet",
+                "the owner may have no vault, or may have given it another key; if you expect one, ask the makers of the app"
+            );
+            return false;
+        }
+        catch (VaultException error)
+        {
+            throw AfterKey(error);
+        }
+    }
+
+    private CommandFailedException AfterKey(Exception error)
+    {
+        CommandFailedException failure = Failures.Of(error);
+        return new(failure.ExitCode, failure.Code, $"the key is in {KeyPath}, but the vault did not open: {failure.Message}", failure.Hint)
+        {
+            Details = [new("key_file", KeyPath)],
+        };
+    }
+
+    /// <summary>The command for a new secret, as with any file that has the key.</summary>
+    private async Task<string> NewSecretAsync(KeyCommandContext login, CancellationToken cancellation)
+    {
+        string tokens = login.State?.IsLoggedIn == true ? "" : " --tokens PATTERN";
+        AccountDescription held = await login.Client.DescribeAsync(progress: null, cancellation);
+        return held.Absence is RecordNotFoundException ? $"custody enroll {KeyPath}{tokens}"
+            : login.State is { StartedOver: null } state && state.HasOwnerKeyOf(held.Attempts)
+                ? $"custody change-secret --forgotten --key {KeyPath}{tokens}"
+            : $"custody start-over {KeyPath}{tokens}";
+    }
+}

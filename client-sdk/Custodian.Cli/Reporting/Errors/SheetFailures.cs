@@ -1,0 +1,83 @@
+namespace Custodian.Cli.Reporting.Errors;
+
+/// <summary>The texts for people and the codes for scripts, for the failures of recovery sheets.</summary>
+internal static class SheetFailures
+{
+    private const string AskOwner = "if you can, ask the owner";
+
+    /// <summary>Null if the failure is not one of a sheet.</summary>
+    internal static CommandFailedException? Of(CustodyException error)
+    {
+        (int Exit, string Code, string Message, string Hint)? known = error switch
+        {
+            UnknownSheetException => (
+                ExitCode.NoRecord,
+                "no_sheet",
+                "these custodians know no sheet with this code",
+                "check that the address is the one on the sheet; the sheet may also be unfinished, or deleted long ago"
+            ),
+            SheetDeletedException => (ExitCode.NoRecord, "sheet_deleted", "this sheet was deleted", $"{AskOwner} for a new one"),
+            SheetStoppedException => (ExitCode.Conflict, "sheet_stopped", "the owner has stopped this sheet", $"{AskOwner} to resume it"),
+            SheetNotClaimedException or SheetWaitingException => (
+                ExitCode.Locked,
+                "sheet_waiting",
+                "the sheet is not open",
+                "run the same command again: it says when the sheet opens"
+            ),
+            WrongClockException clock => (
+                ExitCode.TokenRefused,
+                "wrong_clock",
+                $"this device's clock is {Wording.Duration(clock.ClockAhead.Duration())} {(clock.ClockAhead > TimeSpan.Zero ? "ahead of" : "behind")} the custodians'",
+                "set its date, time and time zone"
+            ),
+            SheetRefusedException { Reason: SheetRefusal.NodeTooOld } => (
+                ExitCode.Failed,
+                "nodes_too_old",
+                "a custodian is too old for recovery sheets",
+                "ask the makers of the app to have it updated"
+            ),
+            SheetRefusedException { Reason: SheetRefusal.NoFreeNumber } => (
+                ExitCode.Conflict,
+                "no_place_left",
+                "you have nine recovery sheets already",
+                "delete one with custody sheet delete NUMBER; only the custodians' operators can remove a sheet of a key that you lack"
+            ),
+            SheetRefusedException => (
+                ExitCode.Conflict,
+                "conflict",
+                "another device has just made a sheet with this number",
+                "run the same command again"
+            ),
+            _ => null,
+        };
+        return known is var (exit, code, message, hint) ? new(exit, code, message, hint) : null;
+    }
+
+    /// <summary>Custodians did not answer, or rejected the login.</summary>
+    internal static CommandFailedException Unanswered(string message, IReadOnlyDictionary<NodeId, NodeOutcome> nodes) =>
+        nodes.Values.Any(Failures.IsTokenFailure)
+        && nodes.Values.All(node => node.Condition == NodeCondition.Answered || Failures.IsTokenFailure(node))
+            ? new(ExitCode.TokenRefused, "token_refused", message, "log in again with custody login, or name new token files with --tokens")
+            {
+                Nodes = NodeReport.Lines(nodes),
+            }
+            : new(ExitCode.TooFewNodes, "too_few_nodes", message, "check your connection, and run the same command again in a few minutes")
+            {
+                Nodes = NodeReport.Lines(nodes),
+            };
+
+    /// <summary>A change has not reached every custodian.</summary>
+    /// <param name="done">The sheet's state after the change, such as "stopped".</param>
+    internal static CommandFailedException Incomplete(SheetChange change, string done)
+    {
+        string message = $"recovery sheet {change.Number} is not {done} at {NodeReport.Join(change.Missing)}";
+        CommandFailedException failure = change.RetryAfter is { } wait
+            ? new(ExitCode.Locked, "resume_delayed", message, $"a sheet can be resumed once a day; try again in {Wording.Duration(wait)}")
+            : Unanswered(message, change.Nodes);
+        return new(failure.ExitCode, failure.Code, message, failure.Hint)
+        {
+            Nodes = failure.Nodes,
+            Details = [new("missing", RecordReport.Names(change.Missing)), Failures.RetryAfter(change.RetryAfter)],
+        };
+    }
+}

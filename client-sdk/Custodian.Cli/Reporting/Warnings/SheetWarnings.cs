@@ -1,0 +1,75 @@
+using Custodian.Vault;
+
+namespace Custodian.Cli.Reporting.Warnings;
+
+/// <summary>Tells the owner that somebody uses a recovery sheet, and which sheets exist.</summary>
+internal static class SheetWarnings
+{
+    /// <summary>Warns of each claim, and of each sheet that somebody has opened without the login.</summary>
+    /// <returns>Whether the owner must act: such a sheet is not stopped.</returns>
+    internal static bool OfClaims(Reporter reporter, SheetOverview? overview)
+    {
+        bool mustAct = false;
+        foreach (SheetSummary sheet in SheetReport.Live(overview))
+        {
+            bool isClaimed = sheet.State is SheetState.Waiting or SheetState.Open;
+            if (isClaimed)
+            {
+                string when = sheet.Opens is { } opens ? $"it opens on {Wording.Time(opens)} at the earliest" : "it is open now";
+                reporter.Warn(
+                    $"somebody has claimed your recovery sheet {sheet.Number}: {when}",
+                    $"if you do not want that, run custody sheet stop {sheet.Number}"
+                );
+            }
+
+            bool isOpened = OfOpening(reporter, sheet);
+            mustAct |= isClaimed || (isOpened && sheet.State != SheetState.Stopped);
+        }
+
+        return mustAct;
+    }
+
+    /// <summary>Warns if somebody has opened the sheet without the login, and may have the present key. Returns whether it did.</summary>
+    internal static bool OfOpening(Reporter reporter, SheetSummary sheet)
+    {
+        if (sheet is not { OpenedByHolder: { } time, HoldsKey: not false })
+        {
+            return false;
+        }
+
+        reporter.Warn(
+            $"somebody opened your recovery sheet {sheet.Number} on {Wording.Time(time)}, and has its key",
+            $"if you did not want that, run custody stolen; else custody sheet delete {sheet.Number} ends this warning"
+        );
+        return true;
+    }
+
+    /// <summary>Says which sheets were deleted with their key, and warns of those that are left.</summary>
+    internal static void OfRemoval(Reporter reporter, SheetRemoval? removal)
+    {
+        if (removal is { Deleted.IsEmpty: false })
+        {
+            reporter.Step($"deleted: {SheetReport.Names(removal.Deleted)}");
+        }
+
+        if (removal is { Left.IsEmpty: false })
+        {
+            reporter.Warn(
+                $"{SheetReport.Names(removal.Left)} may be left at {NodeReport.Join(removal.Missing)}",
+                "when they answer, run custody sheet delete NUMBER --key FILE with the former key, or custody sheet stop NUMBER"
+            );
+        }
+    }
+
+    /// <summary>Call it before a new key or a reset: a sheet may still bring the former key back.</summary>
+    internal static void BeforeNewBeginning(Reporter reporter, SheetOverview? overview)
+    {
+        if (SheetReport.Live(overview) is { Length: > 0 } sheets)
+        {
+            reporter.Warn(
+                $"you have {SheetReport.Names(sheets)}, which can bring a former key and its vault back",
+                "if you can get such a sheet, stop here, and run custody sheet claim FOLDER"
+            );
+        }
+    }
+}

@@ -1,0 +1,152 @@
+using System.Text.Json.Nodes;
+
+namespace Custodian.Client.Tests.Cli;
+
+/// <summary>Tests <c>custody sheet check</c> and <c>custody sheet claim</c>.</summary>
+public sealed class SheetClaimTests : DeviceWithSheetsTests
+{
+    private string RecoveredKey => Path.Combine(Recovered, "private.pem");
+
+    [Fact]
+    public async Task Claim_WithOnlyThePage_WaitsAndThenGivesTheKeyAndTheVault()
+    {
+        await BeginAsync();
+        string page = await MakeAsync("--trusted", "--wait", "1d");
+        AssertSays(ExitCode.Done, "it opens 1 day after", await HolderAsync(page, "check"));
+        Assert.Equal("1 idle", await StatesAsync());
+
+        var waiting = await HolderAsync(page, "claim", Recovered, "--json");
+        Assert.Equal((ExitCode.Locked, "sheet_waiting"), (waiting.Status, (string?)Json(waiting)["error"]));
+        Assert.InRange((int)Json(waiting)["retry_after_seconds"]!, 80_000, 86_401);
+        Assert.False(Directory.Exists(Recovered));
+        LetDaysPass(1);
+
+        AssertSays(ExitCode.Done, "never enrol it", await HolderAsync(page, "claim", Recovered));
+        Assert.Equal(await File.ReadAllBytesAsync(KeyFile), await File.ReadAllBytesAsync(RecoveredKey));
+        Assert.Contains(
+            Passport,
+            Directory.GetFiles(Path.Combine(Recovered, "vault"), "*", SearchOption.AllDirectories).Select(File.ReadAllText)
+        );
+        AssertSays(ExitCode.Done, "somebody with recovery sheet 1 read passport.txt", await Device.ScriptAsync("", "vault", "history"));
+    }
+
+    [Fact]
+    public async Task Claim_TheVaultFails_KeepsTheKeyAndGoesOnWithTheSameFolder()
+    {
+        await BeginAsync();
+        string page = await MakeAsync("--wait", "1d");
+        await WaitOutAsync(page, days: 1);
+
+        Device.Vault.Script.Open = _ => throw RefusedCall.Because(RefusalReason.InvalidRequest);
+        var failed = await HolderAsync(page, "claim", Recovered, "--json");
+        Device.Vault.Script.Open = honest => honest;
+
+        Assert.NotEqual(ExitCode.Done, failed.Status);
+        Assert.Equal(RecoveredKey, (string?)Json(failed)["key_file"]);
+        AssertSays(ExitCode.Done, "all that is in the vault is in", await HolderAsync(page, "claim", Recovered));
+        AssertSays(ExitCode.Output, "is not empty", await HolderAsync(page, "claim", Recovered));
+    }
+
+    [Fact]
+    public async Task Claim_OwnDrawerOnANewDevice_OpensAtOnceAndLeadsToANewSecret()
+    {
+        await BeginAsync();
+        string code = Device.Folder.Write("code.txt", CodeOn(await MakeAsync()));
+        await using DeviceWithVault other = await Device.AnotherAsync();
+        await other.DoAsync("", "vault", "setup", other.VaultFile);
+
+        AssertSays(
+            ExitCode.Done,
+            $"custody start-over {RecoveredKey}",
+            await other.ScriptAsync("", "sheet", "claim", Recovered, "--code-file", code)
+        );
+
+        Assert.Equal([RecoveredKey], Directory.GetFileSystemEntries(Recovered));
+        Assert.Equal(0, Nodes[0].Script.Count("Claim"));
+        AssertSays(
+            ExitCode.Done,
+            "custody change-secret --forgotten",
+            await Device.ScriptAsync("", "sheet", "claim", Recovered, "--code-file", code)
+        );
+        await other.DoAsync("new secret\n", "start-over", RecoveredKey);
+        AssertSays(ExitCode.Done, "passport.txt", await other.ScriptAsync("", "vault", "list"));
+        AssertSays(ExitCode.Done, "opened with your login", await other.ScriptAsync("", "sheet", "list"));
+    }
+
+    /// <summary>A thief of the login makes the first sheet, and a stranger the second.</summary>
+    [Theory]
+    [InlineData("anna")]
+    [InlineData("mallory")]
+    public async Task Claim_SheetWithAForeignKey_NeverBecomesTheRoot(string maker)
+    {
+        await BeginAsync();
+        Nodes.Subject = maker;
+        string page = await MakeAsync(
+            "--set",
+            Device.Custodians.Folder["set.json"],
+            "--key",
+            Device.Key("foreign"),
+            "--random-key",
+            "--wait",
+            "1d"
+        );
+        Nodes.Subject = "anna";
+        await WaitOutAsync(page, days: 1);
+
+        var claimed = await Device.ScriptAsync(
+            "",
+            "sheet",
+            "claim",
+            Recovered,
+            "--code-file",
+            Device.Folder.Write("code.txt", CodeOn(page)),
+            "--json"
+        );
+
+        AssertSays(ExitCode.Done, "never enrol it", claimed);
+        JsonNode result = Json(claimed);
+        Assert.Equal((maker == "anna", false, null), ((bool)result["own"]!, (bool)result["may_become_root"]!, result["vault"]));
+        Assert.All(Device.State("*"), file => Assert.DoesNotContain(Recovered, File.ReadAllText(file), StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Check_MistypedAtTheTerminal_SaysSoAndAsksAgain()
+    {
+        await BeginAsync();
+        string page = await MakeAsync();
+        string code = CodeOn(page);
+        using CustodyAtHome holder = new();
+        using PseudoTerminal terminal = new();
+
+        var running = holder.RunAsync(HolderWords(holder, page, "check"), terminal.Path);
+        string screen = "";
+        foreach (string typed in new[] { "", code[..^1] + (code[^1] == 'X' ? 'Y' : 'X'), code.ToLowerInvariant() })
+        {
+            screen += await terminal.SeeAsync("code: ");
+            terminal.Type($"{typed}\n");
+        }
+
+        AssertSays(ExitCode.Done, "it works", await running);
+        Assert.Matches("(?s)should have 28 letters.*a character is wrong", screen);
+        Assert.DoesNotContain(code[..9], screen, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Check_WrongFingerprintOrNoCustodians_AsksNoCustodian()
+    {
+        await BeginAsync();
+        string page = await MakeAsync();
+        int calls = Nodes[0].Script.Calls.Count;
+        using CustodyAtHome holder = new();
+
+        AssertSays(
+            ExitCode.Failed,
+            "since the sheet was printed",
+            await holder.RunAsync([.. HolderWords(holder, page, "check")[..^1], "AAAA"])
+        );
+        AssertSays(ExitCode.Usage, "add --from ADDRESS", await holder.RunAsync(["sheet", "check"]));
+        AssertSays(ExitCode.Usage, "--code-file", await holder.RunAsync(HolderWords(holder, page, "check")));
+
+        Assert.Equal(calls, Nodes[0].Script.Calls.Count);
+    }
+}
