@@ -14,6 +14,7 @@ public sealed partial class SheetStoryTests
         await using Realm realm = await Realm.CreateAsync(nodes: 5);
         await using MailServer mail = new(realm);
         await using WitnessedVault vault = await WitnessedVault.CreateAsync(realm, nodesKeys: null);
+        realm.Expected.Add("sheets:shortest_wait_s");
         await mail.StartAsync();
         await Task.WhenAll([
             vault.StartAsync(settings: mail.Settings),
