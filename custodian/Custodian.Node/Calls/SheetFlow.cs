@@ -19,7 +19,7 @@ internal sealed class SheetFlow(NodeProfile profile, NodeStore store, WitnessedL
     internal async Task<Outcome<SheetStatus>> ClaimAsync(SheetRequest wire, Caller caller, CallScope scope)
     {
         SetId set = profile.SetOf(wire.SetId);
-        RecordId record = Field.Record("record_id", wire.RecordId);
+        RecordId record = RequestParser.Sheet(wire);
         return scope.Holder is ClaimKeyHolder holder ? ToOutcome(await store.DecideAsync(holder.Row, Decide, scope.Waiting)) : NeedsToken;
 
         // A node that answers no Evaluate is not ready, so the owner's Stop may not reach it. No wait begins there.
@@ -43,7 +43,7 @@ internal sealed class SheetFlow(NodeProfile profile, NodeStore store, WitnessedL
             return Refusal.Invalid("set_id", "a set's name with .sheet-1 to .sheet-9");
         }
 
-        RecordId record = Field.Record("record_id", wire.RecordId);
+        RecordId record = RequestParser.Sheet(wire);
         return ToOutcome(await store.DecideAsync(name, account => rule(account, record, store.NowMs()).By(scope.Login), scope.Waiting));
     }
 

@@ -49,6 +49,7 @@ internal static class RequestFaults
             .. EndLogins,
             .. GetNotices,
             .. SetAddresses,
+            .. Sheets,
         ];
 
     /// <summary>A valid request for a record.</summary>
@@ -67,6 +68,8 @@ internal static class RequestFaults
             "EndLogins" => ClientRequests.EndLogins(),
             "GetNotices" => ClientRequests.GetNotices(),
             "SetAddresses" => SetAddressesRequest(),
+            "Sheets" => SheetsRequest(),
+            "Claim" or "Stop" or "Resume" => SheetRequest(),
             _ => throw new ArgumentOutOfRangeException(nameof(method)),
         };
 
@@ -106,6 +109,17 @@ internal static class RequestFaults
             Fault("SetAddresses", "addresses[1]", "a line break", SetAddressesRequest, m => m.Addresses[1] += "\r\n"),
             .. new[] { "", "e", "EN", "de-ch" }.Select(l =>
                 Fault("SetAddresses", "language", $"'{l}'", SetAddressesRequest, m => m.Language = l)
+            ),
+        ];
+
+    private static IEnumerable<RequestFault> Sheets =>
+        [
+            .. Sets("Sheets", SheetsRequest, (m, set) => m.SetId = set),
+            .. Lengths("Deposit", "claim_signature", DepositRequest, (m, b) => m.ClaimSignature = b, 1, 64),
+            .. Lengths("Evaluate", "claim_signature", EvaluateRequest, (m, b) => m.ClaimSignature = b, 1, 64),
+            .. ((string[])["Claim", "Stop", "Resume"]).SelectMany(method =>
+                Sets(method, SheetRequest, (m, set) => m.SetId = set)
+                    .Concat(Lengths(method, "record_id", SheetRequest, (m, b) => m.RecordId = b, 0, 15, 17))
             ),
         ];
 
@@ -164,6 +178,10 @@ internal static class RequestFaults
         ];
 
     private static SetAddressesRequest SetAddressesRequest() => ClientRequests.SetAddresses("ann@example.com", "ben@example.com");
+
+    private static SheetsRequest SheetsRequest() => new() { SetId = ClientRecord.Set.Value };
+
+    private static SheetRequest SheetRequest() => new() { SetId = $"{ClientRecord.Set}.sheet-1", RecordId = Bytes(RecordId.Size) };
 
     private static EvaluateRequest EvaluateRequest() => Record.Evaluate(Attempt);
 

@@ -36,11 +36,10 @@ public sealed class RequestParserTests
     public void Parse_EveryFieldOfEveryRequest_IsInTheTable()
     {
         IEnumerable<string> fields =
-            from message in Custodian.Protocol.Wire.MessagesReflection.Descriptor.MessageTypes
-            where message.Name.EndsWith("Request", StringComparison.Ordinal)
-            from field in message.Fields.InDeclarationOrder()
+            from method in Custody.Descriptor.Methods
+            from field in method.InputType.Fields.InDeclarationOrder()
             where field.Name != "header"
-            select $"{message.Name[..^"Request".Length]} {field.Name}";
+            select $"{method.Name} {field.Name}";
 
         Assert.Empty(fields.Except(Faults.Values.Select(f => $"{f.Method} {f.Field}")));
     }
@@ -149,7 +148,16 @@ public sealed class RequestParserTests
         message switch
         {
             PrepareRequest m => (AccountIn(m.SetId), RequestParser.Prepare(m)),
-            DepositRequest m => DepositParser.Parse(m, AccountIn(m.SetId), ClientRecord.Node),
+            DepositRequest m => (
+                DepositParser.Parse(m, AccountIn(m.SetId), ClientRecord.Node),
+                DepositParser.ParseSheet(
+                    m,
+                    new AccountName(Profile.SetOf(m.SetId), ClientRecord.Issuer, ClientRecord.Subject),
+                    TimeSpan.Zero
+                )
+            ),
+            SheetsRequest m => AccountIn(m.SetId),
+            SheetRequest m => (AccountIn(m.SetId), RequestParser.Sheet(m)),
             ActivateRequest m => (AccountIn(m.SetId), RequestParser.Activate(m)),
             DescribeRequest m => AccountIn(m.SetId),
             EndLoginsRequest m => AccountIn(m.SetId),

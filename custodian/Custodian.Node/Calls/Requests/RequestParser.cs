@@ -58,6 +58,9 @@ internal static class RequestParser
             : throw RefusedException.Invalid("state", "PENDING, ACTIVE or SUPERSEDED");
     }
 
+    /// <summary>The record of a Claim, Stop or Resume.</summary>
+    internal static RecordId Sheet(SheetRequest wire) => Field.Record("record_id", wire.RecordId);
+
     /// <summary>Index + 1 of the oldest entry that the client has; 0 for the newest page.</summary>
     internal static long History(HistoryRequest wire) =>
         wire.Before <= long.MaxValue ? (long)wire.Before : throw RefusedException.Invalid("before", "an index of the log, plus 1");
