@@ -1,0 +1,276 @@
+/** The screens for somebody who has the code of a recovery sheet. The SDK makes the sheets. */
+import { expect, test } from "vitest";
+import { makeRoot } from "../../sdk/src/new-key/index.js";
+import { beginSheet, deleteSheet, listSheets, type SheetKind, stopSheet, tidySheets } from "../../sdk/src/sheets/index.js";
+import { VaultClient } from "../../sdk/src/vault/index.js";
+import { NEW_SECRET } from "../../sdk/test/harness/owner.js";
+import { Person, SECRET } from "../../sdk/test/harness/person.js";
+import { APP } from "../../sdk/test/harness/servers.js";
+import { realm } from "../../sdk/test/harness/user.js";
+import { useApp } from "./harness/app.js";
+import { ALL_LEVELS, keyFile } from "./harness/levels.js";
+import { longTest } from "./harness/long.js";
+import { exportAll, giveCode, START } from "./harness/sheet-holder.js";
+import type { Tab } from "./harness/tab.js";
+import { choose, contentsOf, downloaded, eventually, open, rowsOf } from "./harness/things.js";
+
+const app = useApp();
+
+const WEEK_MS = 7 * 86_400_000;
+const ADDRESS = "<b>1 Main Street</b>";
+
+/** Somebody with a vault that has an address, and with one sheet. */
+async function ownerWithSheet(kind: SheetKind, waitMs: number, level: "custodians" | "own" = "custodians") {
+  const [person, key] = [new Person(), makeRoot(level)];
+  const vault = await (level === "own" ? VaultClient.open(key, await person.vaultOptions()) : person.settleIn(key));
+  const address = await vault.put(ADDRESS, { name: "Address" });
+  const owner = { custodians: await person.custody(), key, vault };
+  const draft = await beginSheet({ ...owner, kind, waitMs });
+  const [code, link] = [draft.code.format(), draft.code.link(`${APP}/`)];
+  const sheet = await draft.finish(code.slice(-4));
+  const state = async () => (await listSheets(owner.custodians)).sheets[0]!.state;
+  return { ...owner, person, address, sheet, code, link, state };
+}
+
+async function atCodeForm(): Promise<Tab> {
+  const tab = await app.newDevice();
+  await tab.visit();
+  await tab.press("I have a recovery sheet");
+  await tab.seesHeading("Use a recovery sheet");
+  return tab;
+}
+
+/** Keeps the browser from the nodes with these indexes, until `unrouteAll`. */
+async function cut({ page }: Tab, ...nodes: number[]): Promise<void> {
+  for (const at of nodes) {
+    await page.context().route(`${realm.set.nodes[at]!.address}/**`, (route) => route.abort("connectionrefused"));
+  }
+}
+
+/** All that the origin has stored, as text. */
+async function storedBy({ page }: Tab): Promise<string> {
+  const { origins } = await page.context().storageState({ indexedDB: true });
+  const rest = await page.evaluate(`(async () => {
+    const files = await Array.fromAsync((await navigator.storage.getDirectory()).keys());
+    return [files, await caches.keys(), sessionStorage.getItem("return-to"), Object.keys(sessionStorage).filter((key) => key !== "unsaved")];
+  })()`);
+  const databases = origins.flatMap((origin) => (origin as { indexedDB?: { stores: { records: unknown[] }[] }[] }).indexedDB ?? []);
+  const local = origins.flatMap(({ localStorage }) => localStorage.filter(({ name }) => name !== "language"));
+  return JSON.stringify([databases.flatMap(({ stores }) => stores.flatMap(({ records }) => records)), local, rest]);
+}
+
+test("Holder_WithTheLinkAndNoLogin_WaitsReadsAndExportsAndLeavesNothing", async () => {
+  const { vault, address, code, link, state } = await ownerWithSheet("trusted", 2000);
+  await vault.putVersion(address.id, "2 Side Road", address.card);
+  const tab = await app.newDevice();
+  const sent: string[] = [];
+  tab.page.context().on("request", (request) => sent.push(request.url(), JSON.stringify(request.headers()), request.postData() ?? ""));
+  await tab.visit();
+  await tab.sees("New here?");
+  const before = await storedBy(tab);
+
+  await tab.page.goto("about:blank");
+  await tab.page.goto(link);
+  await tab.seesHeading("Use a recovery sheet");
+  expect(await tab.page.getByLabel("Code").inputValue()).toBe(code);
+  const { entries } = await (await tab.page.context().newCDPSession(tab.page)).send("Page.getNavigationHistory");
+  expect(entries.at(-1)!.url).toBe(`${APP}/#/sheet`);
+  await tab.inspect("holder-link");
+  await tab.press("Check the sheet");
+  await tab.seesHeading("This sheet works");
+  await tab.inspect("holder-idle");
+  expect(await state()).toBe("idle");
+
+  await tab.press(START);
+  await tab.seesHeading("The waiting time is over");
+  await tab.inspect("holder-ready");
+  await tab.press("Open the sheet");
+  await eventually(() => rowsOf(tab, "Stored things")).toEqual(["Address"]);
+  await tab.inspect("holder-things");
+  await open(tab, "Address", "Stored things");
+  await tab.sees("2 Side Road");
+  await tab.inspect("holder-thing");
+  const offered = await tab.page
+    .getByRole("main")
+    .getByRole("button")
+    .evaluateAll((all) => all.map((one) => one.ariaLabel ?? one.textContent));
+  expect(offered).toEqual(["Download", "Show version 1", "Download version 1"]);
+  expect(String((await downloaded(tab, "Download version 1")).content)).toBe(ADDRESS);
+  await tab.press("Export everything");
+  await tab.inspect("holder-export");
+  expect(await exportAll(tab)).toMatchObject({ "Stored things/Address.txt": "2 Side Road", "Earlier versions/Address v1.txt": ADDRESS });
+
+  expect(await storedBy(tab)).toBe(before);
+  expect(sent.filter((text) => text.replaceAll("-", "").includes(code.replaceAll("-", "")))).toEqual([]);
+
+  await tab.page.clock.setSystemTime(Date.now() + 16 * 60_000);
+  await tab.page.keyboard.press("Shift");
+  await tab.sees("This page is locked");
+  expect(await tab.page.getByLabel("Code").inputValue()).toBe("");
+  await tab.inspect("holder-locked");
+});
+
+test("Holder_MistypesAndMeetsCustodiansThatAreDown_GetsTheNextStepEachTime", async () => {
+  const { custodians, key, vault, sheet, code } = await ownerWithSheet("drawer", WEEK_MS);
+  const tab = await atCodeForm();
+  const calls: string[] = [];
+  tab.page.context().on("request", (request) => request.url().startsWith(APP) || calls.push(request.url()));
+  for (const [typed, advice] of [
+    [code.slice(0, -1), "seven groups of four"],
+    [`${code.slice(0, -1)}U`, "never a U"],
+    [`${code.slice(0, -1)}${code.endsWith("7") ? "8" : "7"}`, "There is a typing mistake"],
+  ] as const) {
+    await giveCode(tab, typed);
+    await tab.sees(advice);
+  }
+  expect(calls).toEqual([]);
+  await tab.inspect("holder-mistyped");
+  await giveCode(tab, unknownCode());
+  await tab.sees("No sheet with this code is known here");
+  await tab.inspect("holder-unknown");
+
+  await cut(tab, 0, 1, 2);
+  await giveCode(tab, code.toLowerCase());
+  await tab.sees("Too few custodians answer");
+  await tab.page.context().unrouteAll();
+  await cut(tab, 0, 1);
+  await tab.page.getByLabel("Code").press("Enter");
+  await tab.sees("waiting time of 7 days");
+  await tab.press(START);
+  await tab.sees("No answer from node-1 and node-2");
+  await tab.inspect("holder-waiting");
+
+  const later = await atCodeForm();
+  await giveCode(later, code);
+  await later.sees("The wait has not started at node-1 and node-2");
+  await later.inspect("holder-unclaimed");
+  await later.press("Start it there too");
+  await later.seesNoMore("The wait has not started");
+  await later.seesHeading("The waiting time has started");
+
+  await stopSheet(custodians, sheet);
+  await later.page.evaluate(() => dispatchEvent(new Event("focus")));
+  await later.seesHeading("This sheet was stopped");
+  await later.inspect("holder-stopped");
+  await deleteSheet({ custodians, key, vault }, sheet);
+  await later.press("Check again");
+  await later.seesHeading("This sheet no longer works");
+  await later.inspect("holder-deleted");
+  await later.press("Close");
+  await later.sees("New here?");
+});
+
+test("Owner_WithAStoppedSheetFromTheDrawer_SignsInResumesItAndChoosesANewSecret", async () => {
+  const { person, custodians, key, vault, sheet, code } = await ownerWithSheet("drawer", WEEK_MS);
+  await stopSheet(custodians, sheet);
+  await tidySheets({ custodians, key, vault });
+  const tab = await atCodeForm();
+  await tab.fill("Code", code);
+  await tab.signIn(person, "Sign in first");
+  await tab.seesHeading("Use a recovery sheet");
+  expect(await tab.page.getByLabel("Code").inputValue()).toBe("");
+
+  await giveCode(tab, code);
+  await tab.press("Resume the sheet");
+  await tab.seesHeading("This is your own sheet");
+  await tab.inspect("holder-own");
+  await tab.press("Open the sheet");
+  await tab.page.getByLabel("New secret").waitFor();
+  await tab.inspect("holder-new-secret");
+  await tab.chooseSecret(NEW_SECRET, "Keep my key");
+
+  await eventually(() => rowsOf(tab)).toEqual(["Address"]);
+  expect(tab.page.url()).not.toContain("sheet");
+  expect((await storedBy(tab)).replaceAll("-", "")).not.toContain(code.replaceAll("-", ""));
+  await tab.press("Lock");
+  await tab.unlock(NEW_SECRET);
+});
+
+test("Holder_SignedInWithAVaultOfTheirOwn_OnlyReadsTheSheetsVaultAndKeepsTheirs", async () => {
+  const { link } = await ownerWithSheet("drawer", 1000);
+  const brother = new Person();
+  await (await brother.settleIn()).put("mine", { name: "Diary" });
+  const tab = await (await app.newDevice()).enter(brother);
+  await eventually(() => rowsOf(tab)).toEqual(["Diary"]);
+
+  await tab.page.goto(link);
+  await tab.press("Check the sheet");
+  await tab.press(START);
+  await tab.press("Open the sheet");
+  await tab.sees("Read only");
+  await eventually(() => rowsOf(tab, "Stored things")).toEqual(["Address"]);
+
+  await tab.press("Lock");
+  await tab.press("Back");
+  await tab.unlock();
+  await eventually(() => rowsOf(tab)).toEqual(["Diary"]);
+  expect(await contentsOf(await brother.recover())).toEqual({ Diary: "mine" });
+});
+
+longTest("Owner_WithASheetOfAnotherKey_GetsNoNewSecretAndNoVault", async () => {
+  const person = new Person();
+  await person.settleIn();
+  const draft = await beginSheet({ custodians: await person.custody(), key: makeRoot("custodians"), kind: "drawer" });
+  const code = draft.code.format();
+  await draft.finish(code.slice(-4));
+  const tab = await app.newDevice();
+  await tab.visit();
+  await tab.signIn(person);
+  await tab.press("I can't get in");
+  await tab.press(/^I have a recovery sheet/);
+  await giveCode(tab, code);
+  await tab.press("Open the sheet");
+
+  await tab.seesHeading("The vault does not let this sheet in");
+  await tab.inspect("holder-no-pass");
+  await tab.press("Close");
+  await tab.unlock(SECRET);
+});
+
+longTest("Owner_WhoHasLostTheKeyFile_GetsANewOneFromTheSheet", async () => {
+  Object.assign(app.settings, ALL_LEVELS);
+  const { person, code } = await ownerWithSheet("drawer", WEEK_MS, "own");
+  const tab = await app.newDevice();
+  await tab.visit("#/sheet");
+  await tab.signIn(person, "Sign in first");
+  await giveCode(tab, code);
+  await tab.press("Open the sheet");
+  const { content } = await downloaded(tab, "Download the key");
+  await tab.inspect("holder-key-file");
+  await tab.press("Open my vault");
+  await eventually(() => rowsOf(tab)).toEqual(["Address"]);
+
+  await tab.press("Lock");
+  await choose(tab, "Choose the key file", keyFile(content));
+  await eventually(() => rowsOf(tab)).toEqual(["Address"]);
+});
+
+longTest("Holder_InAnAppWithoutAVault_DownloadsTheKey", async () => {
+  delete app.settings.vault;
+  const { key, code } = await ownerWithSheet("trusted", 1000);
+  const tab = await atCodeForm();
+  await giveCode(tab, code);
+  await tab.press(START);
+  await tab.press("Open the sheet");
+
+  expect((await downloaded(tab, "Download the key")).content).toEqual(Buffer.from(key));
+  await tab.inspect("holder-bare-key");
+});
+
+longTest("Holder_WithAWrongClock_IsToldToSetIt", async () => {
+  const { code } = await ownerWithSheet("trusted", WEEK_MS);
+  const tab = await app.newDevice();
+  const started = tab.page.waitForEvent("worker");
+  await tab.visit("#/sheet");
+  await (await started).evaluate("{ const now = Date.now; Date.now = () => now() - 3 * 3600_000; }");
+  await giveCode(tab, code);
+
+  await tab.sees("This device's clock is wrong");
+});
+
+/** A code with a right checksum, which no sheet has. */
+function unknownCode(): string {
+  const alphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+  const check = Number((1021n - (32n ** 27n % 1021n)) % 1021n);
+  return `1${"0".repeat(25)}${alphabet[check >> 5]}${alphabet[check % 32]}`;
+}
