@@ -8,7 +8,7 @@ root=$(dirname "$here")
 
 usage() {
   cat <<'TXT'
-deploy/demo.sh [--port N] [--settings FILE] [--sources FOLDER] [--no-build] [--ready-file FILE]
+deploy/demo.sh [--port N] [--settings FILE] [--shortest-wait N] [--sources FOLDER] [--no-build] [--ready-file FILE]
 
 Starts five custodians, a vault, a node of the vault's operator, a login server with trial accounts, the web app, the sample bank
 and an inbox for the servers' mails, and prints their addresses.
@@ -16,6 +16,7 @@ Only this machine can reach them. Ctrl-C stops them, and deletes all that they h
 
   --port N            the app's port. The demo also takes the ten ports after it. By default it picks eleven free ones
   --settings FILE     JSON with settings of the app to change, such as name and accent; see docs/operators/web-app.md
+  --shortest-wait N   the shortest wait of a recovery sheet that the custodians take, in seconds. Default 60
   --sources FOLDER    serve the app from its sources, such as client-sdk/web/app, with hot reload; npm run dev does this
   --no-build          install and build nothing, and run what the last build made
   --ready-file FILE   when everything answers, write the addresses to this file, as JSON
@@ -28,7 +29,7 @@ program=demo total_steps=3
 . "$here/custodians.sh"
 
 web="$root/client-sdk/web"
-builds=1 port="" settings="" sources="" ready_file=""
+builds=1 port="" settings="" shortest_wait=60 sources="" ready_file=""
 while [ $# -gt 0 ]; do
   case "$1" in
     --port)
@@ -39,6 +40,11 @@ while [ $# -gt 0 ]; do
     --settings)
       settings=${2:-}
       [ -f "$settings" ] || fail "--settings must be a file"
+      shift 2
+      ;;
+    --shortest-wait)
+      shortest_wait=${2:-}
+      [[ $shortest_wait =~ ^[1-9][0-9]{0,4}$ ]] && [ "$shortest_wait" -le 86400 ] || fail "--shortest-wait must be 1 to 86400 seconds"
       shift 2
       ;;
     --sources)
@@ -95,7 +101,8 @@ took "their files are in $work"
 
 step "starting them, the login server, the inbox, the app and the bank"
 node "$web/demo/dist/demo.js" --folder "$work" --app "$web/app/dist" --node "$custodian" --vault "$custodian_vault" --bank "$bank" \
-  --port "$port" --settings "$settings" --sources "$sources" --ready-file "$ready_file" 2>"$work/demo.log" &
+  --port "$port" --settings "$settings" --shortest-wait "$shortest_wait" --sources "$sources" \
+  --ready-file "$ready_file" 2>"$work/demo.log" &
 pids+=($!)
 # oidc-provider warns of all that is unfit for real users, such as sessions in memory.
 wait "${pids[0]}" || { grep -v 'oidc-provider WARNING' "$work/demo.log" >&2; exit 1; }

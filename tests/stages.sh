@@ -42,8 +42,8 @@ tests endtoend-node "the operators' other commands, overload, and faults of a no
 tests endtoend-rest "what users do, broken connections, secrets in memory, and released data"
 
 tests web-browsers "the main story in Firefox and WebKit" OtherBrowser_
-script web-release "this version goes on with a release's browser profile, PostgreSQL and walks" web_release
-earlier[web]+=" --except Release_Filled"
+script web-release "this version goes on with a release's browser profile, PostgreSQL and walks; the story of recovery sheets" web_release
+earlier[web]+=" --except Release_Filled --except Sheets_ThreeOfAnna"
 tests web-theft "the steps after a theft, broken off at each one" Walk_
 tests web-moves "moves to another holder of the key, broken off at each step" Move_ MoveTo
 tests web-large "large and many files, and the site's reproducible build" File_Of250 Transfer_TenTimes Drop_TwoHundred MakeSite_InAnother
@@ -63,7 +63,7 @@ run_whole() { TESTS_EFFORT=whole bash "$here/run.sh" --no-build "$@"; }
 web_release() {
   local old
   old=$("$here/release.sh" 469ac0ce)
-  TESTS_RELEASED_CUSTODY="$old/custody/custody" run_whole web --filter Release_Filled --filter Walk_That
+  TESTS_RELEASED_CUSTODY="$old/custody/custody" run_whole web --filter Release_Filled --filter Walk_That --filter Sheets_ThreeOfAnna
 }
 
 released_sheets() {

@@ -6,7 +6,18 @@ import { type Addresses, Trial } from "./trial.js";
 
 const text = { type: "string", default: "" } as const;
 const { values } = parseArgs({
-  options: { folder: text, app: text, sources: text, node: text, vault: text, bank: text, port: text, settings: text, "ready-file": text },
+  options: {
+    folder: text,
+    app: text,
+    sources: text,
+    node: text,
+    vault: text,
+    bank: text,
+    port: text,
+    "shortest-wait": text,
+    settings: text,
+    "ready-file": text,
+  },
 });
 
 function announce(addresses: Addresses): void {
@@ -22,6 +33,7 @@ function announce(addresses: Addresses): void {
   3. Open an account at the bank. You answer from the app, with one consent.
   4. Stop two custodians on the page "What to try". Then get everything back in a private window.
   5. Give the app any email address, and type a wrong secret four times. The custodians' warnings arrive in the inbox.
+  6. Under "Protection", make a recovery sheet with the shortest wait. Then use its code in a private window, without signing in.
 
 Ctrl-C ends the demo, and deletes all that you stored.
 `);
@@ -51,7 +63,8 @@ const signalled = new Promise<undefined>((resolve) => {
 
 let trial: Trial | undefined;
 try {
-  trial = new Trial({ ...values, port: Number(values.port) || undefined, settings: values.settings ? readJsonFile(values.settings) : {} });
+  const settings = values.settings ? readJsonFile(values.settings) : {};
+  trial = new Trial({ ...values, port: Number(values.port) || undefined, shortestWaitS: Number(values["shortest-wait"]), settings });
   const addresses = await Promise.race([trial.start(), signalled]);
   if (addresses) {
     announce(addresses);

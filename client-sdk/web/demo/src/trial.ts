@@ -41,6 +41,8 @@ export interface TrialPlan {
   readonly bank: string;
   /** They replace the app's settings of the same name. */
   readonly settings: object;
+  /** The shortest wait of a recovery sheet that the custodians take. */
+  readonly shortestWaitS: number;
   /** The first of the ports. */
   readonly port: number | undefined;
 }
@@ -88,7 +90,8 @@ export class Trial {
       limits: { call_wait_s: 120, handshake_s: 120, headers_s: 120 },
       notices: noticesOf(operator, mail, this.plan.settings),
     });
-    const custodians = findCustodians(folder, this.plan.node, common);
+    const sheets = { shortest_wait_s: this.plan.shortestWaitS };
+    const custodians = findCustodians(folder, this.plan.node, (operator) => ({ ...common(operator), sheets }));
     const service = findService(folder, this.plan.node, common(OPERATOR));
     // The bank has access tokens. A trial's folder may be on a small disk.
     const vault = findVault(folder, this.plan.vault, {

@@ -69,6 +69,12 @@ function guidePage(words: Words, { app, bank, staffPassword, custodians }: Guide
         <h2>5. ${words.warn}</h2>
         <p>${words.warnHow}</p>
         <a class="button" href="${INBOX_PATH}" target="_blank">${words.openInbox}</a>
+      </section>
+      <section>
+        <h2>6. ${words.sheet}</h2>
+        <p>${words.sheetHow}</p>
+        <p>${words.sheetUse}</p>
+        <p class="quiet">${words.sheetMore}</p>
       </section>`,
   );
 }

@@ -34,6 +34,13 @@ const ENGLISH = {
   warn: "Get a warning",
   warnHow:
     "Give the app any email address, at the start or under “Protection”. Then play the thief: lock the app, and type a wrong secret four times. The custodians write to you.",
+  sheet: "Let your family in",
+  sheetHow:
+    "Start all five custodians. Under “Protection”, make a recovery sheet for somebody you trust. Choose the shortest waiting time, and note the code.",
+  sheetUse:
+    "Then play your brother. Open the app in a private window, press “I have a recovery sheet”, and start the wait. The custodians write to you. When the time is over, he reads and exports your passport, also if you have stopped two custodians.",
+  sheetMore:
+    "With another sheet, stop the wait from your own window. Or forget your secret: with your sign-in, a sheet for your own drawer opens at once.",
   inbox: "Inbox",
   openInbox: "Open the inbox",
   inboxWhy: "Every email of this trial arrives here, whatever its address. None leaves your machine.",
@@ -80,6 +87,13 @@ const GERMAN: Words = {
   warn: "Eine Warnung bekommen",
   warnHow:
     "Geben Sie der App eine beliebige E-Mail-Adresse, am Anfang oder unter „Schutz“. Spielen Sie dann den Dieb: Sperren Sie die App, und geben Sie viermal ein falsches Geheimnis ein. Die Verwahrer schreiben Ihnen.",
+  sheet: "Die Familie hineinlassen",
+  sheetHow:
+    "Starten Sie alle fünf Verwahrer. Erstellen Sie unter „Schutz“ ein Wiederherstellungsblatt für eine Vertrauensperson. Wählen Sie die kürzeste Wartezeit, und notieren Sie den Code.",
+  sheetUse:
+    "Spielen Sie dann Ihren Bruder. Öffnen Sie die App in einem privaten Fenster, drücken Sie „Ich habe ein Wiederherstellungsblatt“, und starten Sie die Wartezeit. Die Verwahrer schreiben Ihnen. Danach liest und exportiert er Ihren Pass, auch wenn Sie zwei Verwahrer gestoppt haben.",
+  sheetMore:
+    "Stoppen Sie bei einem weiteren Blatt die Wartezeit in Ihrem eigenen Fenster. Oder vergessen Sie Ihr Geheimnis: Mit Ihrer Anmeldung öffnet sich ein Blatt für Ihre Schublade sofort.",
   inbox: "Posteingang",
   openInbox: "Posteingang öffnen",
   inboxWhy: "Jede E-Mail dieses Tests kommt hier an, gleich an welche Adresse. Keine verlässt Ihren Rechner.",

@@ -1,0 +1,140 @@
+/** Recovery sheets in deploy/demo.sh, as a new user tries them. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { type Browser, chromium } from "playwright-core";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { DESKTOP } from "../../app/test/harness/inspection.js";
+import { exportAll, giveCode, START } from "../../app/test/harness/sheet-holder.js";
+import { makeSheet } from "../../app/test/harness/sheets.js";
+import { Tab } from "../../app/test/harness/tab.js";
+import { choose, downloaded, eventually, file, open, rowsOf } from "../../app/test/harness/things.js";
+import { launchOptions } from "../../sdk/test/harness/browser.js";
+import { NEW_SECRET } from "../../sdk/test/harness/owner.js";
+import { SECRET } from "../../sdk/test/harness/person.js";
+import { ROOT } from "../../sdk/test/harness/repository.js";
+import { type RunningDemo, startDemo } from "./harness/demo.js";
+
+const RELEASED_APP = join(ROOT, "artifacts/releases/469ac0ce/app");
+const PASSPORT = "Passport of Anna Lindqvist, number 12345678";
+const SHORT_WAIT = "8 seconds (for trying it out)";
+
+let demo: RunningDemo;
+let browser: Browser;
+
+beforeAll(async () => {
+  demo = await startDemo({ timeout_s: 120, stretching: { memory_kib: 19456, iterations: 1, parallelism: 1 } }, "--shortest-wait", "8");
+  browser = await chromium.launch(launchOptions({ port: Number(new URL(demo.app).port) }));
+});
+
+afterAll(async () => {
+  await browser?.close();
+  await demo?.interrupt();
+});
+
+async function newDevice(address?: string): Promise<Tab> {
+  const page = await browser.newPage({ locale: "en-GB", viewport: DESKTOP });
+  page.setDefaultTimeout(Number(process.env.TESTS_PATIENCE_S ?? 200) * 1000);
+  await page.goto(address ?? demo.app);
+  return new Tab(page);
+}
+
+async function signInAsAnna(tab: Tab): Promise<Tab> {
+  await tab.press("Sign in");
+  await tab.press("Anna Lindqvist");
+  return tab;
+}
+
+async function withCode(code: string): Promise<Tab> {
+  const tab = await newDevice();
+  await tab.press("I have a recovery sheet");
+  await giveCode(tab, code);
+  return tab;
+}
+
+/** How many mails with such a subject the inbox has. */
+async function countMails({ page }: Tab, subject: RegExp): Promise<number> {
+  await page.reload();
+  return page
+    .locator("section")
+    .filter({ has: page.getByRole("heading", { name: subject }) })
+    .locator("pre")
+    .count();
+}
+
+/** A browser that gets the files of the released app, and the demo's settings. */
+async function withReleasedApp(): Promise<Tab> {
+  const tab = await newDevice("about:blank");
+  await tab.page.context().route(
+    ({ origin, pathname }) => origin === demo.app && pathname !== "/settings.json",
+    (route) => route.fulfill({ path: join(RELEASED_APP, new URL(route.request().url()).pathname.replace(/\/$/, "/index.html")) }),
+  );
+  await tab.page.context().grantPermissions(["local-network-access"]);
+  await tab.page.goto(demo.app);
+  await tab.sees("New here?");
+  expect(await tab.control("I have a recovery sheet").count()).toBe(0);
+  return tab;
+}
+
+test("Sheets_ThreeOfAnna_BringHerBackAreStoppedAndLetHerBrotherIn", { timeout: 1_200_000 }, async () => {
+  expect(existsSync(RELEASED_APP), "tests/release.sh 469ac0ce builds the release").toBe(true);
+  const inbox = await newDevice(demo.inbox);
+  const first = await signInAsAnna(await newDevice());
+  await first.press(/^Custodians keep my key/);
+  await first.chooseSecret(SECRET, "Create my vault");
+  await first.fill("Email address", "anna@example.com");
+  await first.press("Save the address");
+  await first.sees("Servers that send warnings: 6 of 6");
+  await first.press("Continue");
+  await choose(first, "Add files", file("passport.txt", PASSPORT, "text/plain"));
+  await first.sees("The file is stored");
+  const drawer = await makeSheet(first, "drawer");
+  const stolen = await makeSheet(first, "trusted");
+  const brothers = await makeSheet(first, "trusted", SHORT_WAIT);
+  await first.page.close();
+
+  // She forgets her secret.
+  const anna = await signInAsAnna(await newDevice());
+  await anna.press("I can't get in");
+  await anna.press(/^I have a recovery sheet/);
+  await giveCode(anna, drawer);
+  await anna.press("Open the sheet");
+  await anna.chooseSecret(NEW_SECRET, "Keep my key");
+  await eventually(() => rowsOf(anna)).toEqual(["passport.txt"]);
+
+  // Somebody claims the second sheet.
+  const thief = await withCode(stolen);
+  await thief.press(START);
+  await thief.seesHeading("The waiting time has started");
+  await eventually(() => countMails(inbox, /Somebody is using your recovery sheet/)).toBe(5);
+  await anna.page.reload();
+  await anna.sees("Somebody is using your recovery sheet 2");
+  await anna.press("Stop it");
+  await anna.sees("Sheet 2 is stopped");
+  await thief.page.reload();
+  await giveCode(thief, stolen);
+  await thief.seesHeading("This sheet was stopped");
+
+  // Her brother has no login, and two custodians are down.
+  const guide = await newDevice(demo.guide);
+  await guide.sees("Let your family in");
+  await guide.press("Stop: Alder Trust");
+  await guide.press("Stop: Birch & Sons");
+  await guide.sees("Running: 3 of 5");
+  const brother = await withCode(brothers);
+  await brother.press(START);
+  await brother.sees("No answer from Alder Trust and Birch & Sons");
+  await brother.press("Open the sheet");
+  await open(brother, "passport.txt", "Stored things");
+  expect(String((await downloaded(brother, "Download")).content)).toBe(PASSPORT);
+  await brother.press("Export everything");
+  expect(await exportAll(brother)).toMatchObject({ "Stored things/passport.txt": PASSPORT });
+
+  await Promise.all(demo.custodians.slice(0, 2).map((id) => demo.custodian("start", id)));
+  const released = await signInAsAnna(await withReleasedApp());
+  await released.unlock(NEW_SECRET);
+  await open(released, "passport.txt");
+  await released.sees(PASSPORT);
+  await released.press("Activity");
+  await released.sees("This device has checked the signatures of 5 of 5 custodians");
+  expect(await released.page.getByRole("main").innerText()).toContain("passport.txt");
+});
