@@ -112,6 +112,7 @@ test("Holder_WithTheLinkAndNoLogin_WaitsReadsAndExportsAndLeavesNothing", async 
 
 test("Holder_MistypesAndMeetsCustodiansThatAreDown_GetsTheNextStepEachTime", async () => {
   const { custodians, key, vault, sheet, code } = await ownerWithSheet("drawer", WEEK_MS);
+  app.settings.custodians = { ...realm.set, nodes: realm.set.nodes.map((node, at) => ({ ...node, operator: `Trust ${at + 1}` })) };
   const tab = await atCodeForm();
   const calls: string[] = [];
   tab.page.context().on("request", (request) => request.url().startsWith(APP) || calls.push(request.url()));
@@ -137,12 +138,12 @@ test("Holder_MistypesAndMeetsCustodiansThatAreDown_GetsTheNextStepEachTime", asy
   await tab.page.getByLabel("Code").press("Enter");
   await tab.sees("waiting time of 7 days");
   await tab.press(START);
-  await tab.sees("No answer from node-1 and node-2");
+  await tab.sees("No answer from Trust 1 and Trust 2");
   await tab.inspect("holder-waiting");
 
   const later = await atCodeForm();
   await giveCode(later, code);
-  await later.sees("The wait has not started at node-1 and node-2");
+  await later.sees("The wait has not started at Trust 1 and Trust 2");
   await later.inspect("holder-unclaimed");
   await later.press("Start it there too");
   await later.seesNoMore("The wait has not started");

@@ -17,7 +17,7 @@ export const sheetCode: typeof english.sheetCode = {
     `Prüfen Sie, ob auf dem Blatt die Adresse ${host} steht. Wenn ja, wurde es nie fertiggestellt oder vor langer Zeit gelöscht. Suchen Sie ein neueres.`,
   locked: "Diese Seite ist gesperrt",
   lockedAdvice: "Sie hat den Code vergessen. Geben Sie ihn noch einmal ein, um weiterzumachen.",
-  isItYours: "Ist es Ihr eigenes Blatt?",
+  isItYours: "Haben Sie das Blatt selbst erstellt?",
   own: "Melden Sie sich zuerst an, und geben Sie den Code danach ein. Ein Blatt für Ihre Schublade öffnet sich dann sofort.",
   signIn: "Zuerst anmelden",
   back: "Zurück",
@@ -45,12 +45,12 @@ export const sheetIdle: typeof english.sheetIdle = {
 
 export const sheetWaiting: typeof english.sheetWaiting = {
   title: "Die Wartezeit läuft",
-  lead: "Bis sie vorbei ist, müssen Sie nichts weiter tun.",
+  lead: "Bis sie vorbei ist, kann der Besitzer sie stoppen.",
   opens: "Das Blatt öffnet sich am",
   close: "Sie können diese Seite schließen. Bleibt sie offen, merkt sie, wenn die Zeit um ist.",
   comeBack:
     "Bewahren Sie das Blatt gut auf. Kommen Sie mit demselben Code wieder, auf einem beliebigen Gerät. Wir erinnern Sie nicht: Notieren Sie das Datum.",
-  staysOpen: "Ab dann haben Sie 30 Tage Zeit, es zu öffnen.",
+  staysOpen: "Ab diesem Datum haben Sie 30 Tage Zeit, es zu öffnen.",
   silent: (names) => `Keine Antwort von ${names}`,
   silentAdvice:
     "Mehrere Organisationen hüten dieses Blatt, und genug von ihnen antworten. Kommen Sie in einem Tag wieder, um auch die anderen einzubeziehen.",
@@ -64,7 +64,7 @@ export const sheetReady: typeof english.sheetReady = {
   read: "Sie können jetzt alles lesen und herunterladen, was der Besitzer gespeichert hat.",
   key: "Sie können jetzt den Schlüssel des Besitzers herunterladen.",
   until: (date) => `Sie können das Blatt bis zum ${date} öffnen. Danach müssten Sie erneut warten.`,
-  told: "Der Besitzer erfährt, dass das Blatt geöffnet wurde.",
+  told: "Der Besitzer erfährt es, wenn Sie es öffnen.",
   own: "Das ist Ihr eigenes Blatt",
   ownLead: "Es ist gültig, und Sie können es jetzt öffnen.",
   ownTold: "Wollten Sie das Blatt nur testen, schließen Sie diese Seite.",

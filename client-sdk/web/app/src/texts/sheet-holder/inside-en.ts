@@ -18,7 +18,7 @@ export const sheetCode = {
     `Check that the address on the sheet is ${host}. If it is, the sheet was never finished, or was deleted long ago. Look for a newer one.`,
   locked: "This page is locked",
   lockedAdvice: "It has forgotten the code. Type it again to go on where you were.",
-  isItYours: "Is it your own sheet?",
+  isItYours: "Did you make this sheet yourself?",
   own: "Sign in first, and give the code afterwards. A sheet for your own drawer then opens at once.",
   signIn: "Sign in first",
   back: "Back",
@@ -44,11 +44,11 @@ export const sheetIdle = {
 
 export const sheetWaiting = {
   title: "The waiting time has started",
-  lead: "There is nothing more to do until it is over.",
+  lead: "Until it is over, the owner can stop it.",
   opens: "The sheet opens on",
   close: "You can close this page. If it stays open, it notices when the time is over.",
   comeBack: "Keep the sheet safe. Come back with the same code, on any device. We send you no reminder, so note the date.",
-  staysOpen: "From then on, you have 30 days to open it.",
+  staysOpen: "From that date, you have 30 days to open it.",
   silent: (names: string) => `No answer from ${names}`,
   silentAdvice:
     "Several organisations guard this sheet, and enough of them answer. Come back in a day, so that you can include the others.",
@@ -62,7 +62,7 @@ export const sheetReady = {
   read: "You can now read and download everything that the owner has stored.",
   key: "You can now download the owner's key.",
   until: (date: string) => `You can open the sheet until ${date}. After that, you would have to wait again.`,
-  told: "The owner is told that the sheet was opened.",
+  told: "The owner is told when you open it.",
   own: "This is your own sheet",
   ownLead: "It works, and you can open it now.",
   ownTold: "To only test the sheet, close this page.",
