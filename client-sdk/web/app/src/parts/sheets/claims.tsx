@@ -25,8 +25,8 @@ function Claim({ sheet, stopped }: { sheet: Sheet; stopped: ((sheet: Sheet) => R
     return stopped ? (
       stopped(sheet)
     ) : (
-      <Notice tone="good" title={t.stopped(number)}>
-        {t.safe}
+      <Notice tone={evaluatedByToken ? "warning" : "good"} title={t.stopped(number)}>
+        {evaluatedByToken ? t.used(dateAndTime(evaluatedByToken)) : t.safe}
       </Notice>
     );
   }

@@ -7,7 +7,7 @@ export const sheets: typeof English.sheets = {
   title: "Wiederherstellungs\u00adblätter",
   why: "Eine gedruckte Seite, mit der Sie oder eine Vertrauensperson in Ihren Tresor kommen.",
   lead: "Ein Blatt öffnet Ihren Tresor nach einer Wartezeit, ohne Ihr Geheimnis und ohne Ihre Anmeldung. Bis dahin können Sie es stoppen.",
-  make: "Wiederherstellungsblatt erstellen",
+  make: `${SHEET} erstellen`,
   none: `Sie haben kein ${SHEET}`,
   noneWhy:
     "Drucken Sie eines für Ihre Schublade, falls Sie nicht mehr hineinkommen. Drucken Sie ein weiteres für Ihre Familie, falls Ihnen etwas zustößt.",
@@ -95,7 +95,7 @@ export const newSheet: typeof English.newSheet = {
   untold: "Sie werden vielleicht nicht gewarnt",
   untoldWhy: "Verwendet jemand das Blatt, und Sie bemerken es nicht, kommt diese Person nach der Wartezeit in Ihren Tresor.",
   notTelling: (names) => `Diese Verwahrer werden Sie nicht warnen: ${names}.`,
-  onlyHere: "Diese App zeigt es Ihnen bei jeder Anmeldung.",
+  onlyHere: "Sie erfahren es dann vielleicht erst, wenn Sie sich hier anmelden.",
   addAddress: "E-Mail-Adresse hinzufügen",
   anyway: "Ohne Warnungen fortfahren",
   print: "Drucken Sie Ihr Blatt",

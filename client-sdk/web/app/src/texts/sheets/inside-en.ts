@@ -87,7 +87,7 @@ export const newSheet = {
   untold: "You may not be warned",
   untoldWhy: "If somebody uses the sheet and you do not notice, they get into your vault after the waiting time.",
   notTelling: (names: string) => `These custodians will not warn you: ${names}.`,
-  onlyHere: "This app shows it to you whenever you sign in.",
+  onlyHere: "You may then learn of it only when you sign in here.",
   addAddress: "Add an email address",
   anyway: "Continue without warnings",
   print: "Print your sheet",
@@ -137,7 +137,7 @@ export const sheetPage = {
   qr: "The address and the code as a QR code",
   how: "What to do",
   steps: (wait: string) => [
-    "Scan the square with a phone's camera. Or open the address in a browser, press “I have a recovery sheet”, and type the code. You need no account.",
+    "Scan the square with a phone's camera. Or open the address in a browser, press “I\u00a0have a recovery sheet”, and type the code. You need no account.",
     `Start the waiting time. It lasts ${wait}. The owner can see that you have started it, and can stop it.`,
     "You can close the browser meanwhile. The screen tells you when to come back.",
     "Come back within 30 days of that time, and give the same code again. You can then read and download everything.",

@@ -1,6 +1,6 @@
 /** The two steps in which a sheet's page exists, and does not work yet. */
 import { Printer } from "lucide-react";
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useMemo, useState } from "react";
 import type { Draft, Obstacle } from "../../../engine/sheets/making.js";
 import { engine } from "../../../page/engine.js";
 import { useFormats } from "../../../page/formats.js";
@@ -62,6 +62,8 @@ export function CheckPaper({
   const [typed, setTyped] = useState("");
   const [refused, setRefused] = useState<string>();
   const [obstacle, setObstacle] = useState<Obstacle>();
+  // Repeating this step is always safe, so the person need not look first.
+  const shown = useMemo(() => problem && { ...problem, mayHaveChanged: false }, [problem]);
   const hasFailed = Boolean(problem ?? obstacle);
 
   async function finish(): Promise<void> {
@@ -83,7 +85,7 @@ export function CheckPaper({
           value={typed}
           onChange={setTyped}
         />
-        <ProblemNotice problem={problem} />
+        <ProblemNotice problem={shown} />
         {obstacle && <ObstacleNotice {...obstacle} />}
         {isRunning && <CustodyProgress />}
         <Button type="submit" look="primary" isPending={isRunning} isDisabled={obstacle?.obstacle === "numberTaken"}>

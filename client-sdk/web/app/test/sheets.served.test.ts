@@ -1,0 +1,237 @@
+/** The owner's side of recovery sheets, at real servers. Holders act through the SDK. */
+import { execFileSync } from "node:child_process";
+import { mkdtemp } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { makeRoot } from "../../sdk/src/new-key/index.js";
+import { listSheets, type NewSheetOptions } from "../../sdk/src/sheets/index.js";
+import { VaultClient } from "../../sdk/src/vault/index.js";
+import { NEW_SECRET } from "../../sdk/test/harness/owner.js";
+import { Person, SECRET } from "../../sdk/test/harness/person.js";
+import { APP } from "../../sdk/test/harness/servers.js";
+import { claimAndOpen, holderOf, openVaultBy, printSheet as printWithSdk, SHORT } from "../../sdk/test/harness/sheet-owner.js";
+import { realm } from "../../sdk/test/harness/user.js";
+import { useApp } from "./harness/app.js";
+import { longTest } from "./harness/long.js";
+import { printSheet, typeLastGroup } from "./harness/sheets.js";
+import type { Tab } from "./harness/tab.js";
+import { skipFormerKey, typeSecret } from "./harness/theft.js";
+import { choose, eventually, file } from "./harness/things.js";
+
+const OPERATORS = ["Alder Trust", "Birch Notaries", "Cedar Bank", "Dogwood Cooperative", "Elm University"];
+
+const app = useApp({
+  custodians: {
+    ...realm.set,
+    nodes: realm.set.nodes.map((node, at) => ({ ...node, operator: OPERATORS[at], region: `Region ${at + 1}` })),
+  },
+});
+
+const ELM = realm.set.nodes[4]!.address;
+
+async function settle() {
+  const [person, key] = [new Person("anna"), makeRoot("custodians")];
+  const vault = await person.settleIn(key);
+  return {
+    person,
+    vault,
+    print: async (options: Partial<NewSheetOptions> = {}) => printWithSdk({ custodians: await person.custody(), key, vault }, options),
+    states: async () => (await listSheets(await person.custody())).sheets.map(({ number, state }) => `${number} ${state}`),
+    passes: async () => (await vault.passes.list()).length,
+  };
+}
+
+/** Prints the screen on both papers, and gives what a camera reads from its QR code. */
+async function printAndScan({ page }: Tab): Promise<string> {
+  const folder = process.env.SCREENSHOTS ?? (await mkdtemp(join(realm.folder, "sheet-")));
+  await page.emulateMedia({ media: "print", colorScheme: "dark" });
+  for (const language of ["de", "en"]) {
+    await page.locator(".language select").selectOption(language, { force: true });
+    await page.locator(`html[lang=${language}]`).waitFor();
+    for (const format of ["A4", "Letter"]) {
+      const pdf = await page.pdf({ format, path: join(folder, `sheet.${format}.${language}.pdf`) });
+      expect(pdf.toString("latin1").match(/\/Type \/Page\b/g), `${format} ${language}`).toHaveLength(1);
+    }
+  }
+  expect(await page.locator("body").innerText()).toBe(await page.locator(".sheet-page").innerText());
+  await page.screenshot({ path: join(folder, "sheet.png") });
+  await page.emulateMedia({ media: null, colorScheme: "light" });
+  return execFileSync("zbarimg", ["--quiet", "--raw", "--nodbus", join(folder, "sheet.png")], { encoding: "utf8" }).trim();
+}
+
+test("MakeSheet_AfterTheFirstThing_PrintsOnOnePageAndIsStoredOnlyAfterTheLastGroup", async () => {
+  const { person, states, passes } = await settle();
+  const tab = await (await app.newDevice()).enter(person);
+  const sent: string[] = [];
+  tab.page.context().on("request", (request) => sent.push(request.url(), request.postDataBuffer()?.toString("latin1") ?? ""));
+  await choose(tab, "Add files", file("Passport.txt", "C01X00T47"));
+  await tab.sees("What if you cannot get in one day?");
+  await tab.inspect("sheet-offer");
+  await tab.press("Make a recovery sheet");
+  await tab.sees("Who is it for?");
+  await tab.inspect("sheet-choices");
+  await tab.press("Continue");
+  await tab.trySecret(SECRET, "Continue");
+  await tab.sees(/will not warn you: Alder Trust, .* Elm University/);
+  await tab.inspect("sheet-untold");
+  await tab.press("Continue without warnings");
+  const code = (await tab.page.locator(".sheet-code").textContent())!;
+  await tab.inspect("sheet-print");
+  expect(await printAndScan(tab)).toBe(`${APP}/#sheet=${code.replaceAll("-", "")}`);
+
+  await typeLastGroup(tab, code.endsWith("0000") ? "1111" : "0000");
+  await tab.sees("That is not the last group");
+  await tab.inspect("sheet-check");
+  expect(await states()).toEqual([]);
+  await tab.fill("Last group of the code", code.slice(-4).toLowerCase());
+  await tab.press("Finish");
+  await tab.seesHeading("Your sheet works");
+  await tab.inspect("sheet-done");
+
+  expect([await holderOf({ code }).check(), await passes()]).toMatchObject([{ state: "idle", kind: "drawer", ...SHORT }, 1]);
+  const stored = await tab.page.evaluate(() => JSON.stringify([location.href, { ...sessionStorage }, { ...localStorage }]));
+  const everything = [...sent, stored, JSON.stringify(await tab.page.context().storageState({ indexedDB: true }))].join();
+  expect(everything.replaceAll("-", "")).not.toContain(code.replaceAll("-", ""));
+});
+
+longTest("MakeSheet_TheVaultFailsAndThePersonGivesUp_DeletesItAndCallsThePageVoid", async () => {
+  const { person, states } = await settle();
+  const tab = await (await app.newDevice()).enter(person, "#/protection/sheets");
+  await tab.sees("You have no recovery sheet");
+  await tab.inspect("sheets-none");
+  await tab.press("Make a recovery sheet");
+  const code = await printSheet(tab, "trusted");
+  await tab.page.context().route(/\/PutSlot$/, (route) => route.abort());
+  await typeLastGroup(tab, code);
+  await tab.seesHeading("The page does not work yet");
+  await tab.inspect("sheet-failed");
+  expect(await states()).toEqual(["1 idle"]);
+
+  await tab.press("Give up");
+  await tab.sees("The page that you began is void");
+  await tab.sees("You have no recovery sheet");
+  await tab.inspect("sheet-void");
+  expect(await states()).toEqual([]);
+});
+
+test("Claim_BeforeUnlocking_ShowsAfterOneCallAndIsStoppedEverywhereAndThenDeleted", async () => {
+  const { person, print, states, passes } = await settle();
+  await holderOf(await print()).claim();
+  const tab = await app.newDevice();
+  const [profile, calls] = [tab.page.context(), [] as string[]];
+  profile.on("request", (request) => request.url().endsWith("/Sheets") && calls.push(new URL(request.url()).origin));
+  await tab.visit();
+  await tab.signIn(person);
+  await tab.sees("Somebody is using your recovery sheet 1");
+  await tab.seesHeading("Unlock your vault");
+  expect(calls.sort()).toEqual(realm.set.nodes.map(({ address }) => new URL(address).origin).sort());
+  await tab.inspect("sheet-claim");
+
+  await profile.route(`${ELM}/**`, (route) => route.abort());
+  await tab.press("Stop it");
+  await tab.sees("Still missing: Elm University");
+  await tab.inspect("sheet-claim-partly");
+  await profile.unrouteAll();
+  await tab.sees("Sheet 1 is stopped");
+  expect(await states()).toEqual(["1 stopped"]);
+
+  await tab.unlock();
+  await eventually(passes).toBe(0);
+  await tab.control("Delete the sheet").waitFor();
+  await tab.inspect("sheet-stopped");
+  await tab.press("Delete the sheet");
+  await tab.press("Delete");
+  await tab.sees("Sheet 1 is deleted");
+  expect(await states()).toEqual([]);
+});
+
+test("Unlock_SomebodyHasOpenedASheet_NamesTheReadingAndOffersTheWalkThatDeletesIt", async () => {
+  const { person, vault, print, states } = await settle();
+  const { id } = await vault.put("C01X00T47", { name: "Passport" });
+  const sheet = await print(SHORT);
+  await print({ key: makeRoot("custodians"), vault: undefined });
+  await (await openVaultBy(await claimAndOpen(holderOf(sheet)))).get(id);
+  const tab = await (await app.newDevice()).enter(person, "#/activity");
+  await tab.press("Stop it");
+  await tab.sees("Somebody has opened your vault with sheet 1");
+  // A log shows an event only after its next checkpoint.
+  do {
+    await tab.press("Refresh");
+    await tab.page.getByText("Verified", { exact: true }).waitFor();
+  } while ((await tab.page.getByText(/Read with (a )?recovery sheet( 1)?: Passport/).count()) === 0);
+  await tab.inspect("sheet-opened");
+  expect(await tab.control("Delete the sheet").count()).toBe(0);
+
+  await tab.press("Replace my key");
+  await typeSecret(tab, SECRET);
+  await tab.seesHeading("Your recovery sheets will be deleted");
+  expect(await tab.page.locator(".sheet-names li").allInnerTexts()).toEqual([expect.stringContaining("Sheet 1")]);
+  await tab.inspect("sheet-walk");
+  await tab.press("Delete them and go on");
+  await skipFormerKey(tab);
+  await tab.chooseSecret(NEW_SECRET, "Replace my key");
+  await tab.sees("Your recovery sheets were for the former key");
+
+  person.signInAgain();
+  expect(await states()).toEqual(["1 deleted", "2 idle"]);
+  await tab.press("Protection");
+  await tab.seesNoMore("Somebody has opened your vault");
+});
+
+longTest("DeleteEverything_WithSheets_NamesThoseThatGoAndTheNextStartNamesTheRest", async () => {
+  const { person, print, states } = await settle();
+  await print({ kind: "drawer" });
+  await print({ key: makeRoot("custodians"), vault: undefined });
+  const tab = await (await app.newDevice()).enter(person, "#/protection/delete");
+  await tab.sees("These recovery sheets are deleted too");
+  expect(await tab.page.locator(".sheet-names li").allInnerTexts()).toEqual([expect.stringContaining("Sheet 1")]);
+  await tab.inspect("sheet-delete-all");
+  await tab.trySecret(SECRET, "Continue");
+  await tab.page.getByRole("checkbox").check();
+  await tab.press("Delete everything");
+  await tab.seesHeading("Your vault is deleted");
+  expect(await states()).toEqual(["2 idle"]);
+
+  await tab.page.reload();
+  await tab.seesHeading("Choose your secret");
+  await tab.sees("Sheet 2: For somebody I trust");
+  await tab.inspect("sheet-existing");
+});
+
+longTest("List_OfAnotherKeyAndPartlyStopped_ShowsThatAndMendsOnlyWhenAsked", async () => {
+  const { person, print, states, passes } = await settle();
+  await print({ kind: "drawer" });
+  await print({ key: makeRoot("custodians"), vault: undefined });
+  const tab = await (await app.newDevice()).enter(person, "#/protection/sheets");
+  await tab.sees("This sheet is for another key");
+  expect(await tab.control("Delete: Sheet 2").count()).toBe(0);
+  await tab.page.context().route(`${ELM}/*/Stop`, (route) => route.abort());
+  await tab.press("Stop: Sheet 1");
+  await tab.sees("Still missing: Elm University");
+  await tab.page.reload();
+  await tab.page.context().unrouteAll();
+  await tab.unlock();
+  await tab.sees("Only these custodians show it as stopped");
+  await tab.inspect("sheets");
+
+  await tab.press("Stop everywhere: Sheet 1");
+  await eventually(states).toEqual(["1 stopped", "2 idle"]);
+  await eventually(passes).toBe(0);
+  await tab.press("Resume: Sheet 1");
+  await tab.inspect("sheet-resume");
+  await tab.press("Resume");
+  await eventually(passes).toBe(1);
+  expect(await states()).toEqual(["1 idle", "2 idle"]);
+});
+
+longTest("Reset_WithASheet_NamesItFirst", async () => {
+  const [person, key] = [new Person(), makeRoot("own")];
+  await printWithSdk({ custodians: await person.custody(), key, vault: await VaultClient.open(key, await person.vaultOptions()) });
+  const tab = await app.newDevice();
+  await tab.visit();
+  await tab.signIn(person);
+  await tab.press(/I have neither secret nor key file/);
+  await tab.control("Ask for a new vault").waitFor();
+  expect(await tab.page.getByRole("alert").innerText()).toContain("Sheet 1: For somebody I trust");
+  await tab.inspect("sheet-reset");
+});
