@@ -174,7 +174,8 @@ test("Unlock_SomebodyHasOpenedASheet_NamesTheReadingAndOffersTheWalkThatDeletesI
 
   person.signInAgain();
   expect(await states()).toEqual(["1 deleted", "2 idle"]);
-  await tab.press("Protection");
+  await tab.press("Contacts");
+  await tab.seesHeading("Contacts");
   await tab.seesNoMore("Somebody has opened your vault");
 });
 
