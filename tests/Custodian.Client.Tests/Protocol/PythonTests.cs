@@ -11,4 +11,8 @@ public sealed class PythonTests
 
     [PythonFact]
     public void RetirementScenarios_ByPython_AreDecidedAsPublished() => PythonScript.Run("check_retirement.py");
+
+    [PythonFact]
+    public void SheetVectors_ByPython_AreTheSame() =>
+        PythonScript.Run("check_sheets.py", "read", Path.Combine(AppContext.BaseDirectory, "vectors", "sheets-v1.json"));
 }
