@@ -9,6 +9,7 @@ const ALL = [
   "app/test/!(lifetime|engine).served.test.ts",
   "sdk/test/browser/**",
   "sdk/test/new-key/!(story).served.test.ts",
+  "sdk/test/sheets/!(story).served.test.ts",
   "sdk/test/vault/large-change.served.test.ts",
   "demo/test/notices.served.test.ts",
   "demo/test/site.test.ts",

@@ -1,0 +1,115 @@
+import { fromBinary, toBinary } from "@bufbuild/protobuf";
+import { expect, test } from "vitest";
+import { makeHeader } from "../../src/custody/protocol/header.js";
+import { SheetsResponseSchema } from "../../src/generated/custodian/v1/messages_pb.js";
+import { absenceOf, heldSheet, standingOf, toClaim, wouldAnswer } from "../../src/sheets/holder-view.js";
+import { readSheets, type SheetHeader } from "../../src/sheets/node-sheets.js";
+import { freeNumber, ownSheets } from "../../src/sheets/owner-view.js";
+import { nodesIn, shownIn } from "../../src/sheets/shown-sheets.js";
+import { deservesPass, isVoid, missingPasses, passOf, unfinishedSheets } from "../../src/sheets/tidy-rule.js";
+import { Draws } from "../harness/draws.js";
+import { readJson } from "../harness/repository.js";
+import { headerOf, holderAnswers, keyOf, OWNER, ownerAnswers, setOf, sheetsResponseOf } from "./made-up.js";
+
+const rules = readJson("tests/Custodian.Client.Tests/vectors/sheet-rules-v1.json");
+const passes = readJson("tests/Custodian.Client.Tests/vectors/sheet-passes-v1.json");
+const headers: Record<string, SheetHeader> = Object.fromEntries(Object.entries(rules.sheets).map(([name, one]) => [name, headerOf(one)]));
+const KEY = keyOf("own");
+
+const msOf = (date: Date | undefined) => date?.getTime() ?? null;
+
+test.each<any>(rules.owner)("Owner_SharedScenario_SeesItsSheets: $name", ({ set = rules.usual_set, shown, expect: expected }) => {
+  const answers = ownerAnswers(setOf(set), shown, headers);
+  const unfinished = unfinishedSheets(answers, KEY, rules.now).map(({ reports }) => nodesIn(reports).join());
+
+  const listed = ownSheets(answers, KEY).map((sheet) => {
+    const live = shownIn(answers).find(({ header, reports }) => header.id === sheet.id && nodesIn(reports).join() === sheet.nodes.join());
+    return {
+      ...{ id: sheet.id, number: sheet.number, state: sheet.state, at: sheet.nodes.join(""), holds_key: sheet.holdsKey },
+      ...{
+        claimed: msOf(sheet.claimed),
+        until: msOf(sheet.until),
+        by_token: msOf(sheet.evaluatedByToken),
+        by_login: msOf(sheet.evaluatedByLogin),
+      },
+      ...{ missing: live?.lacking.join("") ?? "", silent: live?.silent.join("") ?? "", disagree: sheet.disagreeing.length > 0 },
+      ...{ cannot_be_held: !!live && !sheet.canBeHeld, should_be_replaced: sheet.shouldBeReplaced },
+      ...{ deserves_pass: !!live && deservesPass(live, answers, KEY), unfinished: unfinished.includes(sheet.nodes.join()) },
+    };
+  });
+
+  expect({ sheets: listed, free_number: freeNumber(answers) ?? null, voids_pass: isVoid(passOf(headers.S!), answers) }).toEqual({
+    ...expected,
+    sheets: expected.sheets.map(({ sheet, ...fields }: any) => {
+      return { ...rules.usual_listed, id: headers[sheet]!.id, number: rules.sheets[sheet].number, ...fields };
+    }),
+  });
+});
+
+test.each<any>(rules.holder)("Holder_SharedScenario_SeesItsState: $name", ({ set = rules.usual_set, shown, login, expect: expected }) => {
+  const answers = holderAnswers(setOf(set), shown, headers);
+
+  const sheet = heldSheet(answers);
+
+  if (!sheet) {
+    expect({ absent: absenceOf(answers).replace("tooFewNodes", "too_few_nodes") }).toEqual(expected);
+    return;
+  }
+  const [{ state, untilMs }, willing] = [standingOf(sheet), wouldAnswer(sheet, login === "owner")];
+  const evaluates = willing.length >= sheet.header.threshold ? willing.join("") : "";
+  expect({ state, until: untilMs, claims: toClaim(sheet).join(""), evaluates }).toEqual(expected);
+});
+
+test.each<any>(passes.scenarios)("Passes_SharedScenario_AreAddedAndRemovedSo: $name", ({ shown, holds_key, pass, expect: expected }) => {
+  const nodes = "abcdefgh".slice(0, passes.nodes);
+  const S = headerOf({ ...rules.sheets.S, participants: nodes, threshold: passes.threshold, key: holds_key ? "own" : "other" });
+  const reportsOf = (state: string) => [{ sheet: "S", state }];
+  const reports: any = { i: reportsOf("idle"), w: reportsOf("waiting"), s: reportsOf("stopped"), ".": [], "?": null };
+  const atNodes = Object.fromEntries([...nodes].map((node, at) => [node, reports[shown[at]]]));
+  const answers = ownerAnswers(setOf({ ...passes, nodes, retired: "" }), atNodes, { S });
+  const own = passOf(S);
+  const held = { own: [own], other_key: [{ ...own, key: "other" }], other_set: [{ ...own, set: "other.sheet-1" }] }[pass as string] ?? [];
+
+  expect({ add: missingPasses(answers, KEY, held).length > 0, remove: held.some((one) => isVoid(one, answers)) }).toEqual(expected);
+});
+
+test.each([
+  ["sheet", { setId: "set" }, {}],
+  ["sheet", { setId: "set.again-1" }, {}],
+  ["sheet.claim_public_key", {}, { claimPublicKey: new Uint8Array(33) }],
+  ["sheet.pass_public_key", {}, { passPublicKey: new Uint8Array() }],
+  ["sheet.wait_s", {}, { waitS: 0 }],
+  ["sheet.wait_s", {}, { waitS: 90 * 86_400 + 1 }],
+  ["sheet.kind", {}, { kind: 3 }],
+])("Header_WithAWrongSheet_IsRefusedForThatField: %s", (field, fields, terms) => {
+  const header = headers.S!;
+
+  expect(() => makeHeader({ ...header, ...fields, sheet: { ...header.sheet, ...terms } })).toThrow(
+    expect.objectContaining({ field: `header.${field}` }),
+  );
+});
+
+test("Answer_Mutated_IsFaultyOrGivesAListWithValidDates", () => {
+  const [draws, set] = [new Draws("sheets"), setOf(rules.usual_set)];
+  const reports = [
+    { sheet: "S", state: "waiting", claimed: 10, until: 2 ** 62 },
+    { sheet: "second", state: "deleted", by_token: 5 },
+  ];
+  const bytes = toBinary(SheetsResponseSchema, sheetsResponseOf("a", reports, headers));
+  const ends = new Set<string>();
+  for (let round = 0; round < 300; round++) {
+    let answer;
+    try {
+      answer = fromBinary(SheetsResponseSchema, draws.mutate(bytes));
+    } catch {
+      continue;
+    }
+
+    const read = readSheets(answer, "a", set, OWNER);
+
+    const sheets = "condition" in read ? undefined : ownSheets({ set, nodes: [read] });
+    ends.add(sheets ? `${sheets.length} sheets` : "faulty");
+    expect(sheets?.flatMap(Object.values).filter((value) => value instanceof Date && Number.isNaN(value.getTime())) ?? []).toEqual([]);
+  }
+  expect([...ends]).toEqual(expect.arrayContaining(["faulty", "1 sheets", "2 sheets"]));
+});
