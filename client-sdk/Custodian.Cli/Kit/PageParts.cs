@@ -28,7 +28,10 @@ internal static class PageParts
         .sheet { display: flex; align-items: center; gap: 3mm; margin: 3mm 0; padding: 1mm 1mm 1mm 4mm; border: .6mm solid #000; break-inside: avoid }
         .sheet div { flex: 1; min-width: 0 }
         .sheet code.secret { font-size: 17pt; margin: 1mm 0 }
-        .sheet svg { flex: none; width: 34mm; height: 34mm }
+        .sheet svg { flex: none; width: 30mm; height: 30mm }
+        body:has(.sheet) { line-height: 1.2 }
+        body:has(h1 + .sheet), body:has(h1 + .sheet) code:not([class]), body:has(h1 + .sheet) .type { font-size: 8.5pt }
+        body:has(h1 + .sheet) h2 { margin-top: 2mm }
         """;
 
     /// <summary>A whole page.</summary>
