@@ -66,7 +66,10 @@ async function withReleasedApp(): Promise<Tab> {
   const tab = await newDevice("about:blank");
   await tab.page.context().route(
     ({ origin, pathname }) => origin === demo.app && pathname !== "/settings.json",
-    (route) => route.fulfill({ path: join(RELEASED_APP, new URL(route.request().url()).pathname.replace(/\/$/, "/index.html")) }),
+    (route) => {
+      const path = join(RELEASED_APP, new URL(route.request().url()).pathname.replace(/\/$/, "/index.html"));
+      return route.fulfill(existsSync(path) ? { path } : { status: 404 });
+    },
   );
   await tab.page.context().grantPermissions(["local-network-access"]);
   await tab.page.goto(demo.app);
@@ -131,6 +134,9 @@ test("Sheets_ThreeOfAnna_BringHerBackAreStoppedAndLetHerBrotherIn", { timeout: 1
 
   await Promise.all(demo.custodians.slice(0, 2).map((id) => demo.custodian("start", id)));
   const released = await signInAsAnna(await withReleasedApp());
+  // No route takes a redirect, so the provider has led to today's first page, whose script is missing.
+  await released.page.waitForURL(({ origin }) => origin === demo.app);
+  await released.page.reload();
   await released.unlock(NEW_SECRET);
   await open(released, "passport.txt");
   await released.sees(PASSPORT);
