@@ -21,6 +21,7 @@ forty minutes, and 3 GB of disk while it runs. Nothing else should run at the sa
                   argon2id    against the argon2 command and two packages
                   shamir      split and combine against libgfshare
                   scale       a million accounts against a thousand
+                  sheets      a claim among a million recovery sheets against a thousand, and a made-up token against a forged one
                   log         the audit log: its cost for an Evaluate, and a million entries
                   memory      the memory that an Evaluate allocates, and the garbage collections
                   notices     Evaluate and memory while mail server and webhook are dead, and 100,000 notices wait

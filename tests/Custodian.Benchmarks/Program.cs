@@ -48,6 +48,7 @@ for (int i = 1; isUnderstood && i < args.Length; i += 2)
     ("argon2id", Argon2idBenchmark.Run),
     ("shamir", () => ShamirBenchmark.Run(gfshare)),
     ("scale", ScaleBenchmark.Run),
+    ("sheets", SheetsBenchmark.Run),
     ("log", LogBenchmark.Run),
     ("memory", MemoryBenchmark.Run),
     ("notices", NoticesBenchmark.Run),

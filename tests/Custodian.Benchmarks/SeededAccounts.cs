@@ -30,7 +30,12 @@ internal static class SeededAccounts
             RecordId.Read(SHA256.HashData(Encoding.UTF8.GetBytes(subject)).AsSpan(0, RecordId.Size))
         );
 
-    internal static async Task SeedAsync(Realm realm, NodeProcess node, int count)
+    internal static SetId SheetSetOf(Realm realm) => SetId.Parse(realm.SetId).Sheet(1)!.Value;
+
+    internal static SigningKey ClaimKeyOf(int number) => SigningKey.Create([0, .. SHA256.HashData(BitConverter.GetBytes(number))[1..]]);
+
+    /// <param name="areSheets">Whether each user gets a recovery sheet in place of the ordinary record.</param>
+    internal static async Task SeedAsync(Realm realm, NodeProcess node, int count, bool areSheets = false)
     {
         await using NodeStore store = await OpenAsync(node);
         using var bare = new BareHsm(node, Environment.ProcessorCount);
@@ -45,7 +50,10 @@ internal static class SeededAccounts
                         Queue<Task> writes = [];
                         for (int number = session; number < count; number += bare.Sessions)
                         {
-                            (AccountId account, RecordId record) = NamesOf(realm, SubjectOf(number));
+                            (AccountId main, RecordId record) = NamesOf(realm, SubjectOf(number));
+                            AccountId account = areSheets
+                                ? AccountId.Derive(SheetSetOf(realm), realm.Issuer.Name, SubjectOf(number))
+                                : main;
                             byte[] context = SealedContext.OfRecord(store.Node, store.RowOf(account).Span, record);
                             StoredRecord stored = Record(
                                 realm,
@@ -53,8 +61,12 @@ internal static class SeededAccounts
                                 account,
                                 record,
                                 owner.PublicKey.ToArray(),
-                                bare.SealFor(session, context)
-                            );
+                                bare.SealFor(session, context),
+                                areSheets ? TermsOf(number) : null
+                            ) with
+                            {
+                                Sheet = areSheets ? new StoredSheet(main) : null,
+                            };
                             writes.Enqueue(
                                 store.DecidePatientlyAsync(
                                     store.RowOf(account),
@@ -109,7 +121,21 @@ internal static class SeededAccounts
         );
     }
 
-    private static StoredRecord Record(Realm realm, NodeId node, AccountId account, RecordId record, byte[] publicKey, byte[] sealedPart)
+    private static SheetFields TermsOf(int number)
+    {
+        using SigningKey claim = ClaimKeyOf(number);
+        return new SheetFields(claim.PublicKey.ToArray(), claim.PublicKey.ToArray(), TimeSpan.FromDays(30), SheetKind.Trusted);
+    }
+
+    private static StoredRecord Record(
+        Realm realm,
+        NodeId node,
+        AccountId account,
+        RecordId record,
+        byte[] publicKey,
+        byte[] sealedPart,
+        SheetFields? sheet
+    )
     {
         byte[] envelope = new byte[300];
         return new StoredRecord
@@ -117,7 +143,7 @@ internal static class SeededAccounts
             Header = Header.Create(
                 new HeaderFields
                 {
-                    SetId = SetId.Parse(realm.SetId),
+                    SetId = sheet is null ? SetId.Parse(realm.SetId) : SheetSetOf(realm),
                     AccountId = account,
                     RecordId = record,
                     Generation = 1,
@@ -130,6 +156,7 @@ internal static class SeededAccounts
                     ConfirmPublicKey = publicKey,
                     MaxAttempts = 100,
                     EnvelopeDigest = SHA256.HashData(envelope),
+                    Sheet = sheet,
                 }
             ),
             SealedPart = sealedPart,
