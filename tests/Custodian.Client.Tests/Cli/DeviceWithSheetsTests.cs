@@ -39,7 +39,7 @@ public abstract partial class DeviceWithSheetsTests : DeviceWithVaultTests
     }
 
     /// <summary>Runs a command on a device without setup and login. It has only what the page says.</summary>
-    private protected async Task<(int Status, string Output, string Messages)> HolderAsync(string page, params string[] words)
+    private protected static async Task<(int Status, string Output, string Messages)> HolderAsync(string page, params string[] words)
     {
         using CustodyAtHome holder = new();
         var ran = await holder.RunAsync([.. HolderWords(holder, page, words), "--code-file", "-"], input: CodeOn(page));

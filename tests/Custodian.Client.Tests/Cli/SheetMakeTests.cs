@@ -1,3 +1,4 @@
+using System.Runtime.Versioning;
 using System.Text.Json.Nodes;
 using Custodian.Cli.Commands;
 using Custodian.Cli.Commands.Sheets;
@@ -5,6 +6,7 @@ using Custodian.Cli.Commands.Sheets;
 namespace Custodian.Client.Tests.Cli;
 
 /// <summary>Tests <c>custody sheet make</c> and <c>custody kit --sheet</c>.</summary>
+[SupportedOSPlatform("linux")]
 public sealed class SheetMakeTests : DeviceWithSheetsTests
 {
     [Fact]

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Custodian.Server;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Service.Rules;
 using Custodian.Vault.Tests.Notices;

@@ -1,5 +1,4 @@
 using Custodian.Client;
-using Custodian.Client.Testing;
 using Custodian.Vault.Tests.Client;
 
 namespace Custodian.Vault.Tests.Sheets;
