@@ -67,7 +67,9 @@ internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, No
         ShownSheet[] shown = [.. Shown.Where(s => s.Header is not null && s.Set == sheetSet && s.Record == record)];
 
         // A later version may have made a header that this one refuses.
-        int working = shown.Count(s => s.State != SheetState.Stopped) + Accounts.Count(a => a.Set == sheetSet && a.RefusedRecord == record);
+        int working =
+            shown.Count(s => s.State != SheetState.Stopped)
+            + Accounts.Count(a => a.Set == sheetSet && a.Refusal is not null && (a.RefusedRecord ?? record) == record);
         int threshold = shown.Min(s => s.Header?.Threshold) ?? set.MinThreshold;
         return sheetSet.SheetOf == set.Id && answers.Count - working >= set.Threshold && working + Silent.Length < threshold;
     }

@@ -31,7 +31,7 @@ internal sealed record ShownSheet(NodeId Node, SetId Set, RecordId Record, Heade
 /// <param name="HighestClaim">The highest generation that the node claims for it.</param>
 internal sealed record SheetAccount(SetId Set, ImmutableArray<ShownSheet> Shown, string? Refusal, ulong HighestClaim)
 {
-    /// <summary>The record_id that the node gives beside a refused header.</summary>
+    /// <summary>The record_id that the node gives beside a refused header. A node need not give one.</summary>
     internal RecordId? RefusedRecord { get; init; }
 
     internal bool IsTaken => Refusal is not null || Shown.Any(s => s.Header is not null);

@@ -56,13 +56,11 @@ internal static class PayloadParser
                 case PayloadTags.Label:
                     isGood = TryReadText(content, out texts.Label);
                     break;
-
-                // A login that is no text stays empty. It must not cost the user the key.
                 case PayloadTags.Issuer:
-                    _ = TryReadText(content, out texts.Issuer);
+                    isGood = TryReadText(content, out texts.Issuer);
                     break;
                 case PayloadTags.Subject:
-                    _ = TryReadText(content, out texts.Subject);
+                    isGood = TryReadText(content, out texts.Subject);
                     break;
                 case PayloadTags.FormerOwners:
                     ReadFormerOwner(content, formerOwners);

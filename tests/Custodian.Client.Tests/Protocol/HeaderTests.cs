@@ -54,6 +54,12 @@ public sealed class HeaderTests
         ["confirm key of 32 bytes"] = ("confirm_public_key", h => h.ConfirmPublicKey = Zeros(32)),
         ["max_attempts 0"] = ("max_attempts", h => h.MaxAttempts = 0),
         ["max_attempts 101"] = ("max_attempts", h => h.MaxAttempts = 101),
+        ["sheet in an ordinary account"] = ("sheet", h => h.Sheet = new()),
+        ["claim key off the curve"] = ("sheet.claim_public_key", h => MakeSheet(h).ClaimPublicKey = OffTheCurve),
+        ["no pass"] = ("sheet.pass_public_key", h => MakeSheet(h).PassPublicKey = ByteString.Empty),
+        ["no wait"] = ("sheet.wait_s", h => MakeSheet(h).WaitS = 0),
+        ["wait above 90 days"] = ("sheet.wait_s", h => MakeSheet(h).WaitS++),
+        ["no kind of sheet"] = ("sheet.kind", h => MakeSheet(h).Kind = 0),
     };
 
     /// <summary>Changes after which a header is still valid.</summary>
@@ -77,6 +83,7 @@ public sealed class HeaderTests
         ["parallelism 16"] = h => h.Kdf.Parallelism = 16,
         ["set_id of 63 characters"] = h => h.SetId = new string('a', 63),
         ["created before 1970"] = h => h.CreatedUnixMs = -1,
+        ["wait of 90 days"] = h => MakeSheet(h),
     };
 
     public static TheoryData<string> FaultNames => [.. Faults.Keys];
@@ -236,4 +243,17 @@ public sealed class HeaderTests
     }
 
     private static ByteString Zeros(int length) => ByteString.CopyFrom(new byte[length]);
+
+    /// <summary>Makes it the header of a sheet with the longest wait.</summary>
+    private static SheetTerms MakeSheet(RecordHeader header)
+    {
+        header.SetId = "acme.sheet-1";
+        return header.Sheet = new()
+        {
+            ClaimPublicKey = header.OwnerPublicKey,
+            PassPublicKey = header.ConfirmPublicKey,
+            WaitS = 90 * 86_400,
+            Kind = Wire.SheetKind.Drawer,
+        };
+    }
 }

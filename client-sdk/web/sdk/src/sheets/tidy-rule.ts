@@ -41,8 +41,9 @@ export function isVoid(pass: Pick<SheetPass, "set" | "record">, answers: Answers
   }
   const accounts = nodes.flatMap((node) => node.accounts.filter((account) => account.number === number));
   const reports = accounts.flatMap(({ live }) => (live?.header.id === id ? live : []));
-  // A later version may have made a header that this one refuses.
-  const showing = reports.filter(({ state }) => state !== "stopped").length + accounts.filter(({ unread }) => unread === id).length;
+  // A later version may have made a header that this one refuses. A node need not give the record_id beside it.
+  const refused = accounts.filter(({ unread }) => unread === id || unread === "");
+  const showing = reports.filter(({ state }) => state !== "stopped").length + refused.length;
   const threshold = reports.length > 0 ? Math.min(...reports.map(({ header }) => header.threshold)) : set.minThreshold;
   return nodes.length - showing >= set.threshold && showing + silentIn(answers).length < threshold;
 }

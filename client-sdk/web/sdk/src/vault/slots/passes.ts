@@ -34,11 +34,11 @@ export class Passes {
 
   /** @throws {VaultError} A new sheet must not hold this root. */
   async requireRoot(root: Uint8Array): Promise<void> {
-    if (!(await this.isRoot(root))) {
-      throw new VaultError("wrongRoot", "a recovery sheet takes only the root with which the vault is open");
-    }
     if (!(await this.isSettled())) {
       throw rootIsChanging();
+    }
+    if (!(await this.isRoot(root))) {
+      throw new VaultError("wrongRoot", "a recovery sheet takes only the root with which the vault is open");
     }
   }
 
