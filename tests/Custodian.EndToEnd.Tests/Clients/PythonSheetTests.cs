@@ -10,6 +10,7 @@ public sealed class PythonSheetTests
     public async Task Claim_ByPythonWithoutALogin_WaitsAndThenGivesTheKey()
     {
         await using Realm realm = await Realm.CreateAsync(nodes: 3);
+        realm.Expected.Add("sheets:shortest_wait_s");
         await Task.WhenAll(realm.Nodes.Select(node => node.StartAsync("sheets:shortest_wait_s=1")));
         (byte[] key, string opened) = (System.Security.Cryptography.RandomNumberGenerator.GetBytes(32), realm.NewFile("by-python"));
         await using CustodianClient owner = realm.Client(realm.NewSubject());

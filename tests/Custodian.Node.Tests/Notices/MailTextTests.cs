@@ -42,8 +42,9 @@ public sealed partial class MailTextTests
     {
         string texts = Path.Combine(Repository.Root, "client-sdk/web/app/src/texts");
         string catalogue = string.Concat(
-            Directory.GetFiles(texts, $"{language}*.tsx", SearchOption.AllDirectories).Select(File.ReadAllText)
-        );
+                Directory.GetFiles(texts, $"*{language}.ts*", SearchOption.AllDirectories).Select(File.ReadAllText)
+            )
+            .Replace(@"\u00ad", "", StringComparison.Ordinal);
         string[] labels =
         [
             .. Facts(language).SelectMany(facts => Quoted().Matches(MailText.Of(facts).Body)).Select(m => m.Groups[1].Value),
