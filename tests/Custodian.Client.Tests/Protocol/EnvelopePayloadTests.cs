@@ -219,6 +219,7 @@ public sealed class EnvelopePayloadTests
                 OwnerPrivateKey = ByteString.CopyFrom(f.PrivateKey),
             })
         );
+        (message.Issuer, message.Subject) = (payload.Issuer, payload.Subject);
         message.SameKey.AddRange(payload.SameKey.Select(r => ByteString.CopyFrom(r.ToArray())));
         return message;
     }
