@@ -143,7 +143,7 @@ public sealed class LiesInAnswersTests(AttackedNodes nodes, ITestOutputHelper ou
     {
         string[] fields = [.. Enum.GetValues<CustodyMethod>().SelectMany(Lie.In).Select(l => $"{l.Method}.{l.Path}").Distinct()];
 
-        Assert.Equal(28, fields.Length);
+        Assert.Equal(35, fields.Length);
         Assert.All(Believable, b => Assert.Contains(Enum.GetValues<CustodyMethod>().SelectMany(Lie.In), l => l.ToString() == b));
     }
 
