@@ -60,22 +60,17 @@ internal sealed record Lie(CustodyMethod Method, string Path, Falsehood Falsehoo
     /// <param name="anothers">The same answer from another node, or about another user.</param>
     internal byte[]? Tell(byte[] answer, byte[]? anothers)
     {
-        IMessage message = Answers[Method].Parser.ParseFrom(answer);
+        IMessage whole = Answers[Method].Parser.ParseFrom(answer);
+        IMessage message = whole;
         IMessage? other = anothers is null ? null : Answers[Method].Parser.ParseFrom(anothers);
         string[] names = Path.Split('.');
         foreach (string name in names[..^1])
         {
-            message = First(message, name) ?? throw new InvalidOperationException($"the answer has no {Path}");
-            other = other is null ? null : First(other, name);
+            message = Inner(message, name) ?? throw new InvalidOperationException($"the answer has no {Path}");
+            other = other is null ? null : Inner(other, name);
         }
 
-        IMessage whole = names.Length == 1 ? message : Answers[Method].Parser.ParseFrom(answer);
         Falsify(message, other, names[^1]);
-        if (names.Length > 1)
-        {
-            Replace(whole, names[0], message);
-        }
-
         byte[] told = whole.ToByteArray();
         return told.AsSpan().SequenceEqual(answer) ? null : told;
     }
@@ -94,16 +89,19 @@ internal sealed record Lie(CustodyMethod Method, string Path, Falsehood Falsehoo
                     : [$"{prefix}{f.Name}"]
             );
 
-    private static IMessage? First(IMessage message, string name)
+    /// <summary>The first element of a list, or a single message. A single one that is absent is added, so that a lie fits into it.</summary>
+    private static IMessage? Inner(IMessage message, string name)
     {
-        var list = (System.Collections.IList)message.Descriptor.FindFieldByName(name).Accessor.GetValue(message);
-        return list.Count == 0 ? null : (IMessage)list[0]!;
-    }
+        FieldDescriptor field = message.Descriptor.FindFieldByName(name);
+        object? value = field.Accessor.GetValue(message);
+        if (value is System.Collections.IList list)
+        {
+            return list.Cast<IMessage>().FirstOrDefault();
+        }
 
-    private static void Replace(IMessage whole, string name, IMessage element)
-    {
-        var list = (System.Collections.IList)whole.Descriptor.FindFieldByName(name).Accessor.GetValue(whole);
-        list[0] = element;
+        IMessage inner = (IMessage?)value ?? field.MessageType.Parser.ParseFrom(ByteString.Empty);
+        field.Accessor.SetValue(message, inner);
+        return inner;
     }
 
     private void Falsify(IMessage message, IMessage? other, string name)
@@ -117,6 +115,10 @@ internal sealed record Lie(CustodyMethod Method, string Path, Falsehood Falsehoo
         else if (Falsehood == Falsehood.Missing)
         {
             field.Accessor.Clear(message);
+        }
+        else if (field.FieldType == FieldType.Message)
+        {
+            field.Accessor.SetValue(message, field.MessageType.Parser.ParseFrom(ByteString.Empty));
         }
         else
         {
@@ -173,16 +175,18 @@ internal sealed record Lie(CustodyMethod Method, string Path, Falsehood Falsehoo
                 Falsehood.OneTooMany => number + 1,
                 _ => long.MaxValue,
             },
-            Wire.RecordState state => (Wire.RecordState)(
-                Falsehood switch
-                {
-                    Falsehood.BitFlipped => (int)state ^ 1,
-                    Falsehood.OneTooMany => (int)state + 1,
-                    _ => int.MaxValue,
-                }
-            ),
+            Wire.RecordState state => (Wire.RecordState)FalseChoice((int)state),
+            Wire.SheetState state => (Wire.SheetState)FalseChoice((int)state),
             bool truth => !truth,
             _ => throw new InvalidOperationException($"no lie is known for a field of type {value.GetType().Name}"),
+        };
+
+    private int FalseChoice(int choice) =>
+        Falsehood switch
+        {
+            Falsehood.BitFlipped => choice ^ 1,
+            Falsehood.OneTooMany => choice + 1,
+            _ => int.MaxValue,
         };
 
     private byte[] False(byte[] bytes)

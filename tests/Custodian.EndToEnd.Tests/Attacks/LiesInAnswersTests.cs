@@ -47,6 +47,8 @@ public sealed class LiesInAnswersTests(AttackedNodes nodes, ITestOutputHelper ou
         "Describe.records.destroyed_after_unix_ms BitFlipped",
         "Describe.records.destroyed_after_unix_ms OneTooMany",
         "Describe.records.destroyed_after_unix_ms Highest",
+        // These records are no sheets, so nothing depends on a sheet's status in them.
+        .. Lie.In(CustodyMethod.Describe).Where(l => l.Path.StartsWith("records.sheet", StringComparison.Ordinal)).Select(l => $"{l}"),
         "Evaluate.attempts_remaining Missing",
         "Evaluate.attempts_remaining BitFlipped",
         "Evaluate.sequence Missing",
