@@ -18,7 +18,7 @@ public sealed class SheetDraft : IAsyncDisposable
     private readonly SemaphoreSlim _turn = new(1);
     private readonly ClientCore _core;
     private readonly SheetMaking _making;
-    private bool _isAbandoned;
+    private bool _isGivenUp;
     private bool _isDisposed;
 
     internal SheetDraft(ClientCore core, SheetMaking making) => (_core, _making) = (core, making);
@@ -58,13 +58,13 @@ public sealed class SheetDraft : IAsyncDisposable
     /// <exception cref="TooFewNodesException">A node has not stored it.</exception>
     /// <exception cref="TokenRejectedException">A node does not take the login.</exception>
     /// <exception cref="SheetRefusedException">Another sheet has got the number.</exception>
-    /// <exception cref="InvalidOperationException">The draft was abandoned.</exception>
+    /// <exception cref="InvalidOperationException">The draft was given up.</exception>
     public Task<SheetSummary> FinishAsync(ReadOnlySpan<char> lastGroup, CancellationToken cancellation = default)
     {
         _core.ThrowIfDisposed();
         return Code.HasLastGroup(lastGroup)
             ? InTurnAsync(
-                () => _isAbandoned ? throw new InvalidOperationException("the sheet was abandoned") : _making.StoreAsync(cancellation),
+                () => _isGivenUp ? throw new InvalidOperationException("the sheet was given up") : _making.StoreAsync(cancellation),
                 cancellation
             )
             : Task.FromException<SheetSummary>(new MistypedSheetCodeException(SheetCodeFault.LastGroup));
@@ -72,23 +72,23 @@ public sealed class SheetDraft : IAsyncDisposable
 
     /// <summary>Deletes what the nodes have stored, also of a finished sheet. The printed page is void. It can be repeated.</summary>
     /// <param name="cancellation">Cancels; what was deleted stays deleted.</param>
-    public Task<SheetChange> AbandonAsync(CancellationToken cancellation = default) =>
+    public Task<SheetChange> GiveUpAsync(CancellationToken cancellation = default) =>
         InTurnAsync(
             () =>
             {
-                _isAbandoned = true;
+                _isGivenUp = true;
                 return _making.DeleteAsync(cancellation);
             },
             cancellation
         );
 
-    /// <summary>Abandons the sheet unless it is finished, and zeroes the code and the key.</summary>
+    /// <summary>Gives the sheet up unless it is finished, and zeroes the code and the key.</summary>
     public async ValueTask DisposeAsync()
     {
         await _turn.WaitAsync().ConfigureAwait(false);
         try
         {
-            if (!_isDisposed && !_isAbandoned && !_making.IsStored)
+            if (!_isDisposed && !_isGivenUp && !_making.IsStored)
             {
                 await _making.DeleteAsync(_core.Closing).ConfigureAwait(false);
             }

@@ -62,28 +62,28 @@ public sealed class UserSheetDraft : IAsyncDisposable
     /// <exception cref="TokenRejectedException">A node does not take the login.</exception>
     /// <exception cref="SheetRefusedException">Another sheet has got the number.</exception>
     /// <exception cref="VaultException">The vault has not stored the pass.</exception>
-    /// <exception cref="InvalidOperationException">The draft was abandoned.</exception>
+    /// <exception cref="InvalidOperationException">The draft was given up.</exception>
     public Task<SheetSummary> FinishAsync(ReadOnlySpan<char> lastGroup, CancellationToken cancellation = default) =>
         GoOnAsync(_draft.FinishAsync(lastGroup, cancellation), cancellation);
 
     /// <summary>Deletes sheet and pass, also of a finished sheet. The printed page is void. The addresses stay. It can be repeated.</summary>
     /// <param name="cancellation">Cancels; what was deleted stays deleted.</param>
-    public async Task<UserSheetChange> AbandonAsync(CancellationToken cancellation = default) =>
+    public async Task<UserSheetChange> GiveUpAsync(CancellationToken cancellation = default) =>
         new(
-            await _draft.AbandonAsync(cancellation).ConfigureAwait(false),
+            await _draft.GiveUpAsync(cancellation).ConfigureAwait(false),
             await PassFlow
                 .TryAsync(() => Passes.RemoveAsync(_stored is null ? [] : [_stored], cancellation), cancellation)
                 .ConfigureAwait(false)
         );
 
-    /// <summary>Abandons the sheet unless it is finished, and zeroes the code and the root.</summary>
+    /// <summary>Gives the sheet up unless it is finished, and zeroes the code and the root.</summary>
     public async ValueTask DisposeAsync()
     {
         bool isLeftHalf = !_isDisposed && !_isFinished && _stored is not null;
         _isDisposed = true;
         try
         {
-            await (isLeftHalf ? AbandonAsync(CancellationToken.None) : Task.CompletedTask).ConfigureAwait(false);
+            await (isLeftHalf ? GiveUpAsync(CancellationToken.None) : Task.CompletedTask).ConfigureAwait(false);
         }
         finally
         {

@@ -138,17 +138,17 @@ public sealed class SheetMakingTests
     }
 
     [Fact]
-    public async Task Abandon_FinishedSheet_NamesTheMissingNodeAndCanBeRepeated()
+    public async Task GiveUp_FinishedSheet_NamesTheMissingNodeAndCanBeRepeated()
     {
         await using ScriptedSet set = await ThreeNodesAsync();
         CustodianClient owner = set.NewClient(o => o.MaxRetries = 0);
         await using SheetDraft draft = await owner.BeginAsync();
         await draft.FinishAsync();
         set.Break("Delete", 0);
-        Assert.Equal(set[0].Id, Assert.Single((await draft.AbandonAsync()).Missing));
+        Assert.Equal(set[0].Id, Assert.Single((await draft.GiveUpAsync()).Missing));
 
         set.Heal();
-        Assert.True((await draft.AbandonAsync()).IsComplete);
+        Assert.True((await draft.GiveUpAsync()).IsComplete);
 
         Assert.Empty((await owner.SheetsAsync()).Sheets);
         await Assert.ThrowsAsync<InvalidOperationException>(() => draft.FinishAsync());

@@ -51,7 +51,7 @@ internal sealed class SheetDialogue(KeyCommandContext call, UserSheetDraft draft
         catch (Exception error)
         {
             // The person may have pressed Ctrl-C, and the sheet must go even so.
-            if (await draft.AbandonAsync(CancellationToken.None) is { AtNodes.IsComplete: false } left)
+            if (await draft.GiveUpAsync(CancellationToken.None) is { AtNodes.IsComplete: false } left)
             {
                 call.Reporter.Warn(
                     $"a part of sheet {draft.Number} may be left at {NodeReport.Join(left.AtNodes.Missing)}",

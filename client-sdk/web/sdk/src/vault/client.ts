@@ -81,10 +81,10 @@ export class VaultClient {
 
   /**
    * Opens the vault of a recovery sheet's owner. It needs no login, and keeps no state. The client lists and reads the owner's things.
-   * Everything else fails with the cause `openedBySheet`. The owner's history shows each use.
+   * Everything else fails with the cause `openedWithSheet`. The owner's history shows each use.
    * @param sheet The client keeps its own copies, so the caller may dispose it.
    */
-  static async openBySheet(sheet: OpenedSheet, options: Pick<VaultOptions, "vault"> & TransportOptions): Promise<VaultClient> {
+  static async openWithSheet(sheet: OpenedSheet, options: Pick<VaultOptions, "vault"> & TransportOptions): Promise<VaultClient> {
     const pass = sheet.passTokens();
     try {
       return new VaultClient(await openByPass(sheet.key, pass, options), pass);
@@ -120,7 +120,7 @@ export class VaultClient {
     return this.#session;
   }
 
-  get isOpenedBySheet(): boolean {
+  get isOpenedWithSheet(): boolean {
     return this.#pass !== undefined;
   }
 

@@ -50,7 +50,7 @@ export type VaultCause =
   /** The website was not reached. A browser reports an answer without the CORS header in the same way. */
   | "domainUnreachable"
   /** A recovery sheet has opened the vault, so the client only lists and reads. */
-  | "openedBySheet"
+  | "openedWithSheet"
   /** The vault has no pass of this sheet. The owner has stopped or deleted the sheet, or has deleted the vault. */
   | "passRejected";
 

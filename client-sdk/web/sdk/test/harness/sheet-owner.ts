@@ -69,5 +69,5 @@ export async function claimAndOpen(holder: SheetHolder): Promise<OpenedSheet> {
 }
 
 export async function openVaultBy(sheet: OpenedSheet): Promise<VaultClient> {
-  return VaultClient.openBySheet(sheet, { vault: new User().vaultOptions().vault, ...PATIENT });
+  return VaultClient.openWithSheet(sheet, { vault: new User().vaultOptions().vault, ...PATIENT });
 }

@@ -133,7 +133,7 @@ test("Vault_OpenedByASheet_OnlyListsAndReadsAndTheHistoryNamesTheSheet", async (
   const vault = await openVaultBy(await holderOf(sheet, { login: owner.custodians }).open());
 
   await vault.refresh();
-  expect([vault.isOpenedBySheet, vault.list()]).toEqual([true, [item]]);
+  expect([vault.isOpenedWithSheet, vault.list()]).toEqual([true, [item]]);
   expect(await (await vault.get(item.id)).data.text()).toBe("P1234567");
   for (const refused of [
     () => vault.put("x", { name: "x" }),
@@ -146,7 +146,7 @@ test("Vault_OpenedByASheet_OnlyListsAndReadsAndTheHistoryNamesTheSheet", async (
     () => vault.contacts.invitation(),
     () => vault.slots.list(),
   ]) {
-    await expect(refused()).rejects.toMatchObject({ failure: "refused", cause: "openedBySheet" });
+    await expect(refused()).rejects.toMatchObject({ failure: "refused", cause: "openedWithSheet" });
   }
 
   const bySheet = async () => (await owner.vault.history()).events.filter((event) => event.sheet);

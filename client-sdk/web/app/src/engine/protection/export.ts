@@ -163,7 +163,7 @@ async function contentsOf(vault: VaultClient, packed: readonly Entry[], failed: 
   const described = ({ id, version, card, changed }: VaultItem): object => ({ id, version, ...card, changed });
   const things = packed.map(({ path, item }) => ({ path, ...described(item) }));
   const missing = failed.map(({ item, problem }) => ({ ...described(item), reason: problem.detail }));
-  if (vault.isOpenedBySheet) {
+  if (vault.isOpenedWithSheet) {
     return JSON.stringify({ missing, things }, undefined, 2);
   }
   const shares = (await vault.shares.list()).map(({ attribute, version, reader, from, until, withdrawn, consent, question }) => ({

@@ -200,7 +200,7 @@ export class HeldSheet {
       return { name: "key" };
     }
     try {
-      this.#reading = new Reading(await VaultClient.openBySheet(opened, { vault, ...this.#transport }), this.publish);
+      this.#reading = new Reading(await VaultClient.openWithSheet(opened, { vault, ...this.#transport }), this.publish);
     } catch (thrown) {
       if (thrown instanceof VaultError && thrown.cause === "passRejected") {
         return { name: "noPass" };

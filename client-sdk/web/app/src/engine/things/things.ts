@@ -30,7 +30,7 @@ export class Things {
   /** Null if the vault has no such thing. */
   async find(id: AttributeId): Promise<Thing | null> {
     const { vault } = this.session;
-    const shares = vault.isOpenedBySheet ? [] : await vault.shares.list();
+    const shares = vault.isOpenedWithSheet ? [] : await vault.shares.list();
     const newest = vault.list().find((item) => item.id === id);
     const older = vault.listOldVersions().filter((item) => item.id === id);
     const sharedVersions = shares

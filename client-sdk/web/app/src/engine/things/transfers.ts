@@ -51,7 +51,7 @@ export class Transfers {
 
   /** Goes on with the uploads that wait, also with those of a tab that has ended. */
   wake(): void {
-    this.#shouldLook = !this.session.vault.isOpenedBySheet;
+    this.#shouldLook = !this.session.vault.isOpenedWithSheet;
     this.#goOn();
   }
 

@@ -28,7 +28,7 @@ export async function openByPass(
 export function refusingAll(session: Session): Session {
   return new Proxy(session, {
     get() {
-      throw new VaultError("refused", "a recovery sheet has opened this vault, so it can only list and read", { cause: "openedBySheet" });
+      throw new VaultError("refused", "a recovery sheet has opened this vault, so it can only list and read", { cause: "openedWithSheet" });
     },
   });
 }
