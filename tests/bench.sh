@@ -9,7 +9,7 @@ tests/bench.sh [--runs N] [--only NAME]...
 Measures Custodian and comparable programs on this machine, alternately in each round. Prints a Markdown table of medians, spreads and
 ratios. Writes them to bench.json beside README.md, with the machine and the versions. If it runs as root, it installs the other programs
 from Debian packages, and SeaweedFS from conda-forge. If a program is missing, its rows say that they were skipped. It takes about
-forty minutes, and 3 GB of disk while it runs. Nothing else should run at the same time.
+an hour, and 3 GB of disk while it runs. Nothing else should run at the same time.
 
   --runs N      measure everything N times, and then print the median of the runs with their range; docs/performance.md needs 3
   --only NAME   run only this benchmark; can be repeated:

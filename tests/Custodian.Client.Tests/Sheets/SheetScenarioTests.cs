@@ -32,6 +32,41 @@ public sealed class SheetScenarioTests
             Assert.False(view.VoidsPass(SetId.Parse("other-set.sheet-1"), Headers["S"].RecordId));
         });
 
+    [Theory]
+    [InlineData("S", false)]
+    [InlineData(null, false)]
+    [InlineData("another", true)]
+    public void VoidsPass_WhereEveryNodeHasAHeaderThatCannotBeRead_OnlyIfTheyNameAnotherRecord(string? named, bool voids)
+    {
+        CustodianSet set = SetOf(new JsonObject());
+        Header sheet = Headers["S"];
+        byte[] record = named switch
+        {
+            null => [],
+            "S" => sheet.RecordId.ToArray(),
+            _ => Draws.Bytes(named, RecordId.Size),
+        };
+        Wire.DescribeResponse account = new()
+        {
+            SetId = sheet.SetId.Value,
+            Records =
+            {
+                new Wire.RecordStatus
+                {
+                    Header = ByteString.CopyFrom([0xff]),
+                    State = Wire.RecordState.Active,
+                    RecordId = ByteString.CopyFrom(record),
+                },
+            },
+        };
+        NodeSheets Answer(NodeId node) =>
+            new([SheetAnswerCheck.Read(account, node, set.MinThreshold, sheet.AccountId)], TimeSpan.FromDays(1));
+
+        OwnerView view = new(set, set.Nodes.ToDictionary(node => node.Id, node => Answer(node.Id)));
+
+        Assert.Equal(voids, view.VoidsPass(sheet.SetId, sheet.RecordId));
+    }
+
     [Fact]
     public void HolderView_EachScenario_GivesWhatItExpects() => Assert.All(File["holder"]!.AsArray(), scenario =>
         {
