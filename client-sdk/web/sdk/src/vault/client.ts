@@ -120,6 +120,11 @@ export class VaultClient {
     return this.#session;
   }
 
+  /** @internal */
+  get reading(): Session {
+    return this.#reading;
+  }
+
   get isOpenedWithSheet(): boolean {
     return this.#pass !== undefined;
   }

@@ -1,0 +1,136 @@
+/** The edits of an index (folders.md, section 3). */
+import { FieldError, read } from "../base/json.js";
+import { CardText } from "../vault/formats/attribute.js";
+import type { AttributeId } from "../vault/results.js";
+import { isKept, type Layout, type Place } from "./layout.js";
+import { foldOf, isWithin, join, requirePath } from "./paths.js";
+
+/** One step of the owner. It passes over an attribute or a folder that is gone, because another device may have been faster. */
+export type FolderEdit =
+  /** Also makes the folders above it. */
+  | { readonly kind: "makeFolder"; readonly path: string }
+  /** `to` is a path, or empty for the top. It makes missing folders. An attribute in the trash stays there. */
+  | { readonly kind: "move"; readonly items: readonly AttributeId[]; readonly to: string }
+  | { readonly kind: "rename"; readonly item: AttributeId; readonly name: string }
+  /** Renames or moves a folder: `to` is its whole new path. If a folder has that path, the two are merged. */
+  | { readonly kind: "moveFolder"; readonly path: string; readonly to: string }
+  /** Ends the attributes' grants. */
+  | { readonly kind: "trash"; readonly items: readonly AttributeId[] }
+  /** Deletes a folder and those below it. Their attributes go into the trash, and their grants end. */
+  | { readonly kind: "trashFolder"; readonly path: string }
+  /** Takes attributes out of the trash, into the folders where they lay. */
+  | { readonly kind: "restore"; readonly items: readonly AttributeId[] };
+
+/**
+ * @param now The vault's time, in Unix ms.
+ * @throws {FieldError}
+ */
+export function applyEdits(layout: Layout, edits: readonly FolderEdit[], now: number): Layout {
+  const draft = new Draft(layout, now);
+  edits.forEach((edit) => draft.apply(edit));
+  return { folders: draft.folders, places: draft.places };
+}
+
+/** A copy of a layout that the edits change in place. */
+class Draft {
+  readonly folders: Set<string>;
+  readonly places: Map<string, Place>;
+  /** The folders by their folded paths. */
+  readonly #spellings: Map<string, string>;
+
+  constructor(
+    layout: Layout,
+    private readonly now: number,
+  ) {
+    this.folders = new Set(layout.folders);
+    this.places = new Map(layout.places);
+    this.#spellings = new Map([...layout.folders].map((path) => [foldOf(path), path]));
+  }
+
+  apply(edit: FolderEdit): void {
+    switch (edit.kind) {
+      case "makeFolder":
+        return void this.#make(requirePath(edit.path, "path"), "path");
+      case "move": {
+        const folder = edit.to === "" ? "" : this.#make(requirePath(edit.to, "to"), "to");
+        return this.#change(this.#placesOf(edit.items).filter(isKept), () => ({ folder }));
+      }
+      case "rename": {
+        const name = read(CardText, edit.name, "name");
+        return this.#change(this.#placesOf([edit.item]), () => ({ name }));
+      }
+      case "moveFolder":
+        return this.#moveFolder(this.#spell(requirePath(edit.path, "path")), requirePath(edit.to, "to"));
+      case "trash":
+        return this.#trash(this.#placesOf(edit.items));
+      case "trashFolder": {
+        const path = this.#spell(requirePath(edit.path, "path"));
+        this.#takeOut(path);
+        return this.#trash(this.#placesWithin(path));
+      }
+      case "restore": {
+        const trashed = this.#placesOf(edit.items).filter((place) => !isKept(place));
+        return this.#change(trashed, ({ folder }) => ({ folder: folder && this.#make(folder, "items"), trashed: undefined }));
+      }
+      default:
+        throw new FieldError("kind", "one of the edits of folders");
+    }
+  }
+
+  #trash(places: readonly Place[]): void {
+    this.#change(places.filter(isKept), () => ({ trashed: this.now }));
+  }
+
+  /** What lies in the trash follows its folder, so that it comes back to its neighbours. */
+  #moveFolder(path: string, to: string): void {
+    if (foldOf(to).startsWith(`${foldOf(path)}/`)) {
+      throw new FieldError("to", "a path outside the folder that moves");
+    }
+    if (!this.folders.has(path)) {
+      return;
+    }
+    const moved = (below: string): string => requirePath(to + below.slice(path.length), "to");
+    const paths = new Map(this.#takeOut(path).map((below) => [below, this.#make(moved(below), "to")]));
+    this.#change(this.#placesWithin(path), ({ folder }) => ({ folder: paths.get(folder) ?? moved(folder) }));
+  }
+
+  /** Removes a folder and those below it, and gives their paths. */
+  #takeOut(path: string): string[] {
+    const paths = [...this.folders].filter((other) => isWithin(other, path));
+    for (const gone of paths) {
+      this.folders.delete(gone);
+      this.#spellings.delete(foldOf(gone));
+    }
+    return paths;
+  }
+
+  /** Makes the folders that are missing, and gives the path in the spelling of those that exist. */
+  #make(path: string, field: string): string {
+    return path.split("/").reduce((parent, name) => {
+      const spelled = requirePath(this.#existing(join(parent, name)), field);
+      this.folders.add(spelled);
+      this.#spellings.set(foldOf(spelled), spelled);
+      return spelled;
+    }, "");
+  }
+
+  #spell(path: string): string {
+    return path.split("/").reduce((parent, name) => this.#existing(join(parent, name)), "");
+  }
+
+  #existing(path: string): string {
+    return this.folders.has(path) ? path : (this.#spellings.get(foldOf(path)) ?? path);
+  }
+
+  #placesOf(ids: readonly AttributeId[]): Place[] {
+    return ids.flatMap((id) => this.places.get(id) ?? []);
+  }
+
+  #placesWithin(path: string): Place[] {
+    return [...this.places.values()].filter(({ folder }) => isWithin(folder, path));
+  }
+
+  #change(places: readonly Place[], change: (place: Place) => Partial<Place>): void {
+    places.forEach((place) => this.places.set(place.id, { ...place, ...change(place) }));
+  }
+}

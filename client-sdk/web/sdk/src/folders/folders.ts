@@ -1,0 +1,228 @@
+import { fromBase64Url } from "../base/base64.js";
+import { bytesOf, equalBytes } from "../base/bytes.js";
+import { Vault } from "../generated/custodian/vault/v1/vault_pb.js";
+import { MS_FOR_EACH_BYTE } from "../vault/account/calls.js";
+import { type DeviceState, inForce } from "../vault/account/device-state.js";
+import { rootIsChanging, type Session } from "../vault/account/session.js";
+import type { VaultClient } from "../vault/client.js";
+import { isFailure, VaultError } from "../vault/errors.js";
+import { newestItems } from "../vault/flows/listing.js";
+import { remove } from "../vault/flows/storing.js";
+import { type Hash, hashOf, moment } from "../vault/formats/forms.js";
+import { withOwn } from "../vault/formats/keyring.js";
+import type { VaultItem } from "../vault/results.js";
+import { applyEdits, type FolderEdit } from "./edits.js";
+import { type Index, indexes, LONGEST_INDEX, NO_INDEX, openIndex, updates } from "./format.js";
+import { indexOf, type Layout, layoutOf } from "./layout.js";
+import type { FiledItem, FoldersState, TrashedItem } from "./results.js";
+
+const MOST_ROUNDS = 20;
+
+/** The size of an index is unknown before it has arrived. This much more time lets 200 kB pass a poor mobile network. */
+const READING_MS = 200_000 * MS_FOR_EACH_BYTE;
+
+/** The index that the vault showed last. */
+interface Known {
+  readonly state: FoldersState;
+  readonly index: Index;
+  /** Undefined if the vault has none. */
+  readonly hash?: Hash;
+}
+
+/**
+ * The folders, names and trash of a vault (folders.md). No edit uploads a content, and two devices lose none of each other's edits.
+ *
+ * ```ts
+ * const folders = await VaultFolders.open(vault);
+ * const scan = await vault.put(file, { name: "Scan 1", file: file.name });
+ * await folders.edit([{ kind: "move", items: [scan.id], to: "Taxes/2026" }]);
+ * folders.list(); // [{ name: "Scan 1", folder: "Taxes/2026", ... }]
+ * ```
+ *
+ * The lists follow the `VaultClient`: an attribute that it has just stored lies at the top. The client's own lists know nothing of this
+ * class, and include what is in the trash. It holds no key, so it needs no disposal.
+ */
+export class VaultFolders {
+  readonly #vault: VaultClient;
+  #known: Known = { state: "ready", index: NO_INDEX };
+  #shown: { state: DeviceState; known: Known; items: VaultItem[]; layout: Layout } | undefined;
+  #queue: Promise<unknown> = Promise.resolve();
+
+  private constructor(vault: VaultClient) {
+    this.#vault = vault;
+  }
+
+  /** Reads the index. A client that a recovery sheet has opened can read it too. */
+  static async open(vault: VaultClient): Promise<VaultFolders> {
+    const folders = new VaultFolders(vault);
+    await folders.refresh();
+    return folders;
+  }
+
+  get state(): FoldersState {
+    return this.#known.state;
+  }
+
+  /** Reads the edits of other devices. For the attributes that they have stored, refresh the `VaultClient`. */
+  async refresh(): Promise<void> {
+    return this.#inTurn(() => this.#read());
+  }
+
+  /** The path of every folder, each after the one above it. */
+  listFolders(): string[] {
+    return [...this.#view().layout.folders].sort();
+  }
+
+  /** The attributes that are not in the trash. */
+  list(): FiledItem[] {
+    return this.#filed().flatMap(([item, trashed]) => (trashed === undefined ? [item] : []));
+  }
+
+  listTrash(): TrashedItem[] {
+    return this.#filed().flatMap(([item, trashed]) => (trashed === undefined ? [] : [{ ...item, trashed: moment(trashed) }]));
+  }
+
+  /**
+   * Applies edits in their order, and stores all or none. Each call sends the whole index, so pass many edits at once. Grants end before
+   * the index is stored, so they may have ended although the call fails.
+   * @throws {FieldError} A path or a name is not allowed. Nothing was done.
+   */
+  async edit(edits: readonly FolderEdit[]): Promise<void> {
+    return this.#inTurn(() => this.#edit(edits));
+  }
+
+  /**
+   * Deletes attributes for good, with all their versions. It passes over one that has left the trash, or has got another version.
+   * @param seen Those of {@link listTrash} that the user has seen and chosen.
+   * @returns How many it has deleted.
+   */
+  async emptyTrash(seen: readonly Pick<TrashedItem, "id" | "version">[]): Promise<number> {
+    return this.#inTurn(async () => {
+      const session = await this.#catchUp();
+      const versions = new Map(seen.map(({ id, version }) => [id, version]));
+      const meant = new Set(this.listTrash().flatMap(({ id, version }) => (versions.get(id) === version ? [id] : [])));
+      if (meant.size > 0) {
+        await remove(session, ({ attribute }) => meant.has(attribute));
+        // This only drops their names from the index. If it fails, the next edit drops them.
+        await this.#edit([]).catch(() => undefined);
+      }
+      return meant.size;
+    });
+  }
+
+  async #edit(edits: readonly FolderEdit[]): Promise<void> {
+    for (let round = 0; round < MOST_ROUNDS; round++) {
+      const session = await this.#catchUp();
+      const [before, { counter }] = [this.#view().layout, session.state];
+      const after = applyEdits(before, edits, session.calls.now);
+      const index = indexOf(after, counter);
+      if (this.state === "ready" && JSON.stringify(index) === JSON.stringify({ ...this.#known.index, counter })) {
+        return;
+      }
+      // A crash after this leaves an attribute without grants in its folder. The other order would leave a readable one in the trash.
+      await endGrants(session, new Set(index.trash.map(({ id }) => id).filter((id) => before.places.get(id)?.trashed === undefined)));
+      if (await this.#write(session, index)) {
+        return;
+      }
+    }
+    throw new VaultError("contended", `other devices changed the folders ${MOST_ROUNDS} times in a row; try again`);
+  }
+
+  /** An entry names the newest card or version, so an edit needs the newest Changes too. */
+  async #catchUp(): Promise<Session> {
+    const { session } = this.#vault;
+    await session.refresh();
+    await this.#read();
+    if (this.state === "newer" || this.state === "unsupported") {
+      throw new VaultError("refused", this.state === "newer" ? "a later release has written the folders" : "the vault keeps no folders");
+    }
+    if (session.isReadOnly) {
+      throw rootIsChanging();
+    }
+    return session;
+  }
+
+  async #read(): Promise<void> {
+    const { reading } = this.#vault;
+    const known = fromBase64Url(this.#known.hash ?? "");
+    const answer = await reading.calls.unary(Vault.method.getIndex, { known }, { extraMs: READING_MS }).catch(nothingIfUnknown);
+    if (!answer?.sha256.length) {
+      this.#known = { state: answer ? "ready" : "unsupported", index: NO_INDEX };
+    } else if (!equalBytes(answer.sha256, known)) {
+      const jwe = new TextDecoder().decode(answer.index);
+      let index = await openIndex(jwe, await reading.openKeyring());
+      // Another device may have replaced the keys, or stored attributes that the index names.
+      if (index === "damaged" || (index !== "newer" && index.counter > reading.state.counter)) {
+        await reading.refresh();
+        index = await openIndex(jwe, await reading.openKeyring());
+      }
+      const hash = hashOf(answer.index);
+      this.#known = typeof index === "string" ? { state: index, index: NO_INDEX, hash } : { state: "ready", index, hash };
+    }
+  }
+
+  /** False if another device was faster, with an index or with new keys. */
+  async #write(session: Session, index: Index): Promise<boolean> {
+    const [{ lastChange }, keyring] = [session.state, await session.openKeyring()];
+    const sealed = bytesOf(await withOwn(keyring, (own) => indexes.seal(index, own)));
+    if (sealed.length > LONGEST_INDEX) {
+      throw new VaultError("tooLarge", `the folders, names and trash should take at most ${LONGEST_INDEX} bytes`);
+    }
+    const hash = hashOf(sealed);
+    const update = await updates.sign({ v: 1, ...session.account, index: hash, previous: this.#known.hash }, keyring.signing);
+    try {
+      await session.calls.unary(Vault.method.putIndex, { update, index: sealed }, { extraMs: Math.ceil(sealed.length * MS_FOR_EACH_BYTE) });
+    } catch (thrown) {
+      if (isFailure(thrown, "refused") && thrown.outcome?.refusal?.reason === "BAD_SIGNATURE") {
+        await session.refresh();
+        if (session.state.lastChange !== lastChange) {
+          return false;
+        }
+      }
+      if (isFailure(thrown, "contended")) {
+        return false;
+      }
+      throw thrown;
+    }
+    this.#known = { state: "ready", index, hash };
+    return true;
+  }
+
+  #view(): { items: VaultItem[]; layout: Layout } {
+    const [{ state }, known] = [this.#vault.reading, this.#known];
+    if (this.#shown?.state !== state || this.#shown.known !== known) {
+      const items = newestItems(state);
+      const newest = items.map(({ id, version, card }) => ({ id, version, card: card.name }));
+      this.#shown = { state, known, items, layout: layoutOf(known.index, newest) };
+    }
+    return this.#shown;
+  }
+
+  #filed(): [FiledItem, trashed: number | undefined][] {
+    const { items, layout } = this.#view();
+    return items.map((item) => {
+      const { name = item.card.name, folder = "", trashed } = layout.places.get(item.id) ?? {};
+      return [{ ...item, name, folder }, trashed];
+    });
+  }
+
+  async #inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.#queue.then(work);
+    this.#queue = result.catch(() => undefined);
+    return result;
+  }
+}
+
+async function endGrants(session: Session, attributes: ReadonlySet<string>): Promise<void> {
+  const grantsIn = (state: DeviceState) => inForce(state).filter(({ grant }) => attributes.has(grant.attribute));
+  if (grantsIn(session.state).length > 0) {
+    await session.change((draft) => draft.withdraw(grantsIn(draft.state)));
+  }
+}
+
+function nothingIfUnknown(thrown: unknown): undefined {
+  if (thrown instanceof VaultError && thrown.outcome?.isUnknownCall) {
+    return undefined;
+  }
+  throw thrown;
+}

@@ -1,0 +1,71 @@
+/** What an index means for the attributes that an account has (folders.md, section 2). */
+import type { Index } from "./format.js";
+import { withParents } from "./paths.js";
+
+/** The newest version of an attribute. */
+export interface Newest {
+  readonly id: string;
+  readonly version: number;
+  /** The name on its card. */
+  readonly card: string;
+}
+
+export interface Place extends Newest {
+  /** The name that the owner sees. */
+  readonly name: string;
+  /** In the trash: where it lay. */
+  readonly folder: string;
+  /** When it went into the trash, in Unix ms. */
+  readonly trashed?: number;
+}
+
+export interface Layout {
+  /** With the folders above each. */
+  readonly folders: ReadonlySet<string>;
+  /** One for each attribute, by its id. */
+  readonly places: ReadonlyMap<string, Place>;
+}
+
+export function layoutOf(index: Index, attributes: readonly Newest[]): Layout {
+  const listed = [...firstOfEach(index.folders, ({ path }) => path).values()];
+  const filed = firstOfEach(
+    listed.flatMap(({ path, items }) => items.map((id) => ({ id, path }))),
+    ({ id }) => id,
+  );
+  const names = firstOfEach(index.names, ({ id }) => id);
+  const trash = firstOfEach(index.trash, ({ id }) => id);
+  const places = attributes.map(({ id, version, card }): Place => {
+    const [renamed, thrown] = [names.get(id), trash.get(id)];
+    const name = renamed?.card === card ? renamed.name : card;
+    const folder = (thrown ? thrown.folder : filed.get(id)?.path) ?? "";
+    return { id, version, card, name, folder, trashed: thrown && version <= thrown.version ? thrown.time : undefined };
+  });
+  const paths = new Set([...listed.map(({ path }) => path), ...places.filter(isKept).map(({ folder }) => folder)]);
+  return { folders: new Set([...paths].flatMap(withParents)), places: new Map(places.map((place) => [place.id, place])) };
+}
+
+/** The index of a layout. It has no entry that means nothing, and its lists are sorted, so equal layouts give equal texts. */
+export function indexOf({ folders, places }: Layout, counter: number): Index {
+  const all = [...places.values()].sort((one, other) => (one.id < other.id ? -1 : 1));
+  const items = new Map([...folders].sort().map((path) => [path, new Array<string>()]));
+  all.filter(isKept).forEach(({ id, folder }) => items.get(folder)?.push(id));
+  return {
+    v: 1,
+    counter,
+    folders: [...items].map(([path, ids]) => ({ path, items: ids })),
+    names: all.filter(({ name, card }) => name !== card).map(({ id, name, card }) => ({ id, name, card })),
+    trash: all.flatMap(({ id, version, trashed: time, folder }) =>
+      time === undefined ? [] : [{ id, version, time, ...(folder ? { folder } : {}) }],
+    ),
+  };
+}
+
+export function isKept({ trashed }: Place): boolean {
+  return trashed === undefined;
+}
+
+function firstOfEach<T>(entries: readonly T[], keyOf: (entry: T) => string): Map<string, T> {
+  const first = new Map<string, T>();
+  entries.forEach((entry) => first.has(keyOf(entry)) || first.set(keyOf(entry), entry));
+  return first;
+}
