@@ -39,7 +39,7 @@ internal sealed class ChangeFlow(
     /// A Change counts as one more write for each so many bytes that it writes to the database. Otherwise, one account could keep the only
     /// writer busy with few, but long Changes.
     /// </summary>
-    private const long BytesOfAWrite = 1 << 20;
+    internal const long BytesOfAWrite = 1 << 20;
 
     private const int CallsAtOnce = 32;
 

@@ -15,7 +15,7 @@ internal sealed class PassAccess(VaultStore store, RollbackGate database, CallRa
 
     public string Audience => store.Vault.Value;
 
-    public bool Allows(string method) => method is "Open" or "Read";
+    public bool Allows(string method) => method is "Open" or "Read" or "GetIndex";
 
     public async Task<Custodian.Server.KeyHolder?> FindAsync(KeyToken token, CancellationToken waiting)
     {
@@ -29,7 +29,7 @@ internal sealed class PassAccess(VaultStore store, RollbackGate database, CallRa
     internal static AccountHead AccountOf(Sql sql, PassHolder holder) =>
         AccountTable.FindByPass(sql, holder.Row, holder.Key) ?? throw new RefusedException(RefusalReason.TokenRejected);
 
-    /// <summary>Notes an Open. Call this before the answer is read.</summary>
+    /// <summary>Notes an Open or a GetIndex. Call this before the answer is read.</summary>
     internal Task NoteOpenAsync(PassHolder holder, CallScope scope) => UseAsync(holder, About(holder), (_, head) => head, scope);
 
     /// <summary>Finds one of the account's own versions, and notes its reading.</summary>

@@ -1,4 +1,5 @@
 using Custodian.Vault.Protocol.Wire;
+using Google.Protobuf;
 using Grpc.AspNetCore.Server.Model;
 using NoticeState = Custodian.Protocol.Wire.NoticeState;
 
@@ -17,7 +18,8 @@ internal sealed class VaultService(
     GetGrantFlow grant,
     SlotFlow slots,
     EndLoginsFlow logins,
-    NoticesFlow notices
+    NoticesFlow notices,
+    IndexFlow index
 ) : IServiceMethodProvider<VaultService>
 {
     internal const string FullName = "custodian.vault.v1.Vault";
@@ -30,7 +32,7 @@ internal sealed class VaultService(
         table.Add(new RequestStreamRoute<UploadPart, UploadResponse>("Upload", UploadPart.Parse, upload.ExecuteAsync));
 
         // It takes one message, which is too long to read for somebody without a token.
-        table.Add(new RequestStreamRoute<ChangeRequest, ChangeResponse>("Change", ParseChange, change.ExecuteAsync));
+        table.Add(new RequestStreamRoute<ChangeRequest, ChangeResponse>("Change", Parse(ChangeRequest.Parser), change.ExecuteAsync));
         table.Add(new AnswerStreamRoute<ReadRequest, ReadPart>("Read", ReadRequest.Parser, ReadPart.Write, read.ExecuteAsync));
         table.Add(new CallRoute<AskRequest, AskResponse>("Ask", AskRequest.Parser, accounts.AskAsync));
         table.Add(new CallRoute<ResetRequest, ResetResponse>("Reset", ResetRequest.Parser, accounts.ResetAsync));
@@ -51,8 +53,12 @@ internal sealed class VaultService(
         table.Add(new CallRoute<EndLoginsRequest, EndLoginsResponse>("EndLogins", EndLoginsRequest.Parser, logins.ExecuteAsync));
         table.Add(new CallRoute<GetNoticesRequest, NoticeState>("GetNotices", GetNoticesRequest.Parser, notices.GetAsync));
         table.Add(new CallRoute<SetAddressesRequest, NoticeState>("SetAddresses", SetAddressesRequest.Parser, notices.SetAsync));
+
+        // Each has one message, which can be long. On the wire, these streams look like other calls.
+        table.Add(new AnswerStreamRoute<GetIndexRequest, GetIndexResponse>("GetIndex", GetIndexRequest.Parser, WireMessage.Write, index.GetAsync));
+        table.Add(new RequestStreamRoute<PutIndexRequest, PutIndexResponse>("PutIndex", Parse(PutIndexRequest.Parser), index.PutAsync));
     }
 
-    private static ChangeRequest? ParseChange(ArraySegment<byte> bytes) =>
-        CallPipeline.TryRead(ChangeRequest.Parser, bytes, out ChangeRequest? request) ? request : null;
+    private static Func<ArraySegment<byte>, T?> Parse<T>(MessageParser<T> parser)
+        where T : class, IMessage<T> => bytes => CallPipeline.TryRead(parser, bytes, out T? request) ? request : null;
 }

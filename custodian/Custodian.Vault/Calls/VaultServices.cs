@@ -50,6 +50,7 @@ internal static class VaultServices
         LoginEnding.Add(services);
         services.AddSingleton<EndLoginsFlow>();
         services.AddSingleton<NoticesFlow>();
+        services.AddSingleton<IndexFlow>();
         services.AddSingleton<VaultService>();
         services.AddSingleton<IServiceMethodProvider<VaultService>>(provider => provider.GetRequiredService<VaultService>());
     }

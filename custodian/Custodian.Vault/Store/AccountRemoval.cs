@@ -27,6 +27,7 @@ internal sealed class AccountRemoval(VaultStore store, TimeProvider time)
         ("versions", "SELECT id, bytes - size, file FROM versions WHERE account = ?1 ORDER BY counter"),
         (Grants, "SELECT id, bytes, '' FROM grants WHERE account = ?1 ORDER BY counter"),
         ("confirmations", "SELECT id, length(list), '' FROM confirmations WHERE id = ?1"),
+        (IndexTable.Name, "SELECT id, length(list), '' FROM indexes WHERE id = ?1"),
         ("keyrings", "SELECT id, length(keyring), '' FROM keyrings WHERE account = ?1 ORDER BY counter"),
         ("changes", "SELECT id, bytes, '' FROM changes WHERE account = ?1 ORDER BY counter"),
     ];
@@ -100,7 +101,7 @@ internal sealed class AccountRemoval(VaultStore store, TimeProvider time)
             return false;
         }
 
-        if (!Parts.Any(part => DeleteSome(sql, events, part.Table, part.Rows, account)))
+        if (!Parts.Where(part => part.Table != IndexTable.Name || store.IsMigrated(sql)).Any(part => DeleteSome(sql, events, part.Table, part.Rows, account)))
         {
             sql.Run("DELETE FROM removed_accounts WHERE id = ?1", account);
             return false;

@@ -25,6 +25,7 @@ namespace Custodian.Vault.Service.Store;
 /// <c>bytes</c> of its grant, and is deleted with it.</para>
 /// <para><c>slots.hash</c> is a slot's id (<see cref="SlotTable"/>), and <c>kind</c> a <see cref="SlotKind"/>. <c>pass_key</c> is the hash of
 /// a pass's public key, and else empty. Slots do not count for the quota: an account has few.</para>
+/// <para><c>indexes.list</c> is an account's index of folders, and <c>hash</c> its SHA-256. It does not count for the quota either.</para>
 /// </remarks>
 internal static class VaultSchema
 {
@@ -37,7 +38,10 @@ internal static class VaultSchema
     /// <summary>The first schema with the columns <c>slots.kind</c> and <c>slots.pass_key</c>.</summary>
     internal const int WithSlotKinds = 7;
 
-    /// <summary>The first schema with the <see cref="EndedLoginTable"/>, the <see cref="NoticeTables"/> and <c>accounts.reminded_ms</c>.</summary>
+    /// <summary>
+    /// The first schema with the <see cref="EndedLoginTable"/>, the <see cref="NoticeTables"/>, the <see cref="IndexTable"/> and
+    /// <c>accounts.reminded_ms</c>.
+    /// </summary>
     internal const int WithEndedLogins = 7;
 
     /// <summary>All migrations in order.</summary>
@@ -258,6 +262,11 @@ internal static class VaultSchema
             ALTER TABLE slots ADD COLUMN kind INTEGER NOT NULL DEFAULT 0;
             ALTER TABLE slots ADD COLUMN pass_key BLOB NOT NULL DEFAULT x'';
             ALTER TABLE accounts ADD COLUMN reminded_ms INTEGER NOT NULL DEFAULT 0;
+            CREATE TABLE indexes (
+              id INTEGER PRIMARY KEY REFERENCES accounts (id),
+              hash BLOB NOT NULL,
+              list BLOB NOT NULL
+            ) STRICT;
             {EndedLoginTable.Script}
             {NoticeTables.Script}
             """,

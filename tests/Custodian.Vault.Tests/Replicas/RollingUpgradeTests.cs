@@ -24,7 +24,7 @@ public sealed class RollingUpgradeTests : IAsyncLifetime, IDisposable
         Assert.Equal(0, await _folder.RunAsync("init"));
         _folder.Edit(
             $"""
-            DROP TABLE ended_logins, notice_addresses, notice_mails, notice_webhooks;
+            DROP TABLE indexes, ended_logins, notice_addresses, notice_mails, notice_webhooks;
             ALTER TABLE slots DROP COLUMN kind;
             ALTER TABLE slots DROP COLUMN pass_key;
             ALTER TABLE accounts DROP COLUMN reminded_ms;
