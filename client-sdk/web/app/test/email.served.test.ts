@@ -129,11 +129,13 @@ test("Move_FromTheServiceToCustodians_PointsToTheAddressThatTheyLack", async () 
   await skipFormerKey(tab);
   await tab.chooseSecret(SECRET, "Move my key");
 
-  await tab.press("Check my addresses");
+  await tab.press(/^To do: Get warnings by email/);
   await tab.sees("It is missing at: Dogwood and Elm");
   await tab.press(`It is mine: add it everywhere: ${ANNA}`);
   await tab.sees("Servers that send warnings: 6 of 6");
   expect(all.map(({ present }) => present)).toEqual(Array(6).fill([ANNA]));
+  await tab.visit("#/protection");
+  await tab.page.getByRole("listitem").filter({ hasText: "Alerts" }).getByLabel("Done:").waitFor();
 });
 
 test("Theft_TheThiefHasPutHisAddressInPlaceOfTheOwners_TheOwnerSeesAndMendsThat", async () => {

@@ -11,7 +11,7 @@ const ORDERS: Record<string, string> = {
   "": "settings bridge engine texts page ui parts screens main.tsx",
   "engine/":
     "account entrance things sharing activity sheets protection passkeys new-key sheet-holder features.ts engine.ts engine.worker.ts",
-  "parts/": "things sharing secret key-file levels logins passkeys email sheets tasks",
+  "parts/": "things sharing secret key-file levels logins passkeys email sheets safety tasks",
   "screens/":
     "rescue entrance key-only things shared contacts request activity new-key protection sheet-holder frame " +
     "not-saved.tsx unfit-browser.tsx broken.tsx later.ts app.tsx",

@@ -16,6 +16,11 @@ test("OwnKey_OnlyAfterItsFileCameBack_BeginsAVaultThatAnEditedCopyOpens", async 
   await tab.signIn(person);
   await tab.seesHeading("Who should keep your key?");
   await tab.inspect("levels");
+  expect(await tab.page.getByRole("button", { name: /Recommended/ }).innerText()).toMatch(/^Custodians keep my key/);
+  expect(await tab.page.locator("main").innerText()).not.toMatch(/thief|conspire/);
+  await tab.page.getByText("Details").click();
+  await tab.sees("A thief of your sign-in can block the secret");
+  await tab.inspect("levels-details");
   await tab.press(/^Only I keep my key/);
   const { content } = await downloaded(tab, "Download my key");
   await choose(tab, "Choose the key file", keyFile(makeRoot("own")));

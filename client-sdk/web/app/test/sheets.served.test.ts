@@ -67,7 +67,7 @@ test("MakeSheet_AfterTheFirstThing_PrintsOnOnePageAndIsStoredOnlyAfterTheLastGro
   await choose(tab, "Add files", file("Passport.txt", "C01X00T47"));
   await tab.sees("What if you cannot get in one day?");
   await tab.inspect("sheet-offer");
-  await tab.press("Make a recovery sheet");
+  await tab.press("Print a recovery sheet");
   await tab.sees("Who is it for?");
   await tab.inspect("sheet-choices");
   await tab.press("Continue");
@@ -92,6 +92,15 @@ test("MakeSheet_AfterTheFirstThing_PrintsOnOnePageAndIsStoredOnlyAfterTheLastGro
   const stored = await tab.page.evaluate(() => JSON.stringify([location.href, { ...sessionStorage }, { ...localStorage }]));
   const everything = [...sent, stored, JSON.stringify(await tab.page.context().storageState({ indexedDB: true }))].join();
   expect(everything.replaceAll("-", "")).not.toContain(code.replaceAll("-", ""));
+
+  await tab.press("My things");
+  await tab.page.getByRole("listitem").filter({ hasText: "Sheet" }).getByLabel("Done:").waitFor();
+  await tab.sees("Set up a passkey");
+  await tab.press("Hide");
+  await tab.seesNoMore("Set up a passkey");
+  await tab.press("Protection");
+  await tab.sees("Set up a passkey");
+  await tab.inspect("safety-card");
 });
 
 longTest("MakeSheet_TheVaultFailsAndThePersonGivesUp_DeletesItAndCallsThePageVoid", async () => {

@@ -22,8 +22,6 @@ export type Prompt =
 /** How far the walk is. */
 export interface WalkNews {
   readonly lockOut?: LockOut;
-  /** Whether the person has agreed that their recovery sheets go. */
-  readonly hadSheets?: boolean;
   readonly sheetsLeft?: SheetsLeft;
   readonly steps?: readonly NewKeyStep[];
   /** The place of the step that has begun last. */

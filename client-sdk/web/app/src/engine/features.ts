@@ -11,6 +11,7 @@ import { Deletion } from "./protection/deletion.js";
 import { EmailAlerts } from "./protection/email-alerts.js";
 import { Export } from "./protection/export.js";
 import { Key } from "./protection/key.js";
+import { Safety } from "./protection/safety.js";
 import { Contacts } from "./sharing/contacts.js";
 import { Requests } from "./sharing/requests.js";
 import { Shares } from "./sharing/shares.js";
@@ -42,6 +43,7 @@ export function featuresOfVault(session: Session, watch: SheetWatch) {
     passkeys: new Passkeys(session),
     practice: new Practice(session),
     requests: new Requests(session),
+    safety: new Safety(session),
     shares: new Shares(session),
     sheetMaking: new SheetMaking(session, watch, () => new EmailAlerts(session.key, watch).forSheet()),
     sheets: new Sheets(session, watch, async () => (await looseEnds.unfinished()).isTheft),

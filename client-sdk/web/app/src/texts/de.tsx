@@ -64,31 +64,36 @@ export const outside: Outside = {
   firstTime: {
     who: "Wer soll Ihren Schlüssel hüten?",
     why: "Ein Schlüssel öffnet Ihren Tresor. Später können Sie zu einer Wahl weiter unten wechseln und Ihre ganze Ablage behalten.",
-    advice: "Unsicher? Nehmen Sie die Verwahrer.",
-    trust: "Bei jeder Wahl vertrauen Sie auch dieser Website, solange Sie sie nutzen.",
     title: "Wählen Sie Ihr Geheimnis",
     lead: "Mehrere Verwahrer hüten je einen Teil Ihres Tresorschlüssels. Ihr Geheimnis setzt die Teile zusammen, auf jedem Gerät. Die Verwahrer sehen es nie.",
     spare: "Meinen Schlüssel auch als Ersatz herunterladen",
     create: "Tresor anlegen",
     other: "Anders wählen",
   },
+  levelChoice: {
+    recommended: "Empfohlen",
+    details: "Details",
+    trust: "Bei jeder Wahl vertrauen Sie auch dieser Website, solange Sie sie nutzen.",
+  },
   levels: (name) => ({
     service: {
       title: `${name} hütet meinen Schlüssel`,
-      choice: `Sie brauchen nur Ihre Anmeldung. ${name} kann Ihren Tresor öffnen. Ein Dieb Ihrer Anmeldung kann das auch, und er kann ihn zerstören.`,
-      present: `${name} hütet Ihren Schlüssel. ${name} und jeder, der sich als Sie anmeldet, kann Ihren Tresor öffnen.`,
+      benefit: "Am einfachsten: Sie brauchen nur Ihre Anmeldung.",
+      risks: `${name} kann Ihren Tresor öffnen. Ein Dieb Ihrer Anmeldung kann das auch, und er kann ihn zerstören.`,
+      present: `${name} hütet Ihren Schlüssel und kann Ihren Tresor öffnen`,
     },
     custodians: {
       title: "Verwahrer hüten meinen Schlüssel",
-      choice:
-        "Sie brauchen Ihre Anmeldung und ein Geheimnis. Nur Verwahrer, die sich verschwören und es erraten, können Ihren Tresor öffnen. Ein Dieb Ihrer Anmeldung kann das Geheimnis sperren; dann hilft ein Passkey oder ein Ersatzschlüssel.",
-      present: "Verwahrer hüten Ihren Schlüssel, geschützt durch Ihr Geheimnis.",
+      benefit: "Privat und sicher vor Geräteverlust: Sie brauchen Ihre Anmeldung und ein Geheimnis.",
+      risks:
+        "Nur Verwahrer, die sich verschwören und Ihr Geheimnis erraten, können Ihren Tresor öffnen. Ein Dieb Ihrer Anmeldung kann das Geheimnis sperren; dann hilft ein Passkey oder ein Ersatzschlüssel.",
+      present: "Verwahrer hüten Ihren Schlüssel",
     },
     own: {
       title: "Nur ich habe meinen Schlüssel",
-      choice:
-        "Sie brauchen Ihre Anmeldung und eine Schlüsseldatei. Niemand sonst kann Ihren Tresor öffnen. Verlieren Sie die Datei, kann Ihnen niemand helfen.",
-      present: "Nur Sie haben Ihren Schlüssel. Verlieren Sie die Datei, kann niemand sie ersetzen.",
+      benefit: "Niemand sonst hat Ihren Schlüssel: Sie brauchen Ihre Anmeldung und eine Schlüsseldatei.",
+      risks: "Niemand sonst kann Ihren Tresor öffnen. Verlieren Sie die Datei, kann Ihnen niemand helfen.",
+      present: "Nur Sie haben Ihren Schlüssel",
     },
   }),
   newSecret: {
@@ -1100,7 +1105,6 @@ export const inside: Inside = {
   },
   checkAddresses: {
     theft: "Der Dieb könnte Ihre Adressen für Warnungen geändert haben. Entfernen Sie alle, die Sie nicht kennen.",
-    move: "Wer Ihren Schlüssel jetzt hütet, kann Sie noch nicht warnen, denn dort fehlt Ihre E-Mail-Adresse.",
     check: "Meine Adressen prüfen",
   },
   task: { back: "Schutz" },
@@ -1224,14 +1228,12 @@ export const inside: Inside = {
     repeat: "Bis dahin kann der Dieb auch Ihren neuen Schlüssel holen. Wiederholen Sie all dies also nach dieser Zeit.",
     changes: "Sehen Sie unter „Verlauf“ nach, ob der Dieb Einträge geändert oder hinzugefügt hat.",
     contacts: "Bestätigen Sie jeden Kontakt neu, denn der Dieb könnte sie verändert haben. Bis dahin können Sie nichts mit ihnen teilen.",
-    share: "Senden Sie Ihren Kontakten Ihren neuen Link, und teilen Sie erneut, was sie weiter lesen sollen.",
     devices: {
       service: "Melden Sie sich auf Ihren anderen Geräten neu an. Ein alter Ersatzschlüssel gilt nicht mehr: Sichern Sie einen neuen.",
       custodians:
         "Entsperren Sie Ihre anderen Geräte mit dem neuen Geheimnis. Ein alter Ersatzschlüssel gilt nicht mehr: Sichern Sie einen neuen.",
       own: "Nutzen Sie auf Ihren anderen Geräten die neue Schlüsseldatei. Behalten Sie auch die frühere: Ältere Sicherungen Ihres Tresors brauchen sie.",
     },
-    passkeys: "Frühere Passkeys gelten nicht mehr. Löschen Sie sie auf Ihren Geräten, und fügen Sie unter „Schutz“ neu einen hinzu.",
     files: "Ihre Dateien wurden nicht neu verschlüsselt. Ist eine sehr wichtig: herunterladen, hier löschen und neu hinzufügen.",
     toContacts: "Zu den Kontakten",
   },
@@ -1240,7 +1242,10 @@ export const inside: Inside = {
     lead: "Sie bekommen einen neuen Schlüssel, und der frühere gilt nicht mehr.",
     stays: "Ihre ganze Ablage bleibt.",
     ends: "Alle Freigaben enden. Danach können Sie wieder teilen.",
-    stopWorking: "Ihre Passkeys und früheren Schlüsseldateien gelten danach nicht mehr.",
+    contacts: "Sie müssen mit jedem Ihrer Kontakte neue Links austauschen.",
+    stopWorking:
+      "Ihre Passkeys, Wiederherstellungsblätter und früheren Schlüsseldateien gelten danach nicht mehr. Sie können neue anlegen.",
+    files: "Ihre Dateien werden nicht neu verschlüsselt. Ist eine sehr wichtig: danach herunterladen, hier löschen und neu hinzufügen.",
     copied: (name: string) => `${name} könnte kopiert haben, was Sie bisher gespeichert haben. Ein neuer Schlüssel holt das nicht zurück.`,
     resumes: "Nach einer Unterbrechung können Sie auf jedem Gerät weitermachen.",
     next: "Weiter",
@@ -1256,11 +1261,7 @@ export const inside: Inside = {
     undo: "Schlüssel lassen, wie er war",
     undone: "Ihr Schlüssel bleibt, wie er war",
     done: "Sie haben einen neuen Schlüssel",
-    contacts: "Bestätigen Sie jeden Kontakt neu. Bis dahin können Sie nichts mit ihnen teilen.",
-    share: "Senden Sie Ihren Kontakten Ihren neuen Link, und teilen Sie erneut, was sie weiter lesen sollen.",
-    former:
-      "Eine Schlüsseldatei oder ein Passkey von früher gilt nicht mehr. Löschen Sie frühere Passkeys auf Ihren Geräten, und fügen Sie neu einen hinzu.",
-    files: "Ihre Dateien wurden nicht neu verschlüsselt. Ist eine sehr wichtig: herunterladen, hier löschen und neu hinzufügen.",
+    former: "Schlüsseldateien von früher gelten nicht mehr. Nur ältere Sicherungen Ihres Tresors brauchen sie.",
     toThings: "Zur Ablage",
   },
   walkQuestions: {

@@ -9,12 +9,13 @@ import type { AlertServer, Failure } from "../engine/protection/email-view.js";
 import type { Level } from "../settings/levels.js";
 import { BUILT_IN } from "./built-in.js";
 import { type LevelTexts, type Pair, type Sentence, typed } from "./shapes.js";
+import type * as safety from "./safety/inside-en.js";
 import type * as sheetHolder from "./sheet-holder/inside-en.js";
 import type * as sheets from "./sheets/inside-en.js";
 
 export type Outside = typeof outside;
 export type Inside = typeof inside;
-export type Texts = Outside & Inside & typeof sheetHolder & typeof sheets;
+export type Texts = Outside & Inside & typeof safety & typeof sheetHolder & typeof sheets;
 
 /** All that a person can see before their vault is open. */
 export const outside = {
@@ -73,9 +74,7 @@ export const outside = {
   looking: { looking: "One moment", unknown: "We cannot look for your key right now", retry: "Try again" },
   firstTime: {
     who: "Who should keep your key?",
-    why: "One key opens your vault. Later you can move it to a choice further down, and keep all your things.",
-    advice: "Not sure? Take the custodians.",
-    trust: "With every choice, you also trust this website while you use it.",
+    why: "One key opens your vault. Later you can move down this list, and keep all your things.",
     title: "Choose your secret",
     lead: "Several custodians each keep a part of your vault's key. Your secret puts the parts together, on any device. They never see it.",
     spare: "Also download my key, as a spare",
@@ -83,22 +82,30 @@ export const outside = {
     other: "Choose differently",
   },
   /** @param name The name of the service. */
+  levelChoice: {
+    recommended: "Recommended",
+    details: "Details",
+    trust: "With every choice, you also trust this website while you use it.",
+  },
   levels: (name: string): Record<Level, LevelTexts> => ({
     service: {
       title: `${name} keeps my key`,
-      choice: `You need only your sign-in. ${name} can open your vault. So can a thief of your sign-in, who can also destroy it.`,
-      present: `${name} keeps your key. ${name}, and anybody who signs in as you, can open your vault.`,
+      benefit: "The easiest: you need only your sign-in.",
+      risks: `${name} can open your vault. So can a thief of your sign-in, who can also destroy it.`,
+      present: `${name} keeps your key, and can open your vault`,
     },
     custodians: {
       title: "Custodians keep my key",
-      choice:
-        "You need your sign-in and a secret. Only custodians who conspire and guess your secret can open your vault. A thief of your sign-in can block the secret; a passkey or a spare key then gets you in.",
-      present: "Custodians keep your key, under your secret.",
+      benefit: "Private, and safe if you lose a device: you need your sign-in and a secret.",
+      risks:
+        "Only custodians who conspire and guess your secret can open your vault. A thief of your sign-in can block the secret; a passkey or a spare key then gets you in.",
+      present: "Custodians keep your key",
     },
     own: {
       title: "Only I keep my key",
-      choice: "You need your sign-in and a key file. Nobody else can open your vault. If you lose the file, nobody can help you.",
-      present: "Only you keep your key. If you lose its file, nobody can replace it.",
+      benefit: "Nobody else has your key: you need your sign-in and a key file.",
+      risks: "Nobody else can open your vault. If you lose the file, nobody can help you.",
+      present: "Only you keep your key",
     },
   }),
   newSecret: {
@@ -1017,7 +1024,6 @@ export const inside = {
   },
   checkAddresses: {
     theft: "The thief may have changed your addresses for email alerts. Remove any that you do not know.",
-    move: "Those who now keep your key cannot warn you yet, because they lack your email address.",
     check: "Check my addresses",
   },
   task: { back: "Protection" },
@@ -1140,13 +1146,11 @@ export const inside = {
     repeat: "Until then, the thief can get your new key too. So do all of this once more after that time.",
     changes: "Look under Activity whether the thief has changed or added things.",
     contacts: "Confirm each contact anew, because the thief may have changed them. Until then you cannot share with them.",
-    share: "Send your contacts your new link, and share again what they should still read.",
     devices: typed<Record<Level, string>>({
       service: "On your other devices, sign in again. A spare key from before no longer works: download a new one.",
       custodians: "On your other devices, unlock with the new secret. A spare key from before no longer works: download a new one.",
       own: "On your other devices, use the new key file. Keep the former one too: older backups of your vault need it.",
     }),
-    passkeys: "Passkeys from before no longer work. Delete them on your devices, and add one anew under Protection.",
     files: "Your files were not encrypted anew. For a very important one: download it, delete it here, and add it again.",
     toContacts: "Go to Contacts",
   },
@@ -1155,7 +1159,9 @@ export const inside = {
     lead: "You get a new key, and the former one stops working.",
     stays: "All your things stay.",
     ends: "All sharing ends. You can share again afterwards.",
-    stopWorking: "Your passkeys and former key files stop working.",
+    contacts: "You and each of your contacts must exchange links anew.",
+    stopWorking: "Your passkeys, recovery sheets and former key files stop working. You can make new ones.",
+    files: "Your files are not encrypted anew. For a very important one, afterwards: download it, delete it here, and add it again.",
     copied: (name: string) => `${name} could have copied what you have stored until now. A new key cannot take that back.`,
     resumes: "If it is interrupted, you can finish on any device.",
     next: "Continue",
@@ -1170,10 +1176,7 @@ export const inside = {
     undo: "Keep my key as it was",
     undone: "Your key stays as it was",
     done: "You have a new key",
-    contacts: "Confirm each contact anew. Until then you cannot share with them.",
-    share: "Send your contacts your new link, and share again what they should still read.",
-    former: "A key file or a passkey from before no longer works. Delete former passkeys on your devices, and add one anew.",
-    files: "Your files were not encrypted anew. For a very important one: download it, delete it here, and add it again.",
+    former: "Key files from before no longer work. Only older backups of your vault need them.",
     toThings: "Go to my things",
   },
   walkQuestions: {

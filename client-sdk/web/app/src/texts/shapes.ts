@@ -9,8 +9,10 @@ export type Sentence = string | ((thing: ReactNode, other: ReactNode) => ReactNo
 
 export interface LevelTexts {
   readonly title: string;
-  /** What the person needs, and who else can open the vault. */
-  readonly choice: string;
+  /** One line on why a person would choose it. */
+  readonly benefit: string;
+  /** Who else can open the vault, and how it can be lost. */
+  readonly risks: string;
   /** It stands on every screen. */
   readonly present: string;
 }

@@ -5,6 +5,7 @@ import "./options.css";
 export interface Option {
   readonly icon: LucideIcon;
   readonly title: string;
+  readonly badge?: string | undefined;
   readonly detail: string;
   readonly onPress: () => void;
 }
@@ -13,12 +14,14 @@ export interface Option {
 export function Options({ options, isLoading }: { options: readonly Option[]; isLoading?: boolean }): ReactNode {
   return (
     <ul className="card rows" aria-busy={isLoading}>
-      {options.map(({ icon: Icon, title, detail, onPress }) => (
+      {options.map(({ icon: Icon, title, badge, detail, onPress }) => (
         <li key={title}>
           <button type="button" className="row option" onClick={onPress}>
             <Icon />
             <span className="words">
-              <span>{title}</span>
+              <span>
+                {title} {badge && <span className="badge good">{badge}</span>}
+              </span>
               <span className="muted small">{detail}</span>
             </span>
             <ChevronRight />

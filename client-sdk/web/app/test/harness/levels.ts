@@ -8,7 +8,7 @@ import { choose, downloaded, file } from "./things.js";
 
 export const ALL_LEVELS = { levels: ["service", "custodians", "own"], service: realm.service };
 
-export const SERVICE_LINE = "Acme Vault keeps your key. Acme Vault, and anybody who signs in as you, can open your vault.";
+export const SERVICE_LINE = "Acme Vault keeps your key, and can open your vault";
 
 export const keyFile = (root: Uint8Array) => file("key.txt", Buffer.from(root));
 

@@ -1,9 +1,10 @@
 /** What this browser remembers of one person beside their encrypted vault. Nothing in it is secret. */
 import type { AttemptStore } from "@custodian/client/custody";
 import { createStore, del, get, update } from "idb-keyval";
+import type { SafetyNotes } from "../../bridge/safety.js";
 import type { Level } from "../../settings/levels.js";
 
-interface Notes {
+interface Notes extends SafetyNotes {
   /** The digests of this browser's attempts. */
   readonly attempts?: readonly string[];
   /** The number under which the person has started over. */

@@ -120,6 +120,7 @@ export class Walk {
       const walking = replaceKey(options);
       const root = await ([key.level, level].includes("custodians") ? walking : walking.catch(inWordsOfService));
       key.keep({ root, level, isFromHolder: true, mayBeginVault: false }, custodians);
+      await account.device.note(goal === "undo" ? {} : { keyReplaced: Date.now() }).catch(() => undefined);
       this.session.goOnWith(await VaultClient.open(root, { ...openingOptions(key), createAccount: false }));
     } finally {
       void this.watch.look().catch(() => undefined);

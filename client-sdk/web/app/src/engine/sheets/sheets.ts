@@ -1,4 +1,3 @@
-import { madeFor } from "@custodian/client/new-key";
 import {
   deleteSheet,
   type OwnerOptions,
@@ -24,15 +23,12 @@ const MOST_OPENINGS = 20;
 
 /** What a person can do with their recovery sheets once the vault is open. */
 export class Sheets {
-  #isOfferDue: boolean;
-
   /** @param isWalking Whether a walk to a new key has begun, and is not finished. */
   constructor(
     private readonly session: Session,
     private readonly watch: SheetWatch,
     private readonly isWalking: () => Promise<boolean>,
   ) {
-    this.#isOfferDue = session.vault.list().length === 0 && madeFor(session.key.root) !== undefined;
     // If this fails, the list has its own way to say so.
     watch.unlocked(session.key, () => void this.tidy().catch(() => undefined));
   }
@@ -49,15 +45,6 @@ export class Sheets {
 
   async delete({ number, id }: SheetName): Promise<Outcome> {
     return this.#change(id, (owner) => deleteSheet(owner, { number, id }));
-  }
-
-  /** Whether the first thing has been stored since the vault was opened, and the person has not declined a sheet. */
-  isOfferDue(): boolean {
-    return this.#isOfferDue && this.session.vault.list().length > 0;
-  }
-
-  declineOffer(): void {
-    this.#isOfferDue = false;
   }
 
   /** The times at which the person says that they opened a sheet themselves, in Unix ms. */

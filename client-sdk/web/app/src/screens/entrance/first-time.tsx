@@ -32,9 +32,6 @@ export function FirstTime({ stage }: { stage: New }): ReactNode {
       <ExistingSheets />
       <RequestWaits />
       <LevelChoice levels={levels} onChosen={setLevel} />
-      <p className="muted small">
-        {levels.includes("custodians") && t.advice} {t.trust}
-      </p>
     </Gate>
   );
 }
@@ -62,7 +59,7 @@ function AtLevel({ level, onOther }: { level: Level; onOther: (() => void) | und
     <Gate
       icon={hasSecret ? KeyRound : LEVEL_ICONS[level]}
       title={hasSecret ? t.title : words.title}
-      lead={hasSecret ? t.lead : words.choice}
+      lead={hasSecret ? t.lead : `${words.benefit} ${words.risks}`}
     >
       <ExistingSheets />
       <RequestWaits />

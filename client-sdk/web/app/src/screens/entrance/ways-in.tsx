@@ -23,7 +23,7 @@ export function WithService(): ReactNode {
     return <SignIn />;
   }
   return (
-    <Gate icon={LEVEL_ICONS.service} title={t.welcome} lead={present}>
+    <Gate icon={LEVEL_ICONS.service} title={t.welcome} lead={`${present}.`}>
       <RequestWaits />
       <ProblemNotice problem={problem} />
       <Button autoFocus look="primary" isPending={isRunning} onPress={() => run(() => engine().waysIn.openWithService())}>

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { isRequest, useFragment, useRoute } from "../../page/route.js";
-import { SheetOffer } from "../../parts/sheets/offer.js";
+import { SafetyReminder } from "../../parts/safety/card.js";
 import { GateBanners } from "../../ui/gate.js";
 import { Toast } from "../../ui/toast.js";
 import { Request } from "../request/request.js";
@@ -22,7 +22,7 @@ export function Inside(): ReactNode {
   const banners = (
     <>
       <SheetBanners />
-      <LevelLine />
+      <LevelLine href={isRequest(fragment) ? undefined : "#/protection"} />
       <Banners />
       <UnfinishedBanner />
       <PasskeyBanners />
@@ -37,8 +37,8 @@ export function Inside(): ReactNode {
       ) : (
         <Frame place={place}>
           {banners}
+          {place === "things" && <SafetyReminder isShown={!second} />}
           <Shown />
-          {place === "things" && !second && <SheetOffer />}
           <Transfers />
         </Frame>
       )}

@@ -3,14 +3,14 @@ import { useTopic } from "../../page/engine.js";
 import { LEVEL_ICONS, useLevelTexts } from "../../parts/levels/level-texts.js";
 import "./level-line.css";
 
-/** Says on every screen who holds the key. */
-export function LevelLine(): ReactNode {
+/** Says on every screen who holds the key. Without `href` it is plain text. */
+export function LevelLine({ href }: { href?: string | undefined }): ReactNode {
   const level = useTopic("level");
   const Icon = LEVEL_ICONS[level];
   return (
-    <p className="level-line muted small">
+    <a className="level-line muted" href={href}>
       <Icon />
       {useLevelTexts()[level].present}
-    </p>
+    </a>
   );
 }

@@ -1,5 +1,4 @@
 /** "Change who keeps my key", and the ways on after a move that was broken off. */
-import { FileKey, FileLock, Handshake, UserCheck } from "lucide-react";
 import { type ReactNode, useEffect, useState } from "react";
 import type { WalkNews, Wish } from "../../bridge/walk.js";
 import { engine, useTopic } from "../../page/engine.js";
@@ -7,15 +6,14 @@ import { useTexts } from "../../page/language.js";
 import { go } from "../../page/route.js";
 import { useSite } from "../../page/site.js";
 import { useOnce } from "../../page/work.js";
-import { CheckAddresses } from "../../parts/email/check-addresses.js";
 import { KeyFileChoice } from "../../parts/key-file/key-file-choice.js";
 import { LeftWithCustodians } from "../../parts/levels/left-with-custodians.js";
 import { LevelChoice } from "../../parts/levels/level-choice.js";
-import { FormerSheets } from "../../parts/sheets/left.js";
+import { Chores } from "../../parts/safety/chores.js";
+import { SheetsLeftNotice } from "../../parts/sheets/left.js";
 import { leaveTask, Task } from "../../parts/tasks/task.js";
 import { type Level, levelsAbove } from "../../settings/levels.js";
 import { Button, LinkButton } from "../../ui/button.js";
-import { Points } from "../../ui/gate.js";
 import { Loaded } from "../../ui/problem-notice.js";
 import { toast } from "../../ui/toast.js";
 import { NewHolder } from "./new-holder.js";
@@ -80,21 +78,13 @@ function Interrupted({ onAnew, onNewKey, onUndo }: Record<"onAnew" | "onNewKey" 
   );
 }
 
-function Afterwards(news: WalkNews): ReactNode {
+function Afterwards({ sheetsLeft }: WalkNews): ReactNode {
   const t = useTexts().move;
   return (
-    <Task title={t.done}>
+    <Task title={t.done} lead={t.former}>
       <LeftWithCustodians />
-      <Points
-        points={[
-          [UserCheck, t.contacts],
-          [Handshake, t.share],
-          [FileKey, t.former],
-          [FileLock, t.files],
-        ]}
-      />
-      <FormerSheets {...news} />
-      <CheckAddresses after="move" />
+      <SheetsLeftNotice left={sheetsLeft} />
+      <Chores />
       <LinkButton look="primary" href="#/things">
         {t.toThings}
       </LinkButton>

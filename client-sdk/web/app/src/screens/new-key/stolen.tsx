@@ -1,5 +1,5 @@
 /** "My device was stolen": what only the person can do, before the walk and after it. */
-import { FileLock, Fingerprint, Handshake, History, KeyRound, MonitorSmartphone, Undo2, UserCheck } from "lucide-react";
+import { FileLock, Handshake, History, KeyRound, MonitorSmartphone, Undo2, UserCheck } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import type { Problem } from "../../bridge/problem.js";
 import type { WalkNews, Wish } from "../../bridge/walk.js";
@@ -10,7 +10,8 @@ import { CheckAddresses } from "../../parts/email/check-addresses.js";
 import { LeftWithCustodians } from "../../parts/levels/left-with-custodians.js";
 import { LevelChoice } from "../../parts/levels/level-choice.js";
 import { LockOutNotice, SignInFirst } from "../../parts/logins/lock-out.js";
-import { FormerSheets } from "../../parts/sheets/left.js";
+import { Chores } from "../../parts/safety/chores.js";
+import { SheetsLeftNotice } from "../../parts/sheets/left.js";
 import { Task } from "../../parts/tasks/task.js";
 import { type Level, levelsAbove } from "../../settings/levels.js";
 import { LinkButton } from "../../ui/button.js";
@@ -54,7 +55,7 @@ export function Stolen({ isFileLost = false }: { isFileLost?: boolean }): ReactN
   );
 }
 
-function Afterwards({ lockOut, ...news }: WalkNews): ReactNode {
+function Afterwards({ lockOut, sheetsLeft }: WalkNews): ReactNode {
   const t = useTexts().stolen;
   const level = useTopic("level");
   const isLockedOut = [lockOut?.vault, ...(lockOut?.nodes.values() ?? [])].every((result) => result === "ended");
@@ -67,14 +68,13 @@ function Afterwards({ lockOut, ...news }: WalkNews): ReactNode {
         points={[
           [History, t.changes],
           [UserCheck, t.contacts],
-          [Handshake, t.share],
           [MonitorSmartphone, t.devices[level]],
-          [Fingerprint, t.passkeys],
           [FileLock, t.files],
         ]}
       />
-      <FormerSheets {...news} />
-      <CheckAddresses after="theft" />
+      <SheetsLeftNotice left={sheetsLeft} />
+      <CheckAddresses />
+      <Chores />
       <LinkButton look="primary" href="#/contacts">
         {t.toContacts}
       </LinkButton>

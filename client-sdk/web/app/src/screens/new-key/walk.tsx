@@ -56,10 +56,6 @@ function OneTry({ wish, done, wayOut, onAnew }: WalkProps & { onAnew: () => void
     setSecret(typed);
     answer(true);
   }
-  function deleteSheets(): void {
-    hear({ hadSheets: true });
-    answer(true);
-  }
   switch (prompt.name) {
     case "secret":
       return <PresentSecret goal={wish.goal} lockOut={news.lockOut} onSecret={trySecret} />;
@@ -68,7 +64,7 @@ function OneTry({ wish, done, wayOut, onAnew }: WalkProps & { onAnew: () => void
     case "ownWalk":
       return <WhoseSecret stored={prompt.stored} onAnswer={answer} />;
     case "deleteSheets":
-      return <DeleteSheets sheets={prompt.sheets} lockOut={news.lockOut} onAgreed={deleteSheets} />;
+      return <DeleteSheets sheets={prompt.sheets} lockOut={news.lockOut} onAgreed={() => answer(true)} />;
     case "giveUp":
       return <GiveUpOthers onAgreed={() => answer(true)} onOtherSecret={onAnew} />;
     case "saveKey":

@@ -5,6 +5,7 @@ import { useTexts } from "../../page/language.js";
 import { useRoute } from "../../page/route.js";
 import { useSite } from "../../page/site.js";
 import { SignOutOthers } from "../../parts/logins/lock-out.js";
+import { SafetyCard } from "../../parts/safety/card.js";
 import { AskSecret } from "../../parts/secret/ask-secret.js";
 import { ChangeSecret } from "../../parts/secret/change-secret.js";
 import { leaveTask, Task } from "../../parts/tasks/task.js";
@@ -115,6 +116,7 @@ function Overview(): ReactNode {
   const level = useTopic("level");
   return (
     <Screen title={t.title}>
+      <SafetyCard />
       <Section title={level === "custodians" ? t.key : t.keyAlone}>
         <Rows>
           {level === "custodians" && <Row icon={RectangleEllipsis} title={t.secret} detail={t.secretWhy} href="#/protection/secret" />}

@@ -4,6 +4,7 @@ import { useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useSite } from "../../page/site.js";
 import { LeftWithCustodians } from "../../parts/levels/left-with-custodians.js";
+import { LevelRisks } from "../../parts/levels/level-choice.js";
 import { LEVEL_ICONS, useLevelTexts } from "../../parts/levels/level-texts.js";
 import { levelsAbove } from "../../settings/levels.js";
 import { Row, Rows, Section } from "../../ui/screen.js";
@@ -12,7 +13,7 @@ import { Custodians } from "./holders.js";
 export function WhoHolds(): ReactNode {
   const t = useTexts().whoHolds;
   const level = useTopic("level");
-  const { title, choice } = useLevelTexts()[level];
+  const { title, benefit } = useLevelTexts()[level];
   const moving = useTexts().move;
   const canMove = levelsAbove(level, useSite().settings.levels).length > 0;
   return (
@@ -20,11 +21,12 @@ export function WhoHolds(): ReactNode {
       <LeftWithCustodians />
       {(canMove || level !== "custodians") && (
         <Rows>
-          {level !== "custodians" && <Row icon={LEVEL_ICONS[level]} title={title} detail={choice} />}
+          {level !== "custodians" && <Row icon={LEVEL_ICONS[level]} title={title} detail={benefit} />}
           {canMove && <Row icon={ArrowUpFromLine} title={moving.title} detail={t.moveWhy} href="#/protection/move" />}
         </Rows>
       )}
       {level === "custodians" && <Custodians />}
+      <LevelRisks levels={[level]} />
     </Section>
   );
 }

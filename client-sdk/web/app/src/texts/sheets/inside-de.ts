@@ -46,9 +46,6 @@ export const sheets: typeof English.sheets = {
 };
 
 export const sheetBanners: typeof English.sheetBanners = {
-  offer: "Was, wenn Sie eines Tages nicht hineinkommen?",
-  offerWhy: `Ein ${SHEET} ist eine gedruckte Seite. Damit kommen Sie wieder hinein, oder Ihre Familie, falls Ihnen etwas zustößt.`,
-  decline: "Nein, danke",
   deleteAdvice: "Niemand kann es jetzt verwenden. Wenn Sie nicht wissen, wer seinen Code hatte, löschen Sie es.",
   delete: "Blatt löschen",
   keep: "Behalten",
@@ -73,7 +70,6 @@ export const sheetsThatGo: typeof English.sheetsThatGo = {
   forGood: "Auch diese Wiederherstellungs\u00adblätter werden gelöscht:",
   agree: "Löschen und fortfahren",
   cancel: "Abbrechen",
-  gone: "Ihre Wiederherstellungs\u00adblätter gehörten zum früheren Schlüssel. Erstellen Sie neue.",
   left: (numbers) => `Nicht jeder Verwahrer hat diese Blätter gelöscht: ${numbers}`,
   unknown: "Falls Sie Wiederherstellungs\u00adblätter haben, sind sie nicht gelöscht",
   leftAdvice: (names) => `Es fehlt noch: ${names}. Vernichten Sie die gedruckten Seiten.`,

@@ -39,9 +39,6 @@ export const sheets = {
 };
 
 export const sheetBanners = {
-  offer: "What if you cannot get in one day?",
-  offerWhy: "A recovery sheet is one printed page. It gets you back in, or your family if something happens to you.",
-  decline: "No, thanks",
   deleteAdvice: "Nobody can use it now. If you do not know who had its code, delete it.",
   delete: "Delete the sheet",
   keep: "Keep it",
@@ -65,7 +62,6 @@ export const sheetsThatGo = {
   forGood: "These recovery sheets are deleted too:",
   agree: "Delete them and go on",
   cancel: "Cancel",
-  gone: "Your recovery sheets were for the former key. Make new ones.",
   left: (numbers: string) => `Not every custodian has deleted these sheets: ${numbers}`,
   unknown: "If you have recovery sheets, they are not deleted",
   leftAdvice: (names: string) => `Still missing: ${names}. Destroy the printed pages.`,

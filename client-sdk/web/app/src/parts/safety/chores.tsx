@@ -1,0 +1,32 @@
+import { ChevronRight } from "lucide-react";
+import type { ReactNode } from "react";
+import { useTexts } from "../../page/language.js";
+import { Rows, Section } from "../../ui/screen.js";
+import { Tick } from "./card.js";
+import { STEP_ROUTES, useSteps } from "./use-steps.js";
+
+/** What a new key has left to do. The safety card goes on with the same steps. */
+export function Chores(): ReactNode {
+  const t = useTexts().safety;
+  const steps = useSteps();
+  return (
+    steps.length > 0 && (
+      <Section title={t.chores}>
+        <Rows>
+          {steps.map(({ name, isDone }) => (
+            <li key={name}>
+              <a className="row" href={STEP_ROUTES[name]}>
+                <Tick isDone={isDone} />
+                <div className="words">
+                  <div>{t.steps[name].action}</div>
+                  {!isDone && <div className="muted small">{t.steps[name].afterNewKey}</div>}
+                </div>
+                <ChevronRight />
+              </a>
+            </li>
+          ))}
+        </Rows>
+      </Section>
+    )
+  );
+}
