@@ -55,7 +55,9 @@ internal sealed class VaultService(
         table.Add(new CallRoute<SetAddressesRequest, NoticeState>("SetAddresses", SetAddressesRequest.Parser, notices.SetAsync));
 
         // Each has one message, which can be long. On the wire, these streams look like other calls.
-        table.Add(new AnswerStreamRoute<GetIndexRequest, GetIndexResponse>("GetIndex", GetIndexRequest.Parser, WireMessage.Write, index.GetAsync));
+        table.Add(
+            new AnswerStreamRoute<GetIndexRequest, GetIndexResponse>("GetIndex", GetIndexRequest.Parser, WireMessage.Write, index.GetAsync)
+        );
         table.Add(new RequestStreamRoute<PutIndexRequest, PutIndexResponse>("PutIndex", Parse(PutIndexRequest.Parser), index.PutAsync));
     }
 

@@ -101,7 +101,11 @@ internal sealed class AccountRemoval(VaultStore store, TimeProvider time)
             return false;
         }
 
-        if (!Parts.Where(part => part.Table != IndexTable.Name || store.IsMigrated(sql)).Any(part => DeleteSome(sql, events, part.Table, part.Rows, account)))
+        if (
+            !Parts
+                .Where(part => part.Table != IndexTable.Name || store.IsMigrated(sql))
+                .Any(part => DeleteSome(sql, events, part.Table, part.Rows, account))
+        )
         {
             sql.Run("DELETE FROM removed_accounts WHERE id = ?1", account);
             return false;
