@@ -50,27 +50,34 @@ class Draft {
   apply(edit: FolderEdit): void {
     switch (edit.kind) {
       case "makeFolder":
-        return void this.#make(requirePath(edit.path, "path"), "path");
+        this.#make(requirePath(edit.path, "path"), "path");
+        break;
       case "move": {
         const folder = edit.to === "" ? "" : this.#make(requirePath(edit.to, "to"), "to");
-        return this.#change(this.#placesOf(edit.items).filter(isKept), () => ({ folder }));
+        this.#change(this.#placesOf(edit.items).filter(isKept), () => ({ folder }));
+        break;
       }
       case "rename": {
         const name = read(CardText, edit.name, "name");
-        return this.#change(this.#placesOf([edit.item]), () => ({ name }));
+        this.#change(this.#placesOf([edit.item]), () => ({ name }));
+        break;
       }
       case "moveFolder":
-        return this.#moveFolder(this.#spell(requirePath(edit.path, "path")), requirePath(edit.to, "to"));
+        this.#moveFolder(this.#spell(requirePath(edit.path, "path")), requirePath(edit.to, "to"));
+        break;
       case "trash":
-        return this.#trash(this.#placesOf(edit.items));
+        this.#trash(this.#placesOf(edit.items));
+        break;
       case "trashFolder": {
         const path = this.#spell(requirePath(edit.path, "path"));
         this.#takeOut(path);
-        return this.#trash(this.#placesWithin(path));
+        this.#trash(this.#placesWithin(path));
+        break;
       }
       case "restore": {
         const trashed = this.#placesOf(edit.items).filter((place) => !isKept(place));
-        return this.#change(trashed, ({ folder }) => ({ folder: folder && this.#make(folder, "items"), trashed: undefined }));
+        this.#change(trashed, ({ folder }) => ({ folder: folder && this.#make(folder, "items"), trashed: undefined }));
+        break;
       }
       default:
         throw new FieldError("kind", "one of the edits of folders");

@@ -2,7 +2,7 @@ import { fromBase64Url } from "../base/base64.js";
 import { bytesOf, equalBytes } from "../base/bytes.js";
 import { Vault } from "../generated/custodian/vault/v1/vault_pb.js";
 import { MS_FOR_EACH_BYTE } from "../vault/account/calls.js";
-import { type DeviceState, inForce } from "../vault/account/device-state.js";
+import { type DeviceState, type GivenGrant, inForce } from "../vault/account/device-state.js";
 import { rootIsChanging, type Session } from "../vault/account/session.js";
 import type { VaultClient } from "../vault/client.js";
 import { isFailure, VaultError } from "../vault/errors.js";
@@ -214,7 +214,7 @@ export class VaultFolders {
 }
 
 async function endGrants(session: Session, attributes: ReadonlySet<string>): Promise<void> {
-  const grantsIn = (state: DeviceState) => inForce(state).filter(({ grant }) => attributes.has(grant.attribute));
+  const grantsIn = (state: DeviceState): GivenGrant[] => inForce(state).filter(({ grant }) => attributes.has(grant.attribute));
   if (grantsIn(session.state).length > 0) {
     await session.change((draft) => draft.withdraw(grantsIn(draft.state)));
   }
