@@ -179,7 +179,7 @@ test("Unlock_SomebodyHasOpenedASheet_NamesTheReadingAndOffersTheWalkThatDeletesI
   await tab.press("Delete them and go on");
   await skipFormerKey(tab);
   await tab.chooseSecret(NEW_SECRET, "Replace my key");
-  await tab.sees("Your recovery sheets were for the former key");
+  await tab.sees("Sheets from before no longer work");
 
   person.signInAgain();
   expect(await states()).toEqual(["1 deleted", "2 idle"]);

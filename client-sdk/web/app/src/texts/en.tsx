@@ -81,12 +81,12 @@ export const outside = {
     create: "Create my vault",
     other: "Choose differently",
   },
-  /** @param name The name of the service. */
   levelChoice: {
     recommended: "Recommended",
     details: "Details",
     trust: "With every choice, you also trust this website while you use it.",
   },
+  /** @param name The name of the service. */
   levels: (name: string): Record<Level, LevelTexts> => ({
     service: {
       title: `${name} keeps my key`,
