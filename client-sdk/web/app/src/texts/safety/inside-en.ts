@@ -30,7 +30,7 @@ export const safety = {
     passkey: {
       name: "Passkey",
       title: "Get in with a touch",
-      why: "A passkey opens your vault with your fingerprint, your face or your screen lock.",
+      why: "A passkey opens your vault with one touch, your face, or the PIN of your device.",
       action: "Set up a passkey",
       afterNewKey: "Passkeys from before no longer work. Delete them on your devices.",
     },
