@@ -47,7 +47,7 @@ export function featuresOfVault(session: Session, watch: SheetWatch) {
     shares: new Shares(session),
     sheetMaking: new SheetMaking(session, watch, () => new EmailAlerts(session.key, watch).forSheet()),
     sheets: new Sheets(session, watch, async () => (await looseEnds.unfinished()).isTheft),
-    things: new Things(session),
+    things: new Things(session, transfers),
     transfers,
     walk: new Walk(session, watch),
   };

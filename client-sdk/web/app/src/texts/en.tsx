@@ -9,13 +9,14 @@ import type { AlertServer, Failure } from "../engine/protection/email-view.js";
 import type { Level } from "../settings/levels.js";
 import { BUILT_IN } from "./built-in.js";
 import { type LevelTexts, type Pair, type Sentence, typed } from "./shapes.js";
+import type * as folders from "./folders/inside-en.js";
 import type * as safety from "./safety/inside-en.js";
 import type * as sheetHolder from "./sheet-holder/inside-en.js";
 import type * as sheets from "./sheets/inside-en.js";
 
 export type Outside = typeof outside;
 export type Inside = typeof inside;
-export type Texts = Outside & Inside & typeof safety & typeof sheetHolder & typeof sheets;
+export type Texts = Outside & Inside & typeof folders & typeof safety & typeof sheetHolder & typeof sheets;
 
 /** All that a person can see before their vault is open. */
 export const outside = {

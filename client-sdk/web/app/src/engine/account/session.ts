@@ -105,12 +105,15 @@ export function openingOptions({ account, level, root }: HeldKey): VaultOptions 
 export interface OpenVault {
   readonly vault: VaultClient;
   readonly account: Pick<Account, "busy" | "publish">;
+  /** Reads what else other devices may have changed. */
+  afterRefresh?: () => Promise<void>;
   change<T>(work: (vault: VaultClient) => Promise<T>): Promise<T>;
 }
 
 /** The open vault of the person who is signed in. */
 export class Session implements OpenVault {
   readonly account: Account;
+  declare afterRefresh?: () => Promise<void>;
   readonly #otherTabs = new BroadcastChannel("vault");
   readonly #onEnd: (() => void)[] = [];
   #vault: VaultClient;
@@ -155,6 +158,7 @@ export class Session implements OpenVault {
   /** Reads the changes of other devices. */
   async refresh(): Promise<void> {
     await this.vault.refresh();
+    await this.afterRefresh?.();
     this.#announce();
   }
 

@@ -1,6 +1,7 @@
 import type { ChosenItem, GivenAnswer, OpenedRequest, RequestWarning, VaultItem } from "@custodian/client/vault";
 import { problemOf } from "../../bridge/problem.js";
 import type { Session } from "../account/session.js";
+import { filingOf } from "../things/filing.js";
 import { FreeNames, tidy } from "../things/names.js";
 import { FACT } from "../things/things.js";
 import { Upload } from "../things/upload.js";
@@ -18,11 +19,11 @@ export class Requests {
   }
 
   /** Checks the link with the website that it names. */
-  async open(link: string): Promise<{ request: OpenedRequest; things: VaultItem[] }> {
+  async open(link: string): Promise<{ request: OpenedRequest; things: readonly VaultItem[] }> {
     const { vault } = this.session;
     // If another device has answered, the page hears of it now, even if the link is refused below.
     await this.session.refresh();
-    return { request: await vault.requests.open(link), things: vault.list() };
+    return { request: await vault.requests.open(link), things: (await filingOf(this.session).list()).items };
   }
 
   /** Stores a fact or a file while the person waits. After a failure, the same call goes on with it, and never stores it twice. */

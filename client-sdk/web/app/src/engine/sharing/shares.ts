@@ -1,3 +1,4 @@
+import type { FiledItem } from "@custodian/client/folders";
 import type {
   ChosenItem,
   SharedItem,
@@ -11,6 +12,7 @@ import type {
 } from "@custodian/client/vault";
 import { ProblemError } from "../../bridge/problem.js";
 import type { Session } from "../account/session.js";
+import { filingOf } from "../things/filing.js";
 import { entriesOf, type Entry } from "./entries.js";
 import { accountOf } from "./naming.js";
 
@@ -40,13 +42,13 @@ export class Shares {
     return this.session.vault.now;
   }
 
-  /** The newest version of each thing. */
-  things(): VaultItem[] {
-    return this.session.vault.list();
+  /** The newest version of each thing that is not in the trash. */
+  async things(): Promise<readonly FiledItem[]> {
+    return (await filingOf(this.session).list()).items;
   }
 
-  newest(id: string): VaultItem {
-    const item = this.things().find((one) => one.id === id);
+  async newest(id: string): Promise<FiledItem> {
+    const item = (await this.things()).find((one) => one.id === id);
     if (!item) {
       throw ProblemError.of("vault.notFound");
     }
@@ -55,7 +57,9 @@ export class Shares {
 
   async given(): Promise<Entry[]> {
     const { vault } = this.session;
-    return entriesOf(await vault.shares.list(), vault.list(), vault.listOldVersions(), vault.now);
+    const { items, trash } = await filingOf(this.session).list();
+    const newest = [...items, ...trash].map((item) => ({ ...item, card: { ...item.card, name: item.name } }));
+    return entriesOf(await vault.shares.list(), newest, vault.listOldVersions(), vault.now);
   }
 
   /** It reads the whole history, so no list should wait for it. */

@@ -9,7 +9,7 @@ export function tidy(name: string): string {
   return line.trim() || "?";
 }
 
-/** Gives out names that nothing else has, such as `scan (2).pdf`. People and the command `custody` tell things apart by their names. */
+/** Gives out names that nothing else in a folder has, such as `scan (2).pdf`. People and the command `custody` tell things apart by their names. */
 export class FreeNames {
   readonly #taken: Set<string>;
 
@@ -29,6 +29,6 @@ export class FreeNames {
   }
 }
 
-function keyOf(name: string): string {
+export function keyOf(name: string): string {
   return name.normalize().toLowerCase();
 }

@@ -1,13 +1,26 @@
-import type { TransferOptions, VaultItem } from "@custodian/client/vault";
+import { type FiledItem, folderPathFrom } from "@custodian/client/folders";
+import type { AttributeId, TransferOptions, VaultItem } from "@custodian/client/vault";
 import { type Problem, type ProblemKind, problemOf } from "../../bridge/problem.js";
 import type { Transfer } from "../../bridge/topics.js";
 import type { OpenVault } from "../account/session.js";
-import { FreeNames, tidy } from "./names.js";
+import { filingOf, type Listing } from "./filing.js";
+import { FreeNames, keyOf, tidy } from "./names.js";
 import { Upload } from "./upload.js";
 
 export interface NewFile {
   readonly file: File;
-  readonly name: string;
+  /** The names of the folders in which it came, the highest first. */
+  readonly folders: readonly string[];
+}
+
+/** What the index must say once an upload is stored. */
+interface Goal {
+  /** For a new thing. */
+  readonly folder?: string;
+  /** For a new version. */
+  readonly thing?: AttributeId;
+  /** The name that the thing has got while its new version was on the way. */
+  name?: string;
 }
 
 interface Job {
@@ -15,6 +28,7 @@ interface Job {
   /** Undefined for a download. */
   readonly upload: Upload | undefined;
   readonly cancelling: AbortController;
+  readonly goal: Goal;
 }
 
 /** These would stop the next file too, and they pass. */
@@ -22,6 +36,9 @@ const HOLDING: readonly ProblemKind[] = ["offline", "vault.unavailable", "vault.
 
 /** The tries must end, because the app does not lock itself while it is busy. */
 const PAUSES_MS = [5000, 15_000, 30_000, 60_000, 120_000];
+
+/** Each write sends the whole index. So new things are filed this often, and after the last one. */
+const FILING_MS = 10_000;
 
 /** Uploads, one after the other, and downloads. They run in the worker, whatever screen the person is on. */
 export class Transfers {
@@ -33,20 +50,39 @@ export class Transfers {
   #pause: ReturnType<typeof setTimeout> | undefined;
   #isSending = false;
   #shouldLook = false;
+  #filed = 0;
 
   constructor(private readonly session: OpenVault) {}
 
-  /** Each file becomes a new thing. */
-  add(files: readonly NewFile[]): void {
-    const coming = [...this.#jobs.values()].flatMap(({ upload }) => upload?.name ?? []);
-    const names = new FreeNames([...this.session.vault.list().map(({ card }) => card.name), ...coming]);
-    files.forEach(({ file, name }) => this.#queue(new Upload({ file, card: { name: names.take(name), file: tidy(file.name) } })));
+  /** Each file becomes a new thing. In a vault without folders, a file keeps its path as its name. */
+  async add(files: readonly NewFile[], into: string): Promise<void> {
+    // Without a network, the files must still wait in the list.
+    const { items = [], canFile = true } = await filingOf(this.session)
+      .list()
+      .catch((): Partial<Listing> => ({}));
+    const coming = [...this.#jobs.values()].map(({ shown, goal }) => ({ name: shown.name, folder: goal.folder }));
+    const taken = [...items, ...coming].map(({ name, folder }) => ({ name, key: folder === undefined ? folder : keyOf(folder) }));
+    const names = new Map<string, FreeNames>();
+    for (const { file, folders } of files) {
+      const folder = canFile ? folderPathFrom([...into.split("/"), ...folders]) : "";
+      const key = keyOf(folder);
+      const free = names.get(key) ?? new FreeNames(taken.flatMap((one) => (one.key === key ? one.name : [])));
+      names.set(key, free);
+      const name = free.take(canFile ? file.name : [...folders, file.name].join("/"));
+      this.#queue(new Upload({ file, card: { name, file: tidy(file.name) } }), { folder });
+    }
     this.#goOn();
   }
 
-  addVersion({ id, version, card }: VaultItem, file: File): void {
-    this.#queue(new Upload({ file, card: { name: card.name || tidy(file.name), file: tidy(file.name) }, attribute: id, seen: version }));
+  addVersion({ id, version, name }: FiledItem, file: File): void {
+    const card = { name: name || tidy(file.name), file: tidy(file.name) };
+    this.#queue(new Upload({ file, card, attribute: id, seen: version }), { thing: id });
     this.#goOn();
+  }
+
+  /** A version that is on its way has the former name on its card, and would bring that back. */
+  noteName(thing: AttributeId, name: string): void {
+    [...this.#jobs.values()].filter(({ goal }) => goal.thing === thing).forEach(({ goal }) => (goal.name = name));
   }
 
   /** Goes on with the uploads that wait, also with those of a tab that has ended. */
@@ -105,15 +141,15 @@ export class Transfers {
     }
   }
 
-  #queue(upload: Upload): void {
-    this.#list(upload.name, upload.size, stateOf(upload), upload);
+  #queue(upload: Upload, goal?: Goal): void {
+    this.#list(upload.name, upload.size, stateOf(upload), upload, goal);
   }
 
-  #list(name: string, size: number, state: Transfer["state"], upload?: Upload): Job {
+  #list(name: string, size: number, state: Transfer["state"], upload?: Upload, goal: Goal = {}): Job {
     if (this.#jobs.size === 0) {
       this.#stored = 0;
     }
-    const job = { shown: { id: ++this.#lastId, name, size, state, percent: 0 }, upload, cancelling: new AbortController() };
+    const job = { shown: { id: ++this.#lastId, name, size, state, percent: 0 }, upload, goal, cancelling: new AbortController() };
     this.#jobs.set(job.shown.id, job);
     return job;
   }
@@ -151,14 +187,39 @@ export class Transfers {
       const found = await this.session.vault.listWaitingUploads();
       found.filter(({ id }) => !known.has(id)).forEach((waiting) => this.#queue(new Upload(waiting)));
     }
+    if (!this.#firstQueued()) {
+      // The last upload may have been cancelled, or its filing may have failed.
+      await filingOf(this.session).edit([]);
+    }
+    return this.#firstQueued();
+  }
+
+  #firstQueued(): Job | undefined {
     return [...this.#jobs.values()].find(({ shown }) => shown.state === "queued");
+  }
+
+  /** The upload is stored, so a failure must not send it again. The next write files the thing. */
+  async #file({ thing, name }: Goal): Promise<void> {
+    const edits = thing && name ? [{ kind: "rename" as const, item: thing, name }] : [];
+    if (edits.length > 0 || !this.#firstQueued() || Date.now() - this.#filed > FILING_MS) {
+      await filingOf(this.session)
+        .edit(edits)
+        .catch(() => undefined);
+      this.#filed = Date.now();
+    }
   }
 
   /** Throws if the other uploads should wait too. */
   async #send(job: Job, upload: Upload): Promise<void> {
     this.#show(job, { state: upload.waiting ? "uploading" : "encrypting", percent: 0 });
     try {
-      await this.session.change((vault) => upload.send(vault, this.#optionsOf(job)));
+      await this.session.change(async (vault) => {
+        const { id } = await upload.send(vault, this.#optionsOf(job));
+        if (job.goal.folder) {
+          filingOf(this.session).fileLater(id, job.goal.folder);
+        }
+      });
+      await this.#file(job.goal);
       this.#jobs.delete(job.shown.id);
       this.#stored++;
       this.#pauses = 0;

@@ -5,6 +5,7 @@ import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
 import { Field } from "../../ui/fields.js";
 import { endAfter, endOfDay, lastMoment } from "./period.js";
+import { ReadersName } from "./readers-name.js";
 import { Select } from "./share-cards.js";
 
 interface Agreement {
@@ -37,6 +38,7 @@ export function useAgreement(reader: string | undefined, item: VaultItem | undef
       {period === "day" && (
         <Field label={t.lastDay} type="date" value={day} onChange={setDay} mistake={day && !until ? t.past : undefined} />
       )}
+      {item && <ReadersName item={item} />}
       {agreed && <p className="share-sentence">{agreed.sentence}</p>}
     </>
   );

@@ -61,6 +61,12 @@ export function lettersOf(name: string): string {
     .replace(/[^\p{L}\p{N}]/gu, "");
 }
 
-function stemOf({ card: { name, file } }: VaultItem): string {
-  return name === file ? name.replace(/\.[^.]*$/, "") : name;
+/** The name that the owner sees. A reader sees the one on the card. */
+export function ownNameOf({ name, card }: VaultItem & { name?: string }): string {
+  return name ?? card.name;
+}
+
+function stemOf(thing: VaultItem): string {
+  const name = ownNameOf(thing);
+  return thing.card.file !== undefined ? name.replace(/\.\w{1,5}$/, "") : name;
 }

@@ -4,6 +4,8 @@ import { engine } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
 import { useOnce } from "../../page/work.js";
+import { ownNameOf } from "../../parts/sharing/kinds.js";
+import { ReadersName } from "../../parts/sharing/readers-name.js";
 import { dayOf, textOf } from "../../parts/things/content.js";
 import type { Choice } from "./draft.js";
 
@@ -21,7 +23,8 @@ export function Chosen({ choice }: { choice: Exclude<Choice, { from: "typing" }>
   const { name, file, type } = item.card;
   const source = (
     <>
-      {t.fromThings}: <bdi>{name}</bdi>
+      {t.fromThings}: <bdi>{ownNameOf(item)}</bdi>
+      {name !== file && <ReadersName item={item} />}
     </>
   );
   return !file && type.startsWith("text/plain") && item.size <= LONGEST_SHOWN ? (

@@ -3,7 +3,7 @@ import { type ReactNode, useMemo, useState } from "react";
 import { Button as AriaButton } from "react-aria-components";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
-import { lettersOf } from "../../parts/sharing/kinds.js";
+import { lettersOf, ownNameOf } from "../../parts/sharing/kinds.js";
 import { Button } from "../../ui/button.js";
 import { Dialog } from "../../ui/dialog.js";
 import { Field } from "../../ui/fields.js";
@@ -12,7 +12,7 @@ const MOST_SHOWN = 30;
 
 interface ThingPickerProps {
   readonly title: string;
-  readonly things: readonly VaultItem[];
+  readonly things: readonly (VaultItem & { folder?: string })[];
   readonly onPick: (thing: VaultItem) => void;
   readonly onClose: () => void;
 }
@@ -21,7 +21,7 @@ export function ThingPicker({ title, things, onPick, onClose }: ThingPickerProps
   const t = useTexts().thingPicker;
   const formats = useFormats();
   const [search, setSearch] = useState("");
-  const names = useMemo(() => things.map(({ card }) => lettersOf(card.name + (card.file ?? ""))), [things]);
+  const names = useMemo(() => things.map((thing) => lettersOf(ownNameOf(thing) + (thing.card.file ?? ""))), [things]);
   const wanted = lettersOf(search);
   const found = things.filter((_, at) => names[at]?.includes(wanted));
   return (
@@ -32,8 +32,13 @@ export function ThingPicker({ title, things, onPick, onClose }: ThingPickerProps
           <li key={thing.id}>
             <AriaButton className="row" onPress={() => onPick(thing)}>
               <span className="words">
-                <bdi>{thing.card.name || "?"}</bdi>
+                <bdi>{ownNameOf(thing) || "?"}</bdi>
                 <span className="muted small">
+                  {thing.folder && (
+                    <>
+                      <bdi>{thing.folder}</bdi> ·{" "}
+                    </>
+                  )}
                   {formats.date(thing.changed)}
                   {thing.card.file && ` · ${formats.size(thing.size)}`}
                 </span>

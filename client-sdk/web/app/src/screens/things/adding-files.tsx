@@ -1,9 +1,10 @@
 import { type LucideIcon, Upload } from "lucide-react";
-import { type ReactNode, useEffect, useEffectEvent, useState } from "react";
+import { type ReactNode, useEffect, useEffectEvent, useState, useSyncExternalStore } from "react";
 import { FileTrigger } from "react-aria-components";
 import type { NewFile } from "../../engine/things/transfers.js";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
+import { Store } from "../../page/store.js";
 import { Button } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 import { filesIn, MOST_FILES } from "./dropped.js";
@@ -30,26 +31,39 @@ export function FileButton({ allowsMultiple, onChoose, ...button }: FileButtonPr
   );
 }
 
-export function addFiles(files: readonly File[]): void {
-  void engine().transfers.add(files.map((file) => ({ file, name: file.name })));
+export function addFiles(files: readonly File[], into: string): void {
+  void engine().transfers.add(
+    files.map((file) => ({ file, folders: [] })),
+    into,
+  );
+}
+
+const lastRefusal = new Store<"none" | "tooMany" | "unreadable" | undefined>(undefined);
+
+/** If it refuses the files, the {@link DropArea} says why. */
+export function addMany(files: readonly NewFile[], into: string): void {
+  lastRefusal.set(files.length === 0 ? "none" : files.length > MOST_FILES ? "tooMany" : undefined);
+  if (!lastRefusal.get()) {
+    void engine().transfers.add(files, into);
+  }
 }
 
 /** While it is drawn, the whole window takes dropped files and folders. */
-export function DropArea(): ReactNode {
+export function DropArea({ into }: { into: string }): ReactNode {
   const t = useTexts().addingFiles;
-  const [refusal, setRefusal] = useState<"none" | "tooMany" | "unreadable">();
-  function take(files: readonly NewFile[]): void {
-    const why = files.length === 0 ? "none" : files.length > MOST_FILES ? "tooMany" : undefined;
-    setRefusal(why);
-    if (!why) {
-      void engine().transfers.add(files);
-    }
-  }
-  const isOver = useDrops((dropped) => void filesIn(dropped).then(take, () => setRefusal("unreadable")));
+  const refusal = useSyncExternalStore(lastRefusal.subscribe, lastRefusal.get);
+  useEffect(() => () => lastRefusal.set(undefined), []);
+  const isOver = useDrops(
+    (dropped) =>
+      void filesIn(dropped).then(
+        (files) => addMany(files, into),
+        () => lastRefusal.set("unreadable"),
+      ),
+  );
   return (
     <>
       {refusal && (
-        <Notice tone="warning" title={t.refused} actions={<Button onPress={() => setRefusal(undefined)}>{t.ok}</Button>}>
+        <Notice tone="warning" title={t.refused} actions={<Button onPress={() => lastRefusal.set(undefined)}>{t.ok}</Button>}>
           {refusal === "tooMany" ? t.tooMany(MOST_FILES) : t[refusal]}
         </Notice>
       )}

@@ -1,4 +1,4 @@
-/** Reads what the person has dropped on the page. */
+/** Reads what the person has dropped on the page, or chosen as a folder. */
 import type { NewFile } from "../../engine/things/transfers.js";
 
 /** More than this is a mistake, such as a whole disk. */
@@ -12,13 +12,20 @@ export async function filesIn({ items }: DataTransfer): Promise<NewFile[]> {
     if (entry?.isDirectory) {
       await collect(entry, found);
     } else if (file) {
-      found.push({ file, name: file.name });
+      found.push({ file, folders: [] });
     }
   }
   return found;
 }
 
-/** A file keeps its path as its name. Hidden files and folders stay out. */
+/** The files of a folder that the person has chosen, without hidden files and folders. */
+export function filesOfFolder(files: Iterable<File>): NewFile[] {
+  return Array.from(files, (file) => ({ file, names: file.webkitRelativePath.split("/") }))
+    .filter(({ names }) => !names.slice(1).some((name) => name.startsWith(".")))
+    .map(({ file, names }) => ({ file, folders: names.slice(0, -1) }));
+}
+
+/** Hidden files and folders stay out. */
 async function collect(folder: FileSystemEntry, found: NewFile[]): Promise<void> {
   for await (const entry of entriesOf(folder as FileSystemDirectoryEntry)) {
     if (found.length > MOST_FILES) {
@@ -28,7 +35,7 @@ async function collect(folder: FileSystemEntry, found: NewFile[]): Promise<void>
       await collect(entry, found);
     } else {
       const file = await new Promise<File>((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject));
-      found.push({ file, name: entry.fullPath.slice(1) });
+      found.push({ file, folders: entry.fullPath.split("/").slice(1, -1) });
     }
   }
 }

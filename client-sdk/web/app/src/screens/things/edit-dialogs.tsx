@@ -1,4 +1,4 @@
-import type { VaultItem } from "@custodian/client/vault";
+import type { FiledItem } from "@custodian/client/folders";
 import { type ReactNode, useRef, useState } from "react";
 import { engine } from "../../page/engine.js";
 import { useLanguage, useTexts } from "../../page/language.js";
@@ -20,13 +20,13 @@ interface Closable {
 }
 
 /** @param items The dialog offers only the usual facts that are not among them. */
-export function AddFactDialog({ items, onClose }: Closable & { items: readonly VaultItem[] }): ReactNode {
+export function AddFactDialog({ items, into, onClose }: Closable & { items: readonly FiledItem[]; into: string }): ReactNode {
   const t = useTexts().editDialogs;
   const language = useLanguage();
   const [name, setName] = useState("");
   const [text, setText] = useState("");
   const [offered] = useState(() => {
-    const held = new Set(items.filter(isFact).map(({ card }) => usualFact(card.name)));
+    const held = new Set(items.filter(isFact).map(({ name }) => usualFact(name)));
     return USUAL_FACTS.filter((fact) => !held.has(fact));
   });
   const value = useRef<HTMLDivElement>(null);
@@ -36,7 +36,7 @@ export function AddFactDialog({ items, onClose }: Closable & { items: readonly V
     requestAnimationFrame(() => value.current?.querySelector<HTMLElement>("input, textarea")?.focus());
   }
   async function save(): Promise<void> {
-    await engine().things.addFact(name, text.trim());
+    await engine().things.addFact(name, text.trim(), into);
     toast(t.saved);
   }
   return (
@@ -63,7 +63,7 @@ export function AddFactDialog({ items, onClose }: Closable & { items: readonly V
   );
 }
 
-export function EditFactDialog(props: Closable & { item: VaultItem }): ReactNode {
+export function EditFactDialog(props: Closable & { item: FiledItem }): ReactNode {
   const t = useTexts().editDialogs;
   const { id, version } = props.item;
   const query = useOnce(async () => textOf(new Uint8Array(await (await engine().things.read(id, version)).arrayBuffer())));
@@ -77,12 +77,12 @@ export function EditFactDialog(props: Closable & { item: VaultItem }): ReactNode
   );
 }
 
-function FactForm({ item, former, onClose }: Closable & { item: VaultItem; former: string }): ReactNode {
+function FactForm({ item, former, onClose }: Closable & { item: FiledItem; former: string }): ReactNode {
   const t = useTexts().editDialogs;
-  const [name, setName] = useState(item.card.name);
+  const [name, setName] = useState(item.name);
   const [text, setText] = useState(former);
   async function save(): Promise<void> {
-    if (name !== item.card.name || text !== former) {
+    if (name !== item.name || text !== former) {
       await engine().things.editFact(item, name, text.trim());
       toast(t.saved);
     }
@@ -108,18 +108,19 @@ function ValueField(props: { name: string; text: string; autoFocus?: boolean; on
   );
 }
 
-export function RenameDialog({ item, onClose }: Closable & { item: VaultItem }): ReactNode {
+/** @param canFile Without an index, a new name needs a new version. */
+export function RenameDialog({ item, canFile, onClose }: Closable & { item: FiledItem; canFile: boolean }): ReactNode {
   const t = useTexts().editDialogs;
-  const [name, setName] = useState(item.card.name);
+  const [name, setName] = useState(item.name);
   async function save(): Promise<void> {
-    if (name !== item.card.name) {
+    if (name !== item.name) {
       await engine().things.rename(item, name);
       toast(t.saved);
     }
   }
   return (
     <FormDialog title={t.rename} action={t.save} isDisabled={!name.trim()} onSubmit={save} onClose={onClose}>
-      <Field label={t.name} hint={t.keepsOld} maxLength={LONGEST_NAME} value={name} onChange={setName} autoFocus />
+      <Field label={t.name} hint={!canFile && t.keepsOld} maxLength={LONGEST_NAME} value={name} onChange={setName} autoFocus />
     </FormDialog>
   );
 }

@@ -11,7 +11,7 @@ interface LongListProps<Item> {
   readonly items: readonly Item[];
   /** The item that has the focus at first. */
   readonly firstFocus?: string;
-  /** Draws a row, which is one link. */
+  /** Draws a row, which is one link or has one checkbox. */
   readonly children: (item: Item) => ReactNode;
 }
 
@@ -38,7 +38,7 @@ export function LongList<Item extends { id: string }>({ label, items, firstFocus
   useEffect(() => {
     if (shouldFocus.current) {
       shouldFocus.current = false;
-      list.current?.querySelector<HTMLElement>("[data-focused] a")?.focus();
+      list.current?.querySelector<HTMLElement>("[data-focused] :is(a, input)")?.focus();
     }
   }, [focused]);
 

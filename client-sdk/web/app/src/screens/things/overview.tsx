@@ -1,35 +1,44 @@
-import type { VaultItem, VaultQuota } from "@custodian/client/vault";
-import { ChevronRight, FolderLock, Plus, Search, SearchX, Upload } from "lucide-react";
-import { type ReactNode, use, useDeferredValue, useMemo, useState } from "react";
-import { engine } from "../../page/engine.js";
+import type { VaultQuota } from "@custodian/client/vault";
+import { ChevronRight, FolderInput, FolderLock, FolderPlus, FolderUp, Pencil, Plus, Trash2, Upload } from "lucide-react";
+import { type ReactNode, use, useMemo, useState } from "react";
+import { FileTrigger } from "react-aria-components";
+import type { Listing } from "../../engine/things/filing.js";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
-import { useQuery } from "../../page/work.js";
-import { Button } from "../../ui/button.js";
+import type { Query } from "../../page/work.js";
+import { Button, IconButton } from "../../ui/button.js";
+import { Notice } from "../../ui/notice.js";
 import { Loaded } from "../../ui/problem-notice.js";
 import { Empty, Screen } from "../../ui/screen.js";
-import { addFiles, DropArea, FileButton } from "./adding-files.js";
+import { addFiles, addMany, DropArea, FileButton } from "./adding-files.js";
+import { filesOfFolder } from "./dropped.js";
 import { AddFactDialog } from "./edit-dialogs.js";
-import { LongList } from "./long-list.js";
-import { searchIn } from "./search.js";
-import { iconOf, IsReadOnly, useWords } from "./words.js";
+import { type FolderEntry, folderEntries, isWithin } from "./entries.js";
+import { type Filing, useFiling } from "./filing.js";
+import { Found, type Looking, Tool } from "./found.js";
+import { IsReadOnly, useWords } from "./words.js";
 
-interface OverviewProps {
-  readonly search: string;
-  readonly onSearch: (search: string) => void;
-  readonly lastOpened: string | undefined;
+interface OverviewProps extends Looking {
+  readonly query: Query<Listing & { room: VaultQuota | undefined }>;
+  /** The screen shows the top if no folder has this id. */
+  readonly folderId: string | undefined;
 }
 
-export function Overview(props: OverviewProps): ReactNode {
+export function Overview({ query, folderId, ...looking }: OverviewProps): ReactNode {
   const t = useTexts().thingsOverview;
   const ofSheet = useTexts().sheetVault;
-  const query = useQuery(async () => ({ items: await engine().things.list(), room: await engine().things.room() }));
+  const listing = query.data;
+  const folders = useMemo(() => (listing ? folderEntries(listing.folders, listing.items) : []), [listing]);
+  const folder = folders.find(({ id }) => id === folderId);
+  const into = folder?.path ?? "";
+  const filing = useFiling(listing);
   const [isAdding, setIsAdding] = useState(false);
   const isReadOnly = use(IsReadOnly);
   const { empty, emptyAdvice } = { ...t, ...(isReadOnly && ofSheet) };
+  const hasAny = listing !== undefined && listing.items.length + folders.length + listing.trash.length > 0;
   const actions = !isReadOnly && (
     <>
-      <FileButton look="primary" icon={Upload} allowsMultiple onChoose={addFiles}>
+      <FileButton look="primary" icon={Upload} allowsMultiple onChoose={(files) => addFiles(files, into)}>
         {t.addFiles}
       </FileButton>
       <Button icon={Plus} onPress={() => setIsAdding(true)}>
@@ -37,79 +46,95 @@ export function Overview(props: OverviewProps): ReactNode {
       </Button>
     </>
   );
+  const tools = !isReadOnly && listing && <FolderTools into={into} filing={listing.canFile ? filing : undefined} />;
   return (
-    <Screen title={useWords().title} actions={Boolean(query.data?.items.length) && actions}>
-      {!isReadOnly && <DropArea />}
-      <Loaded query={query}>
-        {({ items, room }) =>
-          items.length > 0 ? (
-            <Found {...props} items={items} room={isReadOnly ? undefined : room} />
-          ) : (
-            <Empty icon={FolderLock} title={empty} actions={actions}>
-              {emptyAdvice}
-            </Empty>
-          )
-        }
-      </Loaded>
-      {isAdding && <AddFactDialog items={query.data?.items ?? []} onClose={() => setIsAdding(false)} />}
-    </Screen>
+    <div className="stack tight">
+      {folder && <Way folder={folder} folders={folders} filing={isReadOnly ? undefined : filing} />}
+      <Screen title={useWords().title} heading={folder && <bdi>{folder.name}</bdi>} actions={hasAny && actions}>
+        {!isReadOnly && <DropArea into={into} />}
+        {listing && <IndexNotice {...listing} />}
+        {filing.shown}
+        <Loaded query={query}>
+          {(loaded) =>
+            hasAny ? (
+              <>
+                <Found {...looking} listing={loaded} folders={folders} path={into} filing={filing} tools={tools} />
+                {!isReadOnly && loaded.room && <Room {...loaded.room} />}
+              </>
+            ) : (
+              <Empty
+                icon={FolderLock}
+                title={empty}
+                actions={
+                  actions && (
+                    <>
+                      {actions}
+                      <div className="first-tools">{tools}</div>
+                    </>
+                  )
+                }
+              >
+                {emptyAdvice}
+              </Empty>
+            )
+          }
+        </Loaded>
+        {isAdding && <AddFactDialog items={listing?.items ?? []} into={into} onClose={() => setIsAdding(false)} />}
+      </Screen>
+    </div>
   );
 }
 
-function Found({ items, room, search, onSearch, lastOpened }: OverviewProps & { items: VaultItem[]; room?: VaultQuota }): ReactNode {
-  const t = useTexts().thingsOverview;
-  const words = useWords();
-  const formats = useFormats();
-  const typed = useDeferredValue(search);
-  const find = useMemo(() => searchIn(items), [items]);
-  const found = useMemo(() => find(typed), [find, typed]);
-  const [firstFocus, setFirstFocus] = useState(lastOpened);
+function FolderTools({ into, filing }: { into: string; filing: Filing | undefined }): ReactNode {
+  const t = useTexts().folders;
   return (
-    <div className="stack things">
-      <div className="search">
-        <Search />
-        <input
-          className="input"
-          type="search"
-          aria-label={t.search}
-          placeholder={t.search}
-          autoComplete="off"
-          spellCheck={false}
-          value={search}
-          onFocus={() => setFirstFocus(undefined)}
-          onChange={(event) => onSearch(event.target.value)}
-        />
-      </div>
-      <div className="summary muted small">
-        <span role="status">{(typed.trim() ? t.found : t.count)(formats.number(found.length))}</span>
-        {room && <Room {...room} />}
-      </div>
-      {found.length > 0 ? (
-        <LongList label={words.title} items={found} firstFocus={firstFocus}>
-          {(item) => {
-            const Icon = iconOf(item);
-            return (
-              <a className="row" href={`${words.route}/${item.id}`}>
-                <span className="tile">
-                  <Icon />
-                </span>
-                <div className="words">
-                  <div>
-                    <bdi>{words.nameOf(item)}</bdi>
-                  </div>
-                  <div className="muted small">{words.detailOf(item)}</div>
-                </div>
-                <ChevronRight />
-              </a>
-            );
-          }}
-        </LongList>
-      ) : (
-        <Empty icon={SearchX} title={t.nothing} actions={<Button onPress={() => onSearch("")}>{t.showAll}</Button>}>
-          {t.nothingAdvice}
-        </Empty>
+    <>
+      {filing && <Tool icon={FolderPlus} label={t.newFolder} onPress={() => filing.makeFolder(into)} />}
+      <FileTrigger acceptDirectory onSelect={(files) => addMany(filesOfFolder(files ?? []), into)}>
+        <Tool icon={FolderUp} label={t.addFolder} />
+      </FileTrigger>
+    </>
+  );
+}
+
+/** The links to the folders above, and what the person can do with this one. */
+function Way({ folder, folders, filing }: { folder: FolderEntry; folders: readonly FolderEntry[]; filing?: Filing }): ReactNode {
+  const t = useTexts().folders;
+  const { title, routeOf } = useWords();
+  const above = folders.filter(({ path }) => isWithin(folder.folder, path)).sort((one, other) => one.path.length - other.path.length);
+  return (
+    <div className="way">
+      <nav aria-label={t.way}>
+        {[undefined, ...above].map((step) => (
+          <a key={step?.id ?? ""} href={routeOf(step)}>
+            <bdi>{step?.name ?? title}</bdi>
+            <ChevronRight />
+          </a>
+        ))}
+      </nav>
+      {filing && (
+        <>
+          <IconButton icon={Pencil} label={t.renameThis} onPress={() => filing.rename(folder)} />
+          <IconButton icon={FolderInput} label={t.moveThis} onPress={() => filing.move([folder])} />
+          <IconButton
+            icon={Trash2}
+            label={t.deleteThis}
+            onPress={() => filing.trash([folder], () => location.replace(routeOf(above.at(-1))))}
+          />
+        </>
       )}
     </div>
+  );
+}
+
+function IndexNotice({ state }: Listing): ReactNode {
+  const t = useTexts().folders;
+  return (
+    (state === "damaged" || state === "newer") && (
+      <Notice tone="warning" title={t[state]}>
+        {t[`${state}Advice`]}
+      </Notice>
+    )
   );
 }
 
@@ -118,12 +143,12 @@ function Room({ used, limit, oldVersions }: VaultQuota): ReactNode {
   const { size } = useFormats();
   const isTight = used > 0.8 * limit;
   return (
-    <span className={`room ${isTight ? "warning" : "info"}`}>
+    <p className={`room muted small ${isTight ? "warning" : "info"}`}>
       {t.room(size(used), size(limit))}
       {isTight && oldVersions > 0 && `. ${t.old(size(oldVersions))}`}
       <span className="gauge">
         <span style={{ width: `${Math.min(100, (100 * used) / limit)}%` }} />
       </span>
-    </span>
+    </p>
   );
 }

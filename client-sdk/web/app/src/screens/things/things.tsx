@@ -1,16 +1,31 @@
 import { type ReactNode, useState } from "react";
+import { engine } from "../../page/engine.js";
 import { useRoute } from "../../page/route.js";
+import { useQuery } from "../../page/work.js";
+import type { Order } from "./entries.js";
 import { Overview } from "./overview.js";
 import { ThingPage } from "./thing.js";
+import { Trash } from "./trash.js";
 import "./things.css";
+import "./folders.css";
 
-/** The list, or one thing. Back in the list, the person finds their search and their place again. */
+/** A folder, the trash, or one thing. Back in the list, the person finds their search and their place again. */
 export function Things(): ReactNode {
-  const [, id] = useRoute();
+  const [, place = "", folderId] = useRoute();
+  const query = useQuery(() => engine().things.list());
   const [search, setSearch] = useState("");
-  const [lastOpened, setLastOpened] = useState(id);
-  if (id && id !== lastOpened) {
-    setLastOpened(id);
+  const [order, setOrder] = useState<Order>("name");
+  const here = place === "in" ? folderId : place;
+  const [way, setWay] = useState<{ here?: string; before?: string }>({ here });
+  if (here !== way.here) {
+    setWay({ here, before: way.here });
   }
-  return id ? <ThingPage key={id} id={id} /> : <Overview search={search} onSearch={setSearch} lastOpened={lastOpened} />;
+  if (place === "trash") {
+    return <Trash query={query} lastOpened={way.before} />;
+  }
+  return place === "" || place === "in" ? (
+    <Overview key={folderId} {...{ query, folderId, search, order }} onSearch={setSearch} onOrder={setOrder} lastOpened={way.before} />
+  ) : (
+    <ThingPage key={place} id={place} listing={query.data} />
+  );
 }

@@ -1,33 +1,45 @@
 import type { VaultItem } from "@custodian/client/vault";
-import { Download, Eye, Trash2 } from "lucide-react";
+import { Download, Eye, RotateCcw, Trash2 } from "lucide-react";
 import { type ReactNode, use, useState } from "react";
 import type { Thing } from "../../engine/things/things.js";
 import { engine } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
+import { useAction } from "../../page/work.js";
 import { Preview } from "../../parts/things/preview.js";
-import { save } from "../../parts/things/saving.js";
+import { MOST_IN_MEMORY, save } from "../../parts/things/saving.js";
 import { Button, IconButton } from "../../ui/button.js";
 import { Dialog, FormDialog } from "../../ui/dialog.js";
 import { Badge } from "../../ui/notice.js";
+import { ProblemNotice } from "../../ui/problem-notice.js";
 import { Row, Rows, Section } from "../../ui/screen.js";
 import { toast } from "../../ui/toast.js";
 import { IsReadOnly } from "./words.js";
 
-export function Versions({ newest: { id }, older, sharedVersions }: Thing): ReactNode {
+export function Versions({ newest, isInTrash, older, sharedVersions }: Thing): ReactNode {
+  const { id, name } = newest;
+  const ofFolders = useTexts().folders;
+  const { run, isRunning, problem } = useAction();
   const t = useTexts().versions;
   const formats = useFormats();
-  const mayDelete = !use(IsReadOnly);
+  const mayChange = !use(IsReadOnly) && !isInTrash;
   const [shown, setShown] = useState<VaultItem>();
   const [doomed, setDoomed] = useState<{ title: string; versions: readonly number[] }>();
   async function remove(versions: readonly number[]): Promise<void> {
     await engine().things.removeOldVersions(id, versions);
     toast(t.deleted);
   }
+  function bringBack(item: VaultItem): void {
+    run(async () => {
+      await engine().things.bringBack(newest, item);
+      toast(ofFolders.broughtBack(item.version));
+    });
+  }
   return (
     <>
       {older.length > 0 && (
         <Section title={t.title}>
+          <ProblemNotice problem={problem} />
           <Rows>
             {older.map((item) => {
               const { version, changed, size } = item;
@@ -36,8 +48,20 @@ export function Versions({ newest: { id }, older, sharedVersions }: Thing): Reac
                   {sharedVersions.includes(version) && <Badge tone="info">{t.shared}</Badge>}
                   <div>
                     <IconButton icon={Eye} label={t.show(version)} onPress={() => setShown(item)} />
-                    <IconButton icon={Download} label={t.download(version)} onPress={() => void save(item)} />
-                    {mayDelete && (
+                    <IconButton
+                      icon={Download}
+                      label={t.download(version)}
+                      onPress={() => void save({ ...item, card: { ...item.card, name } })}
+                    />
+                    {mayChange && size <= MOST_IN_MEMORY && (
+                      <IconButton
+                        icon={RotateCcw}
+                        label={ofFolders.bringBack(version)}
+                        aria-disabled={isRunning || undefined}
+                        onPress={() => bringBack(item)}
+                      />
+                    )}
+                    {mayChange && (
                       <IconButton
                         icon={Trash2}
                         label={t.deleteOne(version)}
@@ -49,7 +73,7 @@ export function Versions({ newest: { id }, older, sharedVersions }: Thing): Reac
               );
             })}
           </Rows>
-          {mayDelete && older.length > 1 && (
+          {mayChange && older.length > 1 && (
             <div>
               <Button look="quiet" onPress={() => setDoomed({ title: t.deleteAll, versions: older.map(({ version }) => version) })}>
                 {t.deleteAll}

@@ -1,7 +1,9 @@
 /** How the screens name and picture a thing. */
+import type { FiledItem } from "@custodian/client/folders";
 import type { VaultItem } from "@custodian/client/vault";
 import { File, FileText, Image, type LucideIcon, StickyNote } from "lucide-react";
 import { createContext, use } from "react";
+import type { Folder } from "../../engine/things/filing.js";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
 import { SHEET_ROUTE } from "../../page/sheet-route.js";
@@ -15,7 +17,9 @@ interface Words {
   readonly title: string;
   /** The address of the list. That of a thing adds its id. */
   readonly route: string;
-  readonly nameOf: (item: VaultItem) => string;
+  /** Without a folder, it is the address of the list. */
+  readonly routeOf: (folder: Folder | undefined) => string;
+  readonly nameOf: (item: Pick<FiledItem, "name">) => string;
   /** Such as `1.2 MB · Saved on 26 December 2026`. */
   readonly detailOf: (item: VaultItem) => string;
 }
@@ -24,17 +28,20 @@ export function useWords(): Words {
   const t = useTexts().things;
   const formats = useFormats();
   const ofSheet = useTexts().sheetVault;
+  const [title, route] = use(IsReadOnly) ? [ofSheet.things, SHEET_ROUTE] : [t.title, "#/things"];
   return {
-    ...(use(IsReadOnly) ? { title: ofSheet.things, route: SHEET_ROUTE } : { title: t.title, route: "#/things" }),
-    nameOf: ({ card }) => card.name || t.unnamed,
+    title,
+    route,
+    routeOf: (folder) => (folder ? `${route}/in/${folder.id}` : route),
+    nameOf: ({ name }) => name || t.unnamed,
     detailOf: (item) => `${isFact(item) ? "" : `${formats.size(item.size)} · `}${t.saved} ${formats.date(item.changed)}`,
   };
 }
 
-export function iconOf(item: VaultItem): LucideIcon {
-  const { name, type } = item.card;
+export function iconOf(item: FiledItem): LucideIcon {
+  const { type } = item.card;
   if (isFact(item)) {
-    return usualFact(name)?.icon ?? StickyNote;
+    return usualFact(item.name)?.icon ?? StickyNote;
   }
   return type.startsWith("image/") ? Image : /^text\/|pdf|document/.test(type) ? FileText : File;
 }

@@ -1,0 +1,103 @@
+import { type FiledItem, type FolderEdit, type FoldersState, type TrashedItem, VaultFolders } from "@custodian/client/folders";
+import type { AttributeId, VaultClient } from "@custodian/client/vault";
+import type { OpenVault } from "../account/session.js";
+import { keyOf } from "./names.js";
+
+export interface Folder {
+  /** It stands for the folder in the address, which the browser keeps in its history. It is random, and ends with the worker. */
+  readonly id: string;
+  readonly path: string;
+}
+
+export interface Listing {
+  readonly state: FoldersState;
+  /** False if the vault takes no folders, names and trash. */
+  readonly canFile: boolean;
+  readonly folders: readonly Folder[];
+  readonly items: readonly FiledItem[];
+  readonly trash: readonly TrashedItem[];
+}
+
+const filings = new WeakMap<OpenVault, Filing>();
+
+/** All features of a vault share one. */
+export function filingOf(session: OpenVault): Filing {
+  const filing = filings.get(session) ?? new Filing(session);
+  filings.set(session, filing);
+  return filing;
+}
+
+/** The folders, names and trash of the open vault. */
+export class Filing {
+  #opened: { readonly vault: VaultClient; readonly folders: Promise<VaultFolders> } | undefined;
+  readonly #ids = new Map<string, string>();
+  /** The folders of new things that the index does not have yet. If the worker ends first, those things lie at the top. */
+  readonly #unsaved = new Map<AttributeId, string>();
+
+  constructor(private readonly session: OpenVault) {
+    session.afterRefresh = async () => (await this.folders()).refresh();
+  }
+
+  /** It reads the index anew after a failure, and after a new key. */
+  async folders(): Promise<VaultFolders> {
+    const { vault } = this.session;
+    const opened = (this.#opened = this.#opened?.vault === vault ? this.#opened : { vault, folders: VaultFolders.open(vault) });
+    return opened.folders.catch((thrown: unknown) => {
+      this.#opened = this.#opened === opened ? undefined : this.#opened;
+      throw thrown;
+    });
+  }
+
+  async list(): Promise<Listing> {
+    const folders = await this.folders();
+    const paths = new Set(folders.listFolders());
+    const spellings = new Map([...paths].map((path) => [keyOf(path), path]));
+    const spell = (path: string): string => {
+      const at = path.lastIndexOf("/");
+      const spelled = spellings.get(keyOf(path)) ?? (at < 0 ? path : spell(path.slice(0, at)) + path.slice(at));
+      paths.add(spelled);
+      return spelled;
+    };
+    const items = folders.list().map((item) => {
+      const unsaved = this.#unsaved.get(item.id);
+      return unsaved === undefined ? item : { ...item, folder: spell(unsaved) };
+    });
+    const { state } = folders;
+    return {
+      state,
+      canFile: state === "ready" || state === "damaged",
+      folders: [...paths].map((path) => ({ id: this.#idOf(path), path })),
+      items,
+      trash: folders.listTrash(),
+    };
+  }
+
+  /** The list shows the thing in its folder at once. The next {@link edit} stores that, so many uploads need few writes. */
+  fileLater(id: AttributeId, folder: string): void {
+    this.#unsaved.set(id, folder);
+  }
+
+  async edit(edits: readonly FolderEdit[]): Promise<void> {
+    const unsaved = [...this.#unsaved];
+    if (unsaved.length + edits.length > 0) {
+      await this.session.change(async () => {
+        await (await this.folders()).edit([...unsaved.map(([id, to]) => ({ kind: "move" as const, items: [id], to })), ...edits]);
+        unsaved.forEach(([id]) => this.#unsaved.delete(id));
+        edits.forEach((edit) => edit.kind === "moveFolder" && this.#moveIds(edit.path, edit.to));
+      });
+    }
+  }
+
+  /** So the person stays in a folder that they rename. */
+  #moveIds(path: string, to: string): void {
+    const moved = [...this.#ids].filter(([key]) => `${key}/`.startsWith(`${path}/`));
+    moved.forEach(([key]) => this.#ids.delete(key));
+    moved.forEach(([key, id]) => this.#ids.set(to + key.slice(path.length), id));
+  }
+
+  #idOf(path: string): string {
+    const id = this.#ids.get(path) ?? crypto.randomUUID();
+    this.#ids.set(path, id);
+    return id;
+  }
+}

@@ -1,0 +1,90 @@
+/** The rows of a list: folders and things, in their order. Pure. */
+import type { FiledItem } from "@custodian/client/folders";
+import type { Folder } from "../../engine/things/filing.js";
+import { folded, isFact } from "./search.js";
+
+export const ORDERS = ["name", "newest", "oldest", "largest"] as const;
+
+export type Order = (typeof ORDERS)[number];
+
+/** Its size and time are those of all that lies below it. */
+export interface FolderEntry extends Folder, Pick<FiledItem, "name" | "folder" | "size" | "changed"> {
+  readonly count: number;
+}
+
+export type Entry = FolderEntry | FiledItem;
+
+export function isFolder(entry: Entry): entry is FolderEntry {
+  return "path" in entry;
+}
+
+export function isThing(entry: Entry): entry is FiledItem {
+  return !isFolder(entry);
+}
+
+export function join(folder: string, name: string): string {
+  return folder === "" ? name : `${folder}/${name}`;
+}
+
+export function parentOf(path: string): string {
+  return path.slice(0, Math.max(0, path.lastIndexOf("/")));
+}
+
+export function isWithin(path: string, folder: string): boolean {
+  return `${path}/`.startsWith(`${folder}/`);
+}
+
+export function folderEntries(folders: readonly Folder[], items: readonly FiledItem[]): FolderEntry[] {
+  const entries = new Map(
+    folders.map(({ id, path }) => [
+      path,
+      { id, path, name: path.slice(path.lastIndexOf("/") + 1), folder: parentOf(path), count: 0, size: 0, changed: new Date(0) },
+    ]),
+  );
+  for (const { folder, size, changed } of items) {
+    for (let above = entries.get(folder); above; above = entries.get(above.folder)) {
+      above.count++;
+      above.size += size;
+      above.changed = changed > above.changed ? changed : above.changed;
+    }
+  }
+  return [...entries.values()];
+}
+
+/** Folders come first. By name, facts come before files, and `scan 2` before `scan 10`. */
+export function sorted<T extends Entry>(entries: readonly T[], order: Order, locale: string): T[] {
+  const { compare } = new Intl.Collator(locale, { numeric: true });
+  const rankOf = (entry: Entry): number =>
+    ({
+      name: Number(isThing(entry) && !isFact(entry)),
+      newest: -Number(entry.changed),
+      oldest: Number(entry.changed),
+      largest: -entry.size,
+    })[order];
+  return entries
+    .map((entry) => ({ entry, group: Number(isThing(entry)), rank: rankOf(entry) }))
+    .sort((one, other) => one.group - other.group || one.rank - other.rank || compare(one.entry.name, other.entry.name))
+    .map(({ entry }) => entry);
+}
+
+/** Makes a search that finds the entries whose name, file or folder has every typed word. One word at least is not in the folder alone. */
+export function searchIn(entries: readonly Entry[]): (typed: string) => Entry[] {
+  let keys: readonly { own: string; folder: string }[] | undefined;
+  return (typed) => {
+    const words = folded(typed).match(/\S+/g) ?? [];
+    keys ??= entries.map((entry) => ({
+      own: folded(`${entry.name} ${(isThing(entry) && entry.card.file) || ""}`),
+      folder: folded(entry.folder),
+    }));
+    return entries.filter((_, at) => {
+      const { own = "", folder = "" } = keys?.[at] ?? {};
+      return words.some((word) => own.includes(word)) && words.every((word) => own.includes(word) || folder.includes(word));
+    });
+  };
+}
+
+/** Leaves out what lies in a chosen folder, because it goes with that folder. */
+export function outermost(chosen: readonly Entry[]): Entry[] {
+  const folders = chosen.filter(isFolder);
+  return chosen.filter(({ folder }) => !folders.some(({ path }) => isWithin(folder, path)));
+}

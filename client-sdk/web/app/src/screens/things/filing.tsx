@@ -1,0 +1,128 @@
+import type { FiledItem, FolderEdit } from "@custodian/client/folders";
+import { CircleAlert, Trash2 } from "lucide-react";
+import { type ReactNode, useState } from "react";
+import type { Listing } from "../../engine/things/filing.js";
+import { engine } from "../../page/engine.js";
+import { useTexts } from "../../page/language.js";
+import { useAction } from "../../page/work.js";
+import { FormDialog } from "../../ui/dialog.js";
+import { ProblemNotice } from "../../ui/problem-notice.js";
+import { toast } from "../../ui/toast.js";
+import { RenameDialog } from "./edit-dialogs.js";
+import { type Entry, isFolder, isThing, isWithin } from "./entries.js";
+import { FolderNameDialog, MoveDialog } from "./folder-dialogs.js";
+
+type Change<T> = (chosen: readonly T[], onDone?: () => void) => void;
+
+/** What a screen can do with things and folders. Each step asks the person first if it must. */
+export interface Filing {
+  /** The open dialog, and the failure of a step that has none. */
+  readonly shown: ReactNode;
+  readonly isRunning: boolean;
+  readonly makeFolder: (into: string) => void;
+  readonly rename: (entry: Entry) => void;
+  readonly move: Change<Entry>;
+  readonly trash: Change<Entry>;
+  readonly restore: Change<FiledItem>;
+  readonly deleteForGood: Change<FiledItem>;
+}
+
+/** A dialog is about the entries as the person saw them, and stays if another device changes those. */
+type Question = { readonly onDone?: () => void } & (
+  | { readonly about: "makeFolder"; readonly into: string }
+  | { readonly about: "rename"; readonly entry: Entry }
+  | { readonly about: "move"; readonly chosen: readonly Entry[] }
+  | { readonly about: "shared"; readonly shared: number; readonly all: number; readonly trash: () => Promise<void> }
+  | { readonly about: "forGood"; readonly chosen: readonly FiledItem[] }
+);
+
+export function useFiling(listing: Listing | undefined): Filing {
+  const t = useTexts().trash;
+  const [question, ask] = useState<Question>();
+  const { run, isRunning, problem } = useAction();
+
+  async function restore(items: readonly string[], folders: readonly string[] = []): Promise<void> {
+    await engine().things.edit([...folders.map((path): FolderEdit => ({ kind: "makeFolder", path })), { kind: "restore", items }]);
+    toast(t.restored(items.length));
+  }
+
+  async function trash(chosen: readonly Entry[], onDone?: () => void): Promise<void> {
+    const paths = chosen.filter(isFolder).map(({ path }) => path);
+    const isGoing = (path: string): boolean => paths.some((going) => isWithin(path, going));
+    const things = [...chosen.filter(isThing), ...(listing?.items.filter(({ folder }) => isGoing(folder)) ?? [])];
+    const items = [...new Set(things.map(({ id }) => id))];
+    const folders = listing?.folders.map(({ path }) => path).filter(isGoing);
+    async function goOn(): Promise<void> {
+      await engine().things.edit([{ kind: "trash", items }, ...paths.map((path): FolderEdit => ({ kind: "trashFolder", path }))]);
+      const undo = (): void => void restore(items, folders).catch(() => toast(t.notUndone, CircleAlert));
+      toast(t.trashed(items.length), Trash2, { label: t.undo, onPress: undo });
+      onDone?.();
+    }
+    const shared = await engine().things.countShared(items);
+    if (shared > 0) {
+      ask({ about: "shared", shared, all: items.length, trash: goOn });
+    } else {
+      await goOn();
+    }
+  }
+
+  return {
+    shown: (
+      <>
+        {problem && (
+          <div ref={bringIntoView}>
+            <ProblemNotice problem={problem} />
+          </div>
+        )}
+        {question && listing && <Asking question={question} listing={listing} onClose={() => ask(undefined)} />}
+      </>
+    ),
+    isRunning,
+    makeFolder: (into) => ask({ about: "makeFolder", into }),
+    rename: (entry) => ask({ about: "rename", entry }),
+    move: (chosen, onDone) => ask({ about: "move", chosen, onDone }),
+    trash: (chosen, onDone) => run(() => trash(chosen, onDone)),
+    restore: (chosen, onDone) => run(() => restore(chosen.map(({ id }) => id)).then(onDone)),
+    deleteForGood: (chosen, onDone) => ask({ about: "forGood", chosen, onDone }),
+  };
+}
+
+/** The person may be far down in a list. */
+function bringIntoView(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: "nearest" });
+}
+
+function Asking({ question, listing, onClose }: { question: Question; listing: Listing; onClose: () => void }): ReactNode {
+  const t = useTexts().trash;
+  const ofThing = useTexts().thing;
+  switch (question.about) {
+    case "makeFolder":
+      return <FolderNameDialog into={question.into} listing={listing} onClose={onClose} />;
+    case "rename":
+      return isFolder(question.entry) ? (
+        <FolderNameDialog into={question.entry.folder} former={question.entry} listing={listing} onClose={onClose} />
+      ) : (
+        <RenameDialog item={question.entry} canFile={listing.canFile} onClose={onClose} />
+      );
+    case "move":
+      return <MoveDialog chosen={question.chosen} listing={listing} onDone={question.onDone} onClose={onClose} />;
+    case "shared":
+      return (
+        <FormDialog title={t.shared} action={ofThing.delete} isDangerous onSubmit={question.trash} onClose={onClose}>
+          <p>{t.endsShares(question.shared, question.all)}</p>
+        </FormDialog>
+      );
+    case "forGood": {
+      const remove = async (): Promise<void> => {
+        await engine().things.emptyTrash(question.chosen);
+        toast(t.deleted);
+        question.onDone?.();
+      };
+      return (
+        <FormDialog title={t.forGoodTitle(question.chosen.length)} action={t.forGood} isDangerous onSubmit={remove} onClose={onClose}>
+          <p>{t.forGoodEffect}</p>
+        </FormDialog>
+      );
+    }
+  }
+}
