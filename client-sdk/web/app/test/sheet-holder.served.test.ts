@@ -1,5 +1,6 @@
 /** The screens for somebody who has the code of a recovery sheet. The SDK makes the sheets. */
 import { expect, test } from "vitest";
+import { VaultFolders } from "../../sdk/src/folders/index.js";
 import { makeRoot } from "../../sdk/src/new-key/index.js";
 import { beginSheet, deleteSheet, listSheets, type SheetKind, stopSheet, tidySheets } from "../../sdk/src/sheets/index.js";
 import { VaultClient } from "../../sdk/src/vault/index.js";
@@ -62,6 +63,7 @@ async function storedBy({ page }: Tab): Promise<string> {
 test("Holder_WithTheLinkAndNoLogin_WaitsReadsAndExportsAndLeavesNothing", async () => {
   const { vault, address, code, link, state } = await ownerWithSheet("trusted", 2000);
   await vault.putVersion(address.id, "2 Side Road", address.card);
+  await (await VaultFolders.open(vault)).edit([{ kind: "makeFolder", path: "Will/Copies" }]);
   const tab = await app.newDevice();
   const sent: string[] = [];
   tab.page.context().on("request", (request) => sent.push(request.url(), JSON.stringify(request.headers()), request.postData() ?? ""));
@@ -85,8 +87,11 @@ test("Holder_WithTheLinkAndNoLogin_WaitsReadsAndExportsAndLeavesNothing", async 
   await tab.seesHeading("The waiting time is over");
   await tab.inspect("holder-ready");
   await tab.press("Open the sheet");
-  await eventually(() => rowsOf(tab, "Stored things")).toEqual(["Address"]);
+  await eventually(() => rowsOf(tab, "Stored things")).toEqual(["Will", "Address"]);
   await tab.inspect("holder-things");
+  await open(tab, "Will", "Stored things");
+  expect([await rowsOf(tab, "Stored things"), await tab.page.getByRole("main").getByRole("button").count()]).toEqual([["Copies"], 0]);
+  await tab.page.goBack();
   await open(tab, "Address", "Stored things");
   await tab.sees("2 Side Road");
   await tab.inspect("holder-thing");

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { FreeNames, tidy } from "../src/engine/things/names.js";
 import { dayOf, displayOf, MIB, textOf } from "../src/parts/things/content.js";
-import { searchIn } from "../src/screens/things/search.js";
+import { folderEntries, ORDERS, outermost, searchIn, sorted } from "../src/screens/things/entries.js";
 
 test.each([
   ["image/png", 1, "picture"],
@@ -47,17 +47,41 @@ test("Name_TakenInAnyCase_GetsTheNextNumber", () => {
   ]);
 });
 
-test("Search_WordsInAnyOrderCaseOrAccent_FindsFactsFirst", () => {
-  const item = (name: string, file?: string) => ({
-    id: name,
-    version: 1,
-    size: 1,
-    changed: new Date(),
-    card: { name, file, type: "text/plain" },
-  });
-  const find = searchIn([item("Alte Straße", "lease.txt"), item("Café"), item("Neue Straße")]);
+function item(name: string, file?: string, folder = "", size = 1) {
+  return { id: name, name, folder, version: 1, size, changed: new Date(100 - size), card: { name: "former", file, type: "text/plain" } };
+}
 
-  const found = ["STRASSE", "cafe\u0301 ", "lease alte", ".*"].map((typed) => find(typed).map(({ id }) => id));
+test("Search_WordsInAnyOrderCaseOrAccent_FindsNamesFilesAndFolders", () => {
+  const find = searchIn([item("Alte Straße", "lease.txt"), item("Café"), item("Neue Straße", undefined, "Flat")]);
 
-  expect(found).toEqual([["Neue Straße", "Alte Straße"], ["Café"], ["Alte Straße"], []]);
+  const found = ["STRASSE", "cafe\u0301 ", "lease alte", ".*", "flat str", "flat"].map((typed) => find(typed).map(({ id }) => id));
+
+  expect(found).toEqual([["Alte Straße", "Neue Straße"], ["Café"], ["Alte Straße"], [], ["Neue Straße"], []]);
+});
+
+test("Order_EachOne_HasFoldersFirstAndCountsNumbersInNames", () => {
+  const things = [item("scan 10", "f", "", 3), item("Scan 2", "f", "", 2), item("Tax number")];
+  const all = [...things, ...folderEntries([{ id: "z", path: "z" }], [])];
+
+  expect(
+    ORDERS.map((order) =>
+      sorted(all, order, "en")
+        .map(({ name }) => name)
+        .join(),
+    ),
+  ).toEqual(["z,Tax number,Scan 2,scan 10", "z,Tax number,Scan 2,scan 10", "z,scan 10,Scan 2,Tax number", "z,scan 10,Scan 2,Tax number"]);
+});
+
+test("Folder_WithOthersBelowIt_CountsAndTakesAlongAllInThem", () => {
+  const things = [item("deep", "f", "a/b", 2), item("near", "f", "a", 3), item("beside", "f", "ab")];
+  const folders = folderEntries(
+    ["a", "a/b"].map((path) => ({ id: path, path })),
+    things,
+  );
+
+  expect(folders).toMatchObject([
+    { name: "a", count: 2, size: 5 },
+    { name: "b", folder: "a", count: 1, size: 2 },
+  ]);
+  expect(outermost([...folders, ...things]).map(({ id }) => id)).toEqual(["a", "beside"]);
 });

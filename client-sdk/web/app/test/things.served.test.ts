@@ -1,9 +1,11 @@
 import { randomBytes } from "node:crypto";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import type { Route } from "playwright-core";
 import { expect, test } from "vitest";
 import { makeRoot } from "../../sdk/src/new-key/index.js";
 import { Person } from "../../sdk/test/harness/person.js";
+import { APP } from "../../sdk/test/harness/servers.js";
 import { custody, realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { longTest } from "./harness/long.js";
@@ -68,7 +70,11 @@ test("Things_APassportAndFacts_AreStoredShownChangedFoundAndDeleted", async () =
   await tab.sees("Königstraße 1");
   await tab.press("Close");
   expect(await downloaded(tab, "Download version 1")).toEqual({ name: "Büro.txt", content: Buffer.from("Königstraße 1") });
+  await tab.press("Bring back version 1");
+  await tab.sees("Königstraße 1");
   await tab.press("Delete version 1");
+  await tab.press("Delete");
+  await tab.press("Delete version 2");
   await tab.press("Delete");
   await tab.seesNoMore("Earlier versions");
 
@@ -76,10 +82,15 @@ test("Things_APassportAndFacts_AreStoredShownChangedFoundAndDeleted", async () =
   await tab.fill("Search", "img");
   await open(tab, "Passport");
   await tab.press("Delete");
-  await tab.sees("All 2 versions are deleted");
-  await tab.press("Delete");
   await tab.sees("Nothing found");
-  expect(await contentsOf(vault)).toEqual({ Büro: "Marktplatz 2", "Date of birth": "1990-04-17", "Tax number": "12 345" });
+  await tab.press("Trash (1)");
+  await open(tab, "Passport", "Trash");
+  await tab.sees("This is in the trash");
+  await tab.inspect("thing-trashed");
+  await tab.press("Delete for good");
+  await tab.press("Delete for good");
+  await tab.sees("The trash is empty");
+  expect(await contentsOf(vault)).toEqual({ Büro: "Königstraße 1", "Date of birth": "1990-04-17", "Tax number": "12 345" });
   expect(vault.listOldVersions()).toEqual([]);
 });
 
@@ -102,16 +113,17 @@ test("Drop_HostileEmptyAndLikeNamedFiles_AreStoredAndNeverRun", async () => {
   await tab.sees("page (2).html");
   await drop(tab, { hollow: {} });
   await tab.sees("That folder has no files");
-  await eventually(() => rowsOf(tab)).toEqual([name, "logo.svg", "page (2).html", "page.html", "trip/day/notes.txt", "trip/empty.txt"]);
+  await eventually(() => rowsOf(tab)).toEqual(["trip", name, "logo.svg", "page (2).html", "page.html"]);
   await tab.inspect("things-hostile");
 
   for (const [thing, shown] of [
     ["page.html", "Only pictures and plain text"],
     ["logo.svg", "Only pictures and plain text"],
-    ["trip/day/notes.txt", "<b>bold</b>"],
-    ["trip/empty.txt", "This is empty"],
+    ["notes.txt", "<b>bold</b>"],
+    ["empty.txt", "This is empty"],
     [name, "This picture cannot be shown"],
   ] as const) {
+    await tab.fill("Search", thing);
     await open(tab, thing);
     await tab.sees(shown);
     expect(await tab.page.locator("main :is(img, iframe, object, embed, b), :text('Displayed')").count()).toBe(0);
@@ -157,6 +169,23 @@ longTest("Upload_BrokenOffByTheNetworkAndAReload_GoesOnAndAsksAboutAnOutdatedOne
   await tab.press("Store it");
   await tab.sees("Version 2");
 
+  // A renaming beside an upload keeps the new name and the new content.
+  const rename = async (name: string) => {
+    await tab.press("Rename");
+    await tab.fill("Name", name);
+    await tab.press("Save");
+    await tab.seesHeading(name);
+  };
+  await rename("Draft");
+  const held = new Promise<Route>((resolve) => void profile.route(uploads, resolve, { times: 1 }));
+  await choose(tab, "New version", file("scan.pdf", "last"));
+  const upload = await held;
+  await rename("Scan");
+  await upload.continue();
+  await tab.sees("Version 3");
+  await tab.seesNoMore("Transfers");
+  await tab.seesHeading("Scan");
+
   // The vault stores a small file, and the app does not learn that.
   await tab.page.goBack();
   await profile.route(answers, (route) => route.abort());
@@ -173,14 +202,17 @@ longTest("Upload_BrokenOffByTheNetworkAndAReload_GoesOnAndAsksAboutAnOutdatedOne
   await eventually(() => pieces).toBe(1);
   await tab.press("Cancel unwanted.mp4");
   await eventually(() => tab.page.evaluate(countEncryptedCopies)).toBe(0);
-  expect(await contentsOf(vault)).toEqual({ "film.mp4": large, "note.txt": "once", Scan: large });
+  expect(await contentsOf(vault)).toEqual({ "film.mp4": large, "note.txt": "once", Draft: "last" });
   expect(vault.list()).toHaveLength(3);
 });
 
-longTest("Form_TheLoginEndsAndAnotherTabChangesTheThing_LosesNothing", async () => {
+longTest("Form_AtAVaultWithoutAnIndexTheLoginEndsAndAnotherTabChangesTheThing_LosesNothing", async () => {
   const person = new Person();
   const vault = await person.settleIn();
-  const tab = await (await app.newDevice()).enter(person);
+  const tab = await app.newDevice();
+  const headers = { "content-type": "application/grpc-web", "grpc-status": "12", "access-control-expose-headers": "grpc-status" };
+  await tab.page.context().route("**/*/GetIndex", (route) => route.fulfill({ headers }));
+  await tab.enter(person);
   await tab.press("Add a fact");
   await tab.press("Address");
   await tab.fill("Details", "1 Mill Lane\nYork");
@@ -204,6 +236,16 @@ longTest("Form_TheLoginEndsAndAnotherTabChangesTheThing_LosesNothing", async () 
   await tab.press("Delete");
   await tab.sees("Another device or tab has changed this");
   expect(await contentsOf(vault)).toEqual({ Address: "2 High Street" });
+
+  await other.page.goto(`${APP}/#/things`);
+  await drop(other, { trip: { "notes.txt": "x" } });
+  await open(other, "trip/notes.txt");
+  await other.press("Rename");
+  await other.fill("Name", "Notes");
+  await other.press("Save");
+  await other.seesHeading("Earlier versions");
+  expect(await other.control("Move").count()).toBe(0);
+  expect(await contentsOf(vault)).toEqual({ Address: "2 High Street", Notes: "x" });
 });
 
 longTest("List_TenThousandThings_DrawsFewRowsAndReachesAll", async () => {
@@ -215,7 +257,7 @@ longTest("List_TenThousandThings_DrawsFewRowsAndReachesAll", async () => {
   const focused = () => tab.page.locator("li:has(a:focus)").getAttribute("aria-posinset");
 
   await tab.sees("10,000 things");
-  await tab.page.getByRole("searchbox").press("Tab");
+  await tab.control("Select").press("Tab");
   await tab.page.keyboard.press("End");
   await eventually(focused).toBe("10000");
   await tab.sees("Thing 9995");
@@ -238,9 +280,9 @@ function multiplyTheList(): void {
     constructor() {
       super();
       this.port1.addEventListener("message", ({ data }) => {
-        const one = data?.value?.[0];
+        const one = data?.value?.items?.[0];
         if (one?.card?.name === "Many") {
-          data.value = Array.from({ length: 10_000 }, (_, at) => ({ ...one, id: `id${at}`, card: { ...one.card, name: `Thing ${at}` } }));
+          data.value.items = Array.from({ length: 10_000 }, (_, at) => ({ ...one, id: `id${at}`, name: `Thing ${at}` }));
         }
       });
     }

@@ -52,6 +52,13 @@ export async function drop({ page }: Tab, dropped: Folder): Promise<void> {
   }
 }
 
+/** Writes a folder to the disk, and adds it by the button. */
+export async function chooseFolder(tab: Tab, name: string, folder: Folder): Promise<void> {
+  const place = join(await mkdtemp(join(realm.folder, "chosen-")), name);
+  await write(place, folder);
+  await choose(tab, "Add a folder", place);
+}
+
 async function write(place: string, folder: Folder): Promise<void> {
   await mkdir(place, { recursive: true });
   for (const [name, content] of Object.entries(folder)) {

@@ -1,0 +1,123 @@
+import { expect, test } from "vitest";
+import { bytesOf, randomBytes } from "../../src/base/bytes.js";
+import { updates } from "../../src/folders/format.js";
+import { VaultFolders } from "../../src/folders/index.js";
+import { Vault } from "../../src/generated/custodian/vault/v1/vault_pb.js";
+import { hashOf } from "../../src/vault/formats/forms.js";
+import { sealPadded } from "../../src/vault/formats/jose.js";
+import { withOwn } from "../../src/vault/formats/keyring.js";
+import type { VaultClient } from "../../src/vault/index.js";
+import { VAULT } from "../harness/line.js";
+import { opened } from "../vault/opened.js";
+import { friends, sharedText } from "../vault/people.js";
+
+const pathsIn = (folders: VaultFolders) => folders.list().map(({ folder, name }) => `${folder}/${name}`);
+
+test("Edit_AnotherDeviceWritesFirst_LosesNeitherEditNorANewAttribute", async () => {
+  const { vault, line, otherDevice } = await opened();
+  const scan = await vault.put("1", { name: "Scan" });
+  const second = await otherDevice();
+  const [mine, theirs] = [await VaultFolders.open(vault), await VaultFolders.open(second)];
+  line.on([VAULT], "PutIndex", async (_, send) => {
+    line.mend();
+    await theirs.edit([{ kind: "move", items: [(await second.put("2", { name: "Bill" })).id], to: "Taxes" }]);
+    return send();
+  });
+
+  await mine.edit([
+    { kind: "move", items: [scan.id], to: "taxes/2026" },
+    { kind: "rename", item: scan.id, name: "Lease" },
+  ]);
+  await mine.edit([{ kind: "makeFolder", path: "TAXES" }]);
+  await theirs.refresh();
+
+  expect([mine, theirs].map(pathsIn)).toEqual(Array(2).fill(["Taxes/Bill", "Taxes/2026/Lease"]));
+  expect([line.sent("PutIndex").length, vault.listOldVersions()]).toEqual([2, []]);
+});
+
+test("Trash_OfASharedAttribute_EndsTheGrantThatAMoveAndARenamingKept", async () => {
+  const { anna, ben, address, share } = await friends();
+  const folders = await VaultFolders.open(anna.vault);
+  await share(await anna.otherDevice());
+
+  await folders.edit([
+    { kind: "move", items: [address.id], to: "Home" },
+    { kind: "rename", item: address.id, name: "Flat" },
+  ]);
+  await ben.vault.refresh();
+  expect(await sharedText(ben.vault)).toBe("1 Mill Lane");
+  await folders.edit([{ kind: "trashFolder", path: "Home" }]);
+  expect([folders.list(), folders.listFolders(), folders.listTrash()]).toMatchObject([[], [], [{ name: "Flat" }]]);
+  await folders.edit([{ kind: "restore", items: [address.id] }]);
+
+  expect(pathsIn(folders)).toEqual(["Home/Flat"]);
+  await expect(sharedText(ben.vault)).rejects.toMatchObject({ failure: "grantEnded" });
+});
+
+test("EmptyTrash_AfterEditsOfAnotherDevice_DeletesOnlyWhatWasSeenAndIsStillThere", async () => {
+  const { vault, otherDevice } = await opened();
+  const put = async (name: string) => (await vault.put(name, { name })).id;
+  const [gone, restored, changed, unseen] = [await put("gone"), await put("restored"), await put("changed"), await put("unseen")];
+  const mine = await VaultFolders.open(vault);
+  await mine.edit([{ kind: "trash", items: [gone, restored, changed] }]);
+  const seen = mine.listTrash();
+  const second = await otherDevice();
+  await second.putVersion(changed, "new", { name: "changed" });
+  await (
+    await VaultFolders.open(second)
+  ).edit([
+    { kind: "restore", items: [restored] },
+    { kind: "trash", items: [changed, unseen] },
+  ]);
+
+  expect(await mine.emptyTrash(seen)).toBe(1);
+  expect(vault.list().map(({ id }) => id)).toEqual([changed, restored, unseen]);
+});
+
+test("Index_ThroughANewRootAndNewKeys_IsReadAndEditedByADeviceThatMissedThem", async () => {
+  const { vault, line, otherDevice } = await opened();
+  const mine = await VaultFolders.open(vault);
+  await mine.edit([{ kind: "makeFolder", path: "Before" }]);
+  const second = await otherDevice();
+  line.on([VAULT], "PutIndex", (_, send) => (line.mend(), second.replaceKeys().then(send)));
+
+  await mine.edit([{ kind: "makeFolder", path: "During" }]);
+  await second.replaceKeys();
+  await (await VaultFolders.open(second)).edit([{ kind: "makeFolder", path: "Later" }]);
+  await mine.refresh();
+  await vault.changeRoot(randomBytes(32));
+
+  expect([mine.state, mine.listFolders()]).toEqual(["ready", ["Before", "During", "Later"]]);
+  await expect(mine.edit([{ kind: "makeFolder", path: "No" }])).rejects.toMatchObject({ failure: "rootIsChanging" });
+});
+
+test.each([
+  ["damaged", "{", ["New"]],
+  ["newer", '{"v":2}', "refused"],
+  ["unsupported", undefined, "refused"],
+])("Index_That_Is_%s_HidesNoAttribute", async (state, json, afterEdit) => {
+  const { vault, line } = await opened();
+  await vault.put("1", { name: "Scan" });
+  if (json) {
+    await storeIndex(vault, json);
+  } else {
+    line.on(
+      [VAULT],
+      "GetIndex",
+      async () => new Response(null, { headers: { "content-type": "application/grpc-web", "grpc-status": "12" } }),
+    );
+  }
+
+  const folders = await VaultFolders.open(vault);
+
+  expect([folders.state, pathsIn(folders)]).toEqual([state, ["/Scan"]]);
+  const editing = folders.edit([{ kind: "makeFolder", path: "New" }]).then(async () => (await VaultFolders.open(vault)).listFolders());
+  expect(await editing.catch(({ failure }) => failure)).toEqual(afterEdit);
+});
+
+async function storeIndex({ session }: VaultClient, json: string): Promise<void> {
+  const keyring = await session.openKeyring();
+  const index = bytesOf(await withOwn(keyring, (own) => sealPadded("index", bytesOf(json), own)));
+  const update = await updates.sign({ v: 1, ...session.account, index: hashOf(index) }, keyring.signing);
+  await session.calls.unary(Vault.method.putIndex, { update, index });
+}
