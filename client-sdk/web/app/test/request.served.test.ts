@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
+import { VaultFolders } from "../../sdk/src/folders/index.js";
 import type { Request } from "../../sdk/src/vault/formats/request.js";
 import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { opened } from "../../sdk/test/vault/opened.js";
@@ -163,6 +164,9 @@ longTest("Request_BadLinksHostileTextsAndALostReply_ShareOnlyWhatWasAgreedAndOnc
       text: `Hello${"\n".repeat(300)}<b>you</b>`,
     },
   });
+  // The newest thing with a fitting name would be proposed, if it were not in the trash.
+  const former = await vault.put("9 Former Street", { name: "Address" });
+  await (await VaultFolders.open(vault)).edit([{ kind: "trash", items: [former.id] }]);
   await tab.visit(hostile);
   await tab.sees("Alex Doe");
   await tab.sees("1 Mill Lane");

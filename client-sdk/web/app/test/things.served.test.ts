@@ -29,19 +29,20 @@ test("Things_APassportAndFacts_AreStoredShownChangedFoundAndDeleted", async () =
   await tab.press("Save");
   await open(tab, "IMG_0042.png");
   await eventually(() => tab.page.getByAltText("IMG_0042.png").evaluate((image: HTMLImageElement) => image.naturalWidth)).toBe(480);
+
+  const home = await person.home();
+  const command = (...words: string[]) => custody(home, ["vault", ...words, "--vault", join(realm.folder, "vault.json"), "--root", "root"]);
+  await writeFile(join(home, "root"), root);
+  await command("get", "IMG_0042.png", "--out", "back.png");
+  expect(await readFile(join(home, "back.png"))).toEqual(PASSPORT);
+  await command("put", "--text", "Königstraße 1", "--name", "Büro");
+
   await tab.press("Rename");
   await tab.fill("Name", "Passport");
   await tab.press("Save");
   await tab.seesHeading("Passport");
   await tab.inspect("thing-picture");
   expect(await downloaded(tab, "Download")).toEqual({ name: "Passport.png", content: PASSPORT });
-
-  const home = await person.home();
-  const command = (...words: string[]) => custody(home, ["vault", ...words, "--vault", join(realm.folder, "vault.json"), "--root", "root"]);
-  await writeFile(join(home, "root"), root);
-  await command("get", "Passport", "--out", "back.png");
-  expect(await readFile(join(home, "back.png"))).toEqual(PASSPORT);
-  await command("put", "--text", "Königstraße 1", "--name", "Büro");
 
   await tab.page.goBack();
   await tab.press("Add a fact");
