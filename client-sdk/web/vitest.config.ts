@@ -9,6 +9,7 @@ const ALL = [
   "app/test/!(lifetime|engine).served.test.ts",
   "sdk/test/browser/**",
   "sdk/test/folders/*.served.test.ts",
+  "sdk/test/export/!(story).served.test.ts",
   "sdk/test/new-key/!(story).served.test.ts",
   "sdk/test/sheets/!(story).served.test.ts",
   "sdk/test/vault/large-change.served.test.ts",

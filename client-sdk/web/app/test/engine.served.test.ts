@@ -1,9 +1,9 @@
 /** Features of the engine at a real vault, without a browser. */
-import { mkdtemp, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { VaultClient } from "../../sdk/src/vault/index.js";
-import { type Line, VAULT } from "../../sdk/test/harness/line.js";
+import { VAULT } from "../../sdk/test/harness/line.js";
 import { safariFile } from "../../sdk/test/harness/safari.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { namesIn, opened, textOf } from "../../sdk/test/vault/opened.js";
@@ -13,7 +13,6 @@ import { Requests } from "../src/engine/sharing/requests.js";
 import { Shares } from "../src/engine/sharing/shares.js";
 import { unzip } from "./harness/zip.js";
 
-const FOLDERS = { things: "Things", earlier: "Earlier" };
 const LARGE = "0123456789".repeat(120_000);
 
 beforeEach(() => void vi.stubGlobal("navigator", { onLine: true }));
@@ -24,64 +23,15 @@ function sessionOf(vault: VaultClient): never {
   return { vault, change: run, account: { busy: run } } as never;
 }
 
-async function withThreeThings() {
-  const person = await opened();
-  const things = await Promise.all([
-    person.vault.put("a", { name: "A" }),
-    person.vault.put(LARGE, { name: "B" }),
-    person.vault.put("c", { name: "C" }),
-  ]);
-  return { ...person, things };
-}
+test("Export_IntoAFileOfSafari_IsASoundZip", async () => {
+  const [{ vault, user }, file] = [await opened(), safariFile()];
+  const path = join(realm.folder, `${user.subject}.zip`);
+  await Promise.all([vault.put("a", { name: "A" }), vault.put(LARGE, { name: "B" })]);
 
-/** Exports into a file of Safari, and waits four times for a vault that does not answer. */
-async function exported(vault: VaultClient) {
-  const [file, path] = [safariFile(), join(await mkdtemp(join(realm.folder, "export-")), "vault.zip")];
-  const handle = { createWritable: async () => file.stream } as never;
-  const missing = await new Export(sessionOf(vault), [0, 0, 0, 0]).toFile(handle, FOLDERS, () => undefined);
+  await new Export(sessionOf(vault)).toFile({ createWritable: async () => file.stream } as never, () => undefined);
+
   await writeFile(path, file.bytes());
-  const { "contents.json": list, ...files } = await unzip(path);
-  return { files, list: JSON.parse(list!), missing: missing.map(({ item, problem }) => `${item.card.name} ${problem.kind}`) };
-}
-
-/** From the second Read on, so many calls fail. */
-function dropCalls(line: Line, count: number): void {
-  line.on([VAULT], undefined, ({ method }, send) => {
-    const isDown = line.sent("Read").length > 0 && count-- > 0;
-    return isDown ? Promise.reject(new TypeError(`no network for ${method}`)) : send();
-  });
-}
-
-test("Export_OneThingIsDamagedAndOneIsDeletedMeanwhile_HasTheRestAndNamesThem", async () => {
-  const { vault, line, otherDevice, things } = await withThreeThings();
-  const other = await otherDevice();
-  line.lieInStream([VAULT], "Read", async (messages) => {
-    if (line.sent("Read").length === 1) {
-      messages.at(-1).part.value[50] ^= 1;
-    } else if (other.list().length === 3) {
-      await other.remove(things[2].id);
-    }
-  });
-
-  const { files, list, missing } = await exported(vault);
-
-  expect(files).toEqual({ "Things/B.txt": LARGE });
-  expect(missing).toEqual(["A vault.untrustworthy", "C vault.notFound"]);
-  expect(list).toMatchObject({ things: [{ name: "B" }], missing: [{ name: "A", reason: expect.any(String) }, { name: "C" }] });
-});
-
-test("Export_NetworkIsAwayForAWhile_HasEverything", async () => {
-  const { vault, line } = await withThreeThings();
-  dropCalls(line, 10);
-
-  expect(await exported(vault)).toMatchObject({ missing: [], files: { "Things/A.txt": "a", "Things/B.txt": LARGE, "Things/C.txt": "c" } });
-});
-
-test("Export_NetworkStaysAway_Fails", async () => {
-  const { vault, line } = await withThreeThings();
-  dropCalls(line, Infinity);
-
-  await expect(exported(vault)).rejects.toMatchObject({ failure: "unavailable" });
+  expect(await unzip(path)).toMatchObject({ "attributes/A v1": "a", "attributes/B v1": LARGE });
 });
 
 test.each([

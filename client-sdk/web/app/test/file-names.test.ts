@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { downloadName, FileNames } from "../src/bridge/file-names.js";
+import { downloadName } from "../src/bridge/file-names.js";
 
 const DATA = "application/octet-stream";
 
@@ -14,13 +14,7 @@ test.each([
   [{ name: "C:bill\u202Efdp\n. ", type: DATA }, "C_bill_fdp_"],
   [{ name: "😀".repeat(500), type: DATA }, "😀".repeat(48)],
 ])("FileName_OfCard%#_IsSafe", (card, expected) => {
-  expect(new FileNames().take(card)).toBe(expected);
-});
-
-test("FileName_ThatAFileSystemTakesForAnother_GetsANumber", () => {
-  const names = new FileNames();
-  const taken = ["é", "É", "e\u0301", "é (2)", "é (4)", "é"].map((name) => names.take({ name, type: "text/plain" }));
-  expect(taken).toEqual(["é.txt", "É (2).txt", "é (3).txt", "é (2) (2).txt", "é (4).txt", "é (5).txt"]);
+  expect(downloadName(card)).toBe(expected);
 });
 
 test.each([

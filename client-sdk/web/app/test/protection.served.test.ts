@@ -1,4 +1,4 @@
-import { readFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { makeRoot } from "../../sdk/src/new-key/index.js";
 import { VaultClient } from "../../sdk/src/vault/index.js";
@@ -59,10 +59,12 @@ test("ExportAndDelete_WithBreaks_GiveEverythingAndLeaveNothing", async () => {
   const { id } = await vault.put("Old Street 1", { name: "Address" });
   await vault.putVersion(id, "New Street 2", { name: "Address" });
   await vault.put(large, { name: "../Scan", file: "scan.pdf" });
-  const files = {
-    "My things/Address.txt": "New Street 2",
-    "My things/_Scan.pdf": large,
-    "Earlier versions/Address v1.txt": "Old Street 1",
+  const whole = {
+    "attributes/Address v2": "New Street 2",
+    "attributes/_Scan v1.pdf": large,
+    "attributes/Address v1": "Old Street 1",
+    "history.txt": expect.stringContaining("Put"),
+    "list.json": expect.stringContaining('"name":"../Scan"'),
   };
   const tab = await (await app.newDevice()).enter(person, "#/protection/export");
   const profile = tab.page.context();
@@ -77,7 +79,7 @@ test("ExportAndDelete_WithBreaks_GiveEverythingAndLeaveNothing", async () => {
   await tab.inspect("export-incomplete");
   await profile.unrouteAll();
   const zip = await downloaded(tab, () => tab.press("Save the zip file"));
-  expect(await unzip(zip)).toEqual({ ...files, "contents.json": expect.stringContaining('"name": "../Scan"') });
+  expect(await unzip(zip)).toEqual(whole);
 
   await tab.page.evaluate(`navigator.storage.getDirectory().then(async (folder) => {
     window.picked = await folder.getFileHandle("picked", { create: true });
@@ -85,7 +87,10 @@ test("ExportAndDelete_WithBreaks_GiveEverythingAndLeaveNothing", async () => {
   })`);
   await tab.press("Save the zip file");
   const sizeOfPicked = "picked.getFile().then(({ size }) => size, () => 0)";
-  await expect.poll(() => tab.page.evaluate(sizeOfPicked), { timeout: 200_000 }).toBe((await readFile(zip)).length);
+  await expect.poll(() => tab.page.evaluate(sizeOfPicked), { timeout: 200_000 }).toBeGreaterThan(0);
+  const picked = "picked.getFile().then(async (file) => (await file.bytes()).toBase64())";
+  await writeFile(zip, await tab.page.evaluate<string>(picked), "base64");
+  expect(await unzip(zip)).toEqual(whole);
 
   await tab.visit("#/protection/delete");
   await tab.trySecret(SECRET, "Continue");

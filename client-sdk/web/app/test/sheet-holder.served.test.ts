@@ -103,7 +103,7 @@ test("Holder_WithTheLinkAndNoLogin_WaitsReadsAndExportsAndLeavesNothing", async 
   expect(String((await downloaded(tab, "Download version 1")).content)).toBe(ADDRESS);
   await tab.press("Export everything");
   await tab.inspect("holder-export");
-  expect(await exportAll(tab)).toMatchObject({ "Stored things/Address.txt": "2 Side Road", "Earlier versions/Address v1.txt": ADDRESS });
+  expect(await exportAll(tab)).toMatchObject({ "attributes/Address v2": "2 Side Road", "attributes/Address v1": ADDRESS });
 
   expect(await storedBy(tab)).toBe(before);
   expect(sent.filter((text) => text.replaceAll("-", "").includes(code.replaceAll("-", "")))).toEqual([]);

@@ -130,7 +130,7 @@ test("Sheets_ThreeOfAnna_BringHerBackAreStoppedAndLetHerBrotherIn", { timeout: 1
   await open(brother, "passport.txt", "Stored things");
   expect(String((await downloaded(brother, "Download")).content)).toBe(PASSPORT);
   await brother.press("Export everything");
-  expect(await exportAll(brother)).toMatchObject({ "Stored things/passport.txt": PASSPORT });
+  expect(await exportAll(brother)).toMatchObject({ "attributes/passport.txt v1.txt": PASSPORT });
 
   await Promise.all(demo.custodians.slice(0, 2).map((id) => demo.custodian("start", id)));
   const released = await signInAsAnna(await withReleasedApp());

@@ -10,6 +10,7 @@ import { Practice } from "./passkeys/practice.js";
 import { Deletion } from "./protection/deletion.js";
 import { EmailAlerts } from "./protection/email-alerts.js";
 import { Export } from "./protection/export.js";
+import { Import } from "./protection/import.js";
 import { Key } from "./protection/key.js";
 import { Safety } from "./protection/safety.js";
 import { Contacts } from "./sharing/contacts.js";
@@ -39,6 +40,7 @@ export function featuresOfVault(session: Session, watch: SheetWatch) {
     contacts: new Contacts(session),
     deletion: new Deletion(session, transfers),
     export: new Export(session),
+    import: new Import(session),
     looseEnds,
     passkeys: new Passkeys(session),
     practice: new Practice(session),

@@ -1115,7 +1115,7 @@ export const inside: Inside = {
     download: "Schlüssel herunterladen",
   },
   exportAll: {
-    has: "Sie enthält Ihre Ablage mit früheren Versionen und eine Liste Ihrer Kontakte und Freigaben. Nicht enthalten sind Ihr Schlüssel, Ihre Nachweise und was andere mit Ihnen teilen.",
+    has: "Sie enthält Ihre Ablage mit Ordnern, früheren Versionen und Papierkorb, Ihre Nachweise und Ihren Verlauf. Nicht enthalten sind Ihr Schlüssel und die Dateien, die andere mit Ihnen teilen.",
     warning: "Die Datei ist nicht verschlüsselt",
     keep: "Wer sie bekommt, kann alles darin lesen. Bewahren Sie sie sicher auf.",
     export: "Zip-Datei speichern",
@@ -1123,10 +1123,10 @@ export const inside: Inside = {
     cancel: "Abbrechen",
     done: "Ihr Export ist fertig",
     incomplete: (count: number) => (count === 1 ? "In Ihrem Export fehlt eine Datei" : `In Ihrem Export fehlen ${count} Dateien`),
-    rest: "Alles andere ist in der Zip-Datei. Darin nennt contents.json, was fehlt.",
+    rest: "Alles andere ist in der Zip-Datei. Darin nennt list.json, was fehlt.",
     version: "Version",
     file: "Tresor",
-    folders: { things: "Ablage", earlier: "Frühere Versionen" },
+    parts: { folders: "Ihre Ordner", received: "Die Liste dessen, was andere mit Ihnen teilen", history: "Ihr Verlauf" },
   },
   deleteAll: {
     warning: "Das lässt sich nicht rückgängig machen",

@@ -10,13 +10,14 @@ import type { Level } from "../settings/levels.js";
 import { BUILT_IN } from "./built-in.js";
 import { type LevelTexts, type Pair, type Sentence, typed } from "./shapes.js";
 import type * as folders from "./folders/inside-en.js";
+import type * as importAll from "./import/inside-en.js";
 import type * as safety from "./safety/inside-en.js";
 import type * as sheetHolder from "./sheet-holder/inside-en.js";
 import type * as sheets from "./sheets/inside-en.js";
 
 export type Outside = typeof outside;
 export type Inside = typeof inside;
-export type Texts = Outside & Inside & typeof folders & typeof safety & typeof sheetHolder & typeof sheets;
+export type Texts = Outside & Inside & typeof folders & typeof importAll & typeof safety & typeof sheetHolder & typeof sheets;
 
 /** All that a person can see before their vault is open. */
 export const outside = {
@@ -1035,7 +1036,7 @@ export const inside = {
     download: "Download my key",
   },
   exportAll: {
-    has: "It has your things with their earlier versions, and a list of your contacts and of what you shared. It has neither your key, nor your receipts, nor what others share with you.",
+    has: "It has your things in their folders, their earlier versions, the trash, your receipts and your history. It has neither your key nor the files that others share with you.",
     warning: "The file is not encrypted",
     keep: "Anybody who gets it can read everything in it. Keep it in a safe place.",
     export: "Save the zip file",
@@ -1043,10 +1044,10 @@ export const inside = {
     cancel: "Cancel",
     done: "Your export is ready",
     incomplete: (count: number) => (count === 1 ? "One file is missing in your export" : `${count} files are missing in your export`),
-    rest: "Everything else is in the zip file. Its file contents.json lists what is missing.",
+    rest: "Everything else is in the zip file. Its file list.json lists what is missing.",
     version: "version",
     file: "vault",
-    folders: { things: "My things", earlier: "Earlier versions" },
+    parts: { folders: "Your folders", received: "The list of what others share with you", history: "Your history" },
   },
   deleteAll: {
     warning: "This cannot be undone",

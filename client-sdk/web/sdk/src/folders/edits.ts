@@ -14,8 +14,8 @@ export type FolderEdit =
   | { readonly kind: "rename"; readonly item: AttributeId; readonly name: string }
   /** Renames or moves a folder: `to` is its whole new path. If a folder has that path, the two are merged. */
   | { readonly kind: "moveFolder"; readonly path: string; readonly to: string }
-  /** Ends the attributes' grants. */
-  | { readonly kind: "trash"; readonly items: readonly AttributeId[] }
+  /** Ends the attributes' grants. With `from`, they count as having lain in that folder, which need not exist. */
+  | { readonly kind: "trash"; readonly items: readonly AttributeId[]; readonly from?: string }
   /** Deletes a folder and those below it. Their attributes go into the trash, and their grants end. */
   | { readonly kind: "trashFolder"; readonly path: string }
   /** Takes attributes out of the trash, into the folders where they lay. */
@@ -66,7 +66,7 @@ class Draft {
         this.#moveFolder(this.#spell(requirePath(edit.path, "path")), requirePath(edit.to, "to"));
         break;
       case "trash":
-        this.#trash(this.#placesOf(edit.items));
+        this.#trash(this.#placesOf(edit.items), edit.from && this.#spell(requirePath(edit.from, "from")));
         break;
       case "trashFolder": {
         const path = this.#spell(requirePath(edit.path, "path"));
@@ -84,8 +84,8 @@ class Draft {
     }
   }
 
-  #trash(places: readonly Place[]): void {
-    this.#change(places.filter(isKept), () => ({ trashed: this.now }));
+  #trash(places: readonly Place[], from?: string): void {
+    this.#change(places.filter(isKept), ({ folder }) => ({ folder: from ?? folder, trashed: this.now }));
   }
 
   /** What lies in the trash follows its folder, so that it comes back to its neighbours. */

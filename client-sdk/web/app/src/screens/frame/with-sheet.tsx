@@ -51,7 +51,7 @@ function ReadOnlyVault(): ReactNode {
           {isExport ? (
             <Screen title={t.export} lead={t.exportLead}>
               <div className="card stack task">
-                <ExportAll has={t.has} folder={t.things} />
+                <ExportAll has={t.has} />
               </div>
             </Screen>
           ) : (

@@ -12,13 +12,12 @@ import { ProblemNotice } from "../../ui/problem-notice.js";
 import { Progress } from "../../ui/progress.js";
 import { toast } from "../../ui/toast.js";
 
-/** The file contents.json in the zip lists all. */
+/** The file list.json in the zip lists all. */
 const MOST_NAMED = 20;
 
-/** The holder of a recovery sheet gets other words for what the zip has, and for the folder of the things. */
-export function ExportAll({ has, folder }: { has?: string; folder?: string }): ReactNode {
+/** The holder of a recovery sheet gets other words for what the zip has. */
+export function ExportAll({ has }: { has?: string }): ReactNode {
   const t = useTexts().exportAll;
-  const folders = { ...t.folders, things: folder ?? t.folders.things };
   const { run, isRunning, problem } = useAction();
   const [share, setShare] = useState(0);
   const [missing, setMissing] = useState<readonly Missing[]>([]);
@@ -33,9 +32,9 @@ export function ExportAll({ has, folder }: { has?: string; folder?: string }): R
       return;
     }
     if (file) {
-      conclude(await engine().export.toFile(file, folders, report));
+      conclude(await engine().export.toFile(file, report));
     } else {
-      const made = await engine().export.toBlob(folders, report);
+      const made = await engine().export.toBlob(report);
       download(made.zip, name);
       conclude(made.missing);
     }
@@ -78,10 +77,17 @@ function MissingNotice({ missing }: { missing: readonly Missing[] }): ReactNode 
     <Notice tone="danger" title={t.incomplete(missing.length)}>
       <p>{t.rest}</p>
       <ul>
-        {missing.slice(0, MOST_NAMED).map(({ item: { id, version, card }, problem }) => (
-          <li key={`${id} ${version}`}>
-            <bdi>{card.name}</bdi>
-            {`, ${t.version} ${version}: ${words[problem.kind][0]}`}
+        {missing.slice(0, MOST_NAMED).map(({ what, problem }, at) => (
+          <li key={at}>
+            {typeof what === "string" ? (
+              t.parts[what]
+            ) : (
+              <>
+                <bdi>{what.card.name}</bdi>
+                {`, ${t.version} ${what.version}`}
+              </>
+            )}
+            {`: ${words[problem.kind][0]}`}
           </li>
         ))}
       </ul>

@@ -1,4 +1,4 @@
-import { FileArchive, FileKey, FileText, LogOut, RectangleEllipsis, ShieldAlert, Trash2 } from "lucide-react";
+import { FileArchive, FileKey, FileText, LogOut, RectangleEllipsis, ShieldAlert, Trash2, Upload } from "lucide-react";
 import type { ReactNode } from "react";
 import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
@@ -19,6 +19,7 @@ import { DeleteAll } from "./delete-all.js";
 import { DownloadKey } from "./download-key.js";
 import { EmailScreen, EmailSection } from "./email-alerts.js";
 import { ExportAll } from "./export-all.js";
+import { ImportAll } from "./import-all.js";
 import { AddPasskey } from "./passkeys/add.js";
 import { ForgotSecret, PractiseSecret } from "./passkeys/practice.js";
 import { PasskeySection } from "./passkeys/section.js";
@@ -35,7 +36,7 @@ const LACKING: Record<Level, readonly string[]> = {
 };
 
 export function Protection(): ReactNode {
-  const { protection: t, lockOut } = useTexts();
+  const { protection: t, lockOut, importAll } = useTexts();
   const [, route = ""] = useRoute();
   const withoutCustodians = useSite().settings.custodians ? [] : ["sheets", "new-sheet"];
   const task = [...LACKING[useTopic("level")], ...withoutCustodians].includes(route) ? "" : route;
@@ -71,6 +72,12 @@ export function Protection(): ReactNode {
       return (
         <Task key={task} title={t.export} lead={t.exportWhy}>
           <ExportAll />
+        </Task>
+      );
+    case "import":
+      return (
+        <Task key={task} title={importAll.title} lead={importAll.why}>
+          <ImportAll />
         </Task>
       );
     case "delete":
@@ -111,7 +118,7 @@ export function Protection(): ReactNode {
 }
 
 function Overview(): ReactNode {
-  const { protection: t, lockOut, sheets } = useTexts();
+  const { protection: t, lockOut, sheets, importAll } = useTexts();
   const { custodians } = useSite().settings;
   const level = useTopic("level");
   return (
@@ -132,6 +139,7 @@ function Overview(): ReactNode {
       <Section title={t.data}>
         <Rows>
           <Row icon={FileArchive} title={t.export} detail={t.exportWhy} href="#/protection/export" />
+          <Row icon={Upload} title={importAll.title} detail={importAll.why} href="#/protection/import" />
           <Row icon={Trash2} tone="danger" title={t.delete} detail={t.deleteWhy} href="#/protection/delete" />
         </Rows>
       </Section>

@@ -20,8 +20,15 @@ const ASK_ID_LENGTH = 16;
 
 const decoder = new TextDecoder();
 
-/** Reads all grants for the account, page by page. Newest first. */
-export async function openGrants({ calls, account, state }: Session, keyring: Keyring): Promise<SharedItem[]> {
+/**
+ * Reads all grants for the account, page by page. Newest first.
+ * @param consents Gets the bytes of each consent, by the signed grant.
+ */
+export async function openGrants(
+  { calls, account, state }: Session,
+  keyring: Keyring,
+  consents?: Map<string, Uint8Array>,
+): Promise<SharedItem[]> {
   const seen = new Set<Hash>();
   const items: (SharedItem | undefined)[] = [];
   for (let total = Infinity; seen.size < total;) {
@@ -30,7 +37,7 @@ export async function openGrants({ calls, account, state }: Session, keyring: Ke
     // If a grant arrived after the last page, the others moved back by one, and one of them comes twice.
     const fresh = page.grants.filter(({ grant }) => seen.size < seen.add(hashOf(grant)).size);
     total = fresh.length > 0 ? Math.min(total, page.total) : 0;
-    items.push(...(await mapInBatches(fresh, (received) => orNothing(openGrant(received, account, keyring)))));
+    items.push(...(await mapInBatches(fresh, (received) => orNothing(openGrant(received, account, keyring, consents)))));
   }
   return items.filter((item) => item !== undefined);
 }
@@ -72,20 +79,28 @@ async function readPage(messages: AsyncIterable<OpenResponse>): Promise<{ total:
   return page;
 }
 
-async function openGrant(received: ReceivedGrant, account: Account, keyring: Keyring): Promise<SharedItem | undefined> {
+async function openGrant(
+  received: ReceivedGrant,
+  account: Account,
+  keyring: Keyring,
+  consents?: Map<string, Uint8Array>,
+): Promise<SharedItem | undefined> {
   const isWithdrawn = received.withdrawal !== "";
   const grant = await verifyGrant(received.grant, isWithdrawn, account, keyring);
-  return (
-    grant && {
-      id: grant.id,
-      owner: describeContact(keyring, grant.owner),
-      from: moment(grant.from),
-      until: moment(grant.until),
-      isWithdrawn,
-      consent: consentOf(readConsent((await openAsReader(decoder.decode(received.consent), keyring.reading)).consent, grant)),
-      signedGrant: received.grant,
-    }
-  );
+  if (!grant) {
+    return undefined;
+  }
+  const { consent } = await openAsReader(decoder.decode(received.consent), keyring.reading);
+  consents?.set(received.grant, consent);
+  return {
+    id: grant.id,
+    owner: describeContact(keyring, grant.owner),
+    from: moment(grant.from),
+    until: moment(grant.until),
+    isWithdrawn,
+    consent: consentOf(readConsent(consent, grant)),
+    signedGrant: received.grant,
+  };
 }
 
 async function openAsk({ askId, ask: jwe }: ReceivedAsk, account: Account, keyring: Keyring): Promise<VaultAsk | undefined> {

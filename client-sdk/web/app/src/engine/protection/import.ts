@@ -1,0 +1,61 @@
+import type { ImportError, ImportSummary, VaultImport } from "@custodian/client/export";
+import { ProblemError } from "../../bridge/problem.js";
+import type { OpenVault } from "../account/session.js";
+
+/** Nothing was stored. */
+export type Refused = Pick<ImportError, "refusal" | "message" | "lackingBytes">;
+
+type Report = (share: number) => void;
+
+/** Imports the zip of an export. */
+export class Import {
+  #found: VaultImport | undefined;
+  #running: AbortController | undefined;
+
+  constructor(private readonly session: OpenVault) {}
+
+  /** Checks the zip, and says what it holds. */
+  async read(zip: Blob, progress: Report): Promise<ImportSummary | Refused> {
+    this.#found = undefined;
+    return this.#run((signal) =>
+      this.session.account.busy(async () => {
+        const { readZip } = await import("./zip-reading.js");
+        this.#found = await readZip(this.session.vault, zip, { progress, signal });
+        return this.#found.summary;
+      }),
+    );
+  }
+
+  /** Stores what the last {@link read} has found. After a failure, it can run again. */
+  async store(progress: Report): Promise<ImportSummary | Refused> {
+    const found = this.#found;
+    if (!found) {
+      throw new TypeError("no zip has been read");
+    }
+    // The import edits the folders by itself, so the app reads them again. If that fails, the page's next refresh shows why.
+    const readFolders = async (): Promise<void> => this.session.afterRefresh?.().catch(() => undefined);
+    return this.#run((signal) => this.session.change(() => found.store({ progress, signal }).finally(readFolders)));
+  }
+
+  cancel(): void {
+    this.#running?.abort();
+  }
+
+  async #run(work: (signal: AbortSignal) => Promise<ImportSummary>): Promise<ImportSummary | Refused> {
+    try {
+      return await work((this.#running = new AbortController()).signal);
+    } catch (thrown) {
+      if (isRefusal(thrown)) {
+        const { refusal, message, lackingBytes } = thrown;
+        return { refusal, message, lackingBytes };
+      }
+      const isUnreadable = thrown instanceof DOMException && ["NotReadableError", "NotFoundError"].includes(thrown.name);
+      throw isUnreadable ? ProblemError.of("fileUnreadable") : thrown;
+    }
+  }
+}
+
+/** By its name, so that the class loads only with the first import. */
+function isRefusal(thrown: unknown): thrown is Refused {
+  return thrown instanceof Error && thrown.name === "ImportError";
+}
