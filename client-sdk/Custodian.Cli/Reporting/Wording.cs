@@ -8,7 +8,12 @@ namespace Custodian.Cli.Reporting;
 internal static class Wording
 {
     /// <summary>An exception's message in that form.</summary>
-    internal static string Of(Exception error) => Of(error.Message);
+    internal static string Of(Exception error) =>
+        Of(
+            error is ArgumentException { ParamName: { } parameter }
+                ? error.Message.Replace($" (Parameter '{parameter}')", "", StringComparison.Ordinal)
+                : error.Message
+        );
 
     /// <summary>
     /// Why a file cannot be used, to follow its name. The exception's own message may name a file that the person has never heard of.

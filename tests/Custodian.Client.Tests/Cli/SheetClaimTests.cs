@@ -28,6 +28,7 @@ public sealed class SheetClaimTests : DeviceWithSheetsTests
             Directory.GetFiles(Path.Combine(Recovered, "vault"), "*", SearchOption.AllDirectories).Select(File.ReadAllText)
         );
         AssertSays(ExitCode.Done, "somebody with recovery sheet 1 read passport.txt", await Device.ScriptAsync("", "vault", "history"));
+        Assert.Matches("(?s)run custody stolen.*run custody sheet stop 1", (await Device.ScriptAsync("", "sheet", "list")).Messages);
     }
 
     [Fact]

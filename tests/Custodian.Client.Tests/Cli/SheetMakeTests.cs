@@ -111,7 +111,7 @@ public sealed class SheetMakeTests : DeviceWithSheetsTests
         AssertSays(ExitCode.Output, "the same file", await Device.ScriptAsync("", "sheet", "make", key, "--key", key, "--force"));
         AssertSays(
             ExitCode.Usage,
-            "wait",
+            "s at these nodes\n",
             await Device.ScriptAsync("", "sheet", "make", PageFile, "--key", key, "--random-key", "--wait", "5s")
         );
         AssertSays(ExitCode.Done, "sheet 1 works", await Device.ScriptAsync("secret\n", "sheet", "make", PageFile, "--random-key"));

@@ -21,7 +21,10 @@ internal sealed class SheetMaking
     {
         Description = "the wait without your login, 1d to 90d; by default 7d for your drawer, and 30d for somebody else",
         HelpName = "TIME",
-        CustomParser = OptionRules.Parser(ParseWait, "--wait must be a number of days from 1 to 90, such as 14d"),
+        CustomParser = OptionRules.Parser(
+            ParseWait,
+            "--wait must be a number of days from 1 to 90, such as 14d; custodians for trials also take 2h, 5min or 60s"
+        ),
     };
 
     private readonly Option<string> _app = new("--app")
@@ -51,7 +54,10 @@ internal sealed class SheetMaking
     /// <summary>The options for the key and the vault.</summary>
     internal SheetOwner Owner { get; }
 
-    /// <summary>Reads days, as in <c>14</c> or <c>14d</c>. Custodians for trials also take <c>h</c>, <c>min</c> and <c>s</c>.</summary>
+    /// <summary>
+    /// Reads days, as in <c>14</c> or <c>14d</c>. Custodians for trials also take <c>h</c>, <c>min</c> and <c>s</c>. A lone <c>m</c> is
+    /// refused, because it may mean months.
+    /// </summary>
     internal static TimeSpan? ParseWait(string text)
     {
         ReadOnlySpan<char> unit = text.AsSpan().Trim().TrimStart("0123456789");

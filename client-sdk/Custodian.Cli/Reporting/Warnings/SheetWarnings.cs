@@ -13,6 +13,9 @@ internal static class SheetWarnings
         foreach (SheetSummary sheet in SheetReport.Live(overview))
         {
             bool isClaimed = sheet.State is SheetState.Waiting or SheetState.Open;
+
+            // A stop does not take back a key that somebody has, so that warning comes first.
+            bool isOpened = OfOpening(reporter, sheet);
             if (isClaimed)
             {
                 string when = sheet.Opens is { } opens ? $"it opens on {Wording.Time(opens)} at the earliest" : "it is open now";
@@ -22,7 +25,6 @@ internal static class SheetWarnings
                 );
             }
 
-            bool isOpened = OfOpening(reporter, sheet);
             mustAct |= isClaimed || (isOpened && sheet.State != SheetState.Stopped);
         }
 

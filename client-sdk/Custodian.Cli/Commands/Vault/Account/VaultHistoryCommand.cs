@@ -99,7 +99,7 @@ internal static class VaultHistoryCommand
             // The reader's own history has the event too, about something that is not in the reader's vault.
             VaultEvent.Read => what is null && entry.Other is null ? "you read something that a contact shares" : $"{who} read {thing}",
             VaultEvent.KeysChanged => "your vault was begun, or got new keys",
-            VaultEvent.KeyringChanged => "your contacts, passkeys or settings changed",
+            VaultEvent.KeyringChanged => "your contacts, passkeys, recovery sheets or settings changed",
             VaultEvent.Deleted => "you deleted your account",
             VaultEvent.ResetAsked => "somebody with your login asked for a reset of your account",
             VaultEvent.ResetCancelled => "the reset was cancelled",
