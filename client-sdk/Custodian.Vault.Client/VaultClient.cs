@@ -84,6 +84,8 @@ public sealed partial class VaultClient : IDisposable
     /// </summary>
     public Exception? StoreError => _session.StoreError;
 
+    internal VaultSession Session => _session;
+
     /// <summary>Opens the account that the access token names, and makes it if the vault has none.</summary>
     /// <param name="root">The root: at least 32 random bytes. The client keeps no copy of it.</param>
     /// <param name="options">The vault's address, and the client's settings.</param>

@@ -39,6 +39,9 @@ internal sealed class MemoryAccount(VaultAccount account, IReadOnlyDictionary<Ob
 
     internal MemorySlots Slots { get; } = new();
 
+    /// <summary>The encrypted index of folders, names and the trash; null if there is none.</summary>
+    internal string? Folders { get; set; }
+
     /// <summary>Whether nobody can read its grants until the next Change.</summary>
     internal bool IsPaused { get; private set; }
 
@@ -64,6 +67,7 @@ internal sealed class MemoryAccount(VaultAccount account, IReadOnlyDictionary<Ob
         }
 
         IsPaused = false;
+        Folders = accepted.Change.DeleteAccount ? null : Folders;
         bool hasNewSigning = accepted.Keys is { } next && next.Signing.Thumbprint != Signing?.Thumbprint;
         if (accepted.Change.ForgetKeyrings || accepted.Change.DeleteAccount || hasNewSigning)
         {

@@ -177,6 +177,43 @@ internal sealed class MemoryVault(VaultId id, TimeProvider time)
         return new DismissResponse();
     }
 
+    /// <param name="caller">The account.</param>
+    /// <param name="known">The hash of the index that the device has.</param>
+    /// <param name="pass">The hash of the key of the pass that asks; null for a login.</param>
+    internal GetIndexResponse GetIndex(VaultAccount caller, ByteString known, ObjectHash? pass)
+    {
+        if (pass is { } key)
+        {
+            NotePassUse(caller, key, attribute: null, version: 0);
+        }
+
+        if (Account(caller).Folders is not { } index)
+        {
+            return new GetIndexResponse();
+        }
+
+        ByteString hash = ByteString.CopyFrom(ObjectHash.Of(index).ToArray());
+        return new GetIndexResponse { Sha256 = hash, Index = hash == known ? ByteString.Empty : ByteString.CopyFromUtf8(index) };
+    }
+
+    internal PutIndexResponse PutIndex(VaultAccount caller, PutIndexRequest request)
+    {
+        MemoryAccount account = Account(caller);
+        var update = IndexUpdate.Verify(request.Update, caller, account.Signing ?? throw RefusedCall.Because(RefusalReason.RecordNotFound));
+        string index =
+            request.Index.Length <= IndexUpdate.MaxIndexBytes
+                ? request.Index.ToStringUtf8()
+                : throw RefusedCall.Because(RefusalReason.TooLarge);
+        if (ObjectHash.Of(index) != update.Index)
+        {
+            throw new VaultFormatException("index", "the one that the update names");
+        }
+
+        ObjectHash? stored = account.Folders is { } former ? ObjectHash.Of(former) : null;
+        account.Folders = stored == update.Index || stored == update.Previous ? index : throw RefusedCall.Because(RefusalReason.Changed);
+        return new PutIndexResponse();
+    }
+
     internal GetGrantResponse GetGrant(VaultAccount caller, GetGrantRequest request)
     {
         MemoryGrant? found =

@@ -171,6 +171,14 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
     public override Task<GetSlotsResponse> GetSlots(GetSlotsRequest request, ServerCallContext context) =>
         Task.FromResult(Answer(context, caller => vault.Account(caller).Slots.Read()));
 
+    public override Task<GetIndexResponse> GetIndex(GetIndexRequest request, ServerCallContext context) =>
+        script.LacksIndex
+            ? base.GetIndex(request, context)
+            : Task.FromResult(AnswerAlsoPass(context, (caller, pass) => vault.GetIndex(caller, request.Known, pass)));
+
+    public override Task<PutIndexResponse> PutIndex(PutIndexRequest request, ServerCallContext context) =>
+        script.LacksIndex ? base.PutIndex(request, context) : Task.FromResult(Answer(context, caller => vault.PutIndex(caller, request)));
+
     public override Task<EndLoginsResponse> EndLogins(EndLoginsRequest request, ServerCallContext context) =>
         script.LacksEndLogins ? base.EndLogins(request, context) : Task.FromResult(Answer(context, caller =>
                 {

@@ -62,6 +62,9 @@ internal sealed class VaultScript
     /// <summary>Whether it refuses a pass, as older vaults.</summary>
     internal bool LacksPasses { get; set; }
 
+    /// <summary>Whether it keeps no index of folders, as older vaults.</summary>
+    internal bool LacksIndex { get; set; }
+
     /// <summary>Changes a page of the log.</summary>
     internal Action<HistoryResponse> History { get; set; } = _ => { };
 }

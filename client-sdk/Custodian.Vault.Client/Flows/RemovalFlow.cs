@@ -18,6 +18,17 @@ internal sealed class RemovalFlow(VaultSession session)
             cancellation
         );
 
+    /// <summary>The same for several attributes, in one Change.</summary>
+    internal Task RemoveAsync(IEnumerable<VaultItem> attributes, CancellationToken cancellation)
+    {
+        HashSet<AttributeId> ids = [.. attributes.Select(item => item.Id)];
+        return ChangeAsync(
+            item => ids.Contains(item.Attribute),
+            (draft, items) => Array.ForEach(items, item => draft.Remove(item.Attribute, item.Version)),
+            cancellation
+        );
+    }
+
     /// <summary>
     /// Deletes old versions, and ends their grants. The newest one stays. Otherwise the next version would get its number, and consents and
     /// the log would name two contents by one number.

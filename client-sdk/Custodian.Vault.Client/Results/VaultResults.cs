@@ -14,7 +14,14 @@ public sealed record VaultCard(string Name, string Type = "application/octet-str
 /// </param>
 /// <param name="Size">The content's length in bytes; 0 if the card cannot be read.</param>
 /// <param name="Changed">The time when the version was stored, by <see cref="VaultClient.Now"/>.</param>
-public sealed record VaultItem(AttributeId Id, uint Version, VaultCard Card, long Size, DateTimeOffset Changed);
+public sealed record VaultItem(AttributeId Id, uint Version, VaultCard Card, long Size, DateTimeOffset Changed)
+{
+    /// <summary>The path of its folder; in the trash, where it lay. Empty at the top. Only the lists of <see cref="VaultFolders"/> set it.</summary>
+    public string Folder { get; init; } = "";
+
+    /// <summary>When it went into the trash. Only <see cref="VaultFolders.ListTrash"/> sets it.</summary>
+    public DateTimeOffset? Trashed { get; init; }
+}
 
 /// <summary>Another person or business that the owner knows, from an invitation.</summary>
 /// <param name="Name">The owner's name for them.</param>

@@ -60,6 +60,11 @@ internal sealed class JsonFields
     internal string Text(string name, int maxLength) =>
         OptionalText(name, maxLength) ?? throw Wrong(name, $"text of 1 to {maxLength} characters");
 
+    internal string TextOrEmpty(string name, int maxLength) =>
+        TryTake(name, out JsonElement value) && value.ValueKind == JsonValueKind.String && value.ValueEquals("")
+            ? ""
+            : Text(name, maxLength);
+
     internal string? OptionalText(string name, int maxLength)
     {
         if (!TryTake(name, out JsonElement value))
@@ -159,10 +164,24 @@ internal sealed class JsonFields
         return ObjectHash.TryParse(text, out ObjectHash hash) ? hash : throw Wrong(name, "SHA-256 in base64url");
     }
 
-    internal AttributeId Attribute() =>
-        AttributeId.TryRead(Bytes("attribute", AttributeId.Size), out AttributeId id)
-            ? id
-            : throw Wrong("attribute", "16 bytes in base64url");
+    internal AttributeId Attribute() => Attribute("attribute");
+
+    internal AttributeId Attribute(string name) =>
+        AttributeId.TryRead(Bytes(name, AttributeId.Size), out AttributeId id) ? id : throw Wrong(name, "16 bytes in base64url");
+
+    /// <summary>A list of the ids of attributes.</summary>
+    internal ImmutableArray<AttributeId> Attributes(string name)
+    {
+        const string Expected = "a list of ids, each 16 bytes in base64url";
+        return TryTake(name, out JsonElement list) && list.ValueKind == JsonValueKind.Array
+            ? [.. list.EnumerateArray().Select(IdOf)]
+            : throw Wrong(name, Expected);
+
+        AttributeId IdOf(JsonElement item) =>
+            item.ValueKind == JsonValueKind.String && AttributeId.TryParse(item.GetString(), out AttributeId id)
+                ? id
+                : throw Wrong(name, Expected);
+    }
 
     /// <summary>An attribute's version, from 1.</summary>
     internal uint AttributeVersion() => (uint)Number("version", 1, uint.MaxValue);

@@ -1,4 +1,5 @@
 using Custodian.Cli.Commands.Vault.Account;
+using Custodian.Cli.Commands.Vault.Folders;
 using Custodian.Cli.Commands.Vault.Requests;
 using Custodian.Cli.Commands.Vault.Sharing;
 using Custodian.Cli.Commands.Vault.Things;
@@ -18,6 +19,9 @@ internal static class VaultCommand
             VaultResumeCommand.Build(environment),
             VaultGetCommand.Build(environment),
             VaultListCommand.Build(environment),
+            VaultMoveCommand.Build(environment),
+            VaultRenameCommand.Build(environment),
+            VaultTrashCommand.Build(environment),
             VaultRemoveCommand.Build(environment),
             VaultOpenCommand.Build(environment),
             VaultContactCommand.Build(environment),

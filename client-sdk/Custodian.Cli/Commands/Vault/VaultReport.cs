@@ -21,6 +21,16 @@ internal static class VaultReport
         members["version"] = item.Version;
         members["size"] = item.Size;
         members["changed"] = Wording.Iso(item.Changed);
+        if (item.Folder.Length > 0)
+        {
+            members["folder"] = item.Folder;
+        }
+
+        if (item.Trashed is { } time)
+        {
+            members["trashed"] = Wording.Iso(time);
+        }
+
         return members;
     }
 

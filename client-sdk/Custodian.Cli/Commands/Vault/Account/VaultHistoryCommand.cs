@@ -32,7 +32,8 @@ internal static class VaultHistoryCommand
                 );
             }
 
-            Dictionary<AttributeId, string> names = call.Client.List().ToDictionary(item => item.Id, item => Wording.Line(item.Card.Name));
+            Dictionary<AttributeId, string> names = call.ListWithTrash()
+                .ToDictionary(item => item.Id, item => Wording.Line(item.Card.Name));
             ContactNames contacts = call.ReadContacts();
             call.Reporter.Result(
                 new JsonObject

@@ -12,7 +12,7 @@ internal static class RestoredVault
     private const string Withdraw = "custody vault withdraw ends what you no longer share";
 
     /// <summary>After these commands, contacts can read no more than before.</summary>
-    private static readonly string[] Harmless = ["asks", "contact", "delete", "export", "get", "history", "list"];
+    private static readonly string[] Harmless = ["asks", "contact", "delete", "export", "get", "history", "list", "move", "rename"];
 
     /// <summary>Names everything that this device knew, and that the vault has no longer.</summary>
     internal static void WarnOfLoss(Reporter reporter, VaultClient client)
@@ -96,7 +96,7 @@ internal static class RestoredVault
     /// <summary>Lists the contacts and what each can read. Empty if nobody can read anything.</summary>
     private static string Permissions(VaultCommandContext call)
     {
-        var names = call.Client.List().ToDictionary(item => item.Id, item => item.Card.Name);
+        var names = call.ListWithTrash().ToDictionary(item => item.Id, item => item.Card.Name);
         return string.Join(
             "; ",
             VaultWithdrawCommand

@@ -7,27 +7,63 @@ namespace Custodian.Cli.Commands.Vault.Opening;
 /// <param name="Environment">Input, output and clock.</param>
 /// <param name="Reporter">How the command speaks.</param>
 /// <param name="Client">The user's account at the vault.</param>
-internal sealed record VaultCommandContext(ParseResult Parsed, CommandEnvironment Environment, Reporter Reporter, VaultClient Client)
+/// <param name="Folders">Its folders, names and trash.</param>
+internal sealed record VaultCommandContext(
+    ParseResult Parsed,
+    CommandEnvironment Environment,
+    Reporter Reporter,
+    VaultClient Client,
+    VaultFolders Folders
+)
 {
     /// <summary>The person or script that runs the command.</summary>
     internal Caller Caller => new(Parsed, Environment, Reporter);
 
+    /// <summary>The things outside the trash, under the names that the user gave them.</summary>
+    internal IReadOnlyList<VaultItem> List() => Folders.List();
+
+    internal IReadOnlyList<VaultItem> ListWithTrash() => [.. Folders.List(), .. Folders.ListTrash()];
+
     /// <summary>The newest version of the attribute that a person means.</summary>
-    /// <param name="name">Its name, in any letter case, or its id.</param>
+    /// <param name="name">Its name, in any letter case and with or without its folder, or its id.</param>
+    /// <param name="orInTrash">Whether to look in the trash if nothing else has this name.</param>
     /// <exception cref="CommandFailedException">There is none, or there are several.</exception>
-    internal VaultItem Find(string name)
+    internal VaultItem Find(string name, bool orInTrash = false) =>
+        OnlyOne(List(), name)
+        ?? (
+            ThingNames.Match(Folders.ListTrash(), name).Length == 0
+                ? throw Unclear($"there is nothing called {name} in your vault", "custody vault list shows what is there")
+            : orInTrash ? FindInTrash(name)
+            : throw Unclear($"{name} is in the trash", "custody vault trash --undo NAME takes it out")
+        );
+
+    /// <summary>The same for a thing in the trash.</summary>
+    internal VaultItem FindInTrash(string name) =>
+        OnlyOne(Folders.ListTrash(), name)
+        ?? throw Unclear($"there is nothing called {name} in the trash", "custody vault list --trash shows what is there");
+
+    /// <summary>The path of the folder that a person means.</summary>
+    /// <exception cref="CommandFailedException">There is none.</exception>
+    internal string FindFolder(string typed) =>
+        Folders.ListFolders().FirstOrDefault(path => IsName(path, ThingNames.Folder(typed)))
+        ?? throw Unclear($"there is no folder called {typed} in your vault", "custody vault list shows the folders");
+
+    /// <summary>Call it before a thing is shared: a reader sees the name on its card, which the user may have forgotten.</summary>
+    internal void WarnOfStoredName(VaultItem? item)
     {
-        VaultItem[] found = [.. Client.List().Where(item => IsName(item.Card.Name, name) || item.Id.ToString() == name)];
-        return found.Length == 1
-            ? found[0]
-            : throw Unclear(
-                found.Length == 0 ? $"there is nothing called {name} in your vault" : $"{found.Length} things are called {name}",
-                found.Length == 0 ? "custody vault list shows what is there" : $"use the id: {string.Join(", ", found.Select(Describe))}"
-            );
+        if (
+            item is not null
+            && Client.List().FirstOrDefault(stored => stored.Id == item.Id)?.Card.Name is { } name
+            && name != item.Card.Name
+        )
+        {
+            Reporter.Warn($"a reader of {Wording.Line(item.Card.Name)} sees its former name, {Wording.Line(name)}");
+        }
     }
 
     /// <summary>Tells a thing from others of its name.</summary>
-    internal static string Describe(VaultItem item) => $"{item.Id} ({VaultWording.Size(item.Size)}, {Wording.Time(item.Changed)})";
+    internal static string Describe(VaultItem item) =>
+        $"{item.Id} ({VaultWording.Size(item.Size)}, {Wording.Time(item.Changed)}{(item.Folder.Length == 0 ? "" : $", {ThingNames.Where(item)}")})";
 
     /// <summary>The user's contacts, as they are now.</summary>
     internal ContactNames ReadContacts() => new(Client.Contacts);
@@ -49,7 +85,20 @@ internal sealed record VaultCommandContext(ParseResult Parsed, CommandEnvironmen
     internal static bool IsName(string name, string typed) => string.Equals(Plain(name), Plain(typed), StringComparison.OrdinalIgnoreCase);
 
     /// <summary>A name as it is stored: macOS writes ü as two characters, and other systems as one.</summary>
-    internal static string Plain(string name) => name.Trim().Normalize(NormalizationForm.FormC);
+    /// <remarks>The platform cannot normalise U+FFFE, which an imported name may have.</remarks>
+    internal static string Plain(string name) =>
+        string.Join('\uFFFE', name.Trim().Split('\uFFFE').Select(part => part.Normalize(NormalizationForm.FormC)));
+
+    private static VaultItem? OnlyOne(IReadOnlyList<VaultItem> items, string name) =>
+        ThingNames.Match(items, name) switch
+        {
+            [] => null,
+            [var one] => one,
+            var found => throw Unclear(
+                $"{found.Length} things are called {name}",
+                $"use the id: {string.Join(", ", found.Select(Describe))}"
+            ),
+        };
 
     private static CommandFailedException Unclear(string message, string hint) => new(ExitCode.NoRecord, "not_found", message, hint);
 }

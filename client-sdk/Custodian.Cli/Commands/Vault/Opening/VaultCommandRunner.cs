@@ -34,7 +34,8 @@ internal static class VaultCommandRunner
                 );
             }
 
-            var call = new VaultCommandContext(parsed, environment, reporter, client);
+            var call = new VaultCommandContext(parsed, environment, reporter, client, await VaultFolders.OpenAsync(client, cancellation));
+            WarnOfIndex(reporter, call.Folders.State);
             await RestoredVault.AskBeforeChangeAsync(call, cancellation);
             await work(call, cancellation);
         });
@@ -48,6 +49,17 @@ internal static class VaultCommandRunner
             reporter.Warn(
                 $"this device's clock says {Wording.Time(device)}, and the vault's says {Wording.Time(vault)}; the vault's counts",
                 "set this device's clock and time zone; if they are right, tell the makers of the app"
+            );
+        }
+    }
+
+    private static void WarnOfIndex(Reporter reporter, FoldersState state)
+    {
+        if (state is FoldersState.Damaged or FoldersState.Newer)
+        {
+            reporter.Warn(
+                "your folders cannot be read, so everything is shown at the top and under its stored name, also what is in the trash",
+                state == FoldersState.Newer ? "update custody" : "no file is lost; the next move, rename or trash begins the folders again"
             );
         }
     }

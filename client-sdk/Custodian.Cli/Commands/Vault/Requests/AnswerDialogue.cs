@@ -53,7 +53,7 @@ internal sealed class AnswerDialogue(VaultCommandContext call, Terminal terminal
                     return await ReadAsync(kind, typed, cancellation);
                 }
 
-                terminal.Write(string.Concat(call.Client.List().Select(item => $"  {Wording.Line(item.Card.Name)}\n")));
+                terminal.Write(string.Concat(call.List().Select(item => $"  {Wording.Line(ThingNames.PathOf(item))}\n")));
             }
             catch (CommandFailedException wrong)
             {
@@ -68,7 +68,7 @@ internal sealed class AnswerDialogue(VaultCommandContext call, Terminal terminal
     {
         RequestQuestion question = sheet.Questions[index];
         string what = RequestKinds.IsDocument(question.Kind) ? "name a file" : "type the answer, or name a file";
-        string stored = call.Client.List().Count == 0 ? "" : $" or a thing in your vault ({ListWord} lists them)";
+        string stored = call.List().Count == 0 ? "" : $" or a thing in your vault ({ListWord} lists them)";
         string empty =
             question.IsOptional ? "leaves it out"
             : sheet.Answers[index] is null ? "ends without sharing"
@@ -79,9 +79,10 @@ internal sealed class AnswerDialogue(VaultCommandContext call, Terminal terminal
     /// <summary>Guesses what the person means. The consent shows the guess before anything is stored.</summary>
     private async Task<ChosenAnswer> ReadAsync(string kind, string typed, CancellationToken cancellation)
     {
-        if (call.Client.List().Any(item => VaultCommandContext.IsName(item.Card.Name, typed) || item.Id.ToString() == typed))
+        if (ThingNames.Match(call.ListWithTrash(), typed).Length > 0)
         {
             VaultItem item = call.Find(typed);
+            call.WarnOfStoredName(item);
             return ChosenAnswer.OfItem(item, await PreviewAsync(call, item, cancellation));
         }
 

@@ -24,7 +24,7 @@ internal sealed class AnswerOptions
     internal async Task FillAsync(VaultCommandContext call, AnswerSheet sheet, bool showsFacts, CancellationToken cancellation)
     {
         Dictionary<int, (Option<string[]> Option, string Value)> given = Read(call.Parsed, sheet);
-        IReadOnlyList<VaultItem> items = call.Client.List();
+        IReadOnlyList<VaultItem> items = call.List();
         foreach ((int index, RequestQuestion question) in sheet.Questions.Index())
         {
             (Option<string[]>? option, string value) = given.GetValueOrDefault(index);
@@ -32,6 +32,7 @@ internal sealed class AnswerOptions
                 option is null && !question.IsOptional ? RequestKinds.Propose(question.Kind, items)
                 : option == _stored ? call.Find(value)
                 : null;
+            call.WarnOfStoredName(item);
             sheet.Answers[index] =
                 item is not null
                     ? ChosenAnswer.OfItem(item, showsFacts ? await AnswerDialogue.PreviewAsync(call, item, cancellation) : null)

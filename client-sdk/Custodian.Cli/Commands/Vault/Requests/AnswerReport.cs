@@ -9,7 +9,7 @@ internal static class AnswerReport
     /// <param name="isEarlier">Whether the user gave this answer before this command.</param>
     internal static void Write(VaultCommandContext call, GivenAnswer answer, bool isEarlier)
     {
-        var names = call.Client.List().ToDictionary(item => item.Id, item => item.Card.Name);
+        var names = call.ListWithTrash().ToDictionary(item => item.Id, item => item.Card.Name);
         VaultShare[] open = [.. answer.Shares.Where(share => share.Withdrawn is null && share.Until > call.Client.Now)];
         string what = string.Join(", ", open.Select(share => Wording.Line(names.GetValueOrDefault(share.Attribute, ""))));
         string earlier = isEarlier ? $"you answered this request on {Wording.Time(answer.Time)}; --again answers it once more\n" : "";

@@ -49,7 +49,7 @@ internal abstract record ChosenAnswer(string Shown, string Mark)
     private static string FreeName(VaultCommandContext call, string kind)
     {
         string name = RequestKinds.NameOf(kind);
-        HashSet<string> taken = new(call.Client.List().Select(item => item.Card.Name.Trim()), StringComparer.OrdinalIgnoreCase);
+        HashSet<string> taken = new(call.List().Select(item => item.Card.Name.Trim()), StringComparer.OrdinalIgnoreCase);
         return Enumerable.Range(2, taken.Count).Select(number => $"{name} {number}").Prepend(name).First(free => !taken.Contains(free));
     }
 

@@ -58,7 +58,7 @@ internal static class VaultReceiptCommand
                 : await call.Client.GetReceiptOfSignedAsync(
                     parsed.GetValue(from) is { } contact
                         ? await FindReceivedAsync(call, contact, cancellation)
-                        : FindGiven(call, call.Find(parsed.GetRequiredValue(name)!), parsed.GetValue(with)),
+                        : FindGiven(call, call.Find(parsed.GetRequiredValue(name)!, orInTrash: true), parsed.GetValue(with)),
                     cancellation
                 );
             call.Reporter.WarnIfUnsynced(file.Commit(Encoding.UTF8.GetBytes(receipt.ToJson() + "\n")));

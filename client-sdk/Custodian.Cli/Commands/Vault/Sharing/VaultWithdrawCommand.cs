@@ -17,7 +17,7 @@ internal static class VaultWithdrawCommand
         DocumentedCommand command = new("withdraw", "take back a contact's permission to read something", Details) { name, from };
         VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
         {
-            VaultItem item = call.Find(call.Parsed.GetRequiredValue(name));
+            VaultItem item = call.Find(call.Parsed.GetRequiredValue(name), orInTrash: true);
             VaultShare[] shares = FindShares(call, item, call.Parsed.GetValue(from));
             foreach (VaultShare share in shares)
             {

@@ -66,7 +66,16 @@ internal static class VaultGetCommand
         }
 
         return async (destination, cancellation) =>
-            (await call.Client.GetVersionAsync(item.Id, number, destination, new TransferProgress(call.Reporter), cancellation)).Card;
+        {
+            VaultItem read = await call.Client.GetVersionAsync(
+                item.Id,
+                number,
+                destination,
+                new TransferProgress(call.Reporter),
+                cancellation
+            );
+            return number == item.Version ? item.Card : read.Card;
+        };
     }
 
     private static Reading Shared(VaultCommandContext call, SharedItem item) =>

@@ -19,32 +19,45 @@ internal static class VaultListCommand
     internal static Command Build(CommandEnvironment environment)
     {
         Option<bool> versions = new("--versions") { Description = "show old versions too, and how much room is used" };
+        Option<bool> trash = new("--trash") { Description = "show what is in the trash" };
         DocumentedCommand command = new("list", "what is in your vault, who may read it, and what others share with you", Details)
         {
             versions,
+            trash,
         };
         VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
         {
-            IReadOnlyList<VaultItem> items = call.Client.List();
+            IReadOnlyList<VaultItem> items = call.List();
+            IReadOnlyList<VaultItem> trashed = call.Folders.ListTrash();
+            bool showsTrash = call.Parsed.GetValue(trash);
             IReadOnlyList<SharedItem> received = await call.Client.SharedWithMeAsync(cancellation);
-            var names = items.ToDictionary(item => item.Id, item => item.Card.Name);
+            var names = items.Concat(trashed).ToDictionary(item => item.Id, item => item.Card.Name);
             IReadOnlyList<VaultItem> old = call.Client.ListOldVersions();
             Waiting[] waiting = WaitingUploads.Of(call);
             bool showsOld = call.Parsed.GetValue(versions);
-            Dictionary<AttributeId, string?> facts = await ReadFactsAsync(call, items, cancellation);
+            Dictionary<AttributeId, string?> facts = await ReadFactsAsync(call, showsTrash ? [] : items, cancellation);
             call.Reporter.Result(
                 new JsonObject
                 {
                     ["items"] = VaultReport.List(items, VaultReport.ToJson),
+                    ["folders"] = new JsonArray([.. call.Folders.ListFolders().Select(path => (JsonNode)path)]),
+                    ["trash"] = VaultReport.List(trashed, VaultReport.ToJson),
                     ["shares"] = VaultReport.List(call.Client.Shares, s => VaultReport.ToJson(s, names.GetValueOrDefault(s.Attribute))),
                     ["shared_with_me"] = VaultReport.List(received, VaultReport.ToJson),
                     ["old_versions"] = VaultReport.List(old, VaultReport.ToJson),
                     ["waiting"] = VaultReport.List(waiting, WaitingUploads.ToJson),
                     ["quota"] = OldVersions.ToJson(call.Client.Quota),
                 },
-                Text(call, items, facts, showsOld ? old : [], received)
-                    + WaitingUploads.Text(waiting)
-                    + OldVersions.Summary(call.Client.Quota, old, showsOld)
+                showsTrash
+                    ? TrashText(trashed)
+                    : Text(call, items, facts, showsOld ? old : [], received)
+                        + (
+                            trashed.Count == 0
+                                ? ""
+                                : $"the trash has {Wording.Count(trashed.Count, "thing")}; custody vault list --trash shows it\n"
+                        )
+                        + WaitingUploads.Text(waiting)
+                        + OldVersions.Summary(call.Client.Quota, old, showsOld)
             );
         });
         return command;
@@ -66,6 +79,29 @@ internal static class VaultListCommand
         return facts;
     }
 
+    private static string TrashText(IReadOnlyList<VaultItem> trashed)
+    {
+        int width = trashed.Select(item => PathOf(item).Length).DefaultIfEmpty().Max();
+        return trashed.Count == 0
+            ? "the trash is empty\n"
+            : string.Concat(
+                trashed.Select(item =>
+                    $"{PathOf(item).PadRight(width)}  {VaultWording.Size(item.Size), 9}  since {Wording.Time(item.Trashed!.Value)}\n"
+                )
+            ) + "custody vault trash --undo NAME takes a thing out, and custody vault trash --empty deletes all for good\n";
+    }
+
+    /// <summary>The lines of the folders that no other line shows.</summary>
+    private static string EmptyFolders(IReadOnlyList<string> folders, IReadOnlyList<VaultItem> items)
+    {
+        IEnumerable<string> used = items
+            .Select(item => item.Folder)
+            .Concat(folders.Select(path => path[..Math.Max(0, path.LastIndexOf('/'))]));
+        return string.Concat(folders.Except(used).Select(path => $"{Wording.Line(path)}/  (empty)\n"));
+    }
+
+    private static string PathOf(VaultItem item) => Wording.Line(ThingNames.PathOf(item));
+
     private static string Text(
         VaultCommandContext call,
         IReadOnlyList<VaultItem> items,
@@ -78,10 +114,10 @@ internal static class VaultListCommand
         ContactNames contacts = call.ReadContacts();
         ILookup<AttributeId, VaultShare> shares = VaultWithdrawCommand.Open(call).ToLookup(share => share.Attribute);
         ILookup<AttributeId, VaultItem> versions = old.ToLookup(version => version.Id);
-        int width = items.Select(item => Wording.Line(item.Card.Name).Length).DefaultIfEmpty().Max();
+        int width = items.Select(item => PathOf(item).Length).DefaultIfEmpty().Max();
         foreach (VaultItem item in items)
         {
-            string name = Wording.Line(item.Card.Name).PadRight(width);
+            string name = PathOf(item).PadRight(width);
             string about = facts.GetValueOrDefault(item.Id) ?? $"{VaultWording.Size(item.Size), 9}  {Wording.Time(item.Changed)}";
             text.Append(CultureInfo.InvariantCulture, $"{name}  {about}\n");
             text.Append(OldVersions.Lines(item, versions[item.Id]));
@@ -100,6 +136,7 @@ internal static class VaultListCommand
             }
         }
 
+        text.Append(EmptyFolders(call.Folders.ListFolders(), items));
         DateTimeOffset now = call.Client.Now;
         foreach (SharedItem item in received.Where(item => !item.IsWithdrawn && item.Until > now))
         {

@@ -20,6 +20,7 @@ internal static class VaultPutCommand
 
     private const string StandardInput = "-";
     private const string TextName = "--text";
+    private const string FolderName = "--folder";
 
     internal static Command Build(CommandEnvironment environment)
     {
@@ -27,7 +28,8 @@ internal static class VaultPutCommand
         Option<string> name = new("--name") { Description = "your name for it; by default the file's name", HelpName = "NAME" };
         Option<string> text = new(TextName) { Description = "a fact to store in place of a file, such as 1990-04-17", HelpName = "TEXT" };
         Option<string> type = new("--type") { Description = "its media type, if the file's name does not tell", HelpName = "TYPE" };
-        DocumentedCommand command = new("put", "store a document or a fact", Details) { file, name, text, type };
+        Option<string> folder = new(FolderName) { Description = "its folder, such as Taxes/2026; / for the top", HelpName = "FOLDER" };
+        DocumentedCommand command = new("put", "store a document or a fact", Details) { file, name, text, type, folder };
         command.Check(result =>
         {
             bool passesSecret = result.GetValue<bool>(Caller.SecretStdinName);
@@ -77,7 +79,7 @@ internal static class VaultPutCommand
         string media = type ?? (isInput ? MediaTypes.Text : MediaTypes.Of(path));
         var card = new VaultCard(NameOf(former, given), media, isInput ? null : Path.GetFileName(path));
         await using PutInput input = isInput ? PutInput.OfStandardInput(call.Environment, call.Caller) : PutInput.OfFile(path, call.Caller);
-        Report(call, await StoreAsync(call, former, card, input.Content, cancellation));
+        await PutAsync(call, former, card, input.Content, cancellation);
     }
 
     private static async Task PutFactAsync(VaultCommandContext call, string name, string text, CancellationToken cancellation)
@@ -85,21 +87,52 @@ internal static class VaultPutCommand
         using MemoryStream content = new(Fact.Encode(TextName, text));
         string given = VaultCommandContext.Plain(name);
         VaultItem? former = FindFormer(call, given);
-        Report(call, await StoreAsync(call, former, Fact.Card(NameOf(former, given)), content, cancellation));
+        await PutAsync(call, former, Fact.Card(NameOf(former, given)), content, cancellation);
     }
 
-    /// <summary>A thing that is named by its id keeps its name.</summary>
-    private static string NameOf(VaultItem? former, string given) =>
-        former is { Card.Name.Length: > 0 } && former.Id.ToString() == given ? former.Card.Name : given;
+    /// <summary>A crash between the two steps leaves a new thing at the top.</summary>
+    private static async Task PutAsync(
+        VaultCommandContext call,
+        VaultItem? former,
+        VaultCard card,
+        Stream data,
+        CancellationToken cancellation
+    )
+    {
+        string folder = former?.Folder ?? FolderOf(call) ?? "";
+        bool isMoved = former is null && folder.Length > 0;
+        if (isMoved)
+        {
+            // A wrong path, or a vault without folders, fails before anything is stored.
+            await call.Folders.EditAsync([FolderEdit.MakeFolder(folder)], cancellation);
+        }
 
-    /// <summary>The thing of this name or id, which gets a new version; null if there is none.</summary>
+        VaultItem stored = await StoreAsync(call, former, card, data, cancellation);
+        if (isMoved)
+        {
+            await call.Folders.EditAsync([FolderEdit.Move([stored.Id], folder)], cancellation);
+            folder = call.FindFolder(folder);
+        }
+
+        Report(call, stored with { Folder = folder });
+    }
+
+    private static string? FolderOf(VaultCommandContext call) =>
+        call.Parsed.GetValue<string>(FolderName) is { } typed ? ThingNames.Folder(typed) : null;
+
+    /// <summary>A thing that is named by its id or with its folder keeps its name.</summary>
+    private static string NameOf(VaultItem? former, string given) =>
+        former is { Card.Name.Length: > 0 } && !VaultCommandContext.IsName(former.Card.Name, given) ? former.Card.Name : given;
+
+    /// <summary>The thing of this name or id, which gets a new version; null if there is none. A given folder limits the search.</summary>
     /// <exception cref="CommandFailedException">There are several.</exception>
     private static VaultItem? FindFormer(VaultCommandContext call, string name)
     {
-        VaultItem[] found =
-        [
-            .. call.Client.List().Where(item => VaultCommandContext.IsName(item.Card.Name, name) || item.Id.ToString() == name),
-        ];
+        string? folder = FolderOf(call);
+        VaultItem[] found = ThingNames.Match(
+            [.. call.List().Where(item => folder is null || VaultCommandContext.IsName(item.Folder, folder))],
+            name
+        );
         if (found.Length > 1)
         {
             call.Caller.Object(
@@ -160,6 +193,9 @@ internal static class VaultPutCommand
         WaitingUploads.WarnOf(call, stored);
         string about = Fact.Is(stored) ? "a fact" : VaultWording.Size(stored.Size);
         string version = stored.Version == 1 ? "" : $", version {stored.Version}";
-        call.Reporter.Result(VaultReport.ToJson(stored), $"{Wording.Line(stored.Card.Name)} is in your vault ({about}{version})\n");
+        call.Reporter.Result(
+            VaultReport.ToJson(stored),
+            $"{Wording.Line(ThingNames.PathOf(stored))} is in your vault ({about}{version})\n"
+        );
     }
 }

@@ -11,6 +11,7 @@ internal static class VaultRemoveCommand
     private const string Details = """
         Removes all versions, for good, on all your devices. Nobody can read it any more; what a contact has read before, they keep.
         With --version or --old-versions, it removes only old versions. custody vault list --versions shows them.
+        custody vault trash puts a thing into the trash instead, from where you can take it out again.
         """;
 
     private const string Word = "remove";
@@ -28,7 +29,7 @@ internal static class VaultRemoveCommand
         );
         VaultCommandRunner.Attach(command, environment, (call, cancellation) =>
         {
-            VaultItem item = call.Find(call.Parsed.GetRequiredValue(name));
+            VaultItem item = call.Find(call.Parsed.GetRequiredValue(name), orInTrash: true);
             uint? number = call.Parsed.GetValue(version);
             bool isConfirmed = call.Parsed.GetValue(yes);
             return number is null && !call.Parsed.GetValue(old)

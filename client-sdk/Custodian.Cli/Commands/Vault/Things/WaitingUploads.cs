@@ -24,7 +24,7 @@ internal static class WaitingUploads
     internal static Waiting[] Of(VaultCommandContext call)
     {
         IReadOnlyList<WaitingUpload> uploads = call.Client.ListWaitingUploads();
-        IReadOnlyList<VaultItem> items = uploads.Count == 0 ? [] : call.Client.List();
+        IReadOnlyList<VaultItem> items = uploads.Count == 0 ? [] : call.List();
         return [.. uploads.Select((upload, i) => new Waiting(upload, FindObjection(upload, uploads.Skip(i + 1), items)))];
     }
 

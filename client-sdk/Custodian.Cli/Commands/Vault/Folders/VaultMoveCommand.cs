@@ -1,0 +1,33 @@
+using Custodian.Cli.Commands.Vault.Opening;
+using Custodian.Vault;
+using Custodian.Vault.Protocol;
+
+namespace Custodian.Cli.Commands.Vault.Folders;
+
+/// <summary><c>custody vault move</c>.</summary>
+internal static class VaultMoveCommand
+{
+    private const string Details = """
+        Makes the folder if it is missing. Nothing is uploaded, and contacts can read the same as before. They see no folder.
+          custody vault move Passport "Date of birth" --to Personal/Identity
+        """;
+
+    internal static Command Build(CommandEnvironment environment)
+    {
+        Argument<string[]> names = FileArgument.Argument<string[]>("NAME", "what you stored, by its name", ArgumentArity.OneOrMore);
+        Option<string> to = new("--to")
+        {
+            Description = "the folder, such as Taxes/2026; / for the top",
+            HelpName = "FOLDER",
+            Required = true,
+        };
+        DocumentedCommand command = new("move", "put things into a folder", Details) { names, to };
+        VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
+        {
+            AttributeId[] ids = [.. call.Parsed.GetRequiredValue(names).Select(name => call.Find(name).Id)];
+            await call.Folders.EditAsync([FolderEdit.Move(ids, ThingNames.Folder(call.Parsed.GetRequiredValue(to)))], cancellation);
+            FiledReport.Write(call, ids, item => $"is {ThingNames.Where(item)}");
+        });
+        return command;
+    }
+}

@@ -1,0 +1,56 @@
+using Custodian.Cli.Commands.Vault.Opening;
+using Custodian.Vault;
+
+namespace Custodian.Cli.Commands.Vault.Folders;
+
+/// <summary><c>custody vault rename</c>.</summary>
+internal static class VaultRenameCommand
+{
+    private const string Details = """
+        Nothing is uploaded, and contacts can read the same as before. They see the former name until you store and share a new version.
+
+        With --folder it renames or moves a folder. If a folder has the new path already, the two become one:
+          custody vault rename --folder Taxes/2025 Archive/Taxes/2025
+        """;
+
+    internal static Command Build(CommandEnvironment environment)
+    {
+        Argument<string> name = FileArgument.Argument<string>("NAME", "what you stored, by its name");
+        Argument<string> next = FileArgument.Argument<string>("NEW_NAME", "its new name");
+        Option<bool> folder = new("--folder") { Description = "both names are the whole paths of folders" };
+        DocumentedCommand command = new("rename", "give a thing or a folder another name", Details) { name, next, folder };
+        VaultCommandRunner.Attach(command, environment, (call, cancellation) =>
+            call.Parsed.GetValue(folder)
+                ? RenameFolderAsync(call, call.Parsed.GetRequiredValue(name), call.Parsed.GetRequiredValue(next), cancellation)
+                : RenameAsync(call, call.Parsed.GetRequiredValue(name), call.Parsed.GetRequiredValue(next), cancellation)
+        );
+        return command;
+    }
+
+    private static async Task RenameAsync(VaultCommandContext call, string former, string typed, CancellationToken cancellation)
+    {
+        (VaultItem item, string name) = (call.Find(former), VaultCommandContext.Plain(typed));
+        if (
+            call.List()
+                .Any(other => other.Id != item.Id && other.Folder == item.Folder && VaultCommandContext.IsName(other.Card.Name, name))
+        )
+        {
+            throw new CommandFailedException(
+                ExitCode.Conflict,
+                "name_taken",
+                $"nothing was renamed: {Wording.Line(name)} is {ThingNames.Where(item)} already",
+                "choose another name"
+            );
+        }
+
+        await call.Folders.EditAsync([FolderEdit.Rename(item.Id, name)], cancellation);
+        FiledReport.Write(call, [item.Id], _ => $"is the new name of {Wording.Line(item.Card.Name)}");
+    }
+
+    private static async Task RenameFolderAsync(VaultCommandContext call, string former, string typed, CancellationToken cancellation)
+    {
+        (string path, string to) = (call.FindFolder(former), ThingNames.Folder(typed));
+        await call.Folders.EditAsync([FolderEdit.MoveFolder(path, to)], cancellation);
+        call.Reporter.Result(new JsonObject { ["folder"] = to }, $"the folder {Wording.Line(path)} is now {Wording.Line(to)}\n");
+    }
+}

@@ -1,0 +1,98 @@
+using Custodian.Cli.Commands.Vault.Opening;
+using Custodian.Cli.Commands.Vault.Sharing;
+using Custodian.Cli.Secrets;
+using Custodian.Vault;
+using Custodian.Vault.Protocol;
+
+namespace Custodian.Cli.Commands.Vault.Folders;
+
+/// <summary><c>custody vault trash</c>.</summary>
+internal static class VaultTrashCommand
+{
+    private const string Details = """
+        Contacts can no longer read what goes into the trash, also if you take it out again. It stays there, and takes room, until you empty the
+        trash. custody vault list --trash shows it.
+        """;
+
+    internal static Command Build(CommandEnvironment environment)
+    {
+        Argument<string[]> names = FileArgument.Argument<string[]>("NAME", "what you stored, by its name", ArgumentArity.ZeroOrMore);
+        Option<bool> folder = new("--folder") { Description = "NAME is a folder: delete it, and put all that is in it into the trash" };
+        Option<bool> undo = new("--undo") { Description = "take NAME out of the trash, into the folder where it lay" };
+        Option<bool> empty = new("--empty") { Description = "delete all that is in the trash, for good" };
+        Option<bool> yes = new("--yes") { Description = "with --empty: do not ask for confirmation" };
+        DocumentedCommand command = new("trash", "put things into the trash, take them out, or empty it", Details)
+        {
+            names,
+            folder,
+            undo,
+            empty,
+            yes,
+        };
+        command.RefuseIf(
+            result => result.GetValue(names) is { Length: > 0 } == result.GetValue(empty),
+            "say either what, as in custody vault trash NAME, or --empty; custody vault list --trash shows the trash"
+        );
+        command.RefuseIf(
+            result => new[] { folder, undo, empty }.Count(result.GetValue) > 1,
+            "--folder, --undo and --empty exclude each other"
+        );
+        VaultCommandRunner.Attach(command, environment, (call, cancellation) =>
+        {
+            string[] named = call.Parsed.GetValue(names) ?? [];
+            return call.Parsed.GetValue(empty) ? EmptyAsync(call, call.Parsed.GetValue(yes), cancellation)
+                : call.Parsed.GetValue(undo) ? RestoreAsync(call, [.. named.Select(name => call.FindInTrash(name).Id)], cancellation)
+                : call.Parsed.GetValue(folder) ? TrashFoldersAsync(call, [.. named.Select(call.FindFolder)], cancellation)
+                : TrashAsync(call, [FolderEdit.Trash(named.Select(name => call.Find(name).Id))], end: "", cancellation);
+        });
+        return command;
+    }
+
+    private static Task TrashFoldersAsync(VaultCommandContext call, string[] paths, CancellationToken cancellation) =>
+        TrashAsync(
+            call,
+            [.. paths.Select(FolderEdit.TrashFolder)],
+            string.Concat(paths.Select(path => $"the folder {Wording.Line(path)} is deleted\n")),
+            cancellation
+        );
+
+    private static async Task TrashAsync(VaultCommandContext call, FolderEdit[] edits, string end, CancellationToken cancellation)
+    {
+        AttributeId[] before = [.. call.Folders.ListTrash().Select(item => item.Id)];
+        ILookup<AttributeId, string> readers = VaultWithdrawCommand
+            .Open(call)
+            .ToLookup(share => share.Attribute, share => Wording.Line(share.Reader.Name));
+        await call.Folders.EditAsync(edits, cancellation);
+        FiledReport.Write(
+            call,
+            call.Folders.ListTrash().Select(item => item.Id).Except(before),
+            item =>
+                "is in the trash"
+                + (readers[item.Id].Any() ? $"; {string.Join(", ", readers[item.Id].Distinct())} can no longer read it" : ""),
+            $"{end}custody vault trash --undo NAME takes a thing out again\n"
+        );
+    }
+
+    private static async Task RestoreAsync(VaultCommandContext call, AttributeId[] ids, CancellationToken cancellation)
+    {
+        await call.Folders.EditAsync([FolderEdit.Restore(ids)], cancellation);
+        FiledReport.Write(call, ids, item => $"is {ThingNames.Where(item)} again");
+    }
+
+    private static async Task EmptyAsync(VaultCommandContext call, bool isConfirmed, CancellationToken cancellation)
+    {
+        IReadOnlyList<VaultItem> seen = call.Folders.ListTrash();
+        if (!isConfirmed && seen.Count > 0)
+        {
+            string lines = string.Concat(seen.Select(item => $"  {Wording.Line(ThingNames.PathOf(item))}\n"));
+            string what = $"{lines}this removes {Wording.Count(seen.Count, "thing")} from your vault, for good";
+            await TypedConfirmation.RequireAsync(call.Environment, what, "empty", cancellation);
+        }
+
+        IReadOnlyList<VaultItem> removed = seen.Count == 0 ? [] : await call.Folders.EmptyTrashAsync(seen, cancellation);
+        call.Reporter.Result(
+            new JsonObject { ["removed"] = VaultReport.List(removed, VaultReport.ToJson) },
+            $"removed {Wording.Count(removed.Count, "thing")} from the trash\n"
+        );
+    }
+}

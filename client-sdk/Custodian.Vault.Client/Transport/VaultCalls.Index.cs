@@ -1,0 +1,42 @@
+using Google.Protobuf;
+
+namespace Custodian.Vault.Transport;
+
+// The index of folders, names and the trash.
+internal sealed partial class VaultCalls
+{
+    /// <summary>Reads the index, unless it has the hash <paramref name="known"/>. Returns null if the vault is too old to keep one.</summary>
+    internal async Task<GetIndexResponse?> GetIndexAsync(ObjectHash? known, CancellationToken cancellation)
+    {
+        var request = new GetIndexRequest { VaultId = _vault, Known = ByteString.CopyFrom(known?.ToArray() ?? []) };
+        try
+        {
+            return await _connection
+                .CallWithAnyTokenAsync(
+                    async call =>
+                    {
+                        using var running = call.Stub.GetIndexAsync(request, call.Options);
+                        return await running.ResponseAsync.ConfigureAwait(false);
+                    },
+                    cancellation
+                )
+                .ConfigureAwait(false);
+        }
+        catch (VaultException early) when (early.IsUnknownCall)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Replaces the index. Sending the same one twice does no harm.</summary>
+    internal Task PutIndexAsync(string update, string index, CancellationToken cancellation)
+    {
+        var request = new PutIndexRequest
+        {
+            VaultId = _vault,
+            Update = update,
+            Index = ByteString.CopyFromUtf8(index),
+        };
+        return UnaryAsync((stub, headers) => stub.PutIndexAsync(request, headers), cancellation);
+    }
+}
