@@ -1,4 +1,5 @@
 using Custodian.Vault.Flows;
+using Custodian.Vault.Imports;
 
 namespace Custodian.Vault;
 
@@ -8,7 +9,10 @@ public sealed partial class VaultClient
     /// <summary>The room that the account has. Null if the vault is too old to tell it. Does not ask the vault.</summary>
     public VaultQuota? Quota => Room.Of(_session);
 
-    /// <summary>The newest version of each attribute, in the order of their names. Does not ask the vault.</summary>
+    /// <summary>
+    /// The newest version of each attribute, in the order of their names. Does not ask the vault. It knows no folders and no trash: for
+    /// those, see <see cref="VaultFolders"/>.
+    /// </summary>
     public IReadOnlyList<VaultItem> List() => [.. _session.State.List()];
 
     /// <summary>The versions that have a newer one. They count for the quota. Does not ask the vault.</summary>
@@ -138,7 +142,7 @@ public sealed partial class VaultClient
     public Task RemoveOldVersionsAsync(AttributeId id, IEnumerable<uint> versions, CancellationToken cancellation = default) =>
         _removal.RemoveOldAsync(id, versions, cancellation);
 
-    /// <summary>Writes contents, consents and history into a folder that anybody can read without this program.</summary>
+    /// <summary>Writes contents in their folders, consents, receipts and history into a folder that anybody can read without this program.</summary>
     /// <param name="folder">A new or empty folder. Its files are not encrypted. Each is written whole or not at all.</param>
     /// <param name="progress">Gets the progress of each content.</param>
     /// <param name="cancellation">Cancels.</param>
@@ -148,5 +152,20 @@ public sealed partial class VaultClient
     /// is missing. Else the export ended early: begin it again with a new folder.
     /// </exception>
     public Task ExportAsync(string folder, IProgress<VaultProgress>? progress = null, CancellationToken cancellation = default) =>
-        new ExportFlow(_session, _storing, _sharing, _reading, _history).WriteAsync(folder, progress, cancellation);
+        new ExportFlow(_session, _storing, _sharing, _reading, _history, Receipts).WriteAsync(folder, progress, cancellation);
+
+    /// <summary>
+    /// Stores the attributes of an export, with their versions, folders and names. It leaves out what the account has already, so after a
+    /// failure, call it again. Grants, contacts and the history are not imported.
+    /// </summary>
+    /// <param name="path">A folder or a zip, from <see cref="ExportAsync"/> or from the web app.</param>
+    /// <param name="progress">Gets the progress of each content.</param>
+    /// <param name="cancellation">Cancels.</param>
+    /// <exception cref="IOException">A file cannot be read.</exception>
+    /// <exception cref="VaultException">With <see cref="VaultCause.ExportRefused"/>, the export is damaged or unsafe, and nothing was stored.</exception>
+    public Task<VaultImport> ImportAsync(
+        string path,
+        IProgress<VaultProgress>? progress = null,
+        CancellationToken cancellation = default
+    ) => new ImportFlow(_session).RunAsync(path, progress, cancellation);
 }

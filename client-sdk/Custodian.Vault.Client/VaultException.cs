@@ -153,6 +153,10 @@ public sealed class VaultException : Exception
             Cause = cause,
         };
 
+    /// <summary>An export cannot be imported.</summary>
+    internal static VaultException OfExport(string why) =>
+        new(VaultFailure.Refused, $"nothing was imported: {why}") { Cause = VaultCause.ExportRefused };
+
     /// <summary>The account still has the keys that its root replaces.</summary>
     internal static VaultException FormerKeys() =>
         new(

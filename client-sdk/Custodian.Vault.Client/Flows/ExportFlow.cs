@@ -1,18 +1,33 @@
 using System.Globalization;
+using Custodian.Vault.Folders;
 
 namespace Custodian.Vault.Flows;
 
 /// <summary>
-/// Writes everything into a folder that anybody can read without this program. If something cannot be read, writes the rest.
+/// Writes everything into a folder that anybody can read without this program (export.md). If something cannot be read, writes the rest.
 /// </summary>
-internal sealed class ExportFlow(VaultSession session, StoringFlow storing, SharingFlow sharing, ReadingFlow reading, HistoryFlow history)
+internal sealed class ExportFlow(
+    VaultSession session,
+    StoringFlow storing,
+    SharingFlow sharing,
+    ReadingFlow reading,
+    HistoryFlow history,
+    ReceiptFlow receipts
+)
 {
     private const string Attributes = "attributes";
+    private const string Trash = "trash";
     private const string Consents = "consents";
     private const string Received = "received";
+    private const string Receipts = "receipts";
+    private const string GivenReceipts = $"{Receipts}/given";
+    private const string ReceivedReceipts = $"{Receipts}/received";
+    private const string Index = "your folders, names and trash";
 
-    private readonly List<(VaultItem Item, string Path)> _written = [];
-    private readonly List<(string Name, VaultException Reason)> _missing = [];
+    private readonly ExportList _list = new();
+    private readonly HashSet<string> _taken = [];
+
+    private bool HasLogin => session.Options.Pass is null;
 
     /// <param name="path">A new or empty folder. Its files are not encrypted.</param>
     /// <param name="progress">Gets the progress of each content.</param>
@@ -21,31 +36,45 @@ internal sealed class ExportFlow(VaultSession session, StoringFlow storing, Shar
     internal async Task WriteAsync(string path, IProgress<VaultProgress>? progress, CancellationToken cancellation)
     {
         var folder = new ExportFolder(path);
-        bool hasLogin = session.Options.Pass is null;
-        Array.ForEach<string>(hasLogin ? [Attributes, Consents, Received] : [Attributes, Consents], folder.Make);
-        foreach (VaultItem item in session.State.ListAll())
-        {
-            string name = string.Create(CultureInfo.InvariantCulture, $"{item.Card.Name}, version {item.Version}");
-            await TryAsync(name, () => WriteAsync(folder, item, progress, cancellation), cancellation).ConfigureAwait(false);
-        }
-
+        Array.ForEach<string>(
+            HasLogin ? [Attributes, Consents, Received, Receipts, GivenReceipts, ReceivedReceipts] : [Attributes, Consents],
+            folder.Make
+        );
+        await WriteAttributesAsync(folder, progress, cancellation).ConfigureAwait(false);
         await WriteConsentsAsync(folder, cancellation).ConfigureAwait(false);
-        if (hasLogin)
+        if (HasLogin)
         {
-            await TryAsync("what others share with you", () => WriteReceivedAsync(folder, cancellation), cancellation)
+            await TryAsync(_list.Missing, "what others share with you", () => WriteReceivedAsync(folder, cancellation), cancellation)
                 .ConfigureAwait(false);
-            await TryAsync("your history", () => WriteHistoryAsync(folder, cancellation), cancellation).ConfigureAwait(false);
+            await TryAsync(_list.Missing, "your history", () => WriteHistoryAsync(folder, cancellation), cancellation)
+                .ConfigureAwait(false);
+            using Keyring? keyring = session.FindKeyring();
+            _list.Contacts.AddRange(keyring?.Contacts.Select(contact => contact.Name) ?? []);
         }
 
         // The list comes last, so a folder without it is an export that did not end.
-        await folder.WriteAsync(ExportList.Name, ExportList.Of(_written, _missing), cancellation).ConfigureAwait(false);
-        if (_missing.Count > 0)
+        await folder.WriteAsync(ExportList.Name, _list.ToJson(), cancellation).ConfigureAwait(false);
+        if (_list.Missing.Count > 0)
         {
-            throw VaultException.OfSome("missing in the folder", _missing);
+            throw VaultException.OfSome("missing in the folder", _list.Missing);
         }
     }
 
-    private async Task TryAsync(string name, Func<Task> write, CancellationToken cancellation)
+    private static async Task ReadIndexAsync(VaultFolders folders, CancellationToken cancellation)
+    {
+        await folders.RefreshAsync(cancellation).ConfigureAwait(false);
+        if (folders.State is FoldersState.Damaged or FoldersState.Newer)
+        {
+            throw new VaultException(
+                VaultFailure.Refused,
+                folders.State == FoldersState.Newer ? "a later release has written them" : "their index is damaged"
+            );
+        }
+    }
+
+    private static string DirectoryOf(string folder) => string.Join('/', ExportName.OfFolder(folder).Prepend(Attributes));
+
+    private async Task TryAsync(List<(string, VaultException)> failures, string name, Func<Task> write, CancellationToken cancellation)
     {
         try
         {
@@ -53,27 +82,59 @@ internal sealed class ExportFlow(VaultSession session, StoringFlow storing, Shar
         }
         catch (VaultException failure)
         {
-            _missing.Add((name, failure));
+            failures.Add((name, failure));
 
             // Ends the export if nothing else can be read either: the vault cannot be reached, or the login has ended.
             await session.SynchroniseAsync(cancellation).ConfigureAwait(false);
         }
     }
 
-    private async Task WriteAsync(ExportFolder folder, VaultItem item, IProgress<VaultProgress>? progress, CancellationToken cancellation)
+    private async Task WriteAttributesAsync(ExportFolder folder, IProgress<VaultProgress>? progress, CancellationToken cancellation)
+    {
+        var folders = new VaultFolders(session);
+        await TryAsync(_list.Missing, Index, () => ReadIndexAsync(folders, cancellation), cancellation).ConfigureAwait(false);
+        _list.Folders.AddRange(folders.ListFolders());
+        _list.Folders.ForEach(path => folder.Make(DirectoryOf(path)));
+        DeviceState state = session.State;
+        var newest = folders.Filed(state).ToDictionary(item => item.Id);
+        foreach (VaultItem version in state.ListAll())
+        {
+            VaultItem filed = newest[version.Id];
+            VaultItem item = version with { Folder = filed.Folder, Trashed = filed.Trashed };
+            string name = filed.Version == item.Version ? filed.Card.Name : item.Card.Name;
+            string what = string.Create(CultureInfo.InvariantCulture, $"{name}, version {item.Version}");
+            await TryAsync(_list.Missing, what, () => WriteAsync(folder, item, name, progress, cancellation), cancellation)
+                .ConfigureAwait(false);
+        }
+    }
+
+    private async Task WriteAsync(
+        ExportFolder folder,
+        VaultItem item,
+        string name,
+        IProgress<VaultProgress>? progress,
+        CancellationToken cancellation
+    )
     {
         string id = string.Create(CultureInfo.InvariantCulture, $"{item.Id} v{item.Version}");
-        string name = $"{Attributes}/{ExportName.Of(item.Card.Name, id, Path.GetExtension(item.Card.File))}";
-        await folder.WriteAsync(name, file => storing.GetAsync(item, file, progress, cancellation)).ConfigureAwait(false);
-        _written.Add((item, name));
+        string directory = item.Trashed is null ? DirectoryOf(item.Folder) : Trash;
+        string path = $"{directory}/{ExportName.Of(name, id, ExportName.ExtensionOf(item.Card.File))}";
+        folder.Make(directory);
+        await folder.WriteAsync(path, file => storing.GetAsync(item, file, progress, cancellation)).ConfigureAwait(false);
+        _list.Items.Add((item, path, name == item.Card.Name ? null : name));
     }
 
     private async Task WriteConsentsAsync(ExportFolder folder, CancellationToken cancellation)
     {
         foreach (VaultShare share in sharing.List())
         {
-            string name = $"{Consents}/{ExportName.Of(share.Reader.Name, share.Id.ToString(), ".txt")}";
+            string name = FreeName(Consents, share.Reader, share.Id, ".txt");
             await folder.WriteAsync(name, ExportText.Of(share, session.State), cancellation).ConfigureAwait(false);
+            if (HasLogin)
+            {
+                await WriteReceiptAsync(folder, FreeName(GivenReceipts, share.Reader, share.Id, ".json"), share.SignedGrant, cancellation)
+                    .ConfigureAwait(false);
+            }
         }
     }
 
@@ -82,10 +143,33 @@ internal sealed class ExportFlow(VaultSession session, StoringFlow storing, Shar
     {
         foreach (SharedItem item in await reading.ListAsync(cancellation).ConfigureAwait(false))
         {
-            string name = $"{Received}/{ExportName.Of(item.Owner.Name, item.Id.ToString(), ".txt")}";
-            await folder.WriteAsync(name, ExportText.Of(item), cancellation).ConfigureAwait(false);
+            await folder
+                .WriteAsync(FreeName(Received, item.Owner, item.Id, ".txt"), ExportText.Of(item), cancellation)
+                .ConfigureAwait(false);
+            await WriteReceiptAsync(folder, FreeName(ReceivedReceipts, item.Owner, item.Id, ".json"), item.SignedGrant, cancellation)
+                .ConfigureAwait(false);
         }
     }
+
+    private Task WriteReceiptAsync(ExportFolder folder, string name, string grant, CancellationToken cancellation) =>
+        TryAsync(
+            _list.WithoutReceipt,
+            name,
+            async () =>
+            {
+                VaultReceipt receipt = await receipts.MakeAsync(ObjectHash.Of(grant), cancellation).ConfigureAwait(false);
+                await folder.WriteAsync(name, receipt.ToJson(), cancellation).ConfigureAwait(false);
+            },
+            cancellation
+        );
+
+    /// <summary>Owners choose the ids of grants, so two grants can have one id.</summary>
+    private string FreeName(string directory, VaultContact contact, GrantId grant, string extension) =>
+        Enumerable
+            .Range(1, _taken.Count + 1)
+            .Select(number => number == 1 ? grant.ToString() : string.Create(CultureInfo.InvariantCulture, $"{grant} ({number})"))
+            .Select(id => $"{directory}/{ExportName.Of(contact.Name, id, extension)}")
+            .First(name => _taken.Add(FolderPath.Fold(name)));
 
     private async Task WriteHistoryAsync(ExportFolder folder, CancellationToken cancellation)
     {

@@ -4,27 +4,35 @@ using System.Text.Json;
 namespace Custodian.Vault.Flows;
 
 /// <summary>The file <c>list.json</c> of an export: everything about the contents that their files do not say, and what is missing.</summary>
-internal static class ExportList
+internal sealed class ExportList
 {
     internal const string Name = "list.json";
 
-    /// <param name="written">The versions that are in the folder, with their files.</param>
-    /// <param name="missing">The things that could not be read.</param>
-    internal static string Of(
-        IEnumerable<(VaultItem Item, string Path)> written,
-        IEnumerable<(string Name, VaultException Reason)> missing
-    ) =>
-        ForeignText.InJson(
-            Encoding.UTF8.GetString(
-                JsonText.Write(json =>
-                {
-                    json.WriteList("items", written, file => Write(json, file.Item, file.Path));
-                    json.WriteList("missing", missing, failure => Write(json, failure.Name, failure.Reason));
-                })
-            )
-        );
+    /// <summary>The versions that are in the folder, with their files, and with the name from the index if one counts.</summary>
+    internal List<(VaultItem Item, string Path, string? Renamed)> Items { get; } = [];
 
-    private static void Write(Utf8JsonWriter json, VaultItem item, string path)
+    /// <summary>The things that could not be read.</summary>
+    internal List<(string Name, VaultException Reason)> Missing { get; } = [];
+
+    /// <summary>The receipts that could not be made.</summary>
+    internal List<(string Name, VaultException Reason)> WithoutReceipt { get; } = [];
+
+    internal List<string> Folders { get; } = [];
+
+    internal List<string> Contacts { get; } = [];
+
+    internal string ToJson() => ForeignText.InJson(Encoding.UTF8.GetString(JsonText.Write(Write)));
+
+    private void Write(Utf8JsonWriter json)
+    {
+        json.WriteList("items", Items, file => Write(json, file.Item, file.Path, file.Renamed));
+        json.WriteList("missing", Missing, failure => Write(json, failure.Name, failure.Reason));
+        json.WriteList("without_receipt", WithoutReceipt, failure => Write(json, failure.Name, failure.Reason));
+        json.WriteTexts("folders", Folders);
+        json.WriteTexts("contacts", Contacts);
+    }
+
+    private static void Write(Utf8JsonWriter json, VaultItem item, string path, string? renamed)
     {
         json.WriteString("path", path);
         json.WriteString("name", item.Card.Name);
@@ -34,6 +42,12 @@ internal static class ExportList
         json.WriteNumber("version", item.Version);
         json.WriteNumber("size", item.Size);
         json.WriteString("changed", item.Changed.UtcDateTime);
+        json.WriteOptional("renamed", renamed);
+        json.WriteOptional("folder", item.Folder.Length > 0 ? item.Folder : null);
+        if (item.Trashed is { } time)
+        {
+            json.WriteString("trashed", time.UtcDateTime);
+        }
     }
 
     private static void Write(Utf8JsonWriter json, string name, VaultException reason)

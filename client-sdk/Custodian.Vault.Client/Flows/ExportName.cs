@@ -17,6 +17,8 @@ internal static class ExportName
     private const int MostBytes = 255;
 
     private const int LongestExtension = 16;
+    private const int LongestDirectory = 60;
+    private const int LongestDirectoryPath = 120;
 
     private static readonly SearchValues<char> Reserved = SearchValues.Create("/\\:*?\"<>|");
     private static readonly string[] Devices = ["CON", "PRN", "AUX", "NUL", "CONIN$", "CONOUT$"];
@@ -28,10 +30,28 @@ internal static class ExportName
     /// <param name="extension">With its dot. It is left out if it is a part of a sentence, as in <c>Dr. Example</c>.</param>
     internal static string Of(string text, string id, string? extension)
     {
-        bool isExtension = extension is { Length: <= LongestExtension } && !extension.Any(char.IsWhiteSpace);
+        bool isExtension = extension is { Length: > 1 and <= LongestExtension } && !extension.Any(char.IsWhiteSpace);
         string end = $" {id}{(isExtension ? Plain(extension!) : "")}";
         string beginning = Harmless(Plain(text).TrimStart(' ', '.'));
         return (Cut(beginning, MostCharacters - end.Length, MostBytes - Encoding.UTF8.GetByteCount(end)) + end).TrimStart();
+    }
+
+    /// <summary>The end of a file's name, from its last dot.</summary>
+    internal static string? ExtensionOf(string? file) => file?.LastIndexOf('.') is >= 0 and int dot ? file[dot..] : null;
+
+    /// <summary>The directories of a folder, the highest first. Those that would make the path too long are left out.</summary>
+    internal static IEnumerable<string> OfFolder(string path)
+    {
+        int length = -1;
+        return path.Split('/', StringSplitOptions.RemoveEmptyEntries)
+            .Select(OfDirectory)
+            .TakeWhile(name => (length += 1 + name.Length) <= LongestDirectoryPath);
+    }
+
+    private static string OfDirectory(string text)
+    {
+        string name = Cut(Harmless(Plain(text).TrimStart(' ', '.')), LongestDirectory, MostBytes).TrimEnd(' ', '.');
+        return name.Length == 0 || IsDevice(name.ToUpperInvariant()) ? $"_{name}" : name;
     }
 
     private static string Plain(string text) => string.Concat(text.EnumerateRunes().Select(rune => IsPlain(rune) ? $"{rune}" : "_"));

@@ -28,7 +28,15 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
         }
 
         await using FileStream ciphertext = pending.Create();
-        using PendingPut put = await KeepAsync(attribute ?? AttributeId.Draw(), data, card, ciphertext, progress, cancellation)
+        using PendingPut put = await KeepAsync(
+                attribute ?? AttributeId.Draw(),
+                data,
+                card,
+                changedMs: null,
+                ciphertext,
+                progress,
+                cancellation
+            )
             .ConfigureAwait(false);
         try
         {
@@ -38,6 +46,32 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
         {
             // The user makes room and stores it anew. From a file that stays, it would be stored a second time.
             pending.Forget(ciphertext);
+            throw;
+        }
+    }
+
+    /// <summary>Encrypts and uploads a content under a card that keeps its time. The caller makes the Change, and disposes the result.</summary>
+    internal async Task<PendingPut> UploadAsync(
+        AttributeId id,
+        Stream data,
+        Card card,
+        IProgress<VaultProgress>? progress,
+        CancellationToken cancellation
+    )
+    {
+        await using FileStream ciphertext = pending.Create();
+        PendingPut put = await KeepAsync(id, data, new(card.Name, card.Type, card.File), card.Changed, ciphertext, progress, cancellation)
+            .ConfigureAwait(false);
+        try
+        {
+            await session
+                .Calls.UploadAsync(ciphertext, put.Content, VaultProgress.Of(VaultStage.Uploading, progress), cancellation)
+                .ConfigureAwait(false);
+            return put;
+        }
+        catch
+        {
+            put.Dispose();
             throw;
         }
     }
@@ -113,6 +147,7 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
         AttributeId id,
         Stream data,
         VaultCard card,
+        long? changedMs,
         FileStream ciphertext,
         IProgress<VaultProgress>? progress,
         CancellationToken cancellation
@@ -121,7 +156,7 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
         PendingPut? put = null;
         try
         {
-            put = await EncryptAsync(id, data, card, ciphertext, progress, cancellation).ConfigureAwait(false);
+            put = await EncryptAsync(id, data, card, changedMs, ciphertext, progress, cancellation).ConfigureAwait(false);
             pending.Keep(ciphertext, put.Seal(session));
             return put;
         }
@@ -142,6 +177,7 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
         AttributeId id,
         Stream data,
         VaultCard card,
+        long? changedMs,
         FileStream ciphertext,
         IProgress<VaultProgress>? progress,
         CancellationToken cancellation
@@ -162,7 +198,7 @@ internal sealed class StoringFlow(VaultSession session, PendingFolder pending)
                     cancellation
                 )
                 .ConfigureAwait(false);
-            var described = new Card(card.Name, card.Type, card.File, content.DataSize, session.NowMs);
+            var described = new Card(card.Name, card.Type, card.File, content.DataSize, changedMs ?? session.NowMs);
             return new PendingPut(id, session.State.NewestVersion(id), key, described.Seal(key), content.Hash);
         }
         catch

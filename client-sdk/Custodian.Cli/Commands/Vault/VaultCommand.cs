@@ -33,6 +33,7 @@ internal static class VaultCommand
             VaultRequestCommand.Build(environment),
             VaultHistoryCommand.Build(environment),
             VaultExportCommand.Build(environment),
+            VaultImportCommand.Build(environment),
             VaultChangeRootCommand.Build(environment),
             VaultResetCommand.Build(environment),
             VaultUndoResetCommand.Build(environment),

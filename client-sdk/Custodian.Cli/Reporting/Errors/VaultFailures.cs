@@ -46,7 +46,7 @@ internal static class VaultFailures
                 "too_large",
                 message,
                 "custody vault list --versions shows what takes the room; custody vault remove NAME frees it, or with --old-versions that "
-                    + "of old versions"
+                    + "of old versions; custody vault trash --empty frees that of the trash"
             ),
             VaultCause.ContentTooLarge => new(
                 ExitCode.Failed,
@@ -62,6 +62,12 @@ internal static class VaultFailures
                     + "and --own-root if you keep it yourself. If you saw the move finish, the vault shows older data: tell the makers of the app"
             ),
             VaultCause.TooOldForSheets => new(ExitCode.Failed, "vault_too_old", message, "ask the makers of the app to update the vault"),
+            VaultCause.ExportRefused => new(
+                ExitCode.Usage,
+                "export_refused",
+                message,
+                "name the folder from custody vault export, or the zip from the app, as it was written"
+            ),
             _ => OfRequest(cause, message),
         };
 

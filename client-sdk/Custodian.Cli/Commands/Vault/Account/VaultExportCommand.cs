@@ -8,8 +8,9 @@ namespace Custodian.Cli.Commands.Vault.Account;
 internal static class VaultExportCommand
 {
     private const string Details = """
-        Writes everything that is in your vault, your consents, those that you got from others, and your history. If something cannot be read,
-        it writes the rest, and then says what is missing. Anybody who gets the folder can read it, without this program.
+        Writes everything that is in your vault, with its folders and the trash, your consents and those that you got from others, their receipts,
+        and your history. If something cannot be read, it writes the rest, and then says what is missing. Anybody who gets the folder can read it,
+        without this program. custody vault import stores it in a vault again.
         """;
 
     internal static Command Build(CommandEnvironment environment)

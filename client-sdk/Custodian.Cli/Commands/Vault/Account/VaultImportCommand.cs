@@ -1,0 +1,90 @@
+using Custodian.Cli.Commands.Vault.Opening;
+using Custodian.Cli.Commands.Vault.Things;
+using Custodian.Vault;
+
+namespace Custodian.Cli.Commands.Vault.Account;
+
+/// <summary><c>custody vault import</c>.</summary>
+internal static class VaultImportCommand
+{
+    private const string Details = """
+        Stores the files and facts of an export, with their versions, folders and names. It checks the whole export first. It replaces nothing,
+        and leaves out what your vault has already. So if it breaks off, run it again. Contacts and permissions are not imported.
+        """;
+
+    private const int MostWarnings = 20;
+
+    internal static Command Build(CommandEnvironment environment)
+    {
+        Argument<string> export = FileArgument.Argument<string>("EXPORT", "the folder from custody vault export, or the zip from the app");
+        DocumentedCommand command = new("import", "store all that an export has", Details) { export };
+        VaultCommandRunner.Attach(command, environment, async (call, cancellation) =>
+        {
+            VaultImport done = await ImportAsync(call, call.Parsed.GetRequiredValue(export), cancellation);
+            Warn(call.Reporter, done);
+            call.Reporter.Result(
+                new JsonObject
+                {
+                    ["stored"] = done.Stored,
+                    ["known"] = done.Known,
+                    ["skipped"] = VaultReport.List(done.Skipped, left =>
+                        new() { ["name"] = left.Name, ["why"] = NodeReport.Name(left.Reason) }
+                    ),
+                },
+                $"imported {Wording.Count(done.Stored, "thing")}{(done.Known == 0 ? "" : $"; your vault had {done.Known} already")}\n"
+            );
+        });
+        return command;
+    }
+
+    private static async Task<VaultImport> ImportAsync(VaultCommandContext call, string path, CancellationToken cancellation)
+    {
+        const string Again = "run the same command again: it stores only what is still missing";
+        try
+        {
+            return await call.Client.ImportAsync(path, new TransferProgress(call.Reporter), cancellation);
+        }
+        catch (Exception error) when (error is (IOException or UnauthorizedAccessException) and not TemporaryFileException)
+        {
+            throw CommandFailedException.Usage($"cannot read {Wording.Line(path)}: {Wording.OfFile(error)}");
+        }
+        catch (Exception broken)
+            when (broken
+                    is OperationCanceledException
+                        or VaultException { IsTransient: true }
+                        or VaultException { Failure: VaultFailure.Outdated }
+            )
+        {
+            CommandFailedException failure = Failures.Of(broken);
+            throw new CommandFailedException(failure.ExitCode, failure.Code, $"the import is unfinished: {failure.Message}", Again);
+        }
+    }
+
+    private static void Warn(Reporter reporter, VaultImport done)
+    {
+        foreach (SkippedImport left in done.Skipped.Take(MostWarnings))
+        {
+            reporter.Warn($"not imported: {Wording.Line(left.Name)}: {Why(left.Reason)}");
+        }
+
+        if (done.Skipped.Count > MostWarnings)
+        {
+            reporter.Warn($"{done.Skipped.Count - MostWarnings} more were not imported", "with --json, the same command names all");
+        }
+
+        if (!done.IsFiled)
+        {
+            reporter.Warn("your vault cannot take folders now, so everything lies at the top, also what was in the trash");
+        }
+    }
+
+    private static string Why(ImportSkip reason) =>
+        reason switch
+        {
+            ImportSkip.Absent => "the file is not in the export",
+            ImportSkip.Changed => "the file was changed after the export; custody vault put stores it",
+            ImportSkip.Unlisted => "the export's list does not name it; custody vault put stores it",
+            ImportSkip.TooLarge => "it is larger than the vault allows",
+            _ => "it could not be read when the export was made",
+        };
+}
