@@ -13,7 +13,19 @@ internal sealed class EndLoginsFlow(VaultProfile profile, VaultStore store, Logi
     {
         byte[] row = store.Rows.Of(profile.AccountOf(caller, wire.VaultId));
         store.Contents.Spare.ReleaseIfNeeded();
-        return await logins.EndAsync(caller, scope, sql => PauseIfTwoRoots(sql, row));
+        return await logins.EndAsync(caller, scope, sql => EndHalves(sql, row, PauseIfTwoRoots(sql, row)));
+    }
+
+    /// <summary>The thief may have a tab's record, and may get a newer login.</summary>
+    private static Written<EndLoginsResponse> EndHalves(Sql sql, byte[] row, Written<EndLoginsResponse> written)
+    {
+        if (!TabHalfTable.HasAny(sql, row))
+        {
+            return written;
+        }
+
+        TabHalfTable.DeleteOf(sql, row);
+        return written with { Effect = WriteEffect.Changed };
     }
 
     private static Written<EndLoginsResponse> PauseIfTwoRoots(Sql sql, byte[] row)

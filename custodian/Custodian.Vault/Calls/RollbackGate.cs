@@ -3,7 +3,7 @@ using Custodian.Server.Log;
 namespace Custodian.Vault.Service.Calls;
 
 /// <summary>
-/// Refuses Change, Read, Received, GetGrant, PutIndex and the calls for slots while the database is older than it was, or may be. An older database
+/// Refuses Change, Read, Received, GetGrant, PutIndex, KeepHalf and the calls for slots while the database is older than it was, or may be. An older database
 /// can lack the withdrawal of a grant, the removal of a slot, or the newest Changes of an account.
 /// </summary>
 /// <remarks>A transaction may be the first to use a new connection, or to find another replica's restore mark. So a call asks again inside

@@ -51,6 +51,7 @@ internal static class VaultServices
         services.AddSingleton<EndLoginsFlow>();
         services.AddSingleton<NoticesFlow>();
         services.AddSingleton<IndexFlow>();
+        services.AddSingleton<TabHalfFlow>();
         services.AddSingleton<VaultService>();
         services.AddSingleton<IServiceMethodProvider<VaultService>>(provider => provider.GetRequiredService<VaultService>());
     }

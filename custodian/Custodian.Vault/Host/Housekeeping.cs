@@ -104,6 +104,7 @@ internal sealed partial class Housekeeping : BackgroundLoop
     private bool Forget(Sql sql, DateTimeOffset now, bool isSteady)
     {
         sql.Run("DELETE FROM reads WHERE logged_ms < ?1", Ms(now - (3 * GrantedReading.Freshness)));
+        TabHalfTable.DeleteEnded(sql, Ms(now));
         if (isSteady)
         {
             sql.Run("DELETE FROM asks WHERE asked_ms < ?1", Ms(now - AskTime));

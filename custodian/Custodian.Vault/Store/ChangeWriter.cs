@@ -70,6 +70,11 @@ internal sealed class ChangeWriter(
             UploadTable.Forget(sql, upload);
         }
 
+        if (EndsTabs(ready))
+        {
+            TabHalfTable.DeleteOf(sql, head.Row);
+        }
+
         if (ready.Change.DeleteAccount)
         {
             AccountTable.Remove(sql, head);
@@ -87,6 +92,13 @@ internal sealed class ChangeWriter(
         WriteItems(head, ready);
         CheckQuota(head);
     }
+
+    /// <summary>Whether the root that a tab has kept may no longer be the account's.</summary>
+    private static bool EndsTabs(ReadyChange ready) =>
+        ready.Begins
+        || ready.Head.IsReplaced
+        || ready.Change is { DeleteAccount: true } or { FormerKeyring: not null }
+        || SlotRule.AreEndedBy(ready.Accepted, ready.Head);
 
     private static AccountHead Follow(AccountHead head, ReadyChange ready)
     {

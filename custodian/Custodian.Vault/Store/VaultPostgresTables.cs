@@ -229,6 +229,15 @@ internal static class VaultPostgresTables
           hash BYTEA NOT NULL,
           list BYTEA NOT NULL
         );
+        CREATE TABLE tab_halves (
+          id BIGINT PRIMARY KEY,
+          row BYTEA NOT NULL,
+          name BYTEA NOT NULL,
+          half BYTEA NOT NULL,
+          ends_ms BIGINT NOT NULL
+        );
+        CREATE UNIQUE INDEX tab_halves_of_person ON tab_halves (row, name);
+        CREATE INDEX tab_halves_of_time ON tab_halves (ends_ms);
         {EndedLoginTable.PostgresScript}
         {NoticeTables.PostgresScript}
         """;

@@ -32,9 +32,14 @@ internal sealed class VaultRestore(VaultIdentity identity, TimeProvider time) : 
         return restore;
     }
 
-    /// <summary>Marks a backup as a copy.</summary>
+    /// <summary>Marks a backup as a copy, and overwrites the halves of tabs in it.</summary>
     /// <param name="copiedMs">The time before the copy began.</param>
-    internal static void MarkBackup(Sql copy, long copiedMs) => copy.Write("UPDATE vault SET copied_ms = ?1", copiedMs);
+    internal static void MarkBackup(Sql copy, long copiedMs)
+    {
+        copy.Write("UPDATE vault SET copied_ms = ?1", copiedMs);
+        copy.Execute("PRAGMA secure_delete = ON");
+        TabHalfTable.DeleteAll(copy);
+    }
 
     internal override long ReadEpoch(Sql sql) => VaultLogTable.Instance.ReadEpoch(sql);
 
@@ -45,6 +50,7 @@ internal sealed class VaultRestore(VaultIdentity identity, TimeProvider time) : 
     {
         NoteCopy(sql, copiedMs);
         sql.Run("UPDATE accounts SET restored_counter = counter");
+        TabHalfTable.DeleteAll(sql);
         sql.Run("UPDATE vault SET copied_ms = 0");
     }
 

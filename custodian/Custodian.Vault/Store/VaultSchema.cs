@@ -39,8 +39,8 @@ internal static class VaultSchema
     internal const int WithSlotKinds = 7;
 
     /// <summary>
-    /// The first schema with the <see cref="EndedLoginTable"/>, the <see cref="NoticeTables"/>, the <see cref="IndexTable"/> and
-    /// <c>accounts.reminded_ms</c>.
+    /// The first schema with the <see cref="EndedLoginTable"/>, the <see cref="NoticeTables"/>, the <see cref="IndexTable"/>, the
+    /// <see cref="TabHalfTable"/> and <c>accounts.reminded_ms</c>.
     /// </summary>
     internal const int WithEndedLogins = 7;
 
@@ -267,6 +267,15 @@ internal static class VaultSchema
               hash BLOB NOT NULL,
               list BLOB NOT NULL
             ) STRICT;
+            CREATE TABLE tab_halves (
+              id INTEGER PRIMARY KEY,
+              row BLOB NOT NULL,
+              name BLOB NOT NULL,
+              half BLOB NOT NULL,
+              ends_ms INTEGER NOT NULL
+            ) STRICT;
+            CREATE UNIQUE INDEX tab_halves_of_person ON tab_halves (row, name);
+            CREATE INDEX tab_halves_of_time ON tab_halves (ends_ms);
             {EndedLoginTable.Script}
             {NoticeTables.Script}
             """,

@@ -42,6 +42,8 @@ public sealed class OperatingTests : IDisposable
             Assert.Equal(first.Ciphertext, (await anna.ReadAsync(first.Attribute)).Content);
             second = await anna.PutAsync(RandomNumberGenerator.GetBytes(100_000));
             slot = await anna.AddSlotAsync();
+            await anna.PutIndexAsync([1, 2, 3]);
+            await anna.AddHalfAsync();
             await anna.RemoveSlotAsync(await anna.AddSlotAsync());
             Assert.Equal(1, await RunAsync(["move", "--to", "sqlite"]));
         }
@@ -53,6 +55,7 @@ public sealed class OperatingTests : IDisposable
         Assert.Equal(first.Ciphertext, (await device.ReadAsync(first.Attribute)).Content);
         Assert.Equal(second.Ciphertext, (await device.ReadAsync(second.Attribute)).Content);
         Assert.Equal([slot], (await device.GetSlotsAsync()).Slots);
+        Assert.Equal([1, 2, 3], await device.ReadIndexAsync());
     }
 
     [Fact]

@@ -24,7 +24,7 @@ public sealed class RollingUpgradeTests : IAsyncLifetime, IDisposable
         Assert.Equal(0, await _folder.RunAsync("init"));
         _folder.Edit(
             $"""
-            DROP TABLE indexes, ended_logins, notice_addresses, notice_mails, notice_webhooks;
+            DROP TABLE indexes, tab_halves, ended_logins, notice_addresses, notice_mails, notice_webhooks;
             ALTER TABLE slots DROP COLUMN kind;
             ALTER TABLE slots DROP COLUMN pass_key;
             ALTER TABLE accounts DROP COLUMN reminded_ms;
@@ -82,6 +82,24 @@ public sealed class RollingUpgradeTests : IAsyncLifetime, IDisposable
         await anna.SetAddressesAsync("anna@mail.example");
         await anna.AddSlotAsync();
         Assert.Equal(["anna@mail.example addresses.changed", "anna@mail.example vault.passkey_added"], await vault.TakeMailsAsync(anna));
+    }
+
+    [Fact]
+    public async Task Replica_BeforeMigrate_KeepsNoIndexAndNoHalf_ButDeletesAnAccount()
+    {
+        await using ServedVault vault = await ServedVault.StartAsync(_folder);
+        Device anna = await new Device(vault.ClientFor("anna"), new Person("anna")).BeginAsync();
+        foreach (Func<Task> call in (Func<Task>[])[anna.ReadIndexAsync, () => anna.AddIndexAsync(), () => anna.AddHalfAsync()])
+        {
+            Assert.Equal(StatusCode.Unimplemented, (await Assert.ThrowsAsync<RpcException>(call)).StatusCode);
+        }
+
+        await anna.ApplyAsync(anna.Next() with { DeleteAccount = true });
+        await anna.BeginAsync();
+        Assert.Equal(0, await _folder.RunAsync("migrate"));
+
+        Assert.Equal(await anna.AddIndexAsync(), await anna.ReadIndexAsync());
+        Assert.NotEmpty((await anna.AddHalfAsync()).Half);
     }
 
     [Fact]

@@ -55,6 +55,8 @@ public sealed class PassTests : ServedVaultTests, IDisposable
             () => holder.UploadAsync(Passport),
             holder.AddSlotAsync,
             holder.GetSlotsAsync,
+            () => holder.AddIndexAsync(),
+            () => holder.AddHalfAsync(),
             () => holder.RemoveSlotAsync(pass),
             holder.AskForResetAsync,
             holder.EndLoginsAsync,
@@ -177,7 +179,7 @@ public sealed class PassTests : ServedVaultTests, IDisposable
         _vault.StoreNotices();
         string pass = await _pass.AddAsync(_anna);
 
-        await Holder.OpenAsync();
+        await Holder.ReadIndexAsync();
         await Holder.ReadAsync(own.Attribute);
         await Holder.OpenAsync();
         await Holder.ReadAsync(own.Attribute, offset: 3);

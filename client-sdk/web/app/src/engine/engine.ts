@@ -26,8 +26,13 @@ export interface Engine extends Features {
     warmUp(): Promise<void>;
     /** Adds `heldSheet`. */
     loadHeldSheet(): Promise<void>;
-    /** Zeroes all keys. */
-    forget(): void;
+    /**
+     * Opens the vault with the record of a tab that stays unlocked, or else finds out where the person stands.
+     * @param keepMs How long the record lasts from now on. With 0, it ends and opens nothing.
+     */
+    enter(record: string | null, keepMs: number): Promise<void>;
+    /** Zeroes all keys, and then ends the tab's record. */
+    forget(record: string | null): Promise<void>;
   };
   readonly servers: { findClosed(): Promise<string[]> };
   readonly entrance: Entrance;
@@ -38,6 +43,7 @@ export interface Engine extends Features {
   readonly heldSheet: HeldSheet;
 }
 
+let redeem: ((record: string, keepMs: number) => Promise<boolean>) | undefined;
 let makeHeldSheet: () => Promise<HeldSheet>;
 
 const engine: { -readonly [Feature in keyof Engine]?: Engine[Feature] } = {
@@ -57,9 +63,17 @@ const engine: { -readonly [Feature in keyof Engine]?: Engine[Feature] } = {
     async loadHeldSheet() {
       engine.heldSheet ??= await makeHeldSheet();
     },
-    forget() {
+    async enter(record, keepMs) {
+      if (!(record && (await redeem?.(record, keepMs)))) {
+        await engine.entrance?.look();
+      }
+    },
+    async forget(record) {
       engine.entrance?.forget();
       engine.heldSheet?.forget();
+      if (record) {
+        await redeem?.(record, 0);
+      }
     },
   },
 };
@@ -72,6 +86,7 @@ function startEntrance(account: Account): SignedIn {
     const { featuresOfKey, featuresOfVault } = await import("./features.js");
     Object.assign(engine, featuresOfKey(key, sheetWatch), session && featuresOfVault(session, sheetWatch));
   });
+  redeem = async (record, keepMs) => (await import("./entrance/staying.js")).redeemRecord(account, entrance, record, keepMs);
   const withPasskey = new PasskeyUnlocking(account, entrance);
   // If the vault fails, the person has the other ways in, and they say what is wrong.
   withPasskey.look().catch(() => undefined);

@@ -3,6 +3,7 @@ import { keepOwnerKey } from "@custodian/client/new-key";
 import type { HeldKey, Session } from "./account/session.js";
 import { Activity } from "./activity/activity.js";
 import { Alerts } from "./activity/alerts.js";
+import { Staying } from "./entrance/staying.js";
 import { LooseEnds } from "./new-key/loose-ends.js";
 import { Walk } from "./new-key/walk.js";
 import { Passkeys } from "./passkeys/passkeys.js";
@@ -49,6 +50,7 @@ export function featuresOfVault(session: Session, watch: SheetWatch) {
     shares: new Shares(session),
     sheetMaking: new SheetMaking(session, watch, () => new EmailAlerts(session.key, watch).forSheet()),
     sheets: new Sheets(session, watch, async () => (await looseEnds.unfinished()).isTheft),
+    staying: new Staying(session),
     things: new Things(session, transfers),
     transfers,
     walk: new Walk(session, watch),

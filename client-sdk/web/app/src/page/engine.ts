@@ -9,13 +9,19 @@ import type { Engine } from "../engine/engine.js";
 import type { Settings } from "../settings/settings.js";
 import { hasDraft } from "./drafts.js";
 import { Store } from "./store.js";
+import { hasMissedLock, noteLockOfAllTabs, tabRecord, takeTabRecord } from "./tab-record.js";
 import { noteDropped, type Unsaved } from "./unsaved.js";
 
 export type RemoteEngine = { readonly [Feature in keyof Engine]: Remote<Engine[Feature]> };
 
+/** The app locks after so long without input. */
+export const IDLE_MS = 15 * 60_000;
+
 const locking = new BroadcastChannel("lock");
 export const topics = new Store(AT_FIRST);
-let running: { readonly remote: RemoteEngine; stop(): void; restart(): void } | undefined;
+let running: { readonly remote: RemoteEngine; stop(): Promise<void> | undefined; restart(): void } | undefined;
+/** If the tab stayed unlocked, this settles when the vault has deleted its half, or after a few seconds. */
+export let stopping: Promise<void> | undefined;
 
 carryProblems();
 
@@ -29,7 +35,7 @@ export function engine(): RemoteEngine {
 
 /** @param user Undefined for the holder of a recovery sheet who is not signed in. */
 export function startEngine(settings: Settings, user: OpenIdUser | undefined): void {
-  running?.stop();
+  void running?.stop();
   const worker = new Worker(new URL("../engine/engine.worker.ts", import.meta.url), { type: "module" });
   const { port1: calling, port2: served } = new MessageChannel();
   worker.postMessage(served, [served]);
@@ -48,15 +54,18 @@ export function startEngine(settings: Settings, user: OpenIdUser | undefined): v
       listening.close();
       worker.onerror = null;
       // A worker's memory is not wiped when it ends. So it zeroes its keys first, unless it hangs.
-      const end = (): void => worker.terminate();
-      remote.life.forget().then(end, end);
-      setTimeout(end, 2000);
+      const record = takeTabRecord();
+      const ended = new Promise((end) => {
+        remote.life.forget(record).then(end, end);
+        setTimeout(end, record ? 5000 : 2000);
+      }).then(() => worker.terminate());
+      return record ? ended : undefined;
     },
   };
   topics.set(AT_FIRST);
   remote.life
     .start(settings, user, transfer(telling, [telling]))
-    .then(() => user && remote.entrance.look())
+    .then(() => user && remote.life.enter(tabRecord(), hasMissedLock() ? 0 : IDLE_MS))
     .catch(fail);
 }
 
@@ -70,6 +79,7 @@ export function lock(): void {
 export function lockAllTabs(): void {
   locking.postMessage(undefined);
   lock();
+  noteLockOfAllTabs();
 }
 
 export function onLockInOtherTab(listener: () => void, signal: AbortSignal): void {
@@ -83,7 +93,7 @@ export function unsavedNow(): Unsaved {
 
 /** Ends the worker for good. Do this before a reload: a person can refuse that. */
 export function stopEngine(): void {
-  running?.stop();
+  stopping = running?.stop();
   topics.set(AT_FIRST);
 }
 

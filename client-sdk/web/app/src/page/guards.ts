@@ -1,10 +1,16 @@
 /** What the app does by itself while a person is signed in. */
 import { useEffect, useEffectEvent } from "react";
 import { hasDraft } from "./drafts.js";
-import { countUnkept, lock, onLockInOtherTab, useTopic } from "./engine.js";
+import { countUnkept, IDLE_MS, lock, onLockInOtherTab, useTopic } from "./engine.js";
 
-const IDLE_MS = 15 * 60_000;
 const SIGNS_OF_LIFE = ["pointerdown", "keydown", "wheel", "focusin"];
+
+let lastInput = 0;
+
+/** When the open vault locks unless there is input, in Unix ms. */
+export function lockTime(): number {
+  return lastInput + IDLE_MS;
+}
 
 /**
  * Locks after 15 minutes without input, and when the person locks another tab. It goes by the clock, because timers stand still in a closed
@@ -17,7 +23,7 @@ export function useAutomaticLock(hasKey: boolean): void {
     if (!hasKey) {
       return undefined;
     }
-    let lastInput = Date.now();
+    lastInput = Date.now();
     const isOverdue = (): boolean => Math.abs(Date.now() - lastInput) >= IDLE_MS;
     function check(): void {
       if (isOverdue()) {

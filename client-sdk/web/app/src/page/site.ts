@@ -1,8 +1,9 @@
 import type { OpenIdUser } from "@custodian/client/login";
 import { createContext, use, useEffect, useState } from "react";
 import type { Settings } from "../settings/settings.js";
-import { stopEngine } from "./engine.js";
+import { stopEngine, stopping } from "./engine.js";
 import type { Login } from "./login.js";
+import { noteLockOfAllTabs } from "./tab-record.js";
 import { dropped, NOTHING } from "./unsaved.js";
 
 /** What every screen may know. It does not change while the page lives. */
@@ -44,6 +45,9 @@ export function useIsLoginTooOld(): boolean {
 export async function signOut(login: Login): Promise<void> {
   stopEngine();
   dropped.set(NOTHING);
+  // The vault deletes its half only for somebody who is signed in.
+  await stopping;
   await login.end();
+  noteLockOfAllTabs();
   location.reload();
 }

@@ -14,10 +14,11 @@ import type * as importAll from "./import/inside-en.js";
 import type * as safety from "./safety/inside-en.js";
 import type * as sheetHolder from "./sheet-holder/inside-en.js";
 import type * as sheets from "./sheets/inside-en.js";
+import type * as stay from "./stay/inside-en.js";
 
 export type Outside = typeof outside;
 export type Inside = typeof inside;
-export type Texts = Outside & Inside & typeof folders & typeof importAll & typeof safety & typeof sheetHolder & typeof sheets;
+export type Texts = Outside & Inside & typeof folders & typeof importAll & typeof safety & typeof sheetHolder & typeof sheets & typeof stay;
 
 /** All that a person can see before their vault is open. */
 export const outside = {

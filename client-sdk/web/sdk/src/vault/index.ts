@@ -31,3 +31,4 @@ export type { SharedReadOptions, Shares } from "./sharing/shares.js";
 export { findSlots } from "./slots/finding.js";
 export type * from "./slots/results.js";
 export type { Slots } from "./slots/slots.js";
+export { TabKeys } from "./tab-keys.js";

@@ -10,7 +10,7 @@ export interface BareRoot {
   /** Whoever gets this object zeroes it. */
   readonly root: Uint8Array;
   readonly level: Level;
-  /** False for a passkey and a spare file. Those do not show that the level's holder has the root. */
+  /** False for a passkey, a spare file and a tab's record. Those do not show that the level's holder has the root. */
   readonly isFromHolder: boolean;
   readonly mayBeginVault: boolean;
 }

@@ -30,7 +30,7 @@ export class Key {
     return this.key.lastRecovery !== undefined;
   }
 
-  /** False after a passkey or a spare file. */
+  /** False after a passkey, a spare file or a tab's record. */
   isFromHolder(): boolean {
     return this.key.isFromHolder;
   }

@@ -12,14 +12,18 @@ import { AskSecret } from "../secret/ask-secret.js";
 export function Confirm({ label, onConfirmed }: { label: string; onConfirmed: () => void }): ReactNode {
   const t = useTexts().confirmHolder;
   const level = useTopic("level");
-  const state = useOnce(() => engine().key.isFromHolder());
+  // A tab that stayed unlocked has not seen the file, and its person may have no passkey.
+  const state = useOnce(
+    async () => level === "own" && ((await engine().key.isFromHolder()) || (await engine().passkeys.list()).length === 0),
+    level,
+  );
   if (level === "custodians") {
     return <AskSecret label={label} onSecret={(secret) => engine().key.confirm(secret).then(onConfirmed)} />;
   }
   return (
     <Loaded query={state}>
-      {(isFromHolder) =>
-        level === "own" && isFromHolder ? (
+      {(needsFile) =>
+        needsFile ? (
           <>
             <p>{t.show}</p>
             <KeyFileChoice onFile={(file) => engine().passkeys.confirmFile(file).then(onConfirmed)} />

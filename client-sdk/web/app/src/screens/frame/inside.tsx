@@ -1,5 +1,7 @@
 import type { ReactNode } from "react";
 import { isRequest, useFragment, useRoute } from "../../page/route.js";
+import { StayOffer } from "../../parts/logins/stay-choice.js";
+import { useStaying } from "../../parts/logins/staying.js";
 import { SafetyReminder } from "../../parts/safety/card.js";
 import { GateBanners } from "../../ui/gate.js";
 import { Toast } from "../../ui/toast.js";
@@ -15,6 +17,7 @@ import { UnfinishedBanner } from "./unfinished-banner.js";
 
 /** Everything behind the secret. */
 export function Inside(): ReactNode {
+  useStaying();
   const fragment = useFragment();
   const [first, second] = useRoute();
   const place = placeOf(first);
@@ -37,7 +40,7 @@ export function Inside(): ReactNode {
       ) : (
         <Frame place={place}>
           {banners}
-          {place === "things" && <SafetyReminder isShown={!second} />}
+          {place !== "protection" && <StayOffer>{place === "things" && <SafetyReminder isShown={!second} />}</StayOffer>}
           <Shown />
           <Transfers />
         </Frame>

@@ -5,6 +5,7 @@ import { useTexts } from "../../page/language.js";
 import { useRoute } from "../../page/route.js";
 import { useSite } from "../../page/site.js";
 import { SignOutOthers } from "../../parts/logins/lock-out.js";
+import { StaySection } from "../../parts/logins/stay-choice.js";
 import { SafetyCard } from "../../parts/safety/card.js";
 import { AskSecret } from "../../parts/secret/ask-secret.js";
 import { ChangeSecret } from "../../parts/secret/change-secret.js";
@@ -134,6 +135,7 @@ function Overview(): ReactNode {
         </Rows>
       </Section>
       <PasskeySection />
+      <StaySection />
       <EmailSection />
       <WhoHolds />
       <Section title={t.data}>
