@@ -23,8 +23,10 @@ function generateMessages() {
 function generateCommonSecrets() {
   const lines = readFileSync("../../Custodian.Client/Secrets/common-secrets.txt", "utf8").split(/\r?\n/);
   const credit = lines.filter((line) => line.startsWith("#")).map((line) => ` *${line.slice(1)}`);
+  // A sorted list compresses better.
   const secrets = lines
     .filter((line) => !line.startsWith("#"))
+    .sort()
     .join(" ")
     .trim();
   writeFileSync(
