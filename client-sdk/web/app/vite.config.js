@@ -9,7 +9,14 @@ export default defineConfig({
     // The names of all files to preload would stand in the first script. The screens behind the secret load while the person types.
     modulePreload: false,
     license: { fileName: "licenses.txt" },
-    rolldownOptions: { checks: { pluginTimings: false, moduleLevelDirective: false } },
+    // pdf.js is one file of 1.9 MB, which loads with the first PDF.
+    chunkSizeWarningLimit: 2000,
+    rolldownOptions: {
+      checks: { pluginTimings: false, moduleLevelDirective: false },
+      // The licences of the fonts and decoders of pdf.js have no ending.
+      output: { assetFileNames: ({ names }) => `assets/[name]-[hash]${names[0]?.startsWith("LICENSE") ? ".txt" : "[extname]"}` },
+    },
   },
-  worker: { format: "es" },
+  // Vite leaves the hints for bundlers in a worker's code, and Unlock would load them.
+  worker: { format: "es", rolldownOptions: { output: { comments: { legal: true, annotation: false, jsdoc: false } } } },
 });

@@ -208,7 +208,7 @@ test("Theft_OfAKeyFile_NeedsThatFileAndGivesANewOne", async () => {
 
   await mover.expectReplacedBy(root);
   await tab.press("Activity");
-  await tab.sees("This device has checked the signatures of the vault");
+  await tab.sees("Your vault confirms this list");
 });
 
 test.each(["service", "own"] as const)("Delete_AtTheLevel %s_LeavesNeitherVaultNorKey", async (level) => {

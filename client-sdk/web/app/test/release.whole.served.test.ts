@@ -51,7 +51,7 @@ test("Release_FilledABrowserAndPostgres_ThisVersionGoesOnWithBoth", async () => 
   await choose(tab, "Add files", file("later.txt", "stored by this version"));
   await tab.sees("The file is stored");
   await tab.press("Activity");
-  await tab.sees("This device has checked the signatures of 3 of 3 custodians");
+  await tab.sees("All your custodians confirm this list");
   // Only the stored notes tell that the release's recoveries were this browser's own.
   await tab.sees("this browser");
   expect(await tab.page.getByText("another device").count()).toBe(0);

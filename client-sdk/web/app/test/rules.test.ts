@@ -7,6 +7,7 @@ import { accentsOf, contrastOf } from "../src/page/accent.js";
 import { formatsOf } from "../src/page/formats.js";
 import { LEVELS } from "../src/settings/levels.js";
 import { parseSettings } from "../src/settings/settings.js";
+import { placeOf } from "../src/texts/regions.js";
 
 const SETTINGS = { name: "Acme", custodians: {}, login: {} };
 
@@ -102,4 +103,10 @@ test("Entries_AfterNewKeysPutEveryVersionAgain_ShowOnlyWhatThePersonStored", () 
     event(1, "put", 1),
   ];
   expect(entriesOf([], newestFirst, new Map()).map(({ time }) => time.getTime())).toEqual([5, 3, 2, 1]);
+});
+
+test("Region_AsADataCentreNamesIt_IsSaidInWordsAndAnyOtherStays", () => {
+  const regions = ["eu-west", " EU-Central-1", "ap-southeast-2", "Zürich", "ca-fresno", "constructor"];
+
+  expect(regions.map((region) => placeOf(region, "en"))).toEqual(["Western Europe", "Central Europe", "Asia-Pacific", ...regions.slice(3)]);
 });

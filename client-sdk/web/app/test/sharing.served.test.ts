@@ -148,7 +148,7 @@ longTest("Receiving_HostileTextsAndAnHtmlFile_StayTextAndADownload_AndAsksAreSet
   await tab.sees(`The door code is ${MARKUP}`);
   expect((await saved(tab)).name).toBe("Note.txt");
   await press("Open", MARKUP);
-  await tab.sees("Only pictures and plain text are shown here");
+  await tab.sees("HTML files cannot be shown here");
   await tab.inspect("received-thing");
   expect(await tab.page.locator("img, iframe, object, embed").count()).toBe(0);
   expect(await tab.page.getByText("Inside the file").count()).toBe(0);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { FreeNames, tidy } from "../src/engine/things/names.js";
-import { dayOf, displayOf, MIB, textOf } from "../src/parts/things/content.js";
+import { dayOf, displayOf, formatOf, MIB, textOf } from "../src/parts/things/content.js";
 import { folderEntries, ORDERS, outermost, searchIn, sorted } from "../src/screens/things/entries.js";
 
 test.each([
@@ -12,9 +12,21 @@ test.each([
   ["image/png,text/html", 1, "none"],
   ["image/png", 26 * MIB, "tooLarge"],
   ["text/plain", MIB, "tooLarge"],
+  ["Application/PDF", 32 * MIB, "pdf"],
+  ["application/pdf", 33 * MIB, "tooLarge"],
   ["image/png", 0, "empty"],
 ])("Display_%s_Of%iBytes_Is_%s", (type, size, display) => {
   expect(displayOf(type, size)).toBe(display);
+});
+
+test.each([
+  ["image/heic", "IMG_1.heic", "HEIC"],
+  ["", "old.7z", "7Z"],
+  ["image/svg+xml", "Logo", "SVG"],
+  ["application/octet-stream", "Taxes 12.2026", undefined],
+  ["x/<b>", "a.\u202efdp", undefined],
+])("Format_%s_Named_%s_Is_%s", (type, name, format) => {
+  expect(formatOf(type, name)).toBe(format);
 });
 
 test("Text_InEachUsualEncoding_IsTheSame", () => {

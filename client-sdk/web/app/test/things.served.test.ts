@@ -118,8 +118,8 @@ test("Drop_HostileEmptyAndLikeNamedFiles_AreStoredAndNeverRun", async () => {
   await tab.inspect("things-hostile");
 
   for (const [thing, shown] of [
-    ["page.html", "Only pictures and plain text"],
-    ["logo.svg", "Only pictures and plain text"],
+    ["page.html", "HTML files cannot be shown"],
+    ["logo.svg", "SVG files cannot be shown"],
     ["notes.txt", "<b>bold</b>"],
     ["empty.txt", "This is empty"],
     [name, "This picture cannot be shown"],

@@ -2,6 +2,7 @@ import { createHash, randomBytes } from "node:crypto";
 import { mkdtemp, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { ALL_INK, inkOf, pdfOf } from "../../app/test/harness/pdf.js";
 import { SECRET } from "../../sdk/test/harness/person.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { startDemo } from "./harness/demo.js";
@@ -90,6 +91,12 @@ test.each(["Firefox", "WebKit"] as const)(
     await fresh.press("passport.png");
     await expect.poll(() => fresh.evaluate("document.querySelector('main img')?.naturalWidth"), PATIENT).toBe(1);
     await expect.poll(await download(fresh, name), PATIENT).toBe(sha256(passport));
+
+    await fresh.press("My things");
+    await writeFile(join(fresh.folder, "lease.pdf"), pdfOf(3, demo.app));
+    await fresh.chooseFile(join(fresh.folder, "lease.pdf"));
+    await fresh.press("lease.pdf");
+    await expect.poll(() => fresh.evaluate(inkOf(1)), PATIENT).toEqual(ALL_INK);
 
     await fresh.press("Shared");
     await fresh.sees("Last read");

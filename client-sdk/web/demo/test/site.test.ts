@@ -100,6 +100,25 @@ describe("behind nginx, with the settings and the server block of the operators'
     expect(headers["content-security-policy"]).toBe("default-src 'none'; connect-src https:");
   });
 
+  test("Site_PageForPdfs_HasNoOriginAndNoNetwork", async () => {
+    const { headers, body } = await load("/pdf.html");
+    const hash = createHash("sha256")
+      .update(/<script>(.*)<\/script>/s.exec(body.toString())![1]!)
+      .digest("base64");
+
+    expect(headers["content-security-policy"]).toBe(
+      `sandbox allow-scripts; default-src 'none'; script-src 'sha256-${hash}' blob: 'wasm-unsafe-eval'; worker-src blob:; ` +
+        "base-uri 'none'; form-action 'none'; frame-ancestors 'self'",
+    );
+  });
+
+  test("Site_Manifest_HasTheOperatorsNameAndIconsThatExist", async () => {
+    const { name, icons } = JSON.parse((await load("/manifest.json")).body.toString());
+    const answers = await Promise.all(icons.map(({ src }: { src: string }) => load(`/${src}`)));
+
+    expect([name, ...answers.map(({ status }) => status)]).toEqual([settings().name, 200, 200, 200]);
+  });
+
   test("Site_FileWhosePolicyCounts_IsCheckedAtEachLoadAndBringsItsPolicyAgain", async () => {
     for (const path of ["/", "/settings.json", pathOf(/engine\.worker/), pathOf(/contact\.worker/)]) {
       const { headers } = await load(path);

@@ -11,10 +11,24 @@ export const HASHED_FILE = /\/assets\/[^/]+$/;
 /** A worker runs under the policy that was cached with it. That policy changes with the settings, while the file's name stays. */
 const WORKER = /\.worker-[\w-]+\.js$/;
 
+/** The page that draws PDFs. It has no origin, can fetch nothing, and gets its code from the app. */
+const PDF_PAGE = /\/pdf\.html$/;
+
+/** The hash is that of the script in public/pdf.html. */
+const PDF_POLICY = [
+  "sandbox allow-scripts",
+  "default-src 'none'",
+  "script-src 'sha256-vb1k+QtuATR0I8dRlwruBn5fRs/9UBvPpb03h6ZJAe0=' blob: 'wasm-unsafe-eval'",
+  "worker-src blob:",
+  "base-uri 'none'",
+  "form-action 'none'",
+  "frame-ancestors 'self'",
+].join("; ");
+
 /** @param path Such as `/index.html`. */
 export function headersOf(path: string, settings: Settings): Record<string, string> {
   return {
-    "Content-Security-Policy": CONTACT_WORKER.test(path) ? contactPolicy(settings) : appPolicy(settings),
+    "Content-Security-Policy": PDF_PAGE.test(path) ? PDF_POLICY : CONTACT_WORKER.test(path) ? contactPolicy(settings) : appPolicy(settings),
     "Cache-Control": HASHED_FILE.test(path) && !WORKER.test(path) ? "public, max-age=31536000, immutable" : "no-cache",
     "Cross-Origin-Opener-Policy": "same-origin",
     "Cross-Origin-Resource-Policy": "same-origin",
@@ -36,6 +50,9 @@ function appPolicy(settings: Settings): string {
     "style-src 'self'",
     "img-src 'self' blob:",
     "worker-src 'self'",
+    // Only the page for PDFs lets itself be framed.
+    "frame-src 'self'",
+    "manifest-src 'self'",
     `connect-src 'self' ${[...new Set(addresses.map((address) => new URL(address).origin))].join(" ")}`,
     "base-uri 'none'",
     "form-action 'none'",

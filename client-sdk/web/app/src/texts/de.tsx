@@ -637,7 +637,7 @@ export const inside: Inside = {
     addFact: "Angabe hinzufügen",
     empty: "Ihr Tresor ist bereit",
     emptyAdvice:
-      "Ziehen Sie eine Datei hierher, etwa ein Foto Ihres Passes, oder fügen Sie eine Angabe wie Ihre Anschrift hinzu. Dieses Gerät verschlüsselt alles vor dem Senden.",
+      "Fügen Sie eine Datei hinzu, etwa ein Foto Ihres Passes, oder eine Angabe wie Ihre Anschrift. Dieses Gerät verschlüsselt alles vor dem Senden.",
     search: "Suchen",
     count: (count: string) => (count === "1" ? "1 Eintrag" : `${count} Einträge`),
     found: (count: string) => `${count} gefunden`,
@@ -648,6 +648,8 @@ export const inside: Inside = {
     old: (size: string) => `Alte Versionen belegen ${size}`,
   },
   addingFiles: {
+    takePhoto: "Foto aufnehmen",
+    photo: "Foto",
     drop: "Loslassen, um im Tresor zu speichern",
     ok: "OK",
     refused: "Es wurde nichts hinzugefügt",
@@ -706,12 +708,6 @@ export const inside: Inside = {
     withVersions: (count: number) => (count > 1 ? `Alle ${count} Versionen werden gelöscht. ` : "") + "Niemand kann es zurückholen.",
     endsShares: "Auch die Freigaben dafür enden.",
     deleted: "Gelöscht",
-  },
-  preview: {
-    none: "Hier werden nur Bilder und einfacher Text gezeigt. Laden Sie die Datei herunter, um sie zu öffnen.",
-    tooLarge: "Das ist zu groß für eine Vorschau. Laden Sie es herunter, um es zu öffnen.",
-    empty: "Der Inhalt ist leer.",
-    broken: "Dieses Bild lässt sich nicht zeigen. Laden Sie es herunter, um es zu öffnen.",
   },
   versions: {
     title: "Frühere Versionen",
@@ -994,12 +990,17 @@ export const inside: Inside = {
     reported: (count: number, all: number) => `gemeldet von ${count} der ${all} Verwahrer`,
     verified: "Geprüft",
     partly: "Nicht alles hier ist geprüft",
-    signed: (count: number, all: number) => `Dieses Gerät hat die Signaturen von ${count} der ${all} Verwahrer geprüft.`,
+    signed: (count: number, all: number) =>
+      count < all
+        ? `${count} Ihrer ${all} Verwahrer ${count === 1 ? "bestätigt" : "bestätigen"} diese Liste.`
+        : "Alle Ihre Verwahrer bestätigen diese Liste.",
     signedByService: (count: number, all: number) =>
-      `Dieses Gerät hat die Signaturen von ${count} der ${all} Server geprüft, die Ihren Schlüssel hüten.`,
-    vaultSigned: "Die des Tresors hat es geprüft.",
-    onlyVaultSigned: "Dieses Gerät hat die Signaturen des Tresors geprüft.",
-    vaultUnsigned: "Die Angaben des Tresors konnte es nicht prüfen.",
+      count < all
+        ? "Der Dienst, der Ihren Schlüssel hütet, hat nicht die ganze Liste bestätigt."
+        : "Der Dienst, der Ihren Schlüssel hütet, bestätigt diese Liste.",
+    vaultSigned: "Ihr Tresor bestätigt seinen Teil.",
+    onlyVaultSigned: "Ihr Tresor bestätigt diese Liste.",
+    vaultUnsigned: "Die Angaben Ihres Tresors konnte dieses Gerät nicht prüfen.",
     silent: (names: string) => `Von ${names} kam keine Antwort. Dieser Teil fehlt vorerst.`,
     faulty: (names: string) => `Die Liste von ${names} ist fehlerhaft und fehlt hier.`,
   },

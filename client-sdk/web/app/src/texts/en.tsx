@@ -11,6 +11,7 @@ import { BUILT_IN } from "./built-in.js";
 import { type LevelTexts, type Pair, type Sentence, typed } from "./shapes.js";
 import type * as folders from "./folders/inside-en.js";
 import type * as importAll from "./import/inside-en.js";
+import type * as preview from "./preview/inside-en.js";
 import type * as safety from "./safety/inside-en.js";
 import type * as sheetHolder from "./sheet-holder/inside-en.js";
 import type * as sheets from "./sheets/inside-en.js";
@@ -18,7 +19,15 @@ import type * as stay from "./stay/inside-en.js";
 
 export type Outside = typeof outside;
 export type Inside = typeof inside;
-export type Texts = Outside & Inside & typeof folders & typeof importAll & typeof safety & typeof sheetHolder & typeof sheets & typeof stay;
+export type Texts = Outside &
+  Inside &
+  typeof folders &
+  typeof importAll &
+  typeof preview &
+  typeof safety &
+  typeof sheetHolder &
+  typeof sheets &
+  typeof stay;
 
 /** All that a person can see before their vault is open. */
 export const outside = {
@@ -573,7 +582,7 @@ export const inside = {
     addFact: "Add a fact",
     empty: "Your vault is ready",
     emptyAdvice:
-      "Drop a file here, such as a photo of your passport, or add a fact, such as your address. This device encrypts it before it is sent.",
+      "Add a file, such as a photo of your passport, or a fact, such as your address. This device encrypts it before it is sent.",
     search: "Search",
     count: (count: string) => (count === "1" ? "1 thing" : `${count} things`),
     found: (count: string) => `${count} found`,
@@ -584,6 +593,8 @@ export const inside = {
     old: (size: string) => `Old versions take ${size}`,
   },
   addingFiles: {
+    takePhoto: "Take a photo",
+    photo: "Photo",
     drop: "Drop to store in your vault",
     ok: "OK",
     refused: "Nothing was added",
@@ -642,12 +653,6 @@ export const inside = {
     withVersions: (count: number) => (count > 1 ? `All ${count} versions are deleted. ` : "") + "Nobody can bring it back.",
     endsShares: "Those with whom you share it can no longer read it.",
     deleted: "Deleted",
-  },
-  preview: {
-    none: "Only pictures and plain text are shown here. Download the file to open it.",
-    tooLarge: "This is too large to show here. Download it to open it.",
-    empty: "This is empty.",
-    broken: "This picture cannot be shown. Download it to open it.",
   },
   versions: {
     title: "Earlier versions",
@@ -922,12 +927,17 @@ export const inside = {
     reported: (count: number, all: number) => `reported by ${count} of ${all} custodians`,
     verified: "Verified",
     partly: "Not all of this is verified",
-    signed: (count: number, all: number) => `This device has checked the signatures of ${count} of ${all} custodians.`,
-    signedByService: (count: number, all: number) =>
-      `This device has checked the signatures of ${count} of ${all} servers that keep your key.`,
-    vaultSigned: "It has checked those of the vault.",
-    onlyVaultSigned: "This device has checked the signatures of the vault.",
-    vaultUnsigned: "It could not check the vault's word.",
+    signed: (count: number, all: number) =>
+      count < all
+        ? `${count} of your ${all} custodians ${count === 1 ? "confirms" : "confirm"} this list.`
+        : "All your custodians confirm this list.",
+    signedByService: (count: number, all: number): string =>
+      count < all
+        ? "The service that keeps your key has not confirmed all of this list."
+        : "The service that keeps your key confirms this list.",
+    vaultSigned: "Your vault confirms its part.",
+    onlyVaultSigned: "Your vault confirms this list.",
+    vaultUnsigned: "This device could not check what your vault reports.",
     silent: (names: string) => `No answer came from ${names}, so their part is missing for now.`,
     faulty: (names: string) => `The list of ${names} is not in order, and is left out.`,
   },

@@ -3,6 +3,7 @@ import { type Browser, type BrowserContext, type BrowserContextOptions, chromium
 import { afterAll, afterEach, beforeAll, expect, onTestFinished } from "vitest";
 import { launchOptions, startBrowser } from "../../../sdk/test/harness/browser.js";
 import { APP } from "../../../sdk/test/harness/servers.js";
+import { headersOf } from "../../src/settings/headers.js";
 import { DESKTOP } from "./inspection.js";
 import { BUILT, serveApp, usualSettings } from "./site.js";
 import { Tab } from "./tab.js";
@@ -23,8 +24,14 @@ export function useApp(changes: object = {}) {
     /** The folder of the app's files. A test may serve another version. */
     built: BUILT,
 
+    /** A test may serve the files with other headers. */
+    headersOf,
+
     /** The files that browsers have loaded, by their paths. */
     served: new Map<string, string | Buffer>(),
+
+    /** What pages have thrown, and their breaches of the policy. A test takes out those that it expects. */
+    complaints,
 
     /** A tab in a browser that has never seen the app. */
     async newDevice(options: BrowserContextOptions = {}): Promise<Tab> {
@@ -64,6 +71,7 @@ export function useApp(changes: object = {}) {
       () => app.settings,
       app.served,
       () => app.built,
+      (path, settings) => app.headersOf(path, settings),
     );
     browser = await chromium.launch(launchOptions(site));
   });
@@ -77,6 +85,7 @@ export function useApp(changes: object = {}) {
     }
     app.settings = { ...usualSettings(), ...changes };
     app.built = BUILT;
+    app.headersOf = headersOf;
     expect(complaints.splice(0)).toEqual([]);
   });
 

@@ -34,12 +34,18 @@ export function usualSettings() {
  * @param settings Gives the settings at each request, so that a test can change them.
  * @param served Gets each file that was sent, by its path.
  * @param built Gives the folder of the app's files at each request.
+ * @param headersFor Gives a file's headers.
  */
-export async function serveApp(settings: () => object, served = new Map<string, string | Buffer>(), built = () => BUILT) {
+export async function serveApp(
+  settings: () => object,
+  served = new Map<string, string | Buffer>(),
+  built = () => BUILT,
+  headersFor = headersOf,
+) {
   const server = createServer(async (request, response) => {
     const path = new URL(request.url!, "http://localhost").pathname.replace(/\/$/, "/index.html");
     const body = path === "/settings.json" ? JSON.stringify(settings()) : await readFile(join(built(), path)).catch(() => undefined);
-    const headers = { ...headersOf(path, parseSettings(settings())), "Content-Type": TYPES[extname(path)] ?? "text/plain" };
+    const headers = { ...headersFor(path, parseSettings(settings())), "Content-Type": TYPES[extname(path)] ?? "text/plain" };
     served.set(path, body ?? "");
     response.writeHead(body ? 200 : 404, headers).end(body);
   });

@@ -21,13 +21,19 @@ export interface CheckedSettings {
 
 export const FIRST_PAGE = "/index.html";
 
+/** A home screen shows the name in this file. */
+const MANIFEST = "/manifest.json";
+
 const TYPES: Readonly<Record<string, string>> = {
+  ".bcmap": "application/x-bcmap",
   ".css": "text/css",
   ".html": "text/html",
   ".js": "text/javascript",
   ".json": "application/json",
+  ".pfb": "application/x-font-type1",
   ".png": "image/png",
   ".svg": "image/svg+xml",
+  ".ttf": "font/ttf",
   ".txt": "text/plain",
   ".wasm": "application/wasm",
   ".woff2": "font/woff2",
@@ -62,6 +68,10 @@ export function readSite(builtApp: string, { settings, text }: CheckedSettings):
     contents.set(`/${relative(builtApp, file)}`, readFileSync(file));
   }
   contents.set("/settings.json", Buffer.from(text));
+  const manifest = contents.get(MANIFEST);
+  if (manifest) {
+    contents.set(MANIFEST, Buffer.from(JSON.stringify({ ...(JSON.parse(manifest.toString()) as object), name: settings.name })));
+  }
   return [...contents]
     .sort(([one], [other]) => (one < other ? -1 : 1))
     .map(([path, content]) => ({

@@ -5,6 +5,7 @@ import type { AlertServer } from "../../engine/protection/email-view.js";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
 import { Badge } from "../../ui/notice.js";
+import { Region } from "../../ui/region.js";
 import { Row, Rows } from "../../ui/screen.js";
 
 /** Gives a function that names servers in a sentence. */
@@ -26,7 +27,7 @@ export function ServerList({ servers }: { servers: readonly AlertServer[] }): Re
             key={server.id}
             icon={server.operator ? Landmark : Vault}
             title={<bdi>{server.operator ?? t.vault}</bdi>}
-            detail={server.region && <bdi>{server.region}</bdi>}
+            detail={server.region && <Region name={server.region} />}
           >
             <Badge tone={isTelling(server) ? "good" : "warning"}>{t.states[server.state]}</Badge>
           </Row>

@@ -7,6 +7,7 @@ import { useOnce } from "../../page/work.js";
 import { Button, LinkButton } from "../../ui/button.js";
 import { Badge, Notice, type Tone } from "../../ui/notice.js";
 import { Loaded } from "../../ui/problem-notice.js";
+import { Region } from "../../ui/region.js";
 import { Row, Rows } from "../../ui/screen.js";
 
 const TONES: Record<Health, Tone> = { keeps: "good", lacks: "warning", silent: "warning", faulty: "danger" };
@@ -22,7 +23,7 @@ export function Custodians(): ReactNode {
           <Advice holders={found} onCheck={holders.retry} />
           <Rows>
             {found.custodians.map(({ id, operator, region, health }) => (
-              <Row key={id} icon={Landmark} title={<bdi>{operator}</bdi>} detail={<bdi>{region}</bdi>}>
+              <Row key={id} icon={Landmark} title={<bdi>{operator}</bdi>} detail={<Region name={region} />}>
                 <Badge tone={TONES[health]}>{t.health[health]}</Badge>
               </Row>
             ))}

@@ -1,4 +1,4 @@
-import { type LucideIcon, Upload } from "lucide-react";
+import { Camera, type LucideIcon, Upload } from "lucide-react";
 import { type ReactNode, useEffect, useEffectEvent, useState, useSyncExternalStore } from "react";
 import { FileTrigger } from "react-aria-components";
 import type { NewFile } from "../../engine/things/transfers.js";
@@ -28,6 +28,26 @@ export function FileButton({ allowsMultiple, onChoose, ...button }: FileButtonPr
     <FileTrigger allowsMultiple={allowsMultiple} onSelect={choose}>
       <Button {...button} />
     </FileTrigger>
+  );
+}
+
+/** Opens the camera. A computer would open its dialog for files, so only a device with a touch screen gets this button. */
+export function PhotoButton({ onChoose }: Pick<FileButtonProps, "onChoose">): ReactNode {
+  const t = useTexts().addingFiles;
+  function choose(files: FileList | null): void {
+    const photo = files?.[0];
+    if (photo) {
+      // An iPhone names every photo "image.jpg". Sweden writes times in an order that sorts.
+      const time = new Date().toLocaleString("sv").replaceAll(":", ".");
+      onChoose([new File([photo], `${t.photo} ${time}${/\.\w+$/.exec(photo.name)?.[0] ?? ""}`, { type: photo.type })]);
+    }
+  }
+  return (
+    matchMedia("(pointer: coarse)").matches && (
+      <FileTrigger acceptedFileTypes={["image/*"]} defaultCamera="environment" onSelect={choose}>
+        <Button icon={Camera}>{t.takePhoto}</Button>
+      </FileTrigger>
+    )
   );
 }
 

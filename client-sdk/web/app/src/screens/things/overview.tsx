@@ -10,7 +10,7 @@ import { Button, IconButton } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
 import { Loaded } from "../../ui/problem-notice.js";
 import { Empty, Screen } from "../../ui/screen.js";
-import { addFiles, addMany, DropArea, FileButton } from "./adding-files.js";
+import { addFiles, addMany, DropArea, FileButton, PhotoButton } from "./adding-files.js";
 import { filesOfFolder } from "./dropped.js";
 import { AddFactDialog } from "./edit-dialogs.js";
 import { type FolderEntry, folderEntries, isWithin } from "./entries.js";
@@ -41,6 +41,7 @@ export function Overview({ query, folderId, ...looking }: OverviewProps): ReactN
       <FileButton look="primary" icon={Upload} allowsMultiple onChoose={(files) => addFiles(files, into)}>
         {t.addFiles}
       </FileButton>
+      <PhotoButton onChoose={(files) => addFiles(files, into)} />
       <Button icon={Plus} onPress={() => setIsAdding(true)}>
         {t.addFact}
       </Button>

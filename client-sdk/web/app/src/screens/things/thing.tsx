@@ -116,7 +116,7 @@ function Details(props: DetailsProps): ReactNode {
           {sharedVersions.every((shared) => shared === version) ? t.shared : t.sharedOld} <a href="#/shared">{t.seeShares}</a>
         </Notice>
       )}
-      <Preview key={version} name={name} type={card.type} size={size} read={() => engine().things.read(id, version)} />
+      <Preview key={version} name={name} type={card.type} file={card.file} size={size} read={() => engine().things.read(id, version)} />
       <Versions {...thing} />
     </>
   );

@@ -104,7 +104,7 @@ function VersionDialog({ item: { id, version, card, size }, onClose }: { item: V
   const t = useTexts().versions;
   return (
     <Dialog title={t.version(version)} onClose={onClose}>
-      <Preview name={card.name} type={card.type} size={size} read={() => engine().things.read(id, version)} />
+      <Preview name={card.name} type={card.type} file={card.file} size={size} read={() => engine().things.read(id, version)} />
       <div className="actions footer">
         <Button onPress={onClose}>{t.close}</Button>
       </div>

@@ -4,6 +4,7 @@ import { useFormats } from "../../../page/formats.js";
 import { useTexts } from "../../../page/language.js";
 import { useSite } from "../../../page/site.js";
 import { QrCode } from "../../../parts/sharing/qr-code.js";
+import { Region } from "../../../ui/region.js";
 import "./page.css";
 import { useWaitName } from "./wait.js";
 
@@ -54,7 +55,7 @@ export function SheetPage({ draft }: { draft: Draft }): ReactNode {
         <ul>
           {custodians.map(({ operator, region }, at) => (
             <li key={at}>
-              <bdi>{operator}</bdi> (<bdi>{region}</bdi>)
+              <bdi>{operator}</bdi> (<Region name={region} />)
             </li>
           ))}
         </ul>
