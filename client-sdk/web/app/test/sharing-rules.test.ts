@@ -1,7 +1,10 @@
 import { expect, test } from "vitest";
+import { agreedNameOf } from "../src/engine/sharing/agreed-name.js";
 import { entriesOf } from "../src/engine/sharing/entries.js";
 import { objectionToLink, objectionToName } from "../src/engine/sharing/naming.js";
 import { endAfter, endOfDay } from "../src/parts/sharing/period.js";
+import { loadCatalogue } from "../src/texts/catalogues.js";
+import { type Language, LANGUAGES } from "../src/texts/languages.js";
 
 const contact = (name: string, subject: string, isConfirmed = true) => ({ name, issuer: "https://login.example", subject, isConfirmed });
 const [BEN, DOUBTED, STRANGER] = [contact("Ben Müller", "ben"), contact("Mum", "doubted", false), contact("", "stranger")];
@@ -55,4 +58,17 @@ test("Period_OfDaysOrToADay_EndsAtLocalMidnight", () => {
   expect(endAfter(1, now)).toEqual(new Date(2027, 1, 2));
   expect(endOfDay("2027-01-31", now)).toEqual(new Date(2027, 1, 1));
   expect(["2027-01-30", "", "2027-13-01", "20270-01-01"].filter((day) => endOfDay(day, now))).toEqual([]);
+});
+
+test.each(Object.keys(LANGUAGES) as Language[])("AgreedName_InTheSentenceOfTheApp_IsFoundBehindTheReadersWords: %s", async (language) => {
+  const { sentence } = (await loadCatalogue(language, true)).agreement!;
+  const name = "„Lease“ (2), “old”.pdf";
+
+  expect(agreedNameOf(`> ${sentence("Ben", "Other", "today")}\r\n\r\n${sentence("Ben", name, "1 May 2030")}`)).toBe(name);
+});
+
+test("AgreedName_OfTheCommandAndOfAnotherProgram_IsFoundOrLeftOut", () => {
+  const ofCommand = "Ben will be able to read this:\n\n  what         Scan (1) (2.0 kB, version 3)\n  what for     a trip\n";
+
+  expect([ofCommand, "Ben may read it.", ""].map(agreedNameOf)).toEqual(["Scan (1)", undefined, undefined]);
 });

@@ -128,6 +128,56 @@ test("Sharing_FromALinkToItsEnd_LetsTheContactReadOnlyMeanwhile", async () => {
   expect(receipt).toMatchObject({ signed: { grant: given!.id }, confirmation: { withdrawn: expect.any(Date) } });
 });
 
+test("Contacts_ByOneLinkAndItsNumber_HearOfASharedThingByNameAndOfAnAsk", async () => {
+  const { person, anna } = await annaAndBen();
+  const other = new Person("ben");
+  const ben = await other.settleIn();
+  const tab = await (await app.newDevice()).enter(person, `#/contacts/add/${await ben.contacts.invitation()}`);
+  await tab.fill("Name", "Ben");
+  await tab.press("Add");
+  const number = await tab.page.getByText(/^\d{4} \d{4}$/).innerText();
+
+  const bens = await (await app.newDevice()).enter(other);
+  await bens.sees("Somebody wants to be your contact");
+  await bens.inspect("introduction");
+  await bens.press("Enter their number");
+  await bens.fill("Name", "Anna");
+  await bens.fill("Their link or number", number.slice(1));
+  await bens.press("Add");
+  await bens.sees("Nobody has sent you this number");
+  await bens.inspect("contact-number");
+  await bens.fill("Their link or number", number);
+  await bens.press("Add");
+  await bens.seesNoMore("Somebody wants to be your contact");
+
+  await beginSharing(tab);
+  await choose(tab, "With whom", "Ben");
+  await tab.fill("What for", "to send a parcel");
+  await tab.press("Share");
+  await tab.sees("You can stop it under Shared");
+  await anna.refresh();
+  await anna.asks.ask((await anna.contacts.list())[0]!, "passport", WORDS);
+  await bens.page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
+  await bens.sees("Anna shares “Address” with you.");
+  await bens.sees("Anna asks you for “Passport”.");
+  expect(await bens.page.getByText("must add you too").count()).toBe(0);
+  await bens.inspect("arrivals");
+  await bens.press("Show me");
+  await bens.page.getByRole("listitem").getByText("Address", { exact: true }).waitFor();
+  await bens.inspect("named-share");
+
+  // Only the ask that comes afterwards is new, also after a reload.
+  await bens.press("My things");
+  await bens.seesNoMore("New for you");
+  await anna.asks.ask((await anna.contacts.list())[0]!, "birthdate", WORDS);
+  await bens.page.reload();
+  await bens.unlock();
+  await bens.sees("Anna asks you for “Date of birth”.");
+  expect(await bens.page.getByText(/Anna (shares|asks)/).count()).toBe(1);
+  await bens.press("Dismiss");
+  await bens.seesNoMore("New for you");
+});
+
 longTest("Receiving_HostileTextsAndAnHtmlFile_StayTextAndADownload_AndAsksAreSettled", async () => {
   const { person, anna, ben } = await annaAndBen();
   const [, toAnna] = await Promise.all([meet(anna, "Ben", ben), meet(ben, "Anna", anna)]);
@@ -193,7 +243,7 @@ longTest("Contacts_AfterNewKeys_GetNothingUntilTheirOwnLinkConfirmsThem", async 
     [await anna.contacts.invitation(), "your own link"],
     [`Hello, add me: ${await cleo.contacts.invitation()} Love, Cleo`, "Another contact has this name"],
   ] as const) {
-    await tab.fill("Their link", link);
+    await tab.fill("Their link or number", link);
     await tab.press("Add");
     await tab.sees(objection);
   }
@@ -211,10 +261,10 @@ longTest("Contacts_AfterNewKeys_GetNothingUntilTheirOwnLinkConfirmsThem", async 
 
   await tab.visit("#/contacts");
   await tab.press("Confirm Ben Miller");
-  await tab.fill("Their link", await cleo.contacts.invitation());
+  await tab.fill("Their link or number", await cleo.contacts.invitation());
   await tab.press("Confirm");
   await tab.sees("belongs to another account");
-  await tab.fill("Their link", await ben.contacts.invitation());
+  await tab.fill("Their link or number", await ben.contacts.invitation());
   await tab.press("Confirm");
   await tab.seesNoMore("Not confirmed");
   await tab.press("Remove Cleo");

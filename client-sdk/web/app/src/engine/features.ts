@@ -14,6 +14,7 @@ import { Export } from "./protection/export.js";
 import { Import } from "./protection/import.js";
 import { Key } from "./protection/key.js";
 import { Safety } from "./protection/safety.js";
+import { Arrivals } from "./sharing/arrivals.js";
 import { Contacts } from "./sharing/contacts.js";
 import { Requests } from "./sharing/requests.js";
 import { Shares } from "./sharing/shares.js";
@@ -34,10 +35,13 @@ export function featuresOfVault(session: Session, watch: SheetWatch) {
   // If this fails, the next recovery tries again.
   session.key.afterEachRecovery((recovered) => void keepOwnerKey(session.vault, recovered).catch(() => undefined));
   const transfers = new Transfers(session);
+  const shares = new Shares(session);
+  const arrivals = new Arrivals(session, shares);
   const looseEnds = new LooseEnds(session);
   return {
     activity: new Activity(session),
-    alerts: new Alerts(session),
+    alerts: new Alerts(session, arrivals),
+    arrivals,
     contacts: new Contacts(session),
     deletion: new Deletion(session, transfers),
     export: new Export(session),
@@ -47,7 +51,7 @@ export function featuresOfVault(session: Session, watch: SheetWatch) {
     practice: new Practice(session),
     requests: new Requests(session),
     safety: new Safety(session),
-    shares: new Shares(session),
+    shares,
     sheetMaking: new SheetMaking(session, watch, () => new EmailAlerts(session.key, watch).forSheet()),
     sheets: new Sheets(session, watch, async () => (await looseEnds.unfinished()).isTheft),
     staying: new Staying(session),

@@ -838,11 +838,11 @@ export const inside: Inside = {
   // Contacts
   contacts: {
     title: "Kontakte",
-    lead: "Zwei Personen können teilen, sobald jede den Link der anderen hinzugefügt hat.",
+    lead: "Zwei Personen können teilen, sobald jede die andere hinzugefügt hat.",
     add: "Kontakt hinzufügen",
     none: "Noch keine Kontakte",
     begin:
-      "Bitten Sie jemanden um seinen Link und fügen Sie ihn hier hinzu. Geben Sie dann Ihren weiter. Ein Unternehmen, das Ihnen eine Anfrage sendet, braucht keinen Link.",
+      "Senden Sie jemandem Ihren Link, oder öffnen Sie seinen. Ein Link genügt. Ein Unternehmen, das Ihnen eine Anfrage sendet, braucht keinen Link.",
     doubt: "Bestätigen Sie Ihre Kontakte neu",
     doubtWhy:
       "Ihre Schlüssel wurden ersetzt, und wer die früheren hatte, könnte diese Liste geändert haben. Mit markierten Kontakten können Sie erst wieder teilen, wenn Sie ihren Link erneut hinzufügen. Ein Unternehmen bestätigen Sie mit der Antwort auf seine nächste Anfrage.",
@@ -860,14 +860,17 @@ export const inside: Inside = {
     copied: "Link kopiert",
     byHand: "Dieser Browser lässt die App nicht kopieren. Markieren Sie den Link und kopieren Sie ihn selbst.",
     mustAdd: (name: ReactNode) => <>{name} muss auch Sie hinzufügen</>,
+    tellNumber: "Nennen Sie der Person diese Zahl. Sie gibt sie unter „Kontakte“ bei „Kontakt hinzufügen“ ein.",
+    orLink: "Nimmt ihre App keine Zahl an, senden Sie ihr Ihren Link.",
     untilThen: "Bis dahin sieht die Person nichts, was Sie teilen. Senden Sie ihr Ihren Link, falls noch nicht geschehen.",
   },
   contactDialogs: {
     addTitle: "Kontakt hinzufügen",
     add: "Hinzufügen",
     added: "Kontakt hinzugefügt",
-    link: "Link der Person",
-    linkHint: "Fügen Sie den Link oder die ganze Nachricht ein. Nehmen Sie ihn nur von der Person selbst.",
+    link: "Link oder Zahl der Person",
+    linkHint:
+      "Fügen Sie ihren Link ein. Hat sie Ihren geöffnet, tippen Sie die Zahl ein, die ihre App zeigt. Nehmen Sie beides nur von der Person selbst.",
     opened:
       "Sie haben einen Kontaktlink geöffnet. Der Link sagt nicht, wem er gehört. Fahren Sie nur fort, wenn Sie wissen, von wem Sie ihn haben.",
     name: "Name",
@@ -885,7 +888,9 @@ export const inside: Inside = {
     remove: "Entfernen",
     removed: "Kontakt entfernt",
     noLink: "Das ist nicht genau ein vollständiger Kontaktlink. Kopieren Sie ihn noch einmal ganz.",
-    ownLink: "Das ist Ihr eigener Link. Senden Sie ihn der anderen Person und bitten Sie um ihren.",
+    noNumber: "Diese Zahl hat Ihnen niemand gesendet. Vergleichen Sie alle 8 Ziffern, oder bitten Sie die Person um ihren Link.",
+    numberInDoubt: "Vielleicht verwendet jemand anderes diese Zahl. Bitten Sie die Person um ihren Link.",
+    ownLink: "Das ist Ihr eigener Link. Senden Sie ihn der anderen Person, oder bitten Sie um ihren.",
     otherPerson:
       "Dieser Link gehört zu einem anderen Konto als dieser Kontakt. Stimmt der Link, entfernen Sie den Kontakt und fügen Sie die Person neu hinzu.",
     nameTaken: "Ein anderer Kontakt hat diesen Namen. Wählen Sie einen anderen, oder entfernen Sie erst jenen Kontakt.",

@@ -9,6 +9,7 @@ import type { AlertServer, Failure } from "../engine/protection/email-view.js";
 import type { Level } from "../settings/levels.js";
 import { BUILT_IN } from "./built-in.js";
 import { type LevelTexts, type Pair, type Sentence, typed } from "./shapes.js";
+import type * as arrivals from "./arrivals/inside-en.js";
 import type * as folders from "./folders/inside-en.js";
 import type * as importAll from "./import/inside-en.js";
 import type * as preview from "./preview/inside-en.js";
@@ -21,6 +22,7 @@ export type Outside = typeof outside;
 export type Inside = typeof inside;
 export type Texts = Outside &
   Inside &
+  typeof arrivals &
   typeof folders &
   typeof importAll &
   typeof preview &
@@ -782,10 +784,10 @@ export const inside = {
   // Contacts
   contacts: {
     title: "Contacts",
-    lead: "Two people can share once each has added the other's link.",
+    lead: "Two people can share once each has added the other.",
     add: "Add a contact",
     none: "No contacts yet",
-    begin: "Ask somebody for their link and add it here. Then give them yours. A business that sends you a request needs no link.",
+    begin: "Send somebody your link, or open theirs. One link is enough. A business that sends you a request needs no link.",
     doubt: "Confirm your contacts anew",
     doubtWhy:
       "Your keys were replaced, and whoever had the former ones could have changed this list. You can share nothing with a marked contact until you add their link again. A business is confirmed when you answer its next request.",
@@ -803,14 +805,17 @@ export const inside = {
     copied: "Link copied",
     byHand: "This browser does not let the app copy. Select the link, and copy it yourself.",
     mustAdd: (name: ReactNode) => <>{name} must add you too</>,
+    tellNumber: "Tell them this number. They enter it under Contacts, with “Add a contact”.",
+    orLink: "If their app takes no number, send them your link.",
     untilThen: "Until then, they see nothing that you share. Send them your link, if you have not done that yet.",
   },
   contactDialogs: {
     addTitle: "Add a contact",
     add: "Add",
     added: "Contact added",
-    link: "Their link",
-    linkHint: "Paste the link or the whole message. Take it only from the person themselves.",
+    link: "Their link or number",
+    linkHint:
+      "Paste their link. If they have opened yours, type the number that their app shows. Take either only from the person themselves.",
     opened: "You have opened somebody's contact link. The link does not say whose it is. Go on only if you know who gave it to you.",
     name: "Name",
     nameHint: "They will see this name when you share something with them.",
@@ -827,7 +832,9 @@ export const inside = {
     remove: "Remove",
     removed: "Contact removed",
     noLink: "This is not one whole contact link. Copy all of it again.",
-    ownLink: "This is your own link. Send it to the other person, and ask for theirs.",
+    noNumber: "Nobody has sent you this number. Compare all 8 digits, or ask the person for their link.",
+    numberInDoubt: "Somebody else may be using this number. Ask the person for their link.",
+    ownLink: "This is your own link. Send it to the other person, or ask for theirs.",
     otherPerson:
       "This link belongs to another account than this contact. If the link is right, remove the contact and add the person anew.",
     nameTaken: "Another contact has this name. Choose a different one, or remove that contact first.",

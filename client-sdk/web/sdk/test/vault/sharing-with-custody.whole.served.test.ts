@@ -2,6 +2,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { agreedNameOf } from "../../../app/src/engine/sharing/agreed-name.js";
 import { hashOf } from "../../src/vault/formats/forms.js";
 import { custody, realm, User } from "../harness/user.js";
 import { opened } from "./opened.js";
@@ -21,6 +22,8 @@ test("Share_BetweenTheBrowserAndTheCommand_EachReadsTheOthersGrantAndAsk", async
   await command("put", "note.txt", "--name", "Note");
   await command("contact", "add", "Anna", await vault.contacts.invitation());
   const toBen = await vault.contacts.add("Ben", await command("contact"));
+  // The command must skip it, and count only the ask below.
+  await vault.contacts.introduce(toBen);
 
   await vault.shares.share(await vault.put("from the browser", { name: "Note" }), toBen, WORDS, tomorrow());
   await vault.asks.ask(toBen, "note", WORDS);
@@ -31,6 +34,7 @@ test("Share_BetweenTheBrowserAndTheCommand_EachReadsTheOthersGrantAndAsk", async
   await command("ask", "Anna", "passport", "--for", "a trip", "--by", "Ben");
   expect(await sharedText(vault)).toBe("from the command");
   expect(await vault.shares.sharedWithMe()).toMatchObject([{ consent: { purpose: WORDS.purpose } }]);
+  expect(agreedNameOf((await vault.shares.sharedWithMe())[0]!.consent.text)).toBe("Note");
   expect(await vault.asks.list()).toMatchObject([{ from: toBen, kind: "passport", consent: { purpose: "a trip" } }]);
 });
 

@@ -19,6 +19,8 @@ interface Notes extends SafetyNotes {
   readonly practicePutOff?: number;
   /** When recovery sheets were opened by somebody whom the person knows, in Unix ms. */
   readonly sheetOpenings?: readonly number[];
+  /** The ids of the shares, asks and introductions that need no banner any more. */
+  readonly seenArrivals?: readonly string[];
 }
 
 const MOST_ATTEMPTS = 2000;

@@ -1,6 +1,7 @@
 import { VaultClient, type VaultLoss } from "@custodian/client/vault";
 import { mostAtOneNode } from "../../bridge/stage.js";
 import type { Session } from "../account/session.js";
+import type { Arrivals } from "../sharing/arrivals.js";
 
 export interface CustodyAlerts {
   /** Attempts that this browser did not make, before the last unlocking. */
@@ -19,7 +20,10 @@ export interface VaultAlerts {
 
 /** What the banners show. */
 export class Alerts {
-  constructor(private readonly session: Session) {}
+  constructor(
+    private readonly session: Session,
+    private readonly arrivals: Arrivals,
+  ) {}
 
   /** It waits for the slow custodians of the last unlocking. */
   async ofCustody(): Promise<CustodyAlerts> {
@@ -52,8 +56,9 @@ export class Alerts {
     });
   }
 
-  /** Reads the changes of other devices. */
+  /** Reads the changes of other devices, and what others have sent. */
   async refresh(): Promise<void> {
+    this.arrivals.expire();
     return this.session.refresh();
   }
 }

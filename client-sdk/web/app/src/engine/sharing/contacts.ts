@@ -1,6 +1,14 @@
-import { FieldError, type VaultContact } from "@custodian/client/vault";
+import { FieldError, type VaultContact, VaultError } from "@custodian/client/vault";
 import type { Session } from "../account/session.js";
 import { accountOf, type Contact, type Objection, objectionToLink, objectionToName } from "./naming.js";
+
+export interface AddedContact extends VaultContact {
+  /** With it, the contact can add the person in return. */
+  readonly number?: string;
+}
+
+/** Every link has letters. */
+const LIKE_A_NUMBER = /^\P{L}+$/u;
 
 /** The people and businesses with whom the person can share. */
 export class Contacts {
@@ -21,17 +29,24 @@ export class Contacts {
   }
 
   /**
-   * Adds or confirms the contact whose link is in a text.
-   * @param expected The contact whose link it must be.
+   * Adds or confirms a contact, and introduces the person to them.
+   * @param typed A text with the contact's link, or the number of their introduction.
+   * @param expected The contact who it must be.
    */
-  async add(name: string, text: string, expected?: VaultContact): Promise<VaultContact | Objection> {
+  async add(name: string, typed: string, expected?: VaultContact): Promise<AddedContact | Objection> {
     return this.session.change(async (vault) => {
+      const text = LIKE_A_NUMBER.test(typed) ? await vault.contacts.invitationOf(typed).catch(objectionToNumber) : typed;
+      if (typeof text !== "string") {
+        return text;
+      }
       const linked = await vault.contacts.identify(text).catch(objectionOf);
       if ("kind" in linked) {
         return linked;
       }
       await vault.refresh();
-      return objectionToLink(name, linked, await this.list(), expected) ?? vault.contacts.add(name.trim(), text);
+      const added = objectionToLink(name, linked, await this.list(), expected) ?? (await vault.contacts.add(name.trim(), text));
+      // The contact is stored by now. Without a number, the screen asks the person to send their link.
+      return "kind" in added ? added : { ...added, number: await vault.contacts.introduce(added).catch(() => undefined) };
     });
   }
 
@@ -55,6 +70,16 @@ export class Contacts {
 function objectionOf(thrown: unknown): Objection {
   if (thrown instanceof FieldError) {
     return { kind: thrown.expected.includes("your own") ? "ownLink" : "noLink" };
+  }
+  throw thrown;
+}
+
+function objectionToNumber(thrown: unknown): Objection {
+  if (thrown instanceof FieldError) {
+    return { kind: "noNumber" };
+  }
+  if (thrown instanceof VaultError && thrown.failure === "unconfirmed") {
+    return { kind: "numberInDoubt" };
   }
   throw thrown;
 }

@@ -8,7 +8,7 @@ export interface Contact extends VaultContact {
 
 /** Why a contact was not stored. */
 export type Objection =
-  | { readonly kind: "noLink" | "ownLink" | "otherPerson" | "nameTaken" }
+  | { readonly kind: "noLink" | "noNumber" | "numberInDoubt" | "ownLink" | "otherPerson" | "nameTaken" }
   /** The link is that of a contact with this other name. */
   | { readonly kind: "knownAs"; readonly name: string };
 

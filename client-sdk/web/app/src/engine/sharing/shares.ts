@@ -13,6 +13,7 @@ import type {
 import { ProblemError } from "../../bridge/problem.js";
 import type { Session } from "../account/session.js";
 import { filingOf } from "../things/filing.js";
+import { agreedNameOf } from "./agreed-name.js";
 import { entriesOf, type Entry } from "./entries.js";
 import { accountOf } from "./naming.js";
 
@@ -21,7 +22,7 @@ interface FromContact {
   readonly isConfirmed: boolean;
 }
 
-export type Received = SharedItem & FromContact & Pick<Entry, "state">;
+export type Received = SharedItem & FromContact & Pick<Entry, "state"> & { readonly name: string | undefined };
 export type Ask = VaultAsk & FromContact;
 export type Readings = Omit<VaultHistory, "events">;
 
@@ -81,6 +82,7 @@ export class Shares {
     const [items, isConfirmed, now] = [await vault.shares.sharedWithMe(), await this.#confirmation(), vault.now];
     return items.map((item) => ({
       ...item,
+      name: agreedNameOf(item.consent.text),
       isConfirmed: isConfirmed(item.owner),
       state: item.isWithdrawn ? "stopped" : item.until <= now ? "over" : "running",
     }));

@@ -37,17 +37,24 @@ export function MyLink(): ReactNode {
   );
 }
 
-/** Reminds the person to send their link, unless the contact is known to have it. */
-export function MustAddYou({ contact }: { contact: VaultContact }): ReactNode {
+/** Gives the number that the contact needs. Without one, it reminds the person to send their link, unless the contact is known to have it. */
+export function MustAddYou({ contact, number }: { contact: VaultContact; number?: string }): ReactNode {
   const t = useTexts().myLink;
   const link = useMyLink().data;
   const isKnown = useOnce(() => engine().contacts.isKnownTo(contact), JSON.stringify(contact));
   return (
-    (isKnown.data === false || isKnown.problem) && (
+    (number !== undefined || isKnown.data === false || isKnown.problem) && (
       <Notice title={t.mustAdd(<bdi>{contact.name}</bdi>)}>
         <div className="stack tight">
-          <p>{t.untilThen}</p>
-          {link && <CopyLink link={link} />}
+          <p>{number ? t.tellNumber : t.untilThen}</p>
+          {number ? (
+            <>
+              <p className="contact-number">{`${number.slice(0, 4)} ${number.slice(4)}`}</p>
+              <p className="small">{t.orLink}</p>
+            </>
+          ) : (
+            link && <CopyLink link={link} />
+          )}
         </div>
       </Notice>
     )

@@ -1,6 +1,6 @@
-import type { VaultContact } from "@custodian/client/vault";
 import { Pencil, ShieldAlert, Trash2, User, UserPlus, Users } from "lucide-react";
 import { type ReactNode, useState } from "react";
+import type { AddedContact } from "../../engine/sharing/contacts.js";
 import type { Contact } from "../../engine/sharing/naming.js";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
@@ -22,7 +22,7 @@ export function Contacts(): ReactNode {
   const [, action, ...rest] = useRoute();
   const opened = rest.join("/");
   const contacts = useQuery(() => engine().contacts.list());
-  const [added, setAdded] = useState<VaultContact>();
+  const [added, setAdded] = useState<AddedContact>();
   const newcomer = contacts.data?.find(({ issuer, subject }) => issuer === added?.issuer && subject === added.subject);
   return (
     <Screen
@@ -34,15 +34,15 @@ export function Contacts(): ReactNode {
         </Button>
       }
     >
-      {newcomer && <MustAddYou contact={newcomer} />}
-      <Loaded query={contacts}>{(all) => <List contacts={all} />}</Loaded>
+      {newcomer && <MustAddYou contact={newcomer} number={added?.number} />}
+      <Loaded query={contacts}>{(all) => <List contacts={all} onAdded={setAdded} />}</Loaded>
       <MyLink />
       {action === "add" && <AddDialog key={opened} opened={opened} onAdded={setAdded} onClose={() => go("/contacts", { replace: true })} />}
     </Screen>
   );
 }
 
-function List({ contacts }: { contacts: readonly Contact[] }): ReactNode {
+function List({ contacts, onAdded }: { contacts: readonly Contact[]; onAdded: (contact: AddedContact) => void }): ReactNode {
   const t = useTexts().contacts;
   const [asked, setAsked] = useState<{ dialog: keyof typeof DIALOGS; contact: Contact }>();
   const Asked = asked && DIALOGS[asked.dialog];
@@ -64,7 +64,7 @@ function List({ contacts }: { contacts: readonly Contact[] }): ReactNode {
           ))}
         </Rows>
       )}
-      {Asked && <Asked contact={asked.contact} onClose={() => setAsked(undefined)} />}
+      {Asked && <Asked contact={asked.contact} onAdded={onAdded} onClose={() => setAsked(undefined)} />}
     </>
   );
 }

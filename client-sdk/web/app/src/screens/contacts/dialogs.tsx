@@ -1,6 +1,7 @@
 import type { VaultContact } from "@custodian/client/vault";
 import { type ReactNode, useState } from "react";
 import { ProblemError } from "../../bridge/problem.js";
+import type { AddedContact } from "../../engine/sharing/contacts.js";
 import type { Objection } from "../../engine/sharing/naming.js";
 import { engine } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
@@ -13,7 +14,7 @@ const LONGEST_NAME = 100;
 interface AddProps {
   /** The link that has brought the person here, if any. */
   readonly opened: string;
-  readonly onAdded: (contact: VaultContact) => void;
+  readonly onAdded: (contact: AddedContact) => void;
   readonly onClose: () => void;
 }
 
@@ -44,11 +45,14 @@ export interface ContactDialogProps {
   readonly onClose: () => void;
 }
 
-export function ConfirmDialog({ contact, onClose }: ContactDialogProps): ReactNode {
+export function ConfirmDialog({ contact, onAdded, onClose }: ContactDialogProps & Pick<AddProps, "onAdded">): ReactNode {
   const t = useTexts().contactDialogs;
   const [link, setLink] = useState("");
   const { mistake, store } = useObjection([link]);
-  const confirm = (): Promise<void> => store(engine().contacts.add(contact.name, link, contact)).then(() => toast(t.confirmed));
+  async function confirm(): Promise<void> {
+    onAdded(await store(engine().contacts.add(contact.name, link, contact)));
+    toast(t.confirmed);
+  }
   return (
     <FormDialog
       title={t.confirmTitle(<bdi>{contact.name}</bdi>)}
@@ -108,7 +112,7 @@ interface Objected {
   readonly kind: Objection["kind"] | undefined;
   readonly mistake: string | undefined;
   /** After an objection it fails as cancelled. So the dialog stays open, and only the field says why. */
-  readonly store: (storing: Promise<VaultContact | Objection>) => Promise<VaultContact>;
+  readonly store: (storing: Promise<AddedContact | Objection>) => Promise<AddedContact>;
 }
 
 /** Keeps the worker's objection until the person changes what they have typed. */

@@ -6,6 +6,7 @@ import { SafetyReminder } from "../../parts/safety/card.js";
 import { GateBanners } from "../../ui/gate.js";
 import { Toast } from "../../ui/toast.js";
 import { Request } from "../request/request.js";
+import { Arrivals } from "../shared/arrivals.js";
 import { Transfers } from "../things/transfers.js";
 import { Banners } from "./banners.js";
 import { Frame } from "./frame.js";
@@ -40,6 +41,7 @@ export function Inside(): ReactNode {
       ) : (
         <Frame place={place}>
           {banners}
+          <Arrivals />
           {place !== "protection" && <StayOffer>{place === "things" && <SafetyReminder isShown={!second} />}</StayOffer>}
           <Shown />
           <Transfers />

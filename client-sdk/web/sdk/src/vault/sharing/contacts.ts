@@ -1,14 +1,18 @@
+import { bytesOf } from "../../base/bytes.js";
 import { FieldError, read } from "../../base/json.js";
 import { Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
 import type { Calls } from "../account/calls.js";
 import { inForce } from "../account/device-state.js";
 import type { Session } from "../account/session.js";
 import { isFailure, VaultError } from "../errors.js";
+import { dismissals, MOST_DISMISSED } from "../formats/ask.js";
 import { CardText } from "../formats/attribute.js";
 import { isSameAccount, isSameUser, userOf } from "../formats/forms.js";
+import { drawNumber, introductions, readNumber } from "../formats/introduction.js";
 import { decodeFile, findInvitation, type Invitation, linkOf } from "../formats/invitation.js";
-import { type AccountKeys, checkKeys, type Contact } from "../formats/keyring.js";
-import { thumbprintOf } from "../formats/keys.js";
+import { sealPadded } from "../formats/jose.js";
+import { type AccountKeys, checkKeys, type Contact, readingKeyOf } from "../formats/keyring.js";
+import { publicOf, thumbprintOf } from "../formats/keys.js";
 import {
   contactOf,
   describeContact,
@@ -21,8 +25,11 @@ import {
   unconfirmedIn,
   withKeys,
 } from "./contact-rules.js";
-import { openAsks, openGrants } from "./received.js";
+import { openAsks, type OpenedIntroduction, openGrants, openIntroductions } from "./received.js";
 import type { VaultContact } from "./results.js";
+
+/** Each false introduction is one guess at a number. */
+const MOST_INTRODUCTIONS = 100;
 
 /** The people and businesses that the user knows. Two people can share after each has added the other's invitation. */
 export class Contacts {
@@ -78,6 +85,53 @@ export class Contacts {
     return contactOf({ name, ...found });
   }
 
+  /**
+   * Sends the user's invitation to a contact through the vault, so that the contact needs no link in return.
+   * @returns 8 digits. The user tells them to the contact by another way than the vault; see {@link invitationOf}. Undefined if the contact
+   * has introduced themselves, and so needs none.
+   */
+  async introduce(contact: VaultContact): Promise<string | undefined> {
+    const { calls, account } = this.#session;
+    const keyring = await this.#session.openKeyring();
+    const known = knownContact(keyring, contact);
+    const number = (await openIntroductions(this.#session, keyring)).some((one) => isFrom(known, one)) ? undefined : drawNumber();
+    const signing = publicOf(keyring.signing);
+    const jws = await introductions.sign({ v: 1, ...account, signing, to: userOf(known), number }, keyring.signing);
+    const ask = await sealPadded("ask", bytesOf(jws), readingKeyOf(await keysOf(calls, known)));
+    await calls.unary(Vault.method.ask, { ...userOf(known), ask });
+    return number;
+  }
+
+  /** The ids of the introductions that wait for their number, as of the last `refresh`. Anybody can send one. */
+  async introductions(): Promise<string[]> {
+    const keyring = await this.#session.openKeyring();
+    const unconfirmed = await findUnconfirmed(keyring, this.#session.state.confirmations);
+    const confirmed = keyring.contacts.filter((known) => !unconfirmed.has(known));
+    const all = await openIntroductions(this.#session, keyring);
+    return all.filter((one) => one.number && !confirmed.some((known) => isFrom(known, one))).map(({ id }) => id);
+  }
+
+  /**
+   * Asks the vault for the introduction with this number, and gives its sender's invitation for {@link add}. It stores nothing.
+   * @param number As the user has typed it. It must come from the other person.
+   * @throws {FieldError} It has no 8 digits, or no introduction has it.
+   * @throws {VaultError} `unconfirmed`: two senders have the number, or too many introductions have come. Take the person's link.
+   */
+  async invitationOf(number: string): Promise<string> {
+    const digits = readNumber(number);
+    await this.#session.refresh();
+    const all = (await openIntroductions(this.#session, await this.#session.openKeyring())).filter((one) => one.number);
+    const [link, ...others] = new Set(all.filter((one) => one.number === digits).map(({ from }) => linkOf(from)));
+    if (others.length > 0 || all.length > MOST_INTRODUCTIONS) {
+      const why = others.length > 0 ? "two senders have this number" : `more than ${MOST_INTRODUCTIONS} introductions have come`;
+      throw new VaultError("unconfirmed", `${why}; ask the person for their invitation`);
+    }
+    if (!link) {
+      throw new FieldError("number", "that of an introduction; none has this one");
+    }
+    return link;
+  }
+
   /** Gives a contact another name. That does not confirm them. */
   async rename(contact: VaultContact, name: string): Promise<VaultContact> {
     checkName(name);
@@ -95,22 +149,44 @@ export class Contacts {
 
   /** Removes a contact, and ends what they may read. The user no longer sees what they share and ask. */
   async remove(contact: VaultContact): Promise<void> {
-    return this.#session.change((draft) => {
+    await this.#session.change((draft) => {
       const known = knownContact(draft.keyring, contact);
       draft.keyring = { ...draft.keyring, contacts: draft.keyring.contacts.filter((one) => one !== known) };
       draft.withdraw(inForce(draft.state).filter(({ grant }) => isSameUser(grant.reader, known)));
     });
+    // If this fails, the contact's introduction waits for its number again, like a stranger's.
+    await this.#dismissIntroductions(contact).catch((thrown: unknown) => {
+      if (!(thrown instanceof VaultError)) {
+        throw thrown;
+      }
+    });
   }
 
   /**
-   * Whether an ask or a grant shows that a contact has the user's present invitation. Without it, they see nothing that the user shares or
-   * asks. If this is false, remind the user to send it.
+   * Whether an introduction, an ask or a grant shows that a contact has the user's present invitation. Without it, they see nothing that
+   * the user shares or asks. If this is false, remind the user to send it.
    */
   async isKnownTo(contact: VaultContact): Promise<boolean> {
     const keyring = await this.#session.openKeyring();
+    const known = knownContact(keyring, contact);
     // Their device encrypts for the newest reading key only after it has checked that key against the invitation.
-    const narrowed = { ...keyring, reading: keyring.reading.slice(0, 1), contacts: [knownContact(keyring, contact)] };
-    return (await openAsks(this.#session, narrowed)).length > 0 || (await openGrants(this.#session, narrowed)).length > 0;
+    const narrowed = { ...keyring, reading: keyring.reading.slice(0, 1), contacts: [known] };
+    return (
+      (await openIntroductions(this.#session, keyring)).some((one) => isFrom(known, one)) ||
+      (await openAsks(this.#session, narrowed)).length > 0 ||
+      (await openGrants(this.#session, narrowed)).length > 0
+    );
+  }
+
+  async #dismissIntroductions({ issuer, subject }: VaultContact): Promise<void> {
+    const { calls, account } = this.#session;
+    const keyring = await this.#session.openKeyring();
+    const theirs = (await openIntroductions(this.#session, keyring)).filter(({ from }) => isSameUser(from, { iss: issuer, sub: subject }));
+    if (theirs.length > 0) {
+      const asks = theirs.slice(0, MOST_DISMISSED).map(({ id }) => ({ id }));
+      await calls.unary(Vault.method.dismiss, { dismissal: await dismissals.sign({ v: 1, ...account, asks }, keyring.signing) });
+      await this.#session.refresh();
+    }
   }
 
   #read(invitation: string | Uint8Array): Invitation {
@@ -148,6 +224,10 @@ export async function keysOf(calls: Calls, contact: Contact): Promise<AccountKey
     }
     throw thrown;
   }
+}
+
+function isFrom(contact: Contact, { from }: OpenedIntroduction): boolean {
+  return isSameUser(contact, from) && contact.signing === from.signing;
 }
 
 function checkName(name: string): void {

@@ -8,8 +8,11 @@ import { asks } from "../formats/ask.js";
 import { readConsent } from "../formats/consent.js";
 import { type Account, type Hash, hashOf, isSameAccount, moment } from "../formats/forms.js";
 import { type Grant, grants } from "../formats/grant.js";
+import { type Introduction, introductions } from "../formats/introduction.js";
+import type { Invitation } from "../formats/invitation.js";
 import { openPadded, orNothing } from "../formats/jose.js";
 import type { Keyring } from "../formats/keyring.js";
+import { thumbprintOf } from "../formats/keys.js";
 import { contactOf, describeContact, findContact, presentKey } from "./contact-rules.js";
 import type { SharedItem, VaultAsk } from "./results.js";
 import { consentOf } from "./words.js";
@@ -46,6 +49,18 @@ export async function openGrants(
 export async function openAsks({ told, account }: Session, keyring: Keyring): Promise<VaultAsk[]> {
   const opened = await mapInBatches(told.asks, (received) => orNothing(openAsk(received, account, keyring)));
   return opened.filter((ask) => ask !== undefined);
+}
+
+/** Its sender has the key that `from` names. Only the number can tell who that is. */
+export interface OpenedIntroduction extends Pick<Introduction, "number"> {
+  readonly id: string;
+  readonly from: Invitation;
+}
+
+/** The introductions among those asks, also of strangers. A thief may have a former reading key, so only the newest one counts. */
+export async function openIntroductions({ told, account }: Session, { reading }: Keyring): Promise<OpenedIntroduction[]> {
+  const opened = await mapInBatches(told.asks, (received) => orNothing(openIntroduction(received, account, reading.slice(0, 1))));
+  return opened.filter((introduction) => introduction !== undefined);
 }
 
 /**
@@ -113,5 +128,17 @@ async function openAsk({ askId, ask: jwe }: ReceivedAsk, account: Account, keyri
   const { vault, owner, kind, consent, time } = await asks.verify(jws, key);
   return isSameAccount({ vault, ...owner }, account)
     ? { id: toBase64Url(askId), from: contactOf(asker), kind, consent: consentOf(consent), time: moment(time) }
+    : undefined;
+}
+
+async function openIntroduction(
+  { askId, ask: jwe }: ReceivedAsk,
+  account: Account,
+  reading: Keyring["reading"],
+): Promise<OpenedIntroduction | undefined> {
+  const jws = decoder.decode(await openPadded("ask", jwe, reading));
+  const { vault, iss, sub, signing, to, number } = await introductions.verify(jws, introductions.readUnverified(jws).signing);
+  return isSameAccount({ vault, ...to }, account) && askId.length === ASK_ID_LENGTH
+    ? { id: toBase64Url(askId), from: { vault, iss, sub, signing: thumbprintOf(signing) }, number }
     : undefined;
 }
