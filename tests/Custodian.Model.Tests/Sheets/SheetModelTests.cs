@@ -12,10 +12,10 @@ public sealed class SheetModelTests(ITestOutputHelper output)
     /// <summary>A world holds the number of each honest node's state in this many bits.</summary>
     private const int Bits = 16;
 
+    /// <summary>Only <c>n - liars</c> and <c>t - liars</c> shape the search. So (4, 3, 1) also stands for (3, 2, 0).</summary>
     [Theory]
     [InlineData(2, 2, 0)]
     [InlineData(3, 2, 1)]
-    [LongData(3, 2, 0)]
     [LongData(4, 3, 1)]
     [LongData(5, 3, 2)]
     public void Holder_WithFewerThanTLyingNodes_GetsTheKeyOnlyAfterTheWaitAndADayAfterAWarning(int n, int t, int liars) =>
@@ -76,11 +76,14 @@ public sealed class SheetModelTests(ITestOutputHelper output)
         }
     }
 
-    /// <summary>Honest nodes are alike, so their order does not matter.</summary>
+    /// <summary>
+    /// Honest nodes are alike, so their order does not matter. The odd factor keeps different worlds apart and spreads their hashes: the
+    /// hash of a long lays its halves on each other, so the first and the third node would share their bits.
+    /// </summary>
     private static long Pack(int[] nodes)
     {
         Array.Sort(nodes);
-        return nodes.Aggregate(0L, (packed, node) => (packed << Bits) + checked((ushort)node));
+        return unchecked(nodes.Aggregate(0L, (packed, node) => (packed << Bits) + checked((ushort)node)) * 0x2545F4914F6CDD1D);
     }
 
     /// <summary>For each state in which the holder has the key, the best that an honest node has done.</summary>
