@@ -34,7 +34,10 @@ internal sealed record FolderIndex(
             try
             {
                 padded = Jwe.Open(Type, jwe, own);
-                return Parse(PaddedText.Unpad(padded, "index"));
+                (FoldersState state, FolderIndex index) = Parse(PaddedText.Unpad(padded, "index"));
+
+                // A thief who had the former keys must not stop all edits for ever.
+                return state == FoldersState.Newer && own != keyring.Own ? (FoldersState.Damaged, Empty) : (state, index);
             }
             catch (VaultFormatException)
             {

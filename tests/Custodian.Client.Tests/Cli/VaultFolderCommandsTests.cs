@@ -42,6 +42,7 @@ public sealed class VaultFolderCommandsTests : CustodyVaultTests
         string[] share = ["share", "Birthday", "--with", "bank", "--for", "a loan", "--until", "30d"];
         (_, string consent, string messages) = await _anna.SayAsync(share);
         Assert.Contains("sees its former name, Birth", messages, StringComparison.Ordinal);
+        Assert.Matches("what +Birth ", consent + messages);
         await _anna.DoAsync([.. share, "--agree", (consent + messages).Split("--agree ")[1].Split(' ', '\n')[0]]);
 
         Assert.StartsWith(
@@ -59,6 +60,22 @@ public sealed class VaultFolderCommandsTests : CustodyVaultTests
         Assert.Equal(1, (await _anna.DoAsync("list")).GetProperty("trash").GetArrayLength());
         Assert.Equal(1, (await _anna.DoAsync("trash", "--empty", "--yes")).GetProperty("removed").GetArrayLength());
         Assert.Equal("the trash is empty\n", await SayAsync("list", "--trash"));
+    }
+
+    [Fact]
+    public async Task RemoveAndPut_WithANamesakeInAnotherFolder_DoNotGuess()
+    {
+        await PutAsync("Scan", "a", "A");
+        await PutAsync("Scan", "b", "B");
+        await AssertFailsAsync(8, "2 things are called Scan", "put", "--name", "Scan", "--text", "c", "--json");
+
+        await _anna.DoAsync("move", "A/Scan", "--to", "/");
+        await AssertFailsAsync(7, "2 things are called Scan", "remove", "Scan", "--yes");
+        await _anna.DoAsync("trash", "B/Scan");
+        await AssertFailsAsync(7, "in the trash", "remove", "Scan", "--yes");
+
+        Assert.Equal("B/Scan is removed\n", await SayAsync("remove", "B/Scan", "--yes"));
+        Assert.Equal("a", (await SayAsync("get", "Scan")).TrimEnd());
     }
 
     [Fact]
@@ -105,8 +122,8 @@ public sealed class VaultFolderCommandsTests : CustodyVaultTests
 
     private async Task AssertFailsAsync(int expected, string cause, params string[] arguments)
     {
-        (int status, _, string messages) = await _anna.SayAsync(arguments);
-        Assert.Contains(cause, messages, StringComparison.Ordinal);
+        (int status, string output, string messages) = await _anna.SayAsync(arguments);
+        Assert.Contains(cause, messages + output, StringComparison.Ordinal);
         Assert.Equal(expected, status);
     }
 }

@@ -138,6 +138,18 @@ public sealed class VaultFoldersTests : VaultUserTests
     }
 
     [Fact]
+    public async Task Index_OfALaterFormUnderFormerKeys_DoesNotStopEdits()
+    {
+        using Keyring keyring = _anna.Session.OpenKeyring();
+        Account.Folders = PaddedText.Seal("{\"v\":2}"u8.ToArray(), padded => Jwe.Seal(FolderIndex.Type, padded, keyring.Own));
+        await _anna.ReplaceKeysAsync();
+
+        await _folders.EditAsync([FolderEdit.MakeFolder("New")]);
+
+        Assert.Equal(["New"], (await OtherDeviceAsync()).ListFolders());
+    }
+
+    [Fact]
     public async Task Edit_WhileAnotherDeviceChangesTheRoot_StoresNothing()
     {
         await (await _people.DeviceOf("anna")).ChangeRootAsync(People.RootOf("new root"));

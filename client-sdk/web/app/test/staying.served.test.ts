@@ -53,9 +53,9 @@ test("StayUnlocked_OnceChosen_OutlastsAReloadButNoLockAndNotItsTime", async () =
     sessionStorage.setItem("last-lock", localStorage.getItem("last-lock")!);
   }, first);
   await isLockedAfterReload();
+  await page.waitForFunction(() => sessionStorage.getItem("stay") === null);
 
   // The choice outlasts the lock. While the tab sleeps, its time at the vault runs out.
-  await page.evaluate(() => sessionStorage.removeItem("stay"));
   await tab.unlock();
   const second = await kept();
   await page.goto(new URL("settings.json", page.url()).href);
@@ -63,7 +63,7 @@ test("StayUnlocked_OnceChosen_OutlastsAReloadButNoLockAndNotItsTime", async () =
   await tab.visit("#/protection");
   await tab.seesHeading("Unlock your vault");
 
-  await page.evaluate(() => sessionStorage.removeItem("stay"));
+  await page.waitForFunction(() => sessionStorage.getItem("stay") === null);
   await tab.unlock();
   const third = await kept();
   const choice = page.getByLabel("Stay unlocked in this tab");

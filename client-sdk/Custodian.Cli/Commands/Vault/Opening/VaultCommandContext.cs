@@ -29,17 +29,20 @@ internal sealed record VaultCommandContext(
     /// <param name="orInTrash">Whether to look in the trash if nothing else has this name.</param>
     /// <exception cref="CommandFailedException">There is none, or there are several.</exception>
     internal VaultItem Find(string name, bool orInTrash = false) =>
-        OnlyOne(List(), name)
+        OnlyOne(ThingNames.Match(List(), name), name)
         ?? (
-            ThingNames.Match(Folders.ListTrash(), name).Length == 0
-                ? throw Unclear($"there is nothing called {name} in your vault", "custody vault list shows what is there")
+            ThingNames.Match(Folders.ListTrash(), name).Length == 0 ? throw NothingCalled(name)
             : orInTrash ? FindInTrash(name)
             : throw Unclear($"{name} is in the trash", "custody vault trash --undo NAME takes it out")
         );
 
+    /// <summary>The same for a deletion. It prefers no thing to its namesakes: a command that is repeated would delete the next one.</summary>
+    internal VaultItem FindToDelete(string name) =>
+        OnlyOne([.. ListWithTrash().Where(item => ThingNames.Match([item], name).Length > 0)], name) ?? throw NothingCalled(name);
+
     /// <summary>The same for a thing in the trash.</summary>
     internal VaultItem FindInTrash(string name) =>
-        OnlyOne(Folders.ListTrash(), name)
+        OnlyOne(ThingNames.Match(Folders.ListTrash(), name), name)
         ?? throw Unclear($"there is nothing called {name} in the trash", "custody vault list --trash shows what is there");
 
     /// <summary>The path of the folder that a person means.</summary>
@@ -48,22 +51,30 @@ internal sealed record VaultCommandContext(
         Folders.ListFolders().FirstOrDefault(path => IsName(path, ThingNames.Folder(typed)))
         ?? throw Unclear($"there is no folder called {typed} in your vault", "custody vault list shows the folders");
 
-    /// <summary>Call it before a thing is shared: a reader sees the name on its card, which the user may have forgotten.</summary>
-    internal void WarnOfStoredName(VaultItem? item)
+    /// <summary>
+    /// The thing under the name on its card, for a consent. A reader keeps the consent, and must not learn a name from the index. This warns
+    /// if the names differ, because the user may have forgotten the former one.
+    /// </summary>
+    internal VaultItem AsReaderSees(VaultItem item)
     {
-        if (
-            item is not null
-            && Client.List().FirstOrDefault(stored => stored.Id == item.Id)?.Card.Name is { } name
-            && name != item.Card.Name
-        )
+        VaultItem stored = Client.List().First(listed => listed.Id == item.Id);
+        if (stored.Card.Name != item.Card.Name)
         {
-            Reporter.Warn($"a reader of {Wording.Line(item.Card.Name)} sees its former name, {Wording.Line(name)}");
+            Reporter.Warn($"a reader of {Wording.Line(item.Card.Name)} sees its former name, {Wording.Line(stored.Card.Name)}");
         }
+
+        return stored;
     }
 
     /// <summary>Tells a thing from others of its name.</summary>
-    internal static string Describe(VaultItem item) =>
-        $"{item.Id} ({VaultWording.Size(item.Size)}, {Wording.Time(item.Changed)}{(item.Folder.Length == 0 ? "" : $", {ThingNames.Where(item)}")})";
+    internal static string Describe(VaultItem item)
+    {
+        string place =
+            item.Trashed is not null ? ", in the trash"
+            : item.Folder.Length > 0 ? $", {ThingNames.Where(item)}"
+            : "";
+        return $"{item.Id} ({VaultWording.Size(item.Size)}, {Wording.Time(item.Changed)}{place})";
+    }
 
     /// <summary>The user's contacts, as they are now.</summary>
     internal ContactNames ReadContacts() => new(Client.Contacts);
@@ -89,16 +100,16 @@ internal sealed record VaultCommandContext(
     internal static string Plain(string name) =>
         string.Join('\uFFFE', name.Trim().Split('\uFFFE').Select(part => part.Normalize(NormalizationForm.FormC)));
 
-    private static VaultItem? OnlyOne(IReadOnlyList<VaultItem> items, string name) =>
-        ThingNames.Match(items, name) switch
+    private static VaultItem? OnlyOne(VaultItem[] found, string name) =>
+        found switch
         {
             [] => null,
             [var one] => one,
-            var found => throw Unclear(
-                $"{found.Length} things are called {name}",
-                $"use the id: {string.Join(", ", found.Select(Describe))}"
-            ),
+            _ => throw Unclear($"{found.Length} things are called {name}", $"use the id: {string.Join(", ", found.Select(Describe))}"),
         };
+
+    private static CommandFailedException NothingCalled(string name) =>
+        Unclear($"there is nothing called {name} in your vault", "custody vault list shows what is there");
 
     private static CommandFailedException Unclear(string message, string hint) => new(ExitCode.NoRecord, "not_found", message, hint);
 }

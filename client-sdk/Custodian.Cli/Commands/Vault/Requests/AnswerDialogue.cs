@@ -81,8 +81,7 @@ internal sealed class AnswerDialogue(VaultCommandContext call, Terminal terminal
     {
         if (ThingNames.Match(call.ListWithTrash(), typed).Length > 0)
         {
-            VaultItem item = call.Find(typed);
-            call.WarnOfStoredName(item);
+            VaultItem item = call.AsReaderSees(call.Find(typed));
             return ChosenAnswer.OfItem(item, await PreviewAsync(call, item, cancellation));
         }
 

@@ -32,10 +32,12 @@ internal sealed class AnswerOptions
                 option is null && !question.IsOptional ? RequestKinds.Propose(question.Kind, items)
                 : option == _stored ? call.Find(value)
                 : null;
-            call.WarnOfStoredName(item);
             sheet.Answers[index] =
                 item is not null
-                    ? ChosenAnswer.OfItem(item, showsFacts ? await AnswerDialogue.PreviewAsync(call, item, cancellation) : null)
+                    ? ChosenAnswer.OfItem(
+                        call.AsReaderSees(item),
+                        showsFacts ? await AnswerDialogue.PreviewAsync(call, item, cancellation) : null
+                    )
                 : option == _text ? ChosenAnswer.OfText($"{_text.Name} for question {index + 1}", value)
                 : option == _file ? ChosenAnswer.OfFile(value)
                 : null;

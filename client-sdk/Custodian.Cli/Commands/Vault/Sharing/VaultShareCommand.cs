@@ -32,8 +32,7 @@ internal static class VaultShareCommand
         {
             DateTimeOffset end = LastDay.EndOf(until, call)!.Value;
             ContactNames contacts = call.ReadContacts();
-            VaultItem item = call.Find(call.Parsed.GetRequiredValue(name));
-            call.WarnOfStoredName(item);
+            VaultItem item = call.AsReaderSees(call.Find(call.Parsed.GetRequiredValue(name)));
             VaultAsk? asked = call.Parsed.GetValue(ask) is { } number ? await VaultAsksCommand.FindAsync(call, number, cancellation) : null;
             (VaultContact reader, VaultConsent terms) = asked is not null
                 ? (asked.From, asked.Consent)

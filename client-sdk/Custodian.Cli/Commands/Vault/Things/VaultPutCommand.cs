@@ -138,7 +138,8 @@ internal static class VaultPutCommand
             call.Caller.Object(
                 "name_unclear",
                 $"{found.Length} things are called {Wording.Line(name)}",
-                $"add --name with the id of one: {string.Join(", ", found.Select(VaultCommandContext.Describe))}"
+                $"add --name with the id of one: {string.Join(", ", found.Select(VaultCommandContext.Describe))}",
+                stopsScripts: found.Any(item => item.Folder != found[0].Folder)
             );
         }
 

@@ -29,7 +29,7 @@ internal static class VaultRemoveCommand
         );
         VaultCommandRunner.Attach(command, environment, (call, cancellation) =>
         {
-            VaultItem item = call.Find(call.Parsed.GetRequiredValue(name), orInTrash: true);
+            VaultItem item = call.FindToDelete(call.Parsed.GetRequiredValue(name));
             uint? number = call.Parsed.GetValue(version);
             bool isConfirmed = call.Parsed.GetValue(yes);
             return number is null && !call.Parsed.GetValue(old)
@@ -41,7 +41,7 @@ internal static class VaultRemoveCommand
 
     private static async Task RemoveAsync(VaultCommandContext call, VaultItem item, bool isConfirmed, CancellationToken cancellation)
     {
-        string name = Wording.Line(item.Card.Name);
+        string name = Wording.Line(ThingNames.PathOf(item));
         if (!isConfirmed)
         {
             await TypedConfirmation.RequireAsync(call.Environment, $"this removes {name} from your vault, for good", Word, cancellation);

@@ -77,7 +77,8 @@ internal static class VaultResumeCommand
     {
         string name = given is null ? upload.Card.Name : VaultCommandContext.Plain(given);
         bool keepsName = given is null && upload.State == UploadState.NextVersion;
-        return !keepsName && call.List().Any(item => item.Id != upload.Attribute && VaultCommandContext.IsName(item.Card.Name, name))
+        return
+            !keepsName && call.List().Any(item => item.Id != upload.Attribute && VaultCommandContext.IsName(ThingNames.PathOf(item), name))
             ? throw new CommandFailedException(
                 ExitCode.Conflict,
                 "name_taken",

@@ -99,10 +99,14 @@ internal static class WaitingUploads
 
     /// <summary>
     /// A person knows things by their names. So a later thing of the same name takes the place of an upload, as a later version does.
+    /// An upload lands at the top, so an older thing in a folder is not in its way.
     /// </summary>
     private static string? FindObjection(WaitingUpload upload, IEnumerable<WaitingUpload> later, IEnumerable<VaultItem> items)
     {
-        IEnumerable<VaultCard> cards = items.Select(item => item.Card).Concat(later.Select(other => other.Card));
+        IEnumerable<VaultCard> cards = items
+            .Where(item => item.Folder.Length == 0 || item.Changed > upload.Changed)
+            .Select(item => item.Card)
+            .Concat(later.Select(other => other.Card));
         return upload.State switch
         {
             UploadState.Removed => "you have removed it since, or a backup without it was restored",

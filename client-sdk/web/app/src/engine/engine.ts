@@ -29,8 +29,9 @@ export interface Engine extends Features {
     /**
      * Opens the vault with the record of a tab that stays unlocked, or else finds out where the person stands.
      * @param keepMs How long the record lasts from now on. With 0, it ends and opens nothing.
+     * @returns Whether the record has opened it.
      */
-    enter(record: string | null, keepMs: number): Promise<void>;
+    enter(record: string | null, keepMs: number): Promise<boolean>;
     /** Zeroes all keys, and then ends the tab's record. */
     forget(record: string | null): Promise<void>;
   };
@@ -64,9 +65,11 @@ const engine: { -readonly [Feature in keyof Engine]?: Engine[Feature] } = {
       engine.heldSheet ??= await makeHeldSheet();
     },
     async enter(record, keepMs) {
-      if (!(record && (await redeem?.(record, keepMs)))) {
-        await engine.entrance?.look();
+      if (record && (await redeem?.(record, keepMs))) {
+        return true;
       }
+      await engine.entrance?.look();
+      return false;
     },
     async forget(record) {
       engine.entrance?.forget();

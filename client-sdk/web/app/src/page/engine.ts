@@ -66,6 +66,8 @@ export function startEngine(settings: Settings, user: OpenIdUser | undefined): v
   remote.life
     .start(settings, user, transfer(telling, [telling]))
     .then(() => user && remote.life.enter(tabRecord(), hasMissedLock() ? 0 : IDLE_MS))
+    // A tab that looks locked must not open at the next reload.
+    .then((isOpen) => isOpen === false && takeTabRecord())
     .catch(fail);
 }
 

@@ -5,7 +5,7 @@ import { FieldError, read, textThat, wholeNumber } from "../base/json.js";
 import { CardText } from "../vault/formats/attribute.js";
 import { ACCOUNT, Hash, Id, Time, Version } from "../vault/formats/forms.js";
 import { openPadded, orNothing, readJson, SealedKind, SignedKind } from "../vault/formats/jose.js";
-import { type Keyring, withAnyOwn } from "../vault/formats/keyring.js";
+import { type Keyring, withAnyOwn, withOwn } from "../vault/formats/keyring.js";
 import { isFolderPath, PATH_RULE } from "./paths.js";
 
 export const LONGEST_INDEX = 4 * 1024 * 1024;
@@ -41,9 +41,13 @@ export function parseIndex(json: Uint8Array): Index | "newer" | "damaged" {
 }
 
 export async function openIndex(jwe: string, keyring: Pick<Keyring, "own" | "former">): Promise<Index | "newer" | "damaged"> {
-  const json = await orNothing(withAnyOwn(keyring, (own) => openPadded("index", jwe, own)));
+  const open = async (own: Uint8Array): Promise<Uint8Array> => openPadded("index", jwe, own);
+  const present = await orNothing(withOwn(keyring, open));
+  const json = present ?? (await orNothing(withAnyOwn(keyring, open)));
   try {
-    return json ? parseIndex(json) : "damaged";
+    const index = json ? parseIndex(json) : "damaged";
+    // A thief who had the former keys must not stop all edits for ever.
+    return index === "newer" && !present ? "damaged" : index;
   } finally {
     zero(json);
   }

@@ -115,6 +115,16 @@ test.each([
   expect(await editing.catch(({ failure }) => failure)).toEqual(afterEdit);
 });
 
+test("Index_OfALaterFormUnderFormerKeys_DoesNotStopEdits", async () => {
+  const { vault } = await opened();
+  await storeIndex(vault, '{"v":2}');
+  await vault.replaceKeys();
+
+  await (await VaultFolders.open(vault)).edit([{ kind: "makeFolder", path: "New" }]);
+
+  expect((await VaultFolders.open(vault)).listFolders()).toEqual(["New"]);
+});
+
 async function storeIndex({ session }: VaultClient, json: string): Promise<void> {
   const keyring = await session.openKeyring();
   const index = bytesOf(await withOwn(keyring, (own) => sealPadded("index", bytesOf(json), own)));
