@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { VaultFolders } from "../../sdk/src/folders/index.js";
 import { makeRoot } from "../../sdk/src/new-key/index.js";
 import { VaultClient } from "../../sdk/src/vault/index.js";
 import { Owner } from "../../sdk/test/harness/owner.js";
@@ -6,7 +7,7 @@ import { Person, SECRET } from "../../sdk/test/harness/person.js";
 import { useApp } from "./harness/app.js";
 import { ALL_LEVELS, chooseLevel, enterAs, finishMove, keyFile, saveNewKey, SERVICE_LINE } from "./harness/levels.js";
 import { dieAt, SETTLE, skipFormerKey } from "./harness/theft.js";
-import { choose, downloaded, file } from "./harness/things.js";
+import { choose, downloaded, file, open } from "./harness/things.js";
 
 const app = useApp(ALL_LEVELS);
 
@@ -74,6 +75,8 @@ test("Move_BrokenOffAfterTheDeposit_AsksANewBrowserForTheSecretAndNeverOffersThe
 
 test("Browser_ThatSawTheMoveToAKeyFile_IgnoresARecordThatTheServiceBringsBack", async () => {
   const mover = await Owner.at("service");
+  const vault = await mover.open();
+  await (await VaultFolders.open(vault)).edit([{ kind: "move", items: [vault.list()[0]!.id], to: "Personal" }]);
   const tab = await enterAs(mover, await app.newDevice(), "#/protection");
   await tab.press(/^Change who keeps my key/);
   await tab.press(/^Only I keep my key/);
@@ -84,8 +87,13 @@ test("Browser_ThatSawTheMoveToAKeyFile_IgnoresARecordThatTheServiceBringsBack", 
   const root = await saveNewKey(tab);
   await tab.press("Replace my key");
   await tab.seesHeading("You have a new key");
+  await tab.sees("One printed page gets you back in");
+  expect(await tab.page.getByText(/(Sheets|Passkeys) from before/).count()).toBe(0);
   await tab.inspect("move-done");
   await mover.expectReplacedBy(root);
+  await tab.press("My things");
+  await open(tab, "Personal");
+  await tab.sees("Date of birth");
 
   await (await mover.person.service()).enroll(mover.root);
   await tab.press("Lock");

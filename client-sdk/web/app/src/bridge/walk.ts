@@ -22,6 +22,9 @@ export type Prompt =
 /** How far the walk is. */
 export interface WalkNews {
   readonly lockOut?: LockOut;
+  /** Whether this walk has ended a recovery sheet, and a passkey. The page notes both. */
+  readonly hadSheets?: boolean;
+  readonly hadPasskeys?: boolean;
   readonly sheetsLeft?: SheetsLeft;
   readonly steps?: readonly NewKeyStep[];
   /** The place of the step that has begun last. */

@@ -6,12 +6,14 @@ import { useOnce } from "../../page/work.js";
 /**
  * For a walk that gives the vault a new key, and so ends all passkeys. It lists them when the walk's screen appears, and tells the browser
  * to forget them when the walk is done.
+ * @returns Whether there were any.
  */
-export function useForgettingPasskeys(isDone: boolean): void {
+export function useForgettingPasskeys(isDone: boolean): boolean {
   const { data: former } = useOnce(() => engine().passkeys.list());
   useEffect(() => {
     if (isDone) {
       former?.forEach(({ credential }) => void forgetPasskey(credential));
     }
   }, [isDone, former]);
+  return Boolean(former?.length);
 }

@@ -14,7 +14,10 @@ export function SafetyReminder({ isShown }: { isShown: boolean }): ReactNode {
   return isDue && <SafetyCard isShown={isShown} onHide={() => run(() => engine().safety.hideCard().then(retry))} />;
 }
 
-/** Shows how safe the person is, and offers the next step. A card that cannot be hidden also says that all is done. */
+/**
+ * Shows how safe the person is, and offers the next step. A card that cannot be hidden stands in "Protection". It also says that all is
+ * done, and it leaves the reasons to the rows below it.
+ */
 export function SafetyCard({ isShown = true, onHide }: { isShown?: boolean; onHide?: () => void }): ReactNode {
   const t = useTexts().safety;
   const steps = useSteps();
@@ -25,8 +28,8 @@ export function SafetyCard({ isShown = true, onHide }: { isShown?: boolean; onHi
   return (
     <section className="card safety" aria-label={t.label}>
       <div className="words">
-        <strong>{next ? t.steps[next].title : t.allDone}</strong>
-        {next && <p className="muted small">{t.steps[next].why}</p>}
+        <strong>{!next ? t.allDone : onHide ? t.steps[next].title : t.label}</strong>
+        {next && onHide && <p className="muted small">{t.steps[next].why}</p>}
         <ul className="small">
           {steps.map(({ name, isDone }) => (
             <li key={name}>

@@ -78,13 +78,13 @@ function Interrupted({ onAnew, onNewKey, onUndo }: Record<"onAnew" | "onNewKey" 
   );
 }
 
-function Afterwards({ sheetsLeft }: WalkNews): ReactNode {
+function Afterwards({ sheetsLeft, ...news }: WalkNews): ReactNode {
   const t = useTexts().move;
   return (
     <Task title={t.done} lead={t.former}>
       <LeftWithCustodians />
       <SheetsLeftNotice left={sheetsLeft} />
-      <Chores />
+      <Chores {...news} />
       <LinkButton look="primary" href="#/things">
         {t.toThings}
       </LinkButton>

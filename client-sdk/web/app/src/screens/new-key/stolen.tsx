@@ -55,7 +55,7 @@ export function Stolen({ isFileLost = false }: { isFileLost?: boolean }): ReactN
   );
 }
 
-function Afterwards({ lockOut, sheetsLeft }: WalkNews): ReactNode {
+function Afterwards({ lockOut, sheetsLeft, ...news }: WalkNews): ReactNode {
   const t = useTexts().stolen;
   const level = useTopic("level");
   const isLockedOut = [lockOut?.vault, ...(lockOut?.nodes.values() ?? [])].every((result) => result === "ended");
@@ -74,7 +74,7 @@ function Afterwards({ lockOut, sheetsLeft }: WalkNews): ReactNode {
       />
       <SheetsLeftNotice left={sheetsLeft} />
       <CheckAddresses />
-      <Chores />
+      <Chores {...news} />
       <LinkButton look="primary" href="#/contacts">
         {t.toContacts}
       </LinkButton>

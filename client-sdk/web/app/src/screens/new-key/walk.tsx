@@ -29,7 +29,7 @@ function OneTry({ wish, done, wayOut, onAnew }: WalkProps & { onAnew: () => void
   const [secret, setSecret] = useState("");
   const isTheft = wish.goal === "theft";
   const isAtCustodians = useTopic("level") === "custodians" && !wish.newHolder;
-  useForgettingPasskeys(prompt?.name === "done" && news.steps?.includes("settle") === true);
+  const hadPasskeys = useForgettingPasskeys(prompt?.name === "done" && news.steps?.includes("settle") === true);
 
   const hear = (more: WalkNews): void => setNews((before) => ({ ...before, ...more }));
   const begin = useEffectEvent(() => action.run(async () => setPrompt(await engine().walk.begin(wish, proxy(hear)))));
@@ -56,6 +56,10 @@ function OneTry({ wish, done, wayOut, onAnew }: WalkProps & { onAnew: () => void
     setSecret(typed);
     answer(true);
   }
+  function deleteSheets(): void {
+    hear({ hadSheets: true });
+    answer(true);
+  }
   switch (prompt.name) {
     case "secret":
       return <PresentSecret goal={wish.goal} lockOut={news.lockOut} onSecret={trySecret} />;
@@ -64,7 +68,7 @@ function OneTry({ wish, done, wayOut, onAnew }: WalkProps & { onAnew: () => void
     case "ownWalk":
       return <WhoseSecret stored={prompt.stored} onAnswer={answer} />;
     case "deleteSheets":
-      return <DeleteSheets sheets={prompt.sheets} lockOut={news.lockOut} onAgreed={() => answer(true)} />;
+      return <DeleteSheets sheets={prompt.sheets} lockOut={news.lockOut} onAgreed={deleteSheets} />;
     case "giveUp":
       return <GiveUpOthers onAgreed={() => answer(true)} onOtherSecret={onAnew} />;
     case "saveKey":
@@ -74,6 +78,6 @@ function OneTry({ wish, done, wayOut, onAnew }: WalkProps & { onAnew: () => void
     case "newFile":
       return <NewFile onBack={answer} />;
     case "done":
-      return done(news);
+      return done({ ...news, hadPasskeys });
   }
 }

@@ -26,7 +26,7 @@ export const safety: typeof English.safety = {
       name: "Blatt",
       title: "Was, wenn Sie eines Tages nicht hineinkommen?",
       why: "Mit einer gedruckten Seite kommen Sie wieder hinein, oder Ihre Familie, falls Ihnen etwas zustößt.",
-      action: "Wiederherstellungs\u00adblatt drucken",
+      action: "Wiederher\u00adstellungs\u00adblatt drucken",
       afterNewKey: "Damit kommen Sie wieder hinein. Blätter von früher gelten nicht mehr.",
     },
     passkey: {

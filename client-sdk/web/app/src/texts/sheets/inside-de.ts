@@ -1,10 +1,10 @@
 import type * as English from "./inside-en.js";
 
-/** On a phone, the word is wider than a heading. It breaks at its soft hyphen. */
-const SHEET = "Wiederherstellungs\u00adblatt";
+/** On a phone, the word is wider than a heading or a row. It breaks at its soft hyphens. */
+const SHEET = "Wiederher\u00adstellungs\u00adblatt";
 
 export const sheets: typeof English.sheets = {
-  title: "Wiederherstellungs\u00adblätter",
+  title: "Wiederher\u00adstellungs\u00adblätter",
   why: "Eine gedruckte Seite, mit der Sie oder eine Vertrauensperson in Ihren Tresor kommen.",
   lead: "Ein Blatt öffnet Ihren Tresor nach einer Wartezeit, ohne Ihr Geheimnis und ohne Ihre Anmeldung. Bis dahin können Sie es stoppen.",
   make: `${SHEET} erstellen`,
@@ -65,13 +65,13 @@ export const sheetBanners: typeof English.sheetBanners = {
 };
 
 export const sheetsThatGo: typeof English.sheetsThatGo = {
-  title: "Ihre Wiederherstellungs\u00adblätter werden gelöscht",
+  title: "Ihre Wiederher\u00adstellungs\u00adblätter werden gelöscht",
   forNewKey: "Sie enthalten Ihren jetzigen Schlüssel. Erstellen Sie danach neue, und sagen Sie es allen, die eines haben.",
-  forGood: "Auch diese Wiederherstellungs\u00adblätter werden gelöscht:",
+  forGood: "Auch diese Wiederher\u00adstellungs\u00adblätter werden gelöscht:",
   agree: "Löschen und fortfahren",
   cancel: "Abbrechen",
   left: (numbers) => `Nicht jeder Verwahrer hat diese Blätter gelöscht: ${numbers}`,
-  unknown: "Falls Sie Wiederherstellungs\u00adblätter haben, sind sie nicht gelöscht",
+  unknown: "Falls Sie Wiederher\u00adstellungs\u00adblätter haben, sind sie nicht gelöscht",
   leftAdvice: (names) => `Es fehlt noch: ${names}. Vernichten Sie die gedruckten Seiten.`,
 };
 
