@@ -98,7 +98,8 @@ test("Folders_OfScans_AreDroppedSearchedTrashedRestoredRenamedAndMoved", async (
   const { entries } = await (await tab.page.context().newCDPSession(tab.page)).send("Page.getNavigationHistory");
   expect(entries.map(({ url, title }) => url + title).join()).not.toMatch(/Taxes|Flat|Lease/);
 
-  await tab.press("Contacts");
+  await tab.press("Activity");
+  await tab.sees("You stored Lease");
   await tab.press("My things");
   await onOtherDevice.edit([{ kind: "moveFolder", path: "Taxes", to: "Papers" }]);
   await tab.page.evaluate("dispatchEvent(new Event('online'))");

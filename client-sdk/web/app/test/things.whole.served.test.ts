@@ -2,6 +2,7 @@ import { createHash, randomBytes } from "node:crypto";
 import { appendFile, mkdtemp, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { VaultFolders } from "../../sdk/src/folders/index.js";
 import { Person } from "../../sdk/test/harness/person.js";
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
@@ -35,20 +36,20 @@ test("File_Of250MiB_GoesUpAndComesDownIntoTheChosenFile", async () => {
   expect(await tab.page.evaluate(hashEachMiB, "film.mp4")).toEqual(hashes);
 });
 
-test("Drop_TwoHundredFiles_StoresEachOnce", async () => {
+test("Drop_AFolderOfTwoHundredFiles_StoresEachOnceInThatFolder", async () => {
   const person = new Person();
   const vault = await person.settleIn();
   const tab = await (await app.newDevice()).enter(person);
   const files = Object.fromEntries(Array.from({ length: 200 }, (_, at) => [`page ${at}.txt`, `text ${at}`]));
   await tab.sees("Your vault is ready");
 
-  await drop(tab, files);
+  await drop(tab, { Scans: files });
   await tab.sees(/\d of 200 stored/);
   await tab.press("Contacts");
   await tab.seesNoMore("of 200 stored");
 
   expect(await contentsOf(vault)).toEqual(files);
-  expect(vault.list()).toHaveLength(200);
+  expect((await VaultFolders.open(vault)).list().map(({ folder }) => folder)).toEqual(Array(200).fill("Scans"));
 });
 
 async function hashEachMiB(name: string): Promise<string[]> {

@@ -56,7 +56,7 @@ export async function drop({ page }: Tab, dropped: Folder): Promise<void> {
 export async function chooseFolder(tab: Tab, name: string, folder: Folder): Promise<void> {
   const place = join(await mkdtemp(join(realm.folder, "chosen-")), name);
   await write(place, folder);
-  await choose(tab, "Add a folder", place);
+  await choose(tab, "Upload a folder", place);
 }
 
 async function write(place: string, folder: Folder): Promise<void> {

@@ -1,6 +1,7 @@
 import type { NodeCondition } from "@custodian/client/custody";
 import { type Problem, problemOf } from "../../bridge/problem.js";
 import type { Session } from "../account/session.js";
+import { filingOf } from "../things/filing.js";
 import { entriesOf, type Entry } from "./entries.js";
 
 export interface Story {
@@ -31,11 +32,12 @@ export class Activity {
       orNothing(vault.refresh().then(() => vault.history())),
     ]);
     const domains = (await vault.shares.list()).flatMap(({ id, question }) => (question ? [[id, question.domain] as const] : []));
+    const events = await filingOf(this.session).withOwnNames(ofVault?.events ?? []);
     const { nodes, participants } = holder?.custodians ?? { nodes: [], participants: [] };
     const operatorsThatAre = (...conditions: (NodeCondition | undefined)[]): string[] =>
       nodes.filter(({ id }) => conditions.includes(ofKey?.nodes.get(id)?.condition)).map(({ operator }) => operator);
     return {
-      entries: entriesOf(ofKey?.events ?? [], ofVault?.events ?? [], new Map(domains), key.level === "service"),
+      entries: entriesOf(ofKey?.events ?? [], events, new Map(domains), key.level === "service"),
       custodians: ofKey && {
         all: participants.length,
         signed: participants.filter(({ id }) => ofKey.signedBy.includes(id)).length,

@@ -29,7 +29,7 @@ export class Requests {
   /** Stores a fact or a file while the person waits. After a failure, the same call goes on with it, and never stores it twice. */
   async store(given: string | File, name: string): Promise<VaultItem> {
     const key = JSON.stringify(typeof given === "string" ? [name, given] : [name, given.name, given.size, given.lastModified]);
-    const upload = this.#unfinished.get(key) ?? this.#newUpload(given, name);
+    const upload = this.#unfinished.get(key) ?? (await this.#newUpload(given, name));
     this.#unfinished.delete(key);
     try {
       return await this.session.change((vault) => upload.send(vault));
@@ -55,8 +55,9 @@ export class Requests {
     );
   }
 
-  #newUpload(given: string | File, wish: string): Upload {
-    const name = new FreeNames(this.session.vault.list().map(({ card }) => card.name)).take(wish);
+  async #newUpload(given: string | File, wish: string): Promise<Upload> {
+    const { items } = await filingOf(this.session).list();
+    const name = new FreeNames(items.flatMap((item) => (item.folder === "" ? item.name : []))).take(wish);
     return typeof given === "string"
       ? new Upload({ file: new Blob([given]), card: { name, type: FACT } })
       : new Upload({ file: given, card: { name, file: tidy(given.name) } });

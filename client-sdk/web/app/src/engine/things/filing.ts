@@ -1,5 +1,5 @@
 import { type FiledItem, type FolderEdit, type FoldersState, type TrashedItem, VaultFolders } from "@custodian/client/folders";
-import type { AttributeId, VaultClient } from "@custodian/client/vault";
+import type { AttributeId, VaultClient, VaultHistoryEvent } from "@custodian/client/vault";
 import type { OpenVault } from "../account/session.js";
 import { keyOf } from "./names.js";
 
@@ -70,6 +70,16 @@ export class Filing {
       items,
       trash: folders.listTrash(),
     };
+  }
+
+  /** Calls a renamed thing by its present name. If the index cannot be read, the names on the cards stay. */
+  async withOwnNames(events: readonly VaultHistoryEvent[]): Promise<VaultHistoryEvent[]> {
+    const { items = [], trash = [] } = await this.list().catch((): Partial<Listing> => ({}));
+    const names = new Map([...items, ...trash].flatMap(({ id, name, card }) => (name === card.name ? [] : [[id, name] as const])));
+    return events.map(({ item, ...event }) => ({
+      ...event,
+      item: item && { ...item, card: { ...item.card, name: names.get(item.id) ?? item.card.name } },
+    }));
   }
 
   /** The list shows the thing in its folder at once. The next {@link edit} stores that, so many uploads need few writes. */

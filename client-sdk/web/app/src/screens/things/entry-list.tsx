@@ -50,7 +50,9 @@ export function SelectionBar({ selection, children }: { selection: Selection<Ent
   const t = useTexts().folders;
   const { number } = useFormats();
   const all = useRef<HTMLInputElement>(null);
+  const indeterminate = selection.chosen.length > 0 && !selection.isAll;
   useEffect(() => all.current?.focus({ preventScroll: true }), []);
+  useEffect(() => void Object.assign(all.current ?? {}, { indeterminate }), [indeterminate]);
   return (
     <div className="selection card">
       <label className="choice">

@@ -45,7 +45,7 @@ export function Found({ listing, folders, path, filing, tools, search, onSearch,
   const [firstFocus, setFirstFocus] = useState(lastOpened);
   const maySelect = !use(IsReadOnly) && listing.canFile && found.length > 0;
   function detailOf(entry: Entry): string {
-    const own = isFolder(entry) ? `${ofFolders.folder} · ${ofFolders.holds(entry.count)}` : words.detailOf(entry);
+    const own = isFolder(entry) ? `${ofFolders.folder} · ${ofFolders.holds(entry.count)}` : words.shortDetailOf(entry);
     // The marks keep the direction of a folder's name to itself.
     return typed && entry.folder ? `\u2068${entry.folder}\u2069 · ${own}` : own;
   }

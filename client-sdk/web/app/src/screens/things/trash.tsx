@@ -66,7 +66,7 @@ export function Trash({ query, lastOpened }: { query: Query<Listing>; lastOpened
                 entries={items}
                 selection={selection}
                 firstFocus={lastOpened}
-                detailOf={({ trashed, folder }) => `${t.trashedOn} ${date(trashed)}${folder && ` · \u2068${folder}\u2069`}`}
+                detailOf={({ trashed, folder }) => `${folder && `\u2068${folder}\u2069 · `}${t.trashedOn} ${date(trashed)}`}
               />
             </div>
           )

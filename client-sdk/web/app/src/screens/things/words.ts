@@ -22,6 +22,8 @@ interface Words {
   readonly nameOf: (item: Pick<FiledItem, "name">) => string;
   /** Such as `1.2 MB · Saved on 26 December 2026`. */
   readonly detailOf: (item: VaultItem) => string;
+  /** For a row, in which a phone has no room for more. */
+  readonly shortDetailOf: (item: VaultItem) => string;
 }
 
 export function useWords(): Words {
@@ -29,12 +31,14 @@ export function useWords(): Words {
   const formats = useFormats();
   const ofSheet = useTexts().sheetVault;
   const [title, route] = use(IsReadOnly) ? [ofSheet.things, SHEET_ROUTE] : [t.title, "#/things"];
+  const sizeOf = (item: VaultItem): string => (isFact(item) ? "" : `${formats.size(item.size)} · `);
   return {
     title,
     route,
     routeOf: (folder) => (folder ? `${route}/in/${folder.id}` : route),
     nameOf: ({ name }) => name || t.unnamed,
-    detailOf: (item) => `${isFact(item) ? "" : `${formats.size(item.size)} · `}${t.saved} ${formats.date(item.changed)}`,
+    detailOf: (item) => `${sizeOf(item)}${t.saved} ${formats.date(item.changed)}`,
+    shortDetailOf: (item) => sizeOf(item) + formats.dateAndTime(item.changed),
   };
 }
 

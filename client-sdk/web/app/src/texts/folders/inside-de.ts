@@ -5,7 +5,7 @@ const things = (count: number): string => (count === 1 ? "1 Eintrag" : `${count.
 export const folders: typeof English.folders = {
   way: "Übergeordnete Ordner",
   newFolder: "Neuer Ordner",
-  addFolder: "Ordner hinzufügen",
+  addFolder: "Ordner hochladen",
   make: "Erstellen",
   made: "Ordner erstellt",
   name: "Name des Ordners",

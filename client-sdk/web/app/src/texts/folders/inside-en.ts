@@ -5,7 +5,7 @@ const things = (count: number): string => (count === 1 ? "1 thing" : `${count.to
 export const folders = {
   way: "Folders above this one",
   newFolder: "New folder",
-  addFolder: "Add a folder",
+  addFolder: "Upload a folder",
   make: "Create",
   made: "Folder created",
   name: "Name of the folder",
