@@ -7,10 +7,11 @@ import "./level-line.css";
 export function LevelLine({ href }: { href?: string | undefined }): ReactNode {
   const level = useTopic("level");
   const Icon = LEVEL_ICONS[level];
+  const Line = href ? "a" : "p";
   return (
-    <a className="level-line muted" href={href}>
+    <Line className="level-line muted" href={href}>
       <Icon />
       {useLevelTexts()[level].present}
-    </a>
+    </Line>
   );
 }
