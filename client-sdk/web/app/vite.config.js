@@ -3,6 +3,8 @@ import { defineConfig } from "vite";
 export default defineConfig({
   // The app works under any path.
   base: "./",
+  // Vite leaves the page's comments in, and Unlock would load them.
+  plugins: [{ name: "drop-comments", apply: "build", transformIndexHtml: (html) => html.replace(/\s*<!--.*?-->/gs, "") }],
   build: {
     // The Content-Security-Policy takes no data: addresses.
     assetsInlineLimit: 0,
