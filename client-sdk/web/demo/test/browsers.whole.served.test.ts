@@ -50,7 +50,7 @@ test.each(["Firefox", "WebKit"] as const)(
     await first.visit(demo.app);
     await first.press("Sign in");
     await first.press("Anna Lindqvist");
-    await first.press("Custodians keep my key");
+    await first.press("Recommended");
     await first.fill("New secret", SECRET);
     await first.press("Continue");
     await first.fill("Type the secret once more", SECRET);

@@ -11,17 +11,25 @@ export function hotTexts(): Plugin {
       if (id.endsWith("/src/page/language.ts")) {
         return { code: `${code}\naddEventListener("catalogue-edited", () => chooseLanguage(document.documentElement.lang));`, map: null };
       }
-      return id.endsWith("/src/texts/catalogues.ts") ? { code: [code, ...acceptAll(dirname(id))].join("\n"), map: null } : undefined;
+      const accepting = id.endsWith("/src/texts/catalogues.ts")
+        ? acceptHalves()
+        : id.endsWith("/src/texts/topics.ts")
+          ? acceptTopics(dirname(id))
+          : undefined;
+      return accepting && { code: [code, ...accepting].join("\n"), map: null };
     },
   };
 }
 
-function acceptAll(folder: string): string[] {
-  const halves = Object.keys(LANGUAGES).flatMap((tag) =>
+function acceptHalves(): string[] {
+  return Object.keys(LANGUAGES).flatMap((tag) =>
     ["outside", "inside"].map((half) => accept(`./${tag}.tsx?${half}`, `${half.toUpperCase()}["./${tag}.tsx"]`, `edited.${half}`)),
   );
-  const further = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((file) => /\/inside-\w\w\.ts$/.test(file));
-  return [...halves, ...further.map((file) => accept(`./${file}`, `FURTHER["./${file}"]`, "edited"))];
+}
+
+function acceptTopics(folder: string): string[] {
+  const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((file) => /\/inside-\w\w\.ts$/.test(file));
+  return files.map((file) => accept(`./${file}`, `TOPICS["./${file}"]`, "edited"));
 }
 
 function accept(module: string, loader: string, texts: string): string {
