@@ -111,7 +111,7 @@ test("OpenVault_IdleOfflineAndSignedOutInAnotherTab_LocksAndCostsNoAttempt", asy
   const person = new Person();
   await person.settleIn();
   const tab = await (await app.newDevice()).enter(person, "#/activity");
-  await tab.sees("This device has checked");
+  await tab.sees("All your custodians confirm this list");
 
   // A closed laptop: the clock moves, and no timer runs.
   await tab.page.clock.setSystemTime(Date.now() + 16 * 60_000);
