@@ -53,7 +53,14 @@ public sealed partial class SheetStoryTests
         await Eventually.HoldsAsync(async () => (claimed = await family.HolderAsync(heir, "inherited")).ExitCode != 4);
         Expect.Success(claimed!);
         Assert.Contains(Passport, Directory.GetFiles(family["inherited/vault"], "*", SearchOption.AllDirectories).Select(File.ReadAllText));
-        Expect.Says("recovery sheet 3 read passport.txt", await family.AnnaAsync("new", null, "vault", "history"));
+
+        // The history ends at the log's newest checkpoint.
+        await Eventually.HoldsAsync(async () =>
+            (await family.AnnaAsync("new", null, "vault", "history")).Output.Contains(
+                "recovery sheet 3 read passport.txt",
+                StringComparison.Ordinal
+            )
+        );
 
         family.Program = Environment.GetEnvironmentVariable("TESTS_RELEASED_CUSTODY") ?? Programs.Custody;
         string[] open = ["--vault", family["vault.json"], "--root", family["key.pem"]];
