@@ -38,7 +38,7 @@ export async function ageSlot(person: Person, root: Uint8Array, days: number): P
 /** Stores a copy of the first slot, with other fields. */
 export async function copySlot(person: Person, root: Uint8Array, change: (slot: { time: number }) => object): Promise<void> {
   const session = await open(root, await person.vaultOptions());
-  const slot = signedSlots.readUnverified((await verifiedSlots(session))[0]!.jws);
+  const slot = signedSlots.readUnverified((await verifiedSlots(session)).slots[0]!.jws);
   const copy = await signedSlots.sign({ ...slot, ...change(slot) }, (await session.openKeyring()).signing);
   await session.calls.unary(Vault.method.putSlot, { slot: copy });
 }
