@@ -231,7 +231,7 @@ test("Service_AsTheOnlyLevel_NeedsNoCustodiansAndItsSpareOpensWhileItIsDown", as
   await tab.inspect("service-first-time");
   const { content } = await downloaded(tab, "Create my vault");
   await tab.press("Activity");
-  await tab.sees("servers that keep your key");
+  await tab.sees("The service that keeps your key confirms this list");
 
   await tab.press("Lock");
   await tab.sees("Welcome back");
