@@ -5,6 +5,7 @@ import { type Browser, chromium, type Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { outside as german } from "../../app/src/texts/de.js";
 import { outside as english } from "../../app/src/texts/en.js";
+import { keepClicksOnTarget } from "../../app/test/harness/clicks.js";
 import { DESKTOP, PHONE, violations } from "../../app/test/harness/inspection.js";
 import { Tab } from "../../app/test/harness/tab.js";
 import { launchOptions } from "../../sdk/test/harness/browser.js";
@@ -46,6 +47,7 @@ afterAll(async () => {
 async function open(address: string, locale: string): Promise<Tab> {
   const page = await browser.newPage({ locale, viewport: DESKTOP });
   page.setDefaultTimeout(200_000);
+  await keepClicksOnTarget(page);
   await page.goto(address);
   return new Tab(page);
 }

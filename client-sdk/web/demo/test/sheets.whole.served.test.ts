@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { type Browser, chromium } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { keepClicksOnTarget } from "../../app/test/harness/clicks.js";
 import { DESKTOP } from "../../app/test/harness/inspection.js";
 import { exportAll, giveCode, START } from "../../app/test/harness/sheet-holder.js";
 import { makeSheet } from "../../app/test/harness/sheets.js";
@@ -34,6 +35,7 @@ afterAll(async () => {
 async function newDevice(address?: string): Promise<Tab> {
   const page = await browser.newPage({ locale: "en-GB", viewport: DESKTOP });
   page.setDefaultTimeout(Number(process.env.TESTS_PATIENCE_S ?? 200) * 1000);
+  await keepClicksOnTarget(page);
   await page.goto(address ?? demo.app);
   return new Tab(page);
 }

@@ -4,6 +4,7 @@ import { afterAll, afterEach, beforeAll, expect, onTestFinished } from "vitest";
 import { launchOptions, startBrowser } from "../../../sdk/test/harness/browser.js";
 import { APP } from "../../../sdk/test/harness/servers.js";
 import { headersOf } from "../../src/settings/headers.js";
+import { keepClicksOnTarget } from "./clicks.js";
 import { DESKTOP } from "./inspection.js";
 import { BUILT, serveApp, usualSettings } from "./site.js";
 import { Tab } from "./tab.js";
@@ -36,7 +37,7 @@ export function useApp(changes: object = {}) {
     /** A tab in a browser that has never seen the app. */
     async newDevice(options: BrowserContextOptions = {}): Promise<Tab> {
       const profile = await browser.newContext({ viewport: DESKTOP, locale: "en-GB", ...options });
-      watch(profile);
+      await prepare(profile);
       return new Tab(await profile.newPage());
     },
 
@@ -44,7 +45,7 @@ export function useApp(changes: object = {}) {
     async newDeviceOnDisk(): Promise<Tab> {
       const profile = await startBrowser(site);
       onTestFinished(() => profile.close());
-      watch(profile);
+      await prepare(profile);
       return new Tab(profile.pages()[0]!);
     },
 
@@ -54,7 +55,8 @@ export function useApp(changes: object = {}) {
     },
   };
 
-  function watch(profile: BrowserContext): void {
+  async function prepare(profile: BrowserContext): Promise<void> {
+    await keepClicksOnTarget(profile);
     profile.setDefaultTimeout(PATIENCE_MS);
     profile.on("weberror", (error) => complaints.push(String(error.error())));
     profile.on("console", (message) => {
