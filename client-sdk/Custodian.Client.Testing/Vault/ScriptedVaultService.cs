@@ -32,13 +32,16 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
 
     public override async Task<UploadResponse> Upload(IAsyncStreamReader<UploadRequest> requestStream, ServerCallContext context)
     {
-        await requestStream.MoveNext(context.CancellationToken);
+        if (!await requestStream.MoveNext(context.CancellationToken) || requestStream.Current.Start is not { } start)
+        {
+            throw RefusedCall.Because(RefusalReason.InvalidRequest, field: "start", expected: "in the first message");
+        }
+
         if (script.RefuseUploads.TryDequeue(out RefusalReason reason))
         {
             throw RefusedCall.Because(reason);
         }
 
-        UploadStart start = requestStream.Current.Start;
         ObjectHash.TryRead(start.Sha256.Span, out ObjectHash hash);
         long received = Answer(context, _ => vault.Received(hash));
         if (received != (long)start.Offset)

@@ -87,14 +87,14 @@ internal static class Transfer
     {
         using AsyncClientStreamingCall<UploadRequest, UploadResponse> upload = call.Stub.Upload(call.Options);
         IClientStreamWriter<UploadRequest> requests = upload.RequestStream;
-        if (await TryWriteAsync(() => requests.WriteAsync(new UploadRequest { Start = start })).ConfigureAwait(false))
+        if (await TryWriteAsync(() => requests.WriteAsync(new UploadRequest { Start = start }), call.Guard).ConfigureAwait(false))
         {
             ciphertext.Position = (long)start.Offset;
             byte[] part = new byte[PartSize];
             while (await ciphertext.ReadAsync(part, call.Guard.Token).ConfigureAwait(false) is > 0 and int length)
             {
                 var data = new UploadRequest { Data = UnsafeByteOperations.UnsafeWrap(part.AsMemory(0, length)) };
-                if (!await TryWriteAsync(() => requests.WriteAsync(data)).ConfigureAwait(false))
+                if (!await TryWriteAsync(() => requests.WriteAsync(data), call.Guard).ConfigureAwait(false))
                 {
                     break;
                 }
@@ -105,19 +105,28 @@ internal static class Transfer
         }
 
         // The request must end after a failed write too. Until then, .NET may hold back the news that the connection is broken.
-        await TryWriteAsync(requests.CompleteAsync).ConfigureAwait(false);
-        return (await upload.ResponseAsync.ConfigureAwait(false)).Received;
+        await TryWriteAsync(requests.CompleteAsync, call.Guard).ConfigureAwait(false);
+        try
+        {
+            return (await upload.ResponseAsync.ConfigureAwait(false)).Received;
+        }
+        catch (RpcException empty) when (FailureReading.ReadRefusal(empty) is { Reason: RefusalReason.InvalidRequest, Field: "start" })
+        {
+            // If a connection closes as the call begins, .NET sends the request again on a new one. The messages stay with the old one.
+            throw new RpcException(new Status(StatusCode.Unavailable, "the request arrived without its messages"));
+        }
     }
 
     /// <summary>
     /// False if the call takes no more data; its response then tells why. The vault answers early if it has more bytes than the device
-    /// knew. If the connection breaks during a write, .NET's HTTP/2 stream can throw a NullReferenceException.
+    /// knew. If the connection breaks during a write, .NET's HTTP/2 stream can throw a NullReferenceException. It can also wait for
+    /// ever and ignore the call's cancellation, so the guard ends the wait here.
     /// </summary>
-    private static async Task<bool> TryWriteAsync(Func<Task> write)
+    private static async Task<bool> TryWriteAsync(Func<Task> write, StallGuard guard)
     {
         try
         {
-            await write().ConfigureAwait(false);
+            await write().WaitAsync(guard.Token).ConfigureAwait(false);
             return true;
         }
         catch (Exception failure)

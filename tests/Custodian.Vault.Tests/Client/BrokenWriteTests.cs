@@ -1,3 +1,4 @@
+using Custodian.Client.Testing;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Transport;
 using Grpc.Core;
@@ -9,14 +10,14 @@ namespace Custodian.Vault.Tests.Client;
 /// <summary>An upload that cannot go on must fail at once, and not when its time for silence is over.</summary>
 public sealed class BrokenWriteTests : IDisposable
 {
-    private readonly StallGuard _guard = new(Timeout.InfiniteTimeSpan, TimeProvider.System, CancellationToken.None);
+    private readonly CancellationTokenSource _end = new();
 
     // It never connects: BreakingVault takes the call.
     private readonly GrpcChannel _channel = GrpcChannel.ForAddress("https://127.0.0.1");
 
     public void Dispose()
     {
-        _guard.Dispose();
+        _end.Dispose();
         _channel.Dispose();
     }
 
@@ -27,7 +28,7 @@ public sealed class BrokenWriteTests : IDisposable
     {
         using var ciphertext = new MemoryStream(new byte[100]);
 
-        RpcException broken = await Assert.ThrowsAsync<RpcException>(() => SendAsync(ciphertext, goodWrites));
+        RpcException broken = await Assert.ThrowsAsync<RpcException>(() => SendAsync(ciphertext, new BreakingVault(goodWrites)));
 
         Assert.Equal(StatusCode.Unavailable, broken.StatusCode);
     }
@@ -37,18 +38,42 @@ public sealed class BrokenWriteTests : IDisposable
     {
         using var ciphertext = new UnreadableStream();
 
-        await Assert.ThrowsAsync<IOException>(() => SendAsync(ciphertext, goodWrites: int.MaxValue));
+        await Assert.ThrowsAsync<IOException>(() => SendAsync(ciphertext, new BreakingVault(int.MaxValue)));
     }
 
-    private Task<ulong> SendAsync(Stream ciphertext, int goodWrites) =>
-        Transfer
-            .SendAsync(
-                new VaultCall(_channel.Intercept(new BreakingVault(goodWrites)), [], _guard),
-                new UploadStart(),
-                ciphertext,
-                progress: null
-            )
-            .WaitAsync(Patience.Limit);
+    [Theory]
+    [InlineData("start", true)]
+    [InlineData("start.size", false)]
+    [InlineData("data", false)]
+    public async Task Send_TheVaultRefusesAField_IsTriedAgainOnlyIfTheRequestArrivedEmpty(string field, bool isTriedAgain)
+    {
+        using var ciphertext = new MemoryStream(new byte[100]);
+        var vault = new BreakingVault(int.MaxValue) { Answer = RefusedCall.Because(RefusalReason.InvalidRequest, null, field, "another") };
+
+        RpcException refused = await Assert.ThrowsAsync<RpcException>(() => SendAsync(ciphertext, vault));
+
+        Assert.Equal(isTriedAgain, refused.StatusCode == StatusCode.Unavailable);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public async Task Send_AWriteNeverEnds_EndsWithItsGuard(int goodWrites)
+    {
+        using var ciphertext = new MemoryStream(new byte[100]);
+        Task sending = SendAsync(ciphertext, new BreakingVault(goodWrites) { BadWrite = () => new TaskCompletionSource().Task });
+
+        await _end.CancelAsync();
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => sending);
+    }
+
+    private async Task<ulong> SendAsync(Stream ciphertext, BreakingVault vault)
+    {
+        using var guard = new StallGuard(Timeout.InfiniteTimeSpan, TimeProvider.System, _end.Token);
+        var call = new VaultCall(_channel.Intercept(vault), [], guard);
+        return await Transfer.SendAsync(call, new UploadStart(), ciphertext, progress: null).WaitAsync(Patience.Limit);
+    }
 
     /// <summary>Fails a write, and holds the response back until the request has ended.</summary>
     private sealed class BreakingVault(int goodWrites) : Interceptor, IClientStreamWriter<UploadRequest>
@@ -56,6 +81,10 @@ public sealed class BrokenWriteTests : IDisposable
         private readonly TaskCompletionSource<UploadResponse> _response = new();
 
         public WriteOptions? WriteOptions { get; set; }
+
+        internal Func<Task> BadWrite { get; init; } = () => Task.FromException(new IOException());
+
+        internal RpcException Answer { get; init; } = new(new Status(StatusCode.Unavailable, "the connection broke"));
 
         public override AsyncClientStreamingCall<TRequest, TResponse> AsyncClientStreamingCall<TRequest, TResponse>(
             ClientInterceptorContext<TRequest, TResponse> context,
@@ -70,11 +99,11 @@ public sealed class BrokenWriteTests : IDisposable
                 () => { }
             );
 
-        public Task WriteAsync(UploadRequest message) => goodWrites-- > 0 ? Task.CompletedTask : Task.FromException(new IOException());
+        public Task WriteAsync(UploadRequest message) => goodWrites-- > 0 ? Task.CompletedTask : BadWrite();
 
         public Task CompleteAsync()
         {
-            _response.SetException(new RpcException(new Status(StatusCode.Unavailable, "the connection broke")));
+            _response.SetException(Answer);
             return Task.CompletedTask;
         }
     }

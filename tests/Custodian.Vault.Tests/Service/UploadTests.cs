@@ -63,6 +63,19 @@ public sealed class UploadTests() : ServedVaultTests("quota:version_mib=4", "quo
         await _anna.PutAsync(_content);
     }
 
+    /// <summary>The .NET SDK sees from this refusal that its messages were lost on the way, and tries again.</summary>
+    [Fact]
+    public async Task Upload_WithoutAnyMessage_IsRefusedForItsStart()
+    {
+        using AsyncClientStreamingCall<UploadRequest, UploadResponse> call = _anna.Client.Upload();
+        await call.RequestStream.CompleteAsync();
+
+        RpcException refused = await Assert.ThrowsAsync<RpcException>(() => call.ResponseAsync);
+
+        var refusal = VaultException.Of(refused, DateTimeOffset.UnixEpoch, expired: null).Outcome!.Refusal!;
+        Assert.Equal((RefusalReason.InvalidRequest, "start"), (refusal.Reason, refusal.Field));
+    }
+
     [Fact]
     public async Task Upload_LargerThanAVersionMayBe_IsTooLarge() =>
         Assert.Equal("TOO_LARGE", await Device.RefusalOf(() => _anna.UploadAsync(new byte[(4 << 20) + 1], until: 0)));
