@@ -78,14 +78,17 @@ internal sealed class Device(Stub client, Person person)
 
             await call.RequestStream.CompleteAsync();
         }
-        catch (Exception failure)
-            when (failure is RpcException or InvalidOperationException or IOException or HttpRequestException or NullReferenceException)
+        catch (Exception failure) when (IsEndDuringWrite(failure))
         {
-            // The call ended during a write. The write's exception depends on the moment; the answer below does not.
+            // The answer below tells why.
         }
 
         return (long)(await call).Received;
     }
+
+    /// <summary>Whether a call ended during a write. The write's exception depends on the moment; the call's answer does not.</summary>
+    internal static bool IsEndDuringWrite(Exception failure) =>
+        failure is RpcException or InvalidOperationException or IOException or HttpRequestException or NullReferenceException;
 
     /// <summary>Asks how many bytes the vault has, and sends the rest.</summary>
     internal async Task UploadRestAsync(byte[] ciphertext)

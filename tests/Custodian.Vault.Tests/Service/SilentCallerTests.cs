@@ -318,8 +318,15 @@ public sealed class SilentCallerTests() : ServedVaultTests("limits:account_calls
         for (int i = 0; i < count; i++)
         {
             AsyncClientStreamingCall<UploadRequest, UploadResponse> call = client.Upload();
-            await call.RequestStream.WriteAsync(Device.StartOf(Encoding.UTF8.GetBytes($"content {i}")));
             calls.Add(call.ResponseAsync);
+            try
+            {
+                await call.RequestStream.WriteAsync(Device.StartOf(Encoding.UTF8.GetBytes($"content {i}")));
+            }
+            catch (Exception failure) when (Device.IsEndDuringWrite(failure))
+            {
+                // A call takes its place before its first message, so it can lose the place before this write ends.
+            }
         }
 
         await WaitForEndsAsync(calls, ended);
