@@ -26,6 +26,7 @@ internal sealed partial class Housekeeping : BackgroundLoop
     private readonly Leadership _leadership;
     private readonly TimeProvider _time;
     private readonly SteadyClock _clock;
+    private readonly SemaphoreSlim _oneRound = new(1);
 
     public Housekeeping(
         VaultStore store,
@@ -42,8 +43,27 @@ internal sealed partial class Housekeeping : BackgroundLoop
         _clock = new SteadyClock(time);
     }
 
-    /// <summary>Runs every task once.</summary>
+    public override async ValueTask DisposeAsync()
+    {
+        await base.DisposeAsync();
+        _oneRound.Dispose();
+    }
+
+    /// <summary>Runs every task once. It waits for a round that is running, because two would move the same files.</summary>
     internal async Task TidyAsync(CancellationToken stop = default)
+    {
+        await _oneRound.WaitAsync(stop);
+        try
+        {
+            await RunTasksAsync(stop);
+        }
+        finally
+        {
+            _oneRound.Release();
+        }
+    }
+
+    private async Task RunTasksAsync(CancellationToken stop)
     {
         DateTimeOffset now = _time.GetUtcNow();
         bool isSteady = _clock.IsSteady();
