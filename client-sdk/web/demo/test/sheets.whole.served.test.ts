@@ -2,11 +2,12 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { type Browser, chromium } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { keepClicksOnTarget } from "../../app/test/harness/clicks.js";
 import { DESKTOP } from "../../app/test/harness/inspection.js";
 import { exportAll, giveCode, START } from "../../app/test/harness/sheet-holder.js";
 import { makeSheet } from "../../app/test/harness/sheets.js";
+import { serveApp } from "../../app/test/harness/site.js";
 import { Tab } from "../../app/test/harness/tab.js";
 import { choose, downloaded, eventually, file, open, rowsOf } from "../../app/test/harness/things.js";
 import { launchOptions } from "../../sdk/test/harness/browser.js";
@@ -32,8 +33,8 @@ afterAll(async () => {
   await demo?.interrupt();
 });
 
-async function newDevice(address?: string): Promise<Tab> {
-  const page = await browser.newPage({ locale: "en-GB", viewport: DESKTOP });
+async function newDevice(address?: string, inside = browser): Promise<Tab> {
+  const page = await inside.newPage({ locale: "en-GB", viewport: DESKTOP });
   page.setDefaultTimeout(Number(process.env.TESTS_PATIENCE_S ?? 200) * 1000);
   await keepClicksOnTarget(page);
   await page.goto(address ?? demo.app);
@@ -63,18 +64,18 @@ async function countMails({ page }: Tab, subject: RegExp): Promise<number> {
     .count();
 }
 
-/** A browser that gets the files of the released app, and the demo's settings. */
+/** A browser that finds the released app at the demo's address, with the demo's settings. Playwright's routes miss a worker's worker. */
 async function withReleasedApp(): Promise<Tab> {
-  const tab = await newDevice("about:blank");
-  await tab.page.context().route(
-    ({ origin, pathname }) => origin === demo.app && pathname !== "/settings.json",
-    (route) => {
-      const path = join(RELEASED_APP, new URL(route.request().url()).pathname.replace(/\/$/, "/index.html"));
-      return route.fulfill(existsSync(path) ? { path } : { status: 404 });
-    },
+  const settings = await (await fetch(new URL("settings.json", demo.app))).json();
+  const site = await serveApp(
+    () => settings,
+    new Map(),
+    () => RELEASED_APP,
   );
-  await tab.page.context().grantPermissions(["local-network-access"]);
-  await tab.page.goto(demo.app);
+  const rules = `MAP ${new URL(demo.app).host} 127.0.0.1:${site.port}, MAP localhost 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1`;
+  const other = await chromium.launch(launchOptions(site, `--host-resolver-rules=${rules}`));
+  onTestFinished(() => other.close().then(site.close));
+  const tab = await newDevice(demo.app, other);
   await tab.sees("New here?");
   expect(await tab.control("I have a recovery sheet").count()).toBe(0);
   return tab;
@@ -136,9 +137,6 @@ test("Sheets_ThreeOfAnna_BringHerBackAreStoppedAndLetHerBrotherIn", { timeout: 1
 
   await Promise.all(demo.custodians.slice(0, 2).map((id) => demo.custodian("start", id)));
   const released = await signInAsAnna(await withReleasedApp());
-  // No route takes a redirect, so the provider has led to today's first page, whose script is missing.
-  await released.page.waitForURL(({ origin }) => origin === demo.app);
-  await released.page.reload();
   await released.unlock(NEW_SECRET);
   await open(released, "passport.txt");
   await released.sees(PASSPORT);
