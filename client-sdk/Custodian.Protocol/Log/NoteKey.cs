@@ -192,8 +192,9 @@ internal sealed class NoteKey
             key.ImportSubjectPublicKeyInfo(publicKey, out int read);
             return read == publicKey.Length && key.KeySize == 256 && key.ExportSubjectPublicKeyInfo().AsSpan().SequenceEqual(publicKey);
         }
-        catch (CryptographicException)
+        catch (Exception other) when (other is CryptographicException or PlatformNotSupportedException)
         {
+            // The second one comes for a curve that OpenSSL does not know.
             return false;
         }
     }
