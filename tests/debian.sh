@@ -263,4 +263,50 @@ until_true inside systemctl is-failed custodian
 
 inside dpkg --purge custodian 2>/dev/null
 [ -e "$system/var/lib/custodian/custodian.db" ] || fail "purging the package deleted the database"
+
+echo "making a node and a vault with one command each"
+rm -rf "$system"/{etc,var/lib,etc/default}/custodian{,-vault} "$system"/etc/systemd/system/custodian*.service.d
+inside dpkg -i /root/custodian.deb /root/custodian-vault.deb >/dev/null
+inside systemctl stop custodian custodian-vault
+inside env RENEWED_LINEAGE=/root/issued /usr/lib/custodian/certbot-hook
+inside env RENEWED_LINEAGE=/root/issued /usr/lib/custodian-vault/certbot-hook
+install -m 0644 "$system/root/issued/ca.pem" "$system/etc/ssl/"
+# As ssh runs it: in a folder that the service's user cannot read.
+as_root() { inside env -C /root "$@"; }
+node_flags=(--node-id node-1.example --set example-prod --region here --operator me --address https://127.0.0.1:8443 --ca /etc/ssl/ca.pem)
+! as_root custodian init "${node_flags[@]}" --make-token --tls-key /root/issued/privkey.pem 2>"$work/init" || fail "it took an unreadable key"
+grep -q 'the user custodian may not look into the folder' "$work/init" || fail "$(cat "$work/init")"
+[ ! -e "$system/etc/custodian/node.json" ] && [ ! -e "$system/etc/custodian/pin" ] || fail "a refused init left files"
+as_root custodian init "${node_flags[@]}" --make-token >"$work/node-card.json" 2>"$work/init" || fail "$(cat "$work/init")"
+as_root custodian init "${node_flags[@]}" --make-token 2>/dev/null | cmp - "$work/node-card.json"
+[ "$(stat -c '%u %a' "$system/etc/custodian/pin")" = "0 600" ] || fail "others can read the PIN"
+as_root custodian-vault init --vault-id vault.example --address https://127.0.0.1:8444 >"$work/vault-card.json" 2>"$work/init" ||
+  fail "$(cat "$work/init")"
+
+echo "giving init a PIN that exists"
+mv "$system/etc/custodian/pin" "$work/pin"
+! echo 87654321 | as_root custodian init "${node_flags[@]}" >/dev/null 2>&1 || fail "it took a wrong PIN"
+[ ! -e "$system/etc/custodian/pin" ] || fail "it kept a wrong PIN"
+as_root custodian init "${node_flags[@]}" <"$work/pin" 2>/dev/null | cmp - "$work/node-card.json"
+cmp "$work/pin" "$system/etc/custodian/pin"
+
+echo "starting both from one servers.json"
+/usr/bin/python3 - "$work/node-card.json" "$work/vault-card.json" >"$work/servers.json" <<'PYTHON'
+import json, sys
+node, vault = (json.load(open(card)) for card in sys.argv[1:])
+print(json.dumps({
+    "issuers": [{"issuer": "https://login.example", "client_ids": ["custodian"]}],
+    "sets": [{"set_id": "example-prod", "threshold": 1, "nodes": [node["node"] | {"ca_file": "ca.pem"}]}],
+    "authorities": {"ca.pem": node["ca"]},
+    "log_keys": node["log_keys"],
+    "vault": {"vault_id": "vault.example", "log_keys": vault["log_keys"]}}))
+PYTHON
+for name in custodian custodian-vault; do
+  install -m 0644 "$work/servers.json" "$system/etc/$name/"
+  # The system has no network, so the issuer's keys come from a file.
+  cp "$system/root/issuer/jwks.json" "$system/etc/$name/"
+  printf 'CUSTODIAN_ISSUERS__0__%s\n' ISSUER=https://login.example JWKS_FILE=jwks.json >>"$system/etc/default/$name"
+  inside systemctl enable --now "$name" 2>/dev/null
+  until_true as_root "$name" status
+done
 echo "the packages work"

@@ -29,7 +29,8 @@ internal static class DoctorCommand
         HybridTlsFinding Tls,
         IReadOnlyList<IssuerReport> Issuers,
         IReadOnlyList<DatabaseFinding>? Database,
-        IReadOnlyList<NoticeFinding>? Notices
+        IReadOnlyList<NoticeFinding>? Notices,
+        DeploymentReport? Deployment
     );
 
     /// <param name="BoundLogins">Whether the issuer has <c>client_ids</c>.</param>
@@ -67,7 +68,7 @@ internal static class DoctorCommand
                 + "if only one try is left. The node may be serving meanwhile; its sessions then count for the token's limit, too. Also checks "
                 + "each issuer's discovery, keys and client ids, the settings of notices, and what a crash or failover of PostgreSQL could "
                 + "forget, except with --check-proof. Exit status 5: a node cannot serve with this token, the token is no clone, or the database, "
-                + "an issuer with client_ids, the mail server or a webhook is unfit.",
+                + "the file of the deployment, an issuer with client_ids, the mail server or a webhook is unfit.",
             [make, check, inMemory, trial.Mail, trial.Webhook],
             (parsed, configuration, cancellation) =>
                 RunAsync(
@@ -128,6 +129,7 @@ internal static class DoctorCommand
         Print(configuration, mode, found, written ? wish.MakeProof : null, issuers, database, notices, wish.Json);
         bool isUnfit =
             !found.CanServe
+            || (proof is null && configuration.Deployment is { IsWrong: true })
             || issuers.Any(issuer => issuer.Fails)
             || database.Any(part => part.Fitness == DatabaseFitness.Unfit)
             || notices.Any(part => !part.IsGood);
@@ -226,12 +228,13 @@ internal static class DoctorCommand
             HybridTlsFinding.OfThisMachine(),
             issuers,
             database.Count == 0 ? null : database,
-            notices.Length == 0 ? null : notices
+            notices.Length == 0 ? null : notices,
+            DeploymentReport.Of(configuration)
         );
-        Terminal.Print(json, report, text => Write(report, text));
+        Terminal.Print(json, report, text => Write(report, configuration.Deployment is { IsWrong: true }, text));
     }
 
-    private static void Write(Report report, TextWriter text)
+    private static void Write(Report report, bool isDeploymentWrong, TextWriter text)
     {
         int width = report.Parts.Max(part => part.Needed.Length);
         text.WriteLine($"module   {report.Module}, token '{report.Token}'");
@@ -262,6 +265,12 @@ internal static class DoctorCommand
 
         text.WriteLine(report.CanServe ? "a node can serve with this token" : "UNFIT: see the parts that are marked so");
         text.WriteLine($"{Word(report.Tls.IsWeaker ? Fitness.Weaker : Fitness.Good), -7}  {report.Tls.Needed}: {report.Tls.Found}");
+        report.Deployment?.Write(
+            text,
+            isDeploymentWrong ? "UNFIT    "
+                : report.Deployment.Sha256 is null ? "unsure   "
+                : "ok       "
+        );
         foreach (IssuerFinding part in report.Issuers.SelectMany(issuer => issuer.Parts))
         {
             text.WriteLine($"{part.Word, -7}  {part.Needed}: {part.Found}");

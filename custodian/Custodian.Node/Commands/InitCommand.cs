@@ -10,7 +10,11 @@ namespace Custodian.Node.Commands;
 /// </remarks>
 internal static class InitCommand
 {
-    private sealed record Arguments(bool MakeToken, bool ReuseKeys, EvaluationMode Evaluation, bool Json);
+    internal sealed record Arguments(bool MakeToken, bool ReuseKeys, EvaluationMode Evaluation, bool Json)
+    {
+        /// <summary>Writes the last lines if a card follows. The report then goes to standard error.</summary>
+        internal Action<TextWriter>? NextSteps { get; init; }
+    }
 
     internal static Command Build()
     {
@@ -26,34 +30,43 @@ internal static class InitCommand
                 + "security officer to the file so-pin, beside hsm:pin_file or else in the data folder",
         };
         Option<bool> inMemory = ModeAdvice.Option();
-        return common.Build(
+        Command init = common.Build(
             "init",
             """
             Makes a new node: its keys in the HSM's token, its database and its secrets. Prints what it made.
+            With --set, --region and --operator, it first writes the settings, unless the file exists. It then prints the node's card for
+            'custody deployment make', and all else on standard error. You can repeat that command.
             Next, clone or back up the token, and run 'custodian serve'.
             """,
             [makeToken, reuseKeys, inMemory],
-            (parsed, configuration, cancellation) =>
-                RunAsync(
-                    configuration,
-                    new Arguments(
-                        parsed.GetValue(makeToken),
-                        parsed.GetValue(reuseKeys),
-                        parsed.GetValue(inMemory) ? EvaluationMode.Memory : EvaluationMode.Hsm,
-                        parsed.GetValue(common.Json)
-                    ),
-                    cancellation
-                )
+            (parsed, configuration, cancellation) => RunAsync(configuration, Read(parsed), given: null, cancellation)
         );
+        var flags = new InitFromFlags();
+        return common.WithFlags(
+            init,
+            [.. flags.All],
+            (settings, parsed) => flags.AddTo(settings, parsed, parsed.GetValue(makeToken)),
+            (parsed, configuration, settings, cancellation) => flags.RunAsync(parsed, configuration, settings, Read(parsed), cancellation)
+        );
+
+        Arguments Read(ParseResult parsed) =>
+            new(
+                parsed.GetValue(makeToken),
+                parsed.GetValue(reuseKeys),
+                parsed.GetValue(inMemory) ? EvaluationMode.Memory : EvaluationMode.Hsm,
+                parsed.GetValue(common.Json)
+            );
     }
 
-    private static async Task<int> RunAsync(NodeConfiguration configuration, Arguments arguments, CancellationToken cancellation)
+    /// <param name="given">The PIN, if the caller has read it: its source may give it once only.</param>
+    internal static async Task<int> RunAsync(
+        NodeConfiguration configuration,
+        Arguments arguments,
+        HsmPin? given,
+        CancellationToken cancellation
+    )
     {
-        if (arguments.MakeToken && FindContradiction(configuration.Hsm, arguments) is { } mistake)
-        {
-            throw new OperatorException(mistake, ExitCode.Usage);
-        }
-
+        RefuseContradiction(configuration.Hsm, arguments);
         DurableFile.MakeFolder(configuration.DataFolder);
         DatabaseOptions database = configuration.Database;
         if (!database.IsShared)
@@ -78,10 +91,8 @@ internal static class InitCommand
 
         // This comes before the HSM, so that an unfit database leaves no keys in the token.
         database.Try();
-        using HsmPin pin = PinSource.Read(configuration.Hsm.PinFile);
-        string? securityOfficerPin = arguments.MakeToken
-            ? NewToken.Make(configuration.Hsm, pin, Path.GetDirectoryName(configuration.Hsm.PinFile) ?? configuration.DataFolder)
-            : null;
+        using HsmPin pin = given?.Copy() ?? PinSource.Read(configuration.Hsm.PinFile);
+        string? securityOfficerPin = arguments.MakeToken ? NewToken.Make(configuration.Hsm, pin, FolderOfOfficersPin(configuration)) : null;
         try
         {
             return await MakeAsync(configuration, pin, securityOfficerPin, arguments, cancellation);
@@ -92,6 +103,18 @@ internal static class InitCommand
             throw new OperatorException(
                 $"the HSM's token {configuration.Hsm.TokenName} does not work: {lacking.Message.TrimEnd('.')}; {ModeAdvice.Alternative}"
             );
+        }
+    }
+
+    internal static string FolderOfOfficersPin(NodeConfiguration configuration) =>
+        Path.GetDirectoryName(configuration.Hsm.PinFile) ?? configuration.DataFolder;
+
+    /// <exception cref="OperatorException">The arguments contradict one another or the settings.</exception>
+    internal static void RefuseContradiction(HsmSettings hsm, Arguments arguments)
+    {
+        if (arguments.MakeToken && FindContradiction(hsm, arguments) is { } mistake)
+        {
+            throw new OperatorException(mistake, ExitCode.Usage);
         }
     }
 
@@ -189,7 +212,10 @@ internal static class InitCommand
             }),
             AuditPublicKey = Convert.ToHexStringLower(hsm.Keys.SigningPoint.Span),
         };
-        Terminal.Print(arguments.Json, made, text =>
+        Action<TextWriter> next = arguments.NextSteps ?? (text => text.WriteLine("next      custodian serve, with the same --config"));
+        Terminal.Print(arguments.Json, made, Write, arguments.NextSteps is null ? Console.Out : Console.Error);
+
+        void Write(TextWriter text)
         {
             text.WriteLine($"node      {made.NodeId}");
             text.WriteLine($"token     {made.Token}, serial {made.TokenSerial}");
@@ -217,7 +243,7 @@ internal static class InitCommand
             text.WriteLine($"evaluates {ModeAdvice.Describe(made.Evaluation)}");
             text.WriteLine($"database  {made.Database}, with the node's secrets sealed by the HSM");
             text.WriteLine($"audit     public key {made.AuditPublicKey}");
-            text.WriteLine("next      custodian serve, with the same --config");
-        });
+            next(text);
+        }
     }
 }

@@ -96,6 +96,11 @@ internal sealed class KeysRetireCommand(NodeConfiguration configuration, KeyPurp
         }
 
         List<string> obstacles = [.. KeyRetirement.Obstacles(report, purpose, version)];
+        if (purpose == KeyPurpose.Audit && configuration.Deployment is { Content: null } unread)
+        {
+            obstacles.Add($"without {unread.Path}, nobody can tell whether the witnesses know the next audit key");
+        }
+
         NodeId[] peers = [.. configuration.Witnesses.Peers.Select(peer => peer.Id!.Value)];
         if (
             purpose == KeyPurpose.Audit

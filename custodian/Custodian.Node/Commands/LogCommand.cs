@@ -100,14 +100,21 @@ internal static class LogCommand
         return ExitCode.Done;
     }
 
+    /// <exception cref="OperatorException">The database lists no keys.</exception>
+    internal static async Task<string[]> ReadKeysAsync(NodeRuntime runtime, CancellationToken cancellation) =>
+        await runtime.Store.ReadKeyListAsync(cancellation) is { } list
+            ? [.. LogKeys.Of(runtime.Store, list).Select(key => key.ToString())]
+            : throw new OperatorException(KeyStatus.NoList);
+
+    /// <inheritdoc cref="Deployment.CompareKeys" path="/summary"/>
+    internal static async Task<string?> CompareKeysAsync(NodeRuntime runtime, CancellationToken cancellation) =>
+        runtime.Configuration.Deployment is { } deployment && await runtime.Store.ReadKeyListAsync(cancellation) is { } list
+            ? deployment.CompareKeys(runtime.Configuration.Name, [.. LogKeys.Of(runtime.Store, list).Select(key => key.ToString())])
+            : null;
+
     private static async Task<int> PrintKeysAsync(NodeRuntime runtime, bool json, CancellationToken cancellation)
     {
-        if (await runtime.Store.ReadKeyListAsync(cancellation) is not { } list)
-        {
-            throw new OperatorException(KeyStatus.NoList);
-        }
-
-        string[] keys = [.. LogKeys.Of(runtime.Store, list).Select(key => key.ToString())];
+        string[] keys = await ReadKeysAsync(runtime, cancellation);
         var byNode = new Dictionary<string, string[]> { [runtime.Configuration.NodeId.Value] = keys };
         Terminal.Print(json, byNode, text => Array.ForEach(keys, text.WriteLine));
         return ExitCode.Done;

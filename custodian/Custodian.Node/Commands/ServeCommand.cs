@@ -38,6 +38,11 @@ internal static class ServeCommand
             throw new OperatorException(refusal);
         }
 
+        if (await LogCommand.CompareKeysAsync(runtime, cancellation) is { } difference)
+        {
+            Terminal.Note($"warning: {difference}");
+        }
+
         await FirstSubjectClaim.RequireAsync(runtime, cancellation);
         KeptClaims.Keep(runtime.Store.Database.Options, configuration.Issuers, runtime.Logger);
         return await ServerRun.ServeAsync(runtime, certificate, readyFile, cancellation, services =>

@@ -16,6 +16,7 @@ internal static class StatusCommand
         string Serving,
         IReadOnlyList<ReplicaReport>? Replicas,
         IReadOnlyList<string> Warnings,
+        DeploymentReport? Deployment,
         string Hsm,
         EvaluationMode Evaluation,
         long Accounts,
@@ -94,7 +95,8 @@ internal static class StatusCommand
             [.. configuration.Sets.Select(s => s.Value)],
             serving.Text,
             ReplicaReport.ReadAll(configuration.Database),
-            warnings,
+            await LogCommand.CompareKeysAsync(runtime, cancellation) is { } difference ? [.. warnings, difference] : warnings,
+            DeploymentReport.Of(configuration),
             $"token '{runtime.Token.Label}', serial {runtime.Token.Serial}, passes its test",
             runtime.Evaluation,
             store.Accounts,
@@ -146,6 +148,11 @@ internal static class StatusCommand
         foreach (string warning in status.Warnings)
         {
             text.WriteLine($"warning   {warning}");
+        }
+
+        if (status.Deployment is { Sha256: not null } deployment)
+        {
+            deployment.Write(text, "takes     ");
         }
 
         text.WriteLine($"hsm       {status.Hsm}");

@@ -15,6 +15,8 @@ namespace Custodian.Node.Host;
 /// <summary>Everything <c>custodian</c> needs to know, checked as a whole (see <see cref="Read"/>).</summary>
 internal sealed record NodeConfiguration : ServerSettings
 {
+    internal const int UsualPort = 8443;
+
     /// <summary>As many as the HSM's own limit: each has a thread.</summary>
     private const int MostSessions = 256;
 
@@ -91,11 +93,18 @@ internal sealed record NodeConfiguration : ServerSettings
     {
         HsmSettings hsm = ReadHsm(settings);
         NodeId node = ReadNodeId(settings);
-        IPEndPoint listen = ListenAddress.ReadOwn(settings, usualPort: 8443);
+        IPEndPoint listen = ListenAddress.ReadOwn(settings, UsualPort);
         HsmLimits hsmLimits = HsmLimits.Read(settings, hsm.MaxAdmitted, TimeSpan.FromMilliseconds(hsm.WaitMs));
         ImmutableArray<SetId> sets = ReadSets(settings);
+        var deployment = Deployment.Read(settings, node.Value, isVault: false);
+        foreach (SetId set in deployment?.Content?.SetsOf(node.Value).Select(set => set.Id!.Value).Except(sets) ?? [])
+        {
+            settings.Warn("sets", $"lacks {set}, in which {deployment!.Path} lists this node; the node refuses the users of that set");
+        }
+
         var configuration = new NodeConfiguration
         {
+            Deployment = deployment,
             NodeId = node,
             Sets = sets,
             Listen = listen,
@@ -110,7 +119,7 @@ internal sealed record NodeConfiguration : ServerSettings
             Deadlines = DeadlineSettings.Read(settings),
             Metrics = MetricsSettings.Read(settings, listen),
             Origins = WebOrigins.Read(settings),
-            Witnesses = WitnessSettings.Read(settings, node, vault: null),
+            Witnesses = WitnessSettings.Read(settings, node, vault: null, deployment?.Content),
             Notices = NoticeSettings.ReadOfNode(settings, node.Value, [.. sets.Select(set => set.Value)]),
             DatabaseQueue = ReadDatabaseQueue(settings),
             Postgres = PostgresSettings.Read(settings, usualSchema: "custodian"),

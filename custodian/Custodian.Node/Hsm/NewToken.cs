@@ -1,4 +1,6 @@
 using System.Security.Cryptography;
+using System.Text;
+using Custodian.Server.Files;
 
 namespace Custodian.Node.Hsm;
 
@@ -7,8 +9,8 @@ namespace Custodian.Node.Hsm;
 /// </summary>
 internal static class NewToken
 {
-    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-    private const int SecurityOfficerPinBytes = 16;
+    private const int PinBytes = 16;
+    private const int LongestLabel = 32;
 
     /// <summary>
     /// Initialises the token with the node's PIN and a random PIN of its security officer, which is kept in a file <c>so-pin</c> of mode
@@ -22,31 +24,43 @@ internal static class NewToken
     /// <exception cref="HsmException">The module has no free slot, or refused a PIN.</exception>
     internal static string Make(HsmSettings hsm, HsmPin pin, string folder)
     {
-        if (Pkcs11Token.List(hsm.Module).Any(t => t.Initialised && t.Label == hsm.TokenLabel))
-        {
-            throw new OperatorException($"the token '{hsm.TokenLabel}' is there already; run init without --make-token");
-        }
-
-        string file = Path.Combine(folder, "so-pin");
-        if (File.Exists(file))
-        {
-            throw new OperatorException($"{file} is there already; move it away, it may be the only copy of another token's PIN");
-        }
-
-        using HsmPin officer = Draw(file);
+        RequireRoom(hsm, folder);
+        using HsmPin officer = DrawPin(OfficersPinIn(folder));
         Pkcs11Token.Initialise(hsm.Module, hsm.TokenLabel, officer, pin);
-        return file;
+        return OfficersPinIn(folder);
     }
 
-    private static HsmPin Draw(string file)
+    internal static string OfficersPinIn(string folder) => Path.Combine(folder, "so-pin");
+
+    /// <exception cref="HsmException">The module does not load.</exception>
+    internal static bool Exists(HsmSettings hsm) => Pkcs11Token.List(hsm.Module).Any(t => t.Initialised && t.Label == hsm.TokenLabel);
+
+    /// <summary>The checks of <see cref="Make"/>. They change nothing.</summary>
+    internal static void RequireRoom(HsmSettings hsm, string folder)
     {
-        byte[] drawn = GC.AllocateUninitializedArray<byte>(SecurityOfficerPinBytes, pinned: true);
-        byte[] text = GC.AllocateUninitializedArray<byte>(2 * SecurityOfficerPinBytes, pinned: true);
+        string? obstacle =
+            Encoding.UTF8.GetByteCount(hsm.TokenLabel) > LongestLabel ? $"a token's label has at most {LongestLabel} bytes"
+            : Exists(hsm) ? $"the token '{hsm.TokenLabel}' is there already; run init without --make-token"
+            : File.Exists(OfficersPinIn(folder))
+                ? $"{OfficersPinIn(folder)} is there already; move it away, it may be the only copy of another token's PIN"
+            : null;
+        if (obstacle is not null)
+        {
+            throw new OperatorException(obstacle);
+        }
+    }
+
+    /// <summary>Draws a random PIN, and keeps it in a new file that only its owner can read.</summary>
+    /// <exception cref="IOException">The file exists, or cannot be written.</exception>
+    internal static HsmPin DrawPin(string file)
+    {
+        byte[] drawn = GC.AllocateUninitializedArray<byte>(PinBytes, pinned: true);
+        byte[] text = GC.AllocateUninitializedArray<byte>(2 * PinBytes, pinned: true);
         try
         {
             RandomNumberGenerator.Fill(drawn);
             Convert.TryToHexStringLower(drawn, text, out _);
-            Keep(file, text);
+            DurableFile.WriteNew(file, ".new", unfinished => File.WriteAllBytes(unfinished, text));
             return new HsmPin(text);
         }
         finally
@@ -54,21 +68,5 @@ internal static class NewToken
             CryptographicOperations.ZeroMemory(drawn);
             CryptographicOperations.ZeroMemory(text);
         }
-    }
-
-    private static void Keep(string file, byte[] text)
-    {
-        using var stream = new FileStream(
-            file,
-            new FileStreamOptions
-            {
-                Mode = FileMode.CreateNew,
-                Access = FileAccess.Write,
-                UnixCreateMode = OwnerOnly,
-                BufferSize = 0,
-            }
-        );
-        stream.Write(text);
-        stream.Flush(flushToDisk: true);
     }
 }

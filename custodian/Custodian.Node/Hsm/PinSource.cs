@@ -22,6 +22,15 @@ internal static class PinSource
 
     private static ReadOnlySpan<byte> ByteOrderMark => "\uFEFF"u8;
 
+    /// <summary>Whether the variable or the credential has a PIN.</summary>
+    internal static bool IsInEnvironment => Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } || CredentialFile is not null;
+
+    private static string? CredentialFile =>
+        Environment.GetEnvironmentVariable("CREDENTIALS_DIRECTORY") is { Length: > 0 } folder
+        && File.Exists(Path.Combine(folder, Credential))
+            ? Path.Combine(folder, Credential)
+            : null;
+
     /// <summary>The PIN in pinned memory; the caller disposes it.</summary>
     /// <exception cref="OperatorException">There is no PIN, or it is not kept safely.</exception>
     internal static HsmPin Read(string? pinFile)
@@ -39,12 +48,9 @@ internal static class PinSource
             return Pin(bytes, Encoding.UTF8.GetBytes(text, bytes));
         }
 
-        if (
-            Environment.GetEnvironmentVariable("CREDENTIALS_DIRECTORY") is { Length: > 0 } folder
-            && File.Exists(Path.Combine(folder, Credential))
-        )
+        if (CredentialFile is { } credential)
         {
-            return ReadFile(Path.Combine(folder, Credential), checkMode: false);
+            return ReadFile(credential, checkMode: false);
         }
 
         throw new OperatorException(

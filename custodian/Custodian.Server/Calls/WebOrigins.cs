@@ -11,7 +11,7 @@ internal sealed record WebOrigins(ImmutableArray<string> Origins)
     internal static WebOrigins None { get; } = new([]);
 
     internal static WebOrigins Read(SettingsReader settings) =>
-        new([.. settings.Values("web:origins").Select(item => ReadOrigin(settings, item)).OfType<string>()]);
+        new([.. settings.Values("web:origins").Select(item => ReadOrigin(settings, item)).OfType<string>().Distinct()]);
 
     internal bool Contains(string origin) => Origins.Contains(origin);
 

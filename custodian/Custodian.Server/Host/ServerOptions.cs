@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
 using Custodian.Server.Data;
 using Custodian.Server.Files;
@@ -17,10 +18,10 @@ internal abstract class ServerOptions<T>(string file, string example, IReadOnlyL
     where T : ServerSettings
 {
     /// <summary>The sections whose files <c>serve</c> reads.</summary>
-    private IReadOnlyList<string> SectionsOfServe => [.. sections, "tls", "issuers", "witness", "notices"];
+    private IReadOnlyList<string> SectionsOfServe => [.. sections, "tls", "issuers", "witness", "notices", Deployment.Setting];
 
     internal Option<string> Config { get; } =
-        new("--config") { Description = "the configuration file (JSON)", DefaultValueFactory = _ => file };
+        new("--config") { Description = "the configuration file (JSON)", DefaultValueFactory = _ => ServiceFolders.FindSettings(file) };
 
     internal Option<string[]> Override { get; } =
         new("--override")
@@ -52,8 +53,54 @@ internal abstract class ServerOptions<T>(string file, string example, IReadOnlyL
         }
 
         command.Validators.Add(RefuseEmptyValues);
-        command.SetAction((parsed, cancellation) => RunAsync(parsed, run, sectionsWithFiles ?? sections, cancellation));
+        command.SetAction((parsed, cancellation) => RunAsync(parsed, run, Load(parsed, sectionsWithFiles ?? sections), cancellation));
         return command;
+    }
+
+    /// <summary>Adds flags to the command <c>init</c>. If none of them is given, the command runs as it did.</summary>
+    /// <param name="addTo">Adds the settings that the flags give.</param>
+    /// <param name="run">Runs the command with these settings, which are not written yet.</param>
+    internal Command WithFlags(
+        Command init,
+        IReadOnlyList<Option> flags,
+        Action<FirstSettings, ParseResult> addTo,
+        Func<ParseResult, T, FirstSettings, CancellationToken, Task<int>> run
+    )
+    {
+        var plain = (AsynchronousCommandLineAction)init.Action!;
+        foreach (Option flag in flags)
+        {
+            init.Options.Add(flag);
+        }
+
+        init.SetAction(
+            (parsed, cancellation) =>
+            {
+                if (!flags.Any(flag => parsed.GetResult(flag) is { Implicit: false }))
+                {
+                    return plain.InvokeAsync(parsed, cancellation);
+                }
+
+                var first = new FirstSettings(parsed.GetValue(Config)!, parsed.GetValue(Override)!);
+                try
+                {
+                    addTo(first, parsed);
+                }
+                catch (OperatorException wrong)
+                {
+                    Terminal.Error(wrong.Message);
+                    return Task.FromResult(ExitCode.Usage);
+                }
+
+                return RunAsync(
+                    parsed,
+                    (_, configuration, _) => run(parsed, configuration, first, cancellation),
+                    first.Load(read),
+                    cancellation
+                );
+            }
+        );
+        return init;
     }
 
     /// <summary>Makes the command <c>serve</c>.</summary>
@@ -113,11 +160,10 @@ internal abstract class ServerOptions<T>(string file, string example, IReadOnlyL
     private async Task<int> RunAsync(
         ParseResult parsed,
         Func<ParseResult, T, CancellationToken, Task<int>> run,
-        IReadOnlyList<string> sectionsWithFiles,
+        LoadedConfiguration<T> loaded,
         CancellationToken cancellation
     )
     {
-        LoadedConfiguration<T> loaded = Load(parsed, sectionsWithFiles);
         if (loaded.Configuration is not { } configuration)
         {
             foreach (SettingMistake mistake in loaded.Mistakes)

@@ -41,6 +41,9 @@ internal abstract record ServerSettings
 
     internal required TlsSettings Tls { get; init; }
 
+    /// <summary>The file that adds issuers, origins and witnesses to those of its own settings; null if these name none.</summary>
+    internal Deployment? Deployment { get; init; }
+
     /// <summary>The issuers of its tokens.</summary>
     internal required ImmutableArray<IssuerSettings> Issuers { get; init; }
 

@@ -1,3 +1,4 @@
+using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
@@ -16,6 +17,13 @@ internal static class Terminal
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     };
 
+    /// <summary>For people: indented, and without escapes for the plus signs of base64.</summary>
+    internal static readonly JsonSerializerOptions Readable = new(Json)
+    {
+        WriteIndented = true,
+        Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+    };
+
     /// <summary>The program's name, which begins every message. A program other than the node sets it first.</summary>
     internal static string Program { get; set; } = "custodian";
 
@@ -24,15 +32,17 @@ internal static class Terminal
     /// <summary>Prints a message that is no error.</summary>
     internal static void Note(string message) => Console.Error.WriteLine($"{Program}: {message}");
 
-    internal static void Print(bool json, object value, Action<TextWriter> asText)
+    /// <param name="to">Null for standard output.</param>
+    internal static void Print(bool json, object value, Action<TextWriter> asText, TextWriter? to = null)
     {
+        to ??= Console.Out;
         if (json)
         {
-            Console.Out.WriteLine(JsonSerializer.Serialize(value, Json));
+            to.WriteLine(JsonSerializer.Serialize(value, Json));
         }
         else
         {
-            asText(Console.Out);
+            asText(to);
         }
     }
 

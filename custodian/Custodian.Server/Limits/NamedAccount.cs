@@ -22,7 +22,7 @@ internal sealed record NamedAccount(UInt128 Key, Rate Calls, Rate Writes, int Ca
         {
             string issuer = settings.Required($"{item}:issuer", "the exact 'iss' of the account's tokens");
             string subject = settings.Required($"{item}:subject", "the account's name at this issuer, usually the 'sub' of its tokens");
-            if (issuer.Length > 0 && !issuers.Contains(issuer))
+            if (issuer.Length > 0 && !issuers.Contains(issuer) && !settings.LacksDeployment)
             {
                 settings.Mistake($"{item}:issuer", $"is '{issuer}'; one of those in 'issuers'");
             }

@@ -7,20 +7,20 @@ namespace Custodian.Server.Log;
 
 /// <summary>
 /// The keys with which peers sign their own logs, and those with which they cosign other logs. The files are read again when they change.
-/// If keys are missing then, the former ones stay in use. Thread-safe.
+/// If keys are missing then, the former ones stay in use. For a server that they do not have, the keys of the deployment count. Thread-safe.
 /// </summary>
 internal sealed class PeerKeys(WitnessSettings settings, ILogger<PeerKeys> logger)
 {
     private readonly ReloadedFromFiles<ImmutableDictionary<NodeId, ImmutableArray<NoteKey>>> _keys = Open(
         settings.KeysFile,
-        settings.Peers,
+        [.. settings.Peers.Where(peer => !settings.DeployedKeys.ContainsKey(peer.Id!.Value))],
         [],
         logger
     );
     private readonly ReloadedFromFiles<ImmutableDictionary<NodeId, ImmutableArray<NoteKey>>> _logKeys = Open(
         settings.LogKeysFile,
         [],
-        settings.Logs,
+        [.. settings.Logs.Except(settings.DeployedKeys.Keys)],
         logger
     );
 
@@ -31,12 +31,15 @@ internal sealed class PeerKeys(WitnessSettings settings, ILogger<PeerKeys> logge
     internal bool IsSignedBy(NodeId server, SignedNote note) =>
         (settings.Logs.Contains(server) ? _logKeys : _keys)
             .Read()
-            .GetValueOrDefault(server, [])
+            .GetValueOrDefault(server, settings.DeployedKeys.GetValueOrDefault(server, []))
             .Any(key => key.Type == NoteKeyType.Ecdsa && key.HasSigned(note));
 
     /// <summary>The keys with which a node cosigns.</summary>
     internal IEnumerable<NoteKey> OfWitness(NodeId node) =>
-        _keys.Read().GetValueOrDefault(node, []).Where(key => key.Type == NoteKeyType.Cosignature);
+        _keys
+            .Read()
+            .GetValueOrDefault(node, settings.DeployedKeys.GetValueOrDefault(node, []))
+            .Where(key => key.Type == NoteKeyType.Cosignature);
 
     /// <summary>Says why a file cannot be used; null if it can.</summary>
     /// <param name="peers">The nodes that must have a key for their log and one to cosign with.</param>

@@ -49,6 +49,10 @@ internal sealed record WitnessSettings
     /// </summary>
     internal string? LogKeysFile { get; init; }
 
+    /// <summary>The keys from the deployment's file, for the servers that only this file names.</summary>
+    internal ImmutableDictionary<NodeId, ImmutableArray<NoteKey>> DeployedKeys { get; init; } =
+        ImmutableDictionary<NodeId, ImmutableArray<NoteKey>>.Empty;
+
     /// <summary>How many peers must answer after a start before the server answers calls that need a complete database.</summary>
     internal int Answers { get; init; }
 
@@ -67,10 +71,18 @@ internal sealed record WitnessSettings
     /// <summary>Reads <c>witness:*</c> and <c>log:public</c>.</summary>
     /// <param name="witness">This node; null for a vault, which is in no set and witnesses no logs.</param>
     /// <param name="vault">The vault's name, which no node may have; null for a node.</param>
-    internal static WitnessSettings Read(SettingsReader settings, NodeId? witness, string? vault)
+    /// <param name="deployment">Adds nodes and a vault. If the settings name one of them too, they win.</param>
+    internal static WitnessSettings Read(SettingsReader settings, NodeId? witness, string? vault, DeploymentFile? deployment = null)
     {
         string[] files = [.. settings.Values(SetFiles)];
-        NodeDraft[] nodes = [.. files.SelectMany(file => ReadNodes(settings, file)).Where(node => node.Id != witness)];
+        NodeDraft[] named = [.. files.SelectMany(file => ReadNodes(settings, file)).Where(node => node.Id != witness)];
+        NodeDraft[] added =
+        [
+            .. (deployment?.SetsOf(vault ?? witness!.Value.Value) ?? [])
+                .SelectMany(set => set.Nodes)
+                .Where(node => node.Id != witness && named.All(own => own.Id != node.Id)),
+        ];
+        NodeDraft[] nodes = [.. named, .. added];
         if (nodes.Any(node => node.Id!.Value.Value == vault))
         {
             settings.Mistake("vault_id", $"is '{vault}', a node of {SetFiles}; a vault needs a name of its own");
@@ -78,18 +90,26 @@ internal sealed record WitnessSettings
 
         ImmutableArray<NodeDraft> peers = [.. nodes.Where(node => !node.Retired).DistinctBy(node => node.Id)];
         ImmutableArray<NodeId> retired = [.. nodes.Select(node => node.Id!.Value).Except(peers.Select(peer => peer.Id!.Value))];
-        peers = witness is null ? ChoosePeers(settings, peers, hasFiles: files.Length > 0) : peers;
+
+        // A command that does not read the set files cannot know the peers.
+        bool knowsAll = !settings.LacksDeployment && (files.Length == 0 || (settings.ReadsFile(SetFiles) && named.Length > 0));
+        peers = witness is null ? ChoosePeers(settings, peers, knowsAll) : peers;
         ImmutableArray<NodeId> logs = witness is { } own ? ReadLogs(settings, [own, .. nodes.Select(node => node.Id!.Value)]) : [];
-        string? keys = ReadKeys(settings, Keys, files.Length > 0 ? SetFiles : null, file => PeerKeys.FindProblem(file, peers, []));
+        NodeId[] addedLogs = witness is not null && deployment?.Vault is { } other && !logs.Contains(other) ? [other] : [];
+        if (named.Any(node => addedLogs.Contains(node.Id!.Value)))
+        {
+            settings.Mistake(SetFiles, $"has a node {addedLogs[0]}, which is the name of the deployment's vault");
+        }
+
+        ImmutableArray<NodeDraft> namedPeers = [.. peers.Intersect(named)];
+        string? keys = ReadKeys(settings, Keys, files.Length > 0 ? SetFiles : null, file => PeerKeys.FindProblem(file, namedPeers, []));
         string? logKeys = witness is null
             ? null
             : ReadKeys(settings, LogKeys, logs.IsEmpty ? null : LogsOfOthers, file => PeerKeys.FindProblem(file, [], logs));
         int needed = peers.IsEmpty ? 0 : peers.Length - MajorityOf(peers.Length) + 1;
-
-        // A command that does not read the set files cannot know how many peers there are.
-        int most = files.Length == 0 || settings.ReadsFile(SetFiles) ? peers.Length : int.MaxValue;
+        int most = !settings.LacksDeployment && (files.Length == 0 || settings.ReadsFile(SetFiles)) ? peers.Length : int.MaxValue;
         int answers = settings.Number(AnswersNeeded, needed, 0, most);
-        if (answers == 0 && files.Length > 0 && settings.Optional(AnswersNeeded) is not null)
+        if (answers == 0 && (files.Length > 0 || added.Length > 0) && settings.Optional(AnswersNeeded) is not null)
         {
             settings.Warn(
                 AnswersNeeded,
@@ -102,7 +122,12 @@ internal sealed record WitnessSettings
         {
             Peers = peers,
             Retired = retired,
-            Logs = logs,
+            Logs = [.. logs, .. addedLogs],
+            DeployedKeys = added
+                .Select(node => node.Id!.Value)
+                .Concat(addedLogs)
+                .Distinct()
+                .ToImmutableDictionary(server => server, server => deployment!.Keys.GetValueOrDefault(server, [])),
             KeysFile = keys,
             LogKeysFile = logKeys,
             Answers = answers,
@@ -135,15 +160,15 @@ internal sealed record WitnessSettings
     private static int MajorityOf(int peers) => peers == 0 ? 0 : (peers / 2) + 1;
 
     /// <summary>The nodes that a vault names in its settings; all nodes if it names none.</summary>
-    private static ImmutableArray<NodeDraft> ChoosePeers(SettingsReader settings, ImmutableArray<NodeDraft> nodes, bool hasFiles)
+    private static ImmutableArray<NodeDraft> ChoosePeers(SettingsReader settings, ImmutableArray<NodeDraft> nodes, bool knowsAll)
     {
         (string Item, string Name)[] named =
         [
             .. settings.Values(Nodes).Select(item => (item, settings.Required(item, $"the node_id of a node of {SetFiles}"))),
         ];
-        if (named.Length == 0 || (hasFiles && nodes.IsEmpty))
+        if (named.Length == 0 || !knowsAll)
         {
-            // If there is no node, the set files were not read, or their mistakes are reported already.
+            // The files with the nodes were not read, or their mistakes are reported already.
             return nodes;
         }
 

@@ -26,16 +26,18 @@ internal static class ConfigurationLoader
     /// <param name="overrides">Settings from the command line, <c>setting=value</c>.</param>
     /// <param name="read">Reads the settings by name; null when one of them is a mistake.</param>
     /// <param name="filesOf">See <see cref="SettingsReader"/>.</param>
+    /// <param name="content">The settings of a file that is not written yet; null to read the file.</param>
     internal static LoadedConfiguration<T> Load<T>(
         string file,
         IReadOnlyList<string> overrides,
         Func<SettingsReader, T?> read,
-        IReadOnlyList<string>? filesOf = null
+        IReadOnlyList<string>? filesOf = null,
+        KeyValuePair<string, string?>[]? content = null
     )
         where T : class
     {
         string path = Path.GetFullPath(file);
-        if (!File.Exists(path))
+        if (content is null && !File.Exists(path))
         {
             return Failed<T>("--config", FileFailure.DescribeMissing(path));
         }
@@ -53,7 +55,7 @@ internal static class ConfigurationLoader
 
         try
         {
-            IConfigurationRoot root = Build(path, overrides);
+            IConfigurationRoot root = Build(path, content, overrides);
             var reader = new SettingsReader(root, Path.GetDirectoryName(path)!, filesOf);
             WarnOfEmpty(root, overrides, reader);
             return new LoadedConfiguration<T>(read(reader), reader.Mistakes) { Warnings = reader.Warnings };
@@ -86,10 +88,12 @@ internal static class ConfigurationLoader
         }
     }
 
-    private static IConfigurationRoot Build(string path, IReadOnlyList<string> overrides)
+    private static IConfigurationRoot Build(string path, KeyValuePair<string, string?>[]? content, IReadOnlyList<string> overrides)
     {
-        return new ConfigurationBuilder()
-            .AddJsonFile(path, optional: false, reloadOnChange: false)
+        var builder = new ConfigurationBuilder();
+        return (
+            content is null ? builder.AddJsonFile(path, optional: false, reloadOnChange: false) : builder.AddInMemoryCollection(content)
+        )
             .AddInMemoryCollection(FromEnvironment())
             .AddInMemoryCollection(overrides.Select(Split).Reverse().DistinctBy(s => s.Key, StringComparer.OrdinalIgnoreCase))
             .Build();

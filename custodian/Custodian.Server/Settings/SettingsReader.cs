@@ -26,6 +26,27 @@ internal sealed class SettingsReader(IConfiguration configuration, string folder
     /// <summary>Settings that are valid, but probably do not do what the operator wants.</summary>
     internal IReadOnlyList<SettingMistake> Warnings => _warnings;
 
+    /// <summary>Whether <c>deployment</c> names a file that is missing or wrong. Then the issuers and witnesses are not all known.</summary>
+    internal bool LacksDeployment { get; set; }
+
+    /// <summary>Whether a setting is there, or any below its name.</summary>
+    internal bool Has(string setting) => configuration.GetSection(setting).Exists();
+
+    /// <summary>Adds a setting from the file of the deployment.</summary>
+    internal void Add(string setting, string value) => configuration[setting] = value;
+
+    /// <summary>The name for a further entry of a list. One value alone becomes the list's first entry.</summary>
+    internal string AddItem(string list)
+    {
+        if (Optional(list) is { } alone)
+        {
+            configuration[list] = null;
+            Add(AddItem(list), alone);
+        }
+
+        return Enumerable.Range(0, int.MaxValue).Select(index => $"{list}:{index}").First(item => !Has(item));
+    }
+
     /// <summary>Notes a mistake once, also if several types read the setting.</summary>
     internal void Mistake(string setting, string problem)
     {

@@ -72,7 +72,7 @@ internal sealed record IssuerSettings(string Issuer, string? JwksFile, string? C
             issuers.Add(read);
         }
 
-        if (issuers.Count == 0)
+        if (issuers.Count == 0 && !settings.LacksDeployment)
         {
             settings.Mistake("issuers", "is empty; a list of {issuer, jwks_file} or {issuer} with OpenID discovery");
         }

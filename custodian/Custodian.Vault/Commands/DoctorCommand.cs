@@ -52,6 +52,7 @@ internal static class DoctorCommand
                     .. CheckDisk(configuration),
                     CheckCertificate(configuration.Tls),
                     PartOf(HybridTlsFinding.OfThisMachine()),
+                    .. CheckDeployment(configuration),
                     .. await CheckIssuersAsync(configuration, cancellation),
                     .. CheckDatabase(configuration.Database),
                     .. await CheckBucketAsync(configuration, cancellation),
@@ -135,6 +136,21 @@ internal static class DoctorCommand
             return new Part("a valid certificate", IsGood: false, unusable.Message);
         }
     }
+
+    /// <summary>The file may be missing: it is made from the card that <c>init</c> prints.</summary>
+    private static IEnumerable<Part> CheckDeployment(VaultConfiguration configuration) =>
+        DeploymentReport.Of(configuration) is { } report
+            ?
+            [
+                new Part(
+                    "the file of the deployment",
+                    !configuration.Deployment!.IsWrong,
+                    report.Summary,
+                    IsSure: report.Sha256 is not null
+                ),
+                .. report.Lines.Select(line => new Part("from that file", IsGood: true, line)),
+            ]
+            : [];
 
     private static async Task<IEnumerable<Part>> CheckIssuersAsync(VaultConfiguration configuration, CancellationToken cancellation)
     {

@@ -15,18 +15,66 @@ internal static class InitCommand
     internal static Command Build()
     {
         var options = new VaultOptions();
-        return options.Build(
+        Command init = options.Build(
             "init",
             """
             Makes a new vault: its data folder, its database and the key that signs its log. Prints what it made.
+            With --vault-id, it first writes the settings, unless the file exists. It then prints the vault's card for 'custody deployment make',
+            and all else on standard error. You can repeat that command.
             Next, keep a copy of the key apart from the backups, and run 'custodian-vault serve'.
             """,
             [],
-            (parsed, configuration, cancellation) => RunAsync(configuration, parsed.GetValue(options.Json), cancellation)
+            (parsed, configuration, cancellation) => RunAsync(configuration, parsed.GetValue(options.Json), first: null, cancellation)
         );
+        var id = new Option<string?>("--vault-id") { Description = "the vault's name, such as vault.acme.example; it can never change" };
+        var flags = new InitOptions("vault", VaultConfiguration.UsualPort);
+        return options.WithFlags(
+            init,
+            [id, .. flags.All],
+            (settings, parsed) =>
+            {
+                settings.Add("vault_id", id.Name, parsed.GetValue(id));
+                flags.AddTo(settings, parsed);
+            },
+            RunWithFlagsAsync
+        );
+
+        async Task<int> RunWithFlagsAsync(
+            ParseResult parsed,
+            VaultConfiguration configuration,
+            FirstSettings settings,
+            CancellationToken cancellation
+        )
+        {
+            CardOptions.Reach reach = flags.Card.Read(parsed, configuration);
+            bool isMade = settings.FindServer(configuration);
+            if (flags.TryPrint(settings, parsed))
+            {
+                return ExitCode.Done;
+            }
+
+            if (isMade)
+            {
+                Terminal.Note("this vault is made already; here is its card again");
+            }
+            else
+            {
+                settings.Write(configuration);
+                await RunAsync(configuration, parsed.GetValue(options.Json), settings, cancellation);
+            }
+
+            CardCommand.Print(configuration, reach);
+            return ExitCode.Done;
+        }
     }
 
-    private static async Task<int> RunAsync(VaultConfiguration configuration, bool json, CancellationToken cancellation)
+    /// <param name="first">The settings from flags. A card follows then, so the report goes to standard error.</param>
+    private static async Task<int> RunAsync(
+        VaultConfiguration configuration,
+        bool json,
+        FirstSettings? first,
+        CancellationToken cancellation
+    )
     {
         string data = configuration.DataFolder;
         DurableFile.MakeFolder(data);
@@ -64,7 +112,10 @@ internal static class InitCommand
             LogKeyFile = configuration.LogKeyFile,
             LogKeys = key.Public,
         };
-        Terminal.Print(json, made, text =>
+        Terminal.Print(json, made, Write, first is null ? Console.Out : Console.Error);
+        return ExitCode.Done;
+
+        void Write(TextWriter text)
         {
             text.WriteLine($"vault     {made.VaultId}");
             text.WriteLine($"database  {made.Database}");
@@ -79,8 +130,12 @@ internal static class InitCommand
                 text.WriteLine($"verifies  {line}");
             }
 
-            text.WriteLine("next      custodian-vault serve, with the same --config");
-        });
-        return ExitCode.Done;
+            if (first is null)
+            {
+                text.WriteLine("next      custodian-vault serve, with the same --config");
+            }
+
+            first?.WriteNextSteps(configuration, text);
+        }
     }
 }

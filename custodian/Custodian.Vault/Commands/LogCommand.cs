@@ -12,6 +12,19 @@ internal static class LogCommand
     internal static Command Build() =>
         new("log", "Prints the keys that others need to check this vault's log, or to witness it.") { BuildKeys(), BuildRegistration() };
 
+    /// <exception cref="OperatorException">The key cannot be read, or is not that of the other replicas.</exception>
+    internal static string[] ReadKeys(VaultConfiguration configuration)
+    {
+        using var key = configuration.LoadLogKey();
+        if (configuration.Database is { IsShared: true } shared && shared.Exists())
+        {
+            using Sql sql = shared.OpenReader();
+            key.RequireStored(sql);
+        }
+
+        return [.. key.Public];
+    }
+
     private static Command BuildKeys()
     {
         var options = new VaultOptions();
@@ -24,14 +37,7 @@ internal static class LogCommand
             [],
             (parsed, configuration, _) =>
             {
-                using var key = configuration.LoadLogKey();
-                if (configuration.Database is { IsShared: true } shared && shared.Exists())
-                {
-                    using Sql sql = shared.OpenReader();
-                    key.RequireStored(sql);
-                }
-
-                string[] keys = [.. key.Public];
+                string[] keys = ReadKeys(configuration);
                 var byVault = new Dictionary<string, string[]> { [configuration.VaultId.Value] = keys };
                 Terminal.Print(parsed.GetValue(options.Json), byVault, text => Array.ForEach(keys, text.WriteLine));
                 return Task.FromResult(ExitCode.Done);

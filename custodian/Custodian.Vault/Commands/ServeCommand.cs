@@ -24,6 +24,11 @@ internal static class ServeCommand
         var certificate = ServerCertificate.Load(configuration.Tls);
         using ILoggerFactory logs = LoggerFactory.Create(logging => logging.AddServerLog());
         await using VaultRuntime runtime = await VaultRuntime.OpenAsync(configuration, logs.CreateLogger("Custodian.Vault"), cancellation);
+        if (configuration.Deployment?.CompareKeys(configuration.Name, LogCommand.ReadKeys(configuration)) is { } difference)
+        {
+            Terminal.Note($"warning: {difference}");
+        }
+
         ReadyFile.Forget(readyFile);
         return await ServerRun.ServeAsync(runtime, certificate, readyFile, cancellation);
     }

@@ -20,6 +20,7 @@ internal static class StatusCommand
         IReadOnlyList<ReplicaReport>? Replicas,
         string? Warning,
         IReadOnlyList<string> Warnings,
+        DeploymentReport? Deployment,
         long Accounts,
         long Versions,
         long ContentBytes,
@@ -85,7 +86,10 @@ internal static class StatusCommand
             serving.Text,
             ReplicaReport.ReadAll(database),
             serving.Warning,
-            warnings,
+            configuration.Deployment?.CompareKeys(configuration.Name, [.. key.Public]) is { } difference
+                ? [.. warnings, difference]
+                : warnings,
+            DeploymentReport.Of(configuration),
             sql.Number("SELECT count(*) FROM accounts WHERE length(keys) > 0"),
             sql.Number("SELECT count(*) FROM versions"),
             sql.Number("SELECT coalesce(sum(size), 0) FROM versions"),
@@ -112,6 +116,11 @@ internal static class StatusCommand
         foreach (string warning in status.Warnings)
         {
             text.WriteLine($"warning   {warning}");
+        }
+
+        if (status.Deployment is { Sha256: not null } deployment)
+        {
+            deployment.Write(text, "takes     ");
         }
 
         text.WriteLine($"accounts  {status.Accounts}, with {status.Versions} versions of {status.ContentBytes} bytes");

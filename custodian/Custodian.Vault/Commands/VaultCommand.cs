@@ -16,6 +16,7 @@ internal static class VaultCommand
           custodian-vault init    --config vault.json             run once: makes the database and the key of the log
           custodian-vault serve   --config vault.json             serves until SIGTERM
           custodian-vault status  --config vault.json             shows what the vault holds, and whether it is ready
+          custodian-vault card    --config vault.json             prints the vault's card for 'custody deployment make'
           custodian-vault backup  --config vault.json --to FOLDER    copies everything, also while the vault serves
           custodian-vault restore --config vault.json --from FOLDER  puts a backup in place
           custodian-vault verify  --config vault.json             checks the database, the contents and the log
@@ -43,6 +44,7 @@ internal static class VaultCommand
             InitCommand.Build(),
             ServeCommand.Build(),
             StatusCommand.Build(),
+            CardCommand.Build(),
             BackupCommand.Build(),
             RestoreCommand.Build(),
             VerifyCommand.Build(),

@@ -15,6 +15,8 @@ namespace Custodian.Vault.Service.Host;
 /// <summary>Everything <c>custodian-vault</c> needs to know, checked as a whole (see <see cref="Read"/>).</summary>
 internal sealed record VaultConfiguration : ServerSettings
 {
+    internal const int UsualPort = 8444;
+
     private const string Scope = "vault";
 
     internal required VaultId VaultId { get; init; }
@@ -53,11 +55,13 @@ internal sealed record VaultConfiguration : ServerSettings
     internal static VaultConfiguration? Read(SettingsReader settings)
     {
         VaultId vault = ReadVaultId(settings);
-        IPEndPoint listen = ListenAddress.ReadOwn(settings, usualPort: 8444);
+        IPEndPoint listen = ListenAddress.ReadOwn(settings, UsualPort);
         string data = settings.RequiredPath("data", "the folder for the database and the contents");
         var quotas = Quotas.Read(settings);
+        var deployment = Deployment.Read(settings, vault.Value, isVault: true);
         var configuration = new VaultConfiguration
         {
+            Deployment = deployment,
             VaultId = vault,
             Listen = listen,
             DataFolder = data,
@@ -70,7 +74,7 @@ internal sealed record VaultConfiguration : ServerSettings
             S3 = S3Settings.Read(settings, quotas),
             Metrics = MetricsSettings.Read(settings, listen),
             Origins = WebOrigins.Read(settings),
-            Witnesses = WitnessSettings.Read(settings, witness: null, vault.Value),
+            Witnesses = WitnessSettings.Read(settings, witness: null, vault.Value, deployment?.Content),
             Notices = NoticeSettings.ReadOfVault(settings, vault.Value),
             DatabaseQueue = ReadDatabaseQueue(settings),
             Postgres = PostgresSettings.Read(settings, usualSchema: "custodian_vault"),

@@ -1,0 +1,50 @@
+using Custodian.Server.Files;
+
+namespace Custodian.Node.Commands;
+
+/// <summary>
+/// The mark of an init that has begun and not ended: a file in the data folder. It says that the token, its keys and the file so-pin can
+/// only come from this node's init, so a repeated init may use them.
+/// </summary>
+internal sealed class BegunInit(NodeConfiguration configuration)
+{
+    private string Mark => Path.Combine(configuration.DataFolder, "init.begun");
+
+    /// <summary>The mark counts for this token only.</summary>
+    private string Text => $"{configuration.NodeId} {configuration.Hsm.Module} {configuration.Hsm.TokenName}\n";
+
+    internal bool IsMarked => File.Exists(Mark) && File.ReadAllText(Mark) == Text;
+
+    /// <exception cref="OperatorException">Another init is at work.</exception>
+    internal FileClaim Claim() =>
+        FileClaim.TryTake($"{Mark}.lock")
+        ?? throw new OperatorException($"another 'custodian init' is at work on {configuration.DataFolder}; wait for its end");
+
+    /// <summary>Sets the mark, or finds out how far the init before this one came.</summary>
+    /// <returns>The arguments for the steps that are left.</returns>
+    internal async Task<InitCommand.Arguments> ContinueAsync(InitCommand.Arguments arguments, HsmPin pin, CancellationToken cancellation)
+    {
+        if (!IsMarked)
+        {
+            DurableFile.Replace(Mark, Text);
+            return arguments;
+        }
+
+        if (arguments.MakeToken && !NewToken.Exists(configuration.Hsm))
+        {
+            // That PIN belongs to no token.
+            File.Delete(NewToken.OfficersPinIn(InitCommand.FolderOfOfficersPin(configuration)));
+            return arguments;
+        }
+
+        IReadOnlyList<string> keys = await TokenKeys.FindAsync(configuration.Hsm.Options(pin, arguments.Evaluation), cancellation);
+        return arguments with { MakeToken = false, ReuseKeys = keys.Count > 0 };
+    }
+
+    /// <summary>Removes the mark. If the database is lost later, init must not make an empty one unless the operator asks for it.</summary>
+    internal void End()
+    {
+        File.Delete(Mark);
+        DurableFile.SyncFolderOf(Mark);
+    }
+}

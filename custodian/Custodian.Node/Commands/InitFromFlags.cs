@@ -1,0 +1,149 @@
+using Custodian.Node.Keys;
+using Custodian.Server.Files;
+using Custodian.Server.Tls;
+
+namespace Custodian.Node.Commands;
+
+/// <summary><c>custodian init</c> with flags: writes the settings, makes the node, and prints its card. It can be repeated.</summary>
+/// <remarks>
+/// All checks come first. The durable steps are the settings, the PIN, the mark of <see cref="BegunInit"/>, the token, its keys and the
+/// database. After a crash between any two, the same command goes on.
+/// </remarks>
+internal sealed class InitFromFlags
+{
+    private const string SoftHsm = "/usr/lib/softhsm/libsofthsm2.so";
+
+    private readonly InitOptions _shared = new("node", NodeConfiguration.UsualPort);
+    private readonly Option<string> _region = NodeCard.RegionOption();
+    private readonly Option<string> _operator = NodeCard.OperatorOption();
+    private readonly Option<string?> _set = new("--set") { Description = "the set_id that the node serves, such as acme-prod" };
+    private readonly Option<string?> _id = new("--node-id") { Description = "the node's name (default: the certificate's only host name)" };
+    private readonly Option<string?> _token = new("--hsm-token") { Description = "the label of the token (default: custodian)" };
+
+    private readonly Option<string?> _module = new("--hsm-module")
+    {
+        Description = "the path of the PKCS#11 module (default with --make-token: Debian's SoftHSM)",
+    };
+
+    private readonly Option<string?> _pinFile = new("--hsm-pin-file")
+    {
+        Description =
+            "the file with the HSM's PIN; --make-token writes a random PIN there if it is missing (default: CUSTODIAN_PIN or the "
+            + "credential, else 'pin' beside the settings)",
+    };
+
+    internal IEnumerable<Option> All => [_set, _region, _operator, _id, _module, _token, _pinFile, .. _shared.All];
+
+    /// <exception cref="OperatorException">The node's name must come from the certificate, and cannot.</exception>
+    internal void AddTo(FirstSettings settings, ParseResult parsed, bool makesToken)
+    {
+        string? id = parsed.GetValue(_id);
+        settings.Add("node_id", _id.Name, id, id is null && settings.IsNew ? NameIn(_shared.CertificateOf(settings, parsed)) : null);
+        settings.Add("sets:0", _set.Name, parsed.GetValue(_set));
+        _shared.AddTo(settings, parsed);
+        settings.AddPath("hsm:module", _module.Name, parsed.GetValue(_module), makesToken ? SoftHsm : null);
+        settings.Add("hsm:token", _token.Name, parsed.GetValue(_token), "custodian");
+        settings.AddPath("hsm:pin_file", _pinFile.Name, parsed.GetValue(_pinFile), PinSource.IsInEnvironment ? null : "pin");
+    }
+
+    internal async Task<int> RunAsync(
+        ParseResult parsed,
+        NodeConfiguration configuration,
+        FirstSettings settings,
+        InitCommand.Arguments arguments,
+        CancellationToken cancellation
+    )
+    {
+        (string region, string name) = (Require(parsed, _region), Require(parsed, _operator));
+        CardOptions.Reach reach = _shared.Card.Read(parsed, configuration);
+        InitCommand.RefuseContradiction(configuration.Hsm, arguments);
+        var begun = new BegunInit(configuration);
+        bool isMade = settings.FindServer(configuration);
+        bool hasToken = FindToken(configuration.Hsm);
+        bool drawsPin = arguments.MakeToken && !isMade && !hasToken && configuration.Hsm.PinFile is { } file && !File.Exists(file);
+        using HsmPin? given = drawsPin ? null : ReadPin(configuration.Hsm);
+        if (!isMade && !begun.IsMarked)
+        {
+            await RequireFitTokenAsync(configuration, given, arguments, cancellation);
+        }
+
+        if (_shared.TryPrint(settings, parsed))
+        {
+            return ExitCode.Done;
+        }
+
+        settings.Write(configuration);
+        using FileClaim alone = begun.Claim();
+        using HsmPin pin = given?.Copy() ?? NewToken.DrawPin(configuration.Hsm.PinFile!);
+        if (!isMade)
+        {
+            arguments = await begun.ContinueAsync(arguments, pin, cancellation);
+            await InitCommand.RunAsync(configuration, arguments with { NextSteps = WriteNextSteps }, pin, cancellation);
+        }
+
+        begun.End();
+        await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation, pin: pin);
+        if (isMade)
+        {
+            Terminal.Note("this node is made already; here is its card again");
+        }
+
+        NodeCard.Print(configuration, region, name, reach, await LogCommand.ReadKeysAsync(runtime, cancellation));
+        return ExitCode.Done;
+
+        void WriteNextSteps(TextWriter text) => settings.WriteNextSteps(configuration, text);
+    }
+
+    private static string NameIn(TlsSettings tls) =>
+        CardOptions.HostOf(ServerCertificate.Load(tls))?.ToLowerInvariant()
+        ?? throw new OperatorException("the certificate does not give a single name for the node; add --node-id", ExitCode.Usage);
+
+    private static string Require(ParseResult parsed, Option<string> option) =>
+        parsed.GetValue(option)?.Trim() is { Length: > 0 } text
+            ? text
+            : throw new OperatorException($"{option.Name} is missing; {option.Description}", ExitCode.Usage);
+
+    /// <exception cref="HsmException">The module does not load.</exception>
+    private static bool FindToken(HsmSettings hsm) =>
+        File.Exists(hsm.Module)
+            ? NewToken.Exists(hsm)
+            : throw new OperatorException(
+                $"--hsm-module: {FileFailure.DescribeMissing(hsm.Module)}{(hsm.Module == SoftHsm ? "; install the package softhsm2" : "")}",
+                ExitCode.Usage
+            );
+
+    private static HsmPin ReadPin(HsmSettings hsm) =>
+        hsm.PinFile is { } file && !File.Exists(file)
+            ? throw new OperatorException(
+                $"--hsm-pin-file: {FileFailure.DescribeMissing(file)}; write the PIN of the token {hsm.TokenName} there, with mode 0600",
+                ExitCode.Usage
+            )
+            : PinSource.Read(hsm.PinFile);
+
+    /// <summary>Checks that the token is as the flags say, and changes nothing.</summary>
+    /// <param name="pin">Null only if the token is to be made.</param>
+    private static async Task RequireFitTokenAsync(
+        NodeConfiguration configuration,
+        HsmPin? pin,
+        InitCommand.Arguments arguments,
+        CancellationToken cancellation
+    )
+    {
+        HsmSettings hsm = configuration.Hsm;
+        if (arguments.MakeToken)
+        {
+            NewToken.RequireRoom(hsm, InitCommand.FolderOfOfficersPin(configuration));
+        }
+        else if (
+            await TokenKeys.FindAsync(hsm.Options(pin!, arguments.Evaluation), cancellation) is var keys
+            && arguments.ReuseKeys != keys.Count > 0
+        )
+        {
+            throw new OperatorException(
+                arguments.ReuseKeys
+                    ? KeyAdvice.WhenSomeAreMissing(keys, hsm, arguments.Evaluation)
+                    : KeyAdvice.WhenSomeExist(keys, hsm, arguments.Evaluation)
+            );
+        }
+    }
+}

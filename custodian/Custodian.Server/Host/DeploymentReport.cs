@@ -1,0 +1,77 @@
+using Custodian.Protocol.Sets;
+
+namespace Custodian.Server.Host;
+
+/// <summary>What <c>status</c> and <c>doctor</c> show of <c>servers.json</c>: all that an operator agrees to by taking the file.</summary>
+/// <param name="Sha256">Null if the file is missing or has a mistake. The lists are empty then.</param>
+/// <param name="Witnesses">The other nodes that the file names for this server.</param>
+internal sealed record DeploymentReport(
+    string File,
+    string? Sha256,
+    IReadOnlyList<string> Problems,
+    IReadOnlyList<string> Issuers,
+    IReadOnlyList<string> Origins,
+    IReadOnlyList<string> Witnesses,
+    string? Vault
+)
+{
+    private const int ShownDigits = 20;
+
+    /// <summary>Null if the settings name no such file.</summary>
+    internal static DeploymentReport? Of(ServerSettings settings) =>
+        settings.Deployment switch
+        {
+            null => null,
+            { Content: { } content, Path: var path } => new DeploymentReport(
+                path,
+                content.Sha256,
+                [],
+                [.. content.Issuers.Select(Describe)],
+                content.Origins,
+                [
+                    .. content
+                        .SetsOf(settings.Name)
+                        .SelectMany(set => set.Nodes)
+                        .Where(n => n.Id!.Value.Value != settings.Name)
+                        .Select(Describe)
+                        .Distinct(),
+                ],
+                content.Vault?.Value
+            ),
+            var unusable => new DeploymentReport(unusable.Path, null, unusable.Problems, [], [], [], null),
+        };
+
+    /// <summary>The report in one line.</summary>
+    internal string Summary => Sha256 is null ? string.Join("; ", Problems) : $"{File}, SHA-256 {Sha256[..ShownDigits]}";
+
+    /// <summary>A line for each thing that the file gives.</summary>
+    internal IEnumerable<string> Lines =>
+        Issuers
+            .Select(issuer => $"issuer {issuer}")
+            .Concat(Origins.Select(origin => $"origin {origin}"))
+            .Concat(Witnesses.Select(node => $"witness {node}"))
+            .Concat(Vault is null ? [] : [$"vault {Vault}"])
+            .Select(line => string.Concat(line.Select(c => char.IsControl(c) ? '?' : c)));
+
+    /// <param name="first">The first column, with its blanks.</param>
+    internal void Write(TextWriter text, string first)
+    {
+        text.WriteLine($"{first}{Summary}");
+        foreach (string line in Lines)
+        {
+            text.WriteLine($"{new string(' ', first.Length)}{line}");
+        }
+    }
+
+    private static string Describe(IReadOnlyDictionary<string, string> issuer) =>
+        string.Join(
+            ", ",
+            issuer
+                .Where(value => value.Key != "issuer")
+                .OrderBy(value => value.Key, StringComparer.Ordinal)
+                .Select(value => $"{value.Key} {value.Value}")
+                .Prepend(issuer["issuer"])
+        );
+
+    private static string Describe(NodeDraft node) => $"{node.Id} at {node.Address!.Authority}{(node.Retired ? ", retired" : "")}";
+}

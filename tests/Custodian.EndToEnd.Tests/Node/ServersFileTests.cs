@@ -1,0 +1,161 @@
+using System.Text.Json;
+
+namespace Custodian.EndToEnd.Tests.Node;
+
+/// <summary>Servers that only the flags of <c>init</c> and one <c>servers.json</c> have set up.</summary>
+[Trait("Effort", "All")]
+public sealed class ServersFileTests : IAsyncLifetime, IDisposable
+{
+    private const string Origin = "https://app.example";
+
+    private readonly TemporaryFolder _folder = new();
+    private readonly CertificateAuthority _authority = new();
+    private readonly TokenIssuer _keys = new();
+    private readonly List<ChildProcess> _running = [];
+
+    [Fact]
+    public async Task Servers_MadeByFlagsAndOneFile_BecomeReadyAndWitnessOneAnother()
+    {
+        await using DiscoveredIssuer issuer = await DiscoveredIssuer.StartAsync(_keys.Jwks);
+        _folder.Write("ca.pem", _authority.Pem);
+        Server[] nodes = [.. Enumerable.Range(1, 3).Select(n => new Server($"node-{n}.example", _folder, IsVault: false))];
+        var vault = new Server("vault.example", _folder, IsVault: true);
+        Server[] all = [.. nodes, vault];
+        JsonNode[] cards = await Task.WhenAll(all.Select(InitAsync));
+        Assert.Equal($$"""{"vault_id":"vault.example","address":"{{vault.Address}}"}""", cards[3]["vault"]!.ToJsonString());
+        Assert.True(JsonNode.DeepEquals(cards[3], await InitAsync(vault)));
+        Assert.True(
+            JsonNode.DeepEquals(cards[3], JsonNode.Parse(Expect.Success(await vault.RunAsync(["card", .. CardFlags(vault)])).Output))
+        );
+        Expect.Says("'custody deployment make' makes it", Expect.ExitCode(2, await vault.RunAsync("serve")));
+
+        string file = ServersFile(issuer.Name, cards[..3], cards[3]);
+        Array.ForEach(all, server => File.WriteAllText(server["servers.json"], file));
+        await Task.WhenAll(all.Select(StartAsync));
+
+        await Task.WhenAll(all.Select(server => WitnessedNodes.UntilSaysAsync(server.Address, "ready\n")));
+        foreach (Server witness in nodes)
+        {
+            string[] others = [.. all.Where(server => server != witness).Select(server => server.Name)];
+            await Eventually.HoldsAsync(() => others.SequenceEqual(LogsHeldBy(witness)));
+        }
+
+        JsonNode status = JsonNode.Parse((await vault.RunAsync("status", "--json")).Output)!;
+        Assert.Equal(Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(file))), (string?)status["deployment"]!["sha256"]);
+        Assert.Equal(issuer.Name, (string?)status["issuers"]![0]!["issuer"]);
+        Assert.Empty(status["warnings"]!.AsArray());
+        using var preflight = new HttpRequestMessage(HttpMethod.Options, $"{nodes[0].Address}/custodian.v1.Custody/Describe");
+        preflight.Headers.Add("Origin", Origin);
+        preflight.Headers.Add("Access-Control-Request-Method", "POST");
+        using HttpResponseMessage answer = await WitnessedNodes.Http.SendAsync(preflight);
+        Assert.Equal([Origin], answer.Headers.GetValues("Access-Control-Allow-Origin"));
+
+        Expect.Success(await nodes[0].RunAsync("keys", "rotate", "--purpose", "audit"));
+        Expect.Says("servers.json lacks log keys of node-1.example", await nodes[0].RunAsync("status"));
+    }
+
+    public Task InitializeAsync() => Task.CompletedTask;
+
+    public Task DisposeAsync() => Task.WhenAll(_running.Select(process => process.DisposeAsync().AsTask()));
+
+    public void Dispose()
+    {
+        _keys.Dispose();
+        _authority.Dispose();
+        _folder.Dispose();
+    }
+
+    private static string ServersFile(string issuer, JsonNode[] nodes, JsonNode vault)
+    {
+        Array.ForEach(nodes, card => card["node"]!["ca_file"] = "ca.pem");
+        return JsonSerializer.Serialize(
+            new
+            {
+                issuers = new[] { new { issuer, client_ids = new JsonArray("custodian") } },
+                origins = new[] { Origin },
+                sets = new[]
+                {
+                    new
+                    {
+                        set_id = "acme",
+                        threshold = 2,
+                        allow_dominant_operator = true,
+                        nodes = nodes.Select(card => card["node"]),
+                    },
+                },
+                authorities = new Dictionary<string, JsonNode?> { ["ca.pem"] = vault["ca"] },
+                log_keys = nodes.SelectMany(card => card["log_keys"]!.AsObject()).ToDictionary(),
+                vault = new { vault_id = vault["vault"]!["vault_id"], log_keys = vault["log_keys"] },
+            }
+        );
+    }
+
+    private static List<string> LogsHeldBy(Server node)
+    {
+        using Microsoft.Data.Sqlite.SqliteConnection connection = Database.Open(node["data/custodian.db"]);
+        using Microsoft.Data.Sqlite.SqliteCommand command = connection.CreateCommand();
+        command.CommandText = "SELECT group_concat(node_id) FROM witnessed_logs";
+        return [.. (command.ExecuteScalar() as string ?? "").Split(',').Order(StringComparer.Ordinal)];
+    }
+
+    private string[] CardFlags(Server server) => ["--address", server.Address, "--ca", _folder["ca.pem"]];
+
+    private async Task<JsonNode> InitAsync(Server server)
+    {
+        Directory.CreateDirectory(server["tokens"]);
+        File.WriteAllText(server["softhsm2.conf"], $"directories.tokendir = {server["tokens"]}\nlog.level = ERROR\n");
+        _authority.Issue(server[""]);
+        string[] own = server.IsVault
+            ? ["--vault-id", server.Name, "--override", "quota:reserve_mib=0"]
+            :
+            [
+                "--node-id",
+                server.Name,
+                "--set",
+                "acme",
+                "--region",
+                server.Name,
+                "--operator",
+                "Acme",
+                "--make-token",
+                "--override",
+                $"hsm:deadline_ms={Patience.Limit.TotalMilliseconds}",
+            ];
+        string[] shared =
+        [
+            "--tls-certificate",
+            server["tls.pem"],
+            "--tls-key",
+            server["tls.key"],
+            "--listen",
+            new Uri(server.Address).Authority,
+        ];
+        return JsonNode.Parse(Expect.Success(await server.RunAsync(["init", .. own, .. shared, .. CardFlags(server)])).Output)!;
+    }
+
+    private Task<string> StartAsync(Server server)
+    {
+        _running.Add(server.Start("serve", "--ready-file", server["address"]));
+        return _running[^1].ServingAsync(server["address"]);
+    }
+
+    private sealed record Server(string Name, TemporaryFolder Parent, bool IsVault)
+    {
+        internal string Address { get; } = $"https://{NodeProcess.FreeAddress()}";
+
+        internal string this[string file] => Path.Combine(Parent[Name], file);
+
+        internal ChildProcess Start(params string[] command) =>
+            ChildProcess.Start(
+                IsVault ? Programs.Vault : Programs.Custodian,
+                command,
+                new Dictionary<string, string> { ["SOFTHSM2_CONF"] = this["softhsm2.conf"], ["CONFIGURATION_DIRECTORY"] = this[""] }
+            );
+
+        internal async Task<ProcessOutcome> RunAsync(params string[] command)
+        {
+            await using ChildProcess process = Start(command);
+            return await process.WaitAsync();
+        }
+    }
+}
