@@ -30,6 +30,19 @@ internal static partial class Libc
     [LibraryImport("libc", EntryPoint = "link", StringMarshalling = StringMarshalling.Utf8)]
     private static partial int Link(string path, string name);
 
+    [LibraryImport("libc", EntryPoint = "rename", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int Rename(string path, string name);
+
+    /// <summary>Puts a link to a folder in the place of another, in one step. .NET moves such a link only to a free name.</summary>
+    /// <exception cref="IOException">It cannot be moved.</exception>
+    internal static void ReplaceLink(string link, string former)
+    {
+        if (Rename(link, former) != 0)
+        {
+            throw LastError(former);
+        }
+    }
+
     /// <summary>Gives a file a second name; false if the disk has no links, or the file belongs to somebody else.</summary>
     internal static bool TryLink(string path, string name) => Link(path, name) == 0;
 

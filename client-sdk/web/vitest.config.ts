@@ -13,6 +13,7 @@ const ALL = [
   "sdk/test/new-key/!(story).served.test.ts",
   "sdk/test/sheets/!(story).served.test.ts",
   "sdk/test/vault/large-change.served.test.ts",
+  "demo/test/deployment.test.ts",
   "demo/test/notices.served.test.ts",
   "demo/test/site.test.ts",
 ];

@@ -48,6 +48,7 @@ public sealed class LayersTests
             "Running",
             "Device",
             "Sets",
+            "Deployments",
             "Trial",
             "Vault",
             "Notices",

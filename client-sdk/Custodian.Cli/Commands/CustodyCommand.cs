@@ -1,6 +1,7 @@
 using System.CommandLine.Help;
 using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
+using Custodian.Cli.Commands.Deployments;
 using Custodian.Cli.Commands.Device;
 using Custodian.Cli.Commands.Enrolment;
 using Custodian.Cli.Commands.Notices;
@@ -53,6 +54,7 @@ internal static class CustodyCommand
         root.Add(LogoutCommand.Build(environment));
         root.Add(VaultCommand.Build(environment));
         root.Add(SetCommand.Build(environment));
+        root.Add(DeploymentCommand.Build(environment));
         root.Add(DevIssuerCommand.Build(environment));
         root.Add(DevTokenCommand.Build(environment));
         OutputOptions.AddTo(root);

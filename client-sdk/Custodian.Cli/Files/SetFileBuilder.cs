@@ -3,6 +3,14 @@ namespace Custodian.Cli.Files;
 /// <summary>The JSON of a set file that is joined from cards, with or without a present set. Touches no file.</summary>
 internal static class SetFileBuilder
 {
+    /// <summary>The warning for <see cref="HasTooManyNewNodes"/>.</summary>
+    internal const string TooManyNewNodes =
+        "too many nodes are new at once: somebody with the login of a user could enrol another key at these nodes alone, and apps could "
+        + "take it for the user's";
+
+    /// <summary>The hint of that warning.</summary>
+    internal const string AddFewerNodes = "add fewer nodes, and let all users run custody renew before you add more";
+
     /// <summary>Joins them, and checks every rule that does not need the files.</summary>
     /// <param name="present">The present set file; null for a new set.</param>
     /// <param name="cards">A card replaces the entry of the same node in the present set.</param>
@@ -15,7 +23,7 @@ internal static class SetFileBuilder
         AddCards(nodes, cards);
         Retire(nodes, options.Retired);
         int count = nodes.Count(node => !IsRetired(node));
-        if (count < 2)
+        if (count < 2 && !options.AllowOneNode)
         {
             throw CommandFailedException.Usage(
                 "a set of one node protects nobody: its operator could guess secrets alone, and its loss would lose every key",
@@ -52,6 +60,13 @@ internal static class SetFileBuilder
         bool isUserCredible = former.Participants.Length >= set.Threshold;
         return added >= (isUserCredible ? set.Threshold : set.MinThreshold);
     }
+
+    /// <summary>Says how many nodes a recovery needs, and how many may be lost.</summary>
+    /// <param name="setting">The option or field that sets the threshold.</param>
+    internal static string Promise(CustodianSet set, string setting) =>
+        set.Participants.Length is var nodes && nodes == set.Threshold
+            ? $"all {nodes} nodes are needed to give a key back, so none may be lost; one more node would change that"
+            : $"any {set.Threshold} of {nodes} nodes give a key back, so {nodes - set.Threshold} may be lost ({setting} changes that)";
 
     /// <summary>Refuses names that differ only in how they are written. The set's other rules are checked when it is parsed.</summary>
     /// <exception cref="CommandFailedException">There are such names.</exception>

@@ -17,4 +17,7 @@ internal sealed record SetOptions
 
     /// <summary>One operator may have as many nodes as a recovery needs.</summary>
     internal bool AllowDominantOperator { get; init; }
+
+    /// <summary>The set may have a single node, as that of an app's own service.</summary>
+    internal bool AllowOneNode { get; init; }
 }

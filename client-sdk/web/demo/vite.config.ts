@@ -1,6 +1,6 @@
 import { defineConfig } from "vite";
 
-/** Two programs for Node. They are bundled, because they share the app's code for settings and headers. */
+/** Three programs for Node. They are bundled, because they share the app's code for settings and headers. */
 export default defineConfig({
-  build: { ssr: true, target: "node20", rolldownOptions: { input: { demo: "src/demo.ts", site: "src/site.ts" } } },
+  build: { ssr: true, target: "node20", rolldownOptions: { input: { demo: "src/demo.ts", site: "src/site.ts", pack: "src/pack.ts" } } },
 });

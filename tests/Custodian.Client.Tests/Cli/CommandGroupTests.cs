@@ -13,6 +13,7 @@ public sealed class CommandGroupTests : IDisposable
     [Theory]
     [InlineData("vault")]
     [InlineData("set")]
+    [InlineData("deployment")]
     public async Task Run_GroupAlone_ListsItsCommandsAndExitsWithTwo(string group)
     {
         Command[] commands = [.. CustodyCommand.Build(_console.CommandEnvironment()).Subcommands.Single(c => c.Name == group).Subcommands];

@@ -115,14 +115,10 @@ internal sealed class SetMakeCommand
         CustodianSet set = Check(json, folder, cards);
         bool force = parsed.GetValue(_force);
         string text = json.ToJsonString(s_readable) + "\n";
-        reporter.Step(Promise(set.Participants.Length, set.Threshold));
+        reporter.Step(SetFileBuilder.Promise(set, _threshold.Name));
         if (former is not null && SetFileBuilder.HasTooManyNewNodes(former, set))
         {
-            reporter.Warn(
-                "too many nodes are new at once: somebody with the login of a user could enrol another key at these nodes alone, and apps could "
-                    + "take it for the user's",
-                "add fewer nodes, and let all users run custody renew before you add more"
-            );
+            reporter.Warn(SetFileBuilder.TooManyNewNodes, SetFileBuilder.AddFewerNodes);
         }
 
         if (path is not null)
@@ -154,12 +150,6 @@ internal sealed class SetMakeCommand
             text
         );
     }
-
-    /// <summary>Says how many nodes a recovery needs, and how many may be lost.</summary>
-    private static string Promise(int nodes, int threshold) =>
-        nodes == threshold
-            ? $"all {nodes} nodes are needed to give a key back, so none may be lost; one more node would change that"
-            : $"any {threshold} of {nodes} nodes give a key back, so {nodes - threshold} may be lost (--threshold changes that)";
 
     /// <summary>Reads a set in use. Its <c>ca_file</c>s are relative to its folder, and those of the new file to another.</summary>
     private (CustodianSet Set, JsonObject Json) ReadPresent(string path, string folder)

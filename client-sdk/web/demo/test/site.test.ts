@@ -1,4 +1,3 @@
-import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -8,10 +7,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
-import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { makeCertificates, run } from "../../sdk/test/harness/servers.js";
 import { checkSettings, readJsonFile, readSite } from "../src/site/files.js";
 import { writeSite } from "../src/site/folder.js";
+import { startNginx } from "./harness/nginx.js";
 import { example, WEB } from "./harness/site.js";
 
 const folder = mkdtempSync(join(tmpdir(), "custodian-site-"));
@@ -46,19 +46,7 @@ describe("behind nginx, with the settings and the server block of the operators'
       .replace(/\S+fullchain.pem/, "tls.pem")
       .replace(/\S+privkey.pem/, "tls.key")
       .replaceAll("/srv/custodian-app/1", site);
-    const temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map((kind) => `${kind}_temp_path .;`).join(" ");
-    const main = `daemon off; master_process off; pid nginx.pid; error_log stderr; events {} http { access_log off; ${temporary} ${server} }`;
-    writeFileSync(join(folder, "main.conf"), main);
-    const env = { PATH: `${process.env.PATH}:/usr/sbin` };
-    const nginx = spawn("nginx", ["-e", "stderr", "-p", folder, "-c", "main.conf"], { env, stdio: ["ignore", "ignore", "inherit"] });
-    const ended = once(nginx, "exit");
-    const started = vi.waitUntil(() => existsSync(join(folder, "nginx.pid")) || nginx.exitCode !== null, { timeout: 240_000 });
-    await Promise.race([started, ended]);
-    expect(nginx.exitCode).toBeNull();
-    return async () => {
-      nginx.kill();
-      await ended;
-    };
+    return await startNginx(folder, server);
   });
 
   test("Site_EveryFile_HasItsHeadersAndItsListedHash", async () => {

@@ -27,8 +27,13 @@ const PDF_POLICY = [
 
 /** @param path Such as `/index.html`. */
 export function headersOf(path: string, settings: Settings): Record<string, string> {
+  return headersFor(path, originsOf(settings), settings.trial);
+}
+
+/** @param origins The servers that the app may call, with blanks between them. */
+export function headersFor(path: string, origins: string, trial: boolean): Record<string, string> {
   return {
-    "Content-Security-Policy": PDF_PAGE.test(path) ? PDF_POLICY : CONTACT_WORKER.test(path) ? contactPolicy(settings) : appPolicy(settings),
+    "Content-Security-Policy": PDF_PAGE.test(path) ? PDF_POLICY : CONTACT_WORKER.test(path) ? contactPolicy(trial) : appPolicy(origins),
     "Cache-Control": HASHED_FILE.test(path) && !WORKER.test(path) ? "public, max-age=31536000, immutable" : "no-cache",
     "Cross-Origin-Opener-Policy": "same-origin",
     "Cross-Origin-Resource-Policy": "same-origin",
@@ -37,13 +42,18 @@ export function headersOf(path: string, settings: Settings): Record<string, stri
   };
 }
 
-function appPolicy(settings: Settings): string {
+/** `custody deployment make` lists them in the same order. */
+function originsOf(settings: Settings): string {
   const { login, custodians, service, vault } = serversOf(settings);
   const addresses = [
     login.issuer,
     ...settings.login_origins,
     ...[...(custodians?.nodes ?? []), ...(service?.nodes ?? []), ...(vault ? [vault] : [])].map(({ address }) => address),
   ];
+  return [...new Set(addresses.map((address) => new URL(address).origin))].join(" ");
+}
+
+function appPolicy(origins: string): string {
   return [
     "default-src 'none'",
     "script-src 'self' 'wasm-unsafe-eval'",
@@ -53,13 +63,13 @@ function appPolicy(settings: Settings): string {
     // Only the page for PDFs lets itself be framed.
     "frame-src 'self'",
     "manifest-src 'self'",
-    `connect-src 'self' ${[...new Set(addresses.map((address) => new URL(address).origin))].join(" ")}`,
+    `connect-src 'self' ${origins}`,
     "base-uri 'none'",
     "form-action 'none'",
     "frame-ancestors 'none'",
   ].join("; ");
 }
 
-function contactPolicy({ trial }: Settings): string {
+function contactPolicy(trial: boolean): string {
   return `default-src 'none'; connect-src https:${trial ? " http://localhost:*" : ""}`;
 }

@@ -1,7 +1,7 @@
 /** What a web server gives out: the built app and its settings. */
 import { readdirSync, readFileSync } from "node:fs";
 import { extname, join, relative } from "node:path";
-import { headersOf } from "../../../app/src/settings/headers.js";
+import { headersFor, headersOf } from "../../../app/src/settings/headers.js";
 import { serversOf } from "../../../app/src/settings/servers.js";
 import { parseSettings, type Settings } from "../../../app/src/settings/settings.js";
 
@@ -23,6 +23,11 @@ export const FIRST_PAGE = "/index.html";
 
 /** A home screen shows the name in this file. */
 const MANIFEST = "/manifest.json";
+
+const SETTINGS = "/settings.json";
+
+/** `custody deployment make` puts the origins of the servers in its place. */
+const BLANK = "@ORIGINS@";
 
 const TYPES: Readonly<Record<string, string>> = {
   ".bcmap": "application/x-bcmap",
@@ -62,22 +67,30 @@ export function checkSettings(json: object): CheckedSettings {
 
 /** The files, in the order of their paths. */
 export function readSite(builtApp: string, { settings, text }: CheckedSettings): SiteFile[] {
+  const contents = readApp(builtApp, text);
+  const manifest = contents.get(MANIFEST);
+  if (manifest) {
+    contents.set(MANIFEST, Buffer.from(JSON.stringify({ ...(JSON.parse(manifest.toString()) as object), name: settings.name })));
+  }
+  return filesOf(contents, (path) => headersOf(path, settings));
+}
+
+/** The same for any operator: the settings are empty, and the policy has a blank for the origins. */
+export function readTemplate(builtApp: string): SiteFile[] {
+  return filesOf(readApp(builtApp, "{}\n"), (path) => headersFor(path, BLANK, false));
+}
+
+function readApp(builtApp: string, settings: string): Map<string, Buffer> {
   const contents = new Map<string, Buffer>();
   for (const entry of readdirSync(builtApp, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile())) {
     const file = join(entry.parentPath, entry.name);
     contents.set(`/${relative(builtApp, file)}`, readFileSync(file));
   }
-  contents.set("/settings.json", Buffer.from(text));
-  const manifest = contents.get(MANIFEST);
-  if (manifest) {
-    contents.set(MANIFEST, Buffer.from(JSON.stringify({ ...(JSON.parse(manifest.toString()) as object), name: settings.name })));
-  }
+  return contents.set(SETTINGS, Buffer.from(settings));
+}
+
+function filesOf(contents: ReadonlyMap<string, Buffer>, headers: (path: string) => SiteFile["headers"]): SiteFile[] {
   return [...contents]
     .sort(([one], [other]) => (one < other ? -1 : 1))
-    .map(([path, content]) => ({
-      path,
-      content,
-      type: TYPES[extname(path)] ?? "application/octet-stream",
-      headers: headersOf(path, settings),
-    }));
+    .map(([path, content]) => ({ path, content, type: TYPES[extname(path)] ?? "application/octet-stream", headers: headers(path) }));
 }

@@ -6,16 +6,17 @@ import { nginxConfiguration } from "./nginx.js";
 
 /**
  * Writes `public/`, `nginx.conf` and `SHA256SUMS` into a new or empty folder.
+ * @param configuration Another name for `nginx.conf`.
  * @returns The SHA-256 of `SHA256SUMS`, which stands for the whole site.
  */
-export function writeSite(files: readonly SiteFile[], folder: string): string {
+export function writeSite(files: readonly SiteFile[], folder: string, configuration = "nginx.conf"): string {
   // nginx may be serving that folder, and would mix two versions.
   if (existsSync(folder) && readdirSync(folder).length > 0) {
     throw new Error(`${folder} is not empty; give each version a new folder`);
   }
   const contents: [string, Buffer | string][] = [
     ...files.map(({ path, content }): [string, Buffer] => [`public${path}`, content]),
-    ["nginx.conf", nginxConfiguration(files)],
+    [configuration, nginxConfiguration(files)],
   ];
   // The list comes last, so a folder that has it is whole.
   const list = contents.map(([name, content]) => `${sha256(content)}  ${name}\n`).join("");

@@ -3,7 +3,7 @@ import { FIRST_PAGE, type SiteFile } from "./files.js";
 /** nginx leaves out the headers of a server block in each location that has some of its own. So the operator cannot add this one there. */
 const ONLY_TLS = { "Strict-Transport-Security": "max-age=31536000" };
 
-const HEAD = `# Made by "npm run site"; see docs/operators/web-app.md. Include it in a server block whose root is the folder public.
+const HEAD = `# The headers of the web app; see docs/operators/web-app.md. Include it in a server block whose root is the folder public.
 types { }
 charset utf-8;
 gzip on;

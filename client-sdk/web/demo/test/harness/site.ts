@@ -4,7 +4,9 @@ import { ROOT } from "../../../sdk/test/harness/repository.js";
 
 export const WEB = join(ROOT, "client-sdk/web");
 
-/** The first example in this language on the operators' page. */
-export function example(language: string): string {
-  return readFileSync(join(ROOT, "docs/operators/web-app.md"), "utf8").split(`\`\`\`${language}\n`)[1]!.split("```")[0]!;
+/** The first example in this language on a page for operators. */
+export function example(language: string, page = "web-app"): string {
+  return readFileSync(join(ROOT, `docs/operators/${page}.md`), "utf8")
+    .split(`\`\`\`${language}\n`)[1]!
+    .split("```")[0]!;
 }

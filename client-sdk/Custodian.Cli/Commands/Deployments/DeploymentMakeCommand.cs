@@ -1,0 +1,117 @@
+using Custodian.Cli.Commands.Deployments.Making;
+
+namespace Custodian.Cli.Commands.Deployments;
+
+/// <summary><c>custody deployment make</c>.</summary>
+internal sealed class DeploymentMakeCommand
+{
+    private const string Details = """
+        Each run writes a new numbered folder into DIR, and points the link DIR/current at it. The folder has the files that you publish,
+        servers.json for the nodes and the vault, and the web app with its server block for nginx. Always use the same DIR: the next run
+        compares with it, and refuses changes that would cost people their keys. See docs/operators/deployment.md.
+        """;
+
+    private readonly Argument<string> _file = FileArgument.Argument<string>("FILE", "the description, deployment.json");
+
+    private readonly Option<string> _out = new("--out")
+    {
+        Description = "the folder that keeps every version of this deployment",
+        HelpName = "DIR",
+        Required = true,
+    };
+
+    private readonly Option<string> _app = new("--app")
+    {
+        Description = $"the web app, as a folder or a .tar.gz; default {AppPackage.Installed}",
+        HelpName = "PATH",
+    };
+
+    internal static Command Build(CommandEnvironment environment)
+    {
+        DeploymentMakeCommand make = new();
+        DocumentedCommand command = new("make", "write the published files, the servers' file and the site", Details)
+        {
+            make._file,
+            make._out,
+            make._app,
+        };
+        CommandBody.Attach(command, environment, (parsed, reporter, _) =>
+        {
+            make.Run(parsed, reporter);
+            return Task.CompletedTask;
+        });
+        return command;
+    }
+
+    private void Run(ParseResult parsed, Reporter reporter)
+    {
+        var description = Description.Read(parsed.GetRequiredValue(_file), InputFile.Read);
+        var output = OutputFolder.Find(parsed.GetRequiredValue(_out));
+        FormerDeployment? former = (output.FormerSetFile ?? description.From) is { } file
+            ? FormerDeployment.Read(file, isAdopted: output.FormerSetFile is null)
+            : null;
+        var deployment = Deployment.Of(description, former);
+        Dictionary<string, byte[]> files = deployment.Files();
+        if (description.App is { } app)
+        {
+            files[ServerBlock.FileName] = Encoding.UTF8.GetBytes(ServerBlock.Of(app, output.Next));
+            Site.AddTo(files, deployment, app, AppPackage.Read(parsed.GetValue(_app) ?? AppPackage.Installed));
+        }
+
+        output.Write(files);
+        reporter.Step(
+            former is null
+                ? "this is a new deployment; if people use these nodes already, remove the folder, and name their set file in set.from"
+                : $"this continues {former.File}"
+        );
+        reporter.Step(deployment.Custodians.Promise);
+        foreach (Warning warning in deployment.Warnings)
+        {
+            reporter.Warn(warning.Message, warning.Hint);
+        }
+
+        if (description.App is not null)
+        {
+            WarnOfSite(reporter, deployment, output);
+        }
+
+        Report(reporter, deployment, output);
+    }
+
+    private static void WarnOfSite(Reporter reporter, Deployment deployment, OutputFolder output)
+    {
+        if (deployment.HasOwnTrust)
+        {
+            reporter.Step("browsers ignore the cards' pins and authorities: each server needs a certificate from a public authority");
+        }
+
+        if (output.ClosedFolder() is { } closed)
+        {
+            reporter.Warn($"other users cannot enter {closed}, so nginx may not read the site", "use a folder such as /srv/custodian");
+        }
+    }
+
+    private static void Report(Reporter reporter, Deployment deployment, OutputFolder output)
+    {
+        string fingerprint = deployment.Fingerprint().OfAll;
+        string? address = deployment.Description.App is { } app ? $"{app.Origin}{ServerBlock.SetupPath}{Deployment.SetName}" : null;
+        string serve = address is null
+            ? $"publish the files of {output.Current}/{Deployment.Published} in one folder of a web server with https"
+            : $"include {output.Current}/{ServerBlock.FileName} in nginx's configuration, and reload nginx";
+        reporter.Result(
+            new JsonObject
+            {
+                ["folder"] = output.Next,
+                ["fingerprint"] = fingerprint,
+                ["setup_address"] = address,
+            },
+            $"""
+            wrote {output.Next}, with the fingerprint {fingerprint}
+            1. give {output.Current}/{Deployment.ServersName} to each server, and start or restart it
+            2. {serve}
+            3. give people the fingerprint{(address is null ? "" : $"; those who use custody run: custody setup {address}")}
+
+            """
+        );
+    }
+}

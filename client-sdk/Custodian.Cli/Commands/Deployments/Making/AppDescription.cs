@@ -1,0 +1,114 @@
+using System.Net;
+using Custodian.Protocol.Sets;
+
+namespace Custodian.Cli.Commands.Deployments.Making;
+
+/// <summary>The field <c>app</c> of <c>deployment.json</c>.</summary>
+/// <param name="Origin">The app's address as browsers send it.</param>
+/// <param name="Listen">The one address of nginx; null for all addresses of its machine.</param>
+/// <param name="Settings">The fields that go into the app's <c>settings.json</c> unchanged.</param>
+internal sealed record AppDescription(
+    string Origin,
+    IPEndPoint? Listen,
+    string Certificate,
+    string Key,
+    JsonObject Settings,
+    ImmutableArray<string> LoginOrigins,
+    SetDescription? Service
+)
+{
+    private static readonly string[] s_settings = ["name", "accent", "help", "levels", "login_origins", "stretching", "timeout_s"];
+
+    /// <param name="read">Gives the text of a card.</param>
+    internal static AppDescription Read(Section app, bool hasVault, Func<string, string> read)
+    {
+        app.Only(["address", "listen", "tls_certificate", "tls_key", "service", .. s_settings]);
+        string origin = WebOrigin.Of(
+            app.RequiredText("address", "an https address without a path, such as https://app.acme.example", text =>
+                WebOrigin.Of(text) is not null && SetRules.IsAddress(new Uri(text))
+            )
+        )!;
+        Uri address = new(origin);
+        CheckSettings(app);
+        CheckLevels(app, hasVault);
+        return new AppDescription(
+            origin,
+            ReadListen(app, address.Port),
+            ReadTlsFile(app, "tls_certificate", "tls_key") ?? $"/etc/letsencrypt/live/{address.Host}/fullchain.pem",
+            ReadTlsFile(app, "tls_key", "tls_certificate") ?? $"/etc/letsencrypt/live/{address.Host}/privkey.pem",
+            app.Copy(s_settings),
+            app.Texts("login_origins", WebOrigin.Form, text => WebOrigin.Of(text) is not null),
+            app.Part("service") is { } service ? ReadService(service, read) : null
+        );
+    }
+
+    /// <summary>The app makes these checks when it starts, in <c>settings.ts</c>. A mistake would stop it for everybody.</summary>
+    private static void CheckSettings(Section app)
+    {
+        app.RequiredText("name", "a text of 1 to 40 characters", name =>
+            name.Length <= 40 && name.Any(c => c != '\uFEFF' && !char.IsWhiteSpace(c))
+        );
+        app.Text("accent", "a colour such as #2f5fd0", text => text is ['#', .. { Length: 6 } digits] && digits.All(char.IsAsciiHexDigit));
+        app.Text("help", WebOrigin.Form, text => WebOrigin.Of(text) is not null);
+        app.Number("timeout_s", 1, 600);
+        if (app.Part("stretching")?.Only("memory_kib", "iterations", "parallelism") is { } stretching)
+        {
+            foreach (
+                (string field, int least, int most) in new[]
+                {
+                    ("memory_kib", 19_456, 1_048_576),
+                    ("iterations", 1, 16),
+                    ("parallelism", 1, 16),
+                }
+            )
+            {
+                _ = stretching.Number(field, least, most) ?? throw stretching.Wrong(field, "there");
+            }
+        }
+    }
+
+    private static void CheckLevels(Section app, bool hasVault)
+    {
+        ImmutableArray<string> levels = app.Texts("levels", "service, custodians or own", level =>
+            level is "service" or "custodians" or "own"
+        );
+        bool hasService = app.Json.ContainsKey("service");
+        if (levels.IsEmpty && app.Json.ContainsKey("levels"))
+        {
+            throw app.Wrong("levels", "a list with at least one level");
+        }
+
+        if (levels.Contains("service") && !hasService)
+        {
+            throw app.Wrong("service", "there, because levels offers it");
+        }
+
+        if (!hasVault && (hasService || levels.Contains("own")))
+        {
+            throw app.Wrong(hasService ? "service" : "levels", "left out: without a vault, the app has only custodians");
+        }
+    }
+
+    /// <summary>One operator runs a service, and can open its vaults anyway.</summary>
+    private static SetDescription ReadService(Section service, Func<string, string> read)
+    {
+        var set = SetDescription.Read(service.Only("nodes", "set_id", "threshold", "retired", "allow_shared_regions"), service, read);
+        return set with { Options = set.Options with { AllowDominantOperator = true, AllowOneNode = true } };
+    }
+
+    private static IPEndPoint? ReadListen(Section app, int port)
+    {
+        // The parser also takes "443", as the address 0.0.1.187.
+        string? text = app.Text("listen", "an IP address such as 127.0.0.1, with or without a port", given =>
+            IPEndPoint.TryParse(given, out IPEndPoint? read)
+            && given.Equals(read.Port == 0 ? read.Address.ToString() : read.ToString(), StringComparison.OrdinalIgnoreCase)
+        );
+        IPEndPoint? listen = text is null ? null : IPEndPoint.Parse(text);
+        return listen is { Port: 0 } ? new IPEndPoint(listen.Address, port) : listen;
+    }
+
+    private static string? ReadTlsFile(Section app, string field, string other) =>
+        app.Text(field, $"a file {ServerBlock.PathForm}", name => ServerBlock.Takes(app.PathOf(name))) is { } file ? app.PathOf(file)
+        : app.Json.ContainsKey(other) ? throw app.Wrong(field, $"there, because {other} is")
+        : null;
+}
