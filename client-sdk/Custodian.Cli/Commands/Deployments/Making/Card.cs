@@ -22,7 +22,7 @@ internal sealed record Card(NodeCard Node, ImmutableArray<NoteKey> LogKeys)
         }
         catch (FormatException wrong)
         {
-            throw CommandFailedException.Usage($"{file} is no node's card: {wrong.Message}", "a card is what custodian card prints");
+            throw CommandFailedException.Usage($"{file} is no node's card: {wrong.Message}", "a card is what custodian init prints");
         }
     }
 
@@ -37,7 +37,7 @@ internal sealed record Card(NodeCard Node, ImmutableArray<NoteKey> LogKeys)
     /// <param name="needed">The kinds of keys without which the other servers do not start.</param>
     internal static ImmutableArray<NoteKey> LogKeysOf(Section card, string server, params NoteKeyType[] needed)
     {
-        const string Hint = "make the card again, with the present version of the server";
+        const string Hint = "custodian card --deployment and custodian-vault card print cards with these keys";
         try
         {
             var keys = LogKeyFile.Parse(card.Part("log_keys")?.Json.ToJsonString() ?? "");
