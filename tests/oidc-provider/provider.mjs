@@ -4,6 +4,7 @@
 // CLIENTS, a JSON object { client_id: client_secret } in the environment.
 // People log in at the client "custody" with any name and password, on the provider's own pages. The client "custodian" is all that
 // a bound login needs. With RESOURCE_INDICATORS=off, the provider knows nothing of nodes. SIGNING_KEY may hold its private JWK.
+// The user new-NAME has come from another provider: their claim former_sub is NAME.
 import { generateKeyPairSync, randomBytes } from 'node:crypto';
 import { createServer } from 'node:http';
 import Provider, { errors } from 'oidc-provider';
@@ -66,6 +67,8 @@ const signingKey = () => ({
   alg: 'ES256',
 });
 
+const formerClaim = (id) => (id.startsWith('new-') ? { former_sub: id.slice('new-'.length) } : {});
+
 const server = createServer();
 server.listen(0, '127.0.0.1', () => {
   const issuer = `http://127.0.0.1:${server.address().port}`;
@@ -75,8 +78,8 @@ server.listen(0, '127.0.0.1', () => {
     jwks: { keys: [process.env.SIGNING_KEY ? JSON.parse(process.env.SIGNING_KEY) : signingKey()] },
     cookies: { keys: [randomBytes(32).toString('hex')] },
     scopes: ['openid', 'offline_access', 'custody', 'other'],
-    claims: { openid: ['sub'], email: ['email'] },
-    findAccount: (_context, id) => ({ accountId: id, claims: () => ({ sub: id, email: `${id}@acme.example` }) }),
+    claims: { openid: ['sub', 'former_sub'], email: ['email'] },
+    findAccount: (_context, id) => ({ accountId: id, claims: () => ({ sub: id, email: `${id}@acme.example`, ...formerClaim(id) }) }),
     features: {
       devInteractions: { enabled: true },
       deviceFlow: { enabled: true },

@@ -47,6 +47,21 @@ internal sealed class AccessTokens(CustodianSet set, CustodianClientOptions opti
         return token;
     }
 
+    /// <summary>A provider's token in the form that the servers take.</summary>
+    /// <param name="former">The issuer that the provider continues; null if there is none.</param>
+    /// <exception cref="LoginException">The token lacks the claim with the former subject.</exception>
+    internal static string Continued(string token, FormerIssuer? former)
+    {
+        try
+        {
+            return former?.Wrap(token) ?? token;
+        }
+        catch (FormatException unusable)
+        {
+            throw CodeFlow.Misconfigured(unusable.Message);
+        }
+    }
+
     public bool IsKept(NodeId node) => _tokens.ContainsKey(node);
 
     public void Forget(NodeId node) => _tokens.TryRemove(node, out _);

@@ -51,6 +51,9 @@ public sealed class ClientCredentialsTokens : IDisposable
     /// </summary>
     public bool SendsSecretInBody { get; init; }
 
+    /// <summary>The issuer whose accounts this provider continues, as the vault's settings have it. Default null: the login has never moved.</summary>
+    public FormerIssuer? Continues { get; init; }
+
     /// <summary>Gets a new token for one server.</summary>
     /// <param name="server">The parameters of its tokens. Without a resource, the request names the audience as <c>audience</c>.</param>
     /// <param name="cancellation">Cancels.</param>
@@ -74,7 +77,9 @@ public sealed class ClientCredentialsTokens : IDisposable
         };
         TokenResponse answer = await _http.RequestClientCredentialsTokenAsync(request, cancellation).ConfigureAwait(false);
         cancellation.ThrowIfCancellationRequested();
-        return answer is { IsError: false, AccessToken: { Length: > 0 } token } ? token : throw Explain(answer);
+        return answer is { IsError: false, AccessToken: { Length: > 0 } token }
+            ? AccessTokens.Continued(token, Continues)
+            : throw Explain(answer);
     }
 
     /// <summary>Closes the connections.</summary>

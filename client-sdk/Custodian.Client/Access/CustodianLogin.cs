@@ -37,6 +37,9 @@ public sealed class CustodianLogin
     /// </summary>
     public required string SubjectClaim { get; init; }
 
+    /// <summary>The issuer whose accounts this provider continues; null if the login has never moved.</summary>
+    public FormerIssuer? Continues { get; internal init; }
+
     /// <summary>The parameters for each node of the set.</summary>
     public required ImmutableDictionary<NodeId, NodeLogin> Nodes { get; init; }
 
@@ -97,6 +100,7 @@ public sealed class CustodianLogin
             Issuer = Issuer,
             ClientId = ClientId,
             SubjectClaim = SubjectClaim,
+            Continues = Continues,
             Nodes = Nodes.Add(server, login),
             Bound = Bound,
             FirstOfFile = First,

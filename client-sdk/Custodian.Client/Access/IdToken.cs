@@ -9,7 +9,7 @@ namespace Custodian.Client.Access;
 /// </summary>
 internal static class IdToken
 {
-    /// <summary>The user whom the token names.</summary>
+    /// <summary>The user whom the token names. After a move of the login, they keep the former issuer and subject.</summary>
     /// <param name="text">The token.</param>
     /// <param name="login">The provider and the client that it must be from and for.</param>
     /// <param name="nonce">The nonce that the device has sent.</param>
@@ -21,10 +21,12 @@ internal static class IdToken
             throw new FormatException($"it should have at most {LoginToken.LongestIdToken} characters; leave out claims such as groups");
         }
 
-        TokenClaims claims = TokenClaims.Read(text, login.SubjectClaim)
+        string claim = login.Continues?.SubjectClaim ?? login.SubjectClaim;
+        TokenClaims claims = TokenClaims.Read(text, claim)
             ?? throw new FormatException(
-                $"it should be a signed JWT with iss and {login.SubjectClaim}"
-                    + (login.SubjectClaim == "oid" ? "; oid needs the scope profile" : "")
+                $"it should be a signed JWT with iss and {claim}"
+                    + (login.Continues is null ? "" : ", which 'continues' names")
+                    + (claim == "oid" ? "; oid needs the scope profile" : "")
             );
         using var document = JsonDocument.Parse(Base64Url.DecodeFromChars(text.Split('.')[1]));
         try
@@ -32,7 +34,7 @@ internal static class IdToken
             JsonElement payload = document.RootElement;
             return Fault(payload, claims, login, nonce) is { } fault
                 ? throw new FormatException(fault)
-                : new OpenIdUser(claims.Issuer, claims.Subject, Name(payload) ?? claims.Subject);
+                : new OpenIdUser(login.Continues?.Issuer ?? claims.Issuer, claims.Subject, Name(payload) ?? claims.Subject);
         }
         catch (InvalidOperationException error)
         {

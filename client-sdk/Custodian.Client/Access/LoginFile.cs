@@ -15,7 +15,16 @@ internal sealed class LoginFile
     private const int VaultLife = 43_200;
 
     private static readonly JsonDocumentOptions Strict = new() { AllowDuplicateProperties = false };
-    private static readonly ImmutableArray<string> RootFields = ["issuer", "client_id", "scope", "subject_claim", "nodes", "bound"];
+    private static readonly ImmutableArray<string> RootFields =
+    [
+        "issuer",
+        "client_id",
+        "scope",
+        "subject_claim",
+        "nodes",
+        "bound",
+        "continues",
+    ];
     private static readonly ImmutableArray<string> BoundFields =
     [
         "issuer",
@@ -28,7 +37,9 @@ internal sealed class LoginFile
         "prompt",
         "login_life_s",
         "vault_login_life_s",
+        "continues",
     ];
+    private static readonly ImmutableArray<string> FormerFields = ["issuer", "subject_claim"];
     private static readonly ImmutableArray<string> NodeFields = ["node_id", "audience", "resource", "scope"];
 
     private readonly List<string> _mistakes = [];
@@ -65,16 +76,30 @@ internal sealed class LoginFile
 
         string? scope = Text(root, "scope", IsScopes, Scopes, isRequired: !isBound);
         string claim = Text(root, "subject_claim", claim => claim is "sub" or "oid", "sub or oid", isRequired: false) ?? "sub";
+        string issuer = Text(root, "issuer", IsIssuer, "an https address without query and fragment (http only on loopback)")!;
+        FormerIssuer? former = ReadFormer(root, issuer);
         return new CustodianLogin
         {
-            Issuer = Text(root, "issuer", IsIssuer, "an https address without query and fragment (http only on loopback)")!,
+            Issuer = issuer,
+            Continues = former,
             ClientId = Text(root, "client_id", IsPrintable, Printable)!,
             SubjectClaim = claim,
-            Bound = isBound ? ReadBound(root, scope ?? (claim == "oid" ? "openid profile" : "openid")) : null,
+            Bound = isBound ? ReadBound(root, scope ?? ((former?.SubjectClaim ?? claim) == "oid" ? "openid profile" : "openid")) : null,
             Nodes = isBound
                 ? custodians.Nodes.ToImmutableDictionary(node => node.Id, node => new NodeLogin(node.Id.Value, null, LoginToken.NodeScope))
                 : ReadNodes(root, scope ?? "", custodians),
         };
+    }
+
+    private FormerIssuer? ReadFormer(JsonElement root, string issuer)
+    {
+        const string Path = "continues";
+        return root.TryGetProperty(Path, out JsonElement former) && IsObject(former, Path, FormerFields)
+            ? new FormerIssuer(
+                Text(former, "issuer", name => IsPrintable(name) && name != issuer, "the exact iss of the former provider", path: Path)!,
+                Text(former, "subject_claim", FormerIssuer.IsClaim, FormerIssuer.ClaimForm, path: Path)!
+            )
+            : null;
     }
 
     private bool IsBound(JsonElement root)

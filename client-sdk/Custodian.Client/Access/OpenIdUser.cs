@@ -1,7 +1,7 @@
 namespace Custodian.Client;
 
 /// <summary>The user who has logged in.</summary>
-/// <param name="Issuer">The <c>iss</c> of the user's tokens.</param>
+/// <param name="Issuer">The <c>iss</c> of the user's tokens, or the former one: see <see cref="CustodianLogin.Continues"/>.</param>
 /// <param name="Subject">The claim of the tokens that names the user: see <see cref="CustodianLogin.SubjectClaim"/>.</param>
 /// <param name="Name">The name to show: the user's name or address at the provider, or the subject if the provider tells neither.</param>
 public sealed record OpenIdUser(string Issuer, string Subject, string Name);

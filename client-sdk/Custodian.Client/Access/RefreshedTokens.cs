@@ -80,7 +80,7 @@ internal sealed class RefreshedTokens(CustodianLogin login, IRefreshTokenStore s
                 await store.WriteAsync(next, CancellationToken.None).ConfigureAwait(false);
             }
 
-            return access;
+            return AccessTokens.Continued(access, login.Continues);
         }
         catch (LoginException failure) when (!failure.IsEnded && time.GetElapsedTime(begun) > LongFailure)
         {
@@ -105,7 +105,7 @@ internal sealed class RefreshedTokens(CustodianLogin login, IRefreshTokenStore s
             .RefreshAsync(made.RefreshToken, parameters)
             .WaitAsync(cancellation)
             .ConfigureAwait(false);
-        TokenClaims? claims = TokenClaims.Read(access, login.SubjectClaim);
+        TokenClaims? claims = TokenClaims.Read(AccessTokens.Continued(access, login.Continues), login.SubjectClaim);
         if (claims?.Audience != parameters.Audience)
         {
             throw new LoginException(

@@ -19,6 +19,7 @@ internal static class SetChange
         || set.MinThreshold != confirmed.MinThreshold
         || login?.Issuer != confirmedLogin?.Issuer
         || login?.SubjectClaim != confirmedLogin?.SubjectClaim
+        || login?.Continues != confirmedLogin?.Continues
         // The nodes see the ID token of a bound login. One for another client could log them in at another app.
         || login?.Bound?.Scope != confirmedLogin?.Bound?.Scope
         || (login?.IsBound == true && login.ClientId != confirmedLogin?.ClientId)

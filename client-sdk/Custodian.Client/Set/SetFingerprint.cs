@@ -58,5 +58,10 @@ internal static class SetFingerprint
         {
             content.Lp("bound").Lp(bound.Scope);
         }
+
+        if (login.Continues is { } former)
+        {
+            content.Lp("continues").Lp(former.Issuer).Lp(former.SubjectClaim);
+        }
     }
 }

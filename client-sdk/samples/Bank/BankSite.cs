@@ -41,7 +41,12 @@ public static class BankSite
             BankSettings.Required(bank, "Issuer"),
             BankSettings.Required(bank, "ClientId"),
             BankSettings.Required(bank, "ClientSecret")
-        ));
+        )
+        {
+            Continues = bank["Continues:Issuer"] is { Length: > 0 } former
+                ? new(former, BankSettings.Required(bank, "Continues:SubjectClaim"))
+                : null,
+        });
         services.AddBusinessClient(
             settings.Site,
             _ => File.ReadAllBytes(settings.RootFile),

@@ -1,5 +1,19 @@
 import { defineConfig } from "vite";
 
+/** Unlock loads the list of common passwords. Its licence goes into a file of its own, as those of the libraries do. */
+const licenceOfSecrets = {
+  name: "licence-of-secrets",
+  apply: "build",
+  transform(code, id) {
+    const notice = id.endsWith("/common-secrets.js") && /\/\*![^]*?\*\//.exec(code)?.[0];
+    if (!notice) {
+      return null;
+    }
+    this.emitFile({ type: "asset", name: "LICENSE-zxcvbn.txt", source: `${notice}\n` });
+    return { code: code.replace(notice, "/*! zxcvbn, MIT: see LICENSE-zxcvbn */"), map: null };
+  },
+};
+
 export default defineConfig({
   // The app works under any path.
   base: "./",
@@ -20,5 +34,9 @@ export default defineConfig({
     },
   },
   // Vite leaves the hints for bundlers in a worker's code, and Unlock would load them.
-  worker: { format: "es", rolldownOptions: { output: { comments: { legal: true, annotation: false, jsdoc: false } } } },
+  worker: {
+    format: "es",
+    plugins: () => [licenceOfSecrets],
+    rolldownOptions: { output: { comments: { legal: true, annotation: false, jsdoc: false } } },
+  },
 });

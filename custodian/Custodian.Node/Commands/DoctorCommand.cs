@@ -15,6 +15,7 @@ internal static class DoctorCommand
 {
     private const string Loss = "guessed attempts are free again, and users lose records that they have just stored";
 
+    /// <param name="FormerIssuers">Null if every account has its issuer.</param>
     /// <param name="Database">Null for an SQLite file that works.</param>
     /// <param name="Notices">Null if they are off.</param>
     private sealed record Report(
@@ -28,6 +29,7 @@ internal static class DoctorCommand
         string? Proof,
         HybridTlsFinding Tls,
         IReadOnlyList<IssuerReport> Issuers,
+        IReadOnlyList<IssuerFinding>? FormerIssuers,
         IReadOnlyList<DatabaseFinding>? Database,
         IReadOnlyList<NoticeFinding>? Notices,
         DeploymentReport? Deployment
@@ -216,6 +218,7 @@ internal static class DoctorCommand
         bool json
     )
     {
+        IReadOnlyList<string> former = issuers.Length == 0 ? [] : KeptClaims.FindProblems(configuration.Database, configuration.Issuers);
         var report = new Report(
             configuration.Hsm.Module,
             configuration.Hsm.TokenLabel,
@@ -227,6 +230,7 @@ internal static class DoctorCommand
             proof,
             HybridTlsFinding.OfThisMachine(),
             issuers,
+            former.Count == 0 ? null : [.. former.Select(IssuerFinding.OfAccounts)],
             database.Count == 0 ? null : database,
             notices.Length == 0 ? null : notices,
             DeploymentReport.Of(configuration)
@@ -271,7 +275,7 @@ internal static class DoctorCommand
                 : report.Deployment.Sha256 is null ? "unsure   "
                 : "ok       "
         );
-        foreach (IssuerFinding part in report.Issuers.SelectMany(issuer => issuer.Parts))
+        foreach (IssuerFinding part in report.Issuers.SelectMany(issuer => issuer.Parts).Concat(report.FormerIssuers ?? []))
         {
             text.WriteLine($"{part.Word, -7}  {part.Needed}: {part.Found}");
         }

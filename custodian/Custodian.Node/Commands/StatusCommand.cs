@@ -90,6 +90,7 @@ internal static class StatusCommand
         await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation);
         await runtime.Hsm.ProbeAsync(cancellation);
         StoreStatus store = await runtime.Store.ReadStatusAsync(cancellation);
+        warnings = [.. warnings, .. KeptClaims.FindProblems(configuration.Database, configuration.Issuers)];
         var status = new Status(
             configuration.NodeId.Value,
             [.. configuration.Sets.Select(s => s.Value)],

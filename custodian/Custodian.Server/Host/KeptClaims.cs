@@ -19,6 +19,32 @@ internal static class KeptClaims
         : database.Read(SubjectClaimTable.Read) is { IsEmpty: false } claims ? claims
         : null;
 
+    /// <summary>For <c>status</c> and <c>doctor</c>: the issuers that are missing, or why the next start would refuse these.</summary>
+    internal static IReadOnlyList<string> FindProblems(DatabaseOptions database, ImmutableArray<IssuerSettings> issuers)
+    {
+        try
+        {
+            string place = PlaceOf(database);
+            return database.Exists() && Read(database) is { } known
+                ?
+                [
+                    .. SubjectClaims
+                        .Missing(SubjectClaims.Merge(known, issuers, place), issuers)
+                        .Select(former => $"{former} {SubjectClaims.IsMissing} {place}"),
+                ]
+                : [];
+        }
+        catch (OperatorException refused)
+        {
+            return [$"the next start would fail: {refused.Message}"];
+        }
+        catch (Exception unread) when (unread is StorageException or IOException or UnauthorizedAccessException)
+        {
+            // The command's own look at the database says why.
+            return [];
+        }
+    }
+
     /// <summary>Writes the claims of a server that has none yet.</summary>
     /// <exception cref="IOException">The file cannot be written.</exception>
     /// <exception cref="StorageException">The table cannot be written.</exception>

@@ -16,7 +16,12 @@ internal sealed record NamedAccount(UInt128 Key, Rate Calls, Rate Writes, int Ca
     /// <summary>Reads <c>limits:accounts</c>. By default, each call of such an account may be a write.</summary>
     internal static ImmutableArray<NamedAccount> ReadAll(SettingsReader settings)
     {
-        HashSet<string?> issuers = [.. settings.Items("issuers").Select(item => settings.Optional($"{item}:issuer"))];
+        HashSet<string?> issuers =
+        [
+            .. settings
+                .Items("issuers")
+                .Select(item => settings.Optional($"{item}:continues:issuer") ?? settings.Optional($"{item}:issuer")),
+        ];
         List<NamedAccount> accounts = [];
         foreach (string item in settings.Items("limits:accounts"))
         {
@@ -24,7 +29,7 @@ internal sealed record NamedAccount(UInt128 Key, Rate Calls, Rate Writes, int Ca
             string subject = settings.Required($"{item}:subject", "the account's name at this issuer, usually the 'sub' of its tokens");
             if (issuer.Length > 0 && !issuers.Contains(issuer) && !settings.LacksDeployment)
             {
-                settings.Mistake($"{item}:issuer", $"is '{issuer}'; one of those in 'issuers'");
+                settings.Mistake($"{item}:issuer", $"is '{issuer}'; one of those in 'issuers', or the former one if that has 'continues'");
             }
 
             NamedAccount account = Read(settings, item, CallRates.KeyOf(issuer, subject));

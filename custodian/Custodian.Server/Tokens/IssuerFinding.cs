@@ -25,6 +25,9 @@ internal sealed record IssuerFinding(string Needed, string Found, IssuerFitness 
             _ => "UNFIT",
         };
 
+    /// <summary>A problem with the issuers of existing accounts. The operator may have dropped one on purpose, so it fails no check.</summary>
+    internal static IssuerFinding OfAccounts(string problem) => new("an issuer for all accounts", problem, IssuerFitness.Unsure);
+
     /// <summary>A provider's text for a terminal: at most 200 characters, none of them a control character.</summary>
     internal static string Printable(string? text) => string.Concat((text ?? "").Where(c => !char.IsControl(c)).Take(200));
 }

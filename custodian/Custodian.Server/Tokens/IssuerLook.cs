@@ -8,8 +8,13 @@ internal sealed record IssuerLook(string Issuer, int Keys, string? Problem)
     /// <summary>The provider's name for itself, if that is not the configured one.</summary>
     public string? OtherName { get; init; }
 
+    /// <summary>The issuer whose accounts it continues; null if it has accounts of its own.</summary>
+    public string? Continues { get; init; }
+
     /// <summary>The result in words.</summary>
-    internal string Text =>
+    internal string Text => Continues is null ? ProviderText : $"{ProviderText}; continues {Continues}";
+
+    private string ProviderText =>
         OtherName is null
             ? KeysText
             : $"{KeysText}; but the provider calls itself {SafeText.Quote(OtherName)}, and tokens with that name are rejected";
@@ -23,11 +28,15 @@ internal sealed record IssuerLook(string Issuer, int Keys, string? Problem)
         try
         {
             (string keys, string? otherName) = await ReadAsync(issuer, cancellation);
-            return new IssuerLook(issuer.Issuer, Jwks.Parse(keys).Count, null) { OtherName = otherName };
+            return new IssuerLook(issuer.Issuer, Jwks.Parse(keys).Count, null)
+            {
+                OtherName = otherName,
+                Continues = issuer.Continues?.Issuer,
+            };
         }
         catch (Exception failure) when (!cancellation.IsCancellationRequested)
         {
-            return new IssuerLook(issuer.Issuer, 0, failure.GetBaseException().Message);
+            return new IssuerLook(issuer.Issuer, 0, failure.GetBaseException().Message) { Continues = issuer.Continues?.Issuer };
         }
     }
 

@@ -17,6 +17,12 @@ internal sealed record IssuerSettings(string Issuer, string? JwksFile, string? C
     /// <summary>The rules for its bound logins; null if it has access tokens only.</summary>
     internal LoginProfile? Logins { get; init; }
 
+    /// <summary>The issuer whose accounts it continues; null if it has accounts of its own.</summary>
+    internal FormerIssuer? Continues => Tokens.Continues;
+
+    /// <summary>The issuer in the names of its users' accounts.</summary>
+    internal string AccountIssuer => Continues?.Issuer ?? Issuer;
+
     /// <summary>How long the provider may take for a document. Default 5 s.</summary>
     internal TimeSpan DocumentWait { get; init; } = TimeSpan.FromSeconds(5);
 
@@ -48,7 +54,8 @@ internal sealed record IssuerSettings(string Issuer, string? JwksFile, string? C
     internal static ImmutableArray<IssuerSettings> ReadAll(SettingsReader settings, string scope = TokenProfile.CustodyScope)
     {
         var issuers = ImmutableArray.CreateBuilder<IssuerSettings>();
-        foreach (string item in settings.Items("issuers"))
+        IReadOnlyList<string> items = settings.Items("issuers");
+        foreach (string item in items)
         {
             string issuer = settings.Required($"{item}:issuer", "the exact 'iss' of the tokens");
             var read = new IssuerSettings(issuer, settings.OptionalPath($"{item}:jwks_file"), settings.OptionalFile($"{item}:ca_file"))
@@ -80,6 +87,15 @@ internal sealed record IssuerSettings(string Issuer, string? JwksFile, string? C
         foreach (IGrouping<string, IssuerSettings> twice in issuers.GroupBy(i => i.Issuer).Where(g => g.Count() > 1))
         {
             settings.Mistake("issuers", $"'{twice.Key}' is named twice");
+        }
+
+        foreach ((string item, IssuerSettings issuer) in items.Zip(issuers))
+        {
+            string? furtherBack = issuers.FirstOrDefault(other => other.Issuer == issuer.Continues?.Issuer)?.Continues?.Issuer;
+            if (Continuation.ChainProblem(issuer, furtherBack) is { } problem)
+            {
+                settings.Mistake($"{item}:continues:issuer", problem);
+            }
         }
 
         return issuers.ToImmutable();

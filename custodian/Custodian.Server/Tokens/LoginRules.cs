@@ -13,12 +13,12 @@ internal static class LoginRules
     private static readonly long Leeway = (long)TokenRules.Leeway.TotalSeconds;
 
     /// <summary>The caller of a login whose ID token has a verified signature and issuer, or why the login is refused.</summary>
-    /// <param name="subjectClaim">The issuer's claim that names the user.</param>
+    /// <param name="naming">How the issuer's tokens name their users.</param>
     internal static AccessDecision Judge(
         LoginReading reading,
         JsonWebToken idToken,
         LoginProfile profile,
-        string subjectClaim,
+        TokenProfile naming,
         DateTimeOffset now
     )
     {
@@ -27,9 +27,9 @@ internal static class LoginRules
             return Rejected(foreign);
         }
 
-        if (TokenRules.Subject(idToken, subjectClaim) is not { } subject)
+        if (TokenRules.CallerOf(idToken, naming) is not { } caller)
         {
-            return Rejected(new FieldFault($"id_token.{subjectClaim}", $"a text of 1 to {TokenRules.LongestSubject} characters"));
+            return Rejected(TokenRules.SubjectFault(naming, "id_token."));
         }
 
         if (reading.Token is not { } token)
@@ -37,8 +37,7 @@ internal static class LoginRules
             return Rejected(reading.Fault!);
         }
 
-        var caller = new Caller(idToken.Issuer, subject);
-        if ((BindingFault(token, idToken) ?? ClaimsFault(token.Claims, caller, subjectClaim, profile.Server)) is { } fault)
+        if ((BindingFault(token, idToken) ?? ClaimsFault(token.Claims, caller, naming, profile.Server)) is { } fault)
         {
             return Rejected(fault);
         }
@@ -109,11 +108,13 @@ internal static class LoginRules
         : !token.IsSigned() ? new FieldFault("signature", "made by the key in jwk")
         : null;
 
-    private static FieldFault? ClaimsFault(LoginClaims claims, Caller caller, string subjectClaim, string server) =>
+    private static FieldFault? ClaimsFault(LoginClaims claims, Caller caller, TokenProfile naming, string server) =>
         claims.Audience != server ? new FieldFault("aud", $"{server} and nothing else")
-        : claims.Issuer != caller.Issuer ? new FieldFault("iss", "that of the ID token")
-        : claims.SubjectClaim != subjectClaim || claims.Subject != caller.Subject
-            ? new FieldFault(subjectClaim, $"that of the ID token; this server's subject_claim is {subjectClaim}")
+        : (naming.Continues is not null || claims.Issuer != caller.Issuer)
+        && Continuation.FaultOf(new Caller(claims.Issuer, claims.Subject), caller, naming) is { } moved
+            ? moved
+        : claims.SubjectClaim != naming.SubjectClaim || claims.Subject != caller.Subject
+            ? new FieldFault(naming.SubjectClaim, $"that of the ID token; this server's subject_claim is {naming.SubjectClaim}")
         : null;
 
     /// <summary>The faults that the device's clock has no part in. The ID token's own <c>exp</c> does not count.</summary>

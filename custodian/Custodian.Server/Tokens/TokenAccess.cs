@@ -57,7 +57,8 @@ internal sealed class TokenAccess(ImmutableArray<TrustedIssuer> issuers, TimePro
         }
 
         LoginReading? login = LoginToken.Read(text);
-        if (Read(login?.IdToken ?? text) is not { } token)
+        ContinuedToken? wrapper = ContinuedToken.Read(text);
+        if (Read(login?.IdToken ?? wrapper?.AccessToken ?? text) is not { } token)
         {
             return NoToken;
         }
@@ -74,7 +75,7 @@ internal sealed class TokenAccess(ImmutableArray<TrustedIssuer> issuers, TimePro
         }
 
         return !await IsSignedAsync(token, issuer, keys) ? NotSigned
-            : login is null ? JudgeAccessToken(token, issuer, keys, digest)
+            : login is null ? JudgeAccessToken(wrapper, token, issuer, keys, digest)
             : JudgeLogin(login, token, issuer, keys, digest);
     }
 
@@ -154,7 +155,13 @@ internal sealed class TokenAccess(ImmutableArray<TrustedIssuer> issuers, TimePro
         return (await Handler.ValidateTokenAsync(token, signature)).IsValid;
     }
 
-    private AccessDecision JudgeAccessToken(JsonWebToken token, TrustedIssuer issuer, IReadOnlyList<SecurityKey> keys, TokenDigest digest)
+    private AccessDecision JudgeAccessToken(
+        ContinuedToken? wrapper,
+        JsonWebToken token,
+        TrustedIssuer issuer,
+        IReadOnlyList<SecurityKey> keys,
+        TokenDigest digest
+    )
     {
         // A token for a listed client is a bare ID token, which every server has seen. It must not pass even if it has a scope, and the
         // client is named like this server.
@@ -163,7 +170,8 @@ internal sealed class TokenAccess(ImmutableArray<TrustedIssuer> issuers, TimePro
             return NotBound;
         }
 
-        AccessDecision decision = TokenRules.Judge(token, issuer.Tokens, time.GetUtcNow());
+        Caller? named = wrapper is null ? null : new Caller(wrapper.Issuer, wrapper.Subject);
+        AccessDecision decision = TokenRules.Judge(token, issuer.Tokens, time.GetUtcNow(), named);
         if (decision.Caller is not null && TokenRules.TimesOf(token) is { } times)
         {
             TimeSpan life = issuer.Tokens.LongestLife;
@@ -186,7 +194,7 @@ internal sealed class TokenAccess(ImmutableArray<TrustedIssuer> issuers, TimePro
             return NoLogins;
         }
 
-        AccessDecision decision = LoginRules.Judge(login, idToken, logins, issuer.Tokens.SubjectClaim, time.GetUtcNow());
+        AccessDecision decision = LoginRules.Judge(login, idToken, logins, issuer.Tokens, time.GetUtcNow());
         if (decision.Caller is not null && login.Token is { } token && LoginRules.TimesOf(token.Claims, idToken) is { } times)
         {
             _verified.Add(digest, new VerifiedToken(issuer, keys, now => LoginRules.RefusalOf(times, logins.Life, now) is null, decision));

@@ -27,6 +27,12 @@ internal sealed record TokenProfile
     /// <summary>The claim that names the user: <c>sub</c> or <c>oid</c>.</summary>
     internal string SubjectClaim { get; init; } = "sub";
 
+    /// <summary>The issuer whose accounts these tokens name; null if they name accounts of their own issuer.</summary>
+    internal FormerIssuer? Continues { get; init; }
+
+    /// <summary>The claim of the provider's tokens that has the account's subject.</summary>
+    internal string UserClaim => Continues?.SubjectClaim ?? SubjectClaim;
+
     /// <summary>The longest life of a token, <c>exp - iat</c>.</summary>
     internal TimeSpan LongestLife { get; init; } = TimeSpan.FromHours(1);
 
@@ -46,6 +52,7 @@ internal sealed record TokenProfile
             ScopeClaim = settings.Choice($"{issuer}:scope_claim", "scope", "scp"),
             Scope = ReadWord(settings, $"{issuer}:scope") ?? scope,
             SubjectClaim = settings.Choice($"{issuer}:subject_claim", "sub", "oid"),
+            Continues = Continuation.Read(settings, issuer),
             LongestLife = TimeSpan.FromSeconds(
                 settings.Number($"{issuer}:longest_life_s", (int)standard.LongestLife.TotalSeconds, 60, LongestLifeAllowed)
             ),

@@ -31,7 +31,8 @@ internal static class TokenRules
     ];
 
     /// <summary>The caller of a token whose signature and issuer were verified, or why the token is refused.</summary>
-    internal static AccessDecision Judge(JsonWebToken token, TokenProfile profile, DateTimeOffset now)
+    /// <param name="named">The account in the token's wrapper; null if it has none.</param>
+    internal static AccessDecision Judge(JsonWebToken token, TokenProfile profile, DateTimeOffset now, Caller? named = null)
     {
         TokenTimes? times = TimesOf(token);
         if ((FormFault(token, profile) ?? FaultOf(times, profile.LongestLife, now)) is { } fault)
@@ -39,16 +40,18 @@ internal static class TokenRules
             return Refused(RefusalReason.TokenRejected, fault);
         }
 
-        if (Subject(token, profile.SubjectClaim) is not { } subject)
+        if (CallerOf(token, profile) is not { } caller)
         {
-            return Refused(
-                RefusalReason.TokenRejected,
-                new FieldFault(profile.SubjectClaim, $"a text of 1 to {LongestSubject} characters")
-            );
+            return Refused(RefusalReason.TokenRejected, SubjectFault(profile));
+        }
+
+        if (Continuation.FaultOf(named, caller, profile) is { } other)
+        {
+            return Refused(RefusalReason.TokenRejected, other);
         }
 
         return HasScope(token, profile)
-            ? new AccessDecision(new Caller(token.Issuer, subject), null) { Login = LoginOf(token), Issued = times!.Value.Issued }
+            ? new AccessDecision(caller, null) { Login = LoginOf(token), Issued = times!.Value.Issued }
             : Refused(RefusalReason.ScopeMissing, new FieldFault(profile.ScopeClaim, $"one that includes '{profile.Scope}'"));
     }
 
@@ -103,9 +106,19 @@ internal static class TokenRules
     private static bool HasScope(JsonWebToken token, TokenProfile profile) =>
         Texts(token, profile.ScopeClaim).SelectMany(text => text.Split(' ')).Contains(profile.Scope, StringComparer.Ordinal);
 
-    /// <summary>The user that a claim names; null if it is not one text that can name an account.</summary>
-    internal static string? Subject(JsonWebToken token, string claim) =>
-        Texts(token, claim).ToList() is [{ Length: > 0 and <= LongestSubject } subject] && HasUtf8Form(subject) ? subject : null;
+    /// <summary>The user that a provider's token names; null if its claim is not one text that can name an account.</summary>
+    internal static Caller? CallerOf(JsonWebToken token, TokenProfile profile) =>
+        Texts(token, profile.UserClaim).ToList() is [{ Length: > 0 and <= LongestSubject } subject] && HasUtf8Form(subject)
+            ? new Caller(profile.Continues?.Issuer ?? token.Issuer, subject)
+            : null;
+
+    /// <summary>The fault of a token that names no user.</summary>
+    /// <param name="prefix">Goes before the claim's name.</param>
+    internal static FieldFault SubjectFault(TokenProfile profile, string prefix = "") =>
+        new(
+            prefix + profile.UserClaim,
+            $"a text of 1 to {LongestSubject} characters{(profile.Continues is null ? "" : "; this server's 'continues' names that claim")}"
+        );
 
     /// <summary>The texts of a claim: none, one, or those of a list.</summary>
     internal static IEnumerable<string> Texts(JsonWebToken token, string claim) =>

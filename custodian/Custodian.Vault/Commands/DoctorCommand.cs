@@ -159,6 +159,7 @@ internal static class DoctorCommand
         );
         return issuers
             .SelectMany(findings => findings)
+            .Concat(KeptClaims.FindProblems(configuration.Database, configuration.Issuers).Select(IssuerFinding.OfAccounts))
             .Select(f => new Part(f.Needed, f.Fitness != IssuerFitness.Unfit, f.Found, f.Fitness != IssuerFitness.Unsure));
     }
 

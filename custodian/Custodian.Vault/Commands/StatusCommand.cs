@@ -81,6 +81,7 @@ internal static class StatusCommand
         VaultIdentity identity = VaultDatabase.ReadIdentity(sql);
         VaultSchema.Current.UpTo(VaultSchema.WithRestoration).RefuseOlder(sql, "custodian-vault serve");
         key.RequireStored(sql);
+        warnings = [.. warnings, .. KeptClaims.FindProblems(database, configuration.Issuers)];
         return new Status(
             identity.Vault.Value,
             serving.Text,

@@ -167,7 +167,7 @@ internal static class EnrollCommand
         call.Progress.Pause();
         if (IsPersonThere(call) && call.State is { IsLoggedIn: true, User: { } user, Account: { } account })
         {
-            await WayToLogInQuestion.AskAsync(call.Environment, call.Reporter, user, account, cancellation);
+            await WayToLogInQuestion.AskAsync(call.Environment, call.Reporter, user, call.Login!.Issuer, account, cancellation);
         }
 
         using SecretText secret = await call.Secrets.AskNewAsync("new secret", options.AllowsWeakSecret(call.Parsed), cancellation);

@@ -106,7 +106,7 @@ internal sealed class ClientOptions
     {
         SetInput set = ReadSet(_set.Name, path);
         var login = LoginInput.Read(set, isLoginNeeded, caller.Reporter);
-        return new ClientInput(set.Set, login, FindTokens(caller)!, set.Files, State: null);
+        return new ClientInput(set.Set, login, ContinuedTokens.Of(FindTokens(caller), login)!, set.Files, State: null);
     }
 
     private async Task<ClientInput> ReadSetupAsync(Caller caller, CancellationToken cancellation)
@@ -115,7 +115,7 @@ internal sealed class ClientOptions
         SavedSetup setup = SavedSetup.Required(environment, parsed.CommandResult.Command);
         (CustodianSet saved, CustodianLogin? login) = setup.Current.Parse();
         StateFolder folder = StateFolder.Required(environment);
-        TokenSource? given = FindTokens(caller);
+        TokenSource? given = ContinuedTokens.Of(FindTokens(caller), login);
         CommandState state = new(
             folder,
             given is null

@@ -9,11 +9,13 @@ namespace Custodian.Cli.State.Keys;
 internal static class WayToLogInQuestion
 {
     /// <summary>Asks, and keeps the answer.</summary>
+    /// <param name="issuer">Where the user logs in today.</param>
     /// <exception cref="CommandFailedException">There is no terminal.</exception>
     internal static async Task AskAsync(
         CommandEnvironment environment,
         Reporter reporter,
         OpenIdUser user,
+        string issuer,
         SavedAccount account,
         CancellationToken cancellation
     )
@@ -40,7 +42,7 @@ internal static class WayToLogInQuestion
         {
             reporter.Warn(
                 "if you cannot log in without this device, nobody can give your key back when it is lost",
-                $"look for backup codes or a second key in the settings of your login, {user.Issuer}"
+                $"look for backup codes or a second key in the settings of your login, {issuer}"
             );
         }
     }

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 
 namespace Custodian.Cli.State.Logins;
 
@@ -8,13 +9,22 @@ namespace Custodian.Cli.State.Logins;
 /// <param name="RefreshToken">The text of the SDK's store. For a bound login, that is its key and its ID token.</param>
 /// <param name="User">The user who has logged in.</param>
 /// <param name="IsBound">Whether it is a bound login.</param>
-internal sealed record KeptLogin(string Issuer, string ClientId, string RefreshToken, OpenIdUser User, bool IsBound = false)
+/// <param name="Continues">The former issuer that <paramref name="User"/> was named by; null if the login has never moved.</param>
+internal sealed record KeptLogin(
+    string Issuer,
+    string ClientId,
+    string RefreshToken,
+    OpenIdUser User,
+    bool IsBound = false,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] FormerIssuer? Continues = null
+)
 {
     /// <summary>The name in the state folder.</summary>
     internal const string FileName = "refresh-token";
 
     /// <summary>Whether it was made at the login server of these custodians, in the form that they take.</summary>
-    internal bool IsAt(CustodianLogin login) => (Issuer, ClientId, IsBound) == (login.Issuer, login.ClientId, login.IsBound);
+    internal bool IsAt(CustodianLogin login) =>
+        (Issuer, ClientId, IsBound, Continues) == (login.Issuer, login.ClientId, login.IsBound, login.Continues);
 
     /// <summary>Reads the file's text; null if it has no login.</summary>
     internal static KeptLogin? Parse(string? json)

@@ -129,12 +129,14 @@ internal sealed class LoginRenewal(
     {
         NodeOutcome[] refused = [.. nodes.Values.Where(Failures.IsTokenFailure)];
         bool isClock = 2 * refused.Count(node => node.Refusal?.ClockAhead is not null) > refused.Length;
+        bool hasMoved = 2 * refused.Count(node => node.Refusal?.Field == "iss") > refused.Length;
         return new CommandFailedException(
             ExitCode.TokenRefused,
             "token_refused",
             isClock ? "your custodians refuse your login, because this device's clock is wrong" : "your custodians refuse your login",
-            isClock
-                ? "set this device's date, time and time zone, and run the command again"
+            isClock ? "set this device's date, time and time zone, and run the command again"
+                : hasMoved
+                    ? "your login server has moved: run custody setup, with the newest fingerprint; if that does not help, tell the makers of the app"
                 : "run custody login; if that does not help, tell the makers of the app"
         )
         {

@@ -26,7 +26,8 @@ internal sealed class LoginStore(StateFolder folder, CustodianLogin login, TimeP
     internal async Task KeepAsync(string token, OpenIdUser user)
     {
         using IDisposable held = await LockAsync(CancellationToken.None);
-        await _file.WriteAsync(new KeptLogin(login.Issuer, login.ClientId, token, user, login.IsBound).ToJson(), CancellationToken.None);
+        KeptLogin kept = new(login.Issuer, login.ClientId, token, user, login.IsBound, login.Continues);
+        await _file.WriteAsync(kept.ToJson(), CancellationToken.None);
     }
 
     private async Task<KeptLogin?> FindAsync(CancellationToken cancellation) =>

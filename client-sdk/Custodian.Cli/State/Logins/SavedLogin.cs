@@ -17,8 +17,12 @@ internal sealed class SavedLogin : TokenSource
     {
         _tokens = new OpenIdTokens(login, new LoginStore(folder, login, environment.Time), environment.Time);
         _reporter = reporter;
+        Issuer = login.Issuer;
         Renewal = login.IsBound && User(folder, login) is { } user ? new LoginRenewal(environment, reporter, login, _tokens, user) : null;
     }
+
+    /// <summary>Where the user logs in today. After a move of the login, their account has the name of another issuer.</summary>
+    internal string Issuer { get; }
 
     /// <summary>Makes a bound login anew; null for any other login.</summary>
     internal LoginRenewal? Renewal { get; }

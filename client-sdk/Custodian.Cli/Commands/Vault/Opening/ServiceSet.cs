@@ -25,7 +25,8 @@ internal static class ServiceSet
 
         CustodianLogin? login = given is null ? BoundLogin(setup, service.Set) : LoginInput.Read(service, isNeeded: false, caller.Reporter);
         SavedVault.RefuseCustodian(service.Set, login, vault);
-        TokenSource tokens = given ?? SavedLogin.Find(caller.Environment, login, caller.Reporter);
+        TokenSource tokens = ContinuedTokens.Of(given, login ?? setup?.Parse().Login)
+            ?? SavedLogin.Find(caller.Environment, login, caller.Reporter);
         return new ClientInput(service.Set, login, tokens, service.Files, State: null);
     }
 

@@ -196,7 +196,7 @@ internal sealed class VaultAccess
         VaultPlace place = Vault(caller).Place;
         if (Custodians.FindTokens(caller) is { } given)
         {
-            return given;
+            return ContinuedTokens.Of(given, SavedSetup.Find(environment)?.Current.Parse().Login);
         }
 
         SavedSetup setup = SavedSetup.Find(environment)

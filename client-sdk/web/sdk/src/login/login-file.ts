@@ -6,6 +6,13 @@ import type { SubjectClaim } from "../transport/token.js";
 const Printable = textThat((text) => /^[ -~]+$/.test(text), "a text of printable ASCII characters");
 const Life = wholeNumber(60, 86400);
 
+/** The issuer whose accounts a new provider continues. Accounts keep the former issuer and subject as their name. */
+export interface FormerIssuer {
+  readonly issuer: string;
+  /** The claim of the new provider's tokens that has the former subject. */
+  readonly subjectClaim: string;
+}
+
 /** How the users of a set log in, as `login.json` says. A browser takes only its short form, the bound login. */
 export class CustodianLogin {
   private constructor(
@@ -18,6 +25,8 @@ export class CustodianLogin {
     readonly prompt: string | undefined,
     /** How long nodes and vault take a login, in seconds. */
     readonly lives: { readonly custody: number; readonly vault: number },
+    /** Undefined if the login has never moved. */
+    readonly continues: FormerIssuer | undefined,
     /** @internal */
     readonly trust: TrustOptions,
   ) {}
@@ -42,12 +51,25 @@ export class CustodianLogin {
       prompt: v.optional(Printable),
       login_life_s: v.optional(Life, 3600),
       vault_login_life_s: v.optional(Life, 43200),
+      // The servers refuse a claim that users can set themselves.
+      continues: v.optional(v.strictObject({ issuer: Printable, subject_claim: Printable })),
       // Only the command line listens on a port.
       ports: v.optional(v.unknown()),
     });
     const read = readFile(form, file);
-    const scope = read.scope ?? (read.subject_claim === "oid" ? "openid profile" : "openid");
+    const former = read.continues && { issuer: read.continues.issuer, subjectClaim: read.continues.subject_claim };
+    const scope = read.scope ?? ((former?.subjectClaim ?? read.subject_claim) === "oid" ? "openid profile" : "openid");
     const lives = { custody: read.login_life_s, vault: read.vault_login_life_s };
-    return new CustodianLogin(read.issuer, read.client_id, scope, read.subject_claim, read.client_secret, read.prompt, lives, options);
+    return new CustodianLogin(
+      read.issuer,
+      read.client_id,
+      scope,
+      read.subject_claim,
+      read.client_secret,
+      read.prompt,
+      lives,
+      former,
+      options,
+    );
   }
 }

@@ -2,7 +2,7 @@ import { createStore, get, promisifyRequest, update } from "idb-keyval";
 import { LoginError } from "./errors.js";
 import type { LoginKey } from "./login-key.js";
 
-/** A user, as the identity provider names them. */
+/** A user, as the identity provider names them. After a move of the login, issuer and subject are the former ones. */
 export interface OpenIdUser {
   readonly issuer: string;
   readonly subject: string;

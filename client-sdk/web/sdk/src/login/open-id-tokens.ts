@@ -57,7 +57,9 @@ export class OpenIdTokens {
     { redirectUri, store, fetch }: OpenIdOptions,
   ) {
     this.#provider = new Provider(login, redirectUri, fetch);
-    this.#store = store ?? defaultStore(`${login.issuer} ${login.clientId}`);
+    // A saved login has its user's name, and that changes with `continues`.
+    const former = login.continues ? ` ${login.continues.issuer} ${login.continues.subjectClaim}` : "";
+    this.#store = store ?? defaultStore(`${login.issuer} ${login.clientId}${former}`);
   }
 
   /**

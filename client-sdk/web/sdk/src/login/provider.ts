@@ -48,7 +48,8 @@ export class Provider {
 
   /** Exchanges the code for the ID token, and checks that it has this login's nonce. */
   async redeem(answer: URL, { state, verifier, key }: BegunLogin): Promise<{ idToken: string; user: OpenIdUser }> {
-    const { clientSecret, subjectClaim } = this.login;
+    const { clientSecret, continues } = this.login;
+    const { subjectClaim } = continues ?? this.login;
     const server = await this.#discover();
     const tokens = await explained(async () => {
       const parameters = oauth.validateAuthResponse(server, this.#client, answer, state);
@@ -66,7 +67,7 @@ export class Provider {
     });
     const claims = oauth.getValidatedIdTokenClaims(tokens);
     const subject = claims?.[subjectClaim];
-    if (!claims || !tokens.id_token || typeof subject !== "string") {
+    if (!claims || !tokens.id_token || typeof subject !== "string" || !subject) {
       throw new LoginError("misconfigured", `the ID token has no ${subjectClaim}`);
     }
     if (tokens.id_token.length > LONGEST_ID_TOKEN) {
@@ -76,7 +77,7 @@ export class Provider {
       );
     }
     const name = [claims.email, claims.preferred_username, claims.name].find((text) => typeof text === "string") ?? subject;
-    return { idToken: tokens.id_token, user: { issuer: claims.iss, subject, name: printable(name) } };
+    return { idToken: tokens.id_token, user: { issuer: continues?.issuer ?? claims.iss, subject, name: printable(name) } };
   }
 
   async #discover(): Promise<oauth.AuthorizationServer> {

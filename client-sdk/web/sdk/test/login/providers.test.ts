@@ -1,5 +1,5 @@
 /** The login at stand-ins for providers that differ from the standard. */
-import { UnsecuredJWT } from "jose";
+import { decodeJwt, UnsecuredJWT } from "jose";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { CustodianLogin, OpenIdTokens } from "../../src/login/index.js";
 
@@ -12,7 +12,7 @@ function device(fields: Record<string, unknown> = {}, iatLagS = 0) {
     }
     const iat = Math.floor(Date.now() / 1000) - iatLagS;
     const nonce = (request!.body as URLSearchParams).get("code");
-    const payload = new UnsecuredJWT({ iss: file.issuer, sub: "anna", aud: "custodian", nonce, iat, exp: iat + 3900 })
+    const payload = new UnsecuredJWT({ iss: file.issuer, sub: "anna", former_sub: "a-1", aud: "custodian", nonce, iat, exp: iat + 3900 })
       .encode()
       .split(".")[1];
     return Response.json({ access_token: "opaque", token_type: "Bearer", id_token: `${btoa('{"alg":"RS256"}')}.${payload}.none` });
@@ -61,4 +61,20 @@ test.each([
   vi.advanceTimersByTime(1000);
 
   expect([before, await tokens.isAboutToEnd()]).toEqual([false, true]);
+});
+
+test("LogIn_AtAProviderThatContinuesAnother_NamesTheUserAsBefore", async () => {
+  const { tokens, logIn } = device({ continues: { issuer: "https://old.example", subject_claim: "former_sub" } });
+
+  await logIn();
+
+  expect(await tokens.user()).toMatchObject({ issuer: "https://old.example", subject: "a-1" });
+  expect(decodeJwt(await tokens.forNodes().token("node-1"))).toMatchObject({ iss: "https://old.example", sub: "a-1" });
+});
+
+test("LogIn_WithoutTheFormerSubject_NamesTheClaimAndLogsNobodyIn", async () => {
+  const { tokens, logIn } = device({ continues: { issuer: "https://old.example", subject_claim: "legacy_id" } });
+
+  await expect(logIn()).rejects.toMatchObject({ failure: "misconfigured", message: expect.stringContaining("legacy_id") });
+  expect(await tokens.user()).toBeUndefined();
 });
