@@ -86,6 +86,32 @@ public sealed class DeploymentChangeTests : IDisposable
     }
 
     [Fact]
+    public async Task Make_IssuerThatMoves_MustContinueTheFirstOneForGood()
+    {
+        const string First = "{'issuer':'https://login.acme.example','subject_claim':'former_sub'}";
+        await _desk.MustMakeAsync();
+        _desk.Set("login.issuer", "'https://second.example'");
+        _desk.Set("login.continues", First);
+
+        await _desk.MustMakeAsync();
+
+        JsonNode[] logins =
+        [
+            _desk.MadeJson("servers.json")["issuers"]![0]!,
+            _desk.MadeJson("published/login.json"),
+            _desk.MadeJson("site/public/settings.json")["login"]!,
+        ];
+        Assert.All(logins, login => Assert.Equal(First, login["continues"]!.ToJsonString().Replace('"', '\'')));
+        _desk.Set("login.continues", null);
+        await _desk.MustRefuseAsync("login.issuer should be https://login.acme.example:");
+        _desk.Set("login.issuer", "'https://third.example'");
+        _desk.Set("login.continues", "{ 'issuer': 'https://second.example', 'subject_claim': 'former_sub' }");
+        await _desk.MustRefuseAsync("login.continues.issuer should be https://login.acme.example:");
+        _desk.Set("login.continues", First);
+        await _desk.MustMakeAsync();
+    }
+
+    [Fact]
     public async Task Make_AnotherVault_IsRefused()
     {
         await _desk.MustMakeAsync();
