@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # Tests that the custody of the second release can handle the grants that answer a request. Anna answers a bank with this source's custody,
 # at this source's vault. The released program then lists these grants, withdraws one, and shows the history, on her device and on a new
-# one. Last, it opens a vault that the web app has moved up and given a passkey.
-# If you name the built program custody of that release, the script builds nothing.
+# one. It bears the operator's suspension and erasure. Last, it opens a vault that the web app has moved up and given a passkey.
+# If you name the built program custody of that release, the script builds nothing. Further programs, of later releases, take part in the
+# operator's acts.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(dirname "$here")
@@ -23,13 +24,17 @@ trap end EXIT
 fail() { echo "failed: $*" >&2; exit 1; }
 
 server="$root/custodian/Custodian.Vault/bin/Release/net10.0/custodian-vault" new="$root/client-sdk/Custodian.Cli/bin/Release/net10.0/custody"
-if [ $# -eq 1 ]; then
+if [ $# -gt 0 ]; then
   old=$(realpath "$1")
+  shift
 else
   old=$("$here/release.sh" "$released")/custody/custody
   quiet_build "$root/deploy/vault.slnf"
   (cd "$root/client-sdk/web" && npm run --silent build)
 fi
+
+programs=("$old")
+for later in "$@"; do programs+=("$(realpath "$later")"); done
 
 # await FILE: waits until the newest server has written this file.
 await() {
@@ -91,6 +96,28 @@ grep -q '"withdrawal"' receipt.json || fail "the receipt lacks the withdrawal"
 "$new" vault receipt verify receipt.json --keys keys.json >/dev/null
 for device in anna-phone anna-new; do shows '"withdrawn"' vault "$old" "$device" history --keys keys.json --json; done
 
+operator() { "$server" account "$@" --config server.json --issuer https://login.example --subject anna >/dev/null; }
+# fails WORDS COMMAND...
+fails() {
+  local output
+  if output=$("${@:2}" 2>&1) || [[ "$output" != *"$1"* ]]; then fail "${*:4} does not fail with '$1': $output"; fi
+}
+for program in "${programs[@]}"; do
+  operator show
+  operator suspend
+  before=$(find anna-phone -type f -exec sha256sum {} + | sort)
+  for device in anna-phone anna-unused; do fails 'has suspended this account' vault "$program" "$device" list; done
+  [ "$before" = "$(find anna-phone -type f -exec sha256sum {} + | sort)" ] || fail "the refusal has changed the device's state"
+  operator resume
+  shows 'Anna Lindqvist' vault "$program" anna-phone get Name --out -
+  operator destroy --yes
+  fails 'was deleted' vault "$program" anna-phone list
+  printf 'Anna Lindqvist' | vault "$program" anna-phone put - --name Name --restored >/dev/null
+  # A history ends with the newest checkpoint, and the vault signs one each second.
+  until history=$(vault "$program" anna-phone history --keys keys.json --json) || fail "the history is refused: $history"
+    [[ "$history" == *'"deleted"'* && "$history" == *'"what":"Name"'* ]]; do sleep 0.2; done
+done
+
 cd "$root/client-sdk/web"
 TESTS_RELEASED_CUSTODY="$old" npx vitest run app/test/lifetime.served.test.ts --reporter dot
-echo "the custody of $released handles the grants of an answer, and a vault that has moved up and has a passkey"
+echo "the custody of $released handles the grants of an answer, the operator's acts, and a vault that has moved up and has a passkey"

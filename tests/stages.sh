@@ -87,9 +87,10 @@ upgrade() {
 }
 
 released_custody() {
-  local old
+  local old third
   old=$("$here/release.sh" ff55629)
-  bash "$here/released-custody.sh" "$old/custody/custody"
+  third=$("$here/release.sh" 469ac0ce)
+  bash "$here/released-custody.sh" "$old/custody/custody" "$third/custody/custody"
 }
 
 # Three stages need the Debian packages. The first of them builds both.

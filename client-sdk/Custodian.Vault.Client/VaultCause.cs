@@ -53,4 +53,7 @@ public enum VaultCause
 
     /// <summary>An export is damaged or unsafe, or is none. Nothing was imported.</summary>
     ExportRefused,
+
+    /// <summary>The vault's operator has suspended the account. Nothing is deleted, and only the operator can end this.</summary>
+    Suspended,
 }

@@ -30,8 +30,8 @@ public enum VaultFailure
     RootIsChanging,
 
     /// <summary>
-    /// The account was deleted. If no device of its owner did that, the vault hides it. With <see cref="VaultOptions.DiscardStore"/>, the
-    /// device begins again.
+    /// The account was deleted. If neither its owner nor the operator did that, the vault hides it. With
+    /// <see cref="VaultOptions.DiscardStore"/>, the device begins again.
     /// </summary>
     AccountGone,
 
@@ -122,6 +122,7 @@ public sealed class VaultException : Exception
         {
             VaultCause.ContentTooLarge => "this is larger than the vault allows",
             VaultCause.AccountFull => "your vault is full, or has as many things or permissions as it allows",
+            VaultCause.Suspended => "the vault's operator has suspended this account",
             VaultCause.TokenRejected when outcome.Refusal is { IsLoginEnded: true } or { ClockAhead: not null } =>
                 $"the vault {outcome.Explanation}",
             VaultCause.TokenRejected when expired is { } time => string.Create(
@@ -226,6 +227,7 @@ public sealed class VaultException : Exception
                 RefusalReason.TokenRejected or RefusalReason.ScopeMissing => VaultCause.TokenRejected,
                 RefusalReason.QuotaExceeded => VaultCause.AccountFull,
                 RefusalReason.TooLarge => VaultCause.ContentTooLarge,
+                RefusalReason.WrongState => VaultCause.Suspended,
                 _ => VaultCause.Other,
             };
 

@@ -45,10 +45,13 @@ public enum GrantChange
     /// <summary>The customer deleted their account. The vault gives the receipt for 90 more days.</summary>
     AccountDeleted,
 
-    /// <summary>A reset has set the customer's account aside. The item cannot be read, and the customer cannot withdraw.</summary>
+    /// <summary>
+    /// A reset has set the customer's account aside, or the vault's operator has suspended it. The item cannot be read, and the customer
+    /// cannot withdraw.
+    /// </summary>
     AccountSetAside,
 
-    /// <summary>The account came back after a reset.</summary>
+    /// <summary>The account came back after a reset or a suspension.</summary>
     AccountBack,
 }
 

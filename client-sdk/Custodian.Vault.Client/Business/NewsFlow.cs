@@ -67,7 +67,7 @@ internal sealed class NewsFlow(BusinessAccount account, VaultOptions options)
     private static bool MayPass(Exception failure) =>
         failure
             is VaultException { IsTransient: true }
-                or VaultException { Cause: VaultCause.TokenRejected or VaultCause.ServerUntrusted }
+                or VaultException { Cause: VaultCause.TokenRejected or VaultCause.ServerUntrusted or VaultCause.Suspended }
                 or LoginException
                 or IOException
                 or HttpRequestException;

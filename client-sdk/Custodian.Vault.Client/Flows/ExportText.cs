@@ -28,7 +28,11 @@ internal static class ExportText
             """;
 
     internal static string Of(VaultHistoryEvent entry) =>
-        Line($"{Time(entry.Time)}  {entry.Event}  {entry.Attribute}  {(entry.IsBySheet ? SheetOf(entry) : entry.Other?.Name)}") + "\n";
+        Line(
+            entry.OperatorAct is { } act
+                ? $"{Time(entry.Time)}  {act}    the vault's operator"
+                : $"{Time(entry.Time)}  {entry.Event}  {entry.Attribute}  {(entry.IsBySheet ? SheetOf(entry) : entry.Other?.Name)}"
+        ) + "\n";
 
     private static string SheetOf(VaultHistoryEvent entry) =>
         entry.SheetNumber is { } number ? string.Create(CultureInfo.InvariantCulture, $"recovery sheet {number}") : "a recovery sheet";

@@ -118,11 +118,12 @@ internal sealed class HistoryFlow(VaultSession session, CustodianLogKeys? keys)
                 Moment.Of(entry.Ms),
                 entry.Event,
                 entry.Attribute,
-                entry.Version,
+                entry.Attribute is null ? 0 : entry.Version,
                 readers.GetValueOrDefault(RowOf(entry))
             )
             {
                 IsBySheet = entry.IsByPass,
+                OperatorAct = entry.Act,
                 SheetNumber =
                     entry.IsByPass && ObjectHash.TryRead(entry.Signed.Span, out ObjectHash key) ? sheets[key].FirstOrDefault() : null,
             }),

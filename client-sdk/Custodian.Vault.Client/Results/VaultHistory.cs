@@ -18,6 +18,9 @@ public sealed record VaultHistoryEvent(DateTimeOffset Time, VaultEvent Event, At
 
     /// <summary>The number of that sheet; null for other events, and once the vault no longer has the sheet's pass.</summary>
     public int? SheetNumber { get; init; }
+
+    /// <summary>What the vault's operator did; null for other events. If it is set, show it in place of <see cref="Event"/>.</summary>
+    public OperatorAct? OperatorAct { get; init; }
 }
 
 /// <summary>The history of the user's account, from the vault's log.</summary>

@@ -24,10 +24,13 @@ public enum VaultEvent : byte
     /// <summary>The account has new public keys. The first Change brings the first ones.</summary>
     KeysChanged = 6,
 
-    /// <summary>A Change brought only a new keyring, for example after a contact was added. Or a passkey or a pass was added or removed.</summary>
+    /// <summary>
+    /// A Change brought only a new keyring, for example after a contact was added. Or a passkey or a pass was added or removed. Or the
+    /// operator acted: see <see cref="OperatorAct"/>.
+    /// </summary>
     KeyringChanged = 7,
 
-    /// <summary>The owner deleted the account's data.</summary>
+    /// <summary>The account's data was deleted: by its owner, a year after a reset, or by the operator.</summary>
     Deleted = 8,
 
     /// <summary>Somebody with a token of the account asked for a reset.</summary>

@@ -9,7 +9,7 @@ namespace Custodian.Vault.Protocol;
 /// <param name="AccountRow">The name of the account's row, 32 bytes; zeros if the event is about no account.</param>
 /// <param name="OtherAccountRow">For a grant, a withdrawal or a read: the name of the other side's row, 32 bytes. Else empty.</param>
 /// <param name="Attribute">The attribute, if the event is about one.</param>
-/// <param name="Version">The attribute's version; 0 if the event is about none.</param>
+/// <param name="Version">The attribute's version; 0 if the event is about none. For an act of the operator, see <see cref="Act"/>.</param>
 /// <param name="Signed">
 /// Hash of the JWS that the event is about: manifest, grant, withdrawal, the reader's request, a slot or its removal. For other events of an
 /// owner, the hash of the Change. For the use of a pass, the hash of its public key. Empty if the vault itself acted.
@@ -41,6 +41,16 @@ internal sealed record VaultLogEntry(
 
     /// <summary>Whether it tells of the use of a sheet's pass. Every other reading has another side.</summary>
     internal bool IsByPass => Event == VaultEvent.Read && OtherAccountRow.IsEmpty;
+
+    /// <summary>
+    /// What the operator did; null for other entries. Released clients refuse a history with an event that they do not know. So an act
+    /// has a known event without an attribute, and its number in <see cref="Version"/>.
+    /// </summary>
+    internal OperatorAct? Act =>
+        Attribute is null && unchecked((OperatorAct)Version) is var act && Enum.IsDefined(act) && Event == EventOf(act) ? act : null;
+
+    /// <summary>The event of an act's entry.</summary>
+    internal static VaultEvent EventOf(OperatorAct act) => act == OperatorAct.Destroyed ? VaultEvent.Deleted : VaultEvent.KeyringChanged;
 
     internal byte[] Encode() =>
         new LengthPrefixed()

@@ -1,11 +1,19 @@
 using Custodian.Core.Rules;
 using Custodian.Node.Verify;
+using Custodian.Server.Operating;
 
 namespace Custodian.Node.Commands;
 
 /// <summary><c>custodian account show|destroy</c>.</summary>
 internal static class AccountCommand
 {
+    private const string AddTampered =
+        "nothing was changed; 'custodian verify' names what is wrong; keep a copy of the database, then add --tampered to "
+        + "destroy the account, so that its user can enrol again";
+
+    /// <summary>What the options of <c>destroy</c> ask for.</summary>
+    private sealed record Order(Func<Account, Decision<StateAnswer>> Rule, bool IsConfirmed, bool EvenIfTampered, bool Json);
+
     internal static Command Build() =>
         new("account", "Shows or destroys the records of one user at this node. Both are written to the audit log.")
         {
@@ -32,8 +40,13 @@ internal static class AccountCommand
     private static Command BuildDestroy()
     {
         var common = new CommonOptions();
-        var name = new AccountOptions(required: true);
-        var yes = new Option<bool>("--yes") { Description = "confirms the destruction; without it nothing is destroyed" };
+        var name = new AccountOptions(required: true, hasAll: true);
+        var all = new Option<bool>("--all")
+        {
+            Description =
+                "in place of --set: all of the user's accounts, sheets and addresses in every set; without --yes it only lists them",
+        };
+        Option<bool> yes = DestructionConsent.Option();
         var tampered = new Option<bool>("--tampered")
         {
             Description = "destroy the account even if somebody edited its rows; only its entries in the audit log remain",
@@ -46,23 +59,21 @@ internal static class AccountCommand
         return common.Build(
             "destroy",
             """
-            Destroys all of the user's records at this node for good. The user's other nodes keep theirs.
+            Destroys the user's records in one set at this node for good, or with --all in every set.
+            The user's other nodes keep theirs.
             PostgreSQL keeps copies of their sealed key material, which open until their seal keys are retired.
             Exit status 3: the node holds no record of this user.
             """,
-            [.. name.All, yes, tampered, forget],
+            [.. name.All, all, yes, tampered, forget],
             (parsed, configuration, cancellation) =>
             {
-                AccountName account = name.Read(parsed, configuration);
                 Func<Account, Decision<StateAnswer>> rule = parsed.GetValue(forget)
                     ? DeleteRule.ForgetForOperator
                     : DeleteRule.DecideForOperator;
-                return parsed.GetValue(yes)
-                    ? DestroyAsync(configuration, account, rule, parsed.GetValue(tampered), parsed.GetValue(common.Json), cancellation)
-                    : throw new OperatorException(
-                        "this destroys the user's records at this node for good; if you want that, add --yes",
-                        ExitCode.Usage
-                    );
+                var order = new Order(rule, parsed.GetValue(yes), parsed.GetValue(tampered), parsed.GetValue(common.Json));
+                return parsed.GetValue(all)
+                    ? DestroyAllAsync(configuration, name.ReadAllSets(parsed, configuration), order, cancellation)
+                    : DestroyAsync(configuration, name.Read(parsed, configuration), order, cancellation);
             }
         );
     }
@@ -73,10 +84,7 @@ internal static class AccountCommand
         Account account = await runtime.Store.AppendAuditAsync(id, AuditKind.ShownToOperator, cancellation);
         if (account.Records.IsEmpty && account.Tombstones.IsEmpty)
         {
-            throw new OperatorException(
-                "the node holds nothing for this user; check that --issuer and --subject are exactly those of the user's tokens",
-                ExitCode.NotFound
-            );
+            throw new OperatorException($"the node holds nothing for this user; {LoginOptions.CheckNames}", ExitCode.NotFound);
         }
 
         AccountView view = AccountView.Of(account, configuration.Attempts, runtime.Store.NowMs());
@@ -87,41 +95,91 @@ internal static class AccountCommand
     private static async Task<int> DestroyAsync(
         NodeConfiguration configuration,
         AccountName name,
-        Func<Account, Decision<StateAnswer>> rule,
-        bool evenIfTampered,
-        bool json,
+        Order order,
         CancellationToken cancellation
     )
     {
+        if (!order.IsConfirmed)
+        {
+            throw DestructionConsent.Missing("the user's records at this node");
+        }
+
         await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation);
         try
         {
-            Decision<StateAnswer> decision = await runtime.Store.DecideAsync(name, rule, cancellation);
+            Decision<StateAnswer> decision = await runtime.Store.DecideAsync(name, order.Rule, cancellation);
             if (decision.Refusal is not null)
             {
                 throw new OperatorException("the node holds no record of this user", ExitCode.NotFound);
             }
 
-            Terminal.Print(json, new { }, text => text.WriteLine("destroyed"));
+            Terminal.Print(order.Json, new { }, text => text.WriteLine("destroyed"));
             NoteCopies(configuration);
             return ExitCode.Done;
         }
         catch (StorageException tampered) when (tampered.Fault == StorageFault.Tampered)
         {
-            if (evenIfTampered)
+            if (!order.EvenIfTampered)
             {
-                int done = await DestroyTamperedAsync(runtime, name, json, cancellation);
-
-                // Only --forget still finds something here: the tombstones of all records in the audit log.
-                await runtime.Store.DecideAsync(name, rule, cancellation);
-                return done;
+                throw new OperatorException($"{tampered.Message}; {AddTampered}");
             }
 
-            throw new OperatorException(
-                $"{tampered.Message}; nothing was changed; 'custodian verify' names what is wrong; keep a copy of the database, then add --tampered to "
-                    + "destroy the account, so that its user can enrol again"
+            Destruction done = await DestroyTamperedAsync(runtime, name, order, cancellation);
+            Terminal.Print(order.Json, new { RecordRows = done.Records, ErasedParts = done.Erased }, text =>
+                text.WriteLine($"destroyed {done.Records} record rows and erased {done.Erased} sealed parts")
             );
+            NoteCopies(configuration);
+            return ExitCode.Done;
         }
+    }
+
+    /// <summary>Each account is a transaction of its own. After a crash, the same command lists and destroys those that are left.</summary>
+    private static async Task<int> DestroyAllAsync(
+        NodeConfiguration configuration,
+        AccountName[] mains,
+        Order order,
+        CancellationToken cancellation
+    )
+    {
+        await using NodeRuntime runtime = await NodeRuntime.OpenAsync(configuration, cancellation);
+        LoginHoldings held = await LoginHoldings.ReadAsync(
+            runtime.Store,
+            mains,
+            account => order.Rule(account).Refusal is null,
+            cancellation
+        );
+        Terminal.Print(order.Json, held, held.WriteTo);
+        if (!order.IsConfirmed)
+        {
+            throw DestructionConsent.Missing("all of these");
+        }
+
+        if (!order.EvenIfTampered && held.Accounts.FirstOrDefault(account => account.Records is null) is { } edited)
+        {
+            throw new OperatorException($"somebody edited the user's rows in {edited.Set}; {AddTampered}");
+        }
+
+        // Also those that were empty a moment ago: the login may have stored something since.
+        foreach (AccountName name in mains.SelectMany(main => main.FamilyNames))
+        {
+            try
+            {
+                await runtime.Store.DecideAsync(name, order.Rule, cancellation);
+            }
+            catch (StorageException tampered) when (tampered.Fault == StorageFault.Tampered && order.EvenIfTampered)
+            {
+                await DestroyTamperedAsync(runtime, name, order, cancellation);
+            }
+        }
+
+        await LoginHoldings.EraseAddressesAsync(runtime.Store, mains, cancellation);
+        if (!order.Json)
+        {
+            Console.Out.WriteLine("destroyed");
+        }
+
+        NoteCopies(configuration);
+        return ExitCode.Done;
     }
 
     /// <summary>PostgreSQL writes a new version of a row, and overwrites neither the old one nor its log.</summary>
@@ -137,7 +195,12 @@ internal static class AccountCommand
     }
 
     /// <summary>Erases only sealed parts that the HSM recognises as the account's, because an edited row may point to another's.</summary>
-    private static async Task<int> DestroyTamperedAsync(NodeRuntime runtime, AccountName name, bool json, CancellationToken cancellation)
+    private static async Task<Destruction> DestroyTamperedAsync(
+        NodeRuntime runtime,
+        AccountName name,
+        Order order,
+        CancellationToken cancellation
+    )
     {
         var check = new SealedPartCheck(runtime.Store.Node, runtime.Hsm);
         Destruction done = await runtime.Store.DestroyTamperedAsync(
@@ -146,20 +209,18 @@ internal static class AccountCommand
             new KeyNotices(runtime.Store, name),
             cancellation
         );
-        Terminal.Print(json, new { RecordRows = done.Records, ErasedParts = done.Erased }, text =>
-            text.WriteLine($"destroyed {done.Records} record rows and erased {done.Erased} sealed parts")
-        );
         if (done.Erased == 0)
         {
             Terminal.Note("found no sealed part of this account; 'custodian verify' names sealed parts that belong to no record");
         }
 
-        NoteCopies(runtime.Configuration);
         if (!done.LogIsErased)
         {
             Terminal.Note("the write-ahead log still holds the erased data until the node starts again");
         }
 
-        return ExitCode.Done;
+        // Only --forget still finds something here: the tombstones of all records in the audit log.
+        await runtime.Store.DecideAsync(name, order.Rule, cancellation);
+        return done;
     }
 }

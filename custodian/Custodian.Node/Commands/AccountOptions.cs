@@ -1,23 +1,36 @@
+using Custodian.Server.Operating;
+
 namespace Custodian.Node.Commands;
 
 /// <summary>
 /// The options that name an account by its issuer and subject. The node cannot list accounts by name, because it does not store names.
 /// </summary>
-internal sealed class AccountOptions(bool required)
+/// <param name="hasAll">Whether the command has <c>--all</c>, which takes the place of <c>--set</c>.</param>
+internal sealed class AccountOptions(bool required, bool hasAll = false)
 {
     private readonly Option<string?> _set = new("--set")
     {
         Description =
             "the set_id; with .again-1 to .again-9 what the user enrolled after starting over; with .sheet-1 to .sheet-9 a recovery sheet",
-        Required = required,
+        Required = required && !hasAll,
     };
-    private readonly Option<string?> _issuer = new("--issuer") { Description = "the 'iss' of the user's tokens", Required = required };
-    private readonly Option<string?> _subject = new("--subject") { Description = "the 'sub' of the user's tokens", Required = required };
+    private readonly LoginOptions _login = new(required);
 
-    internal IEnumerable<Option> All => [_set, _issuer, _subject];
+    internal IEnumerable<Option> All => [_set, .. _login.All];
 
-    internal bool AreGiven(ParseResult parsed) =>
-        parsed.GetValue(_set) is not null || parsed.GetValue(_issuer) is not null || parsed.GetValue(_subject) is not null;
+    internal bool AreGiven(ParseResult parsed) => parsed.GetValue(_set) is not null || _login.AreGiven(parsed);
+
+    /// <summary>The login's main account in each set that the node serves.</summary>
+    /// <exception cref="OperatorException">The options name a set.</exception>
+    internal AccountName[] ReadAllSets(ParseResult parsed, NodeConfiguration configuration) =>
+        parsed.GetValue(_set) is null && _login.Read(parsed) is { } login
+            ?
+            [
+                .. configuration
+                    .Sets.Select(set => new AccountName(set, login.Issuer, login.Subject))
+                    .OrderBy(name => name.Set.Value, StringComparer.Ordinal),
+            ]
+            : throw new OperatorException("--all destroys the user's accounts in every set; leave out --set or --all", ExitCode.Usage);
 
     /// <exception cref="OperatorException">The options do not name an account of this node.</exception>
     internal AccountName Read(ParseResult parsed, NodeConfiguration configuration)
@@ -30,8 +43,8 @@ internal sealed class AccountOptions(bool required)
             );
         }
 
-        return parsed.GetValue(_issuer) is { Length: > 0 } issuer && parsed.GetValue(_subject) is { Length: > 0 } subject
-            ? new AccountName(set, issuer, subject)
+        return _login.Read(parsed) is { } login
+            ? new AccountName(set, login.Issuer, login.Subject)
             : throw new OperatorException("give --set, --issuer and --subject together", ExitCode.Usage);
     }
 }

@@ -16,8 +16,10 @@ internal sealed record AccountName(SetId Set, string Issuer, string Subject)
     internal IEnumerable<AccountName> Sheets => Numbered(SetId.MaxSheets, Main.Set.Sheet);
 
     /// <summary>The main account, all in which the login can start over, and those of its sheets.</summary>
-    internal IEnumerable<AccountId> Family =>
-        Numbered(SetId.MaxStartOvers, Main.Set.StartOver).Concat(Sheets).Prepend(Main).Select(name => name.Id);
+    internal IEnumerable<AccountName> FamilyNames => Numbered(SetId.MaxStartOvers, Main.Set.StartOver).Concat(Sheets).Prepend(Main);
+
+    /// <summary>The ids of <see cref="FamilyNames"/>.</summary>
+    internal IEnumerable<AccountId> Family => FamilyNames.Select(name => name.Id);
 
     private IEnumerable<AccountName> Numbered(int count, Func<int, SetId?> nameOf) =>
         Enumerable.Range(1, count).Select(nameOf).OfType<SetId>().Select(set => new AccountName(set, Issuer, Subject));

@@ -19,7 +19,8 @@ internal sealed class CallPipeline(
     CallMetrics metrics,
     TimeProvider time,
     IHostApplicationLifetime lifetime,
-    ILogger<CallPipeline> logger
+    ILogger<CallPipeline> logger,
+    CallerCheck? checkCaller = null
 )
 {
     private const string Cancelled = "CANCELLED";
@@ -157,7 +158,7 @@ internal sealed class CallPipeline(
         scope.Place = http.Features.Get<Limits.CallPlace>();
 
         // A thief could have begun this call before the owner ended the login, and have sent its request only now.
-        if (ended.RefusalOf(caller, decision.Issued) is { } refusal)
+        if ((ended.RefusalOf(caller, decision.Issued) ?? (checkCaller is null ? null : await checkCaller(scope))) is { } refusal)
         {
             return refusal;
         }

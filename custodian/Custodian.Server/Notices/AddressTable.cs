@@ -74,6 +74,16 @@ internal static class AddressTable
     internal static void EndAll(Sql sql, byte[] account, long endsMs) =>
         sql.Run("UPDATE notice_addresses SET ends_ms = ?2 WHERE account = ?1 AND ends_ms = 0", account, endsMs);
 
+    /// <summary>How many rows an account has, also of addresses that were removed or have ended.</summary>
+    internal static long Count(Sql sql, byte[] account) => sql.Number("SELECT count(*) FROM notice_addresses WHERE account = ?1", account);
+
+    /// <summary>Deletes all addresses of an account now, and the mails that wait for them.</summary>
+    internal static void Erase(Sql sql, byte[] account)
+    {
+        sql.Run("DELETE FROM notice_mails WHERE address IN (SELECT id FROM notice_addresses WHERE account = ?1)", account);
+        sql.Run("DELETE FROM notice_addresses WHERE account = ?1", account);
+    }
+
     /// <summary>A keyed hash of the mailbox: its name as a person of an issuer that no token has.</summary>
     private static byte[] TagOf(ServerStore store, string address) =>
         store.NameOf(new Caller("custodian/store/1 mailbox", AddressRule.MailboxOf(address)));

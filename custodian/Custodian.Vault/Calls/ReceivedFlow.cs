@@ -90,6 +90,8 @@ internal sealed class ReceivedFlow(
             caller,
             sql =>
             {
+                // The call may have waited since before the suspension.
+                SuspensionColumn.Refuse(sql, row);
                 var events = new ReceivedAnswer(sql, row, cursor);
                 var first = new ReceivedStart { Restored = events.IsRestored, More = events.Write(spool.Add) };
                 return (first, failover.Note(sql, events.NewestEntry));

@@ -34,6 +34,8 @@ internal static class VaultServices
         services.AddSingleton<FileRemoval>();
         services.AddWitnessedLog();
         services.AddSingleton<RollbackGate>();
+        services.AddSingleton<SuspensionGate>();
+        services.AddSingleton<CallerCheck>(provider => provider.GetRequiredService<SuspensionGate>().CheckAsync);
         services.AddSingleton<FailoverGuard>();
         services.AddSingleton<LongReads>();
         services.AddSingleton<PassAccess>();

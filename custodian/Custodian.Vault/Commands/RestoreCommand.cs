@@ -38,6 +38,7 @@ internal static class RestoreCommand
             Puts a backup into a data folder that has no database. Do this only if the vault's own database is lost.
             People's devices notice that the vault lacks their changes since the backup, and show a warning. Nobody can read the attributes
             that a person shared until that person changes something: the person may have stopped sharing them after the backup.
+            A backup undoes each later 'account suspend', 'resume' and 'destroy'. Repeat those before the vault serves again.
             Without --from, accepts that the database in place is older than it was. The vault refuses Change and Read until you type
             the sentence that the command shows.
             A backup of PostgreSQL is put back with PostgreSQL's own tools. Then run this command with --mark, before a replica starts.
@@ -171,8 +172,10 @@ internal static class RestoreCommand
         }
 
         Terminal.Print(json, copied, text =>
-            text.WriteLine($"{data}  {copied.Contents} contents of {copied.Bytes} bytes; next: custodian-vault serve")
-        );
+        {
+            text.WriteLine($"{data}  {copied.Contents} contents of {copied.Bytes} bytes; next: custodian-vault serve");
+            text.WriteLine("before that, repeat each 'account suspend', 'resume' and 'destroy' since the backup");
+        });
         return ExitCode.Done;
     }
 

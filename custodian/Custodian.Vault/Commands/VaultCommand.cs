@@ -20,6 +20,7 @@ internal static class VaultCommand
           custodian-vault backup  --config vault.json --to FOLDER    copies everything, also while the vault serves
           custodian-vault restore --config vault.json --from FOLDER  puts a backup in place
           custodian-vault verify  --config vault.json             checks the database, the contents and the log
+          custodian-vault account show|suspend|resume|destroy --config vault.json   shows, locks out or erases one user
           custodian-vault log keys --config vault.json            prints the keys that verify the log
           custodian-vault move    --config vault.json --to postgres|sqlite   moves a stopped vault to the other database
           custodian-vault migrate --config vault.json             upgrades the schema in PostgreSQL, once all replicas have the new program
@@ -27,7 +28,7 @@ internal static class VaultCommand
         Environment variables (CUSTODIAN_QUOTA__ACCOUNT_MIB=10240) replace settings of the file, and --override quota:account_mib=10240
         replaces both.
 
-        Exit status: 0 success, 1 failed, 2 wrong usage or configuration, 3 nothing to accept, 4 not ready, 5 there are findings.
+        Exit status: 0 success, 1 failed, 2 wrong usage or configuration, 3 nothing found, 4 not ready, 5 there are findings.
         """;
 
     /// <summary>Runs the command line and returns the exit status.</summary>
@@ -48,6 +49,7 @@ internal static class VaultCommand
             BackupCommand.Build(),
             RestoreCommand.Build(),
             VerifyCommand.Build(),
+            AccountCommand.Build(),
             LogCommand.Build(),
             VaultMove.Build(),
             MigrateCommand.Build(new VaultOptions()),

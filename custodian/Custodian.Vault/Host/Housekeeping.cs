@@ -139,7 +139,7 @@ internal sealed partial class Housekeeping : BackgroundLoop
     {
         if (owner.IsAside(Ms(now)))
         {
-            events.TellAside(owner);
+            events.TellAside(owner, owner.ResetMs);
         }
 
         return true;

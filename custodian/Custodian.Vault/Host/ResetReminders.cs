@@ -9,10 +9,10 @@ internal sealed partial class ResetReminders(VaultStore store, TimeProvider time
 {
     private const long WeekMs = 7 * TimeSpan.MillisecondsPerDay;
 
-    /// <summary>The reset is at least a week old and not over, and so old is the last reminder. <c>?1</c> is the time.</summary>
+    /// <summary>The reset is at least a week old and running, and so old is the last reminder. <c>?1</c> is the time.</summary>
     private static readonly string IsDue = $"""
         reset_ms <> 0 AND reset_ms > ?1 AND reset_ms <= ?1 + {(long)AccountHead.ResetTime.TotalMilliseconds - WeekMs}
-        AND reminded_ms <= ?1 - {WeekMs} AND length(row) = {AccountRows.Size}
+        AND reminded_ms <= ?1 - {WeekMs} AND length(row) = {AccountRows.Size} AND suspended_ms = 0
         """;
 
     /// <summary>Each account has a write of its own. If one fails, the others go on, and the next run tries it again.</summary>

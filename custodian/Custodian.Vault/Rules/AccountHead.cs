@@ -37,4 +37,17 @@ internal sealed record AccountHead(long Id, byte[] Row, long Counter, ObjectHash
 
     /// <summary>Whether a new account may begin in its place.</summary>
     internal bool MakesWay(long nowMs) => IsAside(nowMs) && !IsReplaced;
+
+    /// <summary>
+    /// The head after a suspension. That time does not count for a reset, because the owner could not undo it meanwhile.
+    /// </summary>
+    internal AccountHead Resumed(long suspendedMs, long nowMs) =>
+        ResetMs == 0 ? this : this with { ResetMs = ResetMs + Math.Max(0, nowMs - suspendedMs) };
+
+    /// <summary>
+    /// The head after the operator's erasure. The chain goes one step on, as by the owner's deletion. So no Change for the
+    /// erased account follows it, not even one that the vault has accepted and not yet written.
+    /// </summary>
+    /// <param name="step">Stands for the hash of that step. No Change has it.</param>
+    internal AccountHead Destroyed(ObjectHash step) => this with { Counter = Counter + 1, Newest = step, Keys = [], ResetMs = 0 };
 }

@@ -67,6 +67,12 @@ internal sealed class AccountRemoval(VaultStore store, TimeProvider time)
         }
     }
 
+    /// <summary>The same for the account whose row has this key. It may be a replaced one.</summary>
+    internal async Task RunAsync(long account, CancellationToken stop)
+    {
+        while (await store.WriteAsync((sql, events) => DeleteSome(sql, events, account), stop)) { }
+    }
+
     /// <summary>
     /// The same, for a call that does not need it. If the database fails, the next hourly run goes on, and no new account begins until then.
     /// </summary>
@@ -86,11 +92,6 @@ internal sealed class AccountRemoval(VaultStore store, TimeProvider time)
     internal static bool IsGoingOn(Sql sql, long account) => sql.Finds("SELECT 1 FROM removed_accounts WHERE id = ?1", account);
 
     private static List<long> ReadListed(Sql sql) => sql.ReadAll("SELECT id FROM removed_accounts LIMIT 10000", found => found.Number(0));
-
-    private async Task RunAsync(long account, CancellationToken stop)
-    {
-        while (await store.WriteAsync((sql, events) => DeleteSome(sql, events, account), stop)) { }
-    }
 
     /// <summary>One step. Returns false if it was the last one.</summary>
     private bool DeleteSome(Sql sql, GrantEventWriter events, long account)

@@ -60,9 +60,14 @@ internal static class AccountTable
     internal static bool HasAny(Sql sql, byte[] row) =>
         sql.Finds("SELECT 1 FROM accounts WHERE row >= ?1 AND row < ?2 AND length(keys) > 0", row, EndOfReplaced(row));
 
-    /// <summary>Some of the accounts that a reset set aside before a time.</summary>
+    /// <summary>All accounts of a person, also the replaced and the deleted ones. Each has the name of its own row.</summary>
+    internal static List<AccountHead> ReadOfPerson(Sql sql, byte[] row) =>
+        Read(sql, "row >= ?1 AND row < ?2", row, EndOfReplaced(row))
+            .ConvertAll(head => head with { IsReplaced = head.Row.Length > row.Length });
+
+    /// <summary>Some of the accounts that a reset set aside before a time. Suspended ones are left out.</summary>
     internal static List<AccountHead> ReadAside(Sql sql, long beforeMs) =>
-        Read(sql, "reset_ms <> 0 AND reset_ms < ?1 LIMIT 1000", beforeMs);
+        Read(sql, $"reset_ms <> 0 AND reset_ms < ?1 AND {SuspensionColumn.IsClear(sql)} LIMIT 1000", beforeMs);
 
     internal static IEnumerable<AccountHead> ReadAll(Sql sql) =>
         Paging.Walk(-1, after => Read(sql, $"id > ?1 ORDER BY id LIMIT {Paging.Size}", after), head => head.Id);

@@ -37,10 +37,12 @@ internal sealed class ChangeWriter(
     internal long Written { get; private set; }
 
     /// <summary>Applies the Change, unless the account has changed since it was accepted.</summary>
-    /// <exception cref="RefusedException">The account has changed, an upload was forgotten, or the quota is reached.</exception>
+    /// <exception cref="RefusedException">The account has changed or is suspended, an upload is gone, or the quota is reached.</exception>
     /// <exception cref="IOException">It adds something, and the disk has less free space than the reserve.</exception>
     internal void Apply(ReadyChange ready)
     {
+        // The call may have begun before the suspension.
+        SuspensionColumn.Refuse(sql, ready.Head.Row);
         AccountHead present = AccountTable.Find(sql, ready.Head.Row);
         if (ChangeTable.HasApplied(sql, present, ready.Change.Counter, ready.Signed))
         {
@@ -148,7 +150,7 @@ internal sealed class ChangeWriter(
     private void Replace(AccountHead head, ObjectHash by)
     {
         AccountTable.Write(sql, head with { Row = [.. head.Row, .. by.ToArray()] });
-        events.TellAside(head);
+        events.TellAside(head, head.ResetMs);
         Log(head, new LoggedEvent(VaultEvent.SetAside, by));
     }
 

@@ -97,7 +97,9 @@ internal sealed class GrantEventWriter
     }
 
     /// <summary>Tells the readers of an account's grants in force that it is set aside, unless they know.</summary>
-    internal void TellAside(AccountHead owner) => TellEach(owner, $"NOT {IsToldAside}", GrantEventKind.OwnerSetAside, owner.ResetMs);
+    /// <param name="sinceMs">The time of its reset, or of its suspension.</param>
+    internal void TellAside(AccountHead owner, long sinceMs) =>
+        TellEach(owner, $"NOT {IsToldAside}", GrantEventKind.OwnerSetAside, sinceMs);
 
     /// <summary>Tells those readers that it is back.</summary>
     internal void TellBack(AccountHead owner, long nowMs) => TellEach(owner, IsToldAside, GrantEventKind.OwnerBack, nowMs);

@@ -80,13 +80,18 @@ internal sealed class GrantedReading(Sql sql, VaultLogWriter log, long nowMs)
     }
 
     /// <summary>
-    /// Finds the name of the owner's row, and whether the owner's grants count. They do not count while the account is set aside,
-    /// after it was deleted, nor from a restore or a pause by EndLogins until the owner's next Change.
+    /// Finds the name of the owner's row, and whether the owner's grants count. They do not count while the account is set aside or
+    /// suspended, after it was deleted, nor from a restore or a pause by EndLogins until the owner's next Change.
     /// </summary>
     private (byte[] Row, bool GrantsCount) FindOwner(long account)
     {
         using Rows found = sql.Query(
-            "SELECT row, length(keys) > 0 AND counter > restored_counter AND (reset_ms = 0 OR reset_ms > ?2) FROM accounts WHERE id = ?1",
+            $"""
+            SELECT row, length(keys) > 0 AND counter > restored_counter AND (reset_ms = 0 OR reset_ms > ?2) AND {SuspensionColumn.IsClear(
+                sql
+            )}
+            FROM accounts WHERE id = ?1
+            """,
             account,
             nowMs
         );

@@ -224,6 +224,7 @@ internal static class VaultPostgresTables
         ALTER TABLE slots ADD COLUMN kind BIGINT NOT NULL DEFAULT 0;
         ALTER TABLE slots ADD COLUMN pass_key BYTEA NOT NULL DEFAULT '';
         ALTER TABLE accounts ADD COLUMN reminded_ms BIGINT NOT NULL DEFAULT 0;
+        ALTER TABLE accounts ADD COLUMN suspended_ms BIGINT NOT NULL DEFAULT 0;
         CREATE TABLE indexes (
           id BIGINT PRIMARY KEY REFERENCES accounts (id),
           hash BYTEA NOT NULL,

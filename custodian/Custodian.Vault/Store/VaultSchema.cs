@@ -44,6 +44,9 @@ internal static class VaultSchema
     /// </summary>
     internal const int WithEndedLogins = 7;
 
+    /// <summary>The first schema with the <see cref="SuspensionColumn"/>.</summary>
+    internal const int WithSuspensions = 7;
+
     /// <summary>All migrations in order.</summary>
     internal static ImmutableArray<Migration> Migrations { get; } =
     [
@@ -262,6 +265,7 @@ internal static class VaultSchema
             ALTER TABLE slots ADD COLUMN kind INTEGER NOT NULL DEFAULT 0;
             ALTER TABLE slots ADD COLUMN pass_key BLOB NOT NULL DEFAULT x'';
             ALTER TABLE accounts ADD COLUMN reminded_ms INTEGER NOT NULL DEFAULT 0;
+            ALTER TABLE accounts ADD COLUMN suspended_ms INTEGER NOT NULL DEFAULT 0;
             CREATE TABLE indexes (
               id INTEGER PRIMARY KEY REFERENCES accounts (id),
               hash BLOB NOT NULL,

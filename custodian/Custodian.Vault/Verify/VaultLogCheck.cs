@@ -6,14 +6,15 @@ namespace Custodian.Vault.Service.Verify;
 internal static class VaultLogCheck
 {
     /// <summary>Adds what is wrong to the findings. A log that cannot be read is a finding, too.</summary>
+    /// <param name="follow">Gets each entry, oldest first, until one is damaged.</param>
     /// <returns>How many entries the log has.</returns>
-    internal static long Run(Sql sql, List<string> findings)
+    internal static long Run(Sql sql, List<string> findings, Action<ReadOnlyMemory<byte>>? follow = null)
     {
         long size = 0;
         try
         {
             size = VaultLogTable.Instance.ReadNewest(sql);
-            Compare(sql, size, findings);
+            Compare(sql, size, findings, follow);
         }
         catch (Exception unreadable) when (unreadable is StorageException or InvalidCastException)
         {
@@ -23,7 +24,7 @@ internal static class VaultLogCheck
         return size;
     }
 
-    private static void Compare(Sql sql, long size, List<string> findings)
+    private static void Compare(Sql sql, long size, List<string> findings, Action<ReadOnlyMemory<byte>>? follow)
     {
         TreeCheck tree = VaultLogTable.Instance.BeginCheck(sql, (where, what) => findings.Add($"the log, {where}: {what}"));
         for (long id = 1; id <= size; )
@@ -37,6 +38,7 @@ internal static class VaultLogCheck
                 }
 
                 tree.Add(entry.Id, entry.Bytes.Span);
+                follow?.Invoke(entry.Bytes);
             }
         }
 

@@ -34,13 +34,27 @@ internal sealed class VaultVerifier(DatabaseOptions database, VaultId vault)
         (long accounts, long changes) = CheckChains(sql);
         GrantEventCheck.Run(sql, _findings);
         PassCheck.Run(sql, _findings);
-        long entries = VaultLogCheck.Run(sql, _findings);
+        long entries = CheckLog(sql);
 
         // Reading the contents can take days. The database would have to keep its old rows for so long.
         sql.RollBackIfOpen();
         IWholeContents whole = Contents ?? new ContentFolder(Path.GetDirectoryName(database.Path)!);
         long contents = await ContentCheck.RunAsync(sql, whole, _findings, cancellation);
         return new VerifiedVault(accounts, changes, contents, entries, [.. _findings.Take(MostFindings)]);
+    }
+
+    /// <summary>A damaged log proves nothing about the suspensions.</summary>
+    private long CheckLog(Sql sql)
+    {
+        var suspensions = new SuspensionCheck();
+        int before = _findings.Count;
+        long entries = VaultLogCheck.Run(sql, _findings, suspensions.Follow);
+        if (_findings.Count == before)
+        {
+            suspensions.Finish(sql, _findings);
+        }
+
+        return entries;
     }
 
     private void CheckFile(Sql sql)

@@ -5,6 +5,7 @@ using Custodian.Vault.Service.Commands;
 using Custodian.Vault.Service.Log;
 using Custodian.Vault.Service.Store;
 using Custodian.Vault.Tests.Contents;
+using Custodian.Vault.Tests.Operators;
 using Custodian.Vault.Tests.Service;
 
 namespace Custodian.Vault.Tests.Replicas;
@@ -48,10 +49,13 @@ public sealed class OperatingTests : IDisposable
             Assert.Equal(1, await RunAsync(["move", "--to", "sqlite"]));
         }
 
+        Assert.Equal(0, await RunAsync(["account suspend", "--issuer", _folder.Issuer.Name, "--subject", "anna"]));
         Assert.Equal(0, await RunAsync(["move", "--to", "sqlite"]));
 
         await using ServedVault back = await ServedVault.StartAsync(_folder);
         var device = new Device(back.ClientFor("anna"), _anna);
+        Assert.Equal("WRONG_STATE", await Device.RefusalOf(() => device.OpenAsync()));
+        Assert.Equal(0, await _folder.AccountAsync("resume"));
         Assert.Equal(first.Ciphertext, (await device.ReadAsync(first.Attribute)).Content);
         Assert.Equal(second.Ciphertext, (await device.ReadAsync(second.Attribute)).Content);
         Assert.Equal([slot], (await device.GetSlotsAsync()).Slots);

@@ -28,6 +28,7 @@ public sealed class RollingUpgradeTests : IAsyncLifetime, IDisposable
             ALTER TABLE slots DROP COLUMN kind;
             ALTER TABLE slots DROP COLUMN pass_key;
             ALTER TABLE accounts DROP COLUMN reminded_ms;
+            ALTER TABLE accounts DROP COLUMN suspended_ms;
             UPDATE log_head SET schema = {Former}
             """
         );
@@ -54,6 +55,7 @@ public sealed class RollingUpgradeTests : IAsyncLifetime, IDisposable
         Assert.Equal("INVALID_REQUEST", await Device.RefusalOf(anna.AddOwnerSlotAsync));
         Assert.Equal(StatusCode.Unimplemented, (await Assert.ThrowsAsync<RpcException>(owner.EndLoginsAsync)).StatusCode);
         Assert.Equal(slots, await thief.GetSlotsAsync());
+        Assert.Equal(1, await _folder.RunAsync("account suspend", "--issuer", _folder.Issuer.Name, "--subject", "anna"));
         Assert.Equal(0, await _folder.RunAsync("verify"));
 
         Assert.Equal(0, await _folder.RunAsync("migrate"));

@@ -61,6 +61,12 @@ internal static class VaultFailures
                 "open your vault in the app, and finish the move there; or run custody vault change-root --finish FILE with this key's file, "
                     + "and --own-root if you keep it yourself. If you saw the move finish, the vault shows older data: tell the makers of the app"
             ),
+            VaultCause.Suspended => new(
+                ExitCode.Failed,
+                "account_suspended",
+                message,
+                "nothing in your vault is deleted; ask the makers of the app, or your help desk"
+            ),
             VaultCause.TooOldForSheets => new(ExitCode.Failed, "vault_too_old", message, "ask the makers of the app to update the vault"),
             VaultCause.ExportRefused => new(
                 ExitCode.Usage,
@@ -127,7 +133,7 @@ internal static class VaultFailures
                 ExitCode.NoRecord,
                 "account_gone",
                 message,
-                "if you deleted it yourself, add --restored to begin a new one; else tell the makers of the app"
+                "if you deleted it yourself or had it erased, add --restored to begin a new one; else tell the makers of the app"
             ),
             VaultFailure.WrongRoot => new(
                 ExitCode.Usage,

@@ -8,6 +8,7 @@ import { APP, type RunningServer, startNode, startVault } from "../../sdk/test/h
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { Authenticator, unlockWithPasskey } from "./harness/authenticator.js";
+import { ownVault } from "./harness/own-vault.js";
 import { BUILT } from "./harness/site.js";
 import type { Tab } from "./harness/tab.js";
 import { choose, downloaded, file, open, PASSPORT } from "./harness/things.js";
@@ -65,6 +66,30 @@ test("Release_FilledABrowserAndPostgres_ThisVersionGoesOnWithBoth", async () => 
   await open(fresh, "passport.png");
   expect((await downloaded(fresh, "Download")).content).toEqual(PASSPORT);
 }, 600_000);
+
+test("Release_AppAtTodaysVault_BearsASuspension_AndReadsItsHistory", async () => {
+  const { account } = await ownVault(app, "suspending", [APP]);
+  delete app.settings.log_keys;
+  const [person, tab] = [new Person(), await app.newDevice()];
+  app.built = join(RELEASE, "app");
+  await tab.visit();
+  await tab.signIn(person);
+  await tab.fill("New secret", SECRET);
+  await tab.press("Continue");
+  await tab.fill("Type the secret once more", SECRET);
+  await tab.press("Create my vault");
+  await tab.sees("Your vault is ready");
+
+  await account(person, "suspend");
+  await tab.page.reload();
+  await tab.fill("Your secret", SECRET);
+  await tab.press("Unlock");
+  await tab.sees("The vault refused this");
+  await account(person, "resume");
+  await tab.press("Try again");
+  await tab.press("Activity");
+  await tab.sees("It could not check the vault's word");
+});
 
 /** These are the release's words, so this must not use steps of the harness that follow today's screens. */
 async function useReleasedApp(tab: Tab, person: Person): Promise<void> {

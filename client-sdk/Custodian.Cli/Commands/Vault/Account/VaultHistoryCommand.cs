@@ -80,6 +80,16 @@ internal static class VaultHistoryCommand
             ["contact"] = entry.Other is { } other ? VaultReport.ToJson(other) : null,
             ["by_sheet"] = entry.IsBySheet,
             ["sheet"] = entry.SheetNumber,
+            ["operator_act"] = entry.OperatorAct is { } act ? NodeReport.Name(act) : null,
+        };
+
+    private static string Text(OperatorAct act) =>
+        act switch
+        {
+            OperatorAct.Suspended => "the vault's operator suspended your account",
+            OperatorAct.Resumed => "the vault's operator ended the suspension of your account",
+            OperatorAct.Shown => "the vault's operator looked at the size and state of your account",
+            _ => "the vault's operator erased your account",
         };
 
     private static string Text(VaultHistoryEvent entry, Dictionary<AttributeId, string> names, ContactNames contacts)
@@ -90,6 +100,7 @@ internal static class VaultHistoryCommand
         string sheet = entry.SheetNumber is { } number ? $"recovery sheet {number}" : "a recovery sheet";
         return entry.Event switch
         {
+            _ when entry.OperatorAct is { } act => Text(act),
             VaultEvent.Read when entry.IsBySheet =>
                 $"somebody with {sheet} {(entry.Attribute is null ? "opened your vault" : $"read {thing}")}",
             VaultEvent.Put => $"you stored {thing}, version {entry.Version}",

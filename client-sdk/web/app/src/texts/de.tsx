@@ -535,6 +535,7 @@ export const outside: Outside = {
       "Ihr Tresor wurde gelöscht",
       "Wenn Sie das nicht waren, sagen Sie es sofort dem Support. Vielleicht wurde eine alte Sicherung eingespielt.",
     ],
+    "vault.suspended": ["Der Betreiber hat Ihren Zugang gesperrt", "Nichts ist verloren. Bitte fragen Sie den Support."],
     "vault.notFound": ["Das ist nicht mehr da", "Vielleicht wurde es auf einem anderen Gerät gelöscht."],
     "vault.grantEnded": ["Das wird nicht mehr geteilt", "Die Freigabe wurde beendet oder ist abgelaufen."],
     "vault.tooLarge": ["Das ist zu groß", "Wählen Sie etwas Kleineres."],
@@ -1056,6 +1057,10 @@ export const inside: Inside = {
       "vault.resetCancelled": "Das Zurücksetzen wurde abgebrochen",
       "vault.setAside": "Ihr Tresor wurde zurückgesetzt und beiseitegelegt",
       "vault.restored": "Ihr Tresor wurde zurückgeholt",
+      "operator.suspended": "Der Betreiber hat Ihren Zugang gesperrt",
+      "operator.resumed": "Der Betreiber hat Ihren Zugang wieder freigegeben",
+      "operator.shown": "Der Betreiber hat Größe und Zustand Ihres Tresors abgefragt, ohne Ihre Dinge zu sehen",
+      "operator.destroyed": "Der Betreiber hat Ihren Tresor gelöscht",
     },
   },
 

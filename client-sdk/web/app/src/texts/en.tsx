@@ -499,6 +499,7 @@ export const outside = {
     ],
     "vault.rootIsChanging": ["Your key is being replaced", "You can read your things. To change them, finish that under Protection."],
     "vault.accountGone": ["Your vault was deleted", "If you did not do that, tell support at once. They may have restored an old backup."],
+    "vault.suspended": ["The operator has suspended your vault", "Nothing is lost. Please ask support."],
     "vault.notFound": ["That is no longer there", "It may have been deleted on another device."],
     "vault.grantEnded": ["This is no longer shared", "Its owner has stopped sharing it, or its time is over."],
     "vault.tooLarge": ["That is too large", "Choose something smaller."],
@@ -995,6 +996,10 @@ export const inside = {
       "vault.resetCancelled": "The reset was cancelled",
       "vault.setAside": "A reset set your vault aside",
       "vault.restored": "Your vault was brought back",
+      "operator.suspended": "The operator suspended your vault",
+      "operator.resumed": "The operator ended the suspension",
+      "operator.shown": "The operator looked at your vault's size and state, without seeing your things",
+      "operator.destroyed": "The operator erased your vault",
     }),
   },
 

@@ -17,6 +17,7 @@ const FOR_SUPPORT: readonly ProblemKind[] = [
   "custody.severalKeys",
   "custody.unreadable",
   "vault.refused",
+  "vault.suspended",
   "vault.untrustworthy",
   "vault.lacksChanges",
 ];

@@ -1,6 +1,7 @@
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
+import type { Person } from "../../../sdk/test/harness/person.js";
 import { PROGRAMS } from "../../../sdk/test/harness/repository.js";
 import { startVault } from "../../../sdk/test/harness/servers.js";
 import { realm } from "../../../sdk/test/harness/user.js";
@@ -13,6 +14,8 @@ export async function ownVault(app: { settings: Record<string, unknown> }, name:
   const place = (app.settings.vault = { vault_id: name, address: server.address });
   return {
     place,
+    account: (person: Person, ...words: string[]) =>
+      server.command("account", ...words, "--issuer", realm.provider, "--subject", person.name),
     backUp: () => server.command("backup", "--to", "backup"),
     restore: () =>
       server.replace(PROGRAMS.vault, async () => {

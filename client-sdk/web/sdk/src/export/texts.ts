@@ -28,9 +28,10 @@ export function textOfReceived(item: SharedItem, signed: Uint8Array | undefined)
   ].join("\n");
 }
 
-export function textOfEvent({ time: when, event, attribute = "", other, sheet }: VaultHistoryEvent): string {
+export function textOfEvent({ time: when, event, attribute = "", other, sheet, operatorAct }: VaultHistoryEvent): string {
   const bySheet = sheet && (sheet.number === undefined ? "a recovery sheet" : `recovery sheet ${sheet.number}`);
-  return `${line([time(when), event.replace(/^./, (first) => first.toUpperCase()), attribute, bySheet ?? other?.name].join("  "))}\n`;
+  const [what, who] = operatorAct ? [operatorAct, "the vault's operator"] : [event, bySheet ?? other?.name];
+  return `${line([time(when), what.replace(/^./, (first) => first.toUpperCase()), attribute, who].join("  "))}\n`;
 }
 
 /** JSON on one line, with the deceptive characters as escapes. */

@@ -11,7 +11,7 @@ export type VaultFailure =
   | "wrongRoot"
   /** Two roots open the account. A device can read; to change anything, recover the root and settle on it. */
   | "rootIsChanging"
-  /** The account was deleted. If no device of its owner did that, the vault hides it. */
+  /** The account was deleted. If neither its owner nor the operator did that, the vault hides it. */
   | "accountGone"
   | "notFound"
   /** The grant was withdrawn, has expired or has not begun. */
@@ -52,12 +52,16 @@ export type VaultCause =
   /** A recovery sheet has opened the vault, so the client only lists and reads. */
   | "openedWithSheet"
   /** The vault has no pass of this sheet. The owner has stopped or deleted the sheet, or has deleted the vault. */
-  | "passRejected";
+  | "passRejected"
+  /** The vault's operator has suspended the account. Nothing is deleted, and only the operator can end this. */
+  | "suspended";
 
 const FAILURES = new Map<string | undefined, [VaultFailure, VaultCause?]>([
   ["RECORD_NOT_FOUND", ["notFound"]],
   ["NOT_GRANTED", ["grantEnded"]],
   ["GRANT_ENDED", ["grantEnded"]],
+  // A vault has no other use for this reason.
+  ["WRONG_STATE", ["refused", "suspended"]],
   ["CHANGED", ["contended"]],
   ["TOO_LARGE", ["tooLarge", "contentTooLarge"]],
   ["QUOTA_EXCEEDED", ["tooLarge", "accountFull"]],

@@ -1,6 +1,6 @@
 /** Joins the histories of custodians and vault into one list. Pure. */
 import type { HistoryEvent, HistoryEventKind } from "@custodian/client/custody";
-import type { VaultEvent, VaultHistoryEvent } from "@custodian/client/vault";
+import type { OperatorAct, VaultEvent, VaultHistoryEvent } from "@custodian/client/vault";
 
 /** These change nothing that a person could notice. */
 const UNTOLD = ["stored", "removed", "resealed"] as const;
@@ -13,6 +13,7 @@ export type EntryKind =
   | `vault.${Exclude<VaultEvent, "keyringChanged">}`
   | "vault.readByMe"
   | "vault.passkey"
+  | `operator.${OperatorAct}`
   | `sheet.${"added" | "opened" | "read"}`
   | `service.${(typeof OF_SERVICE)[number]}`;
 
@@ -62,9 +63,12 @@ function ofKey({ time, kind, isFromThisDevice, nodes }: HistoryEvent, isOfServic
 }
 
 function ofVault(
-  { time, event, attribute, item, version, other, grants, slot, sheet, isOwnReading }: VaultHistoryEvent,
+  { time, event, attribute, item, version, other, grants, slot, sheet, operatorAct, isOwnReading }: VaultHistoryEvent,
   domains: ReadonlyMap<string, string>,
 ): Entry[] {
+  if (operatorAct) {
+    return [{ time, kind: `operator.${operatorAct}` }];
+  }
   if (sheet) {
     const kind = event === "keyringChanged" ? "sheet.added" : attribute ? "sheet.read" : "sheet.opened";
     return [{ time, kind, thing: item?.card.name || undefined, sheet: sheet.number }];

@@ -46,6 +46,10 @@ const LOOKS: Partial<Record<EntryKind, readonly [LucideIcon, Tone?]>> = {
   "sheet.read": [Eye, "warning"],
   "vault.resetAsked": [TriangleAlert, "danger"],
   "vault.setAside": [TriangleAlert, "danger"],
+  "operator.suspended": [TriangleAlert, "warning"],
+  "operator.resumed": [LockKeyholeOpen],
+  "operator.shown": [Eye],
+  "operator.destroyed": [TriangleAlert, "danger"],
 };
 
 export function Activity(): ReactNode {

@@ -5,7 +5,15 @@ import { itemOf } from "../flows/listing.js";
 import type { Hash, User } from "../formats/forms.js";
 import type { GrantId, VaultContact } from "../sharing/results.js";
 import type { VaultSlot } from "../slots/results.js";
-import type { VaultEvent, VaultHistoryEvent } from "./results.js";
+import type { OperatorAct, VaultEvent, VaultHistoryEvent } from "./results.js";
+
+/** By the `event` and the `version` of an entry without an attribute (accounts.md, section 4). */
+const ACTS = new Map<string, OperatorAct>([
+  ["keyringChanged 1", "suspended"],
+  ["keyringChanged 2", "resumed"],
+  ["keyringChanged 3", "shown"],
+  ["deleted 4", "destroyed"],
+]);
 
 /**
  * @param entries Newest first, as the result.
@@ -41,12 +49,13 @@ export function describeEntries(
       time: new Date(entry.ms),
       event: entry.event as VaultEvent,
       attribute: entry.attribute || undefined,
-      version: entry.version,
+      version: entry.attribute ? entry.version : 0,
       item: held && itemOf(held),
       other: others.get(entry.other),
       grants: about?.map(({ grant }) => grant.id) ?? [],
       slot: entry.event === "keyringChanged" ? slots.get(entry.signed) : undefined,
       sheet: isBySheet || (entry.event === "keyringChanged" && sheets.has(entry.signed)) ? { number: sheets.get(entry.signed) } : undefined,
+      operatorAct: entry.attribute ? undefined : ACTS.get(`${entry.event} ${entry.version}`),
       isOwnReading: entry.event !== "read" || (isUnexplained && isCutOff) ? undefined : isUnexplained,
     };
   });

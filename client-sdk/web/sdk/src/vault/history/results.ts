@@ -6,6 +6,9 @@ import type { VaultSlot } from "../slots/results.js";
 /** The events of vault.md, section 10. */
 export type VaultEvent = Exclude<VaultEntry["event"], "logContinued">;
 
+/** What the vault's operator did with an account (accounts.md). With `shown`, the operator saw its sizes and counts. */
+export type OperatorAct = "suspended" | "resumed" | "shown" | "destroyed";
+
 export interface VaultHistoryEvent {
   /** By the vault's clock. */
   readonly time: Date;
@@ -29,6 +32,8 @@ export interface VaultHistoryEvent {
    * added. The device knows the sheet's number only while the vault still has that pass.
    */
   readonly sheet?: { readonly number: number | undefined };
+  /** If it is set, show it in place of `event`. */
+  readonly operatorAct?: OperatorAct;
   /** For a reading: true if the user read something of others, false if a reader read the user's. Undefined if the history is too short to tell. */
   readonly isOwnReading: boolean | undefined;
 }
