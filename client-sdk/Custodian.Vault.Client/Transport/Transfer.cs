@@ -112,7 +112,7 @@ internal static class Transfer
         }
         catch (RpcException empty) when (FailureReading.ReadRefusal(empty) is { Reason: RefusalReason.InvalidRequest, Field: "start" })
         {
-            // If a connection closes as the call begins, .NET sends the request again on a new one. The messages stay with the old one.
+            // Just after a broken connection, a request can arrive without its messages. Nothing is stored then, so another try is safe.
             throw new RpcException(new Status(StatusCode.Unavailable, "the request arrived without its messages"));
         }
     }
