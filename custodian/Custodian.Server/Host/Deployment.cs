@@ -32,6 +32,15 @@ internal sealed record Deployment(string Path, DeploymentFile? Content, IReadOnl
         }
 
         Deployment deployment = Load(path, server, isVault);
+        if (deployment.Content is { } wanted && FindTakenIssuer(settings, wanted) is { } taken)
+        {
+            deployment = new Deployment(
+                path,
+                null,
+                [$"{path} continues {taken}, an issuer of this server's own settings; if you agree, take that entry out of 'issuers'"]
+            );
+        }
+
         if (deployment.Content is { } content)
         {
             AddTo(settings, content, isVault);
@@ -134,6 +143,24 @@ internal sealed record Deployment(string Path, DeploymentFile? Content, IReadOnl
                     .Select(part => char.IsAsciiDigit(part[0]) ? $"[{part}]" : $".{(isVault && part == NodeLife ? VaultLife : part)}")
             )
             .TrimStart('.');
+
+    /// <summary>
+    /// An issuer of the server's own settings whose accounts the file would open to another provider. They may be another customer's.
+    /// </summary>
+    private static string? FindTakenIssuer(SettingsReader settings, DeploymentFile content)
+    {
+        (string? Issuer, string? Continues)[] own =
+        [
+            .. settings
+                .Items("issuers")
+                .Select(item => (settings.Optional($"{item}:issuer"), settings.Optional($"{item}:continues:issuer"))),
+        ];
+        return content
+            .Issuers.Select(entry => (Issuer: entry["issuer"].Trim(), Continues: entry.GetValueOrDefault("continues:issuer")?.Trim()))
+            .Where(entry => entry.Continues is not null && !own.Contains(entry))
+            .Select(entry => entry.Continues)
+            .FirstOrDefault(former => own.Any(entry => (entry.Continues ?? entry.Issuer) == former));
+    }
 
     private static void AddTo(SettingsReader settings, DeploymentFile content, bool isVault)
     {

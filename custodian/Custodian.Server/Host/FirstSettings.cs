@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using Custodian.Server.Files;
 using Custodian.Server.Settings;
+using Custodian.Server.Tokens;
 
 namespace Custodian.Server.Host;
 
@@ -80,7 +81,9 @@ internal sealed class FirstSettings
     }
 
     /// <summary>Whether the server is made already.</summary>
-    /// <exception cref="OperatorException">New settings name a database that exists, or a folder that cannot hold one.</exception>
+    /// <exception cref="OperatorException">
+    /// New settings name a database that exists, the folder cannot hold one, or the server has lost its database.
+    /// </exception>
     internal bool FindServer(ServerSettings settings)
     {
         if (settings.Database.Exists())
@@ -94,6 +97,14 @@ internal sealed class FirstSettings
 
         if (!settings.Database.IsShared)
         {
+            // The first 'serve' writes this file. An empty database would make every user a newcomer.
+            if (File.Exists(SubjectClaims.PathIn(settings.DataFolder)))
+            {
+                throw new OperatorException(
+                    $"this server has served, and {settings.Database.Name} is missing; run '{settings.ProgramName} restore' with a backup"
+                );
+            }
+
             string folder = settings.DataFolder;
             while (!Directory.Exists(folder))
             {

@@ -15,6 +15,8 @@ namespace Custodian.Vault.Service.Commands;
 /// </summary>
 internal static class RestoreCommand
 {
+    private const string RepeatActs = "repeat each 'account suspend', 'resume' and 'destroy' since the backup";
+
     internal static Command Build()
     {
         var options = new VaultOptions();
@@ -83,6 +85,7 @@ internal static class RestoreCommand
             restore.Begin(sql, identity.CopiedMs, restore.ReadEpoch(sql));
         });
         SharedRestore.PrintMarked(configuration, restore.Read(sql)!, json);
+        Terminal.Note($"before you serve, {RepeatActs}");
         return ExitCode.Done;
     }
 
@@ -174,7 +177,7 @@ internal static class RestoreCommand
         Terminal.Print(json, copied, text =>
         {
             text.WriteLine($"{data}  {copied.Contents} contents of {copied.Bytes} bytes; next: custodian-vault serve");
-            text.WriteLine("before that, repeat each 'account suspend', 'resume' and 'destroy' since the backup");
+            text.WriteLine($"before that, {RepeatActs}");
         });
         return ExitCode.Done;
     }

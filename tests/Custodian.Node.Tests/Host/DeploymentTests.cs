@@ -84,6 +84,23 @@ public sealed class DeploymentTests : IDisposable
     }
 
     [Fact]
+    public void Load_FileThatContinuesAnIssuerOfTheOwnSettings_IsRefusedUnlessTheseSaySoToo()
+    {
+        _file["issuers"]![0]!["continues"] = new JsonObject { ["issuer"] = " https://login.example", ["subject_claim"] = "sub" };
+        Write();
+
+        Assert.Contains("continues https://login.example, an issuer of this server's own", OnlyMistake(), StringComparison.Ordinal);
+        string[] own =
+        [
+            $"issuers:1:issuer={Issuer}",
+            "issuers:1:continues:issuer=https://login.example",
+            "issuers:1:continues:subject_claim=sub",
+        ];
+        Assert.Equal("https://login.example", _settings.Load([Named, .. own]).Issuers[1].Continues!.Issuer);
+        Assert.Equal("https://login.example", _settings.Load(Named, "issuers:0:issuer=https://other.example").Issuers[1].Continues!.Issuer);
+    }
+
+    [Fact]
     public void Keys_OwnFileHasANodeToo_OnlyTheOwnOnesCountForIt()
     {
         using SketchedLog other = new SketchedLog("node-2").Grow(1);

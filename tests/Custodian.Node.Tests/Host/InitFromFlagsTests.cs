@@ -101,6 +101,17 @@ public sealed class InitFromFlagsTests : IDisposable
     }
 
     [Fact]
+    public async Task Init_RepeatedAfterAServerHasLostItsDatabase_MakesNoEmptyOne()
+    {
+        CardIn(await InitAsync());
+        _folder.Write("data/subject-claims.json", """{"https://login.example":"sub"}""");
+        File.Delete(_folder["data/custodian.db"]);
+
+        AssertSays(ExitCode.Failed, "run 'custodian restore' with a backup", await InitAsync());
+        Assert.False(File.Exists(_folder["data/custodian.db"]));
+    }
+
+    [Fact]
     public async Task Init_SettingsExist_NeverChangesThem()
     {
         CardIn(await InitAsync());
