@@ -36,6 +36,7 @@ internal static class WebServer
         WebApplication app = builder.Build();
         runtime.Map(app);
         app.MapLog();
+        app.MapCheck();
         app.MapProbes(runtime.Readiness, runtime.Settings.Name);
         Measure(app, runtime);
         return app;

@@ -17,7 +17,15 @@ internal sealed class DiscoveredIssuer : IAsyncDisposable
         builder.Logging.ClearProviders();
         builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, 0));
         _server = builder.Build();
-        _server.MapGet("/.well-known/openid-configuration", () => Results.Json(new { issuer = Name, jwks_uri = $"{Name}/keys" }));
+        _server.MapGet("/.well-known/openid-configuration", () => Results.Json(
+                new
+                {
+                    issuer = Name,
+                    jwks_uri = $"{Name}/keys",
+                    authorization_endpoint = $"{Name}/login",
+                    token_endpoint = $"{Name}/token",
+                }
+            ));
         _server.MapGet("/keys", () => Results.Text(jwks, "application/json"));
     }
 

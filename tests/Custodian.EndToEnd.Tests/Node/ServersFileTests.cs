@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace Custodian.EndToEnd.Tests.Node;
 
-/// <summary>Servers that only the flags of <c>init</c> and one <c>servers.json</c> have set up.</summary>
+/// <summary>Servers that only the flags of <c>init</c> and one <c>servers.json</c> have set up, and their check from outside.</summary>
 [Trait("Effort", "All")]
 public sealed class ServersFileTests : IAsyncLifetime, IDisposable
 {
@@ -29,7 +29,10 @@ public sealed class ServersFileTests : IAsyncLifetime, IDisposable
         );
         Expect.Says("'custody deployment make' makes it", Expect.ExitCode(2, await vault.RunAsync("serve")));
 
-        string file = ServersFile(issuer.Name, cards[..3], cards[3]);
+        // The description has no app, so the test adds its origin.
+        JsonNode made = JsonNode.Parse(await MakeAsync(issuer.Name, cards))!;
+        made["origins"] = new JsonArray(Origin);
+        string file = made.ToJsonString();
         Array.ForEach(all, server => File.WriteAllText(server["servers.json"], file));
         await Task.WhenAll(all.Select(StartAsync));
 
@@ -50,6 +53,20 @@ public sealed class ServersFileTests : IAsyncLifetime, IDisposable
         using HttpResponseMessage answer = await WitnessedNodes.Http.SendAsync(preflight);
         Assert.Equal([Origin], answer.Headers.GetValues("Access-Control-Allow-Origin"));
 
+        await UntilCheckFindsAsync();
+        Assert.Equal(
+            """{"login":null,"witnesses":["node-2.example"],"witnessed":["node-2.example"],"is_cosigned":true}""",
+            await WitnessedNodes.Http.GetStringAsync(new Uri($"{nodes[0].Address}/checkz?server=node-2.example&server=other"))
+        );
+
+        // The vault's issuer gets a last slash.
+        _running[^1].Terminate();
+        Expect.Success(await _running[^1].WaitAsync());
+        Assert.Equal(["vault.example state"], await CheckAsync());
+        File.WriteAllText(vault["servers.json"], file.Replace($"\"{issuer.Name}\"", $"\"{issuer.Name}/\"", StringComparison.Ordinal));
+        await StartAsync(vault);
+        await UntilCheckFindsAsync("vault.example issuer");
+
         Expect.Success(await nodes[0].RunAsync("keys", "rotate", "--purpose", "audit"));
         Expect.Says("servers.json lacks log keys of node-1.example", await nodes[0].RunAsync("status"));
     }
@@ -65,29 +82,44 @@ public sealed class ServersFileTests : IAsyncLifetime, IDisposable
         _folder.Dispose();
     }
 
-    private static string ServersFile(string issuer, JsonNode[] nodes, JsonNode vault)
+    /// <summary>Runs <c>custody deployment make</c>, and returns the text of servers.json.</summary>
+    private async Task<string> MakeAsync(string issuer, JsonNode[] cards)
     {
-        Array.ForEach(nodes, card => card["node"]!["ca_file"] = "ca.pem");
-        return JsonSerializer.Serialize(
+        string[] files = [.. cards.Select((card, i) => _folder.Write($"card-{i}.json", card.ToJsonString()))];
+        string description = JsonSerializer.Serialize(
             new
             {
-                issuers = new[] { new { issuer, client_ids = new JsonArray("custodian") } },
-                origins = new[] { Origin },
-                sets = new[]
-                {
-                    new
-                    {
-                        set_id = "acme",
-                        threshold = 2,
-                        allow_dominant_operator = true,
-                        nodes = nodes.Select(card => card["node"]),
-                    },
-                },
-                authorities = new Dictionary<string, JsonNode?> { ["ca.pem"] = vault["ca"] },
-                log_keys = nodes.SelectMany(card => card["log_keys"]!.AsObject()).ToDictionary(),
-                vault = new { vault_id = vault["vault"]!["vault_id"], log_keys = vault["log_keys"] },
+                login = new { issuer, client_id = "custodian" },
+                set = new { allow_dominant_operator = true },
+                nodes = files[..^1],
+                vault = files[^1],
             }
         );
+        Expect.Success(await CustodyAsync("make", _folder.Write("deployment.json", description), "--out", _folder["out"]));
+        return File.ReadAllText(_folder["out/current/servers.json"]);
+    }
+
+    private static Task<ProcessOutcome> CustodyAsync(params string[] command) =>
+        ChildProcess.RunAsync(
+            Programs.Custody,
+            ["deployment", .. command],
+            new Dictionary<string, string> { ["CUSTODY_TIMEOUT"] = $"{Patience.Limit.TotalSeconds}" }
+        );
+
+    /// <summary>The place and the part of each finding of <c>custody deployment check</c> that is wrong.</summary>
+    private async Task<string[]> CheckAsync()
+    {
+        ProcessOutcome outcome = await CustodyAsync("check", _folder["out"], "--json");
+        JsonArray findings = JsonNode.Parse(outcome.Output)!["findings"]!.AsArray();
+        string[] wrong = [.. findings.Where(row => (string?)row!["verdict"] == "wrong").Select(row => $"{row!["place"]} {row["part"]}")];
+        Expect.ExitCode(wrong.Length == 0 ? 0 : 1, outcome);
+        return wrong;
+    }
+
+    private Task UntilCheckFindsAsync(params string[] wrong)
+    {
+        string[] found = [];
+        return WitnessedNodes.UntilAsync(async () => (found = await CheckAsync()).SequenceEqual(wrong), () => string.Join(", ", found));
     }
 
     private static List<string> LogsHeldBy(Server node)

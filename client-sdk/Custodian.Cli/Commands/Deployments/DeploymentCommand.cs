@@ -4,8 +4,9 @@ namespace Custodian.Cli.Commands.Deployments;
 internal static class DeploymentCommand
 {
     internal static Command Build(CommandEnvironment environment) =>
-        new("deployment", "for operators: make the files of servers and web app from one description")
+        new("deployment", "for operators: make the files of servers and web app from one description, and check what runs")
         {
             DeploymentMakeCommand.Build(environment),
+            DeploymentCheckCommand.Build(environment),
         };
 }
