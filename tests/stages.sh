@@ -56,6 +56,7 @@ script released-custody "the custody of the second release, at today's vault" re
 script released-sheets "the custody of the third release, at a vault that recovery sheets have opened" released_sheets
 script native "custody as a native program" native
 script debian "the Debian packages under systemd; needs root" debian
+script organisation "the page for one organisation, command by command, on six systems; needs root" organisation
 script container "the container images, with the Kubernetes manifests; needs root" container
 
 run_whole() { TESTS_EFFORT=whole bash "$here/run.sh" --no-build "$@"; }
@@ -93,7 +94,7 @@ released_custody() {
   bash "$here/released-custody.sh" "$old/custody/custody" "$third/custody/custody"
 }
 
-# Three stages need the Debian packages. The first of them builds both.
+# Several stages need the Debian packages of node and vault. The first of them builds both.
 build_packages() {
   packages="$work/packages"
   compgen -G "$packages/custodian_*.deb" || "$root/deploy/package.sh" --out "$packages"
@@ -114,5 +115,13 @@ with_packages() {
 }
 
 debian() { with_packages debian.sh; }
+
+organisation() {
+  [ "$(id -u)" -eq 0 ] || exec bash "$here/one-organisation.sh"
+  build_packages
+  "$root/deploy/package.sh" --client --out "$packages"
+  "$root/deploy/package.sh" --app --out "$packages"
+  bash "$here/one-organisation.sh" "$packages"
+}
 
 container() { with_packages container.sh; }

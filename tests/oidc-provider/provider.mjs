@@ -5,6 +5,7 @@
 // People log in at the client "custody" with any name and password, on the provider's own pages. The client "custodian" is all that
 // a bound login needs. With RESOURCE_INDICATORS=off, the provider knows nothing of nodes. SIGNING_KEY may hold its private JWK.
 // The user new-NAME has come from another provider: their claim former_sub is NAME.
+// Behind a proxy, ISSUER is its name. APP is a further redirect address of the client "custodian".
 import { generateKeyPairSync, randomBytes } from 'node:crypto';
 import { createServer } from 'node:http';
 import Provider, { errors } from 'oidc-provider';
@@ -30,7 +31,7 @@ const custodian = {
   client_id: 'custodian',
   token_endpoint_auth_method: 'none',
   application_type: 'native',
-  redirect_uris: ['http://127.0.0.1/'],
+  redirect_uris: ['http://127.0.0.1/', ...(process.env.APP ? [process.env.APP] : [])],
 };
 
 // The provider answers a page by CORS if its origin is that of a redirect address.
@@ -72,7 +73,7 @@ const formerClaim = (id) => (id.startsWith('new-') ? { former_sub: id.slice('new
 const server = createServer();
 server.listen(0, '127.0.0.1', () => {
   const issuer = `http://127.0.0.1:${server.address().port}`;
-  const provider = new Provider(issuer, {
+  const provider = new Provider(process.env.ISSUER ?? issuer, {
     clients: [custody, custodian, web, ...Object.entries(JSON.parse(process.env.CLIENTS)).map(client)],
     clientDefaults: { id_token_signed_response_alg: 'ES256' },
     jwks: { keys: [process.env.SIGNING_KEY ? JSON.parse(process.env.SIGNING_KEY) : signingKey()] },
@@ -88,6 +89,7 @@ server.listen(0, '127.0.0.1', () => {
       resourceIndicators: process.env.RESOURCE_INDICATORS === 'off' ? { enabled: false } : resourceIndicators,
     },
   });
+  provider.proxy = process.env.ISSUER !== undefined;
   provider.on('server_error', (_context, error) => console.error(error));
   server.on('request', provider.callback());
   console.log(issuer);
