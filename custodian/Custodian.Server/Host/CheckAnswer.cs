@@ -8,12 +8,18 @@ namespace Custodian.Server.Host;
 internal static class CheckAnswer
 {
     internal static void MapCheck(this WebApplication app) =>
-        app.MapGet(ServerFacts.Path, context =>
-                Results.Text(FactsOf(app.Services, context.Request.Query).ToJson(), "application/json").ExecuteAsync(context)
-            )
+        app.MapGet(ServerFacts.Path, async context =>
+            {
+                ServerFacts facts = await FactsOfAsync(app.Services, context.Request.Query, context.RequestAborted);
+                await Results.Text(facts.ToJson(), "application/json").ExecuteAsync(context);
+            })
             .GuardPlainCalls(app.Services);
 
-    private static ServerFacts FactsOf(IServiceProvider services, IQueryCollection question)
+    private static async Task<ServerFacts> FactsOfAsync(
+        IServiceProvider services,
+        IQueryCollection question,
+        CancellationToken cancellation
+    )
     {
         WitnessSettings witnesses = services.GetRequiredService<WitnessSettings>();
         string? checkpoint = services.GetRequiredService<WitnessedLog>().Best?.Note.ToString();
@@ -21,7 +27,7 @@ internal static class CheckAnswer
             .GetRequiredService<TokenAccess>()
             .Issuers.FirstOrDefault(issuer => issuer.Name == question[ServerFacts.IssuerParameter]);
         return new ServerFacts(
-            issuer is null ? null : TermsOf(issuer, question[ServerFacts.ClientParameter].ToString()),
+            issuer is null ? null : await TermsOfAsync(issuer, question[ServerFacts.ClientParameter].ToString(), cancellation),
             Named(witnesses.Peers.Select(peer => peer.Id!.Value)),
             Named(witnesses.Witnessed),
             WitnessReport.Of(checkpoint, services.GetRequiredService<TimeProvider>().GetUtcNow()).IsWitnessed
@@ -31,10 +37,11 @@ internal static class CheckAnswer
             [.. servers.Select(server => server.Value).Where(question[ServerFacts.ServerParameter].Contains)];
     }
 
-    private static ServerFacts.Terms TermsOf(TrustedIssuer issuer, string client) =>
+    /// <summary>If the server has no keys, it asks the provider again, as it would for a token.</summary>
+    private static async Task<ServerFacts.Terms> TermsOfAsync(TrustedIssuer issuer, string client, CancellationToken cancellation) =>
         new(
             issuer.Logins?.ClientIds.Contains(client) == true,
-            issuer.Keys.Current.Count > 0,
+            await issuer.Keys.FindAsync(keyId: null, cancellation) is { Count: > 0 },
             issuer.Tokens.Continues?.Issuer ?? issuer.Name,
             issuer.Tokens.UserClaim
         );

@@ -26,8 +26,10 @@ internal sealed class DiscoveredIssuer : IAsyncDisposable
                     token_endpoint = $"{Name}/token",
                 }
             ));
-        _server.MapGet("/keys", () => Results.Text(jwks, "application/json"));
+        _server.MapGet("/keys", () => WithholdsKeys ? Results.StatusCode(503) : Results.Text(jwks, "application/json"));
     }
+
+    internal bool WithholdsKeys { get; set; }
 
     /// <summary>Its address, which is also its name.</summary>
     internal string Name => _server.Urls.Single();

@@ -34,6 +34,7 @@ public sealed class ServersFileTests : IAsyncLifetime, IDisposable
         made["origins"] = new JsonArray(Origin);
         string file = made.ToJsonString();
         Array.ForEach(all, server => File.WriteAllText(server["servers.json"], file));
+        issuer.WithholdsKeys = true;
         await Task.WhenAll(all.Select(StartAsync));
 
         await Task.WhenAll(all.Select(server => WitnessedNodes.UntilSaysAsync(server.Address, "ready\n")));
@@ -43,6 +44,8 @@ public sealed class ServersFileTests : IAsyncLifetime, IDisposable
             await Eventually.HoldsAsync(() => others.SequenceEqual(LogsHeldBy(witness)));
         }
 
+        await UntilCheckFindsAsync([.. all.Select(server => $"{server.Name} issuer")]);
+        issuer.WithholdsKeys = false;
         JsonNode status = JsonNode.Parse((await vault.RunAsync("status", "--json")).Output)!;
         Assert.Equal(Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(file))), (string?)status["deployment"]!["sha256"]);
         Assert.Equal(issuer.Name, (string?)status["issuers"]![0]!["issuer"]);
