@@ -265,7 +265,7 @@ inside dpkg --purge custodian 2>/dev/null
 [ -e "$system/var/lib/custodian/custodian.db" ] || fail "purging the package deleted the database"
 
 echo "making a node and a vault with one command each"
-rm -rf "$system"/{etc,var/lib,etc/default}/custodian{,-vault} "$system"/etc/systemd/system/custodian*.service.d
+rm -rf "$system"/{etc,var/lib,etc/default}/custodian{,-vault} "$system"/etc/systemd/system/custodian*.service.d "$system/root/vault.json"
 inside dpkg -i /root/custodian.deb /root/custodian-vault.deb >/dev/null
 inside systemctl stop custodian custodian-vault
 inside env RENEWED_LINEAGE=/root/issued /usr/lib/custodian/certbot-hook
