@@ -26,6 +26,9 @@ internal sealed class VaultScript
     /// <summary>Breaks the connection of each of the next uploads after so many bytes.</summary>
     internal Queue<int> BreakUploads { get; } = new();
 
+    /// <summary>How many of the next uploads arrive without their messages.</summary>
+    internal int EmptyUploads { get; set; }
+
     /// <summary>How many more Opens are answered. After them, the vault is overloaded.</summary>
     internal int OpensLeft { get; set; } = int.MaxValue;
 

@@ -45,6 +45,13 @@ internal static class Transfer
                 received = 0;
                 continue;
             }
+            catch (VaultException empty)
+                when (empty.Outcome?.Refusal is { Reason: RefusalReason.InvalidRequest, Field: "start" } && restarts < MostRestarts)
+            {
+                // After a call that has ended early, the next one rarely arrives without its messages. The vault has stored nothing then.
+                restarts++;
+                continue;
+            }
 
             restarts += (long)now < received ? 1 : 0;
             idle = (long)now > received && restarts <= MostRestarts ? 0 : idle + 1;
@@ -106,15 +113,7 @@ internal static class Transfer
 
         // The request must end after a failed write too. Until then, .NET may hold back the news that the connection is broken.
         await TryWriteAsync(requests.CompleteAsync, call.Guard).ConfigureAwait(false);
-        try
-        {
-            return (await upload.ResponseAsync.ConfigureAwait(false)).Received;
-        }
-        catch (RpcException empty) when (FailureReading.ReadRefusal(empty) is { Reason: RefusalReason.InvalidRequest, Field: "start" })
-        {
-            // Just after a broken connection, a request can arrive without its messages. Nothing is stored then, so another try is safe.
-            throw new RpcException(new Status(StatusCode.Unavailable, "the request arrived without its messages"));
-        }
+        return (await upload.ResponseAsync.ConfigureAwait(false)).Received;
     }
 
     /// <summary>

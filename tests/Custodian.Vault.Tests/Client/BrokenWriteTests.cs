@@ -1,4 +1,3 @@
-using Custodian.Client.Testing;
 using Custodian.Vault.Protocol.Wire;
 using Custodian.Vault.Transport;
 using Grpc.Core;
@@ -42,20 +41,6 @@ public sealed class BrokenWriteTests : IDisposable
     }
 
     [Theory]
-    [InlineData("start", true)]
-    [InlineData("start.size", false)]
-    [InlineData("data", false)]
-    public async Task Send_TheVaultRefusesAField_IsTriedAgainOnlyIfTheRequestArrivedEmpty(string field, bool isTriedAgain)
-    {
-        using var ciphertext = new MemoryStream(new byte[100]);
-        var vault = new BreakingVault(int.MaxValue) { Answer = RefusedCall.Because(RefusalReason.InvalidRequest, null, field, "another") };
-
-        RpcException refused = await Assert.ThrowsAsync<RpcException>(() => SendAsync(ciphertext, vault));
-
-        Assert.Equal(isTriedAgain, refused.StatusCode == StatusCode.Unavailable);
-    }
-
-    [Theory]
     [InlineData(0)]
     [InlineData(1)]
     public async Task Send_AWriteNeverEnds_EndsWithItsGuard(int goodWrites)
@@ -84,8 +69,6 @@ public sealed class BrokenWriteTests : IDisposable
 
         internal Func<Task> BadWrite { get; init; } = () => Task.FromException(new IOException());
 
-        internal RpcException Answer { get; init; } = new(new Status(StatusCode.Unavailable, "the connection broke"));
-
         public override AsyncClientStreamingCall<TRequest, TResponse> AsyncClientStreamingCall<TRequest, TResponse>(
             ClientInterceptorContext<TRequest, TResponse> context,
             AsyncClientStreamingCallContinuation<TRequest, TResponse> continuation
@@ -103,7 +86,7 @@ public sealed class BrokenWriteTests : IDisposable
 
         public Task CompleteAsync()
         {
-            _response.SetException(Answer);
+            _response.SetException(new RpcException(new Status(StatusCode.Unavailable, "the connection broke")));
             return Task.CompletedTask;
         }
     }

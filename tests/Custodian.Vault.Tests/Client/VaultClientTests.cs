@@ -55,6 +55,26 @@ public sealed class VaultClientTests : VaultUserTests
     }
 
     [Fact]
+    public async Task Put_RequestsArriveEmpty_AreSentAgainWithoutUsingARetryButNotForEver()
+    {
+        using VaultClient device = await VaultClient.OpenAsync(
+            People.RootOf("anna"),
+            _people.Vault.OptionsFor("anna") with
+            {
+                MaxRetries = 0,
+            }
+        );
+        byte[] data = new Draws("film").Bytes(3_000_000);
+
+        _people.Vault.Script.EmptyUploads = 1;
+        Assert.Equal(data.Length, (await device.PutAsync(new MemoryStream(data), new VaultCard("Film"))).Size);
+        Assert.True(_people.Vault.Script.EmptyUploads < 0);
+
+        _people.Vault.Script.EmptyUploads = int.MaxValue;
+        await Assert.ThrowsAsync<VaultException>(() => device.PutAsync(new MemoryStream(data), new VaultCard("Sequel")));
+    }
+
+    [Fact]
     public async Task Resume_AfterTheAppWasClosed_GoesOnWithTheSameCiphertext()
     {
         string folder = Path.Combine(Directory.CreateTempSubdirectory("vault-uploads").FullName, "uploads");
