@@ -213,6 +213,23 @@ test("Holder_SignedInWithAVaultOfTheirOwn_OnlyReadsTheSheetsVaultAndKeepsTheirs"
   expect(await contentsOf(await brother.recover())).toEqual({ Diary: "mine" });
 });
 
+test("Back_AfterALinkThatCameWhileTheWorkerChanged_LeadsToThePlaceBeforeAndNotToTheCode", async () => {
+  const person = new Person();
+  await person.settleIn();
+  const tab = await (await app.newDevice()).enter(person, "#/shared");
+
+  // A browser changes the address at once, and sends "hashchange" later. This lock falls between the two.
+  await tab.control("Lock").evaluate((lock: HTMLElement, link) => {
+    location.assign(link);
+    lock.click();
+  }, `#sheet=${unknownCode()}`);
+  await tab.sees("The code from your sheet is filled in");
+  await tab.press("Back");
+
+  await tab.unlock();
+  expect(tab.page.url()).toBe(`${APP}/#/shared`);
+});
+
 longTest("Owner_WithASheetOfAnotherKey_GetsNoNewSecretAndNoVault", async () => {
   const person = new Person();
   await person.settleIn();

@@ -16,20 +16,23 @@ let cameFrom = "#/";
 
 /** Takes the code of a sheet's link out of the address, and so out of the tab's history. Call this before anything reads the address. */
 export function takeSheetLinks(): void {
-  function take(): void {
-    const code = /^#sheet(?:=|%3D)(.*)/i.exec(location.hash)?.[1];
-    if (code !== undefined) {
-      history.replaceState(null, "", SHEET_ROUTE);
-      linkedCode.set(code);
-    }
+  addEventListener("hashchange", takeLink);
+  takeLink();
+}
+
+function takeLink(): void {
+  const code = /^#sheet(?:=|%3D)(.*)/i.exec(location.hash)?.[1];
+  if (code !== undefined) {
+    history.replaceState(null, "", SHEET_ROUTE);
+    linkedCode.set(code);
   }
-  addEventListener("hashchange", take);
-  take();
 }
 
 /** Call this after the worker of the person who is signed in has started. */
 export function followSheetRoute(settings: Settings, user: OpenIdUser | undefined): void {
   function follow(): void {
+    // The worker can report after the address has changed and before "hashchange". A link must never become the place to go back to.
+    takeLink();
     const { stage, busy } = topics.get();
     const isWanted = `${location.hash}/`.startsWith(`${SHEET_ROUTE}/`);
     cameFrom = isWanted ? cameFrom : location.hash;
