@@ -32,11 +32,12 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
 
     public override async Task<UploadResponse> Upload(IAsyncStreamReader<UploadRequest> requestStream, ServerCallContext context)
     {
-        if (
-            script.EmptyUploads-- > 0
-            || !await requestStream.MoveNext(context.CancellationToken)
-            || requestStream.Current.Start is not { } start
-        )
+        if (script.WrongUploadFields.TryDequeue(out string? field))
+        {
+            throw RefusedCall.Because(RefusalReason.InvalidRequest, field: field, expected: "another");
+        }
+
+        if (!await requestStream.MoveNext(context.CancellationToken) || requestStream.Current.Start is not { } start)
         {
             throw RefusedCall.Because(RefusalReason.InvalidRequest, field: "start", expected: "in the first message");
         }

@@ -26,8 +26,8 @@ internal sealed class VaultScript
     /// <summary>Breaks the connection of each of the next uploads after so many bytes.</summary>
     internal Queue<int> BreakUploads { get; } = new();
 
-    /// <summary>How many of the next uploads arrive without their messages.</summary>
-    internal int EmptyUploads { get; set; }
+    /// <summary>Refuses each of the next uploads for such a field. An upload that arrives empty is refused for <c>start</c>.</summary>
+    internal Queue<string> WrongUploadFields { get; } = new();
 
     /// <summary>How many more Opens are answered. After them, the vault is overloaded.</summary>
     internal int OpensLeft { get; set; } = int.MaxValue;

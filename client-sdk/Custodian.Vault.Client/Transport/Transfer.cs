@@ -48,7 +48,7 @@ internal static class Transfer
             catch (VaultException empty)
                 when (empty.Outcome?.Refusal is { Reason: RefusalReason.InvalidRequest, Field: "start" } && restarts < MostRestarts)
             {
-                // After a call that has ended early, the next one rarely arrives without its messages. The vault has stored nothing then.
+                // After a call that has ended early, the next one can arrive without its messages. The vault has stored nothing then.
                 restarts++;
                 continue;
             }

@@ -46,10 +46,14 @@ public sealed partial class ReferenceTests
         Directory
             .EnumerateFiles(Repository.PathOf("custodian"), "*.cs", SearchOption.AllDirectories)
             .Where(file => !file.Contains("/obj/", StringComparison.Ordinal))
-            .SelectMany(file => pattern.Matches(Continuation().Replace(File.ReadAllText(file), "")))
+            .SelectMany(file => pattern.Matches(Joined(File.ReadAllText(file))))
             .Select(found => string.Join(' ', [heading(found), .. found.Groups["text"].Captures.Select(text => text.Value)]))
             .Distinct()
             .Order(StringComparer.Ordinal);
+
+    /// <summary>Joins the parts of each text. One log event has a part from a constant.</summary>
+    private static string Joined(string source) =>
+        Continuation().Replace(source, "").Replace("\" + IsMissing + \"", Server.Tokens.SubjectClaims.IsMissing, StringComparison.Ordinal);
 
     [GeneratedRegex("\"\\s+\\+ \\$?\"")]
     private static partial Regex Continuation();

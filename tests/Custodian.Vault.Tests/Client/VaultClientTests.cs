@@ -66,12 +66,28 @@ public sealed class VaultClientTests : VaultUserTests
         );
         byte[] data = new Draws("film").Bytes(3_000_000);
 
-        _people.Vault.Script.EmptyUploads = 1;
+        _people.Vault.Script.WrongUploadFields.Enqueue("start");
         Assert.Equal(data.Length, (await device.PutAsync(new MemoryStream(data), new VaultCard("Film"))).Size);
-        Assert.True(_people.Vault.Script.EmptyUploads < 0);
+        Assert.Empty(_people.Vault.Script.WrongUploadFields);
 
-        _people.Vault.Script.EmptyUploads = int.MaxValue;
+        Enumerable.Repeat("start", 100).ToList().ForEach(_people.Vault.Script.WrongUploadFields.Enqueue);
         await Assert.ThrowsAsync<VaultException>(() => device.PutAsync(new MemoryStream(data), new VaultCard("Sequel")));
+    }
+
+    /// <summary>The vault refuses only once, so a second try would succeed.</summary>
+    [Theory]
+    [InlineData("start.size")]
+    [InlineData("data")]
+    public async Task Put_TheVaultRefusesAnotherField_IsNotSentAgain(string field)
+    {
+        VaultClient device = await _people.DeviceOf("anna");
+        _people.Vault.Script.WrongUploadFields.Enqueue(field);
+
+        VaultException refused = await Assert.ThrowsAsync<VaultException>(() =>
+            device.PutAsync(new MemoryStream(new Draws("film").Bytes(3_000_000)), new VaultCard("Film"))
+        );
+
+        Assert.Equal(field, refused.Outcome?.Refusal?.Field);
     }
 
     [Fact]
