@@ -1,11 +1,12 @@
 import { createSHA256, type IHasher } from "hash-wasm";
 import { toBase64Url } from "../../base/base64.js";
 import { breathe } from "../../base/breath.js";
-import { inOwnBuffer } from "../../base/bytes.js";
+import { unshared } from "../../base/bytes.js";
 import { free } from "../../base/freeing.js";
 import { VaultError } from "../errors.js";
 import { bytesIn } from "../formats/content.js";
 import { type Account, drawId, type Hash } from "../formats/forms.js";
+import { PieceWriter } from "./piece-writer.js";
 import { explainWrite, type TransferFolder, TransferFolders } from "./transfer-folder.js";
 
 const MIB = 1024 * 1024;
@@ -23,7 +24,7 @@ const STEP = 128 * 1024;
 export class Spool {
   size = 0;
   readonly #parts: Blob[] = [];
-  #file: FileSystemWritableFileStream | undefined;
+  #file: PieceWriter | undefined;
 
   private constructor(
     private readonly hash: IHasher,
@@ -47,16 +48,15 @@ export class Spool {
    * @throws {VaultError}
    */
   async append(bytes: Uint8Array): Promise<void> {
-    const own = inOwnBuffer(bytes);
     if (this.folder) {
-      this.#file ??= await this.folder.writeCiphertext().catch(explainWrite);
-      await this.#file.write(own).catch(explainWrite);
+      this.#file ??= new PieceWriter(await this.folder.writeCiphertext().catch(explainWrite));
+      await this.#file.write(bytes).catch(explainWrite);
     } else {
-      this.#parts.push(new Blob([own]));
+      this.#parts.push(new Blob([unshared(bytes)]));
     }
     await feed(this.hash, bytes);
     this.size += bytes.length;
-    free(bytes, own);
+    free(bytes);
   }
 
   /** The ciphertext can be read until {@link dispose}. */
