@@ -64,8 +64,8 @@ async function warmUpServers(): Promise<void> {
 
 test("from the secret to the list", { timeout: HOUR_MS }, async () => {
   const tab = await arrive(app, await personWith(app, 20));
-  const row = { unit: "ms", ours: "from the secret to a list of 20 items", against: "Argon2id alone, in the same browser" };
+  const row = { unit: "ms", ours: "from the secret to a list of 20 items", against: "Argon2id alone, in the same browser", within: 300 };
   compare({ ...row, name: "browser: unlock, servers just started" }, ...(await measureRounds(tab)));
   await warmUpServers();
-  compare({ ...row, name: "browser: unlock", within: 300 }, ...(await measureRounds(tab)));
+  compare({ ...row, name: "browser: unlock" }, ...(await measureRounds(tab)));
 });
