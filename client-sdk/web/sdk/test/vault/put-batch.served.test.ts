@@ -1,7 +1,9 @@
+import { setTrailerStatus } from "@connectrpc/connect/protocol-grpc-web";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { randomBytes } from "../../src/base/bytes.js";
 import { type NewItem, type PutOutcome, VaultClient, VaultPlace } from "../../src/vault/index.js";
 import { Line, VAULT } from "../harness/line.js";
+import { refusal } from "../harness/scripted-notices.js";
 import { startVault } from "../harness/servers.js";
 import { realm, User } from "../harness/user.js";
 import { namesIn, opened, textOf } from "./opened.js";
@@ -81,6 +83,17 @@ test("PutBatch_TheVaultIsNotReached_BeginsNoFurtherItem", async () => {
   const outcomes = await vault.putBatch(notes(20));
 
   expect(outcomes).toMatchObject(Array(4).fill({ error: { failure: "unavailable", mayHaveChanged: false } }));
+});
+
+test("PutBatch_TheVaultAdmitsOnlyEveryFourthCall_SpendsThatCallOnTheData", async () => {
+  const { vault, line } = await opened();
+  const headers = setTrailerStatus(new Headers({ "content-type": "application/grpc-web" }), refusal("OVERLOADED"));
+  let calls = 0;
+  line.on([VAULT], "Upload", async (_, send) => (++calls % 4 ? new Response(null, { headers }) : send()));
+
+  expect(summaryOf(await vault.putBatch(notes(1)))).toEqual(["Note 0"]);
+
+  expect(line.sent("Upload")).toHaveLength(1);
 });
 
 test("PutBatch_TheAnswerToTheChangeIsLost_TellsTheIdsToLookFor", async () => {

@@ -2,10 +2,8 @@
  * Stores many versions by one Change. A Change costs a device more, the more the account holds: it hashes and saves the whole list. A crash
  * before the Change leaves uploads that the vault deletes after a day.
  */
-import { pause } from "../../base/time.js";
 import type { ChangeDraft } from "../account/change-draft.js";
 import type { Session } from "../account/session.js";
-import { VaultError } from "../errors.js";
 import type { AttributeKey, Card } from "../formats/attribute.js";
 import { ciphertextSize, encrypt } from "../formats/content.js";
 import type { Hash } from "../formats/forms.js";
@@ -18,9 +16,6 @@ export const BATCH_VERSIONS = 100;
 
 /** A small file takes one round trip, so several go up at once. */
 export const AT_ONCE = 4;
-
-/** The pauses of an upload that the vault finds too fast. They grow, so that its neighbours leave it a turn. */
-const PAUSES_MS = [100, 200, 400, 800, 1600, 3200, 6400];
 
 /** A version whose content is at the vault. */
 export interface SentVersion {
@@ -45,7 +40,7 @@ export async function sendContent(
       await spool.append(segment);
     }
     const { ciphertext, hash } = await spool.finish();
-    await atTheVaultsPace(() => upload(calls, ciphertext, hash, { progress, signal }), signal);
+    await upload(calls, ciphertext, hash, { progress, signal });
     return hash;
   } finally {
     await spool.dispose();
@@ -77,20 +72,4 @@ export async function inParallel<T>(items: readonly T[], atOnce: number, work: (
   if (failures.length > 0) {
     throw failures[0];
   }
-}
-
-/** Thousands of small files use up the account's rate of calls. */
-async function atTheVaultsPace(call: () => Promise<void>, signal?: AbortSignal): Promise<void> {
-  for (const ms of PAUSES_MS) {
-    try {
-      await call();
-      return;
-    } catch (thrown) {
-      if (!(thrown instanceof VaultError) || thrown.outcome?.refusal?.reason !== "OVERLOADED") {
-        throw thrown;
-      }
-    }
-    await pause(ms, signal);
-  }
-  await call();
 }

@@ -2,6 +2,7 @@
 import { BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
 import { fromBase64Url } from "../../base/base64.js";
 import { concat, u32, u8, unshared } from "../../base/bytes.js";
+import { pause } from "../../base/time.js";
 import { UploadRequestSchema, Vault } from "../../generated/custodian/vault/v1/vault_pb.js";
 import { type Calls, MS_FOR_EACH_BYTE } from "../account/calls.js";
 import { isFailure, VaultError } from "../errors.js";
@@ -19,6 +20,9 @@ const MOST_IDLE = 3;
 
 /** So often an upload may fall back. It does when a new connection reaches another replica, which has none of its bytes. */
 const MOST_SETBACKS = 3;
+
+/** The pauses of an upload that the vault finds too fast. They grow, so that its neighbours leave it a turn. */
+const PAUSES_MS = [100, 200, 400, 800, 1600, 3200, 6400];
 
 const UPLOAD = { ...Vault.method.upload, methodKind: "unary" } as const;
 
@@ -44,11 +48,8 @@ export async function upload(calls: Calls, ciphertext: Blob, hash: Hash, { progr
   const post = async (offset: number, length: number): Promise<number> => {
     const start = { vaultId: calls.options.vault.id, sha256: fromBase64Url(hash), size: BigInt(ciphertext.size), offset: BigInt(offset) };
     const more = framed(ciphertext.slice(offset, offset + length));
-    const answer = await calls.unary(
-      UPLOAD,
-      { part: { case: "start", value: start } },
-      { more, signal, extraMs: Math.ceil(more.size * MS_FOR_EACH_BYTE) },
-    );
+    const sending = { more, signal, extraMs: Math.ceil(more.size * MS_FOR_EACH_BYTE) };
+    const answer = await atTheVaultsPace(() => calls.unary(UPLOAD, { part: { case: "start", value: start } }, sending), signal);
     return Math.min(Number(answer.received), ciphertext.size);
   };
 
@@ -62,7 +63,7 @@ export async function upload(calls: Calls, ciphertext: Blob, hash: Hash, { progr
       piece = performance.now() - began < QUICK_MS ? Math.min(2 * piece, LONGEST_PIECE) : piece;
     } catch (thrown) {
       // After CHANGED, a newer call has taken the upload over, or a change of the account has deleted it.
-      if (!isFailure(thrown, "unavailable") && !isFailure(thrown, "contended")) {
+      if (isOverloaded(thrown) || (!isFailure(thrown, "unavailable") && !isFailure(thrown, "contended"))) {
         throw thrown;
       }
       [received, piece] = [await post(0, 0), MESSAGE];
@@ -72,6 +73,25 @@ export async function upload(calls: Calls, ciphertext: Blob, hash: Hash, { progr
     }
   }
   progress?.({ stage: "uploading", bytes: received, total: ciphertext.size });
+}
+
+/** Thousands of small files use up the account's rate of calls. */
+async function atTheVaultsPace<T>(call: () => Promise<T>, signal?: AbortSignal): Promise<T> {
+  for (const ms of PAUSES_MS) {
+    try {
+      return await call();
+    } catch (thrown) {
+      if (!isOverloaded(thrown)) {
+        throw thrown;
+      }
+    }
+    await pause(ms, signal);
+  }
+  return call();
+}
+
+function isOverloaded(thrown: unknown): boolean {
+  return thrown instanceof VaultError && thrown.outcome?.refusal?.reason === "OVERLOADED";
 }
 
 /** The data as framed messages. The bytes themselves are not copied. */
