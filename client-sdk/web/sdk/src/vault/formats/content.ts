@@ -41,7 +41,10 @@ export async function* encrypt(
     const plain = await bytesIn(padded.slice(start, end));
     const segment = await cipher("encrypt", index, end === padded.size, plain);
     zero(plain);
-    free(plain);
+    // Chromium copies a slice of a Blob that is in memory, and only the garbage collector frees the copy. It runs when buffers pile up.
+    if (data instanceof File) {
+      free(plain);
+    }
     yield index === 0 ? concat(header, segment) : segment;
     start = end;
   }
