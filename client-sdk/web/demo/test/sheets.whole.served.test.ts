@@ -138,7 +138,7 @@ test("Sheets_ThreeOfAnna_BringHerBackAreStoppedAndLetHerBrotherIn", { timeout: 1
   await Promise.all(demo.custodians.slice(0, 2).map((id) => demo.custodian("start", id)));
   const released = await signInAsAnna(await withReleasedApp());
   await released.unlock(NEW_SECRET);
-  await open(released, "passport.txt");
+  await open(released, "passport.txt", "My things");
   await released.sees(PASSPORT);
   await released.press("Activity");
   await released.sees("This device has checked the signatures of 5 of 5 custodians");
