@@ -1,6 +1,6 @@
 namespace Custodian.Client;
 
-/// <summary>A node's answer to somebody without a token: see <see cref="CustodianSet.ProbeAsync"/>.</summary>
+/// <summary>A node's answer to somebody without a token: see <see cref="CustodianSet.ProbeAsync(CancellationToken)"/>.</summary>
 /// <param name="Node">The node's name in the set.</param>
 /// <param name="Outcome">
 /// <see cref="NodeCondition.Answered"/> if the node passed every check; otherwise the reason why it did not.

@@ -205,11 +205,17 @@ public sealed class CustodianSet
     /// </summary>
     /// <returns>A probe for each node, in the order of <see cref="Nodes"/>.</returns>
     /// <exception cref="OperationCanceledException">Cancelled.</exception>
-    public async Task<ImmutableArray<NodeProbe>> ProbeAsync(CancellationToken cancellation = default) =>
-        [
-            .. await Task.WhenAll(Nodes.Select(node => NodeProbing.AskAsync(node, new CustodianClientOptions(), cancellation)))
-                .ConfigureAwait(false),
-        ];
+    [SuppressMessage("ApiDesign", "RS0027:API with optional parameter(s) should have the most parameters", Justification = "released")]
+    public Task<ImmutableArray<NodeProbe>> ProbeAsync(CancellationToken cancellation = default) =>
+        ProbeAsync(new CustodianClientOptions(), cancellation);
+
+    /// <summary>The same as <see cref="ProbeAsync(CancellationToken)"/>, with the time-outs and the clock of these options.</summary>
+    /// <exception cref="OperationCanceledException">Cancelled.</exception>
+    public async Task<ImmutableArray<NodeProbe>> ProbeAsync(CustodianClientOptions options, CancellationToken cancellation)
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        return [.. await Task.WhenAll(Nodes.Select(node => NodeProbing.AskAsync(node, options, cancellation))).ConfigureAwait(false)];
+    }
 
     /// <summary>The set under the name at which its users start over; null if it has none.</summary>
     internal CustodianSet? StartOver(int number) => Id.StartOver(number) is { } name ? Named(name) : null;

@@ -16,14 +16,16 @@ internal static class NodeProbing
         NodeDialer dialer = new(node, DeviceNetwork.OfSystem, options.TimeProvider, shown: certificate => probe = With(probe, certificate));
         using HttpClient http = new(NodeHandler.Create(dialer, options.ConnectTimeout))
         {
-            Timeout = options.AttemptTimeout,
+            Timeout = Timeout.InfiniteTimeSpan,
             MaxResponseContentBufferSize = LongestAnswer,
             DefaultRequestVersion = HttpVersion.Version20,
             DefaultVersionPolicy = HttpVersionPolicy.RequestVersionExact,
         };
+        using CancellationTokenSource patience = new(options.AttemptTimeout, options.TimeProvider);
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(patience.Token, cancellation);
         try
         {
-            using HttpResponseMessage answer = await http.GetAsync(new Uri(node.Address, Probes.ReadyPath), cancellation)
+            using HttpResponseMessage answer = await http.GetAsync(new Uri(node.Address, Probes.ReadyPath), end.Token)
                 .ConfigureAwait(false);
             return Read(probe, answer);
         }

@@ -48,6 +48,22 @@ public sealed class TimeoutVariableTests
     }
 
     [Fact]
+    public async Task SetCheck_WithTheVariable_WaitsThatLongForEachNode()
+    {
+        await using CustodyAtNodes custody = await CustodyAtNodes.StartAsync();
+        using Console console = new();
+        NotingClock clock = new();
+
+        int status = await CustodyCommand.RunAsync(
+            ["set", "check", custody.Folder["set.json"]],
+            console.CommandEnvironment("", time: clock, variables: [(Timeouts.Variable, "777")])
+        );
+
+        Assert.Equal(0, status);
+        Assert.Contains(TimeSpan.FromSeconds(777), clock.Waits);
+    }
+
+    [Fact]
     public async Task Vault_WithTheVariable_WaitsThatLongForTheVault()
     {
         await using TestVault vault = await TestVault.StartAsync();

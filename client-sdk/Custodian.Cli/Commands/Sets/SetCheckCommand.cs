@@ -23,8 +23,10 @@ internal static class SetCheckCommand
                 reporter.Warn(variant.ToString());
             }
 
+            CustodianClientOptions options = new() { TimeProvider = environment.Time };
+            environment.Timeouts.ApplyTo(options);
             using IDisposable wait = reporter.Wait("the nodes");
-            Report(reporter, path, await set.ProbeAsync(cancellation));
+            Report(reporter, path, await set.ProbeAsync(options, cancellation));
         });
         return command;
     }
