@@ -20,8 +20,8 @@ let browser: Browser;
 
 beforeAll(async () => {
   copy = await mkdtemp(join(realm.folder, "sources-"));
-  for (const path of ["app/src", "app/public", "app/index.html", "app/package.json", "app/tsconfig.json", "app/vite.config.js"]) {
-    await cp(join(WEB, path), join(copy, path), { recursive: true });
+  for (const name of ["src", "public", "index.html", "package.json", "tsconfig.json", "vite.config.js", "licences.js"]) {
+    await cp(join(WEB, "app", name), join(copy, "app", name), { recursive: true });
   }
   for (const path of ["sdk", "node_modules", "tsconfig.base.json"]) {
     await symlink(join(WEB, path), join(copy, path));
