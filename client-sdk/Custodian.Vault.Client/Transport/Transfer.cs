@@ -48,7 +48,8 @@ internal static class Transfer
             catch (VaultException empty)
                 when (empty.Outcome?.Refusal is { Reason: RefusalReason.InvalidRequest, Field: "start" } && restarts < MostRestarts)
             {
-                // After a call that has ended early, the next one can arrive without its messages. The vault has stored nothing then.
+                // After an early answer, .NET can send data on the closed stream, and the vault then closes the connection. .NET sends the next
+                // call again on a new one, but without its messages. The vault has stored nothing then.
                 restarts++;
                 continue;
             }
@@ -94,14 +95,16 @@ internal static class Transfer
     {
         using AsyncClientStreamingCall<UploadRequest, UploadResponse> upload = call.Stub.Upload(call.Options);
         IClientStreamWriter<UploadRequest> requests = upload.RequestStream;
-        if (await TryWriteAsync(() => requests.WriteAsync(new UploadRequest { Start = start }), call.Guard).ConfigureAwait(false))
+        Task<bool> TryAsync(Func<Task> write) => TryWriteAsync(write, upload.ResponseAsync, call.Guard);
+
+        if (await TryAsync(() => requests.WriteAsync(new UploadRequest { Start = start })).ConfigureAwait(false))
         {
             ciphertext.Position = (long)start.Offset;
             byte[] part = new byte[PartSize];
             while (await ciphertext.ReadAsync(part, call.Guard.Token).ConfigureAwait(false) is > 0 and int length)
             {
                 var data = new UploadRequest { Data = UnsafeByteOperations.UnsafeWrap(part.AsMemory(0, length)) };
-                if (!await TryWriteAsync(() => requests.WriteAsync(data), call.Guard).ConfigureAwait(false))
+                if (!await TryAsync(() => requests.WriteAsync(data)).ConfigureAwait(false))
                 {
                     break;
                 }
@@ -112,20 +115,26 @@ internal static class Transfer
         }
 
         // The request must end after a failed write too. Until then, .NET may hold back the news that the connection is broken.
-        await TryWriteAsync(requests.CompleteAsync, call.Guard).ConfigureAwait(false);
+        await TryAsync(requests.CompleteAsync).ConfigureAwait(false);
         return (await upload.ResponseAsync.ConfigureAwait(false)).Received;
     }
 
     /// <summary>
     /// False if the call takes no more data; its response then tells why. The vault answers early if it has more bytes than the device
-    /// knew. If the connection breaks during a write, .NET's HTTP/2 stream can throw a NullReferenceException. It can also wait for
-    /// ever and ignore the call's cancellation, so the guard ends the wait here.
+    /// knew. If the connection breaks during a write, .NET's HTTP/2 stream can throw a NullReferenceException. If the call ends during a
+    /// write, .NET can wait for ever for the vault to take more, and ignore the cancellation. So the response and the guard end the wait.
     /// </summary>
-    private static async Task<bool> TryWriteAsync(Func<Task> write, StallGuard guard)
+    private static async Task<bool> TryWriteAsync(Func<Task> write, Task response, StallGuard guard)
     {
         try
         {
-            await write().WaitAsync(guard.Token).ConfigureAwait(false);
+            Task writing = write();
+            if (await Task.WhenAny(writing, response).WaitAsync(guard.Token).ConfigureAwait(false) != writing)
+            {
+                return false;
+            }
+
+            await writing.ConfigureAwait(false);
             return true;
         }
         catch (Exception failure)

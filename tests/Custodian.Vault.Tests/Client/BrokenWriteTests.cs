@@ -53,6 +53,20 @@ public sealed class BrokenWriteTests : IDisposable
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => sending);
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public async Task Send_TheVaultAnswersDuringAWriteThatNeverEnds_GivesTheAnswer(int goodWrites)
+    {
+        using var ciphertext = new MemoryStream(new byte[100]);
+        var vault = new BreakingVault(goodWrites) { BadWrite = () => new TaskCompletionSource().Task };
+        Task<ulong> sending = SendAsync(ciphertext, vault);
+
+        vault.Answer(received: 60);
+
+        Assert.Equal(60UL, await sending);
+    }
+
     private async Task<ulong> SendAsync(Stream ciphertext, BreakingVault vault)
     {
         using var guard = new StallGuard(Timeout.InfiniteTimeSpan, TimeProvider.System, _end.Token);
@@ -82,11 +96,13 @@ public sealed class BrokenWriteTests : IDisposable
                 () => { }
             );
 
+        internal void Answer(ulong received) => _response.SetResult(new UploadResponse { Received = received });
+
         public Task WriteAsync(UploadRequest message) => goodWrites-- > 0 ? Task.CompletedTask : BadWrite();
 
         public Task CompleteAsync()
         {
-            _response.SetException(new RpcException(new Status(StatusCode.Unavailable, "the connection broke")));
+            _response.TrySetException(new RpcException(new Status(StatusCode.Unavailable, "the connection broke")));
             return Task.CompletedTask;
         }
     }
