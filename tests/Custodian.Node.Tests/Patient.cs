@@ -1,5 +1,4 @@
 using System.Globalization;
-using Custodian.Server.Host;
 using Custodian.Server.Tokens;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Data.Sqlite;
@@ -30,8 +29,6 @@ internal static class Patient
     }
 
     internal static IssuerSettings Issuer(IssuerSettings issuer) => issuer with { DocumentWait = Patience.Limit };
-
-    internal static ServerSettings Server(ServerSettings server) => server with { ProbeWait = Patience.Limit };
 
     /// <summary>For a web server that has no <see cref="Settings"/>. It must be called before the endpoints are added.</summary>
     internal static void Kestrel(KestrelServerOptions kestrel)

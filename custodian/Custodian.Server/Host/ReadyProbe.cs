@@ -61,7 +61,9 @@ internal static class ReadyProbe
             isOtherServer = warning is null && !presented!.GetRawCertData().AsSpan().SequenceEqual(own!.Certificate.RawDataMemory.Span);
             return !isOtherServer;
         };
-        using var http = new HttpClient(handler) { Timeout = server.ProbeWait, MaxResponseContentBufferSize = MaxAnswerBytes };
+
+        // The handshake is most of the server's work for this answer. An operator of a slow machine allows more time for both.
+        using var http = new HttpClient(handler) { Timeout = server.Deadlines.Handshake, MaxResponseContentBufferSize = MaxAnswerBytes };
         try
         {
             using HttpResponseMessage response = await http.GetAsync(AddressOf(server), cancellation);

@@ -77,9 +77,6 @@ internal abstract record ServerSettings
     /// </summary>
     internal abstract int Window { get; }
 
-    /// <summary>How long a command waits for the server to say whether it is ready. Default 5 s.</summary>
-    internal TimeSpan ProbeWait { get; init; } = TimeSpan.FromSeconds(5);
-
     /// <exception cref="OperatorException">There is no database.</exception>
     internal void RequireDatabase()
     {

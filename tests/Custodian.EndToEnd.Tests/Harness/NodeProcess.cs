@@ -97,17 +97,9 @@ internal sealed class NodeProcess : IAsyncDisposable
     internal Task<ProcessOutcome> RunWithAsync(string configFile, params string[] command) =>
         ChildProcess.RunAsync(Programs.Custodian, [.. command, "--config", configFile], _environment);
 
-    /// <summary>Runs <c>status</c> while the node serves. It waits only 5 s for the node, so a busy machine may need another run.</summary>
-    internal async Task<ProcessOutcome> StatusAsync(params string[] further)
-    {
-        ProcessOutcome outcome = null!;
-        await Eventually.HoldsAsync(async () =>
-        {
-            outcome = await RunAsync(["status", "--override", $"listen={new Uri(Address).Authority}", .. further]);
-            return Process.HasExited || !outcome.Output.Contains("no answer at", StringComparison.Ordinal);
-        });
-        return outcome;
-    }
+    /// <summary>Runs <c>status</c> while the node serves.</summary>
+    internal Task<ProcessOutcome> StatusAsync(params string[] further) =>
+        RunAsync(["status", "--override", $"listen={new Uri(Address).Authority}", .. further]);
 
     /// <summary>Runs <c>restore</c> without the words of acceptance, and then with the words that it has printed.</summary>
     internal async Task<ProcessOutcome> RestoreAsync(string backup, params string[] further)

@@ -104,6 +104,21 @@ public sealed class ReadyProbeTests : IDisposable
         Assert.Contains("does not have this node's certificate", answer.Text, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Ask_ServerConnectsAndStaysSilent_GivesUpAfterTheTimeForAHandshake()
+    {
+        using var silent = new TcpListener(IPAddress.Loopback, 0);
+        silent.Start();
+
+        ReadyAnswer answer = await ReadyProbe.AskAsync(
+            _settings.Load([$"listen={silent.LocalEndpoint}", "limits:handshake_s=1"]),
+            new HurriedClock(),
+            CancellationToken.None
+        );
+
+        Assert.Equal(new ReadyAnswer($"no answer at {silent.LocalEndpoint}", IsReady: false), answer);
+    }
+
     public void Dispose()
     {
         _settings.Dispose();
@@ -123,7 +138,7 @@ public sealed class ReadyProbeTests : IDisposable
 
     private Task<ReadyAnswer> AskAsync(WebApplication node, params string[] settings) =>
         ReadyProbe.AskAsync(
-            Patient.Server(_settings.Load([.. settings, $"listen={new Uri(node.Urls.Single()).Authority}"])),
+            _settings.Load([.. Patient.Settings, .. settings, $"listen={new Uri(node.Urls.Single()).Authority}"]),
             new HurriedClock(),
             CancellationToken.None
         );

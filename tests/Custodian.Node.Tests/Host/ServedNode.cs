@@ -80,8 +80,7 @@ internal sealed class ServedNode : IAsyncDisposable
     }
 
     /// <summary>Asks the node whether it is ready, as <c>custodian status</c> does.</summary>
-    internal Task<ReadyAnswer> ProbeAsync() =>
-        ReadyProbe.AskAsync(Patient.Server(Configuration), TimeProvider.System, CancellationToken.None);
+    internal Task<ReadyAnswer> ProbeAsync() => ReadyProbe.AskAsync(Configuration, TimeProvider.System, CancellationToken.None);
 
     /// <summary>Makes a TLS handshake. Afterwards the node certainly counts the connection.</summary>
     internal async Task<SslStream> HoldAsync(TcpClient connected)
