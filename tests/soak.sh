@@ -12,11 +12,13 @@ promised key. Prints progress on standard error, then a table.
   --nodes N          how many nodes (default 5)
   --threshold T      how many nodes a recovery needs (default 3)
   --help             this text
-  SOAK_SECONDS=600   the total duration, including the verification at the end; building and starting the nodes take additional time
+  SOAK_SECONDS=600   the shortest time with faults; building, starting the nodes and the verification take additional time
   SOAK_SEED=N        repeats the faults of an earlier run, which has printed its seed; random by default
 
-Exit status 0 only if no key was lost or wrong, and enough operations succeeded: a thousand enrolments and a thousand recoveries in ten
-minutes, and proportionally many in another time.
+For each ten minutes of SOAK_SECONDS, a thousand enrolments and a thousand recoveries must succeed. A slow machine goes on until it has
+that count. The test gives up if 20 waves of 40 people in a row have no enrolment, or no recovery.
+
+Exit status 0 only if it has the count, and no key was lost or wrong.
 TXT
 }
 

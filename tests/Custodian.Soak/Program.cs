@@ -5,7 +5,7 @@ using Custodian.Soak;
 Patient.SwitchOff();
 var seconds = new Option<int>("--seconds")
 {
-    Description = "the total duration in seconds, including the verification at the end",
+    Description = "the shortest time with faults, in seconds; a slow machine goes on until enough operations have succeeded",
     DefaultValueFactory = _ => 600,
 };
 var nodes = new Option<int>("--nodes") { Description = "how many nodes", DefaultValueFactory = _ => 5 };

@@ -6,8 +6,12 @@ namespace Custodian.Soak;
 /// <summary>The options of a soak test.</summary>
 /// <param name="Nodes">The number of nodes.</param>
 /// <param name="Threshold">The number of nodes that a recovery needs.</param>
-/// <param name="Length">The total duration, including the verification at the end.</param>
-internal sealed record SoakOptions(int Nodes, int Threshold, TimeSpan Length);
+/// <param name="Length">The shortest time with faults.</param>
+internal sealed record SoakOptions(int Nodes, int Threshold, TimeSpan Length)
+{
+    /// <summary>So many enrolments, and so many recoveries, must succeed: a thousand for each ten minutes. Fewer prove too little.</summary>
+    internal int Least => (int)Math.Ceiling(1000 * (Length / TimeSpan.FromMinutes(10)));
+}
 
 /// <summary>Runs waves of new people at one realm while faults happen. At the end, recovers every key that was ever guaranteed.</summary>
 internal sealed class Soak(SoakOptions options, TimeProvider time, TextWriter progress)
@@ -16,20 +20,22 @@ internal sealed class Soak(SoakOptions options, TimeProvider time, TextWriter pr
     private const int OperationsOfAWave = 4 * SubjectsOfAWave;
     private const int Workers = 24;
 
-    /// <summary>The share of the time that is reserved for the verification.</summary>
-    private const double Verification = 0.15;
+    /// <summary>If so many waves in a row have no enrolment, or no recovery, the count will never come.</summary>
+    private const int MostIdleWaves = 20;
 
     private readonly long _started = time.GetTimestamp();
     private readonly List<Traffic> _waves = [];
 
     private TimeSpan Elapsed => time.GetElapsedTime(_started);
 
+    private bool IsStuck => _waves.Count >= MostIdleWaves && Succeeded(_waves.TakeLast(MostIdleWaves)) == 0;
+
     /// <summary>Runs the test and writes the summary.</summary>
     /// <returns>The exit status: 0 if no key was lost and no result was wrong.</returns>
     internal async Task<int> RunAsync(TextWriter summary, CancellationToken cancellation)
     {
         progress.WriteLine(
-            $"seed {Effort.Seed}: {options.Threshold} of {options.Nodes} nodes, {options.Length.TotalSeconds:0} s, starting the nodes"
+            $"seed {Effort.Seed}: {options.Threshold} of {options.Nodes} nodes, at least {options.Length.TotalSeconds:0} s, starting the nodes"
         );
         await using Realm realm = await Realm.StartAsync(options.Nodes, options.Threshold, proxied: true);
 
@@ -40,7 +46,8 @@ internal sealed class Soak(SoakOptions options, TimeProvider time, TextWriter pr
         TrafficReport kept = await VerifyAsync();
         var report = new SoakSummary(new TrafficReport([.. _waves.SelectMany(w => w.Report.Results)]), kept, weather.Faults, Elapsed)
         {
-            Least = SoakSummary.LeastIn(options.Length),
+            Least = options.Least,
+            IsStuck = IsStuck,
             Promised = _waves.Sum(w => w.Subjects.Count(s => s.IsPromised)),
             Complaints = [.. realm.Nodes.SelectMany(n => n.Complaints)],
         };
@@ -48,14 +55,20 @@ internal sealed class Soak(SoakOptions options, TimeProvider time, TextWriter pr
         return report.IsSound ? 0 : 1;
     }
 
+    /// <summary>The number of enrolments or of recoveries that have succeeded, whichever is lower.</summary>
+    private static int Succeeded(IEnumerable<Traffic> waves) =>
+        new[] { TrafficOperation.Enrol, TrafficOperation.Recover }.Min(operation =>
+            waves.Sum(wave => wave.Report.Count(operation, TrafficOutcome.Done))
+        );
+
+    /// <summary>A slow machine goes on after the time, until it has the count.</summary>
     private async Task<Weather> WeatherAsync(Realm realm, CancellationToken cancellation)
     {
         using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        using var limit = new CancellationTokenSource(options.Length * (1 - Verification), time);
-        using CancellationTokenRegistration end = limit.Token.Register(over.Cancel);
+        TimeSpan end = Elapsed + options.Length;
         var weather = new Weather(realm, options.Nodes - options.Threshold, time);
         Task storm = weather.RunAsync(over.Token);
-        while (!over.IsCancellationRequested)
+        while (!over.IsCancellationRequested && !IsStuck && (Elapsed < end || Succeeded(_waves) < options.Least))
         {
             var wave = new Traffic(realm, OptionsOf(_waves.Count));
             _waves.Add(wave);
@@ -63,6 +76,7 @@ internal sealed class Soak(SoakOptions options, TimeProvider time, TextWriter pr
             Tell(wave.Report, weather);
         }
 
+        await over.CancelAsync();
         await storm;
         return weather;
     }

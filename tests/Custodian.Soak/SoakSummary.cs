@@ -14,11 +14,6 @@ internal sealed record SoakSummary(TrafficReport Report, TrafficReport Kept, IRe
 {
     private const int MostExamples = 20;
 
-    /// <summary>
-    /// The number of enrolments, and of recoveries, that must succeed in ten minutes. With fewer, the test would prove too little.
-    /// </summary>
-    private const int LeastInTenMinutes = 1000;
-
     /// <summary>The number of people who had a guaranteed key.</summary>
     internal required int Promised { get; init; }
 
@@ -28,8 +23,8 @@ internal sealed record SoakSummary(TrafficReport Report, TrafficReport Kept, IRe
     /// <summary>The warnings and errors in the nodes' logs.</summary>
     internal required IReadOnlyList<string> Complaints { get; init; }
 
-    /// <summary>The value of <see cref="Least"/> for a test of this length.</summary>
-    internal static int LeastIn(TimeSpan length) => (int)Math.Ceiling(LeastInTenMinutes * (length / TimeSpan.FromMinutes(10)));
+    /// <summary>Whether the test ended because enrolments or recoveries had stopped succeeding.</summary>
+    internal required bool IsStuck { get; init; }
 
     /// <summary>
     /// True if no key was lost, no result was wrong, every exception was documented, every guaranteed key was recovered, and enough
@@ -41,7 +36,7 @@ internal sealed record SoakSummary(TrafficReport Report, TrafficReport Kept, IRe
 
     private int Recovered => Report.Count(TrafficOperation.Recover, TrafficOutcome.Done);
 
-    private bool IsEnough => Enrolled >= Least && Recovered >= Least;
+    private bool IsEnough => !IsStuck && Enrolled >= Least && Recovered >= Least;
 
     private bool IsKept =>
         Report is { Lost: 0, Wrong: 0, Broken: 0 } && Kept is { Lost: 0, Wrong: 0, Broken: 0, Refused: 0 } && Kept.Done == Promised;
@@ -70,8 +65,9 @@ internal sealed record SoakSummary(TrafficReport Report, TrafficReport Kept, IRe
         WriteExamples(text);
         text.WriteLine(
             IsSound ? "sound: nothing was lost, nothing was wrong"
-            : IsKept ? "NOT SOUND: too few operations succeeded"
-            : "NOT SOUND"
+            : !IsKept ? "NOT SOUND"
+            : IsStuck ? "NOT SOUND: enrolments or recoveries stopped succeeding"
+            : "NOT SOUND: it was ended before enough operations had succeeded"
         );
     }
 
