@@ -16,6 +16,7 @@ an hour, and 3 GB of disk while it runs. Nothing else should run at the same tim
                   saturated   Evaluate with 64 callers against the bare module, and whole recoveries against tang
                   evaluate    Evaluate on an idle node, against its parts
                   deposit     Prepare and Deposit with 64 callers, against the bare module and bare commits
+                  overload    a node that gets four times what it can do, against the same node at its capacity
                   recovery    from the secret to the key at simulated round trips
                   command     custody recover, native, as the installed tool and on .NET, against clevis decrypt
                   argon2id    against the argon2 command and two packages

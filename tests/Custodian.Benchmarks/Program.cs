@@ -46,6 +46,7 @@ for (int i = 1; isUnderstood && i < args.Length; i += 2)
     ("saturated", SaturatedBenchmark.Run),
     ("evaluate", EvaluateBenchmark.Run),
     ("deposit", DepositBenchmark.Run),
+    ("overload", OverloadBenchmark.Run),
     ("replicas", ReplicasBenchmark.Run),
     ("recovery", RecoveryBenchmark.Run),
     ("command", () => CommandBenchmark.Run(native, tool)),

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Globalization;
 using Custodian.Protocol.Wire;
 
 namespace Custodian.EndToEnd.Tests.Harness;
@@ -66,20 +65,6 @@ internal sealed class Load : IDisposable
         }
 
         return await Task.WhenAll(begun);
-    }
-
-    /// <summary>The longest wait of this share of the calls. The share counts from the fastest call.</summary>
-    internal static TimeSpan Percentile(IEnumerable<LoadedCall> calls, double share)
-    {
-        TimeSpan[] times = [.. calls.Select(c => c.Took).Order()];
-        return times[Math.Min(times.Length - 1, (int)(share * times.Length))];
-    }
-
-    /// <summary>The memory that a process holds now, in bytes.</summary>
-    internal static long MemoryOf(ChildProcess process)
-    {
-        string line = File.ReadLines($"/proc/{process.Id}/status").Single(l => l.StartsWith("VmRSS:", StringComparison.Ordinal));
-        return 1024 * long.Parse(line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[^2], CultureInfo.InvariantCulture);
     }
 
     public void Dispose() => Array.ForEach(_callers, c => c.Dispose());

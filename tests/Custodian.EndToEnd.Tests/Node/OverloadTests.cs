@@ -5,8 +5,8 @@ using Xunit.Abstractions;
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>
-/// A real node gets more calls than it can serve. It must refuse the excess at once and serve the others as fast as before. One user's
-/// flood must not lock other users out. The HSM is slow on purpose, so that it is the bottleneck and not this machine.
+/// A real node gets more calls than it can serve. It must refuse the excess at once and serve the others. One user's flood must not lock
+/// other users out. The HSM is slow on purpose, so that it is the bottleneck and not this machine. The benchmark "overload" has the times.
 /// </summary>
 [Trait("Effort", "All")]
 public sealed class OverloadTests(ITestOutputHelper output)
@@ -55,78 +55,6 @@ public sealed class OverloadTests(ITestOutputHelper output)
         Assert.Equal(users[0].Record.Mask, admitted.Attempt.Blinded.MaskOf((await admitted.Call).Evaluated));
         Assert.Equal(9U, (await open.Keys.Single()).AttemptsRemaining);
         users.ForEach(user => user.Dispose());
-    }
-
-    [ProgramFact("cc")]
-    [Trait("Effort", "Long")]
-    public async Task Load_FourTimesWhatTheNodeCanDo_RefusesAtOnceAndServesTheRestAsBefore()
-    {
-        using SlowHsm hsm = await SlowHsm.MakeAsync(Delay);
-        await using Realm realm = await StartAsync(hsm, "limits:address_rate=0", "limits:address_calls=0");
-        await realm.EnrolAsync("patient", "right secret", realm.NewKey());
-        using var load = new Load(realm, accounts: 64);
-        long before = Load.MemoryOf(realm.Nodes[0].Process);
-
-        Overload measured = await OverloadAsync(realm, load);
-
-        long grown = Load.MemoryOf(realm.Nodes[0].Process) - before;
-        output.WriteLine($"{measured}; memory grew by {grown >> 20} MiB");
-        Assert.True(measured.InLine < measured.InFullLine * 2, "those admitted are slow");
-        Assert.True(measured.InLine > measured.InFullLine / 4, "those refused are not refused at once");
-        Assert.True(grown < 256L << 20, "the memory grows with the load");
-    }
-
-    /// <summary>Measures the node's capacity. Then sends four times as many calls while a user recovers.</summary>
-    private static async Task<Overload> OverloadAsync(Realm realm, Load load)
-    {
-        IReadOnlyList<LoadedCall> full = await load.ClosedAsync(Admitted, TimeSpan.FromSeconds(2));
-        Assert.All(full, c => Assert.Null(c.Failure));
-        var measured = new Overload(full);
-
-        Task<IReadOnlyList<LoadedCall>> flood = load.OpenAsync(4 * measured.Capacity, Duration);
-        Task recovery = RecoverAsync(realm, "patient", maxRetries: 10);
-        measured = measured with { Calls = await flood };
-        await recovery;
-
-        Assert.All(measured.Refused, c =>
-        {
-            WireRefusal refusal = WireRefusal.Of(c.Failure!);
-            Assert.Equal((StatusCode.ResourceExhausted, "OVERLOADED"), (refusal.Status, refusal.Reason));
-            Assert.True(refusal.RetryAfter > TimeSpan.Zero);
-        });
-        Assert.True(measured.Refused.Length > measured.Calls.Count / 4, "the load was not above what the node can do");
-        Assert.True(
-            measured.Served.Length > measured.Capacity * Duration.TotalSeconds / 2,
-            "most of what the node could do went to refusing"
-        );
-        return measured;
-    }
-
-    /// <summary>
-    /// The measurements of a node at its capacity and beyond it. A busy machine delays all calls alike, so only differences between calls
-    /// count.
-    /// </summary>
-    /// <param name="Full">The calls of two seconds at full capacity.</param>
-    private sealed record Overload(IReadOnlyList<LoadedCall> Full)
-    {
-        internal IReadOnlyList<LoadedCall> Calls { get; init; } = [];
-
-        internal double Capacity => Full.Count / 2.0;
-
-        internal LoadedCall[] Served => [.. Calls.Where(c => c.Failure is null)];
-
-        internal LoadedCall[] Refused => [.. Calls.Where(c => c.Failure is not null)];
-
-        /// <summary>The time that the HSM and the line in front of it add to a call: a refused call has neither.</summary>
-        internal TimeSpan InLine => Median(Served) - Median(Refused);
-
-        internal TimeSpan InFullLine => Median(Full);
-
-        public override string ToString() =>
-            $"capacity {Capacity:0}/s, median {InFullLine.TotalMilliseconds:0} ms; of {Calls.Count} calls {Served.Length} served, "
-            + $"median {Median(Served).TotalMilliseconds:0} ms; {Refused.Length} refused, median {Median(Refused).TotalMilliseconds:0} ms";
-
-        private static TimeSpan Median(IEnumerable<LoadedCall> calls) => Load.Percentile(calls, 0.5);
     }
 
     [ProgramFact("cc")]
