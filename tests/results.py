@@ -2,7 +2,7 @@
 """Sums up the results of tests/run.sh. Exit status 0 only if every part ended well, and every test passed or may be skipped.
 
 The folder has PART/PART.trx or PART.xml for each part, and PART.status with the exit status and the seconds of each part that has ended.
-The part Node.Postgres is the second pass of Node.
+The parts Node.Slower and Node.Postgres are further passes of Node.
 """
 import argparse
 import glob
@@ -99,7 +99,7 @@ def print_times(folder, by_part, installing, building, everything):
     rows += [(part, (ending_of(folder, part) or (0, 0))[1], f"{len(tests):6} tests") for part, tests in by_part.items()]
     print("the time of each part; up to three run at once:")
     for name, took, count in [*rows, ("everything", everything, "")]:
-        print(f"  {name:14} {took // 60:3} min {took % 60:2} s {count}".rstrip())
+        print(f"  {name:16} {took // 60:3} min {took % 60:2} s {count}".rstrip())
 
 
 def main():

@@ -10,6 +10,9 @@ Installs what is missing, builds once, and runs the same cases on every run. End
 "N passed, N failed, N skipped". Exit status 0 only if none failed. A run that fails keeps its logs and results, and says where.
 tests/long.sh has the complete searches.
 
+A test finds only the programs and files that tests/tools.sh installs for its tier, even if this machine has more. So with --all, each
+part runs twice: its tests of the short tier as without --all, and then the slower ones.
+
   --all            adds the slower tests, and those that need PostgreSQL, S3 or third-party programs. If it is the only argument,
                    the linters and formatters run too
   PART             builds and tests only this: client, vault, node, model, pkcs11, endtoend, web or packages. The last one needs --all
@@ -73,7 +76,10 @@ is_everything=
 [ ${#parts[@]} -gt 0 ] || parts=("${all_parts[@]}")
 # The packages are one test without a name, so no filter matches them.
 if is_short || [ ${#wanted[@]} -gt 0 ]; then mapfile -t parts < <(printf '%s\n' "${parts[@]}" | grep -vx Packages); fi
-# The second pass of a project is a part of its own.
+# Each further pass of a project is a part of its own. The long tests have no tiers.
+for part in "${parts[@]}"; do
+  is_short || is_whole || [ "$part" = Packages ] || parts+=("$part.Slower")
+done
 is_short || ! has Node || parts+=(Node.Postgres)
 is_short || ! has Vault || parts+=(Vault.Postgres)
 
@@ -102,7 +108,6 @@ filter=FullyQualifiedName~Custodian
 [ ${#wanted[@]} -eq 0 ] || filter="($(either "${wanted[@]/#/FullyQualifiedName~}"))"
 for text in "${unwanted[@]}"; do filter+="&FullyQualifiedName!~$text"; done
 is_whole || filter+='&Effort!=Long'
-! is_short || filter+='&Effort!=All'
 pattern="^${unwanted:+(?!.*($(either "${unwanted[@]}")))}.*($(either "${wanted[@]}"))"
 
 results=$(mktemp -d -t custodian-results.XXXXXX)
@@ -135,22 +140,27 @@ trap 'exit 143' TERM
 # Runs the tests of a part with these variables, unless another lane has taken it. Then prints its results in one piece, with the messages
 # of failures.
 run() {
-  local part=$1 started=$SECONDS log="$results/$1.log" project=${1%.Postgres} chosen=$filter command running
+  local part=$1 started=$SECONDS log="$results/$1.log" project=${1%.*} chosen=$filter tier=("${all_tier[@]}") command running
   shift
   has "$part" || return 0
   mkdir "$TMPDIR/$part.taken" 2>/dev/null || return 0
-  [ "$part" = "$project" ] || chosen+='&Database=Both&Database!=Sqlite'
+  case $part in
+    Packages) ;;
+    *.Postgres) chosen+='&Database=Both&Database!=Sqlite' ;;
+    *.Slower) chosen+='&Effort=All' tier+=(TESTS_EFFORT=slower) ;;
+    *) is_whole || chosen+='&Effort!=All' tier=("${short_tier[@]}") ;;
+  esac
   command=(
     dotnet test "$(output_of "$project")/Custodian.$project.Tests.dll" --filter "$chosen"
     --blame-hang-timeout "$hung_after" --blame-hang-dump-type none
     --logger "console;verbosity=minimal" --logger "trx;LogFileName=$part.trx" --results-directory "$results/$part"
   )
   [ "$part" != Packages ] || command=(timeout --verbose 15m "$here/packages.sh")
-  [ "$part" != Web ] || command=(
+  [ "$project" != Web ] || command=(
     "$root/client-sdk/web/node_modules/.bin/vitest" run --root "$root/client-sdk/web" --testNamePattern "$pattern"
     --reporter dot --reporter junit --outputFile.junit "$results/$part.xml"
   )
-  env TZ="${TESTS_TZ:-$TZ}" LC_ALL="${TESTS_LOCALE:-$LC_ALL}" DOTNET_CLI_UI_LANGUAGE=en "$@" "${command[@]}" >"$log" 2>&1 &
+  env "${tier[@]}" TZ="${TESTS_TZ:-$TZ}" LC_ALL="${TESTS_LOCALE:-$LC_ALL}" DOTNET_CLI_UI_LANGUAGE=en "$@" "${command[@]}" >"$log" 2>&1 &
   running=$!
   trap 'kill "$running" 2>/dev/null; wait; exit 143' TERM
   local status=0
@@ -170,19 +180,21 @@ rootless=(SSL_CERT_FILE=/dev/null SSL_CERT_DIR="$TMPDIR/no-roots")
 
 # Each lane goes through these parts. Those that run one test at a time come early, so that none of them is left for the end.
 lane() {
-  local usual=("${rootless[@]}" TMPDIR="$memory")
-  run Web "${usual[@]}" NO_COLOR=1
-  run Node "${usual[@]}"
-  # Most devices have no AVX-512, so the SDK's tests run without it. The end-to-end tests use it if the machine has it.
-  # They compute much, and load new code all the time. So .NET must count calls at once, and collect garbage less often.
-  run Client "${usual[@]}" DOTNET_EnableAVX512=0 DOTNET_TC_CallCountingDelayMs=0 DOTNET_GCgen0size=4000000
-  run Pkcs11 "${usual[@]}"
+  local usual=("${rootless[@]}" TMPDIR="$memory") pass
   run Packages
-  run Vault "${usual[@]}"
-  run Node.Postgres "${usual[@]}" TESTS_DATABASE=postgres
-  run Vault.Postgres "${usual[@]}" TESTS_DATABASE=postgres
-  # The models compute for long, so .NET compiles their methods again after 0x1E calls, as usual.
-  run Model "${usual[@]}" DOTNET_TC_CallCountThreshold=1E
+  for pass in .Slower ''; do
+    run "Web$pass" "${usual[@]}" NO_COLOR=1
+    run "Node$pass" "${usual[@]}"
+    # Most devices have no AVX-512, so the SDK's tests run without it. The end-to-end tests use it if the machine has it.
+    # They compute much, and load new code all the time. So .NET must count calls at once, and collect garbage less often.
+    run "Client$pass" "${usual[@]}" DOTNET_EnableAVX512=0 DOTNET_TC_CallCountingDelayMs=0 DOTNET_GCgen0size=4000000
+    run "Pkcs11$pass" "${usual[@]}"
+    run "Vault$pass" "${usual[@]}"
+    # The models compute for long, so .NET compiles their methods again after 0x1E calls, as usual.
+    run "Model$pass" "${usual[@]}" DOTNET_TC_CallCountThreshold=1E
+    run Node.Postgres "${usual[@]}" TESTS_DATABASE=postgres
+    run Vault.Postgres "${usual[@]}" TESTS_DATABASE=postgres
+  done
 }
 
 install_tools "$TESTS_EFFORT"
@@ -193,12 +205,23 @@ if ! is_short && { has Node || has Vault || has EndToEnd; } || { is_whole && has
   start_shared_server postgres "$memory/postgres" 'max_connections = 800' 'max_locks_per_transaction = 256' 'max_wal_size = 128MB'
   if has Vault || has EndToEnd || has Web; then start_shared_server s3 "$memory/s3"; fi
 fi
+# The arguments of `env` for the tests of each tier.
+short_tier=() all_tier=() path_of_build=$PATH
+if ! is_whole; then
+  make_toolbox "$TMPDIR/short-tools" "${short_packages[@]}"
+  make_toolbox "$TMPDIR/all-tools" "${short_packages[@]}" "${further_packages[@]}" "${server_files[@]}"
+  short_tier=(-u TESTS_POSTGRES -u TESTS_S3 TESTS_EFFORT=short PATH="$TMPDIR/short-tools" TESTS_FILES="$(files_of "${short_packages[@]}")")
+  all_tier=(PATH="$TMPDIR/all-tools" TESTS_FILES="$(files_of "${short_packages[@]}" "${further_packages[@]}")")
+  # The build belongs to the short tier.
+  path_of_build="$TMPDIR/short-tools"
+fi
 installed=$SECONDS
 
-if [ -n "$builds" ]; then
+build() {
   echo "building"
   if [ -z "$is_everything" ]; then build_parts "${parts[@]}"; elif is_short; then build_everything; else build_and_lint_everything; fi
-fi
+}
+[ -z "$builds" ] || PATH=$path_of_build build
 built=$SECONDS
 await_shared_servers
 
@@ -215,11 +238,13 @@ for _ in 1 2 3; do
   lanes+=($!)
 done
 wait "${lanes[@]}" || true
-# The tests with real servers run alone, because `custodian status` waits only seconds for its node. They have no long computations, so
-# .NET need not compile any method again.
-run EndToEnd "${rootless[@]}" DOTNET_TC_CallCounting=0 &
-lanes=($!)
-wait "${lanes[@]}" || true
+# The tests with real servers keep both processors busy by themselves. They have no long computations, so .NET need not compile any method
+# again.
+for part in EndToEnd EndToEnd.Slower; do
+  run "$part" "${rootless[@]}" DOTNET_TC_CallCounting=0 &
+  lanes=($!)
+  wait "${lanes[@]}" || true
+done
 lanes=()
 for server in "${!shared_servers[@]}"; do cp "$server/log" "$results/${server##*/}-server.log"; done
 

@@ -10,23 +10,31 @@ tests=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=../deploy/s3.sh
 . "$tests/../deploy/s3.sh"
 
-# The Debian packages of every run, and the further ones of --all. Each is "command:package" or "/file:package".
+# The Debian packages of every run, and the further ones of --all. Each is "command:package" or "/file:package". A test finds no other
+# command or file, except those that every Debian has: see make_toolbox.
 short_packages=(
-  softhsm2-util:softhsm2 node:nodejs npm:npm chromium:chromium python3:python3 strace:strace cc:gcc /usr/include/dlfcn.h:libc6-dev
+  softhsm2-util:softhsm2 node:nodejs npm:npm chromium:chromium /usr/bin/python3:python3 strace:strace
+  cc:gcc as:binutils ld:binutils /usr/include/dlfcn.h:libc6-dev
   /usr/lib/x86_64-linux-gnu/libsoftokn3.so:libnss3 /usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1:libfaketime
   /usr/lib/python3/dist-packages/aiosmtpd:python3-aiosmtpd
 )
 further_packages=(
   argon2:argon2 sslscan:sslscan gcore:gdb zbarimg:zbar-tools curl:curl /usr/bin/black:black /usr/bin/flake8:flake8
+  /usr/bin/shellcheck:shellcheck /usr/bin/shfmt:shfmt /usr/sbin/mkfs.ext4:e2fsprogs
   /usr/lib/python3/dist-packages/grpc:python3-grpcio /usr/lib/python3/dist-packages/cryptography:python3-cryptography
   /usr/lib/python3/dist-packages/argon2:python3-argon2
   /usr/bin/go:golang-go /usr/share/gocode/src/golang.org/x/mod/sumdb/tlog:golang-golang-x-mod-dev
   /usr/lib/x86_64-linux-gnu/libevent-2.1.so.7:libevent-2.1-7 /usr/lib/x86_64-linux-gnu/libcares.so.2:libc-ares2
 )
 
-# Installing these packages would start a server. So their programs are unpacked into a folder, which joins the PATH.
+# The files of servers that --all needs. Installing their packages would start a server, so other functions put them on the PATH.
+server_files=(nginx ngx_stream_module.so promtool pgbouncer weed pg_basebackup)
+
+# Unpacks these programs into a folder, which joins the PATH.
 unpack_servers() {
   unpack_nginx
+  # The tests look only on the PATH. Debian's own servers and nginx's module are in these folders.
+  PATH="$PATH:/usr/sbin:/usr/lib/nginx/modules"
   command -v promtool >/dev/null || TMPDIR="$artifacts/tools" take_file prometheus /usr/bin/promtool
   command -v pgbouncer >/dev/null || TMPDIR="$artifacts/tools" take_file pgbouncer /usr/sbin/pgbouncer
   rm -f "$artifacts/tools"/*.deb
@@ -112,3 +120,20 @@ install_tools() {
   install_npm_packages "$tests/webhook-receiver"
   install_npm_packages "$(dirname "$tests")/client-sdk/web"
 }
+
+# make_toolbox FOLDER PAIR...: makes a folder for the PATH. It has links to the commands of these pairs, and to those that every Debian
+# has. With it as the whole PATH, a machine that has had everything for years behaves as a new one.
+make_toolbox() {
+  local folder=$1 name found
+  shift
+  mkdir "$folder"
+  dpkg-query --show --showformat '${db:Status-Status} ${Priority} ${binary:Package}\n' | sed -n 's/^installed required //p' |
+    xargs dpkg-query --listfiles | grep -E '^(/usr)?/s?bin/[^/]+$' | xargs ln --symbolic --force --target-directory "$folder"
+  for name in awk dotnet openssl "${@%%:*}"; do
+    found=$(type -P "$name" || true)
+    [ -z "$found" ] || ln --symbolic --force --target-directory "$folder" "$found"
+  done
+}
+
+# files_of PAIR...: prints the files of these pairs, as tests/Shared/Installed.cs reads them from TESTS_FILES.
+files_of() { printf '%s\n' "${@%%:*}" | grep '^/' | paste --serial --delimiters :; }

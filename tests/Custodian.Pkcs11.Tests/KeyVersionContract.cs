@@ -262,6 +262,7 @@ public abstract class KeyVersionContract
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Everything_WhileVersionsCome_AllRight()
     {
         var records = await Task.WhenAll(Enumerable.Range(0, Effort.Times(3, 8)).Select(_ => NewRecordAsync()));

@@ -6,12 +6,12 @@ namespace Custodian.Testing;
 internal sealed class PythonFactAttribute : FactAttribute
 {
     /// <summary>Debian's interpreter. Another one on the PATH does not find Debian's packages.</summary>
-    internal const string Python = "/usr/bin/python3";
+    internal static string Python => Installed.Require("/usr/bin/python3");
 
     private static readonly string[] Packages = ["grpc", "cryptography", "argon2"];
 
     public PythonFactAttribute() =>
-        Skip = Packages.All(package => Directory.Exists($"/usr/lib/python3/dist-packages/{package}"))
+        Skip = Packages.All(package => Installed.Has($"/usr/lib/python3/dist-packages/{package}"))
             ? null
             : "needs python3-grpcio, python3-cryptography and python3-argon2";
 }

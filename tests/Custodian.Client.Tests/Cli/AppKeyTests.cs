@@ -37,6 +37,7 @@ public sealed class AppKeyTests : DeviceWithVaultTests
     }
 
     [Theory]
+    [Trait("Effort", "All")]
     [InlineData(false)]
     [InlineData(true)]
     public async Task ChangeRoot_InTheMiddleOfAMove_TakesNoFurtherRootAndFinishReplacesTheKeys(bool isSettled)
@@ -59,6 +60,7 @@ public sealed class AppKeyTests : DeviceWithVaultTests
 
     /// <summary>The new key names no former keys. So no keyring under it may ever have them.</summary>
     [Theory]
+    [Trait("Effort", "All")]
     [LongData(false)]
     [InlineData(true)]
     public async Task Stolen_InTheMiddleOfAMove_ReplacesTheKeysBeforeItAddsARoot(bool isSettled)
@@ -80,6 +82,7 @@ public sealed class AppKeyTests : DeviceWithVaultTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task StolenAndChangeRoot_WithAKeyThatAServiceKnows_LeaveItToTheApp()
     {
         using VaultClient app = await BeginAsync(AppRoots.OfService);

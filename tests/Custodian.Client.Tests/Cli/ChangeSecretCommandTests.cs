@@ -5,6 +5,7 @@ public sealed class ChangeSecretCommandTests : CustodyTests
 {
     /// <summary>The change begins only after every custodian has confirmed the old secret.</summary>
     [Fact]
+    [Trait("Effort", "All")]
     public async Task ChangeSecret_ACustodianConfirmsLate_SaysWhatIsAwaited()
     {
         await EnrolAsync();
@@ -25,6 +26,7 @@ public sealed class ChangeSecretCommandTests : CustodyTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task ChangeSecret_ForgottenSecret_IsReplacedUnderTheOwnerKey()
     {
         await RunAsync("secret\n", "enroll", "--key", Folder["key.pem"], "--owner-key", Folder["owner.key"]);
@@ -61,6 +63,7 @@ public sealed class ChangeSecretCommandTests : CustodyTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task ChangeSecret_NothingElseNamed_KeepsFewerAttemptsAndLabelAndStretchesByTheDefault()
     {
         Custody.IsAtFullCost = true;
@@ -88,6 +91,7 @@ public sealed class ChangeSecretCommandTests : CustodyTests
     }
 
     [Theory]
+    [Trait("Effort", "All")]
     [InlineData("your key file is kept unchanged, but a label or content type that was kept with it is gone")]
     [InlineData("your key file is kept unchanged, but a content type that was kept with it is gone", "--label", "my key")]
     public async Task ChangeSecret_OwnerKey_WarnsOfWhatItCannotRead(string warning, params string[] label)

@@ -6,6 +6,7 @@ namespace Custodian.Client.Tests.Cli;
 public sealed class EnrollCommandsTests : CustodyTests
 {
     [Fact]
+    [Trait("Effort", "All")]
     public async Task StartOver_SecretForgotten_IsFoundAgainWithTheHintOfAWrongSecret()
     {
         await EnrolAsync();
@@ -52,6 +53,7 @@ public sealed class EnrollCommandsTests : CustodyTests
     /// name the node and explain what to do.
     /// </summary>
     [Theory]
+    [Trait("Effort", "All")]
     [InlineData("status")]
     [InlineData("check")]
     [InlineData("delete", "--yes")]

@@ -51,6 +51,7 @@ public sealed class KeyMarkTests : DeviceWithVaultTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Mark_AfterEachCommandThatHasTheKey_IsTheMacUnderTheOnlyOwnerKey()
     {
         string key = Device.Key("private");

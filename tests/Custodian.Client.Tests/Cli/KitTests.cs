@@ -291,7 +291,7 @@ public sealed class KitTests : IDisposable
     {
         public ZbarFactAttribute()
         {
-            if (!(Environment.GetEnvironmentVariable("PATH") ?? "").Split(':').Any(folder => File.Exists(Path.Combine(folder, "zbarimg"))))
+            if (Installed.Find("zbarimg") is null)
             {
                 Skip = "needs zbarimg";
             }

@@ -8,6 +8,7 @@ public sealed class LoginInputTests : CustodyTests
     private const string Broken = """{"client_id":"custody"}""";
 
     [Theory]
+    [Trait("Effort", "All")]
     [InlineData("")]
     [InlineData("not JSON")]
     [InlineData("[1]")]
@@ -24,6 +25,7 @@ public sealed class LoginInputTests : CustodyTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Command_BrokenLoginFile_StopsOnlyWhatChangesTheRecord()
     {
         await RunEnrollAsync();

@@ -8,6 +8,7 @@ public sealed class NewRootTests : DeviceWithVaultTests
     private const string Sentence = "my dog is called rex and is seven\n";
 
     [Theory]
+    [Trait("Effort", "All")]
     [InlineData("other", "\n")]
     [InlineData("private", "\r\n")]
     public async Task Setup_NotExactlyTheCustodiansKey_StopsAPersonAndWarnsAScript(string key, string lineEnd)
@@ -80,6 +81,7 @@ public sealed class NewRootTests : DeviceWithVaultTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Open_RootWasChangedByAnEditor_OpensTheSameVault()
     {
         string key = await Device.BeginVaultAsync();

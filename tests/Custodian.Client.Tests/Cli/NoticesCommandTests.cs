@@ -122,6 +122,7 @@ public sealed class NoticesCommandTests : DeviceWithVaultTests
     }
 
     [Theory]
+    [Trait("Effort", "All")]
     [InlineData(true, false)]
     [InlineData(true, true)]
     [InlineData(false, false)]
@@ -162,6 +163,7 @@ public sealed class NoticesCommandTests : DeviceWithVaultTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Stolen_InBothForms_PointsToTheAddresses()
     {
         await Device.DoAsync("secret\n", "enroll", Device.Key("private"));

@@ -22,6 +22,7 @@ public sealed class OneSetupTests : IDisposable
     public void Dispose() => _home.Dispose();
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Setup_FingerprintOfAllFiles_VaultAndHistoryNeedNoOptions()
     {
         await using DeviceWithVault device = await DeviceWithVault.StartAsync();
@@ -91,6 +92,7 @@ public sealed class OneSetupTests : IDisposable
     }
 
     [Theory]
+    [Trait("Effort", "All")]
     [MemberData(nameof(Files))]
     public async Task Setup_AgainAfterAFileChanged_TakesItOnlyUnderItsFingerprint(string name)
     {

@@ -32,6 +32,7 @@ public sealed class SheetClaimTests : DeviceWithSheetsTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Claim_TheVaultFails_KeepsTheKeyAndGoesOnWithTheSameFolder()
     {
         await BeginAsync();
@@ -49,6 +50,7 @@ public sealed class SheetClaimTests : DeviceWithSheetsTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Claim_OwnDrawerOnANewDevice_OpensAtOnceAndLeadsToANewSecret()
     {
         await BeginAsync();
@@ -76,6 +78,7 @@ public sealed class SheetClaimTests : DeviceWithSheetsTests
 
     /// <summary>A thief of the login makes the first sheet, and a stranger the second.</summary>
     [Theory]
+    [Trait("Effort", "All")]
     [InlineData("anna")]
     [InlineData("mallory")]
     public async Task Claim_SheetWithAForeignKey_NeverBecomesTheRoot(string maker)

@@ -10,7 +10,7 @@ namespace Custodian.Client.Tests.Cli;
 public sealed class SheetMakeTests : DeviceWithSheetsTests
 {
     [Fact]
-    public async Task Make_ByAScript_WritesAPrivatePageWithTheCodeAsTextAndAsALink()
+    public async Task Make_ByAScript_WritesAPrivatePageWithTheCode()
     {
         await BeginAsync();
 
@@ -25,12 +25,25 @@ public sealed class SheetMakeTests : DeviceWithSheetsTests
         );
         Assert.Null(result["warnings"]);
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(PageFile));
-        Assert.Equal($"https://vault.acme.example/#sheet={bare}\n", (await PrintedCodes.ReadAsync(page, Device.Folder[""]))[0]);
         Assert.Contains("operator-4 (region-4)", page, StringComparison.Ordinal);
         Assert.All([made.Output, made.Messages, .. Device.State("*").Select(File.ReadAllText)], text =>
             Assert.DoesNotContain(bare, text.Replace("-", "", StringComparison.Ordinal), StringComparison.Ordinal)
         );
         Assert.Contains("<code>https://vault.acme.example/</code>", await MakeAsync(), StringComparison.Ordinal);
+    }
+
+    /// <summary>An independent program reads the picture.</summary>
+    [Fact]
+    [Trait("Effort", "All")]
+    public async Task Make_ForAnApp_PrintsTheCodeAsALinkInAQrCode()
+    {
+        await BeginAsync();
+
+        await Device.ScriptAsync("", "sheet", "make", PageFile, "--trusted", "--app", "https://vault.acme.example");
+
+        string page = await File.ReadAllTextAsync(PageFile);
+        string bare = CodeOn(page).Replace("-", "", StringComparison.Ordinal);
+        Assert.Equal($"https://vault.acme.example/#sheet={bare}\n", (await PrintedCodes.ReadAsync(page, Device.Folder[""]))[0]);
     }
 
     [Fact]
@@ -76,6 +89,7 @@ public sealed class SheetMakeTests : DeviceWithSheetsTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Make_ACustodianRefusesTheSheet_DeletesItElsewhereAndRemovesTheFile()
     {
         await BeginAsync();
@@ -118,6 +132,7 @@ public sealed class SheetMakeTests : DeviceWithSheetsTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Kit_WithASheet_IsNotReplacedUnaskedAndLosesTheCodeOncePrinted()
     {
         await BeginAsync();

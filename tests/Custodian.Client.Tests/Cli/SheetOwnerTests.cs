@@ -6,6 +6,7 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
     private const string Claimed = "somebody has claimed your recovery sheet 1";
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Status_ASheetIsClaimed_SaysSoFirstAndExitsWithTenUntilItIsStopped()
     {
         await BeginAsync();
@@ -38,6 +39,7 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Stop_ACustodianFails_NamesItAndCanBeRepeated()
     {
         await BeginAsync();
@@ -54,6 +56,7 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Resume_OnADeviceWithoutTheKey_OpensTheVaultAgainAfterACheck()
     {
         await BeginAsync();
@@ -71,6 +74,7 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Delete_ASheet_NeedsItsKeyAndMakesThePageVoid()
     {
         await BeginAsync();
@@ -88,6 +92,7 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Stolen_WithASheet_SaysFirstThatItGoesAndDeletesIt()
     {
         await BeginAsync();
@@ -100,6 +105,7 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task DeleteKey_WithTheSecret_DeletesItsSheetsOnlyWithTheLastCopy()
     {
         await BeginAsync();
@@ -117,6 +123,7 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task CommandsThatLeaveAKeyBehind_WithASheet_NameItBeforeTheyChangeAnything()
     {
         await BeginAsync();

@@ -26,6 +26,7 @@ public sealed class VaultCausesTests : CustodyVaultTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Put_FolderForUploadsCannotBeMade_NamesIt()
     {
         await _anna.DoAsync("list");

@@ -34,6 +34,7 @@ public sealed class VaultFolderCommandsTests : CustodyVaultTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Trash_OfASharedThing_EndsItsGrant_AndCanBeUndoneUntilItIsEmptied()
     {
         await _anna.MeetAsync(_bank);
@@ -96,6 +97,7 @@ public sealed class VaultFolderCommandsTests : CustodyVaultTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Commands_WithoutAnIndexThatCanBeRead_StillShowEveryThing()
     {
         await PutAsync("Note", "a", "A");

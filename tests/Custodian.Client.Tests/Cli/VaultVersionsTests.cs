@@ -28,6 +28,7 @@ public sealed class VaultVersionsTests : CustodyVaultTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Remove_OfOldVersions_LeavesTheOthersWithTheirNumbers()
     {
         foreach (string birth in (string[])["first", "second", "third", Birth])
@@ -47,6 +48,7 @@ public sealed class VaultVersionsTests : CustodyVaultTests
     }
 
     [Theory]
+    [Trait("Effort", "All")]
     [InlineData(2, "--version", "2", "--yes")]
     [InlineData(7, "--version", "3", "--yes")]
     [InlineData(2, "--version", "1")]

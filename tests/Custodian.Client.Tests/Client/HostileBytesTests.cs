@@ -33,6 +33,7 @@ public sealed class HostileBytesTests
     }
 
     [Theory]
+    [Trait("Effort", "All")]
     [InlineData("Describe")]
     [InlineData("Evaluate")]
     [InlineData("Confirm")]

@@ -12,6 +12,7 @@ public sealed class InterruptedChangeTests
     /// <param name="step">The step in which it dies.</param>
     /// <param name="sample">The values of k for a short run.</param>
     [Theory]
+    [Trait("Effort", "All")]
     [InlineData("Prepare", 4)]
     [InlineData("Deposit", 2, 3)]
     [InlineData("Activate", 2)]
@@ -128,6 +129,7 @@ public sealed class InterruptedChangeTests
     /// that.
     /// </summary>
     [Fact]
+    [Trait("Effort", "All")]
     public async Task ChangeSecret_ToOtherNodesAndCutOffBeforeTheDeletes_TheNewRecordCounts()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 6, threshold: 2);

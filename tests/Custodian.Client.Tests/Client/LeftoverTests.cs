@@ -7,6 +7,7 @@ public sealed class LeftoverTests
 
     /// <summary>Each check tries the new secret at the former record, until half of its attempts are used.</summary>
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Check_AgainAndAgain_LeavesTheFormerKeyHalfOfItsAttempts()
     {
         await using ScriptedSet set = await CutOffAsync("Activate", 1);
@@ -59,6 +60,7 @@ public sealed class LeftoverTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Change_FormerKeyHasAnotherSecret_IsRefusedUntilTheKeyIsNamed()
     {
         await using ScriptedSet set = await CutOffAsync("Retire", 0);

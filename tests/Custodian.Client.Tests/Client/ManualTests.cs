@@ -4,6 +4,7 @@ namespace Custodian.Client.Tests;
 public sealed class ManualTests
 {
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Manual_AsWritten_EnrolsAndRecovers()
     {
         await using ScriptedSet nodes = await ScriptedSet.StartAsync();

@@ -11,6 +11,7 @@ public sealed class SeveralKeysTests
     private static readonly int[] All = [0, 1, 2, 3, 4];
 
     [Theory]
+    [Trait("Effort", "All")]
     [InlineData("Deposit", 3)]
     [LongData("Deposit", 4)]
     [LongData("Activate", 0)]
@@ -44,6 +45,7 @@ public sealed class SeveralKeysTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Change_SecretOpensTwoKeys_IsRefusedUnlessTheKeyIsOneOfThem()
     {
         await using ScriptedSet set = await DyingDevice.CutOffAKeyChangeAsync("Retire", 0);
@@ -154,6 +156,7 @@ public sealed class SeveralKeysTests
     /// </summary>
     /// <param name="areSlow">Whether these two have not even shown their records when the secret is tried.</param>
     [Theory]
+    [Trait("Effort", "All")]
     [InlineData(false)]
     [InlineData(true)]
     public async Task Recover_OtherRecordWasTriedAtTooFewHonestNodes_KeepsItsKey(bool areSlow)

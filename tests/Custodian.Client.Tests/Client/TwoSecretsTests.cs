@@ -14,6 +14,7 @@ public sealed class TwoSecretsTests
 
     /// <summary>The new record is ACTIVE and the old one SUPERSEDED. Only the Retires are missing.</summary>
     [Fact]
+    [Trait("Effort", "All")]
     public Task Recover_NewRecordIsInEffect_FollowsTheTable() =>
         AssertTableAsync(
             "Retire",
@@ -33,6 +34,7 @@ public sealed class TwoSecretsTests
 
     /// <summary>The new record is PENDING and the old one ACTIVE, because the Activates were lost.</summary>
     [Fact]
+    [Trait("Effort", "All")]
     public Task Recover_NewRecordIsPending_FollowsTheTable() =>
         AssertTableAsync(
             "Activate",
@@ -54,6 +56,7 @@ public sealed class TwoSecretsTests
     /// A change of the key was interrupted. The secret did not change, so it opens both records, and each has its own key.
     /// </summary>
     [Theory]
+    [Trait("Effort", "All")]
     [InlineData("Retire")]
     [InlineData("Activate")]
     public async Task Recover_BothRecordsHaveOneSecret_FollowsTheTable(string step)

@@ -8,6 +8,7 @@ namespace Custodian.Client.Tests.Logins;
 public sealed class ServiceLoginTests
 {
     [Fact]
+    [Trait("Effort", "All")]
     public async Task List_AtAServiceWithTheLoginOfTheDevice_NeedsNothingElseAndLeavesTheSetup()
     {
         await using BoundDevice device = await BoundDevice.StartAsync();

@@ -8,6 +8,7 @@ public sealed class ForgottenSecretTests
     private const string Third = "a third secret";
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task ChangeForgottenSecret_AfterAWalk_EndsTheFormerSecretAndWorksAgain()
     {
         await using Walker anna = await Walker.StartAsync(RootHolder.Custodians);
@@ -22,6 +23,7 @@ public sealed class ForgottenSecretTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task ChangeForgottenSecret_AThiefHasLockedTheRecord_CuresIt()
     {
         await using Walker anna = await Walker.StartAsync(RootHolder.Custodians);
@@ -40,6 +42,7 @@ public sealed class ForgottenSecretTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task ChangeForgottenSecret_ANodeIsDownOrTheSlotIsStaleOrAnotherRecordIsHeld_IsRefused()
     {
         await using Walker anna = await Walker.StartAsync(RootHolder.Custodians);
@@ -65,6 +68,7 @@ public sealed class ForgottenSecretTests
     }
 
     [Theory]
+    [Trait("Effort", "All")]
     [InlineData(RootHolder.Service, true)]
     [InlineData(RootHolder.Custodians, false)]
     public async Task KeepOwnerKey_ARootThatNoClientMadeForCustodians_StoresNothing(RootHolder holder, bool isMade)
@@ -79,6 +83,7 @@ public sealed class ForgottenSecretTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task KeepOwnerKey_WhileTheFormerRecordIsHeld_StoresNothing()
     {
         await using Walker anna = await Walker.StartAsync(RootHolder.Custodians);

@@ -9,6 +9,7 @@ namespace Custodian.Client.Tests.NewKeys;
 public sealed class FormerKeyTests
 {
     [Fact]
+    [Trait("Effort", "All")]
     public async Task ReplaceKey_TheUserDeclinesAKeyThatWasMadeForTheVault_GoesOn()
     {
         await using Walker anna = await Walker.StartAsync(RootHolder.Custodians);
@@ -31,6 +32,7 @@ public sealed class FormerKeyTests
     }
 
     [Theory]
+    [Trait("Effort", "All")]
     [InlineData(true)]
     [InlineData(false)]
     public async Task Destroy_AKeyThatOpensAVaultThatWasSetAside_NeedsItSaved(bool isInWalk)
@@ -92,6 +94,7 @@ public sealed class FormerKeyTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task MayBeginVault_InTheMiddleOfAWalk_IsFalseForBothKeys()
     {
         await using Walker anna = await Walker.StartAsync(RootHolder.Custodians);

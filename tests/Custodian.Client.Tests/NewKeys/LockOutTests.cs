@@ -83,6 +83,7 @@ public sealed class LockOutTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task LockOut_TheThiefHasLeftTwoRoots_EndsTheSharingAndDropsNeither()
     {
         await using Walker anna = await Walker.StartAsync(RootHolder.Custodians);
@@ -98,6 +99,7 @@ public sealed class LockOutTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task ReplaceKey_AtServersThatLackTheNewCalls_SaysSoAndGoesOn()
     {
         await using Walker anna = await Walker.StartAsync(RootHolder.Custodians);

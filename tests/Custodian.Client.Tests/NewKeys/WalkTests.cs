@@ -32,6 +32,7 @@ public sealed class WalkTests
     }
 
     [Theory]
+    [Trait("Effort", "All")]
     [MemberData(nameof(Holders))]
     public async Task ReplaceKey_WithEachHolder_LeavesTheFormerRootNothing(RootHolder holder, RootHolder next)
     {
@@ -92,6 +93,7 @@ public sealed class WalkTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task ReplaceKey_WithoutAVault_NeedsTheFormerKeySavedAndReplacesOnlyTheKey()
     {
         await using Walker anna = await Walker.StartAsync(Custodians);
@@ -104,6 +106,7 @@ public sealed class WalkTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Undo_AMoveThatAddedARoot_LeavesTheFormerRootAlone()
     {
         await using Walker anna = await Walker.StartAsync(Custodians);
@@ -117,6 +120,7 @@ public sealed class WalkTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Move_BeforeItAddsARoot_EndsNoGrantAndNoLogin()
     {
         await using Walker anna = await Walker.StartAsync(Service);
@@ -148,6 +152,7 @@ public sealed class WalkTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task ReplaceKey_TheFormerRecordStays_OffersTheNewKey()
     {
         await using Walker anna = await Walker.StartAsync(Custodians);
@@ -163,6 +168,7 @@ public sealed class WalkTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task ReplaceKey_TheNewSecretIsThePresentOne_ChangesNoRoot()
     {
         await using Walker anna = await Walker.StartAsync(Custodians);

@@ -24,6 +24,7 @@ public sealed class SheetOwnerTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Stop_NodeFails_IsNotDoneUntilThatNodeHasStoppedToo()
     {
         await using ScriptedSet set = await ThreeNodesAsync();

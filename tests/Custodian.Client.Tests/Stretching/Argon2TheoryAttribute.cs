@@ -5,8 +5,7 @@ internal sealed class Argon2TheoryAttribute : TheoryAttribute
 {
     public Argon2TheoryAttribute()
     {
-        string[] folders = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator);
-        if (!folders.Any(folder => File.Exists(Path.Combine(folder, "argon2"))))
+        if (Installed.Find("argon2") is null)
         {
             Skip = "needs argon2";
         }

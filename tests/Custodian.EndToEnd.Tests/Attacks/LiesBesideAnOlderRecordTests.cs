@@ -17,6 +17,7 @@ public sealed class LiesBesideAnOlderRecordTests(AttackedNodes nodes)
     private Realm Realm => nodes.Realm;
 
     [Theory]
+    [Trait("Effort", "All")]
     [InlineData("records.replace_signature")]
     [LongData("records.replaces_record_id")]
     public async Task Recover_OneNodeLiesInWhoLetTheNewerRecordReplace_TheNewerIsChosenAllTheSame(string field)

@@ -80,6 +80,7 @@ public sealed class LiesInAnswersTests(AttackedNodes nodes, ITestOutputHelper ou
     }
 
     [Theory]
+    [Trait("Effort", "All")]
     [InlineData(CustodyMethod.Prepare)]
     [InlineData(CustodyMethod.Deposit)]
     [InlineData(CustodyMethod.Activate)]

@@ -27,6 +27,7 @@ public sealed class RacingChangesTests(AttackedNodes nodes, ITestOutputHelper ou
     private Realm Realm => nodes.Realm;
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task ChangeSecret_TwoDevicesAtOnceAndOneLiarBetween_ASecretThatWasPromisedRecovers()
     {
         foreach (int round in Effort.Rounds(2, 60))

@@ -183,6 +183,7 @@ public sealed class InputTests(FiveNodes five)
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Key_OfSixtyKibibytes_ComesBack()
     {
         (string subject, string key, string recovered) = (Realm.NewSubject(), Realm.NewKey(60 * 1024), Realm.NewFile("recovered"));

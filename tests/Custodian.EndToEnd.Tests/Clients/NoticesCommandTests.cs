@@ -13,6 +13,7 @@ public sealed class NoticesCommandTests
 
     /// <summary>The first node has mail and a webhook, the second has neither, and the vault has mail. The mail server never answers.</summary>
     [ProgramFact("node")]
+    [Trait("Effort", "All")]
     public async Task Notices_AddedAndRemoved_AreKeptByTheServersThatSendMailAndReachTheApp()
     {
         using TcpListener mailServer = new(IPAddress.Loopback, 0);

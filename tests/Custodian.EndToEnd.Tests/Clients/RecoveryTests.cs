@@ -94,6 +94,7 @@ public sealed class RecoveryTests(FiveNodes five)
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Recover_OneNodeStoppedForLong_CallsItLateAndNotFalse()
     {
         (string subject, _) = await EnrolAsync();
@@ -148,6 +149,7 @@ public sealed class RecoveryTests(FiveNodes five)
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Recover_InterruptedWhileTheNodesAreSilent_ExitsWith130AndLeavesNoFile()
     {
         (string subject, _) = await EnrolAsync();

@@ -20,6 +20,7 @@ public sealed class CrashMatrixTests(ThreeNodesThatCrash three, ITestOutputHelpe
     public Task Enrol_ClientKilledAtEveryPoint_RecoversOrIsReplacedByTheNext() => KillClientAsync(Bench, CrashOperation.Enrol);
 
     [FakeClockFact]
+    [Trait("Effort", "All")]
     public Task ChangeSecret_InterruptedAtEveryPoint_TheOldOrTheNewSecretRecovers() => KillClientAsync(Bench, CrashOperation.ChangeSecret);
 
     [FakeClockFact]

@@ -126,6 +126,7 @@ public sealed class OddInputTests(FiveNodes five)
     ];
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task AnyCall_OddSecrets_ThrowsOnlyWhatIsDocumented()
     {
         var draws = new Draws("odd/secrets");
@@ -220,6 +221,7 @@ public sealed class OddInputTests(FiveNodes five)
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Client_OddOptions_IsRefusedAtOnceOrWorks()
     {
         string subject = Realm.NewSubject();

@@ -16,7 +16,7 @@ internal sealed class FailingDisk : IAsyncDisposable
     internal string Folder { get; }
 
     internal static bool IsPossible { get; } =
-        SmallDisk.IsPossible && File.Exists("/dev/loop-control") && File.Exists("/usr/sbin/mkfs.ext4");
+        SmallDisk.IsPossible && File.Exists("/dev/loop-control") && Installed.Find("mkfs.ext4") is not null;
 
     /// <summary>Creates a file system and mounts it over a new folder.</summary>
     internal static async Task<FailingDisk> MakeAsync()
@@ -27,7 +27,7 @@ internal sealed class FailingDisk : IAsyncDisposable
             image.SetLength(Size);
         }
 
-        Expect.Success(await ChildProcess.RunAsync("/usr/sbin/mkfs.ext4", ["-q", disk._image]));
+        Expect.Success(await ChildProcess.RunAsync("mkfs.ext4", ["-q", disk._image]));
         await disk.MountAsync();
         return disk;
     }

@@ -10,9 +10,6 @@ namespace Custodian.EndToEnd.Tests.Harness;
 /// <remarks>Tokens must be issued with the same time: see <see cref="TokenIssuer.Ahead"/>.</remarks>
 internal sealed class FakeClock
 {
-    /// <summary>Debian's libfaketime, for programs with threads.</summary>
-    internal const string Library = "/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1";
-
     /// <summary>
     /// The library reads the file again once a second and counts in whole seconds. After this time, every process sees the new time.
     /// Reading the file at every call would make a node ten times slower.
@@ -21,7 +18,8 @@ internal sealed class FakeClock
 
     private static readonly ImmutableArray<(string Name, string Value)> OnlyTheDate =
     [
-        ("LD_PRELOAD", Library),
+        // Debian's libfaketime, for programs with threads.
+        ("LD_PRELOAD", Installed.Require("/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1")),
         ("FAKETIME_DONT_FAKE_MONOTONIC", "1"),
         ("DONT_FAKE_MONOTONIC", "1"),
         // This option works around a bug in glibc before 2.25 by polling without end. An idle node would use half a processor.
@@ -79,7 +77,7 @@ internal sealed class FakeClockFactAttribute : FactAttribute
 {
     public FakeClockFactAttribute()
     {
-        if (!File.Exists(FakeClock.Library))
+        if (!Installed.Has("/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1"))
         {
             Skip = "needs libfaketime";
         }

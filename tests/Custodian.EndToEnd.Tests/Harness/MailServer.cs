@@ -6,11 +6,11 @@ namespace Custodian.EndToEnd.Tests.Harness;
 /// <summary>A mail as its reader gets it.</summary>
 internal sealed record ReceivedMail(string To, string Subject, string? Thread, string Body);
 
-/// <summary>Debian's aiosmtpd, with a password and a certificate of the realm. Until it is started, its address refuses connections.</summary>
+/// <summary>Debian's aiosmtpd, with a password and a certificate. Until it is started, its address refuses connections.</summary>
 internal sealed class MailServer : IAsyncDisposable
 {
-    private readonly IPEndPoint _address = NodeProcess.FreeAddress();
-    private readonly Realm _realm;
+    private readonly IPEndPoint _address;
+    private readonly string _caFile;
     private readonly string _folder;
     private readonly string _security;
     private ChildProcess? _process;
@@ -18,9 +18,13 @@ internal sealed class MailServer : IAsyncDisposable
     /// <param name="security"><c>starttls</c>, <c>tls</c> or <c>plain</c>.</param>
     /// <param name="host">Another name for its certificate.</param>
     internal MailServer(Realm realm, string security = "starttls", string? host = null, bool expired = false)
-    {
-        (_realm, _security, _folder) = (realm, security, Directory.CreateDirectory(realm.NewFile("mail")).FullName);
+        : this(Directory.CreateDirectory(realm.NewFile("mail")).FullName, realm.CaFile, security, NodeProcess.FreeAddress()) =>
         realm.Surroundings.Authority.Issue(_folder, host, expired);
+
+    /// <param name="folder">At the start, it must have <c>tls.pem</c> and <c>tls.key</c>.</param>
+    internal MailServer(string folder, string caFile, string security, IPEndPoint address)
+    {
+        (_folder, _caFile, _security, _address) = (folder, caFile, security, address);
         WriteSecret(Path.Combine(_folder, "password"), "the mail's pässword\n");
     }
 
@@ -33,7 +37,7 @@ internal sealed class MailServer : IAsyncDisposable
             "notices:mail:from=notices@acme.example",
             "notices:mail:user=custodian",
             $"notices:mail:password_file={_folder}/password",
-            $"notices:mail:ca_file={_realm.CaFile}",
+            $"notices:mail:ca_file={_caFile}",
             $"notices:mail:wait_s={(int)Patience.Limit.TotalSeconds}",
         ];
 
@@ -52,7 +56,8 @@ internal sealed class MailServer : IAsyncDisposable
     internal async Task StartAsync()
     {
         string script = Path.Combine(Programs.Root, "tests/python/mail_server.py");
-        _process = ChildProcess.Start("/usr/bin/python3", [script, $"{_address.Address}", $"{_address.Port}", _security, _folder]);
+        Installed.Require("/usr/lib/python3/dist-packages/aiosmtpd");
+        _process = ChildProcess.Start(PythonFactAttribute.Python, [script, $"{_address.Address}", $"{_address.Port}", _security, _folder]);
         await _process.Output.UntilAsync(said => said.StartsWith("ready\n", StringComparison.Ordinal));
     }
 

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace Custodian.EndToEnd.Tests.Harness;
 
 /// <summary>A test that needs programs on the PATH. It is skipped with a reason if one is missing.</summary>
@@ -21,22 +19,5 @@ internal static class Requirement
 {
     /// <summary>Why a test with these programs is skipped; null if all are on the PATH.</summary>
     internal static string? MissingOf(params string[] programs) =>
-        programs.All(p => Runs("/bin/sh", "-c", $"command -v {p}")) ? null : $"needs {string.Join(" and ", programs)}";
-
-    /// <summary>Whether a program exists and succeeds.</summary>
-    private static bool Runs(string program, params string[] arguments)
-    {
-        if (!File.Exists(program))
-        {
-            return false;
-        }
-
-        using Process process = Process.Start(
-            new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true }
-        )!;
-        process.BeginOutputReadLine();
-        process.BeginErrorReadLine();
-        process.WaitForExit();
-        return process.ExitCode == 0;
-    }
+        programs.All(p => Installed.Find(p) is not null) ? null : $"needs {string.Join(" and ", programs)}";
 }

@@ -87,6 +87,7 @@ internal sealed class SlowHsm : IDisposable
         var hsm = new SlowHsm();
         string source = Path.Combine(hsm._folder, "slow-hsm.c");
         await File.WriteAllTextAsync(source, Source);
+        Installed.Require("/usr/include/dlfcn.h");
         Expect.Success(
             await ChildProcess.RunAsync(
                 "cc",

@@ -102,6 +102,7 @@ public sealed class OddRequestsTests : IDisposable
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Request_RandomFramesAndMessagesOfEveryCall_AreRefusedOrAnsweredAndTheUserStillRecovers()
     {
         using RawCaller caller = _attacked.CallerFor("an odd one's neighbour");

@@ -5,6 +5,7 @@ namespace Custodian.EndToEnd.Tests.Node;
 public sealed class DoctorTests(SingleNode one)
 {
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Doctor_BeforeInitAndAfterBesideAServingNode_SaysThatTheModuleServes()
     {
         await one.Node.MakeTokenAsync("fresh");
@@ -23,6 +24,7 @@ public sealed class DoctorTests(SingleNode one)
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Doctor_NoTokenOrAnUnfitOne_ExitsWith5AndSaysWhatFollows()
     {
         string wrong = one.Realm.NewFile("pin");
@@ -41,6 +43,7 @@ public sealed class DoctorTests(SingleNode one)
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task CheckProof_FileThatIsNone_IsRefusedWithHowToMakeOne()
     {
         foreach (string text in (string[])["{", "null", "{\"format\":1}"])

@@ -49,7 +49,7 @@ public sealed partial class DurabilityTests(DurabilityTests.OpenNode open, ITest
         // Makes the disk very slow. On a busy machine, the 64 calls do not arrive together. All calls that arrive during one sync must
         // share the next one.
         await using ChildProcess strace = ChildProcess.Start(
-            "/usr/bin/strace",
+            "strace",
             [
                 "-f",
                 "-e",
@@ -82,7 +82,7 @@ public sealed partial class DurabilityTests(DurabilityTests.OpenNode open, ITest
         using SoloUser user = await SoloUser.EnrolAsync(open.Realm, node);
         SoloRecord record = user.Record;
         await using ChildProcess strace = ChildProcess.Start(
-            "/usr/bin/strace",
+            "strace",
             ["-f", "-e", "trace=fsync,fdatasync", "-e", $"inject=fsync,fdatasync:delay_exit={microseconds}", "-p", $"{node.Process.Id}"]
         );
         await Tracing.AttachedAsync(node.Process.Id);

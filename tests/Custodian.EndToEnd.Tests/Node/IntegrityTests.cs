@@ -29,6 +29,7 @@ public sealed class IntegrityTests(IntegrityTests.Edited edited) : IClassFixture
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Evaluate_SealedPartsOfTwoAccountsExchanged_BothAreRefused()
     {
         using Enrolled one = await EnrolAsync();

@@ -192,7 +192,7 @@ public sealed class IsolationTests
     [Fact]
     public async Task HsmHost_StartedByHand_SaysWhatToRun()
     {
-        ProcessOutcome outcome = await ChildProcess.RunAsync("/usr/bin/script", ["-qec", $"{Programs.Custodian} hsm-host", "/dev/null"]);
+        ProcessOutcome outcome = await ChildProcess.RunAsync("script", ["-qec", $"{Programs.Custodian} hsm-host", "/dev/null"]);
 
         Expect.ExitCode(2, outcome);
         Expect.Says("custodian serve", outcome);

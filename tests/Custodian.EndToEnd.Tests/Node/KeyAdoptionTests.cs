@@ -114,6 +114,7 @@ public sealed class KeyAdoptionTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task KeyLock_HeldByAnotherCommand_RestoreRotateAndBackupAreRefused()
     {
         await using Realm realm = await Realm.CreateAsync(1);

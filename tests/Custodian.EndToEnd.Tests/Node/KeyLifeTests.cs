@@ -152,6 +152,7 @@ public sealed class KeyLifeTests(ITestOutputHelper output)
 
     /// <summary>The program <c>script</c> gives the command a terminal. The answer comes through a pipe.</summary>
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Retire_OperatorIsAsked_OnlyTheLabelConfirmsAndABackupRunsMeanwhile()
     {
         await using Realm realm = await Realm.StartAsync(1);

@@ -47,6 +47,7 @@ public sealed class OperatorTests(SingleNode one)
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Serve_WhereAnotherProcessListens_SaysSoWithoutAStack()
     {
         string copy = await one.Node.CopyDataAsync();

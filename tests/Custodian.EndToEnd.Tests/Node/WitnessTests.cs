@@ -10,6 +10,7 @@ public sealed class WitnessTests(WitnessedNodes nodes, ITestOutputHelper output)
 
     /// <summary>ResidualRisk_WholeOlderDatabasePutBackAsFiles_GivesItsAttemptsBackUnnoticed shows the same without witnesses.</summary>
     [Fact]
+    [Trait("Effort", "All")]
     public Task Database_PutBackUnderAStoppedNode_IsNoticedBeforeItEvaluates() => AssertNoticedAsync(Realm.Nodes[0], async (node, older) =>
         {
             Expect.Success(await node.StopAsync());

@@ -54,6 +54,7 @@ public sealed class SecondReleaseTests : IAsyncLifetime
 
     /// <summary>A device that cannot read its state begins anew without a word. It would then trust an empty vault.</summary>
     [FakeClockFact]
+    [Trait("Effort", "All")]
     public async Task Device_OfTheSecondRelease_NoticesThatTheVaultLostItsAccount()
     {
         Directory.Delete(_release["vault/data"], recursive: true);

@@ -9,6 +9,7 @@ namespace Custodian.EndToEnd.Tests.Secrets;
 public sealed class SecretsNowhereTests(MarkedRealm marked, ITestOutputHelper output) : IClassFixture<MarkedRealm>
 {
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Device_AfterDispose_HoldsNothingOfKeySecretOrShares()
     {
         MarkSearch before = InMemoryOf(marked.Device.Process, [marked.Key, marked.Secret[0], Owner]);
@@ -24,6 +25,7 @@ public sealed class SecretsNowhereTests(MarkedRealm marked, ITestOutputHelper ou
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public void NodesMemory_AfterEnrolmentAndRecovery_HoldsNothingOfKeySecretOrShares()
     {
         foreach (NodeProcess node in marked.Realm.Nodes)
@@ -99,6 +101,7 @@ public sealed class SecretsNowhereTests(MarkedRealm marked, ITestOutputHelper ou
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Custody_TheKeyIsWrittenAndANodeIsSilent_HoldsKeyAndSecretNoLonger()
     {
         string recovered = marked.Realm.NewFile("recovered");

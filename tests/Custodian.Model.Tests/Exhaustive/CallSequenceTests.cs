@@ -21,6 +21,7 @@ public sealed class CallSequenceTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Change_RealClientAndModel_MakeTheSameCalls()
     {
         await using ScriptedSet set = await EnrolledAsync();

@@ -55,6 +55,7 @@ public sealed class EveryStateTests(ITestOutputHelper output)
     }
 
     [Theory]
+    [Trait("Effort", "All")]
     [MemberData(nameof(SizesForTwoDevices))]
     public void TwoDevices_EveryFaultAtEveryStep_OldOrNewSecretRecovers(int n, int t)
     {
@@ -78,6 +79,7 @@ public sealed class EveryStateTests(ITestOutputHelper output)
     /// the change, and another change follows it.
     /// </summary>
     [Theory]
+    [Trait("Effort", "All")]
     [MemberData(nameof(SizesForTwoDevices))]
     public void ChangeAndOneGivenItsNewRecord_EveryFaultAtEveryStep_OldOrNewSecretRecovers(int n, int t)
     {
@@ -126,6 +128,7 @@ public sealed class EveryStateTests(ITestOutputHelper output)
         AssertKept(n, t, new ClientRules { SharesNewSecret = true }, Operation.Change, Operation.Change);
 
     [Fact]
+    [Trait("Effort", "All")]
     public void KeyChangeBesideARecovery_TwoOfThreeNodes_KeyThatNobodyGaveUpRecovers() =>
         AssertKept(3, 2, new ClientRules(), Operation.NewKey, Operation.Recover);
 

@@ -29,6 +29,7 @@ public sealed class LeftoverStateTests(ITestOutputHelper output)
     }
 
     [Theory]
+    [Trait("Effort", "All")]
     [MemberData(nameof(Interrupted))]
     public void AfterAnInterruptedChange_RecoveriesAndChangesThatNameNoKey_LoseNoKey(int n, int t, string change)
     {

@@ -56,6 +56,7 @@ public sealed class StoreModelTests(ITestOutputHelper output)
     ];
 
     [Fact]
+    [Trait("Effort", "All")]
     public void AnyScript_StoreAndReference_AgreeOnAnswersAccountsAndAuditLog()
     {
         ConcurrentDictionary<string, int> answers = [];

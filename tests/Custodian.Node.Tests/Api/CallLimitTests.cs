@@ -20,6 +20,7 @@ public abstract class CallLimitTests(Carrier carrier)
     public sealed class OverWeb() : CallLimitTests(Carrier.WebOverHttp1);
 
     [Theory]
+    [Trait("Effort", "All")]
     [InlineData(1, 0, 0)]
     [InlineData(0, 1, 0)]
     [InlineData(0, 0, 1)]

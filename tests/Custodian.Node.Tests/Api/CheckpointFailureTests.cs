@@ -13,6 +13,7 @@ public sealed class CheckpointFailureTests
 {
     /// <summary>Only the audit key fails. The canary does not test that key.</summary>
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Sign_AuditKeyFailsForAMinute_IsLoggedOnceAndStopsEvaluateUntilItSigns()
     {
         await using Limited limited = await Limited.StartAsync(new CallLimits());
@@ -56,6 +57,7 @@ public sealed class CheckpointFailureTests
 
     /// <summary>The writer has the table's first page in memory and goes on. Nobody else can read the log.</summary>
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Evaluate_LogUnreadableForAMinute_IsRefused()
     {
         await using Limited limited = await Limited.StartAsync(new CallLimits());

@@ -123,6 +123,7 @@ public abstract class CustodyRefusalTests(TestNode node, Carrier carrier) : ICla
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Call_EveryFieldOutsideItsForm_IsNamedAndNothingIsStoredChargedOrLogged()
     {
         (TestUser user, ClientRecord record) = await node.EnrolAsync(carrier);

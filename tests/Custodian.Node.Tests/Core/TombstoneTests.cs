@@ -25,6 +25,7 @@ public sealed class TombstoneTests
     }
 
     [Theory]
+    [Trait("Effort", "All")]
     [InlineData("1", "STALE_GENERATION")]
     [InlineData("2", "STALE_GENERATION")]
     [InlineData("2x", "STALE_GENERATION")]

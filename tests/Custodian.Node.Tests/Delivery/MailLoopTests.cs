@@ -137,6 +137,7 @@ public sealed class MailLoopTests() : DeliveryTests(isMail: true)
 
     /// <param name="status">0 ends the connection.</param>
     [Theory]
+    [Trait("Effort", "All")]
     [InlineData(550)]
     [InlineData(450)]
     [InlineData(421)]

@@ -45,6 +45,7 @@ public sealed class CommandFilesTests : IDisposable
 
     /// <summary>Scripts fetch the words before they stop the node. A person must not type them in vain.</summary>
     [Fact]
+    [Trait("Effort", "All")]
     public async Task RestoreReplace_NodeServes_ShowsTheWordsAndSaysToStopItFirst()
     {
         Assert.Equal(ExitCode.Done, (await _node.RunAsync("init")).Status);
@@ -169,6 +170,7 @@ public sealed class CommandFilesTests : IDisposable
     }
 
     [Theory]
+    [Trait("Effort", "All")]
     [InlineData("custodian", ExitCode.Findings)]
     [InlineData("", ExitCode.Done)]
     public async Task Doctor_ProviderGivesNoKeys_SaysSoAndFailsForBoundLogins(string client, int expected)

@@ -209,6 +209,7 @@ public sealed class DeploymentTests : IDisposable
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public void Load_MutatedFile_IsTakenOrRefusedAndChangesNoOtherSetting()
     {
         NodeConfiguration plain = _settings.Load();

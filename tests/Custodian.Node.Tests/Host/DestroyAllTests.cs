@@ -44,6 +44,7 @@ public sealed class DestroyAllTests : IAsyncLifetime, IDisposable
     public void Dispose() => _node.Dispose();
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task DestroyAll_FirstWithoutYes_ListsAndThenDestroysWhatThisLoginHas()
     {
         Assert.Equal(ExitCode.Usage, (await DestroyAsync("--all", "--yes", "--set", "zeta")).Status);
@@ -64,6 +65,7 @@ public sealed class DestroyAllTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task DestroyAll_WithAnEditedAccount_ChangesNothingWithoutTampered()
     {
         await using (NodeRuntime runtime = await NodeRuntime.OpenAsync(_node.Load(), CancellationToken.None))

@@ -48,6 +48,7 @@ public sealed class InitFromFlagsTests : IDisposable
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Commands_BeforeServersJsonIsThere_WorkOrSayWhereItComesFrom()
     {
         CardIn(await InitAsync("--listen", "127.0.0.1:0", "--address", $"https://{Host}"));
@@ -125,6 +126,7 @@ public sealed class InitFromFlagsTests : IDisposable
 
     /// <summary>A folder with the name of a file stops init at that file.</summary>
     [Theory]
+    [Trait("Effort", "All")]
     [InlineData("node.json.new")]
     [InlineData("pin.new")]
     [InlineData("data/init.begun.new")]

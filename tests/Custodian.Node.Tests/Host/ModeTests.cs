@@ -24,6 +24,7 @@ public sealed class ModeTests : IDisposable
     private DatabaseOptions Database => _node.Database;
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Init_ModuleWithoutRawEcdh_IsRefusedWithTheOptionAndItsCostAndServesWithIt()
     {
         using var module = new InterceptedModule();
@@ -123,6 +124,7 @@ public sealed class ModeTests : IDisposable
 
     /// <summary>Runs every command for keys on a node without a wrap key.</summary>
     [Fact]
+    [Trait("Effort", "All")]
     [Trait("Database", "Both")]
     public async Task Keys_OfANodeThatEvaluatesInMemory_AreListedRotatedAndRetiredWithoutAWrapKey()
     {

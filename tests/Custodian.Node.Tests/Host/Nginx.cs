@@ -26,11 +26,11 @@ internal sealed partial class Nginx : IAsyncDisposable
 
     private Nginx(Process process, string folder, IPEndPoint address) => (_process, _folder, Address) = (process, folder, address);
 
-    /// <summary>The program on the PATH or in Debian's folder.</summary>
-    internal static string? Program { get; } = Find([.. Folders(), "/usr/sbin"], "nginx");
+    /// <summary>The program on the PATH.</summary>
+    internal static string? Program { get; } = Installed.Find("nginx");
 
     /// <summary>The module. In Debian it is a separate package.</summary>
-    internal static string? StreamModule { get; } = Find([.. Folders(), "/usr/lib/nginx/modules"], "ngx_stream_module.so");
+    internal static string? StreamModule { get; } = Installed.Find("ngx_stream_module.so");
 
     internal IPEndPoint Address { get; }
 
@@ -102,11 +102,6 @@ internal sealed partial class Nginx : IAsyncDisposable
         socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.ReuseAddress, true);
         return socket;
     }
-
-    private static string[] Folders() => (Environment.GetEnvironmentVariable("PATH") ?? "").Split(':');
-
-    private static string? Find(IEnumerable<string> folders, string name) =>
-        folders.Select(folder => Path.Combine(folder, name)).FirstOrDefault(File.Exists);
 
     [GeneratedRegex("```nginx\n(.*?)```", RegexOptions.Singleline)]
     private static partial Regex Block();

@@ -4,6 +4,7 @@ namespace Custodian.Node.Tests.Keys;
 public sealed class ResealPaceTests : SealedNodeTests
 {
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Watch_Rate_IsKept()
     {
         await _node.AddAsync(20);

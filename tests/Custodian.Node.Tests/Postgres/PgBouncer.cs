@@ -42,11 +42,7 @@ internal sealed class PgBouncer : IAsyncDisposable
         _process = Process.Start(new ProcessStartInfo(Program!, [file]) { RedirectStandardError = true })!;
     }
 
-    internal static string? Program { get; } =
-        $"{Environment.GetEnvironmentVariable("PATH")}:/usr/sbin"
-            .Split(':')
-            .Select(folder => Path.Combine(folder, "pgbouncer"))
-            .FirstOrDefault(File.Exists);
+    internal static string? Program { get; } = Installed.Find("pgbouncer");
 
     internal PostgresHost Host => new(_folder.Path, 6432);
 

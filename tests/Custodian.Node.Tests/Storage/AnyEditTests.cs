@@ -32,6 +32,7 @@ public sealed class AnyEditTests : StoreTests
     public AnyEditTests() => (_record, _otherRecord) = (Samples.Record(_victim, 7), Samples.Record(_other));
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task DestroyTampered_AnyOneEdit_LeavesNoKeyMaterialAndNobodyElseSuffers()
     {
         DatabaseOptions original = await FillAsync();

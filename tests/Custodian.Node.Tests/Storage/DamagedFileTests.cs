@@ -18,6 +18,7 @@ public sealed class DamagedFileTests : StoreTests
     public DamagedFileTests() => _records = _accounts.ToDictionary(a => a, a => Samples.Record(a));
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task AnyCall_BytesFlippedInAnyPage_IsRightOrRefusedByName()
     {
         await FillAsync();

@@ -18,6 +18,7 @@ public sealed class EntrySizeTests
 
     /// <summary>SQLite puts whole rows on a page, so a longer name can cost more than its own bytes.</summary>
     [Fact]
+    [Trait("Effort", "All")]
     public void Entry_AnyLengthOfNodeId_TakesLittleMoreThanInTheFirstRelease()
     {
         for (int length = 1; length <= DnsLikeName.MaxLength; length++)

@@ -68,11 +68,11 @@ public sealed class ForeignVerifierTests : StoreTests
 /// <summary>A test that needs Go and its package golang.org/x/mod, as Debian installs them.</summary>
 internal sealed class GoFactAttribute : FactAttribute
 {
-    internal const string Packages = "/usr/share/gocode";
+    internal static string Packages => Installed.Require("/usr/share/gocode/src/golang.org/x/mod/sumdb/tlog").Split("/src/")[0];
 
     public GoFactAttribute()
     {
-        if (!File.Exists("/usr/bin/go") || !Directory.Exists(Path.Combine(Packages, "src/golang.org/x/mod/sumdb")))
+        if (Installed.Find("go") is null || !Installed.Has("/usr/share/gocode/src/golang.org/x/mod/sumdb/tlog"))
         {
             Skip = "needs golang-go and golang-golang-x-mod-dev";
         }

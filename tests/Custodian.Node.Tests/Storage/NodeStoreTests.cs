@@ -253,6 +253,7 @@ public sealed partial class NodeStoreTests : StoreTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Dispose_CallsWaiting_AreAllAnsweredAndStored()
     {
         AccountId[] ids = [.. Enumerable.Range(0, 200).Select(_ => Samples.NewAccount())];

@@ -4,6 +4,7 @@ namespace Custodian.Pkcs11.Tests.Faults;
 public sealed class CureTests(SoftHsmWithKeys token) : FaultTests(token)
 {
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Operation_AnyCallOfTheCureFailsInAnyWay_SaysNoBlobIsBadAndTheNextOneIsCured()
     {
         var cure = await CureAsync();
@@ -45,6 +46,7 @@ public sealed class CureTests(SoftHsmWithKeys token) : FaultTests(token)
     /// up.
     /// </summary>
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Refresh_AnyCallFailsBesideANewKey_MakesNothingUnderAKeyThatWasNotTried()
     {
         IReadOnlyList<TokenKey> former = [.. Token.Rotated.SkipLast(1)];

@@ -29,6 +29,7 @@ public sealed class ErrorClassTests(SoftHsmWithKeys token) : FaultTests(token)
     }
 
     [Theory]
+    [Trait("Effort", "All")]
     [MemberData(nameof(NamesInBothModes))]
     public async Task Operation_AnyCallFailsInAnyWay_IsCuredOrFailsAsItsClassSays(string name, EvaluationMode mode)
     {

@@ -37,6 +37,7 @@ public sealed class IsolatedHsmTests : HostTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Host_Stopped_IsKilledAtTheDeadlineBeforeItsCallsFail()
     {
         var deadline = new HangDeadline(events);
@@ -89,6 +90,7 @@ public sealed class IsolatedHsmTests : HostTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Host_RecycledAgainAndAgainUnderLoad_FailsNoRequest()
     {
         const int recycleAfter = 100;
@@ -113,6 +115,7 @@ public sealed class IsolatedHsmTests : HostTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Host_Retired_IsGone()
     {
         var hsm = await OpenAsync(recycleAfter: 1);
@@ -174,6 +177,7 @@ public sealed class IsolatedHsmTests : HostTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Token_AwayAndBack_IsServedAgainWithoutOpeningAnew()
     {
         await using var hsm = await OpenAsync();

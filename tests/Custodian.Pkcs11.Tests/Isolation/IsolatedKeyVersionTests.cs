@@ -38,6 +38,7 @@ public sealed class IsolatedKeyVersionTests(OpenIsolatedHsm fixture) : KeyVersio
 
     /// <summary>The successor of a recycled process must know the keys that its predecessor was given.</summary>
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Host_RecycledWhileAVersionIsTakenUp_TheSuccessorMakesNewThingsUnderIt()
     {
         var events = new SeenEvents();

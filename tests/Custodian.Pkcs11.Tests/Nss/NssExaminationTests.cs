@@ -20,6 +20,7 @@ public sealed class NssExaminationTests(NssToken token) : IClassFixture<NssToken
     }
 
     [Theory]
+    [Trait("Effort", "All")]
     [MemberData(nameof(Lacks.All), MemberType = typeof(Lacks))]
     public async Task Module_LacksAnAbility_IsRefusedByNameByDoctorAndInit(string at, uint code, string ability)
     {

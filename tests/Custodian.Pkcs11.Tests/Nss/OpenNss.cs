@@ -8,7 +8,7 @@ namespace Custodian.Pkcs11.Tests.Nss;
 /// </summary>
 public class NssToken : IDisposable
 {
-    public const string ModulePath = "/usr/lib/x86_64-linux-gnu/libsoftokn3.so";
+    public static string ModulePath => Installed.Require("/usr/lib/x86_64-linux-gnu/libsoftokn3.so");
 
     private const string Label = "NSS Certificate DB";
 

@@ -55,7 +55,7 @@ public sealed class HostPinTests : IDisposable
             // where they are. Without the secure bit they would not count in access(2), with which .NET looks for the program.
             const string anyFile = "+dac_override,+dac_read_search";
             program = new HostProgram(
-                "/usr/bin/setpriv",
+                Installed.Find("setpriv")!,
                 [
                     $"--reuid={nobody}",
                     $"--regid={nobody}",

@@ -29,6 +29,7 @@ internal static class VendorModule
         var folder = Directory.CreateTempSubdirectory("custodian-vendors-").FullName;
         var module = Path.Combine(folder, "module.so");
         string[] arguments = ["-std=gnu11", "-shared", "-fPIC", $"-DREAL=\"{SoftHsmDirectory.ModulePath}\"", "-o", module, source];
+        Installed.Require("/usr/include/dlfcn.h");
         using var compiler = Process.Start("cc", arguments);
         compiler.WaitForExit();
         Assert.Equal(0, compiler.ExitCode);

@@ -25,6 +25,7 @@ public sealed class LyingCustomerTests : BusinessTests
     private readonly Draws _draws = new("lying customer");
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task News_ALieInEachField_IsSkippedAndCountedAndTheNextAnswerArrives()
     {
         using Forger forger = await ForgerAsync();

@@ -10,6 +10,7 @@ public sealed class ExportTests
     private const int Grants = 100;
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Export_OfManyConsents_DecryptsEachOnce()
     {
         await using People people = await People.StartAsync();

@@ -10,6 +10,7 @@ namespace Custodian.Vault.Tests.Grants;
 public abstract partial class VaultContract
 {
     [Fact]
+    [Trait("Effort", "All")]
     public async Task GetGrant_WithTheLog_ProvesBothEntriesToBothSidesAndToNobodyElse()
     {
         Device stranger = await BeginAsync("stranger");

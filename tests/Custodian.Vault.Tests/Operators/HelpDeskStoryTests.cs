@@ -8,6 +8,7 @@ namespace Custodian.Vault.Tests.Operators;
 public sealed class HelpDeskStoryTests
 {
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Custody_ThroughASuspensionAndAnErasure_SaysWhatTheOperatorDid()
     {
         using VaultFolder folder = new();

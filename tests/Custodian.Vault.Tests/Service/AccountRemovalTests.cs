@@ -90,6 +90,7 @@ public sealed class AccountRemovalTests : ServedVaultTests
     /// The vault is killed at a write to the database. The first transaction has fewer writes than that, and all steps have thousands.
     /// </summary>
     [StraceTheory]
+    [Trait("Effort", "All")]
     [InlineData(100)]
     [LongData(300)]
     public async Task Kill_WhileAnAccountIsRemoved_GoesOnAfterTheNextStart(int write)
@@ -107,7 +108,7 @@ public sealed class AccountRemovalTests : ServedVaultTests
         {
             string inject = string.Create(CultureInfo.InvariantCulture, $"inject=pwrite64:signal=KILL:when={write}");
             string[] trace = ["-f", "-e", "trace=pwrite64", "-e", inject, "-o", "/dev/null", "-p", $"{vault.Id}"];
-            await using ChildProcess strace = ChildProcess.Start("/usr/bin/strace", trace);
+            await using ChildProcess strace = ChildProcess.Start("strace", trace);
             await Tracing.AttachedAsync(vault.Id);
             var anna = new Device(vault.ClientFor("anna"), _anna.Person) { Counter = _anna.Counter, Last = _anna.Last };
             await Assert.ThrowsAsync<RpcException>(() => anna.ApplyAsync(anna.Next() with { DeleteAccount = true }));

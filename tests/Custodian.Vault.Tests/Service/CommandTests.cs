@@ -76,6 +76,7 @@ public sealed class CommandTests : IDisposable
 
     /// <summary>The steps of docs/operators/backup.md#damaged-audit-log.</summary>
     [Theory]
+    [Trait("Effort", "All")]
     [InlineData("UPDATE log SET entry = zeroblob(9) WHERE id = 2")]
     [InlineData("DELETE FROM log WHERE id = 2")]
     [InlineData("INSERT INTO log_blocks (id, hash) VALUES (0, zeroblob(32))")]

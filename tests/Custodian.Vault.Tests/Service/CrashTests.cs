@@ -53,7 +53,7 @@ public sealed class CrashTests(ITestOutputHelper output) : IDisposable
             await work.BeginAsync(vault);
             string inject = string.Create(CultureInfo.InvariantCulture, $"inject={call}:signal=KILL:when={number}");
             await using ChildProcess strace = ChildProcess.Start(
-                "/usr/bin/strace",
+                "strace",
                 ["-f", "-e", $"trace={call}", "-e", inject, "-o", "/dev/null", "-p", $"{vault.Id}"]
             );
 
@@ -106,7 +106,7 @@ public sealed class CrashTests(ITestOutputHelper output) : IDisposable
         File.SetLastWriteTimeUtc(file, TimeProvider.System.GetUtcNow().UtcDateTime.AddDays(-60));
         string[] kill = ["-f", "-e", $"trace={call}", "-e", $"inject={call}:signal=KILL", "-o", "/dev/null"];
         string[] serve = [VaultProcess.Program, "serve", "--config", _folder.At("vault.json")];
-        ProcessOutcome killed = await ChildProcess.RunAsync("/usr/bin/strace", [.. kill, .. serve]);
+        ProcessOutcome killed = await ChildProcess.RunAsync("strace", [.. kill, .. serve]);
         Assert.NotEqual(0, killed.ExitCode);
 
         await using ServedVault vault = await ServedVault.StartAsync(_folder);

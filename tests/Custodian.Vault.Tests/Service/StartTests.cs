@@ -80,6 +80,7 @@ public sealed class StartTests : IAsyncLifetime, IDisposable
 
     /// <summary>The vault of the former version may still serve beside the new command.</summary>
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Status_DatabaseOfTheFormerSchema_HasTheFieldsOfThatVersion()
     {
         await using ServedVault vault = await ServedVault.StartAsync(_folder);

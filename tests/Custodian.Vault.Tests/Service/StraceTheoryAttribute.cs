@@ -5,7 +5,7 @@ internal sealed class StraceTheoryAttribute : TheoryAttribute
 {
     public StraceTheoryAttribute()
     {
-        if (!File.Exists("/usr/bin/strace"))
+        if (Installed.Find("strace") is null)
         {
             Skip = "needs strace";
         }

@@ -40,6 +40,7 @@ public sealed class SheetReadingTests : SheetOwnerTests
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Client_OpenedWithASheet_RefusesAllButReading_AndItsReadingIsNoContacts()
     {
         VaultClient bank = await _people.DeviceOf("bank");

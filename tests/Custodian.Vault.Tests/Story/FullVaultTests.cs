@@ -81,6 +81,7 @@ public sealed class FullVaultTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
+    [Trait("Effort", "All")]
     public async Task Put_OneThingTooMany_DoesNotBlameTheirSize()
     {
         using VaultClient anna = await OpenAsync();

@@ -10,11 +10,11 @@ internal sealed class Balancer(string name, string folder, IEnumerable<IPEndPoin
 {
     private readonly IPEndPoint _endPoint = NodeProcess.FreeAddress();
 
-    /// <summary>The program on the PATH or in Debian's folder; null if it is missing.</summary>
-    internal static string? Program { get; } = Find("nginx", "/usr/sbin");
+    /// <summary>The program on the PATH; null if it is missing.</summary>
+    internal static string? Program { get; } = Installed.Find("nginx");
 
     /// <summary>The module <c>stream</c>; null if it is missing.</summary>
-    internal static string? Module { get; } = Find("ngx_stream_module.so", "/usr/lib/nginx/modules");
+    internal static string? Module { get; } = Installed.Find("ngx_stream_module.so");
 
     internal string Address => $"https://{_endPoint}";
 
@@ -40,10 +40,4 @@ internal sealed class Balancer(string name, string folder, IEnumerable<IPEndPoin
 
     /// <summary>nginx writes this file once it listens.</summary>
     protected override Task<bool> ServesAsync() => Task.FromResult(File.Exists(Path.Combine(folder, "pid")));
-
-    private static string? Find(string file, string folder) =>
-        $"{Environment.GetEnvironmentVariable("PATH")}:{folder}"
-            .Split(':')
-            .Select(one => Path.Combine(one, file))
-            .FirstOrDefault(File.Exists);
 }
