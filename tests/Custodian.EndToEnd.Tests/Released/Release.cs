@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Net;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.RegularExpressions;
@@ -16,8 +15,8 @@ internal sealed partial class Release : IAsyncDisposable
     private readonly List<ChildProcess> _servers = [];
     private readonly TokenIssuer _issuer;
 
-    /// <summary>Today's address for each one that the release knew.</summary>
-    private readonly ConcurrentDictionary<string, string> _addresses = [];
+    /// <summary>Today's address for each one that the release knew. Witnesses need these at their start, so they are reserved.</summary>
+    private readonly Dictionary<string, string> _addresses = [];
 
     private Release(string commit, DateTimeOffset time)
     {
@@ -26,6 +25,12 @@ internal sealed partial class Release : IAsyncDisposable
         Copy(Repository.PathOf($"tests/Custodian.EndToEnd.Tests/Released/{commit}"));
         Write("issuer/jwks.json", _issuer.Jwks);
         Certify();
+        if (!File.Exists(this["vault.json"]))
+        {
+            Write("vault.json", $$"""{ "vault_id": "{{VaultName}}", "address": "https://127.0.0.1:0", "ca_file": "ca.pem" }""");
+        }
+
+        Update(this["custodians.json"], this["vault.json"]);
         foreach (string node in Nodes)
         {
             Write($"nodes/{node}/softhsm2.conf", $"directories.tokendir = {this[$"nodes/{node}/tokens"]}\nlog.level = ERROR\n");
@@ -36,6 +41,12 @@ internal sealed partial class Release : IAsyncDisposable
     internal string[] Nodes =>
         [.. Directory.GetDirectories(this["nodes"]).Select(node => Path.GetFileName(node)).Order(StringComparer.Ordinal)];
 
+    /// <summary>Further settings of the servers, as <c>name=value</c>.</summary>
+    internal string[] Overrides { get; set; } = [];
+
+    /// <summary>The servers may log warnings with these texts.</summary>
+    internal string[] Expected { get; set; } = [];
+
     /// <summary>The path of a file in the copy.</summary>
     internal string this[string name] => Path.Combine(_folder, name);
 
@@ -44,53 +55,43 @@ internal sealed partial class Release : IAsyncDisposable
     /// <param name="time">What the clocks show at first.</param>
     internal static Release CopyOf(string commit, DateTimeOffset time) => new(commit, time);
 
-    /// <summary>Starts the nodes, and writes their addresses into the set file. The set's other nodes refuse connections.</summary>
+    /// <summary>Starts the nodes whose data is there. The set's other nodes refuse connections.</summary>
     internal async Task StartNodesAsync()
     {
-        foreach (string node in Nodes)
-        {
-            Edit($"nodes/{node}/node.json", Patient.ApplyToNode);
-        }
-
-        string[] addresses = await Task.WhenAll(Nodes.Select(node => ServeAsync(Programs.Custodian, $"nodes/{node}/node.json")));
-        Dictionary<string, string> serving = Nodes.Zip(addresses).ToDictionary();
-        Edit("custodians.json", set =>
-        {
-            foreach (JsonNode? node in set["nodes"]!.AsArray())
+        JsonArray set = Read("custodians.json")["nodes"]!.AsArray();
+        await Task.WhenAll(
+            Nodes.Select(node =>
             {
-                string address = serving.GetValueOrDefault((string)node!["node_id"]!) ?? $"https://{NodeProcess.FreeAddress()}";
-                node["address"] = _addresses[(string)node["address"]!] = address;
-            }
-        });
+                Reconfigure(node, Patient.ApplyToNode);
+                return ServeAsync(Programs.Custodian, $"nodes/{node}/node.json", set.Single(named => (string)named!["node_id"]! == node)!);
+            })
+        );
     }
 
     internal async Task StartVaultAsync()
     {
-        Edit("vault/vault.json", vault =>
+        Reconfigure(node: null, vault =>
         {
             Patient.ApplyToServer(vault);
             vault["quota"] = new JsonObject { ["reserve_mib"] = 0 };
         });
-        string address = await ServeAsync(Programs.Vault, "vault/vault.json");
-        if (File.Exists(this["vault.json"]))
-        {
-            _addresses[(string)Read("vault.json")["address"]!] = address;
-        }
-
-        Write("vault.json", $$"""{ "vault_id": "{{VaultName}}", "address": "{{address}}", "ca_file": "ca.pem" }""");
+        await ServeAsync(Programs.Vault, "vault/vault.json", Read("vault.json"));
     }
 
-    /// <summary>Puts today's addresses, certificate and folder into what <c>custody setup</c> has kept on a device.</summary>
+    /// <summary>Updates what <c>custody setup</c> has kept on a device. See <see cref="Update"/>.</summary>
     internal void UpdateSetup(string device)
     {
         string state = this[$"devices/{device}/custody"];
+        Update([$"{state}/setup.json", $"{state}/vault.json", .. Directory.GetFiles(state, "key-file.txt", SearchOption.AllDirectories)]);
+    }
+
+    /// <summary>Puts today's addresses, certificate and folder into these files.</summary>
+    internal void Update(params string[] files)
+    {
         string certificate = File.ReadAllText(this["ca.pem"]).Replace("\n", @"\n", StringComparison.Ordinal);
-        foreach (
-            string file in (string[])
-                [$"{state}/setup.json", $"{state}/vault.json", .. Directory.GetFiles(state, "key-file.txt", SearchOption.AllDirectories)]
-        )
+        foreach (string file in files)
         {
-            string text = Address().Replace(File.ReadAllText(file), address => _addresses[address.Value]);
+            string text = Address().Replace(File.ReadAllText(file), address => TodayFor(address.Value));
             File.WriteAllText(file, Certificate().Replace(text, certificate).Replace("@FOLDER@", _folder, StringComparison.Ordinal));
         }
     }
@@ -119,15 +120,23 @@ internal sealed partial class Release : IAsyncDisposable
         AsSetUpAsync(device, user, ["vault", .. command, "--vault", this["vault.json"], "--root", this[root]], input);
 
     /// <summary>Runs a command of <c>custody</c>, and adds only the user's tokens. See <see cref="CustodyAsync"/>.</summary>
-    internal Task<ProcessOutcome> AsSetUpAsync(string device, string user, string[] command, string? input = null)
+    internal Task<ProcessOutcome> AsSetUpAsync(string device, string user, string[] command, string? input = null) =>
+        OfflineAsync(device, [.. command, "--tokens", WriteTokens(user)], input);
+
+    /// <summary>Writes a user's tokens for all servers. Returns the value for <c>--tokens</c>.</summary>
+    /// <param name="issued">When they were issued; null for now.</param>
+    internal string WriteTokens(string user, DateTimeOffset? issued = null)
     {
-        Write($"tokens/{VaultName}.jwt", VaultTokenFor(user));
+        long time = (issued ?? TimeProvider.System.GetUtcNow() + _issuer.Ahead).ToUnixTimeSeconds();
+        void Date(Dictionary<string, object?> claims) => (claims["iat"], claims["exp"]) = (time, time + 3600);
+
+        Write($"tokens/{VaultName}.jwt", VaultTokenFor(user, Date));
         foreach (string node in Read("custodians.json")["nodes"]!.AsArray().Select(node => (string)node!["node_id"]!))
         {
-            Write($"tokens/{node}.jwt", _issuer.TokenFor(node, user));
+            Write($"tokens/{node}.jwt", _issuer.TokenFor(node, user, Date));
         }
 
-        return OfflineAsync(device, [.. command, "--tokens", this["tokens/{node_id}.jwt"]], input);
+        return this["tokens/{node_id}.jwt"];
     }
 
     /// <summary>Runs a command of <c>custody</c>, and adds nothing.</summary>
@@ -151,14 +160,14 @@ internal sealed partial class Release : IAsyncDisposable
     /// <summary>The output of a command, which must have succeeded.</summary>
     internal static JsonNode Json(ProcessOutcome outcome) => JsonNode.Parse(Expect.Success(outcome).Output)!;
 
-    /// <summary>Stops the servers, and asserts that they logged no warning and no error.</summary>
+    /// <summary>Stops the servers, and asserts that they logged no error and no unexpected warning.</summary>
     internal async Task StopAsync()
     {
         _servers.ForEach(server => server.Terminate());
         foreach (ChildProcess server in _servers.ToArray())
         {
             string[] lines = Expect.Success(await server.WaitAsync()).All.Split('\n', StringSplitOptions.RemoveEmptyEntries);
-            Assert.All(lines.Where(line => !BusyMachine.Explains(line)), line =>
+            Assert.All(lines.Where(line => !BusyMachine.Explains(line) && !Expected.Any(line.Contains)), line =>
                 Assert.Contains("\"LogLevel\":\"Information\"", line, StringComparison.Ordinal)
             );
             _servers.Remove(server);
@@ -177,10 +186,19 @@ internal sealed partial class Release : IAsyncDisposable
         Directory.Delete(_folder, recursive: true);
     }
 
-    private Task<string> ServeAsync(string program, string configuration)
+    private string TodayFor(string address) =>
+        _addresses.TryGetValue(address, out string? today)
+            ? today
+            : _addresses[address] = $"https://{NodeProcess.FreeAddress(IPAddress.Loopback)}";
+
+    /// <param name="published">The server's entry in the set file, or vault.json.</param>
+    private Task<string> ServeAsync(string program, string configuration, JsonNode published)
     {
+        Edit(configuration, settings => settings["listen"] = new Uri((string)published["address"]!).Authority);
         string ready = Beside(configuration, "address");
-        _servers.Add(Operate(program, configuration, ["serve", "--ready-file", ready]));
+        _servers.Add(
+            Operate(program, configuration, ["serve", "--ready-file", ready, .. Overrides.Select(setting => $"--override={setting}")])
+        );
         return _servers[^1].ServingAsync(ready);
     }
 
@@ -193,7 +211,8 @@ internal sealed partial class Release : IAsyncDisposable
     private ChildProcess Operate(string program, string configuration, string[] command) =>
         Start([$"SOFTHSM2_CONF={Beside(configuration, "softhsm2.conf")}", program, .. command, "--config", this[configuration]]);
 
-    private string VaultTokenFor(string user) => _issuer.TokenFor(VaultName, user, claims => claims["scope"] = "vault");
+    private string VaultTokenFor(string user, Action<Dictionary<string, object?>>? change = null) =>
+        _issuer.TokenFor(VaultName, user, change + (claims => claims["scope"] = "vault"));
 
     /// <param name="line">Environment variables, a program and its arguments.</param>
     private ChildProcess Start(string[] line, string? input = null) =>
