@@ -41,6 +41,9 @@ need_sdk() {
     echo "the .NET 10 SDK is missing; install it first, it is not in Debian" >&2
     exit 1
   fi
+  # A built program does not look for .NET on the PATH. Without this, it misses an SDK in a folder such as ~/.dotnet.
+  DOTNET_ROOT=${DOTNET_ROOT:-$(dotnet --list-sdks | sed -n '$s#.*\[\(.*\)/sdk\]$#\1#p')}
+  export DOTNET_ROOT
 }
 
 # Debian 12 has an older Node.js.
@@ -50,13 +53,15 @@ need_node() {
   exit 1
 }
 
-# Installs the software that nodes and tests need: SoftHSM, ICU (the Unicode library behind NFKC) and openssl. The .NET SDK must be there.
+# Installs the software that nodes and tests need: SoftHSM, ICU (the Unicode library behind NFKC) and openssl. NuGet needs the root
+# certificates. The .NET SDK must be there.
 install_prerequisites() {
   need_sdk
   local missing=()
   [ -e /usr/lib/softhsm/libsofthsm2.so ] || missing+=(softhsm2)
   [[ $(PATH="$PATH:/sbin" ldconfig -p 2>/dev/null) == *libicuuc.so* ]] || missing+=("$(icu_package)")
   command -v openssl >/dev/null 2>&1 || missing+=(openssl)
+  [ -e /etc/ssl/certs/ca-certificates.crt ] || missing+=(ca-certificates)
   need_packages "${missing[@]}" "$@"
 }
 

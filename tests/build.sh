@@ -13,6 +13,13 @@ lint_python() {
   /usr/bin/flake8 --max-line-length 140 --extend-ignore E203 "${files[@]}"
 }
 
+# The same for shell scripts.
+lint_shell() {
+  local files=("$root/.ci/audit" "$tests/fresh-machine.sh")
+  /usr/bin/shfmt --diff --indent 2 --case-indent "${files[@]}"
+  /usr/bin/shellcheck --external-sources --source-path SCRIPTDIR "${files[@]}"
+}
+
 # The build checks the types, too.
 build_web() { (cd "$root/client-sdk/web" && npm run --silent build); }
 
@@ -40,6 +47,7 @@ build_everything() {
 # The same with all linters and formatters.
 build_and_lint_everything() {
   lint_python
+  lint_shell
   { build_web && lint_web; } >"$TMPDIR/web.log" 2>&1 &
   local web=$!
   check_format >"$TMPDIR/format.log" 2>&1 &
@@ -56,7 +64,7 @@ build_parts() {
   local part
   for part in "$@"; do
     case $part in
-      Packages | *.Postgres) ;;
+      Packages | *.*) ;;
       Web) build_web; quiet_build "$root/deploy/vault.slnf" ;;
       Pkcs11) quiet_build "$tests/Custodian.$part.Tests"; quiet_build "$root/custodian/Custodian.Node" ;;
       *) quiet_build "$tests/Custodian.$part.Tests" ;;

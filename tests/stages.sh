@@ -51,6 +51,9 @@ tests web-rest "passkeys, the demo, and the other stories in Chromium"
 
 tests packages "the packages for .NET, and the sample bank built on them"
 script quickstarts "deploy/quickstart.sh and deploy/vault.sh, also with replicas" quickstarts
+script fresh-trials "the quick start and the demo, in a Debian that has only the .NET SDK and Node.js; needs root" "fresh_machine trials"
+script fresh-tests "tests/run.sh in such a Debian; needs root" "fresh_machine tests"
+script github "the linters of the files for GitHub" github
 script upgrade "nodes of the first release, upgraded one at a time and rolled back" upgrade
 script released-custody "the custody of the second release, at today's vault" released_custody
 script released-sheets "the custody of the third release, at a vault that recovery sheets have opened" released_sheets
@@ -80,6 +83,15 @@ quickstarts() {
     bash "$root/deploy/$script"
     bash "$root/deploy/$script" --postgres
   done
+}
+
+fresh_machine() { bash "$here/fresh-machine.sh" "$1"; }
+
+github() {
+  need_conda_program actionlint actionlint "$artifacts/actionlint" https://github.com/rhysd/actionlint/releases
+  need_conda_program check-jsonschema check-jsonschema "$artifacts/check-jsonschema" https://github.com/python-jsonschema/check-jsonschema
+  actionlint "$root"/.github/workflows/*.yml
+  check-jsonschema --builtin-schema vendor.dependabot "$root/.github/dependabot.yml"
 }
 
 upgrade() {
