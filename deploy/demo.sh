@@ -92,7 +92,7 @@ require_built() {
 
 make_work_folder
 step "installing what is missing and building; the first time takes some minutes"
-[ -z "$builds" ] || build_all
+if [ -n "$builds" ]; then build_all; else need_sdk; fi
 require_built
 took "servers, app and bank are built"
 

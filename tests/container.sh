@@ -29,7 +29,7 @@ end() {
 trap end EXIT
 
 cp -r "$here/kubernetes" "$work/check"
-npm install --prefix "$work/check" --no-audit --no-fund --silent
+install_npm_packages "$work/check"
 for manifest in "$deploy"/kubernetes*.yaml; do node "$work/check/check.mjs" "$manifest"; done
 
 start_shared_server postgres "$work/postgres"

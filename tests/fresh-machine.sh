@@ -13,9 +13,11 @@ case ${1:-} in
 esac
 need_root
 need_sdk
-mapfile -t missing < <(lacking debootstrap:debootstrap git:git node:nodejs npm:npm)
+mapfile -t missing < <(lacking debootstrap:debootstrap git:git)
 need_packages "${missing[@]}"
 need_node
+[ "$(node --print process.config.variables.node_shared)" = false ] ||
+  fail "this Node.js needs libraries of the system, as Debian's does; put one from nodejs.org on the PATH"
 
 work=$(mktemp -d)
 system="$work/system"
@@ -36,8 +38,6 @@ copy_sdk_and_node() {
   ln --symbolic /opt/dotnet/dotnet "$system/usr/local/bin/dotnet"
   ln --symbolic ../lib/node_modules/npm/bin/npm-cli.js "$system/usr/local/bin/npm"
   ln --symbolic ../lib/node_modules/npm/bin/npx-cli.js "$system/usr/local/bin/npx"
-  chroot "$system" /usr/local/bin/node --version >/dev/null ||
-    fail "this machine's Node.js needs libraries of the system; put that of the archive of nodejs.org on the PATH"
 }
 
 # The system reaches the registries as this machine does: with its proxy, and with the authorities that its owner has added.
@@ -78,11 +78,13 @@ in_readme() { grep -qE "(^|\`)$1[ \`]" "$root/README.md" || fail "the README doe
 # Runs inside the system: starts the demo, loads its pages, and ends it with Ctrl-C.
 try_demo() {
   local demo addresses
+  # The first process of a namespace gets only the signals that it handles.
+  trap 'exit 130' INT TERM
   set -m
   deploy/demo.sh >/tmp/demo.txt 2>&1 &
   demo=$!
   until grep -qs '^Ctrl-C ends the demo' /tmp/demo.txt; do
-    kill -0 "$demo" 2>/dev/null || break
+    if ! kill -0 "$demo" 2>/dev/null || [ "$SECONDS" -gt 3600 ]; then break; fi
     sleep 1
   done
   cat /tmp/demo.txt

@@ -13,14 +13,14 @@ tests=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # The Debian packages of every run, and the further ones of --all. Each is "command:package" or "/file:package". A test finds no other
 # command or file, except those that every Debian has: see make_toolbox.
 short_packages=(
-  softhsm2-util:softhsm2 node:nodejs npm:npm chromium:chromium /usr/bin/python3:python3 strace:strace
+  softhsm2-util:softhsm2 node:nodejs npm:npm chromium:chromium /usr/bin/python3:python3
   cc:gcc as:binutils ld:binutils /usr/include/dlfcn.h:libc6-dev
   /usr/lib/x86_64-linux-gnu/libsoftokn3.so:libnss3 /usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1:libfaketime
   /usr/lib/python3/dist-packages/aiosmtpd:python3-aiosmtpd
 )
 further_packages=(
   argon2:argon2 sslscan:sslscan gcore:gdb zbarimg:zbar-tools curl:curl /usr/bin/black:black /usr/bin/flake8:flake8
-  /usr/bin/shellcheck:shellcheck /usr/bin/shfmt:shfmt /usr/sbin/mkfs.ext4:e2fsprogs
+  /usr/bin/shellcheck:shellcheck /usr/bin/shfmt:shfmt strace:strace /usr/sbin/mkfs.ext4:e2fsprogs
   /usr/lib/python3/dist-packages/grpc:python3-grpcio /usr/lib/python3/dist-packages/cryptography:python3-cryptography
   /usr/lib/python3/dist-packages/argon2:python3-argon2
   /usr/bin/go:golang-go /usr/share/gocode/src/golang.org/x/mod/sumdb/tlog:golang-golang-x-mod-dev

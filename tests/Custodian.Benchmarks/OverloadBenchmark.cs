@@ -26,6 +26,11 @@ internal static class OverloadBenchmark
         var refused = new Comparison("overload: a refused call", "ms", "at four times the capacity", AtCapacity, Reach: 0.5);
         var pace = new Comparison("overload: time per served call", "ms", "at four times the capacity", AtCapacity, Reach: 2);
         var memory = new Statement("overload: memory of the node", "MB", "growth over all rounds", AtMost: 256);
+        if (Requirement.MissingOf("cc") is { } missing)
+        {
+            served.Note = refused.Note = pace.Note = missing;
+            return [served, refused, pace];
+        }
 
         using SlowHsm hsm = await SlowHsm.MakeAsync(HsmDelay);
         string[] narrow = [$"hsm:module={hsm.Module}", "hsm:sessions=2", $"hsm:max_admitted={Admitted}", "hsm:wait_ms=200"];

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Runtime.Versioning;
 using Custodian.Cli.Secrets;
@@ -39,7 +38,7 @@ public sealed class PromptSignalTests
 
     private static async Task SendAsync()
     {
-        using var kill = Process.Start("kill", ["-WINCH", Environment.ProcessId.ToString(CultureInfo.InvariantCulture)]);
+        using var kill = Process.Start("sh", ["-c", "kill -s WINCH $PPID"]);
         await kill.WaitForExitAsync();
     }
 }

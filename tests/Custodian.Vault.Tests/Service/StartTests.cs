@@ -87,9 +87,7 @@ public sealed class StartTests : IAsyncLifetime, IDisposable
         _folder.Edit("PRAGMA user_version = 2");
         string[] command = ["status", "--json", "--override", $"listen={vault.Address.Authority}", "--override", "tls:key=missing.key"];
 
-        // On a busy machine, the command may give up before the vault answers.
-        ProcessOutcome status = null!;
-        await Eventually.HoldsAsync(async () => (status = await RunAsync(command)).ExitCode != ExitCode.NotReady);
+        ProcessOutcome status = await RunAsync(command);
 
         JsonElement shown = JsonDocument.Parse(Expect.Success(status).Output).RootElement;
         Assert.Contains("TLS certificate", shown.GetProperty("warning").GetString(), StringComparison.Ordinal);
