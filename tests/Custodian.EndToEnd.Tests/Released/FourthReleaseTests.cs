@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using System.Buffers.Text;
-using System.Net;
 using Custodian.Vault.Protocol.Wire;
 using static Custodian.EndToEnd.Tests.Released.Release;
 
@@ -27,23 +26,16 @@ public sealed class FourthReleaseTests : IAsyncLifetime
     ];
 
     private readonly Release _release = CopyOf("94357aa0", LoginsEnded.AddMinutes(10));
-    private MailServer _mail = null!;
 
     public Task InitializeAsync()
     {
-        // It uses the vault's certificate.
-        _mail = new MailServer(_release["vault"], _release["ca.pem"], "tls", NodeProcess.FreeAddress(IPAddress.Loopback));
         File.Copy(_release["deployment/out/1/servers.json"], _release["servers.json"]);
         _release.Update(_release["servers.json"]);
         _release.UpdateSetup("anna");
         return Task.CompletedTask;
     }
 
-    public async Task DisposeAsync()
-    {
-        await _mail.DisposeAsync();
-        await _release.DisposeAsync();
-    }
+    public async Task DisposeAsync() => await _release.DisposeAsync();
 
     [FakeClockFact]
     public async Task Servers_OfTheFourthRelease_GiveBackTheKeyAndTheFoldersAndSendTheMailsThatWaited()
@@ -57,7 +49,7 @@ public sealed class FourthReleaseTests : IAsyncLifetime
         Assert.Equal(Layout, LayoutOf(list));
         Assert.Equal((1, true), ((int)byDrawer["number"]!, (bool)byDrawer["may_become_root"]!));
         Assert.Equal(Sha256Of("reference.pem"), Sha256Of("by-drawer/private.pem"));
-        await _mail.UntilAsync(mails => _release.Nodes.All(node => mails.Any(mail => HasWaited(mail, node))));
+        await _release.Mail!.UntilAsync(mails => _release.Nodes.All(node => mails.Any(mail => HasWaited(mail, node))));
         await _release.StopAsync();
     }
 
@@ -190,8 +182,7 @@ public sealed class FourthReleaseTests : IAsyncLifetime
 
     private async Task StartAsync()
     {
-        await _mail.StartAsync();
-        _release.Overrides = _mail.Settings;
+        await _release.StartMailAsync();
         _release.Expected = ["sheets:shortest_wait_s: is 1", WitnessedNodes.Uncosigned];
         await Task.WhenAll(_release.StartNodesAsync(), _release.StartVaultAsync());
     }

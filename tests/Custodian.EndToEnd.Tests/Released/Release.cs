@@ -41,8 +41,8 @@ internal sealed partial class Release : IAsyncDisposable
     internal string[] Nodes =>
         [.. Directory.GetDirectories(this["nodes"]).Select(node => Path.GetFileName(node)).Order(StringComparer.Ordinal)];
 
-    /// <summary>Further settings of the servers, as <c>name=value</c>.</summary>
-    internal string[] Overrides { get; set; } = [];
+    /// <summary>Null until <see cref="StartMailAsync"/>.</summary>
+    internal MailServer? Mail { get; private set; }
 
     /// <summary>The servers may log warnings with these texts.</summary>
     internal string[] Expected { get; set; } = [];
@@ -54,6 +54,13 @@ internal sealed partial class Release : IAsyncDisposable
     /// <param name="commit">The name of the release's folder.</param>
     /// <param name="time">What the clocks show at first.</param>
     internal static Release CopyOf(string commit, DateTimeOffset time) => new(commit, time);
+
+    /// <summary>Starts a mail server with the vault's certificate. The servers that start later send their notices there.</summary>
+    internal Task StartMailAsync()
+    {
+        Mail = new MailServer(this["vault"], this["ca.pem"], "tls", NodeProcess.FreeAddress(IPAddress.Loopback));
+        return Mail.StartAsync();
+    }
 
     /// <summary>Starts the nodes whose data is there. The set's other nodes refuse connections.</summary>
     internal async Task StartNodesAsync()
@@ -182,6 +189,7 @@ internal sealed partial class Release : IAsyncDisposable
             await server.DisposeAsync();
         }
 
+        await (Mail?.DisposeAsync() ?? ValueTask.CompletedTask);
         _issuer.Dispose();
         Directory.Delete(_folder, recursive: true);
     }
@@ -197,7 +205,11 @@ internal sealed partial class Release : IAsyncDisposable
         Edit(configuration, settings => settings["listen"] = new Uri((string)published["address"]!).Authority);
         string ready = Beside(configuration, "address");
         _servers.Add(
-            Operate(program, configuration, ["serve", "--ready-file", ready, .. Overrides.Select(setting => $"--override={setting}")])
+            Operate(
+                program,
+                configuration,
+                ["serve", "--ready-file", ready, .. (Mail?.Settings ?? []).Select(setting => $"--override={setting}")]
+            )
         );
         return _servers[^1].ServingAsync(ready);
     }
