@@ -13,6 +13,12 @@ internal static class Transfer
     private const int PartSize = 256 * 1024;
     private const int MostRestarts = 3;
 
+    /// <summary>
+    /// After the response, a write gets this long to end. If it went on beside the next call, the vault could close the connection under that
+    /// call. This waits for threads of .NET, so it takes the system's clock.
+    /// </summary>
+    private static readonly TimeSpan LastWrite = TimeSpan.FromSeconds(1);
+
     internal static async Task UploadAsync(
         VaultConnection connection,
         VaultOptions options,
@@ -129,16 +135,19 @@ internal static class Transfer
         try
         {
             Task writing = write();
-            if (await Task.WhenAny(writing, response).WaitAsync(guard.Token).ConfigureAwait(false) != writing)
-            {
-                return false;
-            }
-
-            await writing.ConfigureAwait(false);
+            await Task.WhenAny(writing, response).WaitAsync(guard.Token).ConfigureAwait(false);
+            await writing.WaitAsync(LastWrite, TimeProvider.System, guard.Token).ConfigureAwait(false);
             return true;
         }
         catch (Exception failure)
-            when (failure is RpcException or InvalidOperationException or IOException or HttpRequestException or NullReferenceException)
+            when (failure
+                    is RpcException
+                        or InvalidOperationException
+                        or IOException
+                        or HttpRequestException
+                        or NullReferenceException
+                        or TimeoutException
+            )
         {
             return false;
         }
