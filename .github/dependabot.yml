@@ -1,6 +1,7 @@
 version: 2
 
-# One pull request a week for each kind, and one for each new major version. A new version waits a week: a bad one is often withdrawn by then.
+# One pull request a week for each kind, and one for each new major version.
+# A new version waits a week: a bad one is often withdrawn by then.
 updates:
   - package-ecosystem: nuget
     directory: /

@@ -3,8 +3,8 @@ using Custodian.Client;
 namespace Custodian.Benchmarks;
 
 /// <summary>
-/// A node gets four times as many calls as it can serve, while a user recovers. It should refuse the excess at once, and serve the others as
-/// at its capacity. The HSM is slow on purpose, so that it is the bottleneck and not this machine.
+/// A node gets four times as many calls as it can serve, while a user recovers. It should refuse the excess at once, and serve the others
+/// as at its capacity. The HSM is slow on purpose, so that it is the bottleneck and not this machine.
 /// </summary>
 internal static class OverloadBenchmark
 {

@@ -9,7 +9,7 @@ namespace Custodian.Soak;
 /// <param name="Length">The shortest time with faults.</param>
 internal sealed record SoakOptions(int Nodes, int Threshold, TimeSpan Length)
 {
-    /// <summary>So many enrolments, and so many recoveries, must succeed: a thousand for each ten minutes. Fewer prove too little.</summary>
+    /// <summary>So many enrolments, and so many recoveries, must succeed: a thousand for each ten minutes.</summary>
     internal int Least => (int)Math.Ceiling(1000 * (Length / TimeSpan.FromMinutes(10)));
 }
 

@@ -14,8 +14,8 @@ internal static class Transfer
     private const int MostRestarts = 3;
 
     /// <summary>
-    /// After the response, a write gets this long to end. If it went on beside the next call, the vault could close the connection under that
-    /// call. This waits for threads of .NET, so it takes the system's clock.
+    /// After the response, a write gets this long to end. If it went on beside the next call, the vault could close the connection under
+    /// that call. This waits for threads of .NET, so it takes the system's clock.
     /// </summary>
     private static readonly TimeSpan LastWrite = TimeSpan.FromSeconds(1);
 
@@ -54,8 +54,8 @@ internal static class Transfer
             catch (VaultException empty)
                 when (empty.Outcome?.Refusal is { Reason: RefusalReason.InvalidRequest, Field: "start" } && restarts < MostRestarts)
             {
-                // After an early answer, .NET can send data on the closed stream, and the vault then closes the connection. .NET sends the next
-                // call again on a new one, but without its messages. The vault has stored nothing then.
+                // After an early answer, .NET can send data on the closed stream, and the vault then closes the connection. .NET sends
+                // the next call again on a new one, but without its messages. The vault has stored nothing then.
                 restarts++;
                 continue;
             }
