@@ -43,15 +43,24 @@ public sealed class FreedMemoryTests
     }
 
     [Fact]
-    public unsafe void IsInFreedMemory_OfWhatWasFreedAsItIs_IsTrue()
+    public void IsInFreedMemory_OfWhatWasFreedAsItIs_IsTrue()
+    {
+        // .NET compiles a method at its first call, and allocates on this thread for that. It could take the block away from the wipe.
+        FreeAndWipe(new Draws("a rehearsal").Bytes(P256.WordSize));
+
+        Assert.Equal((true, false), FreeAndWipe(new Draws("a freed scalar").Bytes(P256.WordSize)));
+    }
+
+    /// <summary>Frees a block with the scalar in it. Tells whether the search finds it before a wipe, and after it.</summary>
+    private static unsafe (bool Before, bool After) FreeAndWipe(byte[] scalar)
     {
         byte* block = (byte*)NativeMemory.Alloc(256);
-        Scalar.CopyTo(new Span<byte>(block + 64, Scalar.Length));
+        scalar.CopyTo(new Span<byte>(block + 64, scalar.Length));
         NativeMemory.Free(block);
 
-        Assert.True(IsInFreedMemory(Scalar));
+        bool before = IsInFreedMemory(scalar);
         FreedMemory.Wipe();
-        Assert.False(IsInFreedMemory(Scalar));
+        return (before, IsInFreedMemory(scalar));
     }
 
     /// <summary>

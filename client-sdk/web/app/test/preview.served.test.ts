@@ -125,6 +125,8 @@ test("Phone_APhotoAndAFact_AreTakenAndCopiedWhileTheToastCoversNothing", async (
   await page.goBack();
 
   await open(tab, "Tax number");
+  // The test's clock cannot cancel the real timer of the former toast, which would then remove the next one.
+  await page.locator(".toast p").waitFor({ state: "detached" });
   await page.clock.install();
   await page.clock.pauseAt(Date.now() + 60_000);
   await tab.press("Copy");
