@@ -5,8 +5,11 @@ export interface AttemptStore {
   all(): Iterable<string> | Promise<Iterable<string>>;
 }
 
-/** More than a hundred attempts at sixteen nodes. */
-const MOST_DIGESTS = 2000;
+/**
+ * More than a hundred attempts at sixteen nodes.
+ * @internal
+ */
+export const MOST_DIGESTS = 2000;
 
 /** Remembers attempts as long as the page lives. */
 export class MemoryAttemptStore implements AttemptStore {

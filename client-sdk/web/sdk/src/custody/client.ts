@@ -1,5 +1,6 @@
 import { zero } from "../base/bytes.js";
 import { isName, isWellFormed } from "../base/text.js";
+import { attemptTimeoutOf } from "../transport/server.js";
 import type { AccountView } from "./account/account-view.js";
 import { recordsToTry } from "./account/choice.js";
 import { describe } from "./account/description.js";
@@ -188,6 +189,20 @@ export class CustodianClient {
         this.#change(opened, copy, typed, options),
       ),
     );
+  }
+
+  /**
+   * The same client, but its description waits for slow nodes as long as for one sending.
+   * @internal
+   */
+  patient(): CustodianClient {
+    const slowNodeGraceMs = Math.max(this.#settings.slowNodeGraceMs, attemptTimeoutOf(this.#settings));
+    return new CustodianClient(this.custodians, { ...this.#settings, slowNodeGraceMs });
+  }
+
+  /** @internal */
+  get settings(): Settings {
+    return this.#settings;
   }
 
   /** @internal */

@@ -44,6 +44,11 @@ export interface RecoverOptions extends CallOptions {
    * next record. The function gets a copy, which is zeroed afterwards.
    */
   readonly accept?: (key: Uint8Array) => boolean | Promise<boolean>;
+  /**
+   * Does not ask {@link accept} if the nodes show no other record. They give the attempt back only after its answer.
+   * @internal
+   */
+  readonly acceptsOnlyRecord?: boolean;
   /** Tries only this record, such as a leftover. */
   readonly record?: RecordId;
   /**

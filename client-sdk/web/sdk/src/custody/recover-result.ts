@@ -4,7 +4,7 @@ import type { OpenedRecord } from "./flows/opened-record.js";
 import type { LeftoverRecord, NodeOutcomes, RecordSummary, SettlementReport } from "./results.js";
 import type { NodeId } from "./set.js";
 
-type Findings = Pick<RecoverResult, "isAccepted" | "leftovers" | "foreignAttempts" | "nodes" | "settlement">;
+type Findings = Pick<RecoverResult, "isAccepted" | "wasLastAttempt" | "leftovers" | "foreignAttempts" | "nodes" | "settlement">;
 
 /** A recovered key. It can change or delete its record until it is disposed. */
 export class RecoverResult {
@@ -15,6 +15,8 @@ export class RecoverResult {
   readonly record: RecordSummary;
   /** False if the option `accept` refused every key that the secret opened. This is then the first of them. */
   readonly isAccepted: boolean;
+  /** @internal */
+  readonly wasLastAttempt: boolean;
   /** Other records that may hold another key. Warn the user if there are any. */
   readonly leftovers: readonly LeftoverRecord[];
   /** For each node that has some, the attempts that this device did not make. Somebody may have been guessing. */
@@ -37,6 +39,7 @@ export class RecoverResult {
     this.label = opened.payload.label;
     this.record = summaryOf(opened.header);
     this.isAccepted = findings.isAccepted;
+    this.wasLastAttempt = findings.wasLastAttempt;
     this.leftovers = findings.leftovers;
     this.foreignAttempts = findings.foreignAttempts;
     this.nodes = findings.nodes;

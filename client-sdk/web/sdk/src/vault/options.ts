@@ -34,6 +34,8 @@ export class VaultPlace {
 export interface VaultStore {
   load(): string | undefined | Promise<string | undefined>;
   save(text: string, place: SavedPlace): void | Promise<void>;
+  /** Forgets the text. An account calls this when it deletes the vault. */
+  clear?(): void | Promise<void>;
 }
 
 /** A store that several tabs share takes a text only if it still has the one that this replaces, or one with a lower counter. */

@@ -69,12 +69,12 @@ export class Recovery {
       // Once the secret is known to be right, liars must not get to test a guess at it.
       const isSafe = view.isCredible(record) || this.#tries.every(({ end }) => end === "wrong" || end === "notTried");
       if (!isKnown && isAffordable && isSafe) {
-        this.#tries.push(await this.#tryAt(record));
+        this.#tries.push(await this.#tryAt(record, view));
       }
     }
   }
 
-  async #tryAt(record: ShownRecord): Promise<Try> {
+  async #tryAt(record: ShownRecord, view: AccountView): Promise<Try> {
     const { operation } = this;
     const { header } = record;
     if (record.free < header.threshold) {
@@ -114,7 +114,8 @@ export class Recovery {
     }
     const opened = new OpenedRecord(header, payload, match.keys.owner, this.secret);
     try {
-      const isAccepted = await this.#accepts(payload.secret);
+      const needsNoChoice = this.options.acceptsOnlyRecord && view.beside(header).length === 0;
+      const isAccepted = needsNoChoice || (await this.#accepts(payload.secret));
       const settlement = settle(operation, this.#query, attempt, match, isAccepted ? opened.sameKey : undefined);
       return { record, end: "opened", opened, isAccepted, settlement };
     } catch (thrown) {
@@ -146,6 +147,7 @@ export class Recovery {
     const others = view.beside(opened.header).filter((record) => record.couldBeHeld && !opened.sameKey.includes(record.header.id));
     return new RecoverResult(opened, {
       isAccepted,
+      wasLastAttempt: best.record.attempts.attemptsLeft === 1,
       leftovers: leftoversOf(others, opened.header),
       foreignAttempts: foreignAttempts(view, await ownAttempts(this.operation)),
       nodes: this.operation.outcomes,

@@ -1,0 +1,182 @@
+/** What the user must know about an unlocked account, and what helps. Pure. */
+import type { AccountDescription } from "../custody/results.js";
+import type { CustodianSet, NodeId } from "../custody/set.js";
+import type { RootHolder } from "../new-key/roots.js";
+import type { OwnSheet } from "../sheets/results.js";
+import type { VaultClient } from "../vault/client.js";
+import type { VaultError } from "../vault/errors.js";
+import { doubtIn } from "./state.js";
+
+/** From the most urgent to the least. */
+const KINDS = [
+  /** No secret would bring the key back. This device may have the only copy. */
+  "keyNotKept",
+  /** Somebody has claimed the `sheet`. It opens at its `until`. */
+  "claim",
+  /** Somebody has asked the vault for a reset. It sets the vault aside at `time`. */
+  "reset",
+  /** Somebody opened the `sheet` at `time`, and may have the key. */
+  "sheetOpened",
+  /** The vault did not open, because of the `error`. */
+  "vaultClosed",
+  /** The vault is from before the user's new key: a restored backup, or a forgery. Let the user check the items first. */
+  "beforeNewKey",
+  /** A walk to a new key has begun, and is not finished. */
+  "unfinishedWalk",
+  /** `count` attempts came from other devices. Somebody may be guessing. */
+  "unknownAttempts",
+  /** The custodians keep a second key, whose secret can replace or delete this one. */
+  "leftover",
+  /** The custodians still keep a key, although only the user should have one. */
+  "formerKey",
+  /** These `nodes` gave false answers. */
+  "faultyNodes",
+  /** These `nodes` lack the key, or have retired. */
+  "renewalDue",
+  /** The `sheet` has lost custodians. */
+  "sheetWorn",
+  /** Nobody can read the user's shares until the next change of the vault. */
+  "sharingPaused",
+  /** Servers did not answer, so the list may lack entries. */
+  "unchecked",
+] as const;
+
+export type AttentionKind = (typeof KINDS)[number];
+
+/** Most are named like the method of the account that takes them. */
+export type NextStep =
+  | "renew"
+  | "changeForgottenSecret"
+  | "stopSheet"
+  | "replaceSheet"
+  | "undoReset"
+  | "openVault"
+  | "believeVault"
+  | "unlockWithKey"
+  /** With the goal `theft`. */
+  | "replaceKey"
+  /** `replaceKey` with the goal `finish`. */
+  | "finishWalk"
+  /** `confirm` with the secret that the user chose last. It finishes a change that was broken off. */
+  | "confirm"
+  | "destroyFormerKey"
+  | "checkHistory"
+  | "checkShares"
+  | "tellOperator"
+  | "askAgain";
+
+/** One entry of the list. Its kind says which of the other fields it has. */
+export interface Attention {
+  readonly kind: AttentionKind;
+  readonly next: NextStep;
+  readonly sheet?: OwnSheet;
+  readonly time?: Date;
+  readonly count?: number;
+  readonly nodes?: readonly NodeId[];
+  readonly error?: Error;
+}
+
+/** @internal */
+export interface Findings {
+  readonly level: RootHolder;
+  readonly hasSecret: boolean;
+  readonly isEndangered: boolean;
+  readonly mayBeginVault: boolean;
+  readonly isTheftUnfinished: boolean;
+  /** The custodians, and what they show now. Undefined if they were not asked. */
+  readonly custody: { readonly set: CustodianSet; readonly found: AccountDescription } | undefined;
+  /** The counts of each node, from the last recovery and from now. One attempt goes to every node, so the highest counts. */
+  readonly foreignAttempts: readonly number[];
+  readonly faulty: readonly NodeId[];
+  readonly sheets: readonly OwnSheet[];
+  readonly vault: Pick<VaultClient, "resetTime" | "isPaused" | "isRootChanging" | "hasFormerKeys" | "isFromBeforeNewKey"> | undefined;
+  readonly vaultError: Error | undefined;
+  /** Whether the vault, or enough nodes to hide a claim, did not answer. */
+  readonly lacksAnswers: boolean;
+}
+
+/** @internal */
+export function attentionOf(found: Findings): Attention[] {
+  const { faulty, custody, lacksAnswers, vault, vaultError } = found;
+  const walk = ofWalk(found);
+  const count = Math.max(0, ...found.foreignAttempts);
+  const all: (Attention | false | undefined)[] = [
+    walk,
+    ofCustody(found, walk !== undefined),
+    ...found.sheets.flatMap(ofSheet),
+    count > 0 && { kind: "unknownAttempts", next: "checkHistory", count },
+    faulty.length > 0 && { kind: "faultyNodes", next: "tellOperator", nodes: faulty },
+    vaultError && { kind: "vaultClosed", next: stepForVault(vaultError, found.mayBeginVault), error: vaultError },
+    vault?.resetTime && { kind: "reset", next: "undoReset", time: vault.resetTime },
+    // During a walk, the pause comes from locking the thief out.
+    vault?.isPaused && !walk && { kind: "sharingPaused", next: "checkShares" },
+    (lacksAnswers || (custody && doubtIn(custody.found))) && { kind: "unchecked", next: "askAgain" },
+  ];
+  return all.filter((entry) => !!entry).sort((one, other) => KINDS.indexOf(one.kind) - KINDS.indexOf(other.kind));
+}
+
+function ofWalk({ vault, isTheftUnfinished }: Findings): Attention | undefined {
+  if (vault?.isFromBeforeNewKey) {
+    return { kind: "beforeNewKey", next: "finishWalk" };
+  }
+  if (vault?.hasFormerKeys) {
+    return { kind: "unfinishedWalk", next: "finishWalk" };
+  }
+  return isTheftUnfinished || vault?.isRootChanging ? { kind: "unfinishedWalk", next: "replaceKey" } : undefined;
+}
+
+/** Only the first thing to do. A renewal needs a record that stands alone, and a walk ends with one. */
+function ofCustody({ custody, level, hasSecret, isEndangered }: Findings, isWalking: boolean): Attention | undefined {
+  if (!custody) {
+    return undefined;
+  }
+  const { record, isExhausted, leftovers, missingAt } = custody.found;
+  if (isEndangered && (!record || isExhausted)) {
+    return { kind: "keyNotKept", next: "renew" };
+  }
+  if (doubtIn(custody.found)) {
+    return undefined;
+  }
+  if (!record || isExhausted) {
+    return hasSecret ? { kind: "keyNotKept", next: "changeForgottenSecret" } : undefined;
+  }
+  if (isWalking) {
+    return undefined;
+  }
+  if (level === "own") {
+    return { kind: "formerKey", next: "destroyFormerKey" };
+  }
+  if (leftovers.some(({ nodes, record }) => nodes.length >= record.threshold)) {
+    return { kind: "leftover", next: "confirm" };
+  }
+  const retired = record.participants.filter((node) => !custody.set.participants.some(({ id }) => id === node));
+  const nodes = [...missingAt, ...retired];
+  return nodes.length > 0 ? { kind: "renewalDue", next: "renew", nodes } : undefined;
+}
+
+/** A claim counts also for a sheet of another key, which may open a former vault. */
+function ofSheet(sheet: OwnSheet): (Attention | false | undefined)[] {
+  const { state, holdsKey, evaluatedByToken: time, canBeHeld, shouldBeReplaced } = sheet;
+  return [
+    (state === "waiting" || state === "open") && { kind: "claim", next: "stopSheet", sheet },
+    holdsKey && time && { kind: "sheetOpened", next: "replaceKey", sheet, time },
+    holdsKey && state !== "deleted" && (shouldBeReplaced || !canBeHeld) && { kind: "sheetWorn", next: "replaceSheet", sheet },
+  ];
+}
+
+function stepForVault(error: Error, mayBeginVault: boolean): NextStep {
+  const { failure, lacksChanges } = error as Partial<VaultError>;
+  if (failure === "replaced") {
+    return "undoReset";
+  }
+  if (failure === "wrongRoot" || error.name === "AccountError") {
+    return "unlockWithKey";
+  }
+  if (failure === "notFound" || failure === "accountGone") {
+    return mayBeginVault ? "believeVault" : "tellOperator";
+  }
+  if (failure === "untrustworthy") {
+    return lacksChanges ? "believeVault" : "tellOperator";
+  }
+  return "openVault";
+}

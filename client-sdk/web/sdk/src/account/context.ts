@@ -1,0 +1,112 @@
+import type { CustodianClient } from "../custody/client.js";
+import type { CallOptions } from "../custody/options.js";
+import { ownNameOf } from "../custody/protocol/set-names.js";
+import type { AccountDescription } from "../custody/results.js";
+import type { ServiceCustody } from "../custody/service-custody.js";
+import type { UserServers } from "../new-key/options.js";
+import { SHORTEST_ROOT } from "../vault/formats/root.js";
+import type { VaultOptions } from "../vault/options.js";
+import { ofService } from "./errors.js";
+import { type AccountNotes, notesInMemory, type NoteStore } from "./notes.js";
+import type { AccountOptions } from "./options.js";
+import { certain, type Starts } from "./state.js";
+import type * as VaultCode from "./vault-code.js";
+
+const NUMBERS = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9];
+
+/** @internal */
+export async function vaultCode(): Promise<typeof VaultCode> {
+  return import("./vault-code.js");
+}
+
+/**
+ * One user's servers, and what this device remembers of the user. It has no key.
+ * @internal
+ */
+export class Context {
+  readonly notes: NoteStore;
+  readonly inTurn: NonNullable<AccountOptions["inTurn"]>;
+  /** For the steps that the user waits for. */
+  readonly reporting: CallOptions;
+  /** The number that the user has picked. The device notes it once it has proved right. */
+  chosenStart: number | undefined;
+
+  constructor(
+    readonly servers: UserServers,
+    readonly options: AccountOptions,
+  ) {
+    const { notes = notesInMemory(), inTurn = (change) => change() } = options;
+    const { custodians, service, vault, progress, signal } = servers;
+    if (!custodians && !vault) {
+      throw new TypeError("custodians or vault should be given");
+    }
+    // The service's public secret would use up the attempts of users who have custodians.
+    if (service && custodians && ownNameOf(service.custodians.id) === ownNameOf(custodians.custodians.id)) {
+      throw new RangeError("the set_id of service should differ from that of custodians");
+    }
+    [this.notes, this.inTurn, this.reporting] = [notes, inTurn, { progress, signal }];
+  }
+
+  get service(): ServiceCustody {
+    return given(this.servers.service, "service");
+  }
+
+  get vault(): VaultOptions {
+    return given(this.servers.vault, "vault");
+  }
+
+  custodians(start: number): CustodianClient {
+    const first = given(this.servers.custodians, "custodians");
+    return start ? first.forRestart(start) : first;
+  }
+
+  async start(): Promise<number> {
+    return this.chosenStart ?? (await this.notes.read()).restart ?? 0;
+  }
+
+  /** The user goes on under this number, also if the device cannot store that. */
+  async rememberStart(start: number): Promise<void> {
+    this.chosenStart = start;
+    return this.note({ restart: start });
+  }
+
+  /** A device that cannot store a note must still go on. */
+  async note(notes: AccountNotes): Promise<void> {
+    return this.notes.note(notes).catch(() => undefined);
+  }
+
+  async starts(): Promise<Starts> {
+    if (!this.servers.custodians) {
+      return { present: 0, kept: [], free: [0] };
+    }
+    const all = (await Promise.all(NUMBERS.map((number) => this.custodians(number).describe()))).map(certain);
+    return {
+      present: await this.start(),
+      kept: all.flatMap(({ record }, number) => (record ? [{ number, created: record.created }] : [])),
+      // The remains of a record open nothing, and still keep an enrolment out.
+      free: all.flatMap(({ record, leftovers }, number) => (record || leftovers.length > 0 ? [] : [number])),
+    };
+  }
+
+  /** Throws unless the service says what it keeps. */
+  async describeService(): Promise<AccountDescription> {
+    return this.service.describe().then(certain).catch(ofService);
+  }
+
+  /** False if the user has a vault that this key does not open. One that a reset has replaced counts as opened. */
+  async fitsVault(key: Uint8Array): Promise<boolean> {
+    const { vault } = this.servers;
+    if (!vault || key.length < SHORTEST_ROOT) {
+      return !vault;
+    }
+    const { present, older } = await (await vaultCode()).accountsOpenedBy(key, vault);
+    return present !== "closed" || older === "opened";
+  }
+}
+
+function given<T>(server: T | undefined, name: string): T {
+  if (!server) {
+    throw new TypeError(`the account has no ${name}`);
+  }
+  return server;
+}

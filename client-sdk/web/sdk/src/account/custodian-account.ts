@@ -1,0 +1,304 @@
+import { equalBytes, zero } from "../base/bytes.js";
+import type { RecoverySession } from "../custody/client.js";
+import type { RecoverOptions } from "../custody/options.js";
+import { isBeingReplaced } from "../new-key/mark.js";
+import type { UserServers } from "../new-key/options.js";
+import { madeFor, makeRoot, rootInFile } from "../new-key/roots.js";
+import type { PasskeyTouch } from "../passkey/ceremonies.js";
+import { copyOf } from "../sheets/listing.js";
+import type { ReadAhead } from "../vault/account/read-ahead.js";
+import { SHORTEST_ROOT } from "../vault/formats/root.js";
+import { Context, vaultCode } from "./context.js";
+import { AccountError, ofService } from "./errors.js";
+import { type AccountLogin, type FilesOptions, partsOf, type PublishedFiles } from "./files.js";
+import type { AccountOptions, KeyOptions } from "./options.js";
+import { type AccountState, certain, type KeptStart, type Starts, stateWithoutCustodians } from "./state.js";
+import type { UnlockedAccount } from "./unlocked-account.js";
+
+/** A first screen does not wait for this code. */
+const unlockedCode = async (): Promise<typeof UnlockedAccount> => (await import("./unlocked-account.js")).UnlockedAccount;
+
+/**
+ * One user's key, and their vault if the app has one. This is the class to begin with.
+ *
+ * ```ts
+ * const account = await CustodianAccount.fromFiles({ custodians, vault }, tokens);
+ * const { status, error } = await account.look();
+ * if (status === "unknown") throw error;
+ * const unlocked = status === "new" ? await account.create(secret) : await account.unlock(secret);
+ * show(await unlocked.attention());
+ * await unlocked.vault.put(file, { name: "Passport" });
+ * unlocked.dispose();
+ * ```
+ *
+ * Each way in gives an {@link UnlockedAccount}, and takes all steps that a safe unlocking needs. A key that you pass stays yours: the
+ * account works on a copy.
+ *
+ * A refusal is an {@link AccountError}. Failures of nodes and vault are a `CustodyError` or a `VaultError`.
+ */
+export class CustodianAccount {
+  readonly #context: Context;
+  /** The recovery that began while the user typed. */
+  #prepared: { readonly start: number; readonly recovery: RecoverySession } | undefined;
+  #readAhead: ReadAhead | undefined;
+  /** Whether the custodians had no key when they were last asked. */
+  #hasNoRecord = false;
+
+  /** For an app that makes the clients itself. Pass the custodians' client for the first key, and none of `forRestart`. */
+  constructor(
+    readonly servers: UserServers,
+    options: AccountOptions = {},
+  ) {
+    this.#context = new Context(servers, options);
+  }
+
+  /**
+   * The account of the user who is logged in now. In a browser, it remembers its notes, its attempts and the vault's list in IndexedDB.
+   * @throws {FieldError} It names the file and the first field that is wrong. If the login gives no token, its own failure is thrown.
+   */
+  static async fromFiles(files: PublishedFiles, login: AccountLogin, options: FilesOptions = {}): Promise<CustodianAccount> {
+    const [servers, notes] = await partsOf(files, login, options);
+    return new CustodianAccount(servers, { notes });
+  }
+
+  /** Says whether the user is new or locked, and at which level. It costs no attempt, and throws nothing. */
+  async look(): Promise<AccountState> {
+    const [state, startsToChoose] = await Promise.all([
+      this.#find().catch((error: unknown) => ({ status: "unknown" as const, error: error as Error, start: 0 })),
+      // A failure here must not keep anybody from their first key.
+      this.#startsToChoose().catch(() => []),
+    ]);
+    return { ...state, startsToChoose };
+  }
+
+  /** The numbers under which the custodians keep a key. It costs no attempt. */
+  async starts(): Promise<Starts> {
+    return this.#context.starts();
+  }
+
+  /**
+   * Goes on under a number that the user has picked. Never try numbers for them: a thief of the login could have put a guess of the secret
+   * under any other.
+   * @param number Undefined takes the choice back.
+   */
+  chooseStart(number: number | undefined): void {
+    this.#context.chosenStart = number;
+  }
+
+  /** Makes {@link unlock} faster; call it when the user begins to type. It gives the attempts and the delay as they are now. */
+  async prepare(): Promise<AccountState> {
+    const start = await this.#context.start();
+    const recovery = await this.#context.custodians(start).prepareRecovery();
+    this.#prepared = { start, recovery };
+    return { status: "locked", level: "custodians", description: recovery.account, start, startsToChoose: [] };
+  }
+
+  /** Loads the code behind the secret. A new device also fetches the vault's encrypted list. Call it while the user types. */
+  async readAhead(): Promise<void> {
+    const { vault } = this.servers;
+    const [code] = await Promise.all([vault && vaultCode(), unlockedCode()]);
+    this.#readAhead ??= vault && code?.VaultClient.readAhead(vault);
+  }
+
+  /**
+   * Has the custodians keep a new user's key under this secret. The vault begins only after the key has come back once. A crash before
+   * the enrolment leaves nothing. After it, the secret unlocks.
+   * @param key The app's own key. For a vault it needs 32 random bytes, and if the user has a vault, it must open that one. Default: the
+   * SDK makes one. Only such a key lets the vault change a forgotten secret.
+   * @throws {AccountError} `notNew`, `shortKey`
+   */
+  async create(secret: string, key?: Uint8Array): Promise<UnlockedAccount> {
+    const context = this.#context;
+    const root = key ? copyOf(key) : makeRoot("custodians");
+    try {
+      if (this.servers.vault && root.length < SHORTEST_ROOT) {
+        throw new AccountError("shortKey");
+      }
+      // Another device may have been faster.
+      const { status, level, start } = await this.#find();
+      const isKeyOfVault = level === "own" && key !== undefined && (await context.fitsVault(root));
+      if (status !== "new" && !isKeyOfVault) {
+        throw new AccountError("notNew");
+      }
+      await context.custodians(start).enroll(root, secret, context.reporting);
+      await context.rememberStart(start);
+    } finally {
+      zero(root);
+    }
+    return this.#recover(secret, true);
+  }
+
+  /**
+   * Has the service keep a new user's key. **The service, and anybody with the login, can then open the vault.**
+   * @throws {AccountError} `notNew`, `notAtService`, `serviceFails`
+   */
+  async createWithService(): Promise<UnlockedAccount> {
+    if (!(await this.#requireNew()).mayUseService) {
+      throw new AccountError("notAtService");
+    }
+    // This device may remember the level of a vault that was deleted elsewhere.
+    await this.#context.notes.note({ level: "service" });
+    const { service } = this.#context;
+    const root = makeRoot("service");
+    await service
+      .enroll(root)
+      .catch(ofService)
+      .finally(() => zero(root));
+    return this.#recoverAtService(true);
+  }
+
+  /**
+   * Begins a vault under a key that only the user keeps.
+   * @param file Make a key with `makeRoot("own")`, have the user save it and pick that file again, and pass its content.
+   * @throws {AccountError} `notNew`
+   */
+  async createWithKey(file: Uint8Array): Promise<UnlockedAccount> {
+    const key = rootInFile(file);
+    try {
+      if (madeFor(key) !== "own" || !this.servers.vault) {
+        throw new RangeError('file should have a key of makeRoot("own"), and the account a vault');
+      }
+      await this.#requireNew();
+      const source = { key, level: "own", isFromHolder: true, mayBeginVault: true } as const;
+      return await (await unlockedCode()).byKey(this.#context, source, { beginsVault: true });
+    } finally {
+      zero(key);
+    }
+  }
+
+  /**
+   * Gets the key back from the custodians. Once it is back, nothing throws it away: if the vault does not open, `attention` says so.
+   * @throws {WrongSecretError | LockedError | RecordNotFoundError | TooFewNodesError}
+   */
+  async unlock(secret: string): Promise<UnlockedAccount> {
+    return this.#recover(secret, false);
+  }
+
+  /**
+   * Unlocks with the content of a key file, or with a key that the app has kept. It never begins a vault.
+   * @throws {AccountError} `otherKey`. An account without a vault cannot check the key.
+   */
+  async unlockWithKey(key: Uint8Array, { isCopy = false, level }: KeyOptions = {}): Promise<UnlockedAccount> {
+    const [given, mended] = [copyOf(key), rootInFile(key)];
+    try {
+      // An editor may have changed the line ends of the file, or the vault may have begun under that very spelling.
+      const { vault } = this.servers;
+      const isExact = vault && !equalBytes(given, mended) && (await (await vaultCode()).opensVault(given, vault));
+      const root = isExact ? given : mended;
+      const made = madeFor(root) ?? "custodians";
+      const hasNoCustodians = !this.servers.custodians || this.#hasNoRecord;
+      level ??= made === "custodians" && hasNoCustodians ? "own" : made;
+      const source = { key: root, level, isFromHolder: level === "own" && !isCopy, mayBeginVault: false };
+      return await (await unlockedCode()).byKey(this.#context, source, { readAhead: this.#readAhead, checksKey: true });
+    } finally {
+      zero(given, mended);
+    }
+  }
+
+  /**
+   * Unlocks with the code of one of the user's own recovery sheets. One for the drawer opens at once; claim any other with `SheetHolder`.
+   * @throws {SheetCodeError | SheetError | AccountError} `otherSheet`: anybody can make a sheet with a key of their choice.
+   */
+  async unlockWithSheet(code: string): Promise<UnlockedAccount> {
+    const key = await (await import("./other-ways.js")).keyOfSheet(this.#context, code);
+    return this.unlockWithKey(key).finally(() => zero(key));
+  }
+
+  /**
+   * Unlocks with one touch. It needs only the vault, so it works while the custodians are down.
+   * @param touch Its output is zeroed. Default: the browser asks for one of the user's passkeys.
+   * @throws {PasskeyError | AccountError} `passkeyRemoved`, `otherPasskey`
+   */
+  async unlockWithPasskey(touch?: PasskeyTouch): Promise<UnlockedAccount> {
+    const key = await (await import("./other-ways.js")).keyOfPasskey(this.#context, touch);
+    return this.unlockWithKey(key, { isCopy: true }).finally(() => zero(key));
+  }
+
+  /**
+   * Gets the key from the service. It needs only the login.
+   * @throws {AccountError} `notAtService`: the user is at another level. Look again.
+   */
+  async unlockWithService(): Promise<UnlockedAccount> {
+    // Another device may have moved up since the last look.
+    if ((await this.#find()).level !== "service" && !(await this.isMoveBrokenOff())) {
+      throw new AccountError("notAtService");
+    }
+    return this.#recoverAtService(false);
+  }
+
+  /** Only then may somebody who has a key with the custodians use {@link unlockWithService}. They can only read, and move again. */
+  async isMoveBrokenOff(): Promise<boolean> {
+    const context = this.#context;
+    return (
+      (await this.#mayAskService()) &&
+      (await (await vaultCode()).VaultClient.describe(context.vault)).isRootChanging &&
+      (await context.describeService()).record !== undefined
+    );
+  }
+
+  /** False if the user has a vault that this key does not open. */
+  async fitsVault(key: Uint8Array): Promise<boolean> {
+    return this.#context.fitsVault(key);
+  }
+
+  /** It asks the custodians first. Somebody who has a key there must never be led to the service. */
+  async #find(): Promise<Omit<AccountState, "startsToChoose">> {
+    const [context, { custodians, vault }] = [this.#context, this.servers];
+    const start = await context.start();
+    const description = custodians && certain(await context.custodians(start).describe());
+    this.#hasNoRecord = !description?.record;
+    if (description?.record) {
+      return { status: "locked", level: "custodians", description, start };
+    }
+    const asksService = start === 0 && (await this.#mayAskService());
+    const [atService, atVault] = await Promise.all([
+      asksService ? context.describeService() : undefined,
+      vault && vaultCode().then(({ VaultClient }) => VaultClient.describe(vault)),
+    ]);
+    return { ...stateWithoutCustodians(atService, atVault, Date.now(), start), start };
+  }
+
+  async #requireNew(): Promise<Pick<AccountState, "mayUseService">> {
+    const state = await this.#find();
+    if (state.status !== "new") {
+      throw new AccountError("notNew");
+    }
+    return state;
+  }
+
+  /** False if this device has seen the user at a higher level. The service could pretend that they never left. */
+  async #mayAskService(): Promise<boolean> {
+    const { level = "service" } = await this.#context.notes.read();
+    return this.servers.service !== undefined && level === "service";
+  }
+
+  /** A new device does not know the user's number, and neither does a browser that has cleared its storage, as Safari does. */
+  async #startsToChoose(): Promise<KeptStart[]> {
+    const { restart = this.#context.chosenStart, level = "custodians" } = await this.#context.notes.read();
+    const found = restart === undefined && level === "custodians" ? await this.servers.custodians?.describeRestarts() : undefined;
+    return [...(found ?? [])].flatMap(([number, { record }]) => (record ? { number, created: record.created } : []));
+  }
+
+  /** The secret may open several records. The user needs the key that opens their vault. */
+  get #choosing(): RecoverOptions {
+    return { accept: (key) => this.fitsVault(key), acceptsOnlyRecord: true };
+  }
+
+  async #recover(secret: string, beginsVault: boolean): Promise<UnlockedAccount> {
+    const context = this.#context;
+    // The code loads first. If the network went after the last attempt, nothing could hold the key.
+    const [start, Unlocked] = await Promise.all([context.start(), unlockedCode()]);
+    const recovery = this.#prepared?.start === start ? this.#prepared.recovery : context.custodians(start);
+    const recovered = await recovery.recover(secret, { ...context.reporting, ...this.#choosing });
+    this.#prepared = undefined;
+    this.#hasNoRecord = false;
+    return Unlocked.byRecovery(context, start, recovered, { beginsVault, readAhead: this.#readAhead });
+  }
+
+  async #recoverAtService(beginsVault: boolean): Promise<UnlockedAccount> {
+    const Unlocked = await unlockedCode();
+    const recovered = await this.#context.service.recover(this.#choosing).catch(ofService);
+    const source = { key: recovered.privateKey, level: "service", isFromHolder: true, mayBeginVault: !isBeingReplaced(recovered) } as const;
+    return Unlocked.byKey(this.#context, source, { beginsVault, readAhead: this.#readAhead, atService: recovered });
+  }
+}

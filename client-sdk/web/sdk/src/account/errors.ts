@@ -1,0 +1,41 @@
+import { CustodyError, TokenRejectedError } from "../custody/errors.js";
+
+const PROBLEMS = {
+  notNew: "the user has a key or a vault already; unlock it",
+  otherKey: "this key does not open the user's vault",
+  shortKey: "a key of fewer than 32 bytes opens no vault",
+  otherSheet: "this sheet is not the user's own, or its key does not open their vault",
+  passkeyRemoved: "the vault no longer knows this passkey",
+  otherPasskey: "this passkey does not open its slot",
+  notAtService: "the service must not keep or give this user's key",
+  serviceFails: "the service's nodes failed; the cause says how",
+  noSecret: "this key has no secret; to give the user one, call replaceKey with the goal move",
+  needsSecret: "this needs the user's secret; call confirm first",
+  needsFreshStart: "the vault cannot change this secret; offer the user a freshStart",
+  noFreeStart: "the custodians keep a key under every number",
+  nodesMissing: "a deletion needs every custodian; nothing was deleted",
+  keyStillNeeded: "the key stays, because it opens a vault that a reset has set aside",
+};
+
+export type AccountProblem = keyof typeof PROBLEMS;
+
+/** An account refuses a step. Failures of nodes and vault are a `CustodyError` or a `VaultError`, as always. */
+export class AccountError extends Error {
+  override readonly name = "AccountError";
+
+  /** @internal */
+  constructor(
+    readonly problem: AccountProblem,
+    cause?: Error,
+  ) {
+    super(PROBLEMS[problem], cause && { cause });
+  }
+}
+
+/**
+ * A user of the service has no custodians and no secret, so an app must not take its failures for theirs.
+ * @internal
+ */
+export function ofService(thrown: unknown): never {
+  throw thrown instanceof CustodyError && !(thrown instanceof TokenRejectedError) ? new AccountError("serviceFails", thrown) : thrown;
+}

@@ -1,0 +1,85 @@
+/** Makes an account's clients and stores from the operator's published files. */
+import { FieldError } from "../base/json.js";
+import { CustodianClient } from "../custody/client.js";
+import type { CallOptions, CustodianClientOptions } from "../custody/options.js";
+import { ServiceCustody } from "../custody/service-custody.js";
+import { CustodianSet } from "../custody/set.js";
+import { CustodianLogKeys } from "../log/log-keys.js";
+import type { OpenIdTokens } from "../login/open-id-tokens.js";
+import type { UserServers } from "../new-key/options.js";
+import type { TrustOptions } from "../transport/address.js";
+import { checkToken, type SubjectClaim, type User } from "../transport/token.js";
+import { IndexedDbVaultStore } from "../vault/indexed-db-store.js";
+import { VaultPlace } from "../vault/options.js";
+import { IndexedDbNoteStore, type NoteStore } from "./notes.js";
+
+/** Each is a file's text, or its parsed JSON. Ship them with the app: whoever can change them can take the keys of new users. */
+export interface PublishedFiles {
+  /** `custodians.json` */
+  readonly custodians?: string | object;
+  /** `service.json` */
+  readonly service?: string | object;
+  /** `vault.json` */
+  readonly vault?: string | object;
+  /** `log-keys.json` */
+  readonly logKeys?: string | object;
+  /** `vault-keys.json` */
+  readonly vaultKeys?: string | object;
+}
+
+type Token = (server: string) => string | Promise<string>;
+
+/** A login at an OpenID provider, or a function that gives the access token for a node or for the vault, by its name. */
+export type AccountLogin = Pick<OpenIdTokens, "forNodes" | "forVault"> | Token;
+
+export type FilesOptions = TrustOptions & CallOptions & Omit<CustodianClientOptions, "token" | "logKeys" | "attemptStore">;
+
+/** @internal */
+export async function partsOf(files: PublishedFiles, login: AccountLogin, options: FilesOptions): Promise<[UserServers, NoteStore?]> {
+  const read = <T>(name: keyof PublishedFiles, parse: (file: string | object) => T): T | undefined => within(name, files[name], parse);
+  const [set, service] = (["custodians", "service"] as const).map((name) => read(name, (file) => CustodianSet.parse(file, options)));
+  const place = read("vault", (file) => VaultPlace.parse(file, options));
+  const [logKeys, vaultKeys] = (["logKeys", "vaultKeys"] as const).map((name) => read(name, (file) => CustodianLogKeys.parse(file)));
+
+  const forNodes = { ...options, ...(typeof login === "function" ? { token: login } : login.forNodes()) };
+  const nodes = [set, service].flatMap((one) => one?.nodes.map(({ id }) => id) ?? []);
+  const atNodes = await forOneUser(forNodes.token, nodes, (node) => forNodes.audience?.(node) ?? node, forNodes.subjectClaim ?? "sub");
+  const forVault = place && { ...place, ...(typeof login === "function" ? { token: login } : login.forVault(place)) };
+  const atVault = forVault && (await forOneUser(forVault.token, [place.id], () => forVault.audience, forVault.subjectClaim));
+
+  const user = JSON.stringify(atNodes.user ?? atVault?.user);
+  const notes = typeof indexedDB === "undefined" ? undefined : new IndexedDbNoteStore(`${set?.id ?? place?.id ?? ""} ${user}`);
+  const ofNodes = { ...forNodes, token: atNodes.token, logKeys, attemptStore: notes?.attempts };
+  const { attemptTimeoutMs, maxRetries, retryDelayMs, fetch, progress, signal } = options;
+  const vault = atVault && {
+    ...{ attemptTimeoutMs, maxRetries, retryDelayMs, fetch, vault: place, logKeys: vaultKeys },
+    ...{ token: atVault.token, audience: forVault.audience, subjectClaim: forVault.subjectClaim },
+    store: notes && new IndexedDbVaultStore(`${place.id} ${user}`),
+  };
+  const custodians = set && new CustodianClient(set, ofNodes);
+  return [{ custodians, service: service && new ServiceCustody(service, ofNodes), vault, progress, signal }, notes];
+}
+
+/** Another tab may log in somebody else later. This user's secret and key must never go to that account. */
+async function forOneUser(
+  token: Token,
+  servers: readonly string[],
+  audience: (server: string) => string,
+  claim: SubjectClaim,
+): Promise<{ token: Token; user: User | undefined }> {
+  const checked = async (server: string, user?: User): Promise<User & { text: string }> =>
+    checkToken(await token(server), audience(server), claim, user);
+  const tries = servers.map((server) => checked(server));
+  // If no server gets a token, the first one's failure says why.
+  const first = await Promise.any(tries).catch(() => tries[0]);
+  const user = first && { issuer: first.issuer, subject: first.subject };
+  return { user, token: async (server) => (await checked(server, user)).text };
+}
+
+function within<T>(name: string, file: string | object | undefined, parse: (file: string | object) => T): T | undefined {
+  try {
+    return file === undefined ? undefined : parse(file);
+  } catch (thrown) {
+    throw thrown instanceof FieldError ? new FieldError([name, thrown.field].filter(Boolean).join("."), thrown.expected) : thrown;
+  }
+}

@@ -1,0 +1,33 @@
+/** Gathers what the rule of the attention list needs to know. It changes nothing, and costs no attempt. */
+import { listSheets } from "../sheets/listing.js";
+import type { Findings } from "./attention.js";
+import type { HeldKey } from "./held-key.js";
+
+/** @internal */
+export async function findingsOf(held: HeldKey): Promise<Findings> {
+  const { recovered, level, hasSecret, vault } = held;
+  const { custodians } = held.context.servers;
+  const settled = await recovered?.settlement;
+  const [found, list, isTheftUnfinished, isVaultRead] = await Promise.all([
+    custodians && level !== "service" ? held.custodians.describe() : undefined,
+    custodians && listSheets(custodians, { key: held.key }),
+    held.isTheftUnfinished(),
+    vault?.refresh().then(
+      () => true,
+      () => false,
+    ),
+  ]);
+  // A recovery gives the attempts back, so only it remembers those before it.
+  const attempts = hasSecret ? [recovered, settled, found] : [];
+  const couldHideClaim = list !== undefined && list.silent.length >= (custodians?.custodians.minThreshold ?? 0);
+  return {
+    ...{ level, hasSecret, isTheftUnfinished, isEndangered: held.isEndangered, mayBeginVault: held.mayBeginVault },
+    custody: custodians && found && { set: custodians.custodians, found },
+    foreignAttempts: attempts.flatMap((report) => [...(report?.foreignAttempts.values() ?? [])]),
+    faulty: settled?.faulty ?? [],
+    sheets: list?.sheets ?? [],
+    vault,
+    vaultError: held.vaultError,
+    lacksAnswers: couldHideClaim || isVaultRead === false,
+  };
+}

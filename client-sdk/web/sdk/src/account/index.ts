@@ -1,0 +1,12 @@
+export { FieldError } from "../base/json.js";
+export { makeRoot, type RootHolder } from "../new-key/roots.js";
+export type { Attention, AttentionKind, NextStep } from "./attention.js";
+export { CustodianAccount } from "./custodian-account.js";
+export { AccountError, type AccountProblem } from "./errors.js";
+export type { AccountLogin, FilesOptions, PublishedFiles } from "./files.js";
+export { type AccountNotes, IndexedDbNoteStore, type NoteStore } from "./notes.js";
+export type { AccountNotices } from "./notices.js";
+export type * from "./options.js";
+export type { AccountSheets } from "./sheets.js";
+export { type AccountState, isVaultInUse, type KeptStart, type Starts } from "./state.js";
+export type { UnlockedAccount } from "./unlocked-account.js";

@@ -1,0 +1,59 @@
+/** The walk to a new key, and its loose ends, for an unlocked account. */
+import type { RecoverResult } from "../custody/recover-result.js";
+import type { NewKeyOptions } from "../new-key/options.js";
+import { type Context, vaultCode } from "./context.js";
+import type { HeldKey } from "./held-key.js";
+import type { ReplaceKeyOptions } from "./options.js";
+
+/** @internal */
+export async function replaceKey(held: HeldKey, options: ReplaceKeyOptions): Promise<void> {
+  const { context } = held;
+  const { goal, newHolder: level = held.level, start = held.start } = options;
+  const walk: NewKeyOptions = {
+    ...{ ...options, ...context.servers, holder: held.level, leavesVaultOut: false },
+    custodians: context.servers.custodians && context.custodians(start).patient(),
+    // The user has just unlocked with the secret that they chose for this move.
+    recovered: (goal === "finish" && held.recovered) || options.recovered,
+    onStep(at, steps) {
+      // From these steps on, the next start of this device needs the new number and the new level.
+      if (steps[at] === "recover" && options.start !== undefined) {
+        void context.rememberStart(start);
+      } else if (steps[at] === "destroyFormer" || goal === "undo") {
+        void context.note({ level });
+      }
+      options.onStep?.(at, steps);
+    },
+  };
+  if (goal === "theft") {
+    await held.noteTheft();
+  }
+  held.replaceBy(await held.withKey(async (root) => (await vaultCode()).replaceKey({ ...walk, root })), level);
+  held.start = start;
+}
+
+/**
+ * Destroys a former key that a crash has left with the service. If the user would have to save it first, it stays.
+ * @internal
+ */
+export async function destroyAtService({ context, level, vault }: HeldKey): Promise<void> {
+  const { service } = context.servers;
+  const found = service && vault?.hasReplacedKeys ? await context.describeService() : undefined;
+  if (level === "service" ? found?.leftovers.length : found?.record) {
+    const { destroyFormerKey } = await vaultCode();
+    await context.inTurn(() => destroyFormerKey({ holder: "service", service, vault: context.vault, ask: { saveKey: () => false } }));
+  }
+}
+
+/**
+ * Renews the service's record if a node lacks it, and disposes the recovery. No user is asked to look after the service's nodes.
+ * @internal
+ */
+export async function renewAtService(context: Context, recovered: RecoverResult): Promise<void> {
+  try {
+    if ((await recovered.settlement).missingAt.length > 0) {
+      await context.inTurn(() => context.service.renew(recovered));
+    }
+  } finally {
+    recovered.dispose();
+  }
+}

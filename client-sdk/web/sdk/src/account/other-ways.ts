@@ -1,0 +1,45 @@
+/** The user's key from a recovery sheet or a passkey. The caller zeroes it. */
+import { zero } from "../base/bytes.js";
+import { type PasskeyTouch, touchPasskey } from "../passkey/ceremonies.js";
+import { openRoot } from "../passkey/sealing.js";
+import { SheetCode } from "../sheets/code.js";
+import { SheetHolder } from "../sheets/holder.js";
+import { findSlots } from "../vault/slots/finding.js";
+import { type Context, vaultCode } from "./context.js";
+import { AccountError } from "./errors.js";
+
+/** @internal */
+export async function keyOfSheet(context: Context, typed: string): Promise<Uint8Array> {
+  const [login, { vault }, code] = [context.custodians(0), context.servers, SheetCode.parse(typed)];
+  const holder = new SheetHolder(login.custodians, code, { ...login.settings, login });
+  code.dispose();
+  const sheet = await holder.open(context.reporting).finally(() => holder.dispose());
+  try {
+    if (!(vault ? await (await vaultCode()).mayBecomeRoot(sheet, vault) : sheet.isOwn)) {
+      throw new AccountError("otherSheet");
+    }
+    return sheet.key.slice();
+  } finally {
+    sheet.dispose();
+  }
+}
+
+/**
+ * It asks the vault for the slots each time, because the user may have removed the passkey since the screen was drawn.
+ * @internal
+ */
+export async function keyOfPasskey(context: Context, touch: PasskeyTouch | undefined): Promise<Uint8Array> {
+  try {
+    const { slots, older, owner } = await findSlots(context.vault);
+    const all = [...older, ...slots];
+    touch ??= all.length > 0 ? await touchPasskey(all) : undefined;
+    const own = all.filter(({ credential }) => credential === touch?.credential);
+    const key = touch && (await openRoot(own, touch, owner));
+    if (!key) {
+      throw new AccountError(own.length > 0 ? "otherPasskey" : "passkeyRemoved");
+    }
+    return key;
+  } finally {
+    zero(touch?.output);
+  }
+}

@@ -1,0 +1,112 @@
+/** What a user who has their key can do about its secret. */
+import { equalBytes } from "../base/bytes.js";
+import { RecordChangedError } from "../custody/errors.js";
+import type { ForgottenSecretOptions } from "../new-key/owner-key.js";
+import { vaultCode } from "./context.js";
+import { AccountError } from "./errors.js";
+import type { HeldKey } from "./held-key.js";
+
+/**
+ * Recovers the key that this device has. Another device may have put another key under this secret.
+ * @internal
+ */
+export async function confirm(held: HeldKey, secret: string): Promise<void> {
+  const { context, custodians, start } = held;
+  const recovered = await held.withKey((own) =>
+    custodians.recover(secret, { ...context.reporting, accept: (key) => equalBytes(key, own) }),
+  );
+  await recovered.settlement;
+  if (!recovered.isAccepted) {
+    recovered.dispose();
+    throw new RecordChangedError(recovered.nodes);
+  }
+  await held.keep(recovered);
+  // After a passkey, this is the first time that the number has proved right.
+  await Promise.all([context.rememberStart(start), held.ownerKeyStored]);
+}
+
+/** @internal */
+export async function changeSecret(held: HeldKey, secret: string): Promise<boolean> {
+  await held.custodians.replace(held.recoveredOrThrow, held.key, secret, held.context.reporting);
+  // The new secret counts by now. So a failure here must not look as if the change had failed.
+  return confirm(held, secret).then(
+    async () => (await held.recoveredOrThrow.settlement).leftovers.every(({ isHeld }) => !isHeld),
+    () => false,
+  );
+}
+
+/** @internal */
+export async function renew(held: HeldKey, secret: string): Promise<void> {
+  if (!held.isEndangered) {
+    await confirm(held, secret);
+  } else if (!(await isStillExhausted(held))) {
+    return confirm(held, secret);
+  }
+  await held.custodians.renew(held.recoveredOrThrow, secret, held.context.reporting);
+  await confirm(held, secret);
+}
+
+/** @internal */
+export async function canChangeForgottenSecret(held: HeldKey): Promise<boolean> {
+  if (!held.hasSecret || !held.context.servers.vault) {
+    return false;
+  }
+  return withOwnerKey(held, async (options) => (await vaultCode()).canChangeForgottenSecret(options));
+}
+
+/** @internal */
+export async function changeForgottenSecret(held: HeldKey, secret: string): Promise<void> {
+  requireSecret(held);
+  if (!held.context.servers.vault) {
+    throw new AccountError("needsFreshStart");
+  }
+  const recovered = await withOwnerKey(held, async (options) =>
+    (await vaultCode()).changeForgottenSecret({ ...options, ...held.context.reporting }, secret),
+  ).catch((thrown: unknown) => {
+    throw thrown instanceof RecordChangedError ? new AccountError("needsFreshStart", thrown) : thrown;
+  });
+  await held.context.rememberStart(held.start);
+  if (recovered) {
+    await held.keep(recovered);
+  }
+}
+
+/**
+ * A crash before the enrolment leaves nothing. After it, the new secret unlocks under that number.
+ * @internal
+ */
+export async function freshStart(held: HeldKey, secret: string, number: number | undefined): Promise<number> {
+  requireSecret(held);
+  const { context } = held;
+  const start = number ?? (await context.starts()).free[0];
+  if (start === undefined) {
+    throw new AccountError("noFreeStart");
+  }
+  await context.custodians(start).enroll(held.key, secret, context.reporting);
+  await context.rememberStart(start);
+  held.recovered?.dispose();
+  [held.start, held.recovered, held.level, held.isFromHolder] = [start, undefined, "custodians", false];
+  await confirm(held, secret);
+  return start;
+}
+
+/** Custodians would add nothing to a key that the service knows, and would lower the level of one that only the user has. */
+function requireSecret({ hasSecret }: HeldKey): void {
+  if (!hasSecret) {
+    throw new AccountError("noSecret");
+  }
+}
+
+/** A Confirm may have arrived although its answer was lost, and so may an earlier renewal. */
+async function isStillExhausted({ custodians }: HeldKey): Promise<boolean> {
+  const { absence, isExhausted } = await custodians.describe();
+  if (absence) {
+    throw absence;
+  }
+  return isExhausted;
+}
+
+async function withOwnerKey<T>(held: HeldKey, work: (options: ForgottenSecretOptions) => Promise<T>): Promise<T> {
+  await held.ownerKeyStored;
+  return held.withKey((root) => work({ custodians: held.custodians, vault: held.context.vault, root }));
+}

@@ -1,0 +1,141 @@
+/** Plays the steps of account-v1.json against the real servers. */
+import { CustodianAccount, makeRoot, type UnlockedAccount } from "../../src/account/index.js";
+import { bytesOf, equalBytes, randomBytes } from "../../src/base/bytes.js";
+import { VaultClient } from "../../src/vault/index.js";
+import { Line, VAULT } from "../harness/line.js";
+import { holderOf } from "../harness/sheet-owner.js";
+import { CHEAP, PATIENT, realm, User } from "../harness/user.js";
+
+export interface Scenario {
+  readonly name: string;
+  readonly servers?: ("custodians" | "service" | "vault")[];
+  readonly maxAttempts?: number;
+  readonly steps: Step[];
+}
+
+type Step = { do: string; expect?: unknown; fails?: string } & Record<string, any>;
+
+const CONTENT = "1990-04-17";
+
+export class Player {
+  readonly line = new Line();
+  user = new User();
+  account!: CustodianAccount;
+  unlocked!: UnlockedAccount;
+  #saved = new Uint8Array();
+  #code = "";
+
+  constructor(private readonly scenario: Omit<Scenario, "name" | "steps"> = {}) {}
+
+  /** What the step gives, in the words of the file. */
+  async take(step: Step): Promise<Pick<Step, "expect" | "fails">> {
+    try {
+      return { expect: await this.#run(step) };
+    } catch (thrown) {
+      return { fails: nameOf(thrown) };
+    } finally {
+      await this.unlocked?.idle();
+    }
+  }
+
+  async newDevice(retired: number[] = []): Promise<void> {
+    const { servers = ["custodians", "service", "vault"], maxAttempts } = this.scenario;
+    const nodes = realm.set.nodes.map((node, at) => ({ ...node, retired: retired.includes(at + 1) }));
+    const all = { custodians: { ...realm.set, nodes }, service: realm.service, vault: realm.vault };
+    const [files, { user }] = [Object.fromEntries(servers.map((name) => [name, all[name]])), this];
+    const options = { ...PATIENT, trust: "browser", stretching: CHEAP, maxAttempts, fetch: this.line.fetch } as const;
+    this.account = await CustodianAccount.fromFiles(files, (server) => user.token(server), options);
+  }
+
+  async #run(step: Step): Promise<unknown> {
+    const { account, unlocked } = this;
+    const enter = async (way: Promise<UnlockedAccount>) => void (this.unlocked = await way);
+    switch (step.do) {
+      case "newUser":
+        this.user = new User();
+        return this.newDevice();
+      case "newDevice":
+        return this.newDevice(step.retired);
+      case "silence":
+        return void this.line.cut(step.vault ? [VAULT] : step.nodes.map((number: number) => `node-${number}`), step.call);
+      case "mend":
+        return this.line.mend();
+      case "loseVault":
+        return (await VaultClient.open(unlocked.key, this.user.vaultOptions())).deleteAccount();
+      case "askForReset":
+        return void (await VaultClient.reset(this.user.vaultOptions()));
+      case "look": {
+        const { status, level, startsToChoose } = await account.look();
+        return [status, level, ...startsToChoose.map(({ number }) => `choose ${number}`)].filter(Boolean).join(" ");
+      }
+      case "attemptsLeft":
+        return (await account.look()).description?.attemptsLeft;
+      case "chooseStart":
+        return account.chooseStart(step.number);
+      case "create":
+        return enter(account.create(step.secret, step.key && this.#key(step.key)));
+      case "createWithKey":
+        return enter(account.createWithKey(makeRoot("own")));
+      case "createWithService":
+      case "unlockWithService":
+        return enter(account[step.do]());
+      case "unlock":
+        return enter(account.unlock(step.secret));
+      case "unlockWithKey":
+        return enter(account.unlockWithKey(this.#key(step.key)));
+      case "unlockWithSheet":
+        return enter(account.unlockWithSheet(this.#code));
+      default:
+        return this.#runUnlocked(step, unlocked);
+    }
+  }
+
+  async #runUnlocked(step: Step, unlocked: UnlockedAccount): Promise<unknown> {
+    switch (step.do) {
+      case "saveKey":
+        return void (this.#saved = unlocked.key.slice());
+      case "isSavedKey":
+        return equalBytes(unlocked.key, this.#saved);
+      case "put":
+        return void (await unlocked.vault.put(CONTENT, { name: "Date of birth" }));
+      case "read": {
+        const [item] = unlocked.vault.list();
+        return item !== undefined && (await (await unlocked.vault.get(item.id)).data.text()) === CONTENT;
+      }
+      case "attention":
+        return (await unlocked.attention()).map(({ kind, next }) => `${kind} ${next}`);
+      case "makeSheet": {
+        const draft = await unlocked.sheets.begin({ kind: step.kind });
+        this.#code = draft.code.format();
+        return void (await draft.finish(this.#code.slice(-4)));
+      }
+      case "claimSheet":
+        return void (await holderOf({ code: this.#code }).claim());
+      case "stopSheet":
+        return void (await unlocked.sheets.stop((await unlocked.sheets.list()).sheets[0]!));
+      case "replaceKey": {
+        const ask = { secret: (which: string) => (which === "new" ? step.newSecret : step.secret), saveKey: () => true };
+        return unlocked.replaceKey({ goal: step.goal, newHolder: step.newHolder, ask });
+      }
+      case "deleteEverything":
+        return (await unlocked.deleteEverything()).left.map(({ number }) => number);
+      default:
+        return (unlocked as any)[step.do](step.secret);
+    }
+  }
+
+  #key(name: string): Uint8Array {
+    const saved = new TextDecoder().decode(this.#saved);
+    return { app: randomBytes(32), short: randomBytes(16), saved: this.#saved }[name] ?? bytesOf(saved.replaceAll("\n", "\r\n"));
+  }
+}
+
+function nameOf(thrown: any): string {
+  const reasons: Record<string, string> = {
+    AccountError: thrown.problem,
+    VaultError: `vault ${thrown.failure}`,
+    SheetError: `sheet ${thrown.problem}`,
+    NewKeyError: `walk ${thrown.obstacle}`,
+  };
+  return reasons[thrown.name] ?? (thrown.nodes ? thrown.name.replace(/Error$/, "") : String(thrown.stack));
+}

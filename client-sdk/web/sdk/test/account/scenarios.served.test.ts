@@ -1,0 +1,15 @@
+/** The C# SDK plays the same file. */
+import { expect, test } from "vitest";
+import { readJson } from "../harness/repository.js";
+import { Player, type Scenario } from "./player.js";
+
+const { scenarios } = readJson("tests/Custodian.Client.Tests/vectors/account-v1.json") as { scenarios: Scenario[] };
+
+test.each(scenarios)("Account_InASharedScenario_GivesWhatEachStepExpects: $name", async (scenario) => {
+  const player = new Player(scenario);
+  await player.newDevice();
+
+  for (const [at, step] of scenario.steps.entries()) {
+    expect(await player.take(step), `step ${at + 1}, ${step.do}`).toEqual({ expect: step.expect, fails: step.fails });
+  }
+});
