@@ -1,4 +1,5 @@
 /** Turns whatever was thrown into a few plain facts. Only these cross from the worker to the page. */
+import type { AccountProblem } from "@custodian/client/account";
 import type { LookAlike, NodeOutcome, SecretHint, SecretProblem, WrongSecretError } from "@custodian/client/custody";
 import type { LoginFailure } from "@custodian/client/login";
 import type { NewKeyObstacle } from "@custodian/client/new-key";
@@ -75,6 +76,23 @@ const OBSTACLES: Record<NewKeyObstacle, ProblemKind> = {
   declined: "key.stillNeeded",
 };
 
+const REFUSALS: Record<AccountProblem, ProblemKind> = {
+  notNew: "custody.hasKey",
+  otherKey: "key.other",
+  shortKey: "key.tooShort",
+  otherSheet: "vault.wrongRoot",
+  passkeyRemoved: "passkey.removed",
+  otherPasskey: "passkey.otherOutput",
+  notAtService: "serviceFails",
+  serviceFails: "serviceFails",
+  noSecret: "custody.changed",
+  needsSecret: "custody.changed",
+  needsFreshStart: "custody.changed",
+  noFreeStart: "custody.hasKey",
+  nodesMissing: "custody.tooFewForChange",
+  keyStillNeeded: "key.stillNeeded",
+};
+
 /** It goes by the errors' names, so that the page need not load the SDK for their classes. */
 export function problemOf(thrown: unknown): Problem {
   if (thrown instanceof ProblemError) {
@@ -82,6 +100,10 @@ export function problemOf(thrown: unknown): Problem {
   }
   if (!(thrown instanceof Error)) {
     return { kind: "unexpected", detail: String(thrown) };
+  }
+  if (thrown.name === "AccountError" && thrown.cause instanceof Error) {
+    const cause = problemOf(thrown.cause);
+    return cause.kind === "offline" ? cause : { ...cause, kind: kindOf(thrown) };
   }
   const { attemptsLeft, delayMs, mayHaveChanged } = thrown as Error &
     Partial<Pick<WrongSecretError, "attemptsLeft" | "delayMs"> & Pick<VaultError, "mayHaveChanged">>;
@@ -98,6 +120,8 @@ function kindByName(error: Error): ProblemKind {
   switch (error.name) {
     case "AbortError":
       return "cancelled";
+    case "AccountError":
+      return REFUSALS[(error as Error & { problem: AccountProblem }).problem];
     case "LoginError":
       return `login.${(error as Error & { failure: LoginFailure }).failure}`;
     case "NewKeyError":

@@ -1,14 +1,13 @@
 /** Where a person who is signed in stands. Pure. */
-import type { AccountDescription } from "@custodian/client/custody";
-import type { VaultDescription } from "@custodian/client/vault";
-import type { Problem } from "./problem.js";
+import type { AccountState, KeptStart } from "@custodian/client/account";
+import { type Problem, problemOf } from "./problem.js";
 
 export type Stage =
   | { readonly name: "looking" }
   /** The servers did not say what they hold. */
   | { readonly name: "unknown"; readonly problem: Problem }
   /** The custodians keep fresh starts, and this browser does not know which key the person uses. */
-  | { readonly name: "choosingStart"; readonly starts: readonly KeptKey[] }
+  | { readonly name: "choosingStart"; readonly starts: readonly KeptStart[] }
   | New
   /** The person has a vault, and nobody else keeps its key. */
   | { readonly name: "keyless" }
@@ -20,13 +19,6 @@ export type Stage =
   /** The key is back, and the vault does not open. */
   | { readonly name: "troubled"; readonly problem: Problem }
   | { readonly name: "open" };
-
-export interface KeptKey {
-  /** The first key has the number 0, and each fresh start another. */
-  readonly number: number;
-  /** As the device that stored it has claimed. */
-  readonly created: Date | undefined;
-}
 
 /** The person has neither a key nor a vault. Only here may the app make a root. */
 export interface New {
@@ -48,47 +40,30 @@ export interface Locked {
   readonly restart: number;
 }
 
-/**
- * For a person whose custodians keep no key.
- * @param service Undefined if it was not asked.
- * @param vault Undefined if the app has no vault.
- */
-export function stageWithoutCustodians(
-  service: AccountDescription | undefined,
-  vault: VaultDescription | undefined,
-  now: number,
-  restart = 0,
-): Stage {
-  if (service?.record && !service.isExhausted) {
-    return { name: "service" };
+export function stageOf(state: AccountState, now: number): Stage {
+  if (state.startsToChoose.length > 0) {
+    return { name: "choosingStart", starts: state.startsToChoose };
   }
-  return vault && isInUse(vault, now) ? { name: "keyless" } : { name: "new", mayUseService: restart === 0 && !service?.record };
+  if (state.status === "unknown") {
+    return { name: "unknown", problem: problemOf(state.error) };
+  }
+  if (state.status === "new") {
+    return { name: "new", mayUseService: state.mayUseService ?? false };
+  }
+  return state.level === "custodians" ? lockedStage(state, now) : { name: state.level === "service" ? "service" : "keyless" };
 }
 
-/** Undefined if the custodians keep no key. */
-export function lockedStage(account: AccountDescription, now: number, restart = 0): Locked | undefined {
-  const { record, attemptsLeft, isExhausted, delayMs } = account;
-  if (!record) {
-    return undefined;
-  }
-  const foreignAttempts = mostAtOneNode(account.foreignAttempts);
+/** For a person whose custodians keep their key. */
+export function lockedStage({ description, start }: AccountState, now: number): Locked {
+  const { record, attemptsLeft = 0, isExhausted = false, delayMs = 0, foreignAttempts } = description ?? {};
   return {
     name: "locked",
     attemptsLeft,
-    maxAttempts: record.maxAttempts,
+    maxAttempts: record?.maxAttempts ?? 0,
     isExhausted,
     waitUntil: delayMs > 0 ? now + delayMs : 0,
-    foreignAttempts,
-    restart,
+    // One attempt goes to every node, so a sum would count it several times.
+    foreignAttempts: Math.max(0, ...(foreignAttempts?.values() ?? [])),
+    restart: start,
   };
-}
-
-/** False once a reset has set the account aside. */
-export function isInUse({ hasAccount, resetTime }: VaultDescription, now: number): boolean {
-  return hasAccount && (!resetTime || resetTime.getTime() > now);
-}
-
-/** One attempt goes to every node, so a sum would count it several times. */
-export function mostAtOneNode(attempts: ReadonlyMap<string, number>): number {
-  return Math.max(0, ...attempts.values());
 }

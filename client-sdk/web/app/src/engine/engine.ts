@@ -7,7 +7,7 @@ import { serversOf } from "../settings/servers.js";
 import type { Settings } from "../settings/settings.js";
 import { Account } from "./account/account.js";
 import { findClosedServers } from "./account/closed-servers.js";
-import { Entrance, loadVaultClient } from "./entrance/entrance.js";
+import { Entrance } from "./entrance/entrance.js";
 import { PasskeyUnlocking } from "./entrance/passkey-unlocking.js";
 import { Rescue } from "./entrance/rescue.js";
 import { WaysIn } from "./entrance/ways-in.js";
@@ -59,7 +59,7 @@ const engine: { -readonly [Feature in keyof Engine]?: Engine[Feature] } = {
       };
     },
     async warmUp() {
-      await Promise.all([import("./features.js"), loadVaultClient(), engine.entrance?.readAhead()]);
+      await Promise.all([import("./features.js"), engine.entrance?.readAhead()]);
     },
     async loadHeldSheet() {
       engine.heldSheet ??= await makeHeldSheet();
@@ -87,7 +87,7 @@ function startEntrance(account: Account): SignedIn {
   sheetWatch.look().catch(() => undefined);
   const entrance = new Entrance(account, async (key, session) => {
     const { featuresOfKey, featuresOfVault } = await import("./features.js");
-    Object.assign(engine, featuresOfKey(key, sheetWatch), session && featuresOfVault(session, sheetWatch));
+    Object.assign(engine, featuresOfKey(key), session && featuresOfVault(session, sheetWatch));
   });
   redeem = async (record, keepMs) => (await import("./entrance/staying.js")).redeemRecord(account, entrance, record, keepMs);
   const withPasskey = new PasskeyUnlocking(account, entrance);

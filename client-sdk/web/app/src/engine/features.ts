@@ -1,5 +1,4 @@
 /** What the page can ask of the worker once the key is back. Each feature is a class whose methods take and return plain data. */
-import { keepOwnerKey } from "@custodian/client/new-key";
 import type { HeldKey, Session } from "./account/session.js";
 import { Activity } from "./activity/activity.js";
 import { Alerts } from "./activity/alerts.js";
@@ -28,13 +27,11 @@ import { Transfers } from "./things/transfers.js";
 /* eslint-disable @typescript-eslint/explicit-function-return-type -- These two lists are the definition of the type. */
 
 /** These need no vault. */
-export function featuresOfKey(key: HeldKey, watch: SheetWatch) {
-  return { emailAlerts: new EmailAlerts(key, watch), key: new Key(key) };
+export function featuresOfKey(key: HeldKey) {
+  return { emailAlerts: new EmailAlerts(key), key: new Key(key) };
 }
 
 export function featuresOfVault(session: Session, watch: SheetWatch) {
-  // If this fails, the next recovery tries again.
-  session.key.afterEachRecovery((recovered) => void keepOwnerKey(session.vault, recovered).catch(() => undefined));
   // The index comes while the page draws its frame. If this fails, the list asks again.
   void filingOf(session)
     .folders()
@@ -42,7 +39,6 @@ export function featuresOfVault(session: Session, watch: SheetWatch) {
   const transfers = new Transfers(session);
   const shares = new Shares(session);
   const arrivals = new Arrivals(session, shares);
-  const looseEnds = new LooseEnds(session);
   return {
     activity: new Activity(session),
     alerts: new Alerts(session, arrivals),
@@ -51,14 +47,14 @@ export function featuresOfVault(session: Session, watch: SheetWatch) {
     deletion: new Deletion(session, transfers),
     export: new Export(session),
     import: new Import(session),
-    looseEnds,
+    looseEnds: new LooseEnds(session),
     passkeys: new Passkeys(session),
     practice: new Practice(session),
     requests: new Requests(session),
     safety: new Safety(session),
     shares,
-    sheetMaking: new SheetMaking(session, watch, () => new EmailAlerts(session.key, watch).forSheet()),
-    sheets: new Sheets(session, watch, async () => (await looseEnds.unfinished()).isTheft),
+    sheetMaking: new SheetMaking(session, watch, () => new EmailAlerts(session.key).forSheet()),
+    sheets: new Sheets(session, watch),
     staying: new Staying(session),
     things: new Things(session, transfers),
     transfers,

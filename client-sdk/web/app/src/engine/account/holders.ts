@@ -1,13 +1,5 @@
 /** Who keeps a person's key, and how each of them is. */
-import type {
-  AccountDescription,
-  CustodianClient,
-  CustodianSet,
-  NodeCondition,
-  RecordSummary,
-  RecoverResult,
-} from "@custodian/client/custody";
-import { ProblemError } from "../../bridge/problem.js";
+import type { AccountDescription, CustodianSet, NodeCondition, RecordSummary } from "@custodian/client/custody";
 
 export type Health = "keeps" | "lacks" | "silent" | "faulty";
 
@@ -54,20 +46,6 @@ export function holdersOf(set: CustodianSet, found: AccountDescription, known: R
       .map(({ id, operator, region }) => ({ id, operator, region, health: healthOf(found, id) })),
     hasOtherKey: found.record !== undefined && found.leftovers.some(({ record, nodes }) => nodes.length >= record.threshold),
   };
-}
-
-/** Throws if the custodians would refuse to delete this key. */
-export async function requireOnlyKey(custody: CustodianClient, recovered: RecoverResult): Promise<void> {
-  const found = await custody.describe();
-  if (found.absence) {
-    throw found.absence;
-  }
-  if (custody.custodians.participants.some(({ id }) => ["silent", "faulty"].includes(healthOf(found, id)))) {
-    throw ProblemError.of("custody.tooFewForChange");
-  }
-  if (found.record?.id !== recovered.record.id || (await recovered.settlement).leftovers.some(({ isHeld }) => isHeld)) {
-    throw ProblemError.of("custody.severalKeys");
-  }
 }
 
 function healthOf({ missingAt, nodes }: AccountDescription, id: string): Health {

@@ -26,6 +26,12 @@ export async function keyIn(file: KeySource): Promise<Uint8Array> {
   return key;
 }
 
+/** Zeroes the key when the work has ended. */
+export async function withKeyIn<T>(file: KeySource, work: (key: Uint8Array) => Promise<T>): Promise<T> {
+  const key = await keyIn(file);
+  return work(key).finally(() => key.fill(0));
+}
+
 export function isSameKey(one: Uint8Array, other: Uint8Array): boolean {
   return one.length === other.length && one.every((byte, at) => byte === other[at]);
 }

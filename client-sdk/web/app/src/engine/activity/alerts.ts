@@ -1,5 +1,4 @@
-import { VaultClient, type VaultLoss } from "@custodian/client/vault";
-import { mostAtOneNode } from "../../bridge/stage.js";
+import type { VaultLoss } from "@custodian/client/vault";
 import type { Session } from "../account/session.js";
 import type { Arrivals } from "../sharing/arrivals.js";
 
@@ -29,17 +28,12 @@ export class Alerts {
 
   /** It waits for the slow custodians of the last unlocking. */
   async ofCustody(): Promise<CustodyAlerts> {
-    const { lastRecovery: recovered, level } = this.session.key;
-    if (!recovered) {
-      // A person who unlocks with a passkey must hear of a thief's guesses too.
-      const found = level === "custodians" ? await this.session.key.custody.describe() : undefined;
-      return { foreignAttempts: found ? mostAtOneNode(found.foreignAttempts) : 0, liars: [] };
-    }
-    const { custody } = this.session.key;
-    const { foreignAttempts, faulty } = await recovered.settlement;
+    const { account, key } = this.session;
+    const all = await key.attention();
+    const faulty = all.find(({ kind }) => kind === "faultyNodes")?.nodes ?? [];
     return {
-      foreignAttempts: Math.max(mostAtOneNode(recovered.foreignAttempts), mostAtOneNode(foreignAttempts)),
-      liars: custody.custodians.nodes.filter(({ id }) => faulty.includes(id)).map(({ operator }) => operator),
+      foreignAttempts: all.find(({ kind }) => kind === "unknownAttempts")?.count ?? 0,
+      liars: (account.servers.custodians?.nodes ?? []).filter(({ id }) => faulty.includes(id)).map(({ operator }) => operator),
     };
   }
 
@@ -51,11 +45,7 @@ export class Alerts {
 
   /** Ends a reset that somebody has asked for. */
   async cancelReset(): Promise<void> {
-    const { account, key } = this.session;
-    return this.session.change(async (vault) => {
-      (await VaultClient.undoReset(key.root, account.vaultOptionsOrThrow())).dispose();
-      await vault.refresh();
-    });
+    return this.session.change(() => this.session.key.unlocked.undoReset());
   }
 
   /** Reads the changes of other devices, and what others have sent. */

@@ -1,6 +1,5 @@
 import type { PasskeyTouch } from "@custodian/client/passkey";
 import { findSlots } from "@custodian/client/vault";
-import { ProblemError } from "../../bridge/problem.js";
 import type { Account } from "../account/account.js";
 import type { Entrance } from "./entrance.js";
 
@@ -23,17 +22,6 @@ export class PasskeyUnlocking {
   }
 
   async unlock(touch: PasskeyTouch): Promise<void> {
-    return this.account.busy(async () => this.entrance.enterWith(await this.#rootOf(touch))).finally(() => touch.output.fill(0));
-  }
-
-  /** It asks the vault again, because the person may have removed the passkey since this tab was locked. */
-  async #rootOf(touch: PasskeyTouch): Promise<Uint8Array> {
-    const [found, { openRoot }] = await Promise.all([findSlots(this.account.vaultOptionsOrThrow()), import("./passkey-opening.js")]);
-    const slots = [...found.older, ...found.slots].filter(({ credential }) => credential === touch.credential);
-    const root = await openRoot(slots, touch, found.owner);
-    if (!root) {
-      throw ProblemError.of(slots.length > 0 ? "passkey.otherOutput" : "passkey.removed");
-    }
-    return root;
+    return this.account.busy(() => this.entrance.enter((sdk) => sdk.unlockWithPasskey(touch))).finally(() => touch.output.fill(0));
   }
 }

@@ -22,7 +22,7 @@ export class Staying {
   /** Extends the record, or makes a new one if the vault has deleted its half or the root has changed. */
   async keep(record: string | null, keepMs: number): Promise<string> {
     const { root, level } = this.session.key;
-    if (record && root === this.#root && (await this.#keys.extend(ofSdk(record), keepMs))) {
+    if (record?.startsWith(`${level} `) && root === this.#root && (await this.#keys.extend(ofSdk(record), keepMs))) {
       return record;
     }
     await this.end(record);
@@ -49,8 +49,14 @@ export async function redeemRecord(account: Account, entrance: Entrance, record:
     return false;
   }
   const level = record.startsWith("own ") ? "own" : "custodians";
-  await entrance.hold({ root, level, isFromHolder: false, mayBeginVault: false });
-  return true;
+  try {
+    await entrance.enter((sdk) => sdk.unlockWithKey(root, { level, isCopy: true }));
+    return true;
+  } catch {
+    return false;
+  } finally {
+    root.fill(0);
+  }
 }
 
 function ofSdk(record: string): string {

@@ -1,19 +1,10 @@
 import type { RecoverResult } from "@custodian/client/custody";
-import {
-  destroyFormerKey,
-  type KeyToSave,
-  type NewKeyOptions,
-  type NewKeyQuestions,
-  opensVault,
-  replaceKey,
-} from "@custodian/client/new-key";
-import { VaultClient } from "@custodian/client/vault";
+import { type KeyToSave, type NewKeyQuestions, opensVault } from "@custodian/client/new-key";
 import { ProblemError, problemOf } from "../../bridge/problem.js";
 import type { Prompt, WalkNews, Wish } from "../../bridge/walk.js";
-import { atService } from "../account/at-service.js";
 import { withHints } from "../account/hints.js";
 import { fileOf, NewKeyFile } from "../account/key-file.js";
-import { openingOptions, type Session } from "../account/session.js";
+import type { Session } from "../account/session.js";
 import { sheetsLeftOf } from "../sheets/news.js";
 import type { SheetWatch } from "../sheets/watch.js";
 import { Dialogue } from "./dialogue.js";
@@ -89,40 +80,26 @@ export class Walk {
   async #run({ goal, newHolder, number }: Wish, now: Try, onNews: (news: WalkNews) => void): Promise<void> {
     const { account, key } = this.session;
     const recovered = async (): Promise<RecoverResult> => (await now.dialogue.ask({ name: "secret" }), triedSecret(now));
-    const common = { ...account.reporting, service: account.service, vault: account.vaultOptionsOrThrow(), ask: this.#questions(now) };
+    const ask = this.#questions(now);
     if (goal === "leave") {
-      if (!(await destroyFormerKey({ ...common, custodians: key.custody, holder: "custodians", recovered }))) {
+      if (!(await key.unlocked.destroyFormerKey({ ask, recovered }))) {
         throw ProblemError.of("key.stillNeeded");
       }
       return;
     }
 
-    const level = newHolder ?? key.level;
-    const custodians = account.firstCustody && (await account.patientCustody(number));
-    const options: NewKeyOptions = {
-      ...common,
-      ...{ goal, custodians, holder: key.level, newHolder, root: key.root },
-      // The person has just unlocked with the secret that they chose for this move.
-      recovered: (goal === "finish" && key.lastRecovery) || recovered,
-      onLockOut: (lockOut) => onNews({ lockOut }),
-      onSheetsLeft: (left, missing) => onNews({ sheetsLeft: sheetsLeftOf(left, missing, custodians?.custodians.nodes ?? []) }),
-      onStep(at, steps) {
-        onNews({ at, steps });
-        // A browser that cannot store these notes must still go on.
-        if (steps[at] === "recover" && number !== undefined) {
-          account.chooseRestart(number);
-          void account.rememberRestart().catch(() => undefined);
-        } else if (steps[at] === "destroyFormer" || goal === "undo") {
-          void account.device.note({ level }).catch(() => undefined);
-        }
-      },
-    };
+    const hasCustodians = [key.level, newHolder].includes("custodians");
     try {
-      const walking = replaceKey(options);
-      const root = await ([key.level, level].includes("custodians") ? walking : walking.catch(inWordsOfService));
-      key.keep({ root, level, isFromHolder: true, mayBeginVault: false }, custodians);
+      const walking = key.unlocked.replaceKey({
+        ...{ goal, newHolder, start: number, ask, recovered },
+        onLockOut: (lockOut) => onNews({ lockOut }),
+        onSheetsLeft: (left, missing) => onNews({ sheetsLeft: sheetsLeftOf(left, missing, account.servers.custodians?.nodes ?? []) }),
+        onStep: (at, steps) => onNews({ at, steps }),
+      });
+      await (hasCustodians ? walking : walking.catch(inWordsOfService));
+      account.publish("level", key.level);
+      // A browser that cannot store this note must still go on.
       await account.device.note(goal === "undo" ? {} : { keyReplaced: Date.now() }).catch(() => undefined);
-      this.session.goOnWith(await VaultClient.open(root, { ...openingOptions(key), createAccount: false }));
     } finally {
       void this.watch.look().catch(() => undefined);
       await this.session.tellAllTabs();
@@ -158,8 +135,10 @@ export class Walk {
 }
 
 /** The person has no custodians, so a failure must not speak of them, unless they do keep a key. */
-async function inWordsOfService(thrown: Error): Promise<never> {
-  return problemOf(thrown).kind === "custody.hasKey" ? Promise.reject(thrown) : atService(Promise.reject(thrown));
+function inWordsOfService(thrown: unknown): never {
+  const problem = problemOf(thrown);
+  const isOfNodes = problem.kind.startsWith("custody.") && problem.kind !== "custody.hasKey";
+  throw new ProblemError(isOfNodes ? { ...problem, kind: "serviceFails" } : problem);
 }
 
 function triedSecret({ recovered }: Try): RecoverResult {

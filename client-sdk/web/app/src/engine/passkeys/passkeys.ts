@@ -1,7 +1,7 @@
 import { openRoot, type PasskeyTouch } from "@custodian/client/passkey";
 import type { VaultSlot } from "@custodian/client/vault";
 import { ProblemError, problemOf } from "../../bridge/problem.js";
-import { isSameKey, keyIn } from "../account/key-file.js";
+import { isSameKey, withKeyIn } from "../account/key-file.js";
 import type { Session } from "../account/session.js";
 import { mayChangePasskeys, type Passkey, passkeysOf } from "./rules.js";
 
@@ -14,7 +14,7 @@ export class Passkeys {
   }
 
   mayChange(): boolean {
-    return mayChangePasskeys(this.session.key);
+    return mayChangePasskeys(this.session.key.unlocked);
   }
 
   /** Makes the person show that they have a passkey. An open tab alone must not be enough to change or destroy the key. */
@@ -34,13 +34,10 @@ export class Passkeys {
 
   /** The same for a person whose key is in a file. The key has then come back from its holder. */
   async confirmFile(file: Blob): Promise<void> {
-    const { key } = this.session;
-    const root = await keyIn(file);
-    if (key.level !== "own" || !isSameKey(root, key.root)) {
-      root.fill(0);
+    const { unlocked } = this.session.key;
+    if (!(await withKeyIn(file, (key) => Promise.resolve(unlocked.confirmKey(key))))) {
       throw ProblemError.of("key.other");
     }
-    key.keep({ root, level: "own", isFromHolder: true, mayBeginVault: false });
   }
 
   async add(touch: PasskeyTouch, name: string): Promise<void> {

@@ -1,10 +1,7 @@
-import { madeFor } from "@custodian/client/new-key";
 import type { PasskeyTouch } from "@custodian/client/passkey";
 import { ProblemError } from "../../bridge/problem.js";
 import { isSameKey, keyIn } from "../account/key-file.js";
 import type { Session } from "../account/session.js";
-import { canChangeSecret, changeSecret } from "../entrance/rescue-calls.js";
-import { Key } from "../protection/key.js";
 import { Passkeys } from "./passkeys.js";
 import { isPracticeDue } from "./rules.js";
 
@@ -18,19 +15,20 @@ export class Practice {
   /** It costs no attempt. */
   async standing(now: number): Promise<SecretStanding> {
     const { account, key, vault } = this.session;
-    if (key.lastRecovery) {
+    const { record, isFromHolder, hasSecret } = key.unlocked;
+    if (record) {
       await account.device.note({ secretTyped: now });
     }
-    const slots = key.isFromHolder || !this.#hasSecret() ? [] : await vault.slots.list();
+    const slots = isFromHolder || !hasSecret ? [] : await vault.slots.list();
     if (slots.length === 0) {
       return "fine";
     }
-    const { absence, isExhausted } = await key.custody.describe();
-    if (absence) {
-      return absence.name === "RecordNotFoundError" ? "lost" : "fine";
+    const kinds = (await key.attention()).map(({ kind }) => kind);
+    if (kinds.includes("keyNotKept")) {
+      return "lost";
     }
     const since = Math.min(...slots.map(({ added }) => added.getTime()));
-    return isExhausted ? "lost" : (await this.#isDue(since, now)) ? "due" : "fine";
+    return !kinds.includes("unchecked") && (await this.#isDue(since, now)) ? "due" : "fine";
   }
 
   async putOff(now: number): Promise<void> {
@@ -39,8 +37,7 @@ export class Practice {
 
   /** Whether a new secret can take the forgotten one's place. Otherwise the person needs a fresh start. */
   async canChangeSecret(): Promise<boolean> {
-    const { account, key } = this.session;
-    return this.#hasSecret() && canChangeSecret(account, key.root);
+    return this.session.key.unlocked.canChangeForgottenSecret();
   }
 
   /** Throws unless the file has the key. */
@@ -58,41 +55,10 @@ export class Practice {
    * @param number That of a fresh start, if the person needs one.
    */
   async replaceSecret(proof: PasskeyTouch | Blob, secret: string, number: number | undefined): Promise<void> {
-    const { account, key } = this.session;
     await (proof instanceof Blob ? this.checkSpare(proof) : new Passkeys(this.session).confirm(proof));
-    if (!this.#hasSecret()) {
-      throw ProblemError.of("custody.changed");
-    }
-    if (number !== undefined) {
-      return this.#startOver(secret, number);
-    }
-    const recovered = await changeSecret(account, key.root, secret);
-    if (recovered) {
-      key.keep(recovered);
-    }
-  }
-
-  /** Keeps the same key under another number. A crash before the enrolment leaves nothing, and after it the new secret unlocks. */
-  async #startOver(secret: string, number: number): Promise<void> {
-    const { account, key } = this.session;
-    await account.inTurn(async () => {
-      account.chooseRestart(number);
-      try {
-        const custody = await account.patientCustody();
-        await custody.enroll(key.root, secret, account.reporting);
-        await account.rememberRestart();
-        key.keep({ root: key.root.slice(), level: "custodians", isFromHolder: false, mayBeginVault: false }, custody);
-      } finally {
-        account.chooseRestart(undefined);
-      }
-    });
-    await new Key(key).confirm(secret);
-  }
-
-  /** A key that was made for custodians counts also if they have lost it. */
-  #hasSecret(): boolean {
-    const { account, key } = this.session;
-    return account.firstCustody !== undefined && (key.level === "custodians" || madeFor(key.root) === "custodians");
+    await this.session.key.change<unknown>((unlocked) =>
+      number === undefined ? unlocked.changeForgottenSecret(secret) : unlocked.freshStart(secret, number),
+    );
   }
 
   /** The custodians' logs know when the secret was typed on other devices, or before this browser lost its notes. */

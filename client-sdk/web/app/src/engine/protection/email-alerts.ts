@@ -1,35 +1,22 @@
-import {
-  type AddressChange,
-  changeAddresses,
-  FieldError,
-  type NoticeOverview,
-  parseAddress,
-  readNotices,
-  sendTestMail,
-} from "@custodian/client/custody";
-import type { UserServers } from "@custodian/client/new-key";
+import { type AddressChange, FieldError, type NoticeOverview, parseAddress } from "@custodian/client/custody";
 import type { HeldKey } from "../account/session.js";
-import type { SheetWatch } from "../sheets/watch.js";
 import { type EmailView, emailViewOf, type TestMailView, testMailViewOf } from "./email-view.js";
 
 /** The addresses to which the servers send warnings. It needs no vault. */
 export class EmailAlerts {
-  constructor(
-    private readonly key: HeldKey,
-    private readonly watch: SheetWatch,
-  ) {}
+  constructor(private readonly key: HeldKey) {}
 
   async read(): Promise<EmailView> {
-    return this.#viewOf(await readNotices(this.#servers()));
+    return this.#viewOf(await this.key.unlocked.notices.read());
   }
 
   /** The result names the servers that did not take the change. */
   async change(change: AddressChange): Promise<EmailView> {
-    return this.#viewOf(await this.key.account.busy(() => changeAddresses(this.#servers(), change)));
+    return this.#viewOf(await this.key.account.busy(() => this.key.unlocked.notices.change(change)));
   }
 
   async sendTestMail(): Promise<TestMailView> {
-    const overview = await sendTestMail(this.#servers());
+    const overview = await this.key.unlocked.notices.sendTestMail();
     return testMailViewOf(overview, this.#viewOf(overview));
   }
 
@@ -40,7 +27,7 @@ export class EmailAlerts {
 
   /** Also tells the custodians, who are about to keep a recovery sheet. */
   async changeForSheet(change: AddressChange): Promise<void> {
-    await this.key.account.busy(() => changeAddresses(this.#servers(true), change));
+    await this.key.account.busy(() => this.key.unlocked.notices.change(change, { isForSheet: true }));
   }
 
   /** Undefined if the text is no address. */
@@ -55,18 +42,8 @@ export class EmailAlerts {
     }
   }
 
-  /** Only the servers that keep something of the person's learn an address. The others would drop it after 30 days. */
-  #servers(withSheet = this.watch.hasSheets): UserServers {
-    const { account, level } = this.key;
-    return {
-      custodians: level === "custodians" || withSheet ? account.firstCustody : undefined,
-      service: level === "service" ? account.service : undefined,
-      vault: account.vaultOptions,
-    };
-  }
-
   #viewOf(overview: NoticeOverview): EmailView {
-    const { custodians, service } = this.#servers();
-    return emailViewOf(overview, { custodian: custodians?.custodians.nodes, service: service?.custodians.nodes });
+    const { custodians, service } = this.key.account.servers;
+    return emailViewOf(overview, { custodian: custodians?.nodes, service: service?.nodes });
   }
 }

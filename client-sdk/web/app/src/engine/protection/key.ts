@@ -3,7 +3,7 @@ import { ProblemError } from "../../bridge/problem.js";
 import { type Locked, lockedStage } from "../../bridge/stage.js";
 import { withHints } from "../account/hints.js";
 import { type Holders, holdersOf } from "../account/holders.js";
-import { fileOf, isSameKey } from "../account/key-file.js";
+import { fileOf } from "../account/key-file.js";
 import type { HeldKey } from "../account/session.js";
 
 /** What a person can do with their key at the custodians. It needs no vault. */
@@ -12,27 +12,22 @@ export class Key {
 
   /** It costs no attempt. */
   async holders(): Promise<Holders> {
-    const { custody, lastRecovery } = this.key;
-    return holdersOf(custody.custodians, await custody.describe(), lastRecovery?.record);
+    const { custody, unlocked } = this.key;
+    return holdersOf(custody.custodians, await custody.describe(), unlocked.record);
   }
 
   /** The attempts and the wait as they are now. */
   async attempts(): Promise<Locked> {
-    const found = await (await this.key.account.custody()).describe();
-    const stage = lockedStage(found, Date.now());
-    if (!stage) {
-      throw found.absence ?? ProblemError.of("custody.noKey");
-    }
-    return stage;
+    return lockedStage(await this.key.account.sdk.prepare(), Date.now());
   }
 
   hasTypedSecret(): boolean {
-    return this.key.lastRecovery !== undefined;
+    return this.key.unlocked.record !== undefined;
   }
 
   /** False after a passkey, a spare file or a tab's record. */
   isFromHolder(): boolean {
-    return this.key.isFromHolder;
+    return this.key.unlocked.isFromHolder;
   }
 
   /** Only the first line of a spare file tells that the service knows its key. */
@@ -45,7 +40,7 @@ export class Key {
 
   /** Makes the person show that they know the secret. An open tab alone must not be enough to change or destroy the key. */
   async confirm(secret: string): Promise<void> {
-    return this.key.account.inTurn(() => withHints(secret, this.#recover(secret)));
+    return this.key.change((unlocked) => withHints(secret, unlocked.confirm(secret)));
   }
 
   async download(secret: string): Promise<File> {
@@ -54,44 +49,15 @@ export class Key {
   }
 
   /**
-   * Call {@link confirm} first. After a crash, the former secret or the new one unlocks, and the new one finishes the change.
+   * Call {@link confirm} first.
    * @returns Whether the change is known to be finished. If not, the person should keep both secrets until the new one has unlocked.
    */
   async changeSecret(next: string): Promise<boolean> {
-    const { account, custody } = this.key;
-    return account.inTurn(async () => {
-      const { recovered } = this.key;
-      await custody.replace(recovered, recovered.privateKey, next, account.reporting);
-      // The new secret counts by now. So a failure here must not look as if the change had failed.
-      return this.#recover(next).then(
-        async () => (await this.key.recovered.settlement).leftovers.every(({ isHeld }) => !isHeld),
-        () => false,
-      );
-    });
+    return this.key.change((unlocked) => unlocked.changeSecret(next));
   }
 
-  /** Brings the key to the custodians that lack it. Whenever this breaks off, the same secret unlocks. */
+  /** Brings the key to the custodians that lack it. */
   async renew(secret: string): Promise<void> {
-    const { account, custody } = this.key;
-    return account.inTurn(async () => {
-      await withHints(secret, this.#recover(secret));
-      await custody.renew(this.key.recovered, secret, account.reporting);
-      await this.#recover(secret);
-    });
-  }
-
-  /** Recovers the key that this tab has. Another tab may have put it under another secret. */
-  async #recover(secret: string): Promise<void> {
-    const { account, custody, root } = this.key;
-    const accept = (key: Uint8Array): boolean => isSameKey(key, root);
-    const recovered = await custody.recover(secret, { ...account.reporting, accept });
-    await recovered.settlement;
-    if (!recovered.isAccepted) {
-      recovered.dispose();
-      throw ProblemError.of("custody.changed");
-    }
-    this.key.keep(recovered);
-    // After a passkey, this is the first time that the number has proved right.
-    await account.rememberRestart().catch(() => undefined);
+    return this.key.change((unlocked) => withHints(secret, unlocked.renew(secret)));
   }
 }

@@ -1,8 +1,7 @@
-import { beginSheet, type SheetDraft, SheetError, type SheetKind } from "@custodian/client/sheets";
+import { type SheetDraft, SheetError, type SheetKind } from "@custodian/client/sheets";
 import { ProblemError } from "../../bridge/problem.js";
 import type { Session } from "../account/session.js";
 import { operatorsOf } from "./news.js";
-import { ownerOf } from "./sheets.js";
 import type { SheetWatch } from "./watch.js";
 
 export interface SheetWish {
@@ -55,11 +54,11 @@ export class SheetMaking {
   async begin({ language, ...wish }: SheetWish): Promise<Draft | Obstacle> {
     await this.giveUp();
     const add = await this.addresses();
-    const owner = await ownerOf(this.session);
-    const { threshold, participants } = owner.custodians.custodians;
+    const { custody, unlocked } = this.session.key;
+    const { threshold, participants } = custody.custodians;
     try {
       const addresses = add.length > 0 ? { add, language } : undefined;
-      const draft = (this.#draft = await beginSheet({ ...owner, kind: wish.kind, waitMs: wish.waitMs, addresses }));
+      const draft = (this.#draft = await unlocked.sheets.begin({ kind: wish.kind, waitMs: wish.waitMs, addresses }));
       const { number, created, code, notTelling, notices } = draft;
       return {
         ...{ ...wish, number, created, threshold, code: code.format(), link: code.link(wish.address) },

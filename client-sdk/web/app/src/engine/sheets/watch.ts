@@ -20,14 +20,13 @@ export class SheetWatch {
 
   constructor(private readonly account: Account) {}
 
-  /** Whether the custodians have shown a sheet. */
-  get hasSheets(): boolean {
-    return this.#list?.sheets.some(({ state }) => state !== "deleted") ?? false;
-  }
-
   /** From now on, the list says which sheets hold this key. */
   unlocked(key: HeldKey, onStopped: () => void): void {
     [this.#key, this.#onStopped] = [key, onStopped];
+  }
+
+  locked(): void {
+    this.#key = this.#onStopped = undefined;
   }
 
   /** One call to each custodian. */
@@ -37,11 +36,12 @@ export class SheetWatch {
 
   /** Shows the list that this work gives, unless work that began later has been faster. */
   async show(read: (custodians: CustodianClient) => Promise<SheetList>): Promise<void> {
-    if (!this.account.firstCustody) {
+    const { firstCustody } = this.account;
+    if (!firstCustody) {
       return;
     }
     const turn = ++this.#begun;
-    const list = await read(await this.account.patientCustody(0));
+    const list = await read(firstCustody);
     if (turn > this.#shown) {
       [this.#shown, this.#list] = [turn, list];
       // Somebody has resumed these sheets since they were stopped, and may have claimed them again.
@@ -66,9 +66,9 @@ export class SheetWatch {
   }
 
   async #round(sheet: SheetName, pauseMs: number): Promise<void> {
-    const before = this.#stops.get(sheet.id);
-    const change = await stopSheet(await this.account.patientCustody(0), sheet);
-    if (before && !this.#stops.has(sheet.id)) {
+    const [before, { firstCustody }] = [this.#stops.get(sheet.id), this.account];
+    const change = firstCustody && (await stopSheet(firstCustody, sheet));
+    if (!change || (before && !this.#stops.has(sheet.id))) {
       return;
     }
     clearTimeout(this.#timers.get(sheet.id));

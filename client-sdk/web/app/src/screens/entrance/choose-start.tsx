@@ -1,6 +1,6 @@
+import type { KeptStart } from "@custodian/client/account";
 import { KeyRound, RotateCcw } from "lucide-react";
 import type { ReactNode } from "react";
-import type { KeptKey } from "../../bridge/stage.js";
 import { engine } from "../../page/engine.js";
 import { useFormats } from "../../page/formats.js";
 import { useTexts } from "../../page/language.js";
@@ -9,7 +9,7 @@ import { Options } from "../../ui/options.js";
 import { RequestWaits } from "./request-waits.js";
 
 /** No choice is made in advance, even if there is only one fresh start: a thief of the login may have made it. */
-export function ChooseStart({ starts }: { starts: readonly KeptKey[] }): ReactNode {
+export function ChooseStart({ starts }: { starts: readonly KeptStart[] }): ReactNode {
   const t = useTexts().chooseStart;
   const otherKeys = useTexts().otherKeys;
   const { date } = useFormats();

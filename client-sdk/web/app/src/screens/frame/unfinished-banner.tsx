@@ -4,7 +4,7 @@ import { engine, useTopic } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
 import { useRoute } from "../../page/route.js";
 import { useSite } from "../../page/site.js";
-import { useOnce, useQuery } from "../../page/work.js";
+import { useQuery } from "../../page/work.js";
 import type { Level } from "../../settings/levels.js";
 import { LinkButton } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
@@ -15,8 +15,6 @@ export function UnfinishedBanner(): ReactNode {
   const level = useTopic("level");
   const { levels } = useSite().settings;
   const isAtWalk = ["protection/stolen", "protection/lost-file", "protection/move"].includes(useRoute().join("/"));
-  // If this fails, the next opening tries again.
-  useOnce(() => engine().looseEnds.tidy());
   const { data: found } = useQuery(async () => (isAtWalk ? undefined : engine().looseEnds.unfinished()), String(isAtWalk));
   if (found?.isFromBeforeNewKey) {
     return (

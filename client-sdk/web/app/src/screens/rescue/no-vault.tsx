@@ -15,7 +15,7 @@ export function NoVault(): ReactNode {
   const { run, isRunning } = useAction();
   return (
     <Gate icon={PackageOpen} title={title} lead={lead}>
-      <Button look="primary" isPending={isRunning} onPress={() => run(() => engine().rescue.open("believeVault"))}>
+      <Button look="primary" isPending={isRunning} onPress={() => run(() => engine().entrance.open("believeVault"))}>
         {t.begin}
       </Button>
       {help && (
@@ -23,7 +23,7 @@ export function NoVault(): ReactNode {
           {t.help}
         </LinkButton>
       )}
-      <Button look="quiet" isDisabled={isRunning} onPress={() => run(() => engine().rescue.open("again"))}>
+      <Button look="quiet" isDisabled={isRunning} onPress={() => run(() => engine().entrance.open("openVault"))}>
         {t.retry}
       </Button>
     </Gate>

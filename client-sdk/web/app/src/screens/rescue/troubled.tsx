@@ -1,7 +1,7 @@
 import { ShieldAlert } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import type { Problem } from "../../bridge/problem.js";
-import type { Rescue } from "../../engine/entrance/rescue.js";
+import type { Entrance } from "../../engine/entrance/entrance.js";
 import { download } from "../../page/download.js";
 import { engine, lockAllTabs } from "../../page/engine.js";
 import { useTexts } from "../../page/language.js";
@@ -22,7 +22,7 @@ export function Troubled({ problem }: { problem: Problem }): ReactNode {
   // A vault that was deleted and begun again elsewhere can contradict this browser in other ways.
   const question = t.questions[problem.kind === "vault.untrustworthy" ? "vault.lacksChanges" : problem.kind];
   const isReset = problem.kind === "vault.replaced";
-  const open = (way: Parameters<Rescue["open"]>[0]): Promise<void> => engine().rescue.open(way);
+  const open = (way: Parameters<Entrance["open"]>[0]): Promise<void> => engine().entrance.open(way);
   if (problem.kind === "vault.missing") {
     return <NoVault />;
   }
@@ -32,7 +32,7 @@ export function Troubled({ problem }: { problem: Problem }): ReactNode {
   return (
     <Gate icon={ShieldAlert} tone="warning" title={isReset ? t.reset : t.title} lead={isReset ? t.resetAdvice : t.lead}>
       <ProblemNotice problem={action.problem ?? (isReset ? undefined : problem)} />
-      <Button look="primary" isPending={action.isRunning} onPress={() => action.run(() => open(isReset ? "undoReset" : "again"))}>
+      <Button look="primary" isPending={action.isRunning} onPress={() => action.run(() => open(isReset ? "undoReset" : "openVault"))}>
         {isReset ? t.undo : t.retry}
       </Button>
       {question && <Button onPress={() => setShown("question")}>{question.button}</Button>}
