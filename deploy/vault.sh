@@ -243,11 +243,15 @@ fi
 
 echo "done in $(seconds_since "$started") s: Anna's data was read by Anna, and by her bank as far as she agreed"
 if [ -n "$keep" ]; then
+  "$custody" dev-token --dir "$work/issuer" --set "$work/custodians.json" --vault "$work/vault.json" --subject app-user \
+    --out "$work/app/tokens" >/dev/null
+  cp "$work"/{custodians.json,vault.json,ca.pem} "$work/app"
   cat <<TXT
 
 The servers keep running. Their files are in $work
   Anna:   HOME=$work/anna-new XDG_STATE_HOME=$work/anna-new/state $custody vault list --tokens $work/tokens/anna
   bank:   $site; the password of its staff is $staff_password
+  app:    $work/app has the servers' files and the tokens of a new user, for docs/apps/account.md
   stop:   kill ${pids[*]}${postgres:+ $(storage_pids)}; rm -rf $work
 TXT
 fi

@@ -11,7 +11,7 @@ const SLOWER_ALONE = ["demo/test/{deployment,site}.test.ts"];
 const SLOWER_SERVED = [
   "app/test/!(lifetime|engine).served.test.ts",
   "sdk/test/{browser,folders}/*.served.test.ts",
-  "sdk/test/{export,new-key,sheets}/!(story).served.test.ts",
+  "sdk/test/{account,export,new-key,sheets}/!(story).served.test.ts",
   "sdk/test/custody/{changes,lying-nodes,service}.served.test.ts",
   "sdk/test/vault/{hostile-sharing,hostile-vault,introductions,keys,large-change,put-batch,receipts}.served.test.ts",
   "demo/test/notices.served.test.ts",

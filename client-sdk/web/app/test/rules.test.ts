@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { madeFor, makeRoot, rootInFile } from "../../sdk/src/new-key/index.js";
 import { isOfService, replacing } from "../../sdk/src/vault/formats/root.js";
-import { stageWithoutCustodians } from "../src/bridge/stage.js";
 import { entriesOf } from "../src/engine/activity/entries.js";
 import { accentsOf, contrastOf } from "../src/page/accent.js";
 import { formatsOf } from "../src/page/formats.js";
@@ -25,35 +24,6 @@ test.each<[object, string]>([
   [{ trail: true }, "trail should be left out"],
 ])("ParseSettings_AWrongField_IsNamed: %j", (fields, message) => {
   expect(() => parseSettings({ ...SETTINGS, ...fields })).toThrow(message);
-});
-
-test.each<[string, object | undefined, string]>([
-  ["no vault in the settings", undefined, "new"],
-  ["no account", { hasAccount: false }, "new"],
-  ["an account", { hasAccount: true }, "keyless"],
-  ["a reset that is pending", { hasAccount: true, resetTime: new Date(1001) }, "keyless"],
-  ["an account that is set aside", { hasAccount: true, resetTime: new Date(1000) }, "new"],
-])("Stage_WithoutARecord_IsNewOnlyWithoutAVaultInUse: %s", (_, vault, name) => {
-  expect(stageWithoutCustodians(undefined, vault as any, 1000).name).toBe(name);
-});
-
-test.each([
-  [{ record: {}, isExhausted: false }, "service"],
-  [{ record: {}, isExhausted: true }, "keyless"],
-  [{ record: undefined }, "keyless"],
-])("Stage_WithoutCustodians_IsTheServicesOnlyWhileThatCanGiveTheKey: %j", (service, name) => {
-  expect(stageWithoutCustodians(service as any, { hasAccount: true } as any, 1000).name).toBe(name);
-});
-
-test("Stage_AfterAFreshStartOrBesideALockedRecord_DoesNotOfferTheService", () => {
-  const locked: any = { record: {}, isExhausted: true };
-  expect(
-    [
-      [undefined, 0],
-      [undefined, 1],
-      [locked, 0],
-    ].map(([service, restart]) => stageWithoutCustodians(service, undefined, 0, restart)),
-  ).toMatchObject([true, false, false].map((mayUseService) => ({ name: "new", mayUseService })));
 });
 
 test.each(LEVELS)("DrawRoot_ForALevel_SaysWhichAlsoToTheSdk: %s", (level) => {

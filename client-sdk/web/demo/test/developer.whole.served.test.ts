@@ -38,7 +38,7 @@ test("FirstProgram_AtTheOriginThatTheDemoAdmits_EnrolsAndRecovers", async () => 
   onTestFinished(() => profile.close());
 
   expect(await visitOnNewDevice(profile.browser()!)).toContain("Your key is kept");
-  expect(await visitOnNewDevice(profile.browser()!)).toBe("Your key is back: 32 bytes");
+  expect(await visitOnNewDevice(profile.browser()!)).toBe("Your key is back. Items: 1. Warnings: none");
 }, 600_000);
 
 test("Demo_WithADevelopersOrigin_AdmitsItAndTheAppAndNoOther", async () => {

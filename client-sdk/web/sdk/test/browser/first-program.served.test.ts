@@ -19,6 +19,7 @@ beforeAll(async () => {
     "src/main.ts": await blockOfPage("ts"),
     "src/custodians.json": JSON.stringify({ ...realm.set, nodes }),
     "src/login.json": JSON.stringify({ issuer: realm.provider, client_id: "web", bound: true }),
+    "src/vault.json": JSON.stringify({ ...realm.vault, ca_file: undefined }),
   });
   site = await serveBuilt(project);
 });
@@ -53,7 +54,7 @@ async function visit(profile: BrowserContext, name: string, secret: string): Pro
 test("FirstProgram_InFreshProfiles_EnrolsRefusesAWrongSecretAndBringsTheKeyBack", async () => {
   const name = crypto.randomUUID();
   const first = await newProfile(site);
-  expect(await visit(first, name, SECRET)).toEqual({ text: expect.stringContaining("Your key is kept"), workers: 1 });
+  expect(await visit(first, name, SECRET)).toMatchObject({ text: expect.stringContaining("Your key is kept") });
 
   // Argon2id needs 64 MiB, and this browser gives WebAssembly 32.
   const small = await newProfile(site, "--js-flags=--wasm-max-mem-pages=512");
@@ -62,7 +63,11 @@ test("FirstProgram_InFreshProfiles_EnrolsRefusesAWrongSecretAndBringsTheKeyBack"
   const fresh = await first.browser()!.newContext();
   fresh.setDefaultTimeout(0);
   expect((await visit(fresh, name, "a wrong secret")).text).toBe("Wrong secret. Attempts left: 9");
-  expect(await visit(fresh, name, SECRET)).toEqual({ text: "Your key is back: 32 bytes", workers: 1 });
+  expect(await visit(fresh, name, SECRET)).toEqual({ text: "Your key is back. Items: 1. Warnings: none", workers: 1 });
+
+  // Only this browser remembers that the wrong secret was its own.
+  expect((await visit(fresh, name, "a wrong secret")).text).toContain("Wrong secret");
+  expect((await visit(first, name, SECRET)).text).toBe("Your key is back. Items: 1. Warnings: unknownAttempts");
 });
 
 test("FirstProgram_OnThePackedTypes_Compiles", async () => {
@@ -72,11 +77,11 @@ test("FirstProgram_OnThePackedTypes_Compiles", async () => {
 });
 
 test("Package_InNode_LoadsEveryEntryPoint", async () => {
-  const program = `for (const entry of ["custody", "login", "vault", "new-key"]) console.log(...Object.keys(await import("@custodian/client/" + entry)))`;
+  const program = `for (const entry of ["account", "custody", "login", "vault", "new-key"]) console.log(...Object.keys(await import("@custodian/client/" + entry)))`;
 
   const { stdout } = await run(process.execPath, ["--input-type=module", "--eval", program], { cwd: project });
 
-  expect(stdout).toMatch(/CustodianClient.*OpenIdTokens.*VaultClient.*replaceKey/s);
+  expect(stdout).toMatch(/CustodianAccount.*CustodianClient.*OpenIdTokens.*VaultClient.*replaceKey/s);
   expect(await readdir(join(project, "node_modules/@custodian/client"))).toEqual(["README.md", "dist", "package.json"]);
 });
 

@@ -31,3 +31,11 @@ test("ListingAndStopping_BeforeUnlocking_LoadNeitherVaultNorHolderNorMaking", ()
   expect(loaded).toContain("sheets/owner-view.ts");
   expect(loaded.filter((file) => /^(vault|new-key|notices)\/|^sheets\/(holder|draft|deletion|code)/.test(file))).toEqual([]);
 });
+
+test("Account_UntilAStepNeedsIt_LoadsNoCodeOfTheVault", () => {
+  const ofVault = (entry: string) => loadedBy(entry).filter((file) => /^vault\/(client|account\/session|flows)|^new-key\/walk/.test(file));
+
+  expect([ofVault("account/index.ts"), ofVault("account/unlocked-account.ts")]).toEqual([[], []]);
+  expect(ofVault("account/vault-code.ts")).toContain("vault/account/session.ts");
+  expect(loadedBy("account/index.ts")).not.toContain("account/unlocked-account.ts");
+});
