@@ -17,7 +17,7 @@ const KINDS = [
   "reset",
   /** Somebody opened the `sheet` at `time`, and may have the key. */
   "sheetOpened",
-  /** The vault did not open, because of the `error`. */
+  /** The vault does not open, because of the `error`. */
   "vaultClosed",
   /** The vault is from before the user's new key: a restored backup, or a forgery. Let the user check the items first. */
   "beforeNewKey",
@@ -52,7 +52,8 @@ export type NextStep =
   | "undoReset"
   | "openVault"
   | "believeVault"
-  | "unlockWithKey"
+  /** With the secret or the key file that the user got last. */
+  | "unlockAgain"
   /** With the goal `theft`. */
   | "replaceKey"
   /** `replaceKey` with the goal `finish`. */
@@ -91,13 +92,17 @@ export interface Findings {
   readonly sheets: readonly OwnSheet[];
   readonly vault: Pick<VaultClient, "resetTime" | "isPaused" | "isRootChanging" | "hasFormerKeys" | "isFromBeforeNewKey"> | undefined;
   readonly vaultError: Error | undefined;
-  /** Whether the vault, or enough nodes to hide a claim, did not answer. */
-  readonly lacksAnswers: boolean;
+  /** Why the open vault could not be read just now. */
+  readonly refreshError: Error | undefined;
+  /** Whether enough nodes are silent to open a sheet by themselves. */
+  readonly couldHideClaim: boolean;
 }
 
 /** @internal */
 export function attentionOf(found: Findings): Attention[] {
-  const { faulty, custody, lacksAnswers, vault, vaultError } = found;
+  const { faulty, custody, vault, refreshError, mayBeginVault } = found;
+  const isVaultSilent = refreshError !== undefined && stepForVault(refreshError, mayBeginVault) === "openVault";
+  const vaultError = found.vaultError ?? (isVaultSilent ? undefined : refreshError);
   const walk = ofWalk(found);
   const count = Math.max(0, ...found.foreignAttempts);
   const all: (Attention | false | undefined)[] = [
@@ -106,11 +111,11 @@ export function attentionOf(found: Findings): Attention[] {
     ...found.sheets.flatMap(ofSheet),
     count > 0 && { kind: "unknownAttempts", next: "checkHistory", count },
     faulty.length > 0 && { kind: "faultyNodes", next: "tellOperator", nodes: faulty },
-    vaultError && { kind: "vaultClosed", next: stepForVault(vaultError, found.mayBeginVault), error: vaultError },
+    vaultError && { kind: "vaultClosed", next: stepForVault(vaultError, mayBeginVault), error: vaultError },
     vault?.resetTime && { kind: "reset", next: "undoReset", time: vault.resetTime },
     // During a walk, the pause comes from locking the thief out.
     vault?.isPaused && !walk && { kind: "sharingPaused", next: "checkShares" },
-    (lacksAnswers || (custody && doubtIn(custody.found))) && { kind: "unchecked", next: "askAgain" },
+    (isVaultSilent || found.couldHideClaim || (custody && doubtIn(custody.found))) && { kind: "unchecked", next: "askAgain" },
   ];
   return all.filter((entry) => !!entry).sort((one, other) => KINDS.indexOf(one.kind) - KINDS.indexOf(other.kind));
 }
@@ -170,7 +175,7 @@ function stepForVault(error: Error, mayBeginVault: boolean): NextStep {
     return "undoReset";
   }
   if (failure === "wrongRoot" || error.name === "AccountError") {
-    return "unlockWithKey";
+    return "unlockAgain";
   }
   if (failure === "notFound" || failure === "accountGone") {
     return mayBeginVault ? "believeVault" : "tellOperator";

@@ -35,7 +35,6 @@ export class Context {
     readonly servers: UserServers,
     readonly options: AccountOptions,
   ) {
-    const { notes = notesInMemory(), inTurn = (change) => change() } = options;
     const { custodians, service, vault, progress, signal } = servers;
     if (!custodians && !vault) {
       throw new TypeError("custodians or vault should be given");
@@ -44,7 +43,9 @@ export class Context {
     if (service && custodians && ownNameOf(service.custodians.id) === ownNameOf(custodians.custodians.id)) {
       throw new RangeError("the set_id of service should differ from that of custodians");
     }
-    [this.notes, this.inTurn, this.reporting] = [notes, inTurn, { progress, signal }];
+    this.notes = options.notes ?? notesInMemory();
+    this.inTurn = options.inTurn ?? ((change) => change());
+    this.reporting = { progress, signal };
   }
 
   get service(): ServiceCustody {

@@ -116,7 +116,8 @@ export class CustodianAccount {
       }
       // Another device may have been faster.
       const { status, level, start } = await this.#find();
-      const isKeyOfVault = level === "own" && key !== undefined && (await context.fitsVault(root));
+      // Custodians would add nothing to a key that the service knows.
+      const isKeyOfVault = level === "own" && key !== undefined && madeFor(root) !== "service" && (await context.fitsVault(root));
       if (status !== "new" && !isKeyOfVault) {
         throw new AccountError("notNew");
       }

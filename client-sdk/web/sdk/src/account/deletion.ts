@@ -37,6 +37,10 @@ export async function deleteEverything(held: HeldKey): Promise<Pick<SheetsDeleti
 /** The vault stays if the key's holder would refuse its part. */
 async function requireDeletableKey(held: HeldKey): Promise<void> {
   if (held.level === "service") {
+    // Neither the service nor a vault has vouched for this key. The service may keep another, which a vault needs.
+    if (!held.isFromHolder && !held.vault) {
+      throw new AccountError("otherKey");
+    }
     await held.context.describeService();
   }
   if (held.level !== "custodians") {

@@ -44,7 +44,9 @@ export async function partsOf(files: PublishedFiles, login: AccountLogin, option
   const forNodes = { ...options, ...(typeof login === "function" ? { token: login } : login.forNodes()) };
   const nodes = [set, service].flatMap((one) => one?.nodes.map(({ id }) => id) ?? []);
   const atNodes = await forOneUser(forNodes.token, nodes, (node) => forNodes.audience?.(node) ?? node, forNodes.subjectClaim ?? "sub");
-  const forVault = place && { ...place, ...(typeof login === "function" ? { token: login } : login.forVault(place)) };
+  const forVault =
+    place &&
+    (typeof login === "function" ? { token: login, audience: place.audience, subjectClaim: place.subjectClaim } : login.forVault(place));
   const atVault = forVault && (await forOneUser(forVault.token, [place.id], () => forVault.audience, forVault.subjectClaim));
 
   const user = JSON.stringify(atNodes.user ?? atVault?.user);

@@ -8,13 +8,13 @@ export async function findingsOf(held: HeldKey): Promise<Findings> {
   const { recovered, level, hasSecret, vault } = held;
   const { custodians } = held.context.servers;
   const settled = await recovered?.settlement;
-  const [found, list, isTheftUnfinished, isVaultRead] = await Promise.all([
+  const [found, list, isTheftUnfinished, refreshError] = await Promise.all([
     custodians && level !== "service" ? held.custodians.describe() : undefined,
     custodians && listSheets(custodians, { key: held.key }),
     held.isTheftUnfinished(),
     vault?.refresh().then(
-      () => true,
-      () => false,
+      () => undefined,
+      (thrown: unknown) => thrown as Error,
     ),
   ]);
   // A recovery gives the attempts back, so only it remembers those before it.
@@ -28,6 +28,7 @@ export async function findingsOf(held: HeldKey): Promise<Findings> {
     sheets: list?.sheets ?? [],
     vault,
     vaultError: held.vaultError,
-    lacksAnswers: couldHideClaim || isVaultRead === false,
+    refreshError,
+    couldHideClaim,
   };
 }

@@ -133,7 +133,8 @@ export class HeldKey {
       throw thrown;
     }
     if (!this.#key) {
-      return this.dispose();
+      this.dispose();
+      return;
     }
     this.#storeOwnerKey();
     // A move that is not finished may still be undone.

@@ -275,7 +275,8 @@ export class UnlockedAccount {
   /** A vault that does not open must not cost the key, so it throws nothing. */
   async #begin({ beginsVault = false, readAhead }: Opening): Promise<void> {
     if (!this.#held.context.servers.vault) {
-      return this.#tidy();
+      this.#tidy();
+      return;
     }
     const createAccount = beginsVault && this.mayBeginVault;
     await this.#open((client, key, options) => client.open(key, { ...options, createAccount, readAhead })).catch(() => undefined);

@@ -79,7 +79,7 @@ test.each<[string, object, string[]]>([
 
 test.each<[VaultError, boolean, string]>([
   [new VaultError("replaced", ""), true, "undoReset"],
-  [new VaultError("wrongRoot", ""), true, "unlockWithKey"],
+  [new VaultError("wrongRoot", ""), true, "unlockAgain"],
   [new VaultError("accountGone", ""), true, "believeVault"],
   [new VaultError("notFound", ""), false, "tellOperator"],
   [new VaultError("untrustworthy", "", { lacksChanges: true }), false, "believeVault"],

@@ -98,7 +98,8 @@ export class Entrance {
     const { key } = this;
     const { isEndangered, vaultError } = key.unlocked;
     if (isEndangered) {
-      return this.#show({ name: "endangered" });
+      this.#show({ name: "endangered" });
+      return;
     }
     this.#secret = undefined;
     try {

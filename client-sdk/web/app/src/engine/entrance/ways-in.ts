@@ -1,4 +1,4 @@
-import type { CustodianAccount, UnlockedAccount } from "@custodian/client/account";
+import { AccountError, type CustodianAccount, type UnlockedAccount } from "@custodian/client/account";
 import { madeFor, makeRoot } from "@custodian/client/new-key";
 import { ProblemError, problemOf } from "../../bridge/problem.js";
 import type { Account } from "../account/account.js";
@@ -19,9 +19,9 @@ export class WaysIn {
   async openWithService(): Promise<void> {
     return this.account
       .inTurn(() => this.entrance.enter((sdk) => sdk.unlockWithService()))
-      .catch((thrown: Error & { problem?: unknown }) => {
+      .catch((thrown: unknown) => {
         // Another device has moved up since the screen was drawn.
-        return thrown.problem === "notAtService" ? this.entrance.look() : Promise.reject(thrown);
+        return thrown instanceof AccountError && thrown.problem === "notAtService" ? this.entrance.look() : Promise.reject(thrown as Error);
       });
   }
 
