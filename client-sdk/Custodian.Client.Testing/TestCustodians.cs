@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Custodian.Vault;
 
 namespace Custodian.Client.Testing;
 
@@ -9,20 +10,18 @@ namespace Custodian.Client.Testing;
 /// <example>
 /// <code>
 /// await using TestCustodians custodians = await TestCustodians.StartAsync();
-/// await using CustodianClient client = custodians.NewClient();
-/// using EnrollResult enrolled = await client.EnrollAsync(key, "four words make sense");
+/// await using CustodianAccount account = custodians.NewAccount("anna");
+/// await using UnlockedAccount created = await account.CreateAsync("four words make sense");
 /// await custodians.Nodes[0].StopAsync();
-/// using RecoverResult recovered = await client.RecoverAsync("four words make sense");
+/// await using UnlockedAccount unlocked = await account.UnlockAsync("four words make sense");
 /// </code>
 /// </example>
 public sealed class TestCustodians : IAsyncDisposable
 {
-    private static readonly SetId Id = SetId.Parse("test-set");
-
-    private TestCustodians(ImmutableArray<TestNode> nodes, int threshold)
+    private TestCustodians(SetId id, ImmutableArray<TestNode> nodes, int threshold)
     {
         Nodes = nodes;
-        Set = CustodianSet.Create(Id, threshold, nodes.Select((node, i) => node.Entry(i)));
+        Set = CustodianSet.Create(id, threshold, nodes.Select((node, i) => node.Entry(i)));
     }
 
     /// <summary>The set, as a client is given it.</summary>
@@ -35,13 +34,19 @@ public sealed class TestCustodians : IAsyncDisposable
     /// <param name="nodes">How many; 2 to 16.</param>
     /// <param name="threshold">How many of them a recovery needs: more than half.</param>
     /// <exception cref="CustodianSetException">The numbers make no valid set.</exception>
-    public static async Task<TestCustodians> StartAsync(int nodes = 5, int threshold = 3)
+    public static Task<TestCustodians> StartAsync(int nodes = 5, int threshold = 3) =>
+        StartSetAsync(SetId.Parse("test-set"), "node", nodes, threshold);
+
+    /// <summary>Starts a service's own nodes, 2 of 3, for <see cref="NewAccount"/>.</summary>
+    public static Task<TestCustodians> StartServiceAsync() => StartSetAsync(SetId.Parse("test-service"), "service", 3, 2);
+
+    private static async Task<TestCustodians> StartSetAsync(SetId id, string name, int nodes, int threshold)
     {
-        ScriptedNode[] started = await Task.WhenAll(Enumerable.Range(1, nodes).Select(i => ScriptedNode.StartAsync($"node-{i}", Id)))
+        ScriptedNode[] started = await Task.WhenAll(Enumerable.Range(1, nodes).Select(i => ScriptedNode.StartAsync($"{name}-{i}", id)))
             .ConfigureAwait(false);
         try
         {
-            return new TestCustodians([.. started.Select(node => new TestNode(node))], threshold);
+            return new TestCustodians(id, [.. started.Select(node => new TestNode(node))], threshold);
         }
         catch (CustodianSetException)
         {
@@ -91,6 +96,22 @@ public sealed class TestCustodians : IAsyncDisposable
             SlowNodeGrace = TestServer.TimeLimit,
             Patience = TestServer.TimeLimit,
         };
+
+    /// <summary>The account of one user on a device that has nothing yet. Dispose it.</summary>
+    /// <param name="user">The user; each has an account of their own.</param>
+    /// <param name="vault">The vault; null for an app that only keeps a key.</param>
+    /// <param name="service">The nodes of <see cref="StartServiceAsync"/>; null for an app without that level.</param>
+    /// <param name="options">Null for the defaults.</param>
+    public CustodianAccount NewAccount(string user, TestVault? vault = null, TestCustodians? service = null, AccountOptions? options = null)
+    {
+        UserServers servers = new()
+        {
+            Custodians = NewClient(user),
+            Service = service is null ? null : new(service.Set, OptionsFor(user)),
+            Vault = vault?.OptionsFor(user),
+        };
+        return new(servers, options) { OwnsClients = true };
+    }
 
     /// <summary>A client of one user on a device that has nothing yet. Dispose it.</summary>
     /// <param name="user">The user; each has an account of their own.</param>

@@ -18,7 +18,9 @@ namespace Custodian.Client.Testing;
 /// <example>
 /// <code>
 /// await using TestVault vault = await TestVault.StartAsync();
-/// using VaultClient anna = await VaultClient.OpenAsync(root, vault.OptionsFor("anna"));
+/// await using CustodianAccount account = custodians.NewAccount("anna", vault);
+/// await using UnlockedAccount anna = await account.CreateAsync("four words make sense");
+/// await anna.Vault.PutAsync(file, new VaultCard("Passport", "image/jpeg"));
 /// </code>
 /// </example>
 public sealed class TestVault : IAsyncDisposable

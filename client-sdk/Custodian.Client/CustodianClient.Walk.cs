@@ -4,9 +4,19 @@ using Custodian.Client.Secrets;
 
 namespace Custodian.Client;
 
-/// <content>What the walk to a new key needs beyond the public methods (new-key.md). The walk is in the vault's SDK.</content>
+/// <content>What the account and the walk to a new key (new-key.md) need beyond the public methods. Both are in the vault's SDK.</content>
 public sealed partial class CustodianClient
 {
+    internal CustodianClientOptions Options => _core.Options;
+
+    /// <summary>A client for an account's first key or a fresh start, over the same connections. Dispose it first.</summary>
+    internal CustodianClient ForAccount(int start, bool allowWeakSecret)
+    {
+        CustodianClientOptions options = Options.Checked();
+        options.AllowWeakSecret = allowWeakSecret;
+        return new(start == 0 ? new ClientCore(_core, Custodians, options) : StartOverCore(start, options));
+    }
+
     /// <summary>Has each node refuse the user's logins that are older than this client's. Throws nothing for nodes that fail.</summary>
     internal Task<KeyValuePair<NodeId, NodeOutcome>[]> EndLoginsAsync(CancellationToken cancellation) => CallAsync(progress: null, told =>
         {

@@ -9,6 +9,9 @@ namespace Custodian.Client;
 /// </summary>
 /// <remarks>
 /// <para>
+/// This is the lower level. Most apps begin with <c>CustodianAccount</c>, in the package Custodian.Vault.Client.
+/// </para>
+/// <para>
 /// Build one client from the set of custodians and a function that gives access tokens, and keep it: it is thread-safe and holds the
 /// connections.
 /// </para>

@@ -8,7 +8,7 @@ namespace Custodian.Vault;
 /// <summary>
 /// All servers at which a user's login counts, and the operations that need them together: a new key after a theft or for another holder,
 /// a new secret for a forgotten one (new-key.md), addresses for notices (notices.md), and recovery sheets (sheets.md). Leave out the
-/// servers that the app does not have. It disposes none of them.
+/// servers that the app does not have. It disposes none of them. This is the lower level of <see cref="CustodianAccount"/>.
 /// </summary>
 /// <example>
 /// <code>
@@ -119,9 +119,29 @@ public sealed partial class UserServers
     /// <exception cref="VaultException">The vault does not tell.</exception>
     public async Task<bool> CanChangeForgottenSecretAsync(SecretBytes root, CancellationToken cancellation = default)
     {
-        RequireOwnerKeyServers(root);
-        using SecretBytes? ownerKey = await OwnerKeySlot.FindAsync(this, root, cancellation).ConfigureAwait(false);
+        using SecretBytes? ownerKey = await FindOwnerKeyAsync(root, cancellation).ConfigureAwait(false);
         return ownerKey is not null;
+    }
+
+    /// <summary>The present record's owner key from the vault, for the caller to dispose; null if this root opens none.</summary>
+    /// <inheritdoc cref="CanChangeForgottenSecretAsync"/>
+    public Task<SecretBytes?> FindOwnerKeyAsync(SecretBytes root, CancellationToken cancellation = default)
+    {
+        RequireOwnerKeyServers(root);
+        return OwnerKeySlot.FindAsync(this, root, cancellation);
+    }
+
+    /// <summary>
+    /// As <see cref="VaultClient.KeepOwnerKeyAsync"/>, without a recovery. The record must hold this very root, as after an enrolment or a
+    /// change. It stores nothing unless the custodians keep that record, and no other.
+    /// </summary>
+    /// <returns>Whether the vault has the owner key now.</returns>
+    /// <exception cref="VaultException">The vault does not tell.</exception>
+    public Task<bool> KeepOwnerKeyAsync(SecretBytes root, RecordId record, SecretBytes ownerKey, CancellationToken cancellation = default)
+    {
+        RequireOwnerKeyServers(root);
+        ArgumentNullException.ThrowIfNull(ownerKey);
+        return OwnerKeySlot.StoreAsync(this, new(Custodians!.Custodians.Id, record, root, ownerKey), cancellation);
     }
 
     /// <summary>
@@ -178,7 +198,7 @@ public sealed partial class UserServers
     public Task<NoticeOverview> SendTestMailAsync(CancellationToken cancellation = default) =>
         UserNoticesFlow.RunAsync(this, NoticeFlow.SendTestMailAsync, cancellation);
 
-    private static void Require(bool holds, string message)
+    internal static void Require(bool holds, string message)
     {
         if (!holds)
         {

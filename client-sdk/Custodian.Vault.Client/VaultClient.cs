@@ -20,10 +20,8 @@ namespace Custodian.Vault;
 /// </remarks>
 /// <example>
 /// <code>
-/// byte[] root = new byte[recovered.PrivateKey.Length];
-/// recovered.PrivateKey.CopyTo(root);
-/// using VaultClient vault = await VaultClient.OpenAsync(root, options);
-/// CryptographicOperations.ZeroMemory(root);
+/// await using UnlockedAccount unlocked = await account.UnlockAsync(secret);
+/// VaultClient vault = unlocked.Vault;
 /// VaultItem passport = await vault.PutAsync(file, new VaultCard("Passport", "image/jpeg"));
 /// VaultContact bank = await vault.AddContactAsync("My bank", invitation);
 /// await vault.ShareAsync(passport.Id, bank, consent, until);

@@ -101,6 +101,9 @@ public sealed class VaultException : Exception
     /// <summary>Whether the vault says that a bound login is too old. The user must log in again.</summary>
     public bool IsLoginEnded { get; private init; }
 
+    /// <summary>Whether the vault lacks changes that this device saw. A vault that was restored from a backup does that.</summary>
+    internal bool LacksChanges { get; init; }
+
     /// <summary>Why the vault refused; null if it did not.</summary>
     internal RefusalReason? Reason => Outcome?.Refusal?.Reason;
 

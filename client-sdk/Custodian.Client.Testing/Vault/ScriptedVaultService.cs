@@ -267,6 +267,11 @@ internal sealed class ScriptedVaultService(MemoryVault vault, VaultScript script
             throw RefusedCall.Because(RefusalReason.TokenRejected);
         }
 
+        if (script.IsOverloaded)
+        {
+            throw RefusedCall.Because(RefusalReason.Overloaded);
+        }
+
         vault.EndedLogins.RefuseIfEnded(claims);
         try
         {

@@ -8,6 +8,9 @@ internal sealed class VaultScript
     /// <summary>Whether a token is good. By default, every token for this vault is.</summary>
     internal Func<string, bool> Accepts { get; set; } = _ => true;
 
+    /// <summary>Whether it refuses every call with a login, because it is overloaded.</summary>
+    internal bool IsOverloaded { get; set; }
+
     /// <summary>Changes what an Open answers.</summary>
     internal Func<IEnumerable<OpenResponse>, IEnumerable<OpenResponse>> Open { get; set; } = honest => honest;
 

@@ -58,7 +58,8 @@ internal static class Synchronisation
         return known with { Index = AccountIndex.Restore((long)state.Counter, last, [], []) };
     }
 
-    internal static VaultException OlderData() => Contradiction("it shows older data than this device saw before, or leaves Changes out");
+    internal static VaultException OlderData(bool lacksChanges = true) =>
+        Contradiction("it shows older data than this device saw before, or leaves Changes out", lacksChanges);
 
     private static DeviceState Read(DeviceState state, OpenAnswer answer, VaultChange[] changes, byte[] key)
     {
@@ -180,9 +181,10 @@ internal static class Synchronisation
         bool isLast = ObjectHash.TryRead(state.Change.Span, out ObjectHash last) && last == index.LastChange;
         if (!isLast || state.Counter != (ulong)index.Counter)
         {
-            throw OlderData();
+            throw OlderData(lacksChanges: state.Counter <= (ulong)index.Counter);
         }
     }
 
-    private static VaultException Contradiction(string why) => new(VaultFailure.Untrustworthy, $"do not trust the vault: {why}");
+    private static VaultException Contradiction(string why, bool lacksChanges = false) =>
+        new(VaultFailure.Untrustworthy, $"do not trust the vault: {why}") { LacksChanges = lacksChanges };
 }

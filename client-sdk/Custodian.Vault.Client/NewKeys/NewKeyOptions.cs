@@ -94,4 +94,21 @@ public sealed class NewKeyOptions
 
     /// <summary>Told that a step begins: its index, and all steps of this walk. To stop the walk, throw.</summary>
     public Action<int, ImmutableArray<NewKeyStep>>? OnStep { get; init; }
+
+    /// <summary>A copy for an account, which knows the present key, and hears of each step first.</summary>
+    internal NewKeyOptions For(RootHolder holder, SecretBytes root, Action<int, ImmutableArray<NewKeyStep>> onStep) =>
+        new()
+        {
+            Goal = Goal,
+            Ask = Ask,
+            Holder = holder,
+            NewHolder = NewHolder,
+            Root = root,
+            NewKey = NewKey,
+            MayExtendNewKey = MayExtendNewKey,
+            Enroll = Enroll,
+            UseNewKey = UseNewKey,
+            OnLockOut = OnLockOut,
+            OnStep = onStep + OnStep,
+        };
 }

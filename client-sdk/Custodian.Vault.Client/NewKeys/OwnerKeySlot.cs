@@ -2,6 +2,9 @@ using Custodian.Client;
 
 namespace Custodian.Vault.NewKeys;
 
+/// <summary>A record, the root that it holds, and its owner key.</summary>
+internal sealed record OwnedRoot(SetId Set, RecordId Record, SecretBytes Root, SecretBytes OwnerKey);
+
 /// <summary>
 /// The owner key of the custodians' record, kept in the vault for the day when the secret is forgotten (new-key.md section 7).
 /// </summary>
@@ -16,24 +19,29 @@ internal static class OwnerKeySlot
     internal static async Task<bool> StoreAsync(VaultSession session, RecoverResult recovered, bool isAlone, CancellationToken cancellation)
     {
         SettlementReport settlement = await recovered.Settlement.WaitAsync(cancellation).ConfigureAwait(false);
-        if (VaultRoots.MadeFor(recovered.PrivateKey.Span) != RootHolder.Custodians || !(isAlone || settlement.Leftovers.IsEmpty))
+        return (isAlone || settlement.Leftovers.IsEmpty)
+            && await StoreAsync(
+                    session,
+                    new(recovered.Header.SetId, recovered.Record.Id, recovered.PrivateKey, recovered.OwnerKey),
+                    cancellation
+                )
+                .ConfigureAwait(false);
+    }
+
+    /// <summary>See <see cref="UserServers.KeepOwnerKeyAsync"/>.</summary>
+    internal static async Task<bool> StoreAsync(UserServers servers, OwnedRoot owned, CancellationToken cancellation)
+    {
+        // Another device may have made a newer record, and stored its owner key.
+        AccountDescription account = await servers.Custodians!.DescribeAsync(servers.Progress, cancellation).ConfigureAwait(false);
+        if (account.Record?.Id != owned.Record || !account.Leftovers.IsEmpty)
         {
             return false;
         }
 
-        bool isStored = false;
-        try
-        {
-            await session
-                .InTurnAsync(async () => isStored = await PutAsync(session, recovered, cancellation).ConfigureAwait(false), cancellation)
-                .ConfigureAwait(false);
-            return isStored;
-        }
-        catch (VaultException refused)
-            when (refused.IsUnknownCall || refused.Reason is RefusalReason.InvalidRequest or RefusalReason.Changed)
-        {
-            return false;
-        }
+        using VaultSession? session = (
+            await ShownKeyrings.OpenAsync(servers.Vault!, owned.Root, cancellation).ConfigureAwait(false)
+        ).Session;
+        return session is not null && await StoreAsync(session, owned, cancellation).ConfigureAwait(false);
     }
 
     /// <summary>The same, at the end of work that is done without it.</summary>
@@ -101,9 +109,31 @@ internal static class OwnerKeySlot
         return recovered;
     }
 
-    private static async Task<bool> PutAsync(VaultSession session, RecoverResult recovered, CancellationToken cancellation)
+    private static async Task<bool> StoreAsync(VaultSession session, OwnedRoot owned, CancellationToken cancellation)
     {
-        (SetId set, RecordId record, SecretBytes root) = (recovered.Header.SetId, recovered.Record.Id, recovered.PrivateKey);
+        if (VaultRoots.MadeFor(owned.Root.Span) != RootHolder.Custodians)
+        {
+            return false;
+        }
+
+        bool isStored = false;
+        try
+        {
+            await session
+                .InTurnAsync(async () => isStored = await PutAsync(session, owned, cancellation).ConfigureAwait(false), cancellation)
+                .ConfigureAwait(false);
+            return isStored;
+        }
+        catch (VaultException refused)
+            when (refused.IsUnknownCall || refused.Reason is RefusalReason.InvalidRequest or RefusalReason.Changed)
+        {
+            return false;
+        }
+    }
+
+    private static async Task<bool> PutAsync(VaultSession session, OwnedRoot owned, CancellationToken cancellation)
+    {
+        (SetId set, RecordId record, SecretBytes root, SecretBytes ownerKey) = owned;
         await session.ReadNewestAsync(cancellation).ConfigureAwait(false);
         if (session.IsReadOnly || session.State.Index.LastChange is not { } change || !IsRootOf(session, root))
         {
@@ -111,10 +141,10 @@ internal static class OwnerKeySlot
         }
 
         using SecretBytes? stored = await ReadAsync(session, set, record, root, cancellation).ConfigureAwait(false);
-        if (stored?.FixedTimeEquals(recovered.OwnerKey) != true)
+        if (stored?.FixedTimeEquals(ownerKey) != true)
         {
             using Keyring keyring = session.OpenKeyring();
-            string slot = OwnerSlot.Seal(session.Account, change, set, record, root.Span, recovered.OwnerKey.Span).Sign(keyring.Signing);
+            string slot = OwnerSlot.Seal(session.Account, change, set, record, root.Span, ownerKey.Span).Sign(keyring.Signing);
             await session.Calls.PutSlotAsync(slot, cancellation).ConfigureAwait(false);
         }
 

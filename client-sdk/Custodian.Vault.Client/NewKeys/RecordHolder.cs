@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Custodian.Client;
 using Custodian.Client.Secrets;
+using Custodian.Vault.Unlocking;
 
 namespace Custodian.Vault.NewKeys;
 
@@ -45,7 +46,7 @@ internal sealed class RecordHolder(RootHolder kind, UserServers servers, NewKeyQ
         return new HolderState(
             CanGiveBack: account.Record is not null,
             Records(account).Count(),
-            IsLocked: !account.Attempts.IsEmpty && account.Attempts.All(record => record.IsExhausted),
+            IsLocked: account.IsExhausted,
             account.Absence is null or RecordNotFoundException ? _client.FindShortage(nodes) : account.Absence
         );
     }

@@ -78,6 +78,9 @@ internal sealed record ShownKeyrings(VaultId Vault, string[] Present, string[] O
         return spellings.All.FirstOrDefault(spelling => Opens(spelling, Present)) is { } root ? new SecretBytes(root) : null;
     }
 
+    /// <summary>The same, also for the accounts that a reset has set aside.</summary>
+    internal SecretBytes? SpellingOfAny(SecretBytes key) => SpellingOf(key) ?? (this with { Present = Older }).SpellingOf(key);
+
     internal Fit PresentFit(SecretBytes key) => FitOf(key, Present);
 
     internal Fit OlderFit(SecretBytes key) => FitOf(key, Older);

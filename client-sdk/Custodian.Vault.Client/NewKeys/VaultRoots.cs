@@ -85,6 +85,27 @@ public static class VaultRoots
     /// <param name="recovered">A recovery from the custodians.</param>
     public static bool MayBeginVault(RecoverResult recovered) => !IsBeingReplaced(recovered) && Unfinished(recovered)?.HasVault != true;
 
+    /// <summary>
+    /// The key in a file's content, for the caller to dispose. An editor may have saved a key that a client made with other line ends, in
+    /// another encoding, or with blanks around it. Any other content is the key, byte for byte.
+    /// </summary>
+    internal static SecretBytes InFile(SecretBytes file)
+    {
+        ArgumentNullException.ThrowIfNull(file);
+        using var ascii = SecretBytes.Allocate(file.Length + 1);
+        int length = 0;
+        foreach (byte read in file.Span)
+        {
+            ascii.Span[length] = read;
+            length += read == '\n' || (read >= ' ' && read <= '~') ? 1 : 0;
+        }
+
+        int end = ascii.Span[..length].TrimEnd(" \n"u8).Length;
+        ascii.Span[end] = (byte)'\n';
+        ReadOnlySpan<byte> text = ascii.Span[..(end + 1)].TrimStart(" \n"u8);
+        return new SecretBytes(MadeFor(text) is null ? file.Span : text);
+    }
+
     /// <summary>A copy of a root that carries the keyring key of the root that it replaces, and the keys which that one carries.</summary>
     /// <param name="root">The new root.</param>
     /// <param name="replaced">The root that it replaces.</param>

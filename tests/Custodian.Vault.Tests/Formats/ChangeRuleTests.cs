@@ -92,7 +92,7 @@ public sealed class ChangeRuleTests
         Assert.True(Apply(Next() with { Withdraw = [withdraw], Remove = [new RemoveItem(put.Attribute, 1)] }));
         AssertRefused("change.withdraw", Next() with { Withdraw = [withdraw] });
         Assert.Empty(_vault.Index.Versions);
-        Assert.Equal(AccountState.Hash([]), _vault.Index.State);
+        Assert.Equal(Protocol.AccountState.Hash([]), _vault.Index.State);
     }
 
     [Fact]

@@ -179,12 +179,12 @@ public sealed class ObjectTests
         var attribute = AttributeId.Draw();
         string[] lines =
         [
-            AccountState.Line(attribute, 2, Person.Hash("b")),
-            AccountState.Line(attribute, 10, Person.Hash("c")),
-            AccountState.Line(GrantId.Draw(), Person.Hash("d")),
+            Protocol.AccountState.Line(attribute, 2, Person.Hash("b")),
+            Protocol.AccountState.Line(attribute, 10, Person.Hash("c")),
+            Protocol.AccountState.Line(GrantId.Draw(), Person.Hash("d")),
         ];
-        Assert.Equal(AccountState.Hash(lines), AccountState.Hash(lines.Reverse()));
-        Assert.NotEqual(AccountState.Hash(lines), AccountState.Hash(lines[1..]));
+        Assert.Equal(Protocol.AccountState.Hash(lines), Protocol.AccountState.Hash(lines.Reverse()));
+        Assert.NotEqual(Protocol.AccountState.Hash(lines), Protocol.AccountState.Hash(lines[1..]));
     }
 
     /// <summary>If a vault or a caller sends damaged bytes, they are refused, and the refusal names a field.</summary>

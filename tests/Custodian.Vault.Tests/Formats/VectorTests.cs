@@ -59,7 +59,7 @@ public sealed class VectorTests
     {
         using Keyring keyring = Keyring.Open(Text("keyring", "jwe"), Bytes("keyring_key"));
         string[] lines = [.. Vectors.GetProperty("state").GetProperty("lines").EnumerateArray().Select(line => line.GetString()!)];
-        Assert.Equal(Text("state", "hash"), AccountState.Hash(lines).ToString());
+        Assert.Equal(Text("state", "hash"), Protocol.AccountState.Hash(lines).ToString());
         Assert.Equal(Text("state", "hash"), keyring.State.ToString());
         Contact contact = Assert.Single(keyring.Contacts);
         Assert.Equal(contact.Signing, Invitation.Parse(Text("invitation")).Signing);

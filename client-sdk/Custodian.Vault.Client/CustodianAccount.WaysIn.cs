@@ -1,0 +1,178 @@
+using Custodian.Client;
+using Custodian.Client.Secrets;
+using Custodian.Vault.NewKeys;
+using Custodian.Vault.Unlocking;
+
+namespace Custodian.Vault;
+
+// The ways to an unlocked account.
+public sealed partial class CustodianAccount
+{
+    /// <summary>
+    /// Has the custodians keep a new user's key under this secret. The vault begins only after the key has come back once. A crash before
+    /// the enrolment leaves nothing. After it, the secret unlocks.
+    /// </summary>
+    /// <param name="secret">The user's new secret.</param>
+    /// <param name="key">
+    /// The app's own key. For a vault it needs 32 random bytes, and if the user has a vault, it must open that one. Default null: the SDK
+    /// makes one. Only such a key lets the vault change a forgotten secret.
+    /// </param>
+    /// <param name="cancellation">Cancels.</param>
+    /// <exception cref="AccountException"><see cref="AccountProblem.NotNew"/> or <see cref="AccountProblem.ShortKey"/>.</exception>
+    public Task<UnlockedAccount> CreateAsync(
+        ReadOnlySpan<char> secret,
+        SecretBytes? key = null,
+        CancellationToken cancellation = default
+    ) => TypedSecret.UseAsync(secret, async typed =>
+        {
+            using SecretBytes root = key is null ? VaultRoots.Make(RootHolder.Custodians) : new(key.Span);
+            AccountException.ThrowIf(_device.HasVault && root.Length < Keyring.MinRootSize, AccountProblem.ShortKey);
+
+            // Another device may have been faster.
+            AccountState state = await FindAsync(cancellation).ConfigureAwait(false);
+            bool isKeyOfVault = state.Level == RootHolder.Own && await _device.FitsVaultAsync(root, cancellation).ConfigureAwait(false);
+            AccountException.ThrowIf(state.Status != AccountStatus.New && !isKeyOfVault, AccountProblem.NotNew);
+            await _device.EnrolAsync(state.Start, root, typed, cancellation).ConfigureAwait(false);
+            return await RecoverAsync(typed, beginsVault: true, cancellation).ConfigureAwait(false);
+        });
+
+    /// <summary>Has the service keep a new user's key. <b>The service, and anybody with the login, can then open the vault.</b></summary>
+    /// <exception cref="AccountException">The user is not new, or the service must not or cannot keep the key.</exception>
+    public async Task<UnlockedAccount> CreateWithServiceAsync(CancellationToken cancellation = default)
+    {
+        AccountState state = await RequireNewAsync(cancellation).ConfigureAwait(false);
+        AccountException.ThrowIf(!state.MayUseService, AccountProblem.NotAtService);
+        using SecretBytes root = VaultRoots.Make(RootHolder.Service);
+        (await _device.Service.EnrollAsync(root.Span, null, cancellation).AtServiceAsync().ConfigureAwait(false)).Dispose();
+
+        // This device may remember the level of a vault that was deleted elsewhere.
+        _device.Notes.Change(notes => notes with { Level = RootHolder.Service });
+        return await RecoverAtServiceAsync(beginsVault: true, cancellation).ConfigureAwait(false);
+    }
+
+    /// <summary>
+    /// Begins a vault under a key that only the user keeps. Make it with <see cref="VaultRoots.Make"/> for <see cref="RootHolder.Own"/>,
+    /// have the user save it and pick that file again, and pass the file's content.
+    /// </summary>
+    /// <exception cref="AccountException"><see cref="AccountProblem.NotNew"/>.</exception>
+    public async Task<UnlockedAccount> CreateWithKeyAsync(SecretBytes file, CancellationToken cancellation = default)
+    {
+        using SecretBytes key = VaultRoots.InFile(file);
+        if (VaultRoots.MadeFor(key.Span) != RootHolder.Own || !_device.HasVault)
+        {
+            throw new ArgumentException("the file should have a key that was made for Own, and the account a vault", nameof(file));
+        }
+
+        await RequireNewAsync(cancellation).ConfigureAwait(false);
+        UnlockedAccount account = new(_device, key, RootHolder.Own, isFromHolder: true) { MayBeginVault = true };
+        return await account.BeginAsync(beginsVault: true, cancellation).ConfigureAwait(false);
+    }
+
+    /// <summary>
+    /// Gets the key back from the custodians. Once it is back, nothing throws it away: if the vault does not open,
+    /// <see cref="UnlockedAccount.AttentionAsync"/> says so.
+    /// </summary>
+    /// <inheritdoc cref="RecoverySession.RecoverAsync(ReadOnlySpan{char}, CancellationToken)" path="/exception"/>
+    public Task<UnlockedAccount> UnlockAsync(ReadOnlySpan<char> secret, CancellationToken cancellation = default) =>
+        TypedSecret.UseAsync(secret, typed => RecoverAsync(typed, beginsVault: false, cancellation));
+
+    /// <summary>Unlocks with the content of a key file, or with a key that the app has kept. It never begins a vault.</summary>
+    /// <exception cref="AccountException"><see cref="AccountProblem.OtherKey"/>. Without a vault, nothing can check the key.</exception>
+    public Task<UnlockedAccount> UnlockWithKeyAsync(SecretBytes key, CancellationToken cancellation = default) =>
+        EnterWithKeyAsync(key, isFile: true, cancellation);
+
+    /// <summary>Unlocks with the user's own sheet. Unless it is for the drawer, first claim it with <see cref="SheetHolder"/>.</summary>
+    /// <exception cref="AccountException"><see cref="AccountProblem.OtherSheet"/>: anybody can make a sheet with any key.</exception>
+    /// <inheritdoc cref="SheetHolder.OpenAsync" path="/exception"/>
+    public Task<UnlockedAccount> UnlockWithSheetAsync(ReadOnlySpan<char> code, CancellationToken cancellation = default) =>
+        TypedSecret.UseAsync(code, async typed =>
+        {
+            using SheetCode parsed = SheetCode.Parse(typed.Span);
+            using SheetHolder holder = new(_device.Custodians(0).Custodians, parsed, _device.Custodians(0).Options);
+            using OpenedSheet sheet = await holder.OpenAsync(cancellation).ConfigureAwait(false);
+            bool isOwn = _device.HasVault
+                ? await _device.Servers.MayBecomeRootAsync(sheet, cancellation).ConfigureAwait(false)
+                : sheet.IsOwn;
+            AccountException.ThrowIf(!isOwn, AccountProblem.OtherSheet);
+            return await EnterWithKeyAsync(sheet.PrivateKey, isFile: false, cancellation).ConfigureAwait(false);
+        });
+
+    /// <summary>Gets the key from the service. It needs only the login.</summary>
+    /// <exception cref="AccountException"><see cref="AccountProblem.NotAtService"/>: the user is at another level. Look again.</exception>
+    public async Task<UnlockedAccount> UnlockWithServiceAsync(CancellationToken cancellation = default)
+    {
+        // Another device may have moved up since the last look.
+        bool isAtService =
+            (await FindAsync(cancellation).ConfigureAwait(false)).Level == RootHolder.Service
+            || await IsMoveBrokenOffAsync(cancellation).ConfigureAwait(false);
+        AccountException.ThrowIf(!isAtService, AccountProblem.NotAtService);
+        return await RecoverAtServiceAsync(beginsVault: false, cancellation).ConfigureAwait(false);
+    }
+
+    private async Task<AccountState> RequireNewAsync(CancellationToken cancellation) =>
+        await FindAsync(cancellation).ConfigureAwait(false) is { Status: AccountStatus.New } state
+            ? state
+            : throw new AccountException(AccountProblem.NotNew);
+
+    private async Task<UnlockedAccount> RecoverAsync(TypedSecret secret, bool beginsVault, CancellationToken cancellation)
+    {
+        int start = _device.Start;
+        Recovery recovery = await Recovery
+            .RunAsync(_device.Custodians(start), secret, key => _device.FitsVaultAsync(key, cancellation), _device.Progress, cancellation)
+            .ConfigureAwait(false);
+        _device.RememberStart(start);
+        UnlockedAccount account = new(_device, recovery.Result.PrivateKey, RootHolder.Custodians, isFromHolder: true);
+        account.Keep(recovery);
+        return await account.BeginAsync(beginsVault, cancellation).ConfigureAwait(false);
+    }
+
+    private async Task<UnlockedAccount> RecoverAtServiceAsync(bool beginsVault, CancellationToken cancellation)
+    {
+        using TypedSecret secret = new(NewSecret.Public);
+        (RecoverResult recovered, _) = await Recovery
+            .RunAsync(_device.Service.Client, secret, key => _device.FitsVaultAsync(key, cancellation), null, cancellation)
+            .AtServiceAsync()
+            .ConfigureAwait(false);
+        UnlockedAccount account = new(_device, recovered.PrivateKey, RootHolder.Service, isFromHolder: true)
+        {
+            MayBeginVault = !VaultRoots.IsBeingReplaced(recovered),
+        };
+        account.Turns.Later(() => _device.RenewAtServiceAsync(recovered));
+        return await account.BeginAsync(beginsVault, cancellation).ConfigureAwait(false);
+    }
+
+    private async Task<UnlockedAccount> EnterWithKeyAsync(SecretBytes key, bool isFile, CancellationToken cancellation)
+    {
+        // An editor may have changed the line ends of the file, or the vault may have begun under that very spelling.
+        using SecretBytes repaired = VaultRoots.InFile(key);
+        using SecretBytes given = new(key.Span);
+        ShownKeyrings? shown = _device.HasVault ? await ShownKeyrings.AskAsync(_device.Vault, cancellation).ConfigureAwait(false) : null;
+        using SecretBytes? fitting = shown?.SpellingOfAny(given);
+        RootHolder level = VaultRoots.MadeFor(repaired.Span) ?? RootHolder.Custodians;
+        if (level == RootHolder.Custodians && await _device.LacksRecordAsync(cancellation).ConfigureAwait(false))
+        {
+            level = RootHolder.Own;
+        }
+
+        UnlockedAccount account = new(_device, fitting ?? repaired, level, isFromHolder: isFile && level == RootHolder.Own);
+        await account.BeginAsync(beginsVault: false, cancellation).ConfigureAwait(false);
+
+        // After these failures, the vault has not refused the key, and the user must decide something.
+        Exception? error = account.VaultError;
+        if (
+            error
+            is null
+                or VaultException
+                {
+                    Failure: VaultFailure.NotFound or VaultFailure.Replaced or VaultFailure.Untrustworthy or VaultFailure.AccountGone
+                }
+        )
+        {
+            return account;
+        }
+
+        await account.DisposeAsync().ConfigureAwait(false);
+        bool isOtherKey = error is AccountException or VaultException { Failure: VaultFailure.WrongRoot };
+        throw isOtherKey ? new AccountException(AccountProblem.OtherKey) : error;
+    }
+}

@@ -1,0 +1,127 @@
+using System.Collections.Immutable;
+using Custodian.Client;
+using Custodian.Vault.Unlocking;
+
+namespace Custodian.Vault;
+
+/// <summary>One user's key on one device, and their vault if the app has one. This is the class to begin with.</summary>
+/// <remarks>
+/// <code>
+/// await using CustodianAccount account = CustodianAccount.FromFiles("published", GetTokenAsync, new() { StateFolder = folderOfUser });
+/// AccountState state = await account.LookAsync();
+/// await using UnlockedAccount unlocked = await (state.Status == AccountStatus.New ? account.CreateAsync(pin) : account.UnlockAsync(pin));
+/// Show(await unlocked.AttentionAsync());
+/// await unlocked.Vault.PutAsync(file, new VaultCard("Passport", "image/jpeg"));
+/// </code>
+/// Each way in takes all steps that a safe unlocking needs. It copies keys and secrets before it returns, and zeroes its copies. A refusal
+/// is an <see cref="AccountException"/>. Servers fail with <see cref="CustodyException"/> or <see cref="VaultException"/>.
+/// </remarks>
+public sealed partial class CustodianAccount : IAsyncDisposable
+{
+    private readonly Device _device;
+
+    /// <summary>For an app that makes and disposes the clients itself. Pass none of <see cref="CustodianClient.ForRestart"/>.</summary>
+    /// <exception cref="ArgumentException">There are neither custodians nor a vault, or the service has the custodians' set_id.</exception>
+    public CustodianAccount(UserServers servers, AccountOptions? options = null) => _device = new(servers, options ?? new());
+
+    /// <summary>
+    /// Reads those of the operator's files that the folder has: <c>custodians.json</c>, <c>service.json</c>, <c>vault.json</c>,
+    /// <c>log-keys.json</c> and <c>vault-keys.json</c>. It connects to nothing yet.
+    /// </summary>
+    /// <param name="folder">Ship it with the app: whoever can change these files can take the keys of new users.</param>
+    /// <param name="token">Gives the user's access token for a node or for the vault, by its name.</param>
+    /// <param name="options">Null for the defaults.</param>
+    /// <exception cref="FormatException">The message names the file and its wrong field.</exception>
+    /// <exception cref="IOException">A file cannot be read, or the folder has neither custodians nor a vault.</exception>
+    public static CustodianAccount FromFiles(
+        string folder,
+        Func<string, CancellationToken, ValueTask<string>> token,
+        AccountOptions? options = null
+    ) => new(PublishedFiles.Read(folder, token, options ?? new()), options) { OwnsClients = true };
+
+    internal bool OwnsClients { private get; init; }
+
+    /// <summary>Says whether the user is new or locked, and at which level. It costs no attempt, and throws only if cancelled.</summary>
+    public async Task<AccountState> LookAsync(CancellationToken cancellation = default)
+    {
+        Task<AccountState> found = FindAsync(cancellation);
+        Task<ImmutableArray<KeptStart>> starts = StartsToChooseAsync(cancellation);
+        await Task.WhenAll(found, starts).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        cancellation.ThrowIfCancellationRequested();
+        try
+        {
+            // A failure at the other numbers must not keep anybody from their first key.
+            ImmutableArray<KeptStart> toChoose = starts.IsCompletedSuccessfully ? await starts.ConfigureAwait(false) : [];
+            return await found.ConfigureAwait(false) with { StartsToChoose = toChoose };
+        }
+        catch (Exception failure)
+        {
+            return new(AccountStatus.Unknown) { Error = failure };
+        }
+    }
+
+    /// <summary>The numbers under which the custodians keep a key. It costs no attempt.</summary>
+    public Task<AccountStarts> StartsAsync(CancellationToken cancellation = default) => _device.StartsAsync(cancellation);
+
+    /// <summary>
+    /// Goes on under a number that the user has picked; null takes the choice back. Never try numbers for them: a thief of the login could
+    /// have put a guess of the secret under any other.
+    /// </summary>
+    public void ChooseStart(int? number) => _device.ChosenStart = number;
+
+    /// <summary>Only then may a user of custodians call <see cref="UnlockWithServiceAsync"/>, to read and to move again.</summary>
+    public async Task<bool> IsMoveBrokenOffAsync(CancellationToken cancellation = default) =>
+        MayAskService
+        && await _device.DescribeVaultAsync(cancellation).ConfigureAwait(false) is { Keyrings.Count: > 1 }
+        && (await _device.DescribeServiceAsync(cancellation).ConfigureAwait(false)).Record is not null;
+
+    /// <summary>Waits until the nodes have given attempts back. Dispose the unlocked accounts first.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        await _device.DisposeAsync().ConfigureAwait(false);
+        UserServers owned = OwnsClients ? _device.Servers : new();
+        await (owned.Custodians?.DisposeAsync().AsTask() ?? Task.CompletedTask).ConfigureAwait(false);
+        await (owned.Service?.DisposeAsync().AsTask() ?? Task.CompletedTask).ConfigureAwait(false);
+    }
+
+    /// <summary>False if this device has seen the user at a higher level. The service could pretend that they never left.</summary>
+    private bool MayAskService => _device.Servers.Service is not null && _device.Notes.Read().Level is (null or RootHolder.Service);
+
+    /// <summary>It asks the custodians first. Somebody who has a key there must never be led to the service.</summary>
+    private async Task<AccountState> FindAsync(CancellationToken cancellation)
+    {
+        int start = _device.Start;
+        AccountDescription? kept = _device.HasCustodians
+            ? (await _device.Custodians(start).DescribeAsync(null, cancellation).ConfigureAwait(false)).Certain()
+            : null;
+        if (kept?.Record is not null)
+        {
+            return new(AccountStatus.Locked, RootHolder.Custodians, start) { Description = kept };
+        }
+
+        AccountDescription? service =
+            start == 0 && MayAskService ? await _device.DescribeServiceAsync(cancellation).ConfigureAwait(false) : null;
+        if (service is { Record: not null, IsExhausted: false })
+        {
+            return new(AccountStatus.Locked, RootHolder.Service);
+        }
+
+        // A vault that a reset has set aside is in nobody's way.
+        if (
+            await _device.DescribeVaultAsync(cancellation).ConfigureAwait(false) is { Keyrings.Count: > 0 } vault
+            && (vault.ResetMs == 0 || Moment.Of(vault.ResetMs) > _device.Vault.TimeProvider.GetUtcNow())
+        )
+        {
+            return new(AccountStatus.Locked, RootHolder.Own, start);
+        }
+
+        return new(AccountStatus.New, null, start) { MayUseService = start == 0 && service?.Record is null };
+    }
+
+    /// <summary>A new device does not know the user's number.</summary>
+    private async Task<ImmutableArray<KeptStart>> StartsToChooseAsync(CancellationToken cancellation) =>
+        _device is { HasCustodians: true, ChosenStart: null }
+        && _device.Notes.Read() is { Start: null, Level: null or RootHolder.Custodians }
+            ? Device.Kept(await _device.Custodians(0).DescribeRestartsAsync(cancellation).ConfigureAwait(false))
+            : [];
+}

@@ -1,0 +1,113 @@
+using Custodian.Client;
+using Custodian.Vault.Unlocking;
+
+namespace Custodian.Vault;
+
+// Deletes the recovery sheets and the vault, and then the key. Any other order could leave what nobody can open or delete.
+public sealed partial class UnlockedAccount
+{
+    /// <summary>The key's deletion has begun, so the custodians may no longer show it. A second call must still finish.</summary>
+    private bool _isBeingDeleted;
+
+    /// <summary>
+    /// Deletes the sheets, the vault and the key, for good. At the custodians, the user must have typed the secret. After a failure, call
+    /// it again on this object: the secret may no longer open what is left. Keys under other numbers stay.
+    /// </summary>
+    /// <returns>The sheets that missing nodes may still have. Tell the user to destroy those pages.</returns>
+    /// <exception cref="AccountException">Unless the problem is <see cref="AccountProblem.KeyStillNeeded"/>, the vault stays.</exception>
+    /// <exception cref="SeveralKeysException">The custodians keep another record. Nothing was deleted.</exception>
+    public Task<SheetRemoval> DeleteEverythingAsync(CancellationToken cancellation = default) =>
+        Turns.TakeAsync(
+            async () =>
+            {
+                VaultClient? vault = await Device.DescribeVaultAsync(cancellation).ConfigureAwait(false) is { Keyrings.Count: > 0 }
+                    ? Vault
+                    : null;
+                await RequireDeletableKeyAsync(cancellation).ConfigureAwait(false);
+
+                // Only this key can delete its sheets, so they go first.
+                SheetRemoval sheets = Device.HasCustodians
+                    ? await Device.ServersAt(0).DeleteSheetsAsync(Key, cancellation).ConfigureAwait(false)
+                    : new([], []);
+
+                // A device that remembered the vault after a crash would take its absence for an attack.
+                MayBeginVault = false;
+                Servers.Vault?.Store.Save("");
+                await (vault?.DeleteAccountAsync(cancellation) ?? Task.CompletedTask).ConfigureAwait(false);
+
+                // A later change would begin another vault, under the key that is about to go.
+                _vault?.Dispose();
+                (_vault, VaultError) = (null, Device.HasVault ? new VaultException(VaultFailure.NotFound, "the vault was deleted") : null);
+
+                // A crash here leaves the key without a vault. The user unlocks, and deletes again.
+                await DeleteKeyAsync(cancellation).ConfigureAwait(false);
+                Device.Notes.Change(_ => new());
+                Device.ChosenStart = null;
+                return sheets;
+            },
+            cancellation
+        );
+
+    /// <summary>The vault stays if the key's holder would refuse its part.</summary>
+    private async Task RequireDeletableKeyAsync(CancellationToken cancellation)
+    {
+        if (Level == RootHolder.Service)
+        {
+            await Device.DescribeServiceAsync(cancellation).ConfigureAwait(false);
+        }
+
+        if (Level != RootHolder.Custodians || _isBeingDeleted)
+        {
+            return;
+        }
+
+        SettlementReport settled = await Recovered.Settlement.ConfigureAwait(false);
+        AccountDescription kept = (await Custodians.DescribeAsync(null, cancellation).ConfigureAwait(false)).WithRecord();
+        AccountException.ThrowIf(!HasEveryAnswer(kept.Nodes), AccountProblem.NodesMissing);
+        if (kept.Record!.Id != Recovered.Record.Id || settled.Leftovers.Concat(kept.Leftovers).Any(other => other.IsHeld))
+        {
+            throw new SeveralKeysException(1, kept.Leftovers, kept.Nodes);
+        }
+    }
+
+    private async Task DeleteKeyAsync(CancellationToken cancellation)
+    {
+        if (Level == RootHolder.Own)
+        {
+            return;
+        }
+
+        // A reset may have set another vault aside, under the same key.
+        bool opensVault = Device.HasVault && await Servers.OpensVaultAsync(Key, cancellation).ConfigureAwait(false);
+        AccountException.ThrowIf(opensVault, AccountProblem.KeyStillNeeded);
+        if (Level == RootHolder.Service)
+        {
+            // A thief of the login can lock the record. Then nobody can open or delete it.
+            if (await Device.DescribeServiceAsync(cancellation).ConfigureAwait(false) is { Record: not null, IsExhausted: false })
+            {
+                await CompletelyAsync(Device.Service.DeleteAsync(null, cancellation)).AtServiceAsync().ConfigureAwait(false);
+            }
+
+            return;
+        }
+
+        _isBeingDeleted = true;
+        try
+        {
+            await CompletelyAsync(Custodians.DeleteAsync(Recovered.OwnerKey, Device.Progress, cancellation)).ConfigureAwait(false);
+        }
+        catch (RecordNotFoundException none) when (HasEveryAnswer(none.Nodes))
+        {
+            // An earlier call has deleted it, and the answers were lost.
+        }
+    }
+
+    private bool HasEveryAnswer(IReadOnlyDictionary<NodeId, NodeOutcome> nodes) =>
+        Custodians.Custodians.Participants.All(node => nodes[node.Id].Condition == NodeCondition.Answered);
+
+    private static async Task<DeleteResult> CompletelyAsync(Task<DeleteResult> deletion)
+    {
+        DeleteResult done = await deletion.ConfigureAwait(false);
+        return done.IsComplete ? done : throw new TooFewNodesException(done.Nodes.Count, done.Empty.Length, done.Nodes);
+    }
+}

@@ -1,0 +1,152 @@
+using Custodian.Client;
+using Custodian.Vault.Unlocking;
+
+namespace Custodian.Vault;
+
+// What a user who has their key can do about its secret.
+public sealed partial class UnlockedAccount
+{
+    private RecoverResult Recovered =>
+        _recovered ?? throw new AccountException(HasSecret ? AccountProblem.NeedsSecret : AccountProblem.NoSecret);
+
+    /// <summary>Has the user show that they know the secret. A wrong one costs an attempt.</summary>
+    /// <exception cref="AccountException"><see cref="AccountProblem.OtherKey"/>: the secret opens another key by now.</exception>
+    public Task ConfirmAsync(ReadOnlySpan<char> secret, CancellationToken cancellation = default) =>
+        WithSecretAsync(secret, typed => RecoverAgainAsync(typed, cancellation), cancellation);
+
+    /// <summary>Changes the secret. After a crash, the former secret or the new one unlocks, and the new one finishes the change.</summary>
+    /// <returns>Whether the change is known to be finished. If not, the user keeps both secrets until the new one has unlocked.</returns>
+    /// <exception cref="AccountException"><see cref="AccountProblem.NeedsSecret"/>: call <see cref="ConfirmAsync"/> first.</exception>
+    /// <exception cref="SeveralKeysException">Another record may hold another key. Nothing was changed.</exception>
+    public Task<bool> ChangeSecretAsync(ReadOnlySpan<char> newSecret, CancellationToken cancellation = default) =>
+        WithSecretAsync(
+            newSecret,
+            async typed =>
+            {
+                // The lower level would take the key for the user's choice, and destroy the others.
+                if (
+                    !Recovered.OtherKeys.IsEmpty
+                    || Recovered.Leftovers.Any(other => other is { IsNewer: true, Reason: LeftoverReason.NotTried })
+                )
+                {
+                    throw new SeveralKeysException(1 + Recovered.OtherKeys.Length, Recovered.Leftovers, Recovered.Nodes);
+                }
+
+                (
+                    await Custodians
+                        .ReplaceAsync(Recovered, Key.Span, typed.Span, null, Device.Progress, cancellation)
+                        .ConfigureAwait(false)
+                ).Dispose();
+                try
+                {
+                    return !(await RecoverAgainAsync(typed, cancellation).ConfigureAwait(false)).Leftovers.Any(other => other.IsHeld);
+                }
+                catch (Exception failure) when (failure is CustodyException or AccountException or OperationCanceledException)
+                {
+                    // The new secret counts by now. So this must not look as if the change had failed.
+                    return false;
+                }
+            },
+            cancellation
+        );
+
+    /// <summary>Brings the key to all present custodians, with all attempts. Whenever this breaks off, the same secret unlocks.</summary>
+    public Task RenewAsync(ReadOnlySpan<char> secret, CancellationToken cancellation = default) =>
+        WithSecretAsync(
+            secret,
+            async typed =>
+            {
+                if (!IsEndangered)
+                {
+                    await RecoverAgainAsync(typed, cancellation).ConfigureAwait(false);
+                }
+                else if (!(await Custodians.DescribeAsync(null, cancellation).ConfigureAwait(false)).WithRecord().IsExhausted)
+                {
+                    // A Confirm has arrived although its answer was lost, or an earlier renewal has.
+                    return await RecoverAgainAsync(typed, cancellation).ConfigureAwait(false);
+                }
+
+                (await Custodians.RenewAsync(Recovered, typed.Span, Device.Progress, cancellation).ConfigureAwait(false)).Dispose();
+                return await RecoverAgainAsync(typed, cancellation).ConfigureAwait(false);
+            },
+            cancellation
+        );
+
+    /// <summary>Whether <see cref="ChangeForgottenSecretAsync"/> works now. It needs every custodian.</summary>
+    public Task<bool> CanChangeForgottenSecretAsync(CancellationToken cancellation = default) =>
+        Turns.TakeAsync(
+            () => HasSecret && Device.HasVault ? Servers.CanChangeForgottenSecretAsync(Key, cancellation) : Task.FromResult(false),
+            cancellation
+        );
+
+    /// <summary>Gives the key a new secret without the former one, which ends. It also cures a key that has no attempts left.</summary>
+    /// <exception cref="AccountException"><see cref="AccountProblem.NeedsFreshStart"/>: no vault has the record's owner key.</exception>
+    public Task ChangeForgottenSecretAsync(ReadOnlySpan<char> newSecret, CancellationToken cancellation = default) =>
+        WithSecretAsync(
+            newSecret,
+            async typed =>
+            {
+                AccountException.ThrowIf(!HasSecret, AccountProblem.NoSecret);
+                AccountException.ThrowIf(!Device.HasVault, AccountProblem.NeedsFreshStart);
+                try
+                {
+                    if (await Servers.ChangeForgottenSecretAsync(Key, typed.Memory, cancellation).ConfigureAwait(false) is { } recovered)
+                    {
+                        Keep(new(recovered, IsEndangered: false));
+                    }
+                }
+                catch (OwnerKeyRejectedException none)
+                {
+                    throw new AccountException(AccountProblem.NeedsFreshStart, none);
+                }
+
+                Device.RememberStart(_start);
+                return true;
+            },
+            cancellation
+        );
+
+    /// <summary>
+    /// Has the custodians keep the same key a second time, under a new secret, and under this number or the lowest free one. The former
+    /// record and its secret stay. A crash before the enrolment leaves nothing. After it, the new secret unlocks under that number.
+    /// </summary>
+    /// <returns>The number. Tell the user: a new device asks for it.</returns>
+    public Task<int> FreshStartAsync(ReadOnlySpan<char> newSecret, int? number = null, CancellationToken cancellation = default) =>
+        WithSecretAsync(
+            newSecret,
+            async typed =>
+            {
+                // Custodians would add nothing to a key that the service knows, and would lower the level of one that only the user has.
+                AccountException.ThrowIf(!HasSecret, AccountProblem.NoSecret);
+                number ??= (await Device.StartsAsync(cancellation).ConfigureAwait(false)).Free.Cast<int?>().FirstOrDefault();
+                int start = number ?? throw new AccountException(AccountProblem.NoFreeStart);
+                await Device.EnrolAsync(start, Key, typed, cancellation).ConfigureAwait(false);
+                _recovered?.Dispose();
+                (_start, _recovered, Level, _isFromHolder, IsEndangered) = (start, null, RootHolder.Custodians, false, false);
+                await RecoverAgainAsync(typed, cancellation).ConfigureAwait(false);
+                return start;
+            },
+            cancellation
+        );
+
+    private Task<T> WithSecretAsync<T>(ReadOnlySpan<char> secret, Func<TypedSecret, Task<T>> step, CancellationToken cancellation) =>
+        TypedSecret.UseAsync(secret, typed => Turns.TakeAsync(() => step(typed), cancellation));
+
+    /// <summary>Recovers the key that this device has. Another device may have put another key under this secret.</summary>
+    private async Task<SettlementReport> RecoverAgainAsync(TypedSecret secret, CancellationToken cancellation)
+    {
+        Recovery recovery = await Recovery
+            .RunAsync(Custodians, secret, key => Task.FromResult(key.FixedTimeEquals(Key)), Device.Progress, cancellation)
+            .ConfigureAwait(false);
+        SettlementReport settled = await recovery.Result.Settlement.ConfigureAwait(false);
+        if (!recovery.Result.PrivateKey.FixedTimeEquals(Key))
+        {
+            recovery.Result.Dispose();
+            throw new AccountException(AccountProblem.OtherKey);
+        }
+
+        Keep(recovery);
+        Device.RememberStart(_start);
+        return settled;
+    }
+}

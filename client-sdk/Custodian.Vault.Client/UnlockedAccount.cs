@@ -1,0 +1,221 @@
+using Custodian.Client;
+using Custodian.Vault.Unlocking;
+
+namespace Custodian.Vault;
+
+/// <summary>An account whose key is back. Show <see cref="AttentionAsync"/> after unlocking, and dispose the account to lock it.</summary>
+/// <remarks>
+/// Its methods and its steps in the background take turns, so a question of a walk must not wait for one. Whoever holds this object can
+/// make any change. So if it has been unlocked for a while, call <see cref="ConfirmAsync"/> first.
+/// </remarks>
+public sealed partial class UnlockedAccount : IAsyncDisposable
+{
+    private VaultClient? _vault;
+    private int _start;
+
+    /// <summary>The last recovery from the custodians, if the user has typed the secret.</summary>
+    private RecoverResult? _recovered;
+
+    /// <summary>A sheet or a spare file does not show that the level's holder still has the key.</summary>
+    private bool _isFromHolder;
+
+    internal UnlockedAccount(Device device, SecretBytes key, RootHolder level, bool isFromHolder)
+    {
+        (Device, _start, Level, _isFromHolder) = (device, device.Start, level, isFromHolder);
+        (Key, Sheets, Notices) = (new(key.Span), new(this), new(this));
+    }
+
+    /// <summary>The user's key. Do not dispose it: <see cref="ReplaceKeyAsync"/> and <see cref="DisposeAsync"/> do.</summary>
+    public SecretBytes Key { get; private set; }
+
+    /// <summary>Who keeps the key.</summary>
+    public RootHolder Level { get; private set; }
+
+    /// <summary>
+    /// The open vault; it throws the <see cref="VaultError"/> if there is one. The account disposes it, and has another client after
+    /// <see cref="ReplaceKeyAsync"/>.
+    /// </summary>
+    public VaultClient Vault => _vault ?? throw VaultError ?? new InvalidOperationException("the account has no vault");
+
+    /// <summary>Why the vault is not open. <see cref="AttentionAsync"/> names the next step.</summary>
+    public Exception? VaultError { get; private set; }
+
+    /// <summary>The user's recovery sheets.</summary>
+    public AccountSheets Sheets { get; }
+
+    /// <summary>The addresses for warnings.</summary>
+    public AccountNotices Notices { get; }
+
+    /// <summary>The custodians' record, if the user has typed its secret.</summary>
+    public RecordSummary? Record => _recovered?.Record;
+
+    /// <summary>Whether custodians keep this key under a secret, or should.</summary>
+    public bool HasSecret =>
+        Device.HasCustodians && (Level == RootHolder.Custodians || VaultRoots.MadeFor(Key.Span) == RootHolder.Custodians);
+
+    /// <summary>Whether <see cref="BelieveVaultAsync"/> would begin a vault if there is none.</summary>
+    public bool MayBeginVault { get; internal set; }
+
+    /// <summary>The custodians have not given the last attempt back. Do not dispose the account before <see cref="RenewAsync"/>.</summary>
+    public bool IsEndangered { get; private set; }
+
+    /// <summary>The lower level under the user's number, such as for the history. It lacks the account's guards.</summary>
+    public UserServers Servers => Device.ServersAt(_start);
+
+    internal Turns Turns { get; } = new();
+
+    internal Device Device { get; }
+
+    private CustodianClient Custodians => Device.Custodians(_start);
+
+    /// <summary>Waits for the steps in the background: the settlement, the owner key, the passes, and the service's records.</summary>
+    public Task IdleAsync(CancellationToken cancellation = default) => Turns.TakeAsync(() => Task.CompletedTask, cancellation);
+
+    /// <summary>All that the user must know, the most urgent entry first. It waits for slow servers, and costs no attempt.</summary>
+    public Task<IReadOnlyList<Attention>> AttentionAsync(CancellationToken cancellation = default) =>
+        Turns.TakeAsync(
+            async () =>
+            {
+                SettlementReport? settled = _recovered is null ? null : await _recovered.Settlement.ConfigureAwait(false);
+                bool asksForKey = Device.HasCustodians && Level != RootHolder.Service;
+                AccountDescription? kept = asksForKey ? await Custodians.DescribeAsync(null, cancellation).ConfigureAwait(false) : null;
+                SheetOverview? sheets = Device.HasCustodians
+                    ? await Device.ServersAt(0).SheetsAsync(Key, cancellation).ConfigureAwait(false)
+                    : null;
+                Task refreshed = _vault?.RefreshAsync(cancellation) ?? Task.CompletedTask;
+                await refreshed.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                cancellation.ThrowIfCancellationRequested();
+                bool couldHideClaim = sheets is not null && sheets.Silent.Length >= Custodians.Custodians.MinThreshold;
+
+                // A recovery gives the attempts back, so only it remembers those before it.
+                IReadOnlyDictionary<NodeId, int>?[] attempts = HasSecret
+                    ? [_recovered?.ForeignAttempts, settled?.ForeignAttempts, kept?.ForeignAttempts]
+                    : [];
+                AccountFindings found = new(Level, HasSecret, IsEndangered, MayBeginVault)
+                {
+                    IsTheftUnfinished = await FindTheftAsync(cancellation).ConfigureAwait(false),
+                    Custody = kept is null ? null : (kept, [.. Custodians.Custodians.Participants.Select(node => node.Id)]),
+                    ForeignAttempts = attempts.SelectMany(counts => counts?.Values ?? []).Append(0).Max(),
+                    Faulty = settled?.Faulty ?? [],
+                    Sheets = sheets?.Sheets ?? [],
+                    Vault = _vault is { } open
+                        ? new(open.ResetTime, open.IsPaused, open.IsRootChanging, open.HasFormerKeys, open.IsFromBeforeNewKey)
+                        : default,
+                    VaultError = VaultError,
+                    LacksAnswers = couldHideClaim || !refreshed.IsCompletedSuccessfully,
+                };
+                return AttentionRule.List(found);
+            },
+            cancellation
+        );
+
+    /// <summary>Tries to open the vault again, with the key that is back.</summary>
+    public Task OpenVaultAsync(CancellationToken cancellation = default) =>
+        Turns.TakeAsync(() => OpenAsync(options => VaultClient.OpenAsync(Key.Memory, options, cancellation)), cancellation);
+
+    /// <summary>
+    /// Takes the vault's word for a vault that is gone or shows older data, and begins one if there is none. Call it only if the user
+    /// expects that, such as after a restore that the operator has confirmed. Then show them <see cref="VaultClient.Lost"/>.
+    /// </summary>
+    public Task BelieveVaultAsync(CancellationToken cancellation = default) =>
+        Turns.TakeAsync(
+            () =>
+                OpenAsync(options =>
+                    VaultClient.OpenAsync(Key.Memory, options with { DiscardStore = true, CreateAccount = MayBeginVault }, cancellation)
+                ),
+            cancellation
+        );
+
+    /// <summary>Ends a reset that somebody has asked for, or brings back the vault that it has set aside.</summary>
+    public Task UndoResetAsync(CancellationToken cancellation = default) =>
+        Turns.TakeAsync(
+            async () =>
+            {
+                if (_vault is null)
+                {
+                    bool isRecovered = _recovered is null ? _isFromHolder : !VaultRoots.IsBeingReplaced(_recovered);
+                    await OpenAsync(options => VaultClient.UndoResetAsync(Key.Memory, options, isRecovered, cancellation))
+                        .ConfigureAwait(false);
+                    return;
+                }
+
+                // The key may have been back for hours, so it must not decide between two roots.
+                (
+                    await VaultClient.UndoResetAsync(Key.Memory, Device.Vault, isRecovered: false, cancellation).ConfigureAwait(false)
+                ).Dispose();
+                await _vault.RefreshAsync(cancellation).ConfigureAwait(false);
+            },
+            cancellation
+        );
+
+    /// <summary>Waits for the calls that run and the steps in the background. Then zeroes the keys, and closes the vault.</summary>
+    public async ValueTask DisposeAsync() => await Turns.CloseAsync(DropKeys).ConfigureAwait(false);
+
+    /// <summary>The first turn. A new user waits for the owner key: they may forget their secret before they type it again.</summary>
+    internal async Task<UnlockedAccount> BeginAsync(bool beginsVault, CancellationToken cancellation)
+    {
+        await Turns.TakeAsync(() => TryOpenAsync(beginsVault, cancellation), CancellationToken.None).ConfigureAwait(false);
+        await (beginsVault ? IdleAsync(CancellationToken.None) : Task.CompletedTask).ConfigureAwait(false);
+        return this;
+    }
+
+    /// <summary>Goes on with a recovery of this same key, and takes it over.</summary>
+    internal void Keep(Recovery recovery)
+    {
+        _recovered?.Dispose();
+        (_recovered, IsEndangered) = recovery;
+        (Level, _isFromHolder, MayBeginVault) = (RootHolder.Custodians, true, VaultRoots.MayBeginVault(_recovered));
+        Turns.Later(() => recovery.Result.Settlement);
+        Turns.Later(KeepOwnerKeyAsync);
+    }
+
+    /// <summary>A vault that does not open must not cost the key, so it throws nothing.</summary>
+    private async Task TryOpenAsync(bool beginsVault, CancellationToken cancellation)
+    {
+        if (!Device.HasVault)
+        {
+            Turns.Later(TidySheetsAsync);
+            return;
+        }
+
+        await OpenAsync(options =>
+                VaultClient.OpenAsync(Key.Memory, options with { CreateAccount = beginsVault && MayBeginVault }, cancellation)
+            )
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    private async Task OpenAsync(Func<VaultOptions, Task<VaultClient>> open)
+    {
+        VaultOptions options = Device.Vault with { CreateAccount = false, IsKeyHeldByPlatform = Level == RootHolder.Service };
+        using VaultClient? former = _vault;
+        try
+        {
+            AccountException.ThrowIf(Key.Length < Keyring.MinRootSize, AccountProblem.ShortKey);
+            (_vault, VaultError) = (await open(options).ConfigureAwait(false), null);
+        }
+        catch (Exception failure)
+        {
+            (_vault, VaultError) = (null, failure);
+            throw;
+        }
+
+        // A move that is not finished may still be undone.
+        Device.Notes.Change(notes => _vault.HasFormerKeys ? notes : notes with { Level = Level });
+        Turns.Later(KeepOwnerKeyAsync);
+        Turns.Later(TidySheetsAsync);
+        Turns.Later(DestroyAtServiceAsync);
+    }
+
+    private Task KeepOwnerKeyAsync() =>
+        _recovered is null ? Task.CompletedTask : _vault?.KeepOwnerKeyAsync(_recovered) ?? Task.CompletedTask;
+
+    private Task TidySheetsAsync() => Device.HasCustodians ? Sheets.TidyAsync(CancellationToken.None) : Task.CompletedTask;
+
+    private void DropKeys()
+    {
+        Key.Dispose();
+        _recovered?.Dispose();
+        _vault?.Dispose();
+        (_recovered, _vault, VaultError) = (null, null, new ObjectDisposedException(nameof(UnlockedAccount)));
+    }
+}

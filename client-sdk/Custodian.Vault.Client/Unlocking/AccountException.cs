@@ -1,0 +1,98 @@
+using Custodian.Client;
+
+namespace Custodian.Vault;
+
+/// <summary>Why an account refuses a step. More may be added.</summary>
+public enum AccountProblem
+{
+    /// <summary>The user has a key or a vault already.</summary>
+    NotNew,
+
+    /// <summary>This is another key than that of the user's vault or account.</summary>
+    OtherKey,
+
+    /// <summary>A key of fewer than 32 bytes opens no vault.</summary>
+    ShortKey,
+
+    /// <summary>This sheet is not the user's own, or its key does not open their vault.</summary>
+    OtherSheet,
+
+    /// <summary>The service must not keep or give this user's key.</summary>
+    NotAtService,
+
+    /// <summary>The service's nodes failed.</summary>
+    ServiceFails,
+
+    /// <summary>This key has no secret.</summary>
+    NoSecret,
+
+    /// <summary>This needs the user's secret.</summary>
+    NeedsSecret,
+
+    /// <summary>The vault cannot change this secret.</summary>
+    NeedsFreshStart,
+
+    /// <summary>The custodians keep a key under every number.</summary>
+    NoFreeStart,
+
+    /// <summary>A deletion needs every custodian.</summary>
+    NodesMissing,
+
+    /// <summary>The key stays, because it opens a vault that a reset has set aside.</summary>
+    KeyStillNeeded,
+}
+
+/// <summary>An account refuses a step. Servers fail with <see cref="CustodyException"/> or <see cref="VaultException"/>.</summary>
+public sealed class AccountException : Exception
+{
+    internal AccountException(AccountProblem problem, Exception? cause = null)
+        : base(Explain(problem), cause) => Problem = problem;
+
+    /// <summary>What is in the way.</summary>
+    public AccountProblem Problem { get; }
+
+    internal static void ThrowIf(bool isRefused, AccountProblem problem)
+    {
+        if (isRefused)
+        {
+            throw new AccountException(problem);
+        }
+    }
+
+    /// <summary>A user of the service has no custodians and no secret, so an app must not take its failures for theirs.</summary>
+    internal static Exception OfService(CustodyException failure) =>
+        failure is TokenRejectedException ? failure : new AccountException(AccountProblem.ServiceFails, failure);
+
+    private static string Explain(AccountProblem problem) =>
+        problem switch
+        {
+            AccountProblem.NotNew => "the user has a key or a vault already; unlock it",
+            AccountProblem.OtherKey => "this is another key than that of the user's vault or account",
+            AccountProblem.ShortKey => "a key of fewer than 32 bytes opens no vault",
+            AccountProblem.OtherSheet => "this sheet is not the user's own, or its key does not open their vault",
+            AccountProblem.NotAtService => "the service must not keep or give this user's key",
+            AccountProblem.ServiceFails => "the service's nodes failed; the inner exception says how",
+            AccountProblem.NoSecret => "this key has no secret; to give the user one, call ReplaceKeyAsync with the goal Move",
+            AccountProblem.NeedsSecret => "this needs the user's secret; call ConfirmAsync first",
+            AccountProblem.NeedsFreshStart => "the vault cannot change this secret; offer the user FreshStartAsync",
+            AccountProblem.NoFreeStart => "the custodians keep a key under every number",
+            AccountProblem.NodesMissing => "a deletion needs every custodian; nothing was deleted",
+            _ => "the key stays, because it opens a vault that a reset has set aside",
+        };
+}
+
+internal static class ServiceFailures
+{
+    /// <inheritdoc cref="AccountException.OfService"/>
+    internal static async Task<T> AtServiceAsync<T>(this Task<T> call)
+    {
+        try
+        {
+            return await call.ConfigureAwait(false);
+        }
+        catch (CustodyException failure) when (failure is not TokenRejectedException)
+        {
+            throw AccountException.OfService(failure);
+        }
+    }
+}

@@ -1,0 +1,26 @@
+using Custodian.Client;
+using Custodian.Client.Files;
+
+namespace Custodian.Vault;
+
+/// <summary>The settings of a <see cref="CustodianAccount"/>.</summary>
+public sealed class AccountOptions
+{
+    /// <summary>
+    /// A folder for what the device remembers; give each user another one. It gets the account's notes, and with
+    /// <see cref="CustodianAccount.FromFiles"/> also the attempts and the vault's store. Default null: in memory.
+    /// </summary>
+    public string? StateFolder { get; init; }
+
+    /// <summary>Whether a new secret may be weak. Default false, whatever the options of the custodians' client say.</summary>
+    public bool AllowWeakSecret { get; init; }
+
+    /// <summary>Changes the settings for the nodes that <see cref="CustodianAccount.FromFiles"/> has made, such as the audience.</summary>
+    public Action<CustodianClientOptions>? ConfigureNodes { get; init; }
+
+    /// <summary>The same for the vault.</summary>
+    public Func<VaultOptions, VaultOptions>? ConfigureVault { get; init; }
+
+    internal IVaultStore Store(string name) =>
+        StateFolder is null ? new MemoryVaultStore() : new FileVaultStore(Path.Combine(OwnerFile.MakeFolder(StateFolder), name));
+}

@@ -1,0 +1,46 @@
+using Custodian.Client;
+
+namespace Custodian.Vault;
+
+/// <summary>The user's recovery sheets. The account keeps the vault's passes in step with them. A node that fails throws nothing.</summary>
+public sealed class AccountSheets
+{
+    private readonly UnlockedAccount _account;
+
+    internal AccountSheets(UnlockedAccount account) => _account = account;
+
+    private UserServers Servers => _account.Device.ServersAt(0, withService: _account.Level == RootHolder.Service);
+
+    /// <summary>Lists them. It also repairs the passes, and deletes what is left of sheets that were never finished.</summary>
+    public Task<SheetOverview> ListAsync(CancellationToken cancellation = default) =>
+        _account.Turns.TakeAsync(() => TidyAsync(cancellation), cancellation);
+
+    /// <inheritdoc cref="UserServers.BeginSheetAsync" path="/*[not(@name='root')]"/>
+    public Task<UserSheetDraft> BeginAsync(
+        SheetOptions options,
+        AddressChange? addresses = null,
+        CancellationToken cancellation = default
+    ) =>
+        _account.Turns.TakeAsync(
+            () =>
+                _account.VaultError is { } closed ? throw closed : Servers.BeginSheetAsync(_account.Key, options, addresses, cancellation),
+            cancellation
+        );
+
+    /// <summary>Ends a claim, and refuses further ones. If the result is not complete, call this again.</summary>
+    public Task<UserSheetChange> StopAsync(SheetSummary sheet, CancellationToken cancellation = default) =>
+        _account.Turns.TakeAsync(() => Servers.StopSheetAsync(sheet, _account.Key, cancellation), cancellation);
+
+    /// <summary>Lets a stopped sheet be claimed again.</summary>
+    public Task<UserSheetChange> ResumeAsync(SheetSummary sheet, CancellationToken cancellation = default) =>
+        _account.Turns.TakeAsync(() => Servers.ResumeSheetAsync(sheet, _account.Key, cancellation), cancellation);
+
+    /// <inheritdoc cref="UserServers.DeleteSheetAsync" path="/*[not(@name='root')]"/>
+    public Task<UserSheetChange> DeleteAsync(SheetSummary sheet, CancellationToken cancellation = default) =>
+        _account.Turns.TakeAsync(() => Servers.DeleteSheetAsync(sheet, _account.Key, cancellation), cancellation);
+
+    internal async Task<SheetOverview> TidyAsync(CancellationToken cancellation) =>
+        _account.VaultError is not null || await _account.FindTheftAsync(cancellation).ConfigureAwait(false)
+            ? await Servers.SheetsAsync(_account.Key, cancellation).ConfigureAwait(false)
+            : (await Servers.TidySheetsAsync(_account.Key, cancellation).ConfigureAwait(false)).Overview;
+}

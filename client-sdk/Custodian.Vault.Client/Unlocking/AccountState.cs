@@ -1,0 +1,42 @@
+using System.Collections.Immutable;
+using Custodian.Client;
+
+namespace Custodian.Vault;
+
+/// <summary>Where a user stands before unlocking (keys.md section 4).</summary>
+public enum AccountStatus
+{
+    /// <summary>A server did not say what it holds. Never treat the user as new.</summary>
+    Unknown,
+
+    /// <summary>The user has neither a key nor a vault.</summary>
+    New,
+
+    /// <summary>The user has a key. The level says what unlocks it.</summary>
+    Locked,
+}
+
+/// <summary>The result of <see cref="CustodianAccount.LookAsync"/>.</summary>
+/// <param name="Status">Whether the user is new.</param>
+/// <param name="Level">If locked: who keeps the key. So the user needs their secret, only their login, or their key file.</param>
+/// <param name="Start">The number of the fresh start that this state is about, or 0.</param>
+public sealed record AccountState(AccountStatus Status, RootHolder? Level = null, int Start = 0)
+{
+    /// <summary>At the custodians: the attempts that are left, the delay, and attempts from elsewhere.</summary>
+    public AccountDescription? Description { get; init; }
+
+    /// <summary>If new: false after a fresh start, and if the service keeps a locked key.</summary>
+    public bool MayUseService { get; init; }
+
+    /// <summary>If unknown: the failure.</summary>
+    public Exception? Error { get; init; }
+
+    /// <summary>The fresh starts, if this device must ask for the number. See <see cref="CustodianAccount.ChooseStart"/>.</summary>
+    public ImmutableArray<KeptStart> StartsToChoose { get; init; } = [];
+}
+
+/// <summary>A key at the custodians. The first has the number 0. Its date is the claim of the device that stored it.</summary>
+public sealed record KeptStart(int Number, DateTimeOffset? Created);
+
+/// <summary>This device's number, the keys that the custodians keep, and the numbers under which they keep nothing.</summary>
+public sealed record AccountStarts(int Present, ImmutableArray<KeptStart> Kept, ImmutableArray<int> Free);

@@ -1,0 +1,115 @@
+using Custodian.Client;
+
+namespace Custodian.Vault;
+
+/// <summary>What the user must know, from the most urgent to the least. More may be added.</summary>
+public enum AttentionKind
+{
+    /// <summary>No secret would bring the key back. This device may have the only copy.</summary>
+    KeyNotKept,
+
+    /// <summary>Somebody has claimed the sheet.</summary>
+    Claim,
+
+    /// <summary>Somebody has asked the vault for a reset. It sets the vault aside at the time.</summary>
+    Reset,
+
+    /// <summary>Somebody opened the sheet at the time, and may have the key.</summary>
+    SheetOpened,
+
+    /// <summary>The vault did not open, because of the error.</summary>
+    VaultClosed,
+
+    /// <summary>The vault is from before the user's new key: a restored backup, or a forgery. Let the user check the items first.</summary>
+    BeforeNewKey,
+
+    /// <summary>A walk to a new key has begun, and is not finished.</summary>
+    UnfinishedWalk,
+
+    /// <summary>So many attempts came from other devices. Somebody may be guessing.</summary>
+    UnknownAttempts,
+
+    /// <summary>The custodians keep a second key, whose secret can replace or delete this one.</summary>
+    Leftover,
+
+    /// <summary>The custodians still keep a key, although only the user should have one.</summary>
+    FormerKey,
+
+    /// <summary>These nodes gave false answers.</summary>
+    FaultyNodes,
+
+    /// <summary>These nodes lack the key, or have retired.</summary>
+    RenewalDue,
+
+    /// <summary>The sheet has lost custodians.</summary>
+    SheetWorn,
+
+    /// <summary>Nobody can read the user's shares until the next change of the vault.</summary>
+    SharingPaused,
+
+    /// <summary>Servers did not answer, so the list may lack entries.</summary>
+    Unchecked,
+}
+
+/// <summary>The step that helps. More may be added.</summary>
+public enum NextStep
+{
+    /// <summary>Call <see cref="UnlockedAccount.RenewAsync"/>.</summary>
+    Renew,
+
+    /// <summary>Call <see cref="UnlockedAccount.ChangeForgottenSecretAsync"/>.</summary>
+    ChangeForgottenSecret,
+
+    /// <summary>Call <see cref="AccountSheets.StopAsync"/>.</summary>
+    StopSheet,
+
+    /// <summary>Print a new sheet, and delete this one.</summary>
+    ReplaceSheet,
+
+    /// <summary>Call <see cref="UnlockedAccount.UndoResetAsync"/>.</summary>
+    UndoReset,
+
+    /// <summary>Call <see cref="UnlockedAccount.OpenVaultAsync"/>.</summary>
+    OpenVault,
+
+    /// <summary>If the user expects this, call <see cref="UnlockedAccount.BelieveVaultAsync"/>.</summary>
+    BelieveVault,
+
+    /// <summary>Call <see cref="CustodianAccount.UnlockWithKeyAsync"/> with the vault's key.</summary>
+    UnlockWithKey,
+
+    /// <summary>Call <see cref="UnlockedAccount.ReplaceKeyAsync"/> with <see cref="NewKeyGoal.Theft"/>.</summary>
+    ReplaceKey,
+
+    /// <summary>Call <see cref="UnlockedAccount.ReplaceKeyAsync"/> with <see cref="NewKeyGoal.Finish"/>.</summary>
+    FinishWalk,
+
+    /// <summary>Call <see cref="UnlockedAccount.ConfirmAsync"/> with the secret that the user chose last.</summary>
+    Confirm,
+
+    /// <summary>Call <see cref="UnlockedAccount.DestroyFormerKeyAsync"/>.</summary>
+    DestroyFormerKey,
+
+    /// <summary>Show <see cref="CustodianClient.HistoryAsync"/>.</summary>
+    CheckHistory,
+
+    /// <summary>Show <see cref="VaultClient.Shares"/>.</summary>
+    CheckShares,
+
+    /// <summary>Only the operator can help.</summary>
+    TellOperator,
+
+    /// <summary>Call <see cref="UnlockedAccount.AttentionAsync"/> again later.</summary>
+    AskAgain,
+}
+
+/// <summary>One entry of <see cref="UnlockedAccount.AttentionAsync"/>. Its kind says which of the other values it has.</summary>
+public sealed record Attention(
+    AttentionKind Kind,
+    NextStep Next,
+    SheetSummary? Sheet = null,
+    DateTimeOffset? Time = null,
+    int? Count = null,
+    IReadOnlyList<NodeId>? Nodes = null,
+    Exception? Error = null
+);

@@ -1,0 +1,111 @@
+using Custodian.Client;
+using static Custodian.Vault.AttentionKind;
+
+namespace Custodian.Vault.Unlocking;
+
+/// <summary>The members of <see cref="VaultClient"/> with these names. All are false without an open vault.</summary>
+internal readonly record struct VaultFindings(
+    DateTimeOffset? ResetTime = null,
+    bool IsPaused = false,
+    bool IsRootChanging = false,
+    bool HasFormerKeys = false,
+    bool IsFromBeforeNewKey = false
+);
+
+/// <summary>All that <see cref="AttentionRule"/> knows.</summary>
+/// <remarks>
+/// <c>Custody</c> is what the custodians show now, with the nodes that have not retired; null if they were not asked. <c>LacksAnswers</c>
+/// says that the vault, or enough nodes to hide a claim, did not answer.
+/// </remarks>
+internal sealed record AccountFindings(RootHolder Level, bool HasSecret, bool IsEndangered = false, bool MayBeginVault = false)
+{
+    internal bool IsTheftUnfinished { get; init; }
+
+    internal (AccountDescription Kept, NodeId[] Participants)? Custody { get; init; }
+
+    internal int ForeignAttempts { get; init; }
+
+    internal IReadOnlyList<NodeId> Faulty { get; init; } = [];
+
+    internal IReadOnlyList<SheetSummary> Sheets { get; init; } = [];
+
+    internal VaultFindings Vault { get; init; }
+
+    internal Exception? VaultError { get; init; }
+
+    internal bool LacksAnswers { get; init; }
+}
+
+/// <summary>What the user must know about an unlocked account, and what helps. Pure.</summary>
+internal static class AttentionRule
+{
+    internal static IReadOnlyList<Attention> List(AccountFindings found)
+    {
+        Attention? walk = OfWalk(found);
+        Attention?[] all =
+        [
+            walk,
+            found.Custody is var (kept, participants) ? OfCustody(found, kept, participants, isWalking: walk is not null) : null,
+            .. found.Sheets.SelectMany(OfSheet),
+            found.ForeignAttempts > 0 ? new(UnknownAttempts, NextStep.CheckHistory, Count: found.ForeignAttempts) : null,
+            found.Faulty.Count > 0 ? new(FaultyNodes, NextStep.TellOperator, Nodes: found.Faulty) : null,
+            found.VaultError is { } error ? new(VaultClosed, StepForVault(error, found.MayBeginVault), Error: error) : null,
+            found.Vault.ResetTime is { } time ? new(Reset, NextStep.UndoReset, Time: time) : null,
+            // During a walk, the pause comes from locking the thief out.
+            found.Vault.IsPaused && walk is null
+                ? new(SharingPaused, NextStep.CheckShares)
+                : null,
+            found.LacksAnswers || found.Custody?.Kept.Doubt is not null ? new(Unchecked, NextStep.AskAgain) : null,
+        ];
+        return [.. all.OfType<Attention>().OrderBy(entry => entry.Kind)];
+    }
+
+    private static Attention? OfWalk(AccountFindings found) =>
+        found switch
+        {
+            { Vault.IsFromBeforeNewKey: true } => new(BeforeNewKey, NextStep.FinishWalk),
+            { Vault.HasFormerKeys: true } => new(UnfinishedWalk, NextStep.FinishWalk),
+            { IsTheftUnfinished: true } or { Vault.IsRootChanging: true } => new(UnfinishedWalk, NextStep.ReplaceKey),
+            _ => null,
+        };
+
+    /// <summary>Only the first thing to do. A renewal needs a record that stands alone, and a walk ends with one.</summary>
+    private static Attention? OfCustody(AccountFindings found, AccountDescription kept, NodeId[] participants, bool isWalking)
+    {
+        bool isLost = kept.Record is null || kept.IsExhausted;
+        NodeId[] gaps = [.. kept.MissingAt.Union(kept.Record?.Participants.Except(participants) ?? [])];
+        return found switch
+        {
+            { IsEndangered: true } when isLost => new(KeyNotKept, NextStep.Renew),
+            _ when kept.Doubt is not null => null,
+            { HasSecret: true } when isLost => new(KeyNotKept, NextStep.ChangeForgottenSecret),
+            _ when isLost || isWalking => null,
+            { Level: RootHolder.Own } => new(FormerKey, NextStep.DestroyFormerKey),
+            _ when kept.Leftovers.Any(other => other.IsHeld) => new(Leftover, NextStep.Confirm),
+            _ when gaps.Length > 0 => new(RenewalDue, NextStep.Renew, Nodes: gaps),
+            _ => null,
+        };
+    }
+
+    /// <summary>A claim counts also for a sheet of another key, which may open a former vault.</summary>
+    private static Attention?[] OfSheet(SheetSummary sheet) =>
+        [
+            sheet.State is SheetState.Waiting or SheetState.Open ? new(Claim, NextStep.StopSheet, sheet) : null,
+            sheet is { HoldsKey: true, OpenedByHolder: { } time } ? new(SheetOpened, NextStep.ReplaceKey, sheet, time) : null,
+            sheet is { HoldsKey: true, State: not SheetState.Deleted } && (sheet.ShouldBeReplaced || sheet.CannotBeHeld)
+                ? new(SheetWorn, NextStep.ReplaceSheet, sheet)
+                : null,
+        ];
+
+    private static NextStep StepForVault(Exception error, bool mayBeginVault) =>
+        error switch
+        {
+            VaultException { Failure: VaultFailure.Replaced } => NextStep.UndoReset,
+            VaultException { Failure: VaultFailure.WrongRoot } or AccountException => NextStep.UnlockWithKey,
+            VaultException { Failure: VaultFailure.NotFound or VaultFailure.AccountGone } when mayBeginVault => NextStep.BelieveVault,
+            VaultException { LacksChanges: true } => NextStep.BelieveVault,
+            VaultException { Failure: VaultFailure.NotFound or VaultFailure.AccountGone or VaultFailure.Untrustworthy } =>
+                NextStep.TellOperator,
+            _ => NextStep.OpenVault,
+        };
+}

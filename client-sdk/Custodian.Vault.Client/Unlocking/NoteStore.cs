@@ -1,0 +1,50 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace Custodian.Vault.Unlocking;
+
+/// <summary>What a device remembers of one user. Nothing in it is secret.</summary>
+/// <param name="Level">The level at which the vault was last open. Without it, a service could pretend that the user never left it.</param>
+/// <param name="Start">The number of the fresh start that the user uses, or 0.</param>
+/// <param name="Stolen">Names the keys that the user has reported as stolen: the vault's invitation, or the record's id.</param>
+internal sealed record Notes(RootHolder? Level = null, int? Start = null, string? Stolen = null);
+
+[JsonSerializable(typeof(Notes))]
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]
+internal sealed partial class NotesJson : JsonSerializerContext;
+
+/// <summary>Keeps the notes as one text. A damaged text counts as none, as on a new device.</summary>
+internal sealed class NoteStore(IVaultStore store)
+{
+    private readonly Lock _lock = new();
+
+    /// <summary>A device that cannot store its notes must still go on with them.</summary>
+    private volatile Notes? _unsaved;
+
+    internal Notes Read()
+    {
+        try
+        {
+            Notes? notes = _unsaved ?? JsonSerializer.Deserialize(store.Load() ?? "{}", NotesJson.Default.Notes);
+            return notes is { Start: null or (>= 0 and <= SetId.MaxStartOvers) } ? notes : new();
+        }
+        catch (Exception damage) when (damage is JsonException or IOException or UnauthorizedAccessException)
+        {
+            return new();
+        }
+    }
+
+    internal void Change(Func<Notes, Notes> change)
+    {
+        using Lock.Scope held = _lock.EnterScope();
+        try
+        {
+            store.Save(JsonSerializer.Serialize(_unsaved = change(Read()), NotesJson.Default.Notes));
+            _unsaved = null;
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            // The next change tries again.
+        }
+    }
+}

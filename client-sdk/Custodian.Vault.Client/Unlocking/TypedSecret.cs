@@ -1,0 +1,23 @@
+namespace Custodian.Vault.Unlocking;
+
+/// <summary>A copy of what the user has typed, for work that awaits. It is pinned, and <see cref="Dispose"/> zeroes it.</summary>
+internal sealed class TypedSecret : IDisposable
+{
+    private readonly char[] _text;
+
+    internal TypedSecret(ReadOnlySpan<char> text) => text.CopyTo(_text = GC.AllocateArray<char>(text.Length, pinned: true));
+
+    internal ReadOnlyMemory<char> Memory => _text;
+
+    internal ReadOnlySpan<char> Span => _text;
+
+    internal static Task<T> UseAsync<T>(ReadOnlySpan<char> text, Func<TypedSecret, Task<T>> use) => new TypedSecret(text).UseUpAsync(use);
+
+    public void Dispose() => Array.Clear(_text);
+
+    private async Task<T> UseUpAsync<T>(Func<TypedSecret, Task<T>> use)
+    {
+        using TypedSecret copy = this;
+        return await use(copy).ConfigureAwait(false);
+    }
+}

@@ -1,0 +1,247 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Custodian.Vault;
+
+namespace Custodian.Client.Tests.Unlocking;
+
+/// <summary>Plays the steps of account-v1.json against the test doubles.</summary>
+internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians, TestCustodians service, TestVault vault)
+    : IAsyncDisposable
+{
+    private static readonly byte[] s_content = "1990-04-17"u8.ToArray();
+
+    private readonly Stack<IAsyncDisposable> _made = [];
+    private readonly HashSet<(int Node, string? Call)> _silenced = [];
+    private CustodianAccount _account = null!;
+    private UnlockedAccount _unlocked = null!;
+    private string _user = "user";
+    private byte[] _saved = [];
+    private string _code = "";
+
+    /// <summary>What the step gives, in the words of the file.</summary>
+    internal async Task<(string? Expect, string? Fails)> TakeAsync(JsonNode step)
+    {
+        try
+        {
+            return (await RunAsync(step) is { } result ? JsonSerializer.Serialize(result) : null, null);
+        }
+        catch (Exception failure)
+        {
+            return (null, NameOf(failure));
+        }
+        finally
+        {
+            await (_unlocked?.IdleAsync() ?? Task.CompletedTask);
+        }
+    }
+
+    internal void NewDevice(int[] retired)
+    {
+        string[] names = scenario["servers"]?.Deserialize<string[]>() ?? ["custodians", "service", "vault"];
+        CustodianClientOptions options = TestCustodians.OptionsFor(_user);
+        options.MaxAttempts = (int?)scenario["maxAttempts"] ?? options.MaxAttempts;
+        var nodes = custodians.Set.Nodes.Select((node, at) => node with { Retired = retired.Contains(at + 1) });
+        _account = Own(
+            new CustodianAccount(
+                new UserServers
+                {
+                    Custodians = Own(new CustodianClient(CustodianSet.Create(custodians.Set.Id, custodians.Set.Threshold, nodes), options)),
+                    Service = names.Contains("service") ? Own(new ServiceCustody(service.Set, options)) : null,
+                    Vault = names.Contains("vault") ? vault.OptionsFor(_user) : null,
+                }
+            )
+        );
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        while (_made.TryPop(out IAsyncDisposable? last))
+        {
+            await last.DisposeAsync();
+        }
+    }
+
+    private static string Name(object? value) => JsonNamingPolicy.CamelCase.ConvertName($"{value}");
+
+    private static string NameOf(Exception failure) =>
+        failure switch
+        {
+            AccountException refusal => Name(refusal.Problem),
+            VaultException ofVault => $"vault {Name(ofVault.Failure)}",
+            NewKeyException ofWalk => $"walk {Name(ofWalk.Obstacle)}",
+            SheetNotClaimedException => "sheet notClaimed",
+            SheetDeletedException => "sheet deleted",
+            CustodyException => failure.GetType().Name[..^nameof(Exception).Length],
+            _ => failure.ToString(),
+        };
+
+    private static async Task<object?> NothingAsync(Task step)
+    {
+        await step;
+        return null;
+    }
+
+    private async Task<object?> RunAsync(JsonNode step)
+    {
+        string secret = (string?)step["secret"] ?? "";
+        using SecretBytes? key = step["key"] is { } name ? new(KeyNamed((string)name!)) : null;
+        using SecretBytes file = VaultRoots.Make(RootHolder.Own);
+        return (string?)step["do"] switch
+        {
+            "look" => Describe(await _account.LookAsync()),
+            "attemptsLeft" => (await _account.LookAsync()).Description?.AttemptsLeft,
+            "create" => await EnterAsync(_account.CreateAsync(secret, key)),
+            "createWithKey" => await EnterAsync(_account.CreateWithKeyAsync(file)),
+            "createWithService" => await EnterAsync(_account.CreateWithServiceAsync()),
+            "unlock" => await EnterAsync(_account.UnlockAsync(secret)),
+            "unlockWithKey" => await EnterAsync(_account.UnlockWithKeyAsync(key!)),
+            "unlockWithSheet" => await EnterAsync(_account.UnlockWithSheetAsync(_code)),
+            "unlockWithService" => await EnterAsync(_account.UnlockWithServiceAsync()),
+            "isSavedKey" => _unlocked.Key.FixedTimeEquals(_saved),
+            "put" => await NothingAsync(
+                _unlocked.Vault.PutAsync(new MemoryStream(s_content), new VaultCard("Date of birth", "text/plain"))
+            ),
+            "read" => await ReadAsync(),
+            "attention" => (await _unlocked.AttentionAsync()).Select(entry => $"{Name(entry.Kind)} {Name(entry.Next)}").ToArray(),
+            "confirm" => await NothingAsync(_unlocked.ConfirmAsync(secret)),
+            "changeSecret" => await _unlocked.ChangeSecretAsync(secret),
+            "renew" => await NothingAsync(_unlocked.RenewAsync(secret)),
+            "canChangeForgottenSecret" => await _unlocked.CanChangeForgottenSecretAsync(),
+            "changeForgottenSecret" => await NothingAsync(_unlocked.ChangeForgottenSecretAsync(secret)),
+            "freshStart" => await _unlocked.FreshStartAsync(secret),
+            "openVault" => await NothingAsync(_unlocked.OpenVaultAsync()),
+            "believeVault" => await NothingAsync(_unlocked.BelieveVaultAsync()),
+            "undoReset" => await NothingAsync(_unlocked.UndoResetAsync()),
+            "replaceKey" => await NothingAsync(ReplaceKeyAsync(step)),
+            "deleteEverything" => (await _unlocked.DeleteEverythingAsync()).Left,
+            "makeSheet" => await NothingAsync(MakeSheetAsync(Enum.Parse<SheetKind>((string)step["kind"]!, ignoreCase: true))),
+            "claimSheet" => await NothingAsync(ClaimSheetAsync()),
+            "stopSheet" => await NothingAsync(_unlocked.Sheets.StopAsync((await _unlocked.Sheets.ListAsync()).Sheets[0])),
+            "loseVault" => await NothingAsync(LoseVaultAsync()),
+            "askForReset" => await NothingAsync(VaultClient.ResetAsync(vault.OptionsFor(_user))),
+            _ => Arrange(step),
+        };
+    }
+
+    /// <summary>The steps that ask no server.</summary>
+    private object? Arrange(JsonNode step)
+    {
+        switch ((string?)step["do"])
+        {
+            case "newUser":
+                _user += "+";
+                NewDevice([]);
+                break;
+            case "newDevice":
+                NewDevice(step["retired"]?.Deserialize<int[]>() ?? []);
+                break;
+            case "chooseStart":
+                _account.ChooseStart((int)step["number"]!);
+                break;
+            case "saveKey":
+                _saved = _unlocked.Key.Span.ToArray();
+                break;
+            case "silence":
+                vault.Script.IsOverloaded |= step["vault"] is not null;
+                _silenced.UnionWith((step["nodes"]?.Deserialize<int[]>() ?? []).Select(node => (node, (string?)step["call"])));
+                ScriptNodes();
+                break;
+            case "mend":
+                vault.Script.IsOverloaded = false;
+                _silenced.Clear();
+                ScriptNodes();
+                break;
+            default:
+                throw new NotSupportedException(step.ToJsonString());
+        }
+
+        return null;
+    }
+
+    /// <summary>A proxy in front of a node that is gone answers like this. A stopped node would stay lost to a client for 3 s.</summary>
+    private void ScriptNodes()
+    {
+        foreach ((int at, TestNode node) in custodians.Nodes.Index())
+        {
+            string?[] calls = [.. _silenced.Where(cut => cut.Node == at + 1).Select(cut => cut.Call)];
+            node.Scripted.Script.Before = (call, _) =>
+                calls.Contains(null) || calls.Contains(call)
+                    ? throw new Grpc.Core.RpcException(new(Grpc.Core.StatusCode.Unavailable, "silent"))
+                    : Task.CompletedTask;
+        }
+    }
+
+    private static string Describe(AccountState state) =>
+        string.Join(
+            ' ',
+            [$"{Name(state.Status)} {Name(state.Level)}".Trim(), .. state.StartsToChoose.Select(start => $"choose {start.Number}")]
+        );
+
+    private T Own<T>(T made)
+        where T : IAsyncDisposable
+    {
+        _made.Push(made);
+        return made;
+    }
+
+    private async Task<object?> EnterAsync(Task<UnlockedAccount> way)
+    {
+        _unlocked = Own(await way);
+        return null;
+    }
+
+    private byte[] KeyNamed(string name) =>
+        name switch
+        {
+            "app" => RandomNumberGenerator.GetBytes(32),
+            "short" => RandomNumberGenerator.GetBytes(16),
+            "saved" => _saved,
+            "saved with CRLF" => Encoding.ASCII.GetBytes(Encoding.ASCII.GetString(_saved).ReplaceLineEndings("\r\n")),
+            _ => throw new NotSupportedException(name),
+        };
+
+    private async Task<bool> ReadAsync()
+    {
+        using MemoryStream content = new();
+        foreach (VaultItem item in _unlocked.Vault.List().Take(1))
+        {
+            await _unlocked.Vault.GetAsync(item.Id, content);
+        }
+
+        return content.ToArray().SequenceEqual(s_content);
+    }
+
+    private Task ReplaceKeyAsync(JsonNode step) =>
+        _unlocked.ReplaceKeyAsync(
+            new NewKeyOptions
+            {
+                Goal = Enum.Parse<NewKeyGoal>((string)step["goal"]!, ignoreCase: true),
+                NewHolder = step["newHolder"] is { } holder ? Enum.Parse<RootHolder>((string)holder!, ignoreCase: true) : null,
+                Ask = new()
+                {
+                    Secret = (which, _) => Task.FromResult(((string?)step[which == WhichSecret.New ? "newSecret" : "secret"]).AsMemory()),
+                    SaveKey = (_, _) => Task.FromResult(true),
+                },
+            }
+        );
+
+    private async Task MakeSheetAsync(SheetKind kind)
+    {
+        await using UserSheetDraft draft = await _unlocked.Sheets.BeginAsync(new SheetOptions { Kind = kind });
+        _code = draft.Code.ToGroups();
+        await draft.FinishAsync(_code.AsSpan()[^4..]);
+    }
+
+    private async Task ClaimSheetAsync()
+    {
+        using SheetCode code = SheetCode.Parse(_code);
+        await using SheetHolder stranger = custodians.NewHolder(code);
+        await stranger.ClaimAsync();
+    }
+
+    private async Task LoseVaultAsync()
+    {
+        using VaultClient other = await VaultClient.OpenAsync(_unlocked.Key.Memory, vault.OptionsFor(_user));
+        await other.DeleteAccountAsync();
+    }
+}

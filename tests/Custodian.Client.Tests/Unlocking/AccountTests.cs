@@ -1,0 +1,214 @@
+using Custodian.Vault;
+
+namespace Custodian.Client.Tests.Unlocking;
+
+/// <summary>What the scenarios cannot say: who zeroes a key and when, and states that only the lower level makes.</summary>
+[Trait("Effort", "All")]
+public sealed class AccountTests : IAsyncLifetime
+{
+    private const string Secret = "four words make sense";
+    private const string Another = "harbour thistle marble fiddle";
+
+    private TestCustodians _custodians = null!;
+    private TestVault _vault = null!;
+    private CustodianAccount _account = null!;
+
+    public async Task InitializeAsync()
+    {
+        (_custodians, _vault) = (await TestCustodians.StartAsync(), await TestVault.StartAsync());
+        _account = _custodians.NewAccount("anna", _vault);
+    }
+
+    public async Task DisposeAsync()
+    {
+        await _account.DisposeAsync();
+        await _vault.DisposeAsync();
+        await _custodians.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task Dispose_UnlockedAccount_ZeroesTheKeyAndRefusesFurtherSteps()
+    {
+        UnlockedAccount created = await _account.CreateAsync(Secret);
+        ReadOnlyMemory<byte> key = created.Key.Memory;
+
+        await created.DisposeAsync();
+        await created.DisposeAsync();
+
+        Assert.False(key.Span.ContainsAnyExcept((byte)0));
+        Assert.Throws<ObjectDisposedException>(() => created.Vault);
+        await Assert.ThrowsAsync<ObjectDisposedException>(() => created.ChangeSecretAsync(Another));
+        await Assert.ThrowsAsync<ObjectDisposedException>(() => created.Sheets.ListAsync());
+    }
+
+    [Fact]
+    public async Task Dispose_WhileAStepRunsInTheBackground_KeepsTheKeyUntilItHasEnded()
+    {
+        await (await _account.CreateAsync(Secret)).DisposeAsync();
+        (Task reached, TaskCompletionSource released) = Hold("Sheets");
+        UnlockedAccount unlocked = await _account.UnlockAsync(Secret);
+        ReadOnlyMemory<byte> key = unlocked.Key.Memory;
+        await reached;
+
+        Task disposal = unlocked.DisposeAsync().AsTask();
+
+        Assert.False(disposal.IsCompleted);
+        Assert.True(key.Span.ContainsAnyExcept((byte)0));
+        released.SetResult();
+        await disposal;
+        Assert.False(key.Span.ContainsAnyExcept((byte)0));
+    }
+
+    [Fact]
+    public async Task Dispose_WhileTheSecretIsBeingChanged_LetsTheChangeStoreTheRealKey()
+    {
+        UnlockedAccount created = await _account.CreateAsync(Secret);
+        byte[] key = created.Key.Span.ToArray();
+        (Task reached, TaskCompletionSource released) = Hold("Describe");
+        Task change = created.ChangeForgottenSecretAsync(Another);
+        await reached;
+
+        Task disposal = created.DisposeAsync().AsTask();
+        released.SetResult();
+        await Task.WhenAll(change, disposal);
+
+        await using UnlockedAccount again = await _account.UnlockAsync(Another);
+        Assert.True(again.Key.FixedTimeEquals(key));
+    }
+
+    [Fact]
+    public async Task Create_CallerZeroesKeyAndSecretAtOnce_WorksOnCopies()
+    {
+        byte[] bytes = RandomNumberGenerator.GetBytes(32);
+        (SecretBytes key, char[] secret) = (new(bytes), Secret.ToCharArray());
+
+        Task<UnlockedAccount> creation = _account.CreateAsync(secret, key);
+        key.Dispose();
+        Array.Clear(secret);
+
+        await using UnlockedAccount created = await creation;
+        await using UnlockedAccount again = await _account.UnlockAsync(Secret);
+        Assert.True(again.Key.FixedTimeEquals(bytes));
+    }
+
+    [Fact]
+    public async Task ReplaceKey_OfAnAccount_RefusesAWeakSecretAndZeroesTheFormerKey()
+    {
+        await using UnlockedAccount created = await _account.CreateAsync(Secret);
+        ReadOnlyMemory<byte> former = created.Key.Memory;
+
+        await Assert.ThrowsAsync<UnsupportedSecretException>(() => created.ReplaceKeyAsync(Theft("123456")));
+        Assert.True(former.Span.ContainsAnyExcept((byte)0));
+        await created.ReplaceKeyAsync(Theft(Another));
+
+        Assert.False(former.Span.ContainsAnyExcept((byte)0));
+        Assert.Empty(await created.AttentionAsync());
+    }
+
+    [Fact]
+    public async Task Create_WeakSecretsAreAllowed_TakesOneAlsoInTheWalk()
+    {
+        await using CustodianAccount account = _custodians.NewAccount("anna", _vault, options: new() { AllowWeakSecret = true });
+
+        await using UnlockedAccount created = await account.CreateAsync("four");
+        await created.ReplaceKeyAsync(Theft("123456", present: "four"));
+
+        await created.ConfirmAsync("123456");
+    }
+
+    [Fact]
+    public async Task Unlock_SecretOpensTwoKeys_TakesTheVaultsAndDestroysNeither()
+    {
+        await using UnlockedAccount created = await _account.CreateAsync(Secret);
+        await using CustodianClient lower = _custodians.NewClient("anna");
+        using RecoverResult first = await lower.RecoverAsync(Secret);
+        (await lower.ReplaceAsync(first, RandomNumberGenerator.GetBytes(32), Secret, new() { KeepFormerRecord = true })).Dispose();
+        await using CustodianAccount withoutVault = _custodians.NewAccount("anna");
+
+        await using UnlockedAccount fitting = await _account.UnlockAsync(Secret);
+        await using UnlockedAccount newest = await withoutVault.UnlockAsync(Secret);
+
+        Assert.True(fitting.Key.FixedTimeEquals(created.Key));
+        Assert.Null(fitting.VaultError);
+        await Assert.ThrowsAsync<SeveralKeysException>(() => fitting.ChangeSecretAsync(Another));
+        await Assert.ThrowsAsync<SeveralKeysException>(() => newest.ChangeSecretAsync(Another));
+        await Assert.ThrowsAsync<SeveralKeysException>(() => fitting.DeleteEverythingAsync());
+        await Assert.ThrowsAsync<SeveralKeysException>(() => created.DeleteEverythingAsync());
+        using RecoverResult both = await lower.RecoverAsync(Secret);
+        Assert.Single(both.OtherKeys);
+    }
+
+    [Fact]
+    public async Task UnlockWithKey_AnotherDeviceEnrolledSinceTheLook_KnowsThatCustodiansKeepTheKey()
+    {
+        Assert.Equal(AccountStatus.New, (await _account.LookAsync()).Status);
+        await using CustodianAccount other = _custodians.NewAccount("anna", _vault);
+        await using UnlockedAccount created = await other.CreateAsync(Secret);
+
+        await using UnlockedAccount byKey = await _account.UnlockWithKeyAsync(created.Key);
+
+        Assert.Equal(RootHolder.Custodians, byKey.Level);
+    }
+
+    [Fact]
+    public async Task UnlockWithKey_EditorSavedTheFileAsUtf16_FindsTheKeyWithoutAVault()
+    {
+        await using CustodianAccount account = _custodians.NewAccount("anna");
+        await using UnlockedAccount created = await account.CreateAsync(Secret);
+        using SecretBytes file = new(Encoding.Unicode.GetBytes($"\uFEFF \r\n{Encoding.ASCII.GetString(created.Key.Span)}\r\n"));
+
+        await using UnlockedAccount byKey = await account.UnlockWithKeyAsync(file);
+
+        Assert.True(byKey.Key.FixedTimeEquals(created.Key));
+    }
+
+    [Fact]
+    public async Task Attention_HolderHasOpenedASheet_NamesTheClaimAndTheOpening()
+    {
+        await using UnlockedAccount created = await _account.CreateAsync(Secret);
+        await using UserSheetDraft draft = await created.Sheets.BeginAsync(new() { Kind = SheetKind.Trusted });
+        await draft.FinishAsync(draft.Code.ToGroups().AsSpan()[^4..]);
+        await using SheetHolder holder = _custodians.NewHolder(draft.Code);
+        _custodians.LetTimePass((await holder.ClaimAsync()).Wait);
+        (await holder.OpenAsync()).Dispose();
+
+        var entries = await created.AttentionAsync();
+
+        Assert.Equal([AttentionKind.Claim, AttentionKind.SheetOpened], entries.Select(entry => entry.Kind));
+        Assert.Equal(entries[1].Sheet!.OpenedByHolder, entries[1].Time);
+    }
+
+    [Fact]
+    public async Task Notices_UserKeepsTheirOwnKey_ReachCustodiansOnlyWithASheet()
+    {
+        using SecretBytes file = VaultRoots.Make(RootHolder.Own);
+        await using UnlockedAccount created = await _account.CreateWithKeyAsync(file);
+
+        Assert.Equal(ServerRole.Vault, Assert.Single((await created.Notices.ReadAsync()).Servers).Role);
+        await using UserSheetDraft draft = await created.Sheets.BeginAsync(new() { Kind = SheetKind.Drawer });
+        await draft.FinishAsync(draft.Code.ToGroups().AsSpan()[^4..]);
+
+        Assert.Equal(5, (await created.Notices.ReadAsync()).Servers.Count(server => server.Role == ServerRole.Custodian));
+    }
+
+    private static NewKeyOptions Theft(string next, string present = Secret) =>
+        new()
+        {
+            Goal = NewKeyGoal.Theft,
+            Ask = new()
+            {
+                Secret = (which, _) => Task.FromResult((which == WhichSecret.New ? next : present).AsMemory()),
+                SaveKey = (_, _) => Task.FromResult(true),
+            },
+        };
+
+    /// <summary>Lets one node wait with these calls.</summary>
+    private (Task Reached, TaskCompletionSource Released) Hold(string call)
+    {
+        TaskCompletionSource reached = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        TaskCompletionSource released = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        _custodians.Nodes[0].Scripted.Script.Before = (method, _) =>
+            method == call && reached.TrySetResult() ? released.Task : Task.CompletedTask;
+        return (reached.Task.WaitAsync(Patience.Limit), released);
+    }
+}
