@@ -121,6 +121,17 @@ public sealed class VaultGuardTests : DeviceWithVaultTests
     }
 
     [Fact]
+    public async Task Delete_VaultAnswersANewDevice_GivesNoWarningBeforeItsAnswer()
+    {
+        await using DeviceWithVault laptop = await NewDeviceAsync();
+
+        var refused = await laptop.ScriptAsync("secret\n", "delete", "--yes");
+
+        AssertSays(ExitCode.Conflict, "nothing was changed: this key opens your vault", refused);
+        Assert.DoesNotContain("if this key opens", refused.Messages, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Delete_DeviceHasNoTokenForTheVault_WarnsAndGoesOn()
     {
         await using DeviceWithVault laptop = await NewDeviceAsync();

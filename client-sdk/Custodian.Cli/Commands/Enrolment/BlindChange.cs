@@ -1,4 +1,5 @@
 using Custodian.Cli.Commands.Recovery;
+using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.Secrets;
 using Custodian.Cli.State.Keys;
 
@@ -18,10 +19,14 @@ internal sealed class BlindChange(KeyCommandContext call, KeyOptions options, bo
     /// <summary>For <c>--forgotten</c>.</summary>
     internal async Task<EnrollResult> WithStoredOwnerKeyAsync(CancellationToken cancellation)
     {
-        (SecretBytes found, AccountDescription held) = await StoredOwnerKey.FindAsync(call, cancellation);
-        using SecretBytes ownerKey = found;
+        (SecretBytes? found, AccountDescription held) = await StoredOwnerKey.FindAsync(call, cancellation);
+        using SecretBytes? stored = found;
         using SecretBytes key = options.ReadKey(call);
-        await RequireWordAsync(await CheckAsync(key, held, cancellation), cancellation);
+        using SecretBytes? ofVault = stored is null ? await VaultOfKey.FindOwnerKeyAsync(call, key, cancellation) : null;
+        SecretBytes ownerKey = stored ?? ofVault ?? throw Failures.NoOwnerKeyHere();
+
+        // Only the record's own key opens its owner key in the vault, and only if there is no other record. So nothing is destroyed.
+        await RequireWordAsync(ofVault is not null ? true : await CheckAsync(key, held, cancellation), cancellation);
         return await ReplaceAsync(ownerKey, key, cancellation);
     }
 
@@ -95,8 +100,11 @@ internal sealed class BlindChange(KeyCommandContext call, KeyOptions options, bo
     {
         call.Progress.Pause();
         using SecretText secret = await call.Secrets.AskNewAsync("new secret", options.AllowsWeakSecret(call.Parsed), cancellation);
-        return await call.ReplaceAsync(key, bytes =>
-            call.Client.ReplaceAsync(ownerKey, bytes, secret.Span, options.Beside(call.Parsed), call.Progress, cancellation)
+        return await OwnerKeyInVault.ReplaceAsync(
+            call,
+            key,
+            bytes => call.Client.ReplaceAsync(ownerKey, bytes, secret.Span, options.Beside(call.Parsed), call.Progress, cancellation),
+            cancellation
         );
     }
 }

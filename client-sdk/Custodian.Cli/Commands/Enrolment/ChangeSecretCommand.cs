@@ -1,4 +1,5 @@
 using Custodian.Cli.Commands.Recovery;
+using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.Secrets;
 
 namespace Custodian.Cli.Commands.Enrolment;
@@ -13,10 +14,10 @@ internal static class ChangeSecretCommand
         the command again.
 
         If you forgot the secret or have used all attempts, and this device still has the key: name the key with --key, and add --forgotten.
-        Then custody asks only for the new secret. This works on a device where you ran custody enroll after custody setup. On another
-        device, use --owner-key instead of --forgotten, with the file that custody enroll --owner-key wrote. With --secret-stdin, the new
-        secret is then line 1. An owner key cannot read the label, so give it again with --label. A content type that an app had set is
-        lost.
+        Then custody asks only for the new secret. This works on a device where you ran custody enroll after custody setup. If custody or
+        the app made your key and you have a vault, it works on any device: the vault keeps the owner key. Otherwise use --owner-key instead
+        of --forgotten, with the file that custody enroll --owner-key wrote. With --secret-stdin, the new secret is then line 1. An owner
+        key cannot read the label, so give it again with --label. A content type that an app had set is lost.
 
         With another private key, your custodians destroy the one that they kept. With the old secret, this command first writes that one
         beside the new key's file, such as new.pem.2. With --forgotten or --owner-key it cannot: without the old secret, nobody can read
@@ -118,18 +119,22 @@ internal static class ChangeSecretCommand
             bool isChanged = false;
             try
             {
-                EnrollResult changed = await call.ReplaceAsync(newKey ?? recovered.PrivateKey, bytes =>
-                    call.Client.ReplaceAsync(
-                        recovered,
-                        bytes,
-                        next.Span,
-                        options.Beside(call.Parsed, recovered) with
-                        {
-                            RemoveOtherRecords = newKey is not null,
-                        },
-                        call.Progress,
-                        cancellation
-                    )
+                EnrollResult changed = await OwnerKeyInVault.ReplaceAsync(
+                    call,
+                    newKey ?? recovered.PrivateKey,
+                    bytes =>
+                        call.Client.ReplaceAsync(
+                            recovered,
+                            bytes,
+                            next.Span,
+                            options.Beside(call.Parsed, recovered) with
+                            {
+                                RemoveOtherRecords = newKey is not null,
+                            },
+                            call.Progress,
+                            cancellation
+                        ),
+                    cancellation
                 );
                 isChanged = true;
                 return changed;

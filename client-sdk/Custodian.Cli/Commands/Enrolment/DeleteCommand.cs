@@ -1,5 +1,6 @@
 using Custodian.Cli.Commands.Recovery;
 using Custodian.Cli.Secrets;
+using Custodian.Cli.State.Vaults;
 
 namespace Custodian.Cli.Commands.Enrolment;
 
@@ -41,14 +42,14 @@ internal static class DeleteCommand
         KeyCommandRunner.Attach(command, environment, adjust: null, takesSecret: true, Interrupted, async (call, cancellation) =>
         {
             using SecretBytes? stored = call.Parsed.GetValue(forgotten)
-                ? (await StoredOwnerKey.FindAsync(call, cancellation)).OwnerKey
+                ? (await StoredOwnerKey.FindAsync(call, cancellation)).OwnerKey ?? throw Failures.NoOwnerKeyHere()
                 : null;
-            List<string> doubts = vaults.BeforeDeletion(call);
+            List<KnownVault> unsure = vaults.BeforeDeletion(call);
             bool hasSecret = stored is null && call.Parsed.GetValue(ownerKey) is null;
             await vaults.AskVaultAsync(call, keys: [], hasUnread: !hasSecret, staying: null, cancellation);
             bool hasVault = hasSecret && await vaults.HasVaultAsync(call, cancellation);
             SheetsOfKey sheets = await SheetsOfKey.FindAsync(call, hasSecret, cancellation);
-            doubts.AddRange(sheets.Plan);
+            List<string> doubts = [.. vaults.Doubts(unsure), .. sheets.Plan];
             if (call.Parsed.GetValue(yes))
             {
                 doubts.ForEach(doubt => call.Reporter.Warn(doubt));

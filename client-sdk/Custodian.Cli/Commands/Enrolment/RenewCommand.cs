@@ -1,3 +1,4 @@
+using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.Secrets;
 
 namespace Custodian.Cli.Commands.Enrolment;
@@ -65,8 +66,11 @@ internal static class RenewCommand
             );
         }
 
-        return await call.ReplaceAsync(recovered.PrivateKey, _ =>
-            call.Client.RenewAsync(recovered, secret.Span, call.Progress, cancellation)
+        return await OwnerKeyInVault.ReplaceAsync(
+            call,
+            recovered.PrivateKey,
+            _ => call.Client.RenewAsync(recovered, secret.Span, call.Progress, cancellation),
+            cancellation
         );
     }
 }

@@ -6,7 +6,7 @@ internal static class StartOverCommand
     private const string Details = """
         Use this if you forgot the secret and have no owner key, but still have the private key. Nobody can set a new secret for the copy
         that your custodians keep. So this command enrols the private key again, beside the old copy, under a new secret. You can do this
-        nine times.
+        nine times. If you have a vault, first try custody change-secret --forgotten --key FILE: the vault may keep the owner key.
 
         From then on, all commands on this device use the new copy. On another device, begin with
         custody recover FILE --started-over 1, or the number that is shown.

@@ -1,6 +1,7 @@
 using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.State.Vaults;
 using Custodian.Vault;
+using Custodian.Vault.Protocol;
 
 namespace Custodian.Cli.Commands.Enrolment;
 
@@ -23,6 +24,8 @@ internal sealed class VaultGuard
     {
         Description = "go on even if your custodians then keep no key that opens your vault",
     };
+
+    private VaultId? _answering;
 
     internal void AddTo(Command command) => command.Add(_withoutVault);
 
@@ -79,11 +82,11 @@ internal sealed class VaultGuard
     }
 
     /// <summary>Before a deletion.</summary>
-    /// <returns>A line for each vault that may need the key, although this device cannot tell.</returns>
+    /// <returns>The vaults that may need the key, although this device cannot tell.</returns>
     /// <exception cref="CommandFailedException">A vault needs the key.</exception>
-    internal List<string> BeforeDeletion(KeyCommandContext call)
+    internal List<KnownVault> BeforeDeletion(KeyCommandContext call)
     {
-        List<string> doubts = [];
+        List<KnownVault> doubts = [];
         foreach (KnownVault vault in Vaults(call))
         {
             bool? needsKey = NeedsKey(call, vault);
@@ -94,12 +97,18 @@ internal sealed class VaultGuard
             }
             else if (needsKey is null)
             {
-                doubts.Add($"if this key opens your vault {vault.Id}, {Copy}: else you may lose the vault");
+                doubts.Add(vault);
             }
         }
 
         return doubts;
     }
+
+    /// <summary>A line for each of these vaults, except for one that has answered: it decides by itself.</summary>
+    internal IEnumerable<string> Doubts(List<KnownVault> unsure) =>
+        unsure
+            .Where(vault => vault.Id != _answering)
+            .Select(vault => $"if this key opens your vault {vault.Id}, {Copy}: else you may lose the vault");
 
     /// <summary>Whether the vault has any account of this login. If not, a deletion need not read the key.</summary>
     /// <inheritdoc cref="AskVaultAsync" path="/exception"/>
@@ -148,7 +157,9 @@ internal sealed class VaultGuard
         await using VaultOfKey? vault = SetUp(call) is null ? null : VaultOfKey.Find(call, new VaultAccess());
         try
         {
-            return vault is not null && await vault.NeedsAsync(key, staying, cancellation);
+            bool isNeeded = vault is not null && await vault.NeedsAsync(key, staying, cancellation);
+            _answering = vault is { HasAnswered: true } ? vault.Options.Vault : null;
+            return isNeeded;
         }
         catch (VaultException silent)
         {

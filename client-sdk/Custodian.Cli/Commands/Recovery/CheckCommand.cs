@@ -1,4 +1,5 @@
 using Custodian.Cli.Commands.Sheets;
+using Custodian.Cli.Commands.Vault.Opening;
 using Custodian.Cli.Secrets;
 
 namespace Custodian.Cli.Commands.Recovery;
@@ -32,6 +33,7 @@ internal static class CheckCommand
         sheets.Tell();
         call.Note(recovered);
         await SheetTidying.AfterAsync(call, sheets, recovered, cancellation);
+        await OwnerKeyInVault.KeepAsync(call, recovered.PrivateKey, recovered.Record.Id, recovered.OwnerKey, cancellation);
         using SecretBytes? ownerKey = LeftoverRemoval.OwnerKeyFor(call, recovered);
         recovered.Dispose();
         await SettlementWait.AwaitAllAndWarnAsync(call, recovered, ForeignAttempts.Advice, cancellation);

@@ -34,10 +34,10 @@ internal static class StoredOwnerKey
         }
     }
 
-    /// <summary>Finds what the custodians hold now, and the owner key of the present record, for the caller to dispose.</summary>
-    /// <exception cref="CommandFailedException">Nobody can be asked, or the key is not on this device.</exception>
+    /// <summary>Finds what the custodians hold now, and the present record's owner key if it is here. The caller disposes it.</summary>
+    /// <exception cref="CommandFailedException">Nobody can be asked.</exception>
     /// <exception cref="CustodyException">The custodians do not say what they hold, or hold nothing.</exception>
-    internal static async Task<(SecretBytes OwnerKey, AccountDescription Held)> FindAsync(
+    internal static async Task<(SecretBytes? OwnerKey, AccountDescription Held)> FindAsync(
         KeyCommandContext call,
         CancellationToken cancellation
     )
@@ -54,6 +54,6 @@ internal static class StoredOwnerKey
             );
         AccountDescription held = await call.Client.DescribeAsync(call.Progress, cancellation);
         RecordSummary present = held.Record ?? throw held.Absence!;
-        return (SavedAccount.OwnerKey(state.Folder, present.Id) ?? throw Failures.NoOwnerKeyHere(), held);
+        return (SavedAccount.OwnerKey(state.Folder, present.Id), held);
     }
 }

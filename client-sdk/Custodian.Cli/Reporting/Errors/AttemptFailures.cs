@@ -5,9 +5,9 @@ internal static class AttemptFailures
 {
     /// <summary>How to set a new secret without the old one, on any device.</summary>
     internal const string WithoutSecret =
-        "custody change-secret --forgotten --key FILE on a device where you ran custody enroll or custody recover. On another device that "
-        + "has the key, use the owner key's file: custody change-secret --owner-key FILE --key FILE. If you have no such file, run "
-        + "custody start-over FILE, which enrols the key again under a new secret";
+        "custody change-secret --forgotten --key FILE on a device where you ran custody enroll or custody recover, or on any device "
+        + "if your vault keeps the owner key. Else use the owner key's file: custody change-secret --owner-key FILE --key FILE. If you "
+        + "have no such file, run custody start-over FILE, which enrols the key again under a new secret";
 
     private const string Exhausted = "the key is still kept, and no secret opens it now; to set a new secret, run " + WithoutSecret;
 

@@ -9,6 +9,11 @@ internal sealed class KeptKey(StateFolder folder, RecordId record)
     /// <summary>The end of the name of every file with a mark.</summary>
     internal const string MarkSuffix = ".key-mark";
 
+    internal RecordId Record => record;
+
+    /// <summary>The record's owner key, for the caller to dispose; null if it is not on this device.</summary>
+    internal SecretBytes? OwnerKey() => SavedAccount.OwnerKey(folder, record);
+
     /// <summary>Whether the record holds these very bytes; null if this device cannot tell.</summary>
     internal bool? Is(ReadOnlySpan<byte> key)
     {
@@ -19,7 +24,7 @@ internal sealed class KeptKey(StateFolder folder, RecordId record)
                 return null;
             }
 
-            using SecretBytes? ownerKey = mark.Salt is null ? SavedAccount.OwnerKey(folder, record) : null;
+            using SecretBytes? ownerKey = mark.Salt is null ? OwnerKey() : null;
             return mark.Fits(record, ownerKey, key);
         }
         catch (Exception error) when (error is CommandFailedException or IOException or UnauthorizedAccessException)
@@ -53,7 +58,7 @@ internal sealed class KeptKey(StateFolder folder, RecordId record)
         {
             if (key.WithBytes(KeyMark.IsSafeFor))
             {
-                using SecretBytes? ownerKey = SavedAccount.OwnerKey(folder, record);
+                using SecretBytes? ownerKey = OwnerKey();
                 account.KeepMark(record, key.WithBytes(bytes => KeyMark.Of(record, ownerKey, bytes)));
             }
         }

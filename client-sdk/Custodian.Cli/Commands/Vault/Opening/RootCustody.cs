@@ -155,6 +155,24 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
     internal async Task<SheetOverview?> SheetsAsync(VaultRoot? root, CancellationToken cancellation) =>
         IsSetUp ? await AskAsync(call => call.Client.SheetsAsync(root?.Bytes, cancellation), cancellation) : null;
 
+    /// <summary>Gives a vault that has just begun under a key's file the owner key that this device keeps. No failure counts.</summary>
+    internal async Task KeepOwnerKeyAsync(VaultRoot root, KeptKey? last, VaultOptions vault, CancellationToken cancellation)
+    {
+        if (!root.IsRecovered && VaultRoots.MadeFor(root.Bytes) == RootHolder.Custodians && last?.Is(root.Bytes) == true && IsSetUp)
+        {
+            await ((Task)AskAsync(KeepAsync, cancellation)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        async Task<object> KeepAsync(KeyCommandContext call)
+        {
+            using SecretBytes key = new(root.Bytes);
+            using SecretBytes ownerKey = last.OwnerKey() ?? throw Failures.NoOwnerKeyHere();
+            UserServers servers = new() { Custodians = call.Client, Vault = vault };
+            await VaultOfKey.TryAsync(call, (_, either) => servers.KeepOwnerKeyAsync(key, last.Record, ownerKey, either), cancellation);
+            return call;
+        }
+    }
+
     private Task<AccountDescription?> DescribeAsync(CancellationToken cancellation) =>
         AskAsync(call => call.Client.DescribeAsync(call.Progress, cancellation), cancellation);
 

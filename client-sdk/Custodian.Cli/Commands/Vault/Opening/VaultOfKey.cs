@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Custodian.Cli.Secrets;
 using Custodian.Cli.State.Setup;
 using Custodian.Cli.Tokens;
 using Custodian.Vault;
@@ -9,6 +10,8 @@ namespace Custodian.Cli.Commands.Vault.Opening;
 /// <summary>The person's vault, as a command for the key needs it. It never begins an account there.</summary>
 internal sealed class VaultOfKey : IAsyncDisposable
 {
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+
     private readonly KeyCommandContext _call;
     private readonly TokenSource? _login;
 
@@ -23,6 +26,9 @@ internal sealed class VaultOfKey : IAsyncDisposable
     /// <summary>How a client of it works on this device.</summary>
     internal VaultOptions Options { get; }
 
+    /// <summary>Whether the vault has answered <see cref="NeedsAsync"/>.</summary>
+    internal bool HasAnswered { get; private set; }
+
     private TokenSource Tokens => _login ?? _call.Tokens;
 
     /// <summary>The vault of <c>--vault</c> or of this device; null if there is none. With <c>--set</c>, the key may be another app's.</summary>
@@ -31,6 +37,37 @@ internal sealed class VaultOfKey : IAsyncDisposable
         access.NamesVault(call.Parsed) || (call.State is not null && SavedVault.Find(call.Environment) is not null)
             ? new VaultOfKey(call, access)
             : null;
+
+    /// <summary>Does a chore at the custodians and this device's vault, for a few seconds at most. No failure counts.</summary>
+    internal static async Task TryAsync(
+        KeyCommandContext call,
+        Func<UserServers, CancellationToken, Task> chore,
+        CancellationToken cancellation
+    )
+    {
+        using CancellationTokenSource patience = new(call.Environment.Timeouts.For(Patience), call.Environment.Time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(patience.Token, cancellation);
+        await RunAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+        async Task RunAsync()
+        {
+            await using VaultOfKey? vault = Find(call, new VaultAccess());
+            await chore(new UserServers { Custodians = call.Client, Vault = vault?.Options }, either.Token);
+        }
+    }
+
+    /// <summary>The owner key that this device's vault keeps under this key, for the caller to dispose; null if there is none.</summary>
+    /// <exception cref="CustodyException">A custodian does not answer.</exception>
+    /// <exception cref="VaultException">The vault does not tell.</exception>
+    internal static async Task<SecretBytes?> FindOwnerKeyAsync(KeyCommandContext call, SecretBytes key, CancellationToken cancellation)
+    {
+        await using VaultOfKey? vault = key.WithBytes(VaultRoots.MadeFor) == RootHolder.Custodians ? Find(call, new VaultAccess()) : null;
+        UserServers servers = new() { Custodians = call.Client, Vault = vault?.Options };
+        call.Progress.Pause();
+        return vault is null
+            ? null
+            : await vault.Tokens.AtVaultAsync(vault.Options.Vault, () => servers.FindOwnerKeyAsync(key, cancellation), cancellation);
+    }
 
     /// <summary>Whether the person has an account there, under whatever root.</summary>
     /// <exception cref="VaultException">The vault does not tell.</exception>
@@ -63,7 +100,9 @@ internal sealed class VaultOfKey : IAsyncDisposable
         {
             try
             {
-                return await new UserServers { Vault = Options }.VaultNeedsAsync(key, staying, cancellation);
+                bool isNeeded = await new UserServers { Vault = Options }.VaultNeedsAsync(key, staying, cancellation);
+                HasAnswered = true;
+                return isNeeded;
             }
             catch (CommandFailedException noToken) when (noToken.ExitCode == ExitCode.TokenRefused)
             {

@@ -23,7 +23,9 @@ internal sealed class VaultOpening(Caller caller, VaultOptions options, VaultRoo
         {
             await custody.RefuseOutdatedAsync(root, cancellation);
             using IDisposable wait = caller.Reporter.Wait("the vault");
-            return await BeginAsync(cancellation);
+            VaultClient client = await BeginAsync(cancellation);
+            await custody.KeepOwnerKeyAsync(root, _watch.LastKey, options, cancellation);
+            return client;
         }
     }
 
