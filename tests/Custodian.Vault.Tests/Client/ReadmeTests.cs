@@ -1,3 +1,4 @@
+using Custodian.Client.Testing;
 using Custodian.Client.Tests.Readme;
 
 namespace Custodian.Vault.Tests.Client;
@@ -15,14 +16,16 @@ public sealed class ReadmeTests
         );
 
         await using People people = await People.StartAsync();
-        byte[] root = People.RootOf("anna");
-        VaultOptions options = people.Vault.OptionsFor("anna");
+        await using TestCustodians custodians = await TestCustodians.StartAsync(nodes: 3, threshold: 2);
+        await using CustodianAccount account = custodians.NewAccount("anna", people.Vault);
+        await (await account.CreateAsync("four words make sense")).DisposeAsync();
         using var file = new MemoryStream([1, 2, 3]);
         string invitation = (await people.DeviceOf("bank")).Invitation;
         (VaultConsent consent, DateTimeOffset until) = (People.Words, People.Tomorrow);
 
         // vault: begin
-        using VaultClient vault = await VaultClient.OpenAsync(root, options);
+        await using UnlockedAccount unlocked = await account.UnlockAsync("four words make sense");
+        VaultClient vault = unlocked.Vault;
         VaultItem passport = await vault.PutAsync(file, new VaultCard("Passport", "image/jpeg"));
         VaultContact bank = await vault.AddContactAsync("My bank", invitation);
         await vault.ShareAsync(passport.Id, bank, consent, until);
