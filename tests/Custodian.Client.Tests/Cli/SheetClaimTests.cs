@@ -60,6 +60,16 @@ public sealed class SheetClaimTests : DeviceWithSheetsTests
 
         AssertSays(
             ExitCode.Done,
+            $"custody change-secret --forgotten --key {RecoveredKey}",
+            await other.ScriptAsync("", "sheet", "claim", Recovered, "--code-file", code)
+        );
+
+        // The vault misses the new owner key.
+        Device.HasVaultToken = false;
+        await Device.DoAsync("secret\n", "renew");
+        Device.HasVaultToken = true;
+        AssertSays(
+            ExitCode.Done,
             $"custody start-over {RecoveredKey}",
             await other.ScriptAsync("", "sheet", "claim", Recovered, "--code-file", code)
         );

@@ -35,9 +35,11 @@ public sealed partial class SheetStoryTests
         await family.SetUpAsync("new");
         await File.WriteAllTextAsync(family["code.txt"], Code().Match(drawer).Value);
         Expect.Says(
-            "custody start-over",
+            "custody change-secret --forgotten",
             await family.AnnaAsync("new", null, "sheet", "claim", family["back"], "--code-file", family["code.txt"])
         );
+
+        // That command asks at a terminal. A script can make a fresh start instead.
         await family.AnnaAsync("new", "the second secret", "start-over", family["back/private.pem"]);
         await family.AnnaAsync("new", "the second secret", "check");
 

@@ -63,9 +63,8 @@ internal sealed class SheetOutput
         );
         if (isUsable)
         {
-            reporter.Step(
-                $"next, if you printed this sheet yourself, choose a new secret: {await NewSecretAsync(call.Login!, cancellation)}"
-            );
+            string command = await NewSecretAsync(call.Login!, sheet.PrivateKey, cancellation);
+            reporter.Step($"next, if you printed this sheet yourself, choose a new secret: {command}");
         }
     }
 
@@ -150,13 +149,22 @@ internal sealed class SheetOutput
     }
 
     /// <summary>The command for a new secret, as with any file that has the key.</summary>
-    private async Task<string> NewSecretAsync(KeyCommandContext login, CancellationToken cancellation)
+    private async Task<string> NewSecretAsync(KeyCommandContext login, SecretBytes key, CancellationToken cancellation)
     {
         string tokens = login.State?.IsLoggedIn == true ? "" : " --tokens PATTERN";
         AccountDescription held = await login.Client.DescribeAsync(progress: null, cancellation);
+        bool hasOwnerKey = login.State is { StartedOver: null } state && state.HasOwnerKeyOf(held.Attempts);
+        if (!hasOwnerKey && login.State is { StartedOver: null } && key.WithBytes(VaultRoots.MadeFor) == RootHolder.Custodians)
+        {
+            await VaultOfKey.TryAsync(
+                login,
+                async (servers, either) => hasOwnerKey = await servers.CanChangeForgottenSecretAsync(key, either),
+                cancellation
+            );
+        }
+
         return held.Absence is RecordNotFoundException ? $"custody enroll {KeyPath}{tokens}"
-            : login.State is { StartedOver: null } state && state.HasOwnerKeyOf(held.Attempts)
-                ? $"custody change-secret --forgotten --key {KeyPath}{tokens}"
+            : hasOwnerKey ? $"custody change-secret --forgotten --key {KeyPath}{tokens}"
             : $"custody start-over {KeyPath}{tokens}";
     }
 }
