@@ -30,7 +30,9 @@ public sealed partial class CustodianAccount
 
             // Another device may have been faster.
             AccountState state = await FindAsync(cancellation).ConfigureAwait(false);
-            bool isKeyOfVault = state.Level == RootHolder.Own && await _device.FitsVaultAsync(root, cancellation).ConfigureAwait(false);
+
+            // Custodians would add nothing to a key that the service knows.
+            bool isKeyOfVault = state.Level == RootHolder.Own && VaultRoots.MadeFor(root.Span) != RootHolder.Service && await _device.FitsVaultAsync(root, cancellation).ConfigureAwait(false);
             AccountException.ThrowIf(state.Status != AccountStatus.New && !isKeyOfVault, AccountProblem.NotNew);
             await _device.EnrolAsync(state.Start, root, typed, cancellation).ConfigureAwait(false);
             return await RecoverAsync(typed, beginsVault: true, cancellation).ConfigureAwait(false);
@@ -42,11 +44,11 @@ public sealed partial class CustodianAccount
     {
         AccountState state = await RequireNewAsync(cancellation).ConfigureAwait(false);
         AccountException.ThrowIf(!state.MayUseService, AccountProblem.NotAtService);
+
+        // This device may remember the level of a vault that was deleted elsewhere. After a crash, it must find the new record.
+        _device.Notes.Change(notes => notes with { Level = RootHolder.Service });
         using SecretBytes root = VaultRoots.Make(RootHolder.Service);
         (await _device.Service.EnrollAsync(root.Span, null, cancellation).AtServiceAsync().ConfigureAwait(false)).Dispose();
-
-        // This device may remember the level of a vault that was deleted elsewhere.
-        _device.Notes.Change(notes => notes with { Level = RootHolder.Service });
         return await RecoverAtServiceAsync(beginsVault: true, cancellation).ConfigureAwait(false);
     }
 

@@ -6,7 +6,7 @@ namespace Custodian.Vault;
 // Deletes the recovery sheets and the vault, and then the key. Any other order could leave what nobody can open or delete.
 public sealed partial class UnlockedAccount
 {
-    /// <summary>The key's deletion has begun, so the custodians may no longer show it. A second call must still finish.</summary>
+    /// <summary>The deletion has begun, so the vault or the record may be gone. A second call must still finish.</summary>
     private bool _isBeingDeleted;
 
     /// <summary>
@@ -53,7 +53,10 @@ public sealed partial class UnlockedAccount
     {
         if (Level == RootHolder.Service)
         {
+            // Neither the service nor a vault has vouched for this key. The service may keep another, which a vault needs.
+            AccountException.ThrowIf(!_isFromHolder && _vault is null && !_isBeingDeleted, AccountProblem.OtherKey);
             await Device.DescribeServiceAsync(cancellation).ConfigureAwait(false);
+            _isBeingDeleted = true;
         }
 
         if (Level != RootHolder.Custodians || _isBeingDeleted)

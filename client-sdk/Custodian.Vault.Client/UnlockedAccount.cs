@@ -85,7 +85,6 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
                 Task refreshed = _vault?.RefreshAsync(cancellation) ?? Task.CompletedTask;
                 await refreshed.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 cancellation.ThrowIfCancellationRequested();
-                bool couldHideClaim = sheets is not null && sheets.Silent.Length >= Custodians.Custodians.MinThreshold;
 
                 // A recovery gives the attempts back, so only it remembers those before it.
                 IReadOnlyDictionary<NodeId, int>?[] attempts = HasSecret
@@ -102,7 +101,8 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
                         ? new(open.ResetTime, open.IsPaused, open.IsRootChanging, open.HasFormerKeys, open.IsFromBeforeNewKey)
                         : default,
                     VaultError = VaultError,
-                    LacksAnswers = couldHideClaim || !refreshed.IsCompletedSuccessfully,
+                    RefreshError = refreshed.Exception?.InnerException,
+                    CouldHideClaim = sheets is not null && sheets.Silent.Length >= Custodians.Custodians.MinThreshold,
                 };
                 return AttentionRule.List(found);
             },

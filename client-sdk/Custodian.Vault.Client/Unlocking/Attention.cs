@@ -17,7 +17,7 @@ public enum AttentionKind
     /// <summary>Somebody opened the sheet at the time, and may have the key.</summary>
     SheetOpened,
 
-    /// <summary>The vault did not open, because of the error.</summary>
+    /// <summary>The vault does not open, because of the error.</summary>
     VaultClosed,
 
     /// <summary>The vault is from before the user's new key: a restored backup, or a forgery. Let the user check the items first.</summary>
@@ -75,8 +75,8 @@ public enum NextStep
     /// <summary>If the user expects this, call <see cref="UnlockedAccount.BelieveVaultAsync"/>.</summary>
     BelieveVault,
 
-    /// <summary>Call <see cref="CustodianAccount.UnlockWithKeyAsync"/> with the vault's key.</summary>
-    UnlockWithKey,
+    /// <summary>Unlock with the secret or the key file that the user got last.</summary>
+    UnlockAgain,
 
     /// <summary>Call <see cref="UnlockedAccount.ReplaceKeyAsync"/> with <see cref="NewKeyGoal.Theft"/>.</summary>
     ReplaceKey,

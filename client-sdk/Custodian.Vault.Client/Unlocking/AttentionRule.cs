@@ -14,8 +14,8 @@ internal readonly record struct VaultFindings(
 
 /// <summary>All that <see cref="AttentionRule"/> knows.</summary>
 /// <remarks>
-/// <c>Custody</c> is what the custodians show now, with the nodes that have not retired; null if they were not asked. <c>LacksAnswers</c>
-/// says that the vault, or enough nodes to hide a claim, did not answer.
+/// <c>Custody</c> is what the custodians show now, with the nodes that have not retired; null if they were not asked. <c>RefreshError</c>
+/// says why the open vault could not be read just now.
 /// </remarks>
 internal sealed record AccountFindings(RootHolder Level, bool HasSecret, bool IsEndangered = false, bool MayBeginVault = false)
 {
@@ -33,7 +33,9 @@ internal sealed record AccountFindings(RootHolder Level, bool HasSecret, bool Is
 
     internal Exception? VaultError { get; init; }
 
-    internal bool LacksAnswers { get; init; }
+    internal Exception? RefreshError { get; init; }
+
+    internal bool CouldHideClaim { get; init; }
 }
 
 /// <summary>What the user must know about an unlocked account, and what helps. Pure.</summary>
@@ -42,6 +44,8 @@ internal static class AttentionRule
     internal static IReadOnlyList<Attention> List(AccountFindings found)
     {
         Attention? walk = OfWalk(found);
+        bool isVaultSilent = found.RefreshError is { } failure && StepForVault(failure, found.MayBeginVault) == NextStep.OpenVault;
+        Exception? error = found.VaultError ?? (isVaultSilent ? null : found.RefreshError);
         Attention?[] all =
         [
             walk,
@@ -49,13 +53,13 @@ internal static class AttentionRule
             .. found.Sheets.SelectMany(OfSheet),
             found.ForeignAttempts > 0 ? new(UnknownAttempts, NextStep.CheckHistory, Count: found.ForeignAttempts) : null,
             found.Faulty.Count > 0 ? new(FaultyNodes, NextStep.TellOperator, Nodes: found.Faulty) : null,
-            found.VaultError is { } error ? new(VaultClosed, StepForVault(error, found.MayBeginVault), Error: error) : null,
+            error is not null ? new(VaultClosed, StepForVault(error, found.MayBeginVault), Error: error) : null,
             found.Vault.ResetTime is { } time ? new(Reset, NextStep.UndoReset, Time: time) : null,
             // During a walk, the pause comes from locking the thief out.
             found.Vault.IsPaused && walk is null
                 ? new(SharingPaused, NextStep.CheckShares)
                 : null,
-            found.LacksAnswers || found.Custody?.Kept.Doubt is not null ? new(Unchecked, NextStep.AskAgain) : null,
+            isVaultSilent || found.CouldHideClaim || found.Custody?.Kept.Doubt is not null ? new(Unchecked, NextStep.AskAgain) : null,
         ];
         return [.. all.OfType<Attention>().OrderBy(entry => entry.Kind)];
     }
@@ -101,7 +105,7 @@ internal static class AttentionRule
         error switch
         {
             VaultException { Failure: VaultFailure.Replaced } => NextStep.UndoReset,
-            VaultException { Failure: VaultFailure.WrongRoot } or AccountException => NextStep.UnlockWithKey,
+            VaultException { Failure: VaultFailure.WrongRoot } or AccountException => NextStep.UnlockAgain,
             VaultException { Failure: VaultFailure.NotFound or VaultFailure.AccountGone } when mayBeginVault => NextStep.BelieveVault,
             VaultException { LacksChanges: true } => NextStep.BelieveVault,
             VaultException { Failure: VaultFailure.NotFound or VaultFailure.AccountGone or VaultFailure.Untrustworthy } =>

@@ -48,7 +48,7 @@ public sealed class AttentionRuleTests
         AssertList(
             s_calm with
             {
-                LacksAnswers = true,
+                CouldHideClaim = true,
                 Faulty = s_nodes,
                 ForeignAttempts = 2,
                 Vault = new(DateTimeOffset.UnixEpoch),
@@ -78,7 +78,7 @@ public sealed class AttentionRuleTests
 
     [Theory]
     [InlineData(VaultFailure.Replaced, true, NextStep.UndoReset)]
-    [InlineData(VaultFailure.WrongRoot, true, NextStep.UnlockWithKey)]
+    [InlineData(VaultFailure.WrongRoot, true, NextStep.UnlockAgain)]
     [InlineData(VaultFailure.AccountGone, true, NextStep.BelieveVault)]
     [InlineData(VaultFailure.AccountGone, false, NextStep.TellOperator)]
     [InlineData(VaultFailure.NotFound, false, NextStep.TellOperator)]

@@ -137,7 +137,7 @@ export class CustodianAccount {
     if (!(await this.#requireNew()).mayUseService) {
       throw new AccountError("notAtService");
     }
-    // This device may remember the level of a vault that was deleted elsewhere.
+    // This device may remember the level of a vault that was deleted elsewhere. After a crash, it must find the new record.
     await this.#context.notes.note({ level: "service" });
     const { service } = this.#context;
     const root = makeRoot("service");
@@ -187,8 +187,7 @@ export class CustodianAccount {
       const isExact = vault && !equalBytes(given, mended) && (await (await vaultCode()).opensVault(given, vault));
       const root = isExact ? given : mended;
       const made = madeFor(root) ?? "custodians";
-      const hasNoCustodians = !this.servers.custodians || this.#hasNoRecord;
-      level ??= made === "custodians" && hasNoCustodians ? "own" : made;
+      level ??= made === "custodians" && (await this.#lacksRecord()) ? "own" : made;
       const source = { key: root, level, isFromHolder: level === "own" && !isCopy, mayBeginVault: false };
       return await (await unlockedCode()).byKey(this.#context, source, { readAhead: this.#readAhead, checksKey: true });
     } finally {
@@ -202,7 +201,7 @@ export class CustodianAccount {
    */
   async unlockWithSheet(code: string): Promise<UnlockedAccount> {
     const key = await (await import("./other-ways.js")).keyOfSheet(this.#context, code);
-    return this.unlockWithKey(key).finally(() => zero(key));
+    return this.unlockWithKey(key, { isCopy: true }).finally(() => zero(key));
   }
 
   /**
@@ -265,6 +264,15 @@ export class CustodianAccount {
       throw new AccountError("notNew");
     }
     return state;
+  }
+
+  /** It asks again only if the last look found no record. So a passkey or a file never waits for custodians that are down. */
+  async #lacksRecord(): Promise<boolean> {
+    const context = this.#context;
+    if (!this.servers.custodians || !this.#hasNoRecord) {
+      return !this.servers.custodians;
+    }
+    return (await context.custodians(await context.start()).describe()).absence?.name === "RecordNotFoundError";
   }
 
   /** False if this device has seen the user at a higher level. The service could pretend that they never left. */

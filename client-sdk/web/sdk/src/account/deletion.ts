@@ -54,7 +54,7 @@ async function requireDeletableKey(held: HeldKey): Promise<void> {
   if (custodians.custodians.participants.some(({ id }) => nodes.get(id)?.condition !== "answered")) {
     throw new AccountError("nodesMissing");
   }
-  if (record?.id !== recovered.record.id || (await recovered.settlement).leftovers.some(({ isHeld }) => isHeld)) {
+  if (record?.id !== recovered.record.id || [...leftovers, ...(await recovered.settlement).leftovers].some(({ isHeld }) => isHeld)) {
     throw new SeveralKeysError(leftovers, nodes);
   }
 }

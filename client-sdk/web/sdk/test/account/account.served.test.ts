@@ -87,6 +87,18 @@ test("UnlockWithPasskey_WhileTheCustodiansAreDown_OpensTheVaultOnlyWithItsOwnTou
   await expect(account.unlockWithPasskey(drawPasskey()())).rejects.toMatchObject({ problem: "passkeyRemoved" });
 });
 
+test("UnlockWithKey_AfterAnotherDeviceHasCreatedTheAccount_KnowsThatTheCustodiansKeepIt", async () => {
+  const player = await newUser();
+  const { account } = player;
+  await account.look();
+  await player.newDevice();
+  const { key } = await player.account.create(SECRET);
+
+  const unlocked = await account.unlockWithKey(key);
+
+  await expect(unlocked.deleteEverything()).rejects.toMatchObject({ problem: "needsSecret" });
+});
+
 test("Unlock_OfASecretThatOpensTwoKeys_GivesTheOneThatOpensTheVault", async () => {
   const { account, user } = await newUser();
   const { key } = await account.create(SECRET);
