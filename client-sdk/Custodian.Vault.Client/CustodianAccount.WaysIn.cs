@@ -32,7 +32,10 @@ public sealed partial class CustodianAccount
             AccountState state = await FindAsync(cancellation).ConfigureAwait(false);
 
             // Custodians would add nothing to a key that the service knows.
-            bool isKeyOfVault = state.Level == RootHolder.Own && VaultRoots.MadeFor(root.Span) != RootHolder.Service && await _device.FitsVaultAsync(root, cancellation).ConfigureAwait(false);
+            bool isKeyOfVault =
+                state.Level == RootHolder.Own
+                && VaultRoots.MadeFor(root.Span) != RootHolder.Service
+                && await _device.FitsVaultAsync(root, cancellation).ConfigureAwait(false);
             AccountException.ThrowIf(state.Status != AccountStatus.New && !isKeyOfVault, AccountProblem.NotNew);
             await _device.EnrolAsync(state.Start, root, typed, cancellation).ConfigureAwait(false);
             return await RecoverAsync(typed, beginsVault: true, cancellation).ConfigureAwait(false);

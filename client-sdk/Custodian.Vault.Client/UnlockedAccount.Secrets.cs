@@ -118,12 +118,17 @@ public sealed partial class UnlockedAccount
             {
                 // Custodians would add nothing to a key that the service knows, and would lower the level of one that only the user has.
                 AccountException.ThrowIf(!HasSecret, AccountProblem.NoSecret);
+
+                // Another device may have replaced this key.
+                AccountException.ThrowIf(!await Device.FitsVaultAsync(Key, cancellation).ConfigureAwait(false), AccountProblem.OtherKey);
                 number ??= (await Device.StartsAsync(cancellation).ConfigureAwait(false)).Free.Cast<int?>().FirstOrDefault();
                 int start = number ?? throw new AccountException(AccountProblem.NoFreeStart);
                 await Device.EnrolAsync(start, Key, typed, cancellation).ConfigureAwait(false);
                 _recovered?.Dispose();
                 (_start, _recovered, Level, _isFromHolder, IsEndangered) = (start, null, RootHolder.Custodians, false, false);
-                await RecoverAgainAsync(typed, cancellation).ConfigureAwait(false);
+
+                // The user needs the number by now, also if this fails.
+                await ((Task)RecoverAgainAsync(typed, cancellation)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 return start;
             },
             cancellation

@@ -5,8 +5,8 @@ namespace Custodian.Vault;
 
 /// <summary>An account whose key is back. Show <see cref="AttentionAsync"/> after unlocking, and dispose the account to lock it.</summary>
 /// <remarks>
-/// Its methods and its steps in the background take turns, so a question of a walk must not wait for one. Whoever holds this object can
-/// make any change. So if it has been unlocked for a while, call <see cref="ConfirmAsync"/> first.
+/// Its methods and its steps in the background take turns, so no callback of a walk may wait for one. Cancel a walk before you dispose.
+/// Whoever holds this object can make any change. So if it has been unlocked for a while, call <see cref="ConfirmAsync"/> first.
 /// </remarks>
 public sealed partial class UnlockedAccount : IAsyncDisposable
 {
@@ -119,10 +119,14 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
     /// </summary>
     public Task BelieveVaultAsync(CancellationToken cancellation = default) =>
         Turns.TakeAsync(
-            () =>
-                OpenAsync(options =>
-                    VaultClient.OpenAsync(Key.Memory, options with { DiscardStore = true, CreateAccount = MayBeginVault }, cancellation)
-                ),
+            async () =>
+            {
+                bool begins = await MayStillBeginVaultAsync(cancellation).ConfigureAwait(false);
+                await OpenAsync(options =>
+                        VaultClient.OpenAsync(Key.Memory, options with { DiscardStore = true, CreateAccount = begins }, cancellation)
+                    )
+                    .ConfigureAwait(false);
+            },
             cancellation
         );
 
@@ -204,6 +208,31 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
         Turns.Later(KeepOwnerKeyAsync);
         Turns.Later(TidySheetsAsync);
         Turns.Later(DestroyAtServiceAsync);
+    }
+
+    /// <summary>Another device may have deleted the key since the unlocking. While its holder is silent, no vault begins.</summary>
+    private async Task<bool> MayStillBeginVaultAsync(CancellationToken cancellation)
+    {
+        try
+        {
+            if (MayBeginVault && Level == RootHolder.Service)
+            {
+                using RecoverResult now = await Device.Service.RecoverAsync(null, cancellation).ConfigureAwait(false);
+                MayBeginVault = now.PrivateKey.FixedTimeEquals(Key);
+            }
+            else if (MayBeginVault && Level == RootHolder.Custodians)
+            {
+                AccountDescription now = (await Custodians.DescribeAsync(null, cancellation).ConfigureAwait(false)).WithRecord();
+                MayBeginVault = now.Record!.Id == Record?.Id && !now.IsExhausted;
+            }
+
+            return MayBeginVault;
+        }
+        catch (CustodyException failure)
+        {
+            MayBeginVault &= failure is not RecordNotFoundException;
+            return false;
+        }
     }
 
     private Task KeepOwnerKeyAsync() =>

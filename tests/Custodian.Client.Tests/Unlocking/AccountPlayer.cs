@@ -14,6 +14,7 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
     private readonly HashSet<(int Node, string? Call)> _silenced = [];
     private CustodianAccount _account = null!;
     private UnlockedAccount _unlocked = null!;
+    private UnlockedAccount _kept = null!;
     private string _user = "user";
     private byte[] _saved = [];
     private string _code = "";
@@ -137,6 +138,12 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
                 break;
             case "chooseStart":
                 _account.ChooseStart((int)step["number"]!);
+                break;
+            case "keepUnlocked":
+                _kept = _unlocked;
+                break;
+            case "backToKept":
+                _unlocked = _kept;
                 break;
             case "saveKey":
                 _saved = _unlocked.Key.Span.ToArray();

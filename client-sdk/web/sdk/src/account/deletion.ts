@@ -30,6 +30,7 @@ export async function deleteEverything(held: HeldKey): Promise<Pick<SheetsDeleti
 
   // A crash here leaves the key without a vault. The user unlocks, and deletes again.
   await deleteKey(held);
+  context.chosenStart = undefined;
   await context.notes.forget();
   return { left, missing };
 }

@@ -1,5 +1,6 @@
-import { zero } from "../base/bytes.js";
+import { equalBytes, zero } from "../base/bytes.js";
 import type { CustodianClient } from "../custody/client.js";
+import { RecordNotFoundError } from "../custody/errors.js";
 import type { RecoverResult } from "../custody/recover-result.js";
 import { isWalkUnfinished, mayBeginVault } from "../new-key/mark.js";
 import { madeFor, type RootHolder } from "../new-key/roots.js";
@@ -8,6 +9,7 @@ import { SHORTEST_ROOT } from "../vault/formats/root.js";
 import type { VaultOptions } from "../vault/options.js";
 import { type Context, vaultCode } from "./context.js";
 import { AccountError } from "./errors.js";
+import { certain } from "./state.js";
 
 /** @internal */
 export interface KeySource {
@@ -105,8 +107,9 @@ export class HeldKey {
   /** Goes on with the key that a walk has given, and takes it over. The vault must open again. */
   replaceBy(key: Uint8Array, level: RootHolder): void {
     const isDisposed = !this.#key;
-    this.dispose();
-    [this.recovered, this.vault, this.isEndangered] = [undefined, undefined, false];
+    zero(this.#key);
+    this.recovered?.dispose();
+    [this.recovered, this.isEndangered] = [undefined, false];
     [this.#key, this.level, this.isFromHolder, this.mayBeginVault] = [key, level, true, false];
     if (isDisposed) {
       this.dispose();
@@ -141,6 +144,17 @@ export class HeldKey {
     await this.context.note(this.vault.hasFormerKeys ? {} : { level: this.level });
   }
 
+  /** Another device may have deleted the key since the unlocking. While its holder is silent, no vault begins. */
+  async mayStillBeginVault(): Promise<boolean> {
+    try {
+      this.mayBeginVault &&= this.level === "own" || (await this.#isStillKept());
+      return this.mayBeginVault;
+    } catch (thrown) {
+      this.mayBeginVault &&= !(thrown instanceof RecordNotFoundError);
+      return false;
+    }
+  }
+
   /** Locking a thief out leaves no trace at the servers. The invitation changes when the vault gets new keys. */
   async noteTheft(): Promise<void> {
     const [stolen] = await this.#namesOfKeys();
@@ -166,6 +180,15 @@ export class HeldKey {
     this.#key = undefined;
     this.recovered?.dispose();
     this.vault?.dispose();
+  }
+
+  async #isStillKept(): Promise<boolean> {
+    if (this.level === "service") {
+      const now = await this.context.service.recover();
+      return this.withKey((key) => Promise.resolve(equalBytes(now.privateKey, key))).finally(() => now.dispose());
+    }
+    const { record, isExhausted } = certain(await this.custodians.describe());
+    return record !== undefined && record.id === this.recovered?.record.id && !isExhausted;
   }
 
   async #namesOfKeys(): Promise<string[]> {

@@ -78,6 +78,10 @@ export async function changeForgottenSecret(held: HeldKey, secret: string): Prom
 export async function freshStart(held: HeldKey, secret: string, number: number | undefined): Promise<number> {
   requireSecret(held);
   const { context } = held;
+  // Another device may have replaced this key.
+  if (!(await held.withKey((key) => context.fitsVault(key)))) {
+    throw new AccountError("otherKey");
+  }
   const start = number ?? (await context.starts()).free[0];
   if (start === undefined) {
     throw new AccountError("noFreeStart");
@@ -86,7 +90,8 @@ export async function freshStart(held: HeldKey, secret: string, number: number |
   await context.rememberStart(start);
   held.recovered?.dispose();
   [held.start, held.recovered, held.level, held.isFromHolder] = [start, undefined, "custodians", false];
-  await confirm(held, secret);
+  // The user needs the number by now, also if this fails.
+  await confirm(held, secret).catch(() => undefined);
   return start;
 }
 

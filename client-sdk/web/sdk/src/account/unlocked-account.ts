@@ -163,7 +163,8 @@ export class UnlockedAccount {
    * that, such as after a restore that the operator has confirmed. Then show them the vault's `lost`.
    */
   async believeVault(): Promise<void> {
-    return this.#open((client, key, options) => client.open(key, { ...options, discardStore: true, createAccount: this.mayBeginVault }));
+    const createAccount = await this.#held.mayStillBeginVault();
+    return this.#open((client, key, options) => client.open(key, { ...options, discardStore: true, createAccount }));
   }
 
   /** Ends a reset that somebody has asked for, or brings back the vault that it has set aside. */

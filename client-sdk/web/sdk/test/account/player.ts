@@ -23,6 +23,7 @@ export class Player {
   account!: CustodianAccount;
   unlocked!: UnlockedAccount;
   #saved = new Uint8Array();
+  #kept: UnlockedAccount | undefined;
   #code = "";
 
   constructor(private readonly scenario: Omit<Scenario, "name" | "steps"> = {}) {}
@@ -92,6 +93,10 @@ export class Player {
 
   async #runUnlocked(step: Step, unlocked: UnlockedAccount): Promise<unknown> {
     switch (step.do) {
+      case "keepUnlocked":
+        return void (this.#kept = unlocked);
+      case "backToKept":
+        return void (this.unlocked = this.#kept!);
       case "saveKey":
         return void (this.#saved = unlocked.key.slice());
       case "isSavedKey":
