@@ -63,7 +63,6 @@ test("Demo_NewUser_MakesAVaultAndOpensItAgainWithoutTwoCustodians", async () => 
   await phone.press("Protection");
   await phone.press(/^Change who keeps my key/);
   await chooseLevel(phone, "Custodians keep my key");
-  await phone.press("Go on without the file");
   await phone.chooseSecret(SECRET, "Move my key");
   await phone.seesHeading("You have a new key");
 
