@@ -90,7 +90,7 @@ internal sealed class LoginFile
             SubjectClaim = claim,
             Bound = isBound ? ReadBound(root, scope ?? ((former?.SubjectClaim ?? claim) == "oid" ? "openid profile" : "openid")) : null,
             Nodes = isBound
-                ? custodians.Nodes.ToImmutableDictionary(node => node.Id, node => new NodeLogin(node.Id.Value, null, LoginToken.NodeScope))
+                ? custodians.Listed.ToImmutableDictionary(node => node.Id, node => new NodeLogin(node.Id.Value, null, LoginToken.NodeScope))
                 : ReadNodes(root, scope ?? "", custodians),
         };
     }
@@ -188,7 +188,7 @@ internal sealed class LoginFile
                 Note($"{path}.audience", "another one than those of the other nodes: a node could use their tokens");
             }
 
-            if (NodeId.TryParse(name, out NodeId id) && (!custodians.TryGetNode(id, out _) || !logins.TryAdd(id, login)))
+            if (NodeId.TryParse(name, out NodeId id) && (custodians.Listed.All(listed => listed.Id != id) || !logins.TryAdd(id, login)))
             {
                 Note($"{path}.node_id", "a node of the set, once");
             }

@@ -25,7 +25,9 @@ public sealed class CustodianSet
         Id = draft.Id!.Value;
         Threshold = draft.Threshold!.Value;
         MinThreshold = draft.MinThreshold ?? Threshold;
-        Nodes = [.. draft.Nodes.Select(n => n.ToNode())];
+        Listed = [.. draft.Nodes.Select(n => n.ToNode())];
+        Gone = [.. Listed.Where((_, at) => draft.Nodes[at].IsGone)];
+        Nodes = [.. Listed.Where((_, at) => !draft.Nodes[at].IsGone)];
         Participants = [.. Nodes.Where(n => !n.Retired)];
         Warnings = LikeNames.Check(draft);
         NameVariants = LikeNames.FindVariants(draft.Nodes);
@@ -36,7 +38,7 @@ public sealed class CustodianSet
     {
         Id = id;
         (Threshold, MinThreshold) = (original.Threshold, original.MinThreshold);
-        (Nodes, Participants) = (original.Nodes, original.Participants);
+        (Listed, Gone, Nodes, Participants) = (original.Listed, original.Gone, original.Nodes, original.Participants);
         (Warnings, NameVariants) = (original.Warnings, original.NameVariants);
         _byId = original._byId;
     }
@@ -52,8 +54,14 @@ public sealed class CustodianSet
     /// </summary>
     public int MinThreshold { get; }
 
-    /// <summary>All nodes in the order of the file, retired ones included.</summary>
+    /// <summary>The nodes that a client asks, in the order of the file: present and retired ones.</summary>
     public ImmutableArray<CustodianNode> Nodes { get; }
+
+    /// <summary>
+    /// The nodes that have closed for good: retired ones with an address under <c>.invalid</c>. Old records name them, and no client asks
+    /// them.
+    /// </summary>
+    public ImmutableArray<CustodianNode> Gone { get; }
 
     /// <summary>The nodes of a new record: those not retired, 1..16.</summary>
     public ImmutableArray<CustodianNode> Participants { get; }
@@ -74,6 +82,9 @@ public sealed class CustodianSet
     /// <summary>The JSON schema of a set file.</summary>
     public static string Schema => SetSchema.Text;
 
+    /// <summary>Every node of the file in its order, gone ones included.</summary>
+    internal ImmutableArray<CustodianNode> Listed { get; }
+
     /// <summary>The set's own name, also if this is the set of users who start over.</summary>
     internal SetId OwnId => Id.StartOverOf ?? Id;
 
@@ -93,7 +104,7 @@ public sealed class CustodianSet
     /// <summary>Makes a set in code, under the same rules as a file.</summary>
     /// <param name="id">The set's name.</param>
     /// <param name="threshold">See <see cref="Threshold"/>.</param>
-    /// <param name="nodes">See <see cref="Nodes"/>.</param>
+    /// <param name="nodes">See <see cref="Nodes"/> and <see cref="Gone"/>.</param>
     /// <param name="options">Null for the defaults.</param>
     /// <exception cref="ArgumentNullException"><paramref name="nodes"/> is null.</exception>
     /// <exception cref="CustodianSetException">A rule is broken; names all of them.</exception>
@@ -196,7 +207,7 @@ public sealed class CustodianSet
         return SetChange.NeedsConfirmation(confirmed, confirmedLogin, custodians, login);
     }
 
-    /// <summary>Finds a node by name. False when the set has none of that name.</summary>
+    /// <summary>Finds one of <see cref="Nodes"/> by name. False if there is none of that name.</summary>
     public bool TryGetNode(NodeId id, [NotNullWhen(true)] out CustodianNode? node) => _byId.TryGetValue(id, out node);
 
     /// <summary>
@@ -216,6 +227,8 @@ public sealed class CustodianSet
         ArgumentNullException.ThrowIfNull(options);
         return [.. await Task.WhenAll(Nodes.Select(node => NodeProbing.AskAsync(node, options, cancellation))).ConfigureAwait(false)];
     }
+
+    internal bool IsGone(NodeId id) => Gone.Any(node => node.Id == id);
 
     /// <summary>The set under the name at which its users start over; null if it has none.</summary>
     internal CustodianSet? StartOver(int number) => Id.StartOver(number) is { } name ? Named(name) : null;

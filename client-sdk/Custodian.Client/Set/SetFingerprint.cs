@@ -26,8 +26,8 @@ internal static class SetFingerprint
     // A field that a later version adds goes to the end, and only where it is set: the fingerprints of today's files must stay.
     private static void Add(LengthPrefixed content, CustodianSet set)
     {
-        content.Lp(set.Id.Value).U32((uint)set.Threshold).U32((uint)set.MinThreshold).U32((uint)set.Nodes.Length);
-        foreach (CustodianNode node in set.Nodes)
+        content.Lp(set.Id.Value).U32((uint)set.Threshold).U32((uint)set.MinThreshold).U32((uint)set.Listed.Length);
+        foreach (CustodianNode node in set.Listed)
         {
             content.Lp(node.Id.Value).Lp(Encoding.UTF8.GetBytes(node.Region)).Lp(Encoding.UTF8.GetBytes(node.Operator));
             content.Lp(node.Address.AbsoluteUri).U8(node.Retired ? (byte)1 : (byte)0).U32((uint)node.Pins.Length);
@@ -47,7 +47,7 @@ internal static class SetFingerprint
     private static void Add(LengthPrefixed content, CustodianSet set, CustodianLogin login)
     {
         content.Lp(login.Issuer).Lp(login.ClientId).Lp(login.SubjectClaim);
-        foreach (CustodianNode node in set.Nodes)
+        foreach (CustodianNode node in set.Listed.Where(node => login.Nodes.ContainsKey(node.Id)))
         {
             NodeLogin parameters = login.Nodes[node.Id];
             content.Lp(parameters.Audience).Lp(parameters.Resource ?? "").Lp(parameters.Scope);

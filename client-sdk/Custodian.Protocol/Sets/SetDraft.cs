@@ -31,6 +31,12 @@ internal sealed record NodeDraft
 
     internal bool Retired { get; init; }
 
+    /// <summary>
+    /// A gone node is written as a retired one with an address under <c>.invalid</c>, because released versions refuse new fields.
+    /// </summary>
+    internal bool IsGone =>
+        Retired && Address is { IsAbsoluteUri: true } address && address.Host.EndsWith(".invalid", StringComparison.Ordinal);
+
     internal ImmutableArray<string> Pins { get; init; } = [];
 
     internal ImmutableArray<X509Certificate2> Authorities { get; init; } = [];

@@ -29,7 +29,10 @@ export class CustodianSet {
     readonly threshold: number,
     /** The lowest threshold that new records ever had. */
     readonly minThreshold: number,
+    /** The nodes that a client asks: present and retired ones. */
     readonly nodes: readonly CustodianNode[],
+    /** The nodes that have closed for good. Old records name them, and no client asks them. */
+    readonly gone: readonly CustodianNode[] = [],
   ) {}
 
   /** The nodes that take new records. */
@@ -37,12 +40,21 @@ export class CustodianSet {
     return this.nodes.filter((node) => !node.retired);
   }
 
+  /** `unknown`: the set file is too old, or somebody has dropped the name. */
+  standingOf(node: NodeId): "present" | "retired" | "gone" | "unknown" {
+    const asked = this.nodes.find(({ id }) => id === node);
+    if (asked) {
+      return asked.retired ? "retired" : "present";
+    }
+    return this.gone.some(({ id }) => id === node) ? "gone" : "unknown";
+  }
+
   /**
    * The same nodes, for the accounts under another name.
    * @internal
    */
   named(id: string): CustodianSet {
-    return new CustodianSet(id, this.threshold, this.minThreshold, this.nodes);
+    return new CustodianSet(id, this.threshold, this.minThreshold, this.nodes, this.gone);
   }
 
   /**
@@ -59,7 +71,8 @@ export class CustodianSet {
       file,
     );
     const nodes = fields.nodes.map(({ node_id: id, region, operator, address, retired }) => ({ id, region, operator, address, retired }));
-    const set = new CustodianSet(fields.set_id, fields.threshold, fields.min_threshold ?? fields.threshold, nodes);
+    const asked = nodes.filter((one) => !isGone(one));
+    const set = new CustodianSet(fields.set_id, fields.threshold, fields.min_threshold ?? fields.threshold, asked, nodes.filter(isGone));
 
     checkNumbers(set);
     refuseRepeated(nodes, "node_id", ({ id }) => id);
@@ -72,6 +85,11 @@ export class CustodianSet {
     }
     return set;
   }
+}
+
+/** A gone node is written as a retired one with an address under `.invalid`, because released versions refuse new fields. */
+function isGone({ retired, address }: CustodianNode): boolean {
+  return retired && new URL(address).hostname.endsWith(".invalid");
 }
 
 function checkNumbers({ participants: { length }, threshold, minThreshold }: CustodianSet): void {
