@@ -1,6 +1,6 @@
 /** What the user must know about an unlocked account, and what helps. Pure. */
 import type { AccountDescription } from "../custody/results.js";
-import type { CustodianSet, NodeId } from "../custody/set.js";
+import type { NodeId } from "../custody/set.js";
 import type { RootHolder } from "../new-key/roots.js";
 import type { OwnSheet } from "../sheets/results.js";
 import type { VaultClient } from "../vault/client.js";
@@ -31,7 +31,9 @@ const KINDS = [
   "formerKey",
   /** These `nodes` gave false answers. */
   "faultyNodes",
-  /** These `nodes` lack the key, or have retired. */
+  /** The key is with these `nodes`, which the app's set lacks. No change works until the app has the present set. */
+  "outdatedSet",
+  /** These `nodes` lack the key, or have left. The account could not renew by itself, as after a passkey: ask for the secret once. */
   "renewalDue",
   /** The `sheet` has lost custodians. */
   "sheetWorn",
@@ -64,6 +66,7 @@ export type NextStep =
   | "checkHistory"
   | "checkShares"
   | "tellOperator"
+  | "updateApp"
   | "askAgain";
 
 /** One entry of the list. Its kind says which of the other fields it has. */
@@ -84,8 +87,10 @@ export interface Findings {
   readonly isEndangered: boolean;
   readonly mayBeginVault: boolean;
   readonly isTheftUnfinished: boolean;
-  /** The custodians, and what they show now. Undefined if they were not asked. */
-  readonly custody: { readonly set: CustodianSet; readonly found: AccountDescription } | undefined;
+  /** The account renews in the background, so the custodians may show two records. */
+  readonly isRenewing: boolean;
+  /** What the custodians show now. Undefined if they were not asked. */
+  readonly custody: AccountDescription | undefined;
   /** The counts of each node, from the last recovery and from now. One attempt goes to every node, so the highest counts. */
   readonly foreignAttempts: readonly number[];
   readonly faulty: readonly NodeId[];
@@ -115,7 +120,7 @@ export function attentionOf(found: Findings): Attention[] {
     vault?.resetTime && { kind: "reset", next: "undoReset", time: vault.resetTime },
     // During a walk, the pause comes from locking the thief out.
     vault?.isPaused && !walk && { kind: "sharingPaused", next: "checkShares" },
-    (isVaultSilent || found.couldHideClaim || (custody && doubtIn(custody.found))) && { kind: "unchecked", next: "askAgain" },
+    (isVaultSilent || found.couldHideClaim || (custody && doubtIn(custody))) && { kind: "unchecked", next: "askAgain" },
   ];
   return all.filter((entry) => !!entry).sort((one, other) => KINDS.indexOf(one.kind) - KINDS.indexOf(other.kind));
 }
@@ -131,15 +136,18 @@ function ofWalk({ vault, isTheftUnfinished }: Findings): Attention | undefined {
 }
 
 /** Only the first thing to do. A renewal needs a record that stands alone, and a walk ends with one. */
-function ofCustody({ custody, level, hasSecret, isEndangered }: Findings, isWalking: boolean): Attention | undefined {
-  if (!custody) {
+function ofCustody({ custody, level, hasSecret, isEndangered, isRenewing }: Findings, isWalking: boolean): Attention | undefined {
+  if (!custody || isRenewing) {
     return undefined;
   }
-  const { record, isExhausted, leftovers, missingAt } = custody.found;
+  const { record, isExhausted, leftovers, unknownNodes, renewalFor } = custody;
+  if (unknownNodes.length > 0) {
+    return { kind: "outdatedSet", next: "updateApp", nodes: unknownNodes };
+  }
   if (isEndangered && (!record || isExhausted)) {
     return { kind: "keyNotKept", next: "renew" };
   }
-  if (doubtIn(custody.found)) {
+  if (doubtIn(custody)) {
     return undefined;
   }
   if (!record || isExhausted) {
@@ -154,9 +162,7 @@ function ofCustody({ custody, level, hasSecret, isEndangered }: Findings, isWalk
   if (leftovers.some(({ nodes, record }) => nodes.length >= record.threshold)) {
     return { kind: "leftover", next: "confirm" };
   }
-  const retired = record.participants.filter((node) => !custody.set.participants.some(({ id }) => id === node));
-  const nodes = [...missingAt, ...retired];
-  return nodes.length > 0 ? { kind: "renewalDue", next: "renew", nodes } : undefined;
+  return renewalFor.length > 0 ? { kind: "renewalDue", next: "renew", nodes: renewalFor } : undefined;
 }
 
 /** A claim counts also for a sheet of another key, which may open a former vault. */

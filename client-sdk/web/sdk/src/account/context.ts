@@ -57,7 +57,8 @@ export class Context {
   }
 
   custodians(start: number): CustodianClient {
-    const first = given(this.servers.custodians, "custodians");
+    const client = given(this.servers.custodians, "custodians");
+    const first = client.with({ allowPartial: client.settings.allowPartial ?? true });
     return start ? first.forRestart(start) : first;
   }
 

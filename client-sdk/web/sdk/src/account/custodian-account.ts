@@ -12,7 +12,7 @@ import { Context, vaultCode } from "./context.js";
 import { AccountError, ofService } from "./errors.js";
 import { type AccountLogin, type FilesOptions, partsOf, type PublishedFiles } from "./files.js";
 import type { AccountOptions, KeyOptions } from "./options.js";
-import { type AccountState, certain, type KeptStart, type Starts, stateWithoutCustodians } from "./state.js";
+import { type AccountState, certain, type KeptStart, type Starts, stateWithoutCustodians, withLoss } from "./state.js";
 import type { UnlockedAccount } from "./unlocked-account.js";
 
 /** A first screen does not wait for this code. */
@@ -169,7 +169,8 @@ export class CustodianAccount {
 
   /**
    * Gets the key back from the custodians. Once it is back, nothing throws it away: if the vault does not open, `attention` says so.
-   * @throws {WrongSecretError | LockedError | RecordNotFoundError | TooFewNodesError}
+   * If custodians have changed, the account then moves the key to the present ones in the background. Wait for `idle` before you end.
+   * @throws {WrongSecretError | LockedError | RecordNotFoundError | RecordLostError | TooFewNodesError}
    */
   async unlock(secret: string): Promise<UnlockedAccount> {
     return this.#recover(secret, false);
@@ -255,7 +256,8 @@ export class CustodianAccount {
       asksService ? context.describeService() : undefined,
       vault && vaultCode().then(({ VaultClient }) => VaultClient.describe(vault)),
     ]);
-    return { ...stateWithoutCustodians(atService, atVault, Date.now(), start), start };
+    const state = stateWithoutCustodians(atService, atVault, Date.now(), start);
+    return { ...(description ? withLoss(state, custodians.custodians, description) : state), start };
   }
 
   async #requireNew(): Promise<Pick<AccountState, "mayUseService">> {
@@ -301,7 +303,7 @@ export class CustodianAccount {
     const recovered = await recovery.recover(secret, { ...context.reporting, ...this.#choosing });
     this.#prepared = undefined;
     this.#hasNoRecord = false;
-    return Unlocked.byRecovery(context, start, recovered, { beginsVault, readAhead: this.#readAhead });
+    return Unlocked.byRecovery(context, start, recovered, secret, { beginsVault, readAhead: this.#readAhead });
   }
 
   async #recoverAtService(beginsVault: boolean): Promise<UnlockedAccount> {

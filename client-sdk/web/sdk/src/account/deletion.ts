@@ -52,7 +52,7 @@ async function requireDeletableKey(held: HeldKey): Promise<void> {
   if (absence) {
     throw absence;
   }
-  if (custodians.custodians.participants.some(({ id }) => nodes.get(id)?.condition !== "answered")) {
+  if (custodians.custodians.participants.some(({ id }) => !["answered", "outdatedSet"].includes(nodes.get(id)?.condition ?? ""))) {
     throw new AccountError("nodesMissing");
   }
   if (record?.id !== recovered.record.id || [...leftovers, ...(await recovered.settlement).leftovers].some(({ isHeld }) => isHeld)) {

@@ -2,10 +2,12 @@
 import { listSheets } from "../sheets/listing.js";
 import type { Findings } from "./attention.js";
 import type { HeldKey } from "./held-key.js";
+import type { Renewals } from "./renewal.js";
 
 /** @internal */
-export async function findingsOf(held: HeldKey): Promise<Findings> {
-  const { recovered, level, hasSecret, vault } = held;
+export async function findingsOf(held: HeldKey, renewals: Renewals): Promise<Findings> {
+  const wasPlanned = renewals.isPlanned;
+  const { recovered, beforeRenewal, level, hasSecret, vault } = held;
   const { custodians } = held.context.servers;
   const settled = await recovered?.settlement;
   const [found, list, isTheftUnfinished, refreshError] = await Promise.all([
@@ -18,13 +20,14 @@ export async function findingsOf(held: HeldKey): Promise<Findings> {
     ),
   ]);
   // A recovery gives the attempts back, so only it remembers those before it.
-  const attempts = hasSecret ? [recovered, settled, found] : [];
+  const attempts = hasSecret ? [beforeRenewal, recovered, settled, found] : [];
   const couldHideClaim = list !== undefined && list.silent.length >= (custodians?.custodians.minThreshold ?? 0);
   return {
     ...{ level, hasSecret, isTheftUnfinished, isEndangered: held.isEndangered, mayBeginVault: held.mayBeginVault },
-    custody: custodians && found && { set: custodians.custodians, found },
+    custody: found,
     foreignAttempts: attempts.flatMap((report) => [...(report?.foreignAttempts.values() ?? [])]),
-    faulty: settled?.faulty ?? [],
+    faulty: [...new Set([beforeRenewal, settled].flatMap((report) => report?.faulty ?? []))],
+    isRenewing: (await Promise.all([wasPlanned, renewals.isPlanned])).includes(true),
     sheets: list?.sheets ?? [],
     vault,
     vaultError: held.vaultError,

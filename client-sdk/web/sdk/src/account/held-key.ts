@@ -2,6 +2,7 @@ import { equalBytes, zero } from "../base/bytes.js";
 import type { CustodianClient } from "../custody/client.js";
 import { RecordNotFoundError } from "../custody/errors.js";
 import type { RecoverResult } from "../custody/recover-result.js";
+import type { SettlementReport } from "../custody/results.js";
 import { isWalkUnfinished, mayBeginVault } from "../new-key/mark.js";
 import { madeFor, type RootHolder } from "../new-key/roots.js";
 import type { VaultClient } from "../vault/client.js";
@@ -33,7 +34,9 @@ export class HeldKey {
   mayBeginVault: boolean;
   /** The last recovery from the custodians, if the user has typed the secret. */
   recovered: RecoverResult | undefined;
-  /** That recovery took the last attempt, and too few custodians have given it back. */
+  /** What the recovery before an unasked renewal has found. */
+  beforeRenewal: SettlementReport | undefined;
+  /** The last recovery took the last attempt, and too few custodians have given it back. */
   isEndangered = false;
   /** The custodians have been asked to delete the key. */
   isBeingDeleted = false;
@@ -109,7 +112,7 @@ export class HeldKey {
     const isDisposed = !this.#key;
     zero(this.#key);
     this.recovered?.dispose();
-    [this.recovered, this.isEndangered] = [undefined, false];
+    [this.recovered, this.beforeRenewal, this.isEndangered] = [undefined, undefined, false];
     [this.#key, this.level, this.isFromHolder, this.mayBeginVault] = [key, level, true, false];
     if (isDisposed) {
       this.dispose();
@@ -147,8 +150,9 @@ export class HeldKey {
   /** Another device may have deleted the key since the unlocking. While its holder is silent, no vault begins. */
   async mayStillBeginVault(): Promise<boolean> {
     try {
-      this.mayBeginVault &&= this.level === "own" || (await this.#isStillKept());
-      return this.mayBeginVault;
+      const { isKept = true, isInEffect = true } = this.mayBeginVault && this.level !== "own" ? await this.#askHolder() : {};
+      this.mayBeginVault &&= isKept;
+      return this.mayBeginVault && isInEffect;
     } catch (thrown) {
       this.mayBeginVault &&= !(thrown instanceof RecordNotFoundError);
       return false;
@@ -182,13 +186,13 @@ export class HeldKey {
     this.vault?.dispose();
   }
 
-  async #isStillKept(): Promise<boolean> {
+  async #askHolder(): Promise<{ isKept: boolean; isInEffect?: boolean }> {
     if (this.level === "service") {
       const now = await this.context.service.recover();
-      return this.withKey((key) => Promise.resolve(equalBytes(now.privateKey, key))).finally(() => now.dispose());
+      return this.withKey((key) => Promise.resolve({ isKept: equalBytes(now.privateKey, key) })).finally(() => now.dispose());
     }
-    const { record, isExhausted } = certain(await this.custodians.describe());
-    return record !== undefined && record.id === this.recovered?.record.id && !isExhausted;
+    const { record, isExhausted, isInEffect } = certain(await this.custodians.describe());
+    return { isKept: record !== undefined && record.id === this.recovered?.record.id && !isExhausted, isInEffect };
   }
 
   async #namesOfKeys(): Promise<string[]> {

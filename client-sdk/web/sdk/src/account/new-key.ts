@@ -1,6 +1,6 @@
 /** The walk to a new key, and its loose ends, for an unlocked account. */
 import type { RecoverResult } from "../custody/recover-result.js";
-import type { NewKeyOptions } from "../new-key/options.js";
+import type { LoginsEnded, NewKeyOptions } from "../new-key/options.js";
 import { type Context, vaultCode } from "./context.js";
 import type { HeldKey } from "./held-key.js";
 import type { ReplaceKeyOptions } from "./options.js";
@@ -14,6 +14,10 @@ export async function replaceKey(held: HeldKey, options: ReplaceKeyOptions): Pro
     custodians: context.servers.custodians && context.custodians(start).patient(),
     // The user has just unlocked with the secret that they chose for this move.
     recovered: (goal === "finish" && held.recovered) || options.recovered,
+    onLockOut(result) {
+      void context.note({ loginsToEnd: failedIn(result.nodes) });
+      options.onLockOut?.(result);
+    },
     onStep(at, steps) {
       // From these steps on, the next start of this device needs the new number and the new level.
       if (steps[at] === "recover" && options.start !== undefined) {
@@ -32,6 +36,21 @@ export async function replaceKey(held: HeldKey, options: ReplaceKeyOptions): Pro
 }
 
 /**
+ * Locks a thief out of the custodians that were down during the walk.
+ * @internal
+ */
+export async function endLoginsLate(context: Context): Promise<void> {
+  const [{ custodians }, { loginsToEnd = [] }] = [context.servers, await context.notes.read()];
+  if (custodians && loginsToEnd.length > 0) {
+    await context.note({ loginsToEnd: failedIn(await (await vaultCode()).endAtNodes(custodians, {}, loginsToEnd)) });
+  }
+}
+
+function failedIn(results: Iterable<[string, LoginsEnded]>): string[] {
+  return [...results].flatMap(([node, result]) => (result === "failed" ? node : []));
+}
+
+/**
  * Destroys a former key that a crash has left with the service. If the user would have to save it first, it stays.
  * @internal
  */
@@ -45,12 +64,13 @@ export async function destroyAtService({ context, level, vault }: HeldKey): Prom
 }
 
 /**
- * Renews the service's record if a node lacks it, and disposes the recovery. No user is asked to look after the service's nodes.
+ * Renews the service's record if that is due, and disposes the recovery. No user is asked to look after the service's nodes.
  * @internal
  */
 export async function renewAtService(context: Context, recovered: RecoverResult): Promise<void> {
   try {
-    if ((await recovered.settlement).missingAt.length > 0) {
+    const { missingAt, isRenewalDue } = await recovered.settlement;
+    if (missingAt.length > 0 || isRenewalDue) {
       await context.inTurn(() => context.service.renew(recovered));
     }
   } finally {

@@ -10,11 +10,9 @@ import type { HeldKey } from "./held-key.js";
  * Recovers the key that this device has. Another device may have put another key under this secret.
  * @internal
  */
-export async function confirm(held: HeldKey, secret: string): Promise<void> {
+export async function confirm(held: HeldKey, secret: string, how = held.context.reporting): Promise<void> {
   const { context, custodians, start } = held;
-  const recovered = await held.withKey((own) =>
-    custodians.recover(secret, { ...context.reporting, accept: (key) => equalBytes(key, own) }),
-  );
+  const recovered = await held.withKey((own) => custodians.recover(secret, { ...how, accept: (key) => equalBytes(key, own) }));
   await recovered.settlement;
   if (!recovered.isAccepted) {
     recovered.dispose();

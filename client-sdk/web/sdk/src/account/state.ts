@@ -1,5 +1,6 @@
 /** Where a user stands before unlocking (keys.md, section 4). Pure. */
 import type { AccountDescription } from "../custody/results.js";
+import type { CustodianSet } from "../custody/set.js";
 import type { RootHolder } from "../new-key/roots.js";
 import type { VaultDescription } from "../vault/results.js";
 
@@ -12,6 +13,11 @@ export interface AccountState {
   readonly description?: AccountDescription;
   /** With `new`: false after a fresh start, because the custodians keep an earlier key, and if the service keeps a locked one. */
   readonly mayUseService?: boolean;
+  /**
+   * With the level `own`: so many custodians have closed that no secret gives the key back. Offer a passkey, a key file and a sheet.
+   * `possible`: no custodian shows a key, and all of the user's may have closed.
+   */
+  readonly loss?: "certain" | "possible";
   /** With `unknown`: the failure. */
   readonly error?: Error;
   /** The number of the fresh start that this state is about, or 0. */
@@ -58,6 +64,21 @@ export function stateWithoutCustodians(
 }
 
 /**
+ * Corrects that state for a user whose custodians may have closed. Nobody whose key is lost is new.
+ * @internal
+ */
+export function withLoss<State extends Pick<AccountState, "status" | "level">>(
+  state: State,
+  set: Pick<CustodianSet, "gone" | "minThreshold">,
+  { absence }: AccountDescription,
+): State | Pick<AccountState, "status" | "level" | "loss"> {
+  if (state.level !== "service" && absence?.name === "RecordLostError") {
+    return { status: "locked", level: "own", loss: "certain" };
+  }
+  return state.level === "own" && set.gone.length >= set.minThreshold ? { ...state, loss: "possible" } : state;
+}
+
+/**
  * False if there is no vault, or if a reset has set it aside.
  * @param now In Unix ms.
  */
@@ -70,7 +91,7 @@ export function isVaultInUse({ hasAccount, resetTime }: VaultDescription, now: n
  * @internal
  */
 export function doubtIn({ absence }: AccountDescription): Error | undefined {
-  return absence?.name === "RecordNotFoundError" ? undefined : absence;
+  return absence?.name === "RecordNotFoundError" || absence?.name === "RecordLostError" ? undefined : absence;
 }
 
 /**

@@ -14,9 +14,10 @@ import { deleteEverything } from "./deletion.js";
 import { AccountError } from "./errors.js";
 import { findingsOf } from "./findings.js";
 import { HeldKey, type KeySource, type Opener } from "./held-key.js";
-import { destroyAtService, renewAtService, replaceKey } from "./new-key.js";
+import { destroyAtService, endLoginsLate, renewAtService, replaceKey } from "./new-key.js";
 import { AccountNotices } from "./notices.js";
 import type { ReplaceKeyOptions } from "./options.js";
+import { Renewals } from "./renewal.js";
 import { canChangeForgottenSecret, changeForgottenSecret, changeSecret, confirm, freshStart, renew } from "./secrets.js";
 import { AccountSheets } from "./sheets.js";
 
@@ -43,24 +44,35 @@ export class UnlockedAccount {
   readonly sheets: AccountSheets;
   readonly notices: AccountNotices;
   readonly #held: HeldKey;
+  readonly #renewals: Renewals;
   #background: Promise<unknown> = Promise.resolve();
   #settlement: Promise<unknown> | undefined;
 
   private constructor(held: HeldKey) {
     this.#held = held;
+    this.#renewals = new Renewals(held);
     this.sheets = new AccountSheets(held);
     this.notices = new AccountNotices(held);
   }
 
   /** @internal */
-  static async byRecovery(context: Context, start: number, recovered: RecoverResult, opening: Opening): Promise<UnlockedAccount> {
+  static async byRecovery(
+    context: Context,
+    start: number,
+    recovered: RecoverResult,
+    secret: string,
+    opening: Opening,
+  ): Promise<UnlockedAccount> {
     const held = new HeldKey(context, start, { key: recovered.privateKey, level: "custodians", isFromHolder: true, mayBeginVault: false });
     const account = new UnlockedAccount(held);
     account.#settlement = recovered.settlement;
     await held.keep(recovered);
-    await Promise.all([context.rememberStart(start), account.#begin(opening)]);
+    // A record that is only PENDING answers a recovery, and its enrolment can still withdraw it.
+    const beginsVault = opening.beginsVault && (await recovered.settlement).isInEffect;
+    await Promise.all([context.rememberStart(start), account.#begin({ ...opening, beginsVault })]);
     // A new user may forget their secret before they ever type it again.
     await (opening.beginsVault ? held.ownerKeyStored : undefined);
+    account.#later(account.#renewals.after(secret));
     return account;
   }
 
@@ -143,14 +155,14 @@ export class UnlockedAccount {
     return Promise.resolve(this.#settlement);
   }
 
-  /** Waits for all steps in the background: the settlement, the owner key, the sheets' passes, and the service's records. */
+  /** Waits for all steps in the background: the settlement, a renewal, the owner key, the sheets' passes, and the service's records. */
   async idle(): Promise<void> {
     await Promise.all([this.#settlement, this.#background, this.#held.ownerKeyStored]);
   }
 
   /** All that the user must know, the most urgent entry first. It asks the servers, waits for slow ones, and costs no attempt. */
   async attention(): Promise<Attention[]> {
-    return attentionOf(await findingsOf(this.#held));
+    return attentionOf(await findingsOf(this.#held, this.#renewals));
   }
 
   /** Tries to open the vault again, with the key that is back. */
@@ -163,7 +175,7 @@ export class UnlockedAccount {
    * that, such as after a restore that the operator has confirmed. Then show them the vault's `lost`.
    */
   async believeVault(): Promise<void> {
-    const createAccount = await this.#held.mayStillBeginVault();
+    const createAccount = await this.#renewals.apart(() => this.#held.mayStillBeginVault());
     return this.#open((client, key, options) => client.open(key, { ...options, discardStore: true, createAccount }));
   }
 
@@ -179,11 +191,12 @@ export class UnlockedAccount {
   }
 
   /**
-   * Has the user show that they know the secret. It costs an attempt if it is wrong.
+   * Has the user show that they know the secret. It costs an attempt if it is wrong. A renewal that is due follows in the background.
    * @throws {WrongSecretError | RecordChangedError} The second: the secret opens another key by now.
    */
   async confirm(secret: string): Promise<void> {
-    return confirm(this.#held, secret);
+    await this.#renewals.apart(() => confirm(this.#held, secret));
+    this.#later(this.#renewals.after(secret));
   }
 
   /** The same for a user who keeps their own key: whether this content of a file has it. */
@@ -201,15 +214,15 @@ export class UnlockedAccount {
    * @throws {AccountError} `needsSecret`: the user has not typed the present one. Call {@link confirm} first.
    */
   async changeSecret(newSecret: string): Promise<boolean> {
-    return changeSecret(this.#held, newSecret);
+    return this.#renewals.apart(() => changeSecret(this.#held, newSecret));
   }
 
-  /** Brings the key to all present custodians, with all attempts. Whenever this breaks off, the same secret unlocks. */
+  /** Brings the key to the present custodians, with all attempts. Whenever this breaks off, the same secret unlocks. */
   async renew(secret: string): Promise<void> {
-    return renew(this.#held, secret);
+    return this.#renewals.apart(() => renew(this.#held, secret));
   }
 
-  /** Whether {@link changeForgottenSecret} works now. It needs every custodian. */
+  /** Whether {@link changeForgottenSecret} works now. */
   async canChangeForgottenSecret(): Promise<boolean> {
     return canChangeForgottenSecret(this.#held);
   }
@@ -219,7 +232,7 @@ export class UnlockedAccount {
    * @throws {AccountError} `needsFreshStart`: the vault has no owner key for this record, or the app has no vault.
    */
   async changeForgottenSecret(newSecret: string): Promise<void> {
-    return changeForgottenSecret(this.#held, newSecret);
+    return this.#renewals.apart(() => changeForgottenSecret(this.#held, newSecret));
   }
 
   /**
@@ -228,7 +241,7 @@ export class UnlockedAccount {
    * @returns The number. Tell the user: a new device asks for it.
    */
   async freshStart(newSecret: string, number?: number): Promise<number> {
-    return freshStart(this.#held, newSecret, number);
+    return this.#renewals.apart(() => freshStart(this.#held, newSecret, number));
   }
 
   /**
@@ -236,7 +249,7 @@ export class UnlockedAccount {
    * @throws {NewKeyError | CustodyError | VaultError}
    */
   async replaceKey(options: ReplaceKeyOptions): Promise<void> {
-    await replaceKey(this.#held, options);
+    await this.#renewals.apart(() => replaceKey(this.#held, options));
     await this.#begin({});
   }
 
@@ -265,7 +278,7 @@ export class UnlockedAccount {
    * @throws {AccountError | SeveralKeysError} With `needsSecret`, `nodesMissing` and several keys, nothing was deleted.
    */
   async deleteEverything(): Promise<Pick<SheetsDeletion, "left" | "missing">> {
-    return deleteEverything(this.#held);
+    return this.#renewals.apart(() => deleteEverything(this.#held));
   }
 
   /** Zeroes the keys. Steps in the background may fail then, and the next unlocking takes them. */
@@ -293,6 +306,7 @@ export class UnlockedAccount {
     const held = this.#held;
     this.#later(this.settlement.then(() => held.context.servers.custodians && this.sheets.tidyOnce()));
     this.#later(destroyAtService(held));
+    this.#later(endLoginsLate(held.context));
   }
 
   /** If a step fails, the next unlocking takes it again. */

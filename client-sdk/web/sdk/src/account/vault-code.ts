@@ -6,3 +6,4 @@ export { mayBecomeRoot } from "../new-key/sheets.js";
 export { replaceKey } from "../new-key/walk.js";
 export { VaultClient } from "../vault/client.js";
 export { accountsOpenedBy } from "../vault/flows/shown-keyrings.js";
+export { endAtNodes } from "../new-key/lock-out.js";

@@ -51,8 +51,8 @@ export interface RecoverySession {
  *
  * A recovery needs the secret and a threshold of nodes. It costs an attempt, which the nodes give back if the secret was right.
  *
- * An enrolment, a change and a deletion need every node. They refuse if another record could hold another key, and then change nothing.
- * If one is broken off, the former secret or the new one recovers. A recovery with the new one finishes the change.
+ * An enrolment, a change and a deletion need every present node, but see `allowPartial`. They refuse if another record could hold another
+ * key, and then change nothing. If one is broken off, the former secret or the new one recovers. A recovery with the new one finishes it.
  *
  * Failures of the protocol are a {@link CustodyError}. Wrong arguments are a `TypeError` or a `RangeError`.
  */
@@ -129,7 +129,7 @@ export class CustodianClient {
     return this.#withNew(key, secret, options, (copy, typed) => recovered.use((opened) => this.#change(opened, copy, typed, options)));
   }
 
-  /** Makes the record anew with the same key and secret, for nodes that lack it. */
+  /** Makes a new record with the same key and secret, at the present nodes. */
   async renew(recovered: RecoverResult, secret: string, options: RemoveOptions = {}): Promise<EnrollResult> {
     return using(new TypedSecret(secret), (typed) =>
       recovered.use(async (opened) => {
@@ -197,7 +197,12 @@ export class CustodianClient {
    */
   patient(): CustodianClient {
     const slowNodeGraceMs = Math.max(this.#settings.slowNodeGraceMs, attemptTimeoutOf(this.#settings));
-    return new CustodianClient(this.custodians, { ...this.#settings, slowNodeGraceMs });
+    return this.with({ slowNodeGraceMs });
+  }
+
+  /** @internal */
+  with(settings: Partial<Settings>): CustodianClient {
+    return new CustodianClient(this.custodians, { ...this.#settings, ...settings });
   }
 
   /** @internal */
@@ -225,7 +230,7 @@ export class CustodianClient {
     const operation = this.begin(options);
     const view = await new AccountQuery(operation).decided(this.#settings.slowNodeGraceMs);
     options.signal?.throwIfAborted();
-    return { view, account: describe(view, await ownAttempts(operation), operation.outcomes) };
+    return { view, account: describe(view, await ownAttempts(operation), operation.outcomes, Date.now()) };
   }
 
   /** @param expected The secret is stretched for this record while the nodes tell what they hold now. */

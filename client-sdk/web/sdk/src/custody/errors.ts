@@ -60,14 +60,18 @@ export class LockedError extends CustodyError {
 
 export class TooFewNodesError extends CustodyError {
   override readonly name = "TooFewNodesError";
-  override readonly isTransient = true;
+  override readonly isTransient: boolean;
 
   constructor(
     readonly needed: number,
     readonly answered: number,
     nodes: NodeOutcomes,
+    /** Some nodes have charged the try, and only a recovery gives it back. Further tries can lock the key, also with the right secret. */
+    readonly costAttempt = false,
   ) {
-    super(`${needed} nodes must answer, and ${answered} did`, nodes);
+    const cost = costAttempt ? "; this cost an attempt, so do not try again before the nodes are back" : "";
+    super(`${needed} nodes must answer, and ${answered} did${cost}`, nodes);
+    this.isTransient = !costAttempt;
   }
 }
 
@@ -89,6 +93,27 @@ export class RecordNotFoundError extends CustodyError {
   }
 }
 
+/** So many custodians of the user's record have closed that the secret cannot open it. A passkey, a key file or a sheet may still work. */
+export class RecordLostError extends CustodyError {
+  override readonly name = "RecordLostError";
+
+  constructor(
+    readonly gone: readonly string[],
+    nodes: NodeOutcomes,
+  ) {
+    super(`too few nodes still have the key, because these are gone: ${gone.join(", ")}`, nodes);
+  }
+}
+
+/** A record names nodes that the app's set lacks. The secret recovers it, but a change needs the present set file. Nothing was changed. */
+export class OutdatedSetError extends CustodyError {
+  override readonly name = "OutdatedSetError";
+
+  constructor(readonly unknownNodes: readonly string[]) {
+    super(`the set lacks ${unknownNodes.join(", ")}; update the app, or have its operator list them as gone`);
+  }
+}
+
 export class AlreadyEnrolledError extends CustodyError {
   override readonly name = "AlreadyEnrolledError";
 
@@ -100,7 +125,7 @@ export class AlreadyEnrolledError extends CustodyError {
   }
 }
 
-/** A node did not store the new record. The former record, if there is one, is untouched. */
+/** Too few nodes have stored the new record. The former record, if there is one, is untouched. */
 export class EnrollmentRefusedError extends CustodyError {
   override readonly name = "EnrollmentRefusedError";
   override readonly isTransient = true;
@@ -110,7 +135,7 @@ export class EnrollmentRefusedError extends CustodyError {
     readonly retryAfterMs: number | undefined,
     nodes: NodeOutcomes,
   ) {
-    super("not every node stored the new record; try again", nodes);
+    super("too few nodes stored the new record; try again", nodes);
   }
 }
 

@@ -22,6 +22,11 @@ export interface CustodianClientOptions extends TransportOptions {
   readonly maxAttempts?: number;
   /** Takes a new secret that {@link throwIfWeak} refuses. Default false. */
   readonly allowWeakSecret?: boolean;
+  /**
+   * An enrolment and a change go on with ceil((n+t)/2) nodes, such as 4 of 5. A later renewal brings the others in. A deletion still needs
+   * every node. Default false; in a `CustodianAccount`, true.
+   */
+  readonly allowPartial?: boolean;
   /** Remembers this device's attempts, so that yesterday's typo is not reported as somebody's guess. Default: in memory. */
   readonly attemptStore?: AttemptStore;
   /** The keys of the nodes' logs. Without them, `history` checks no signature, and a node can leave events out. */

@@ -44,6 +44,17 @@ export interface AccountDescription extends RecordAttempts {
   readonly leftovers: readonly LeftoverRecord[];
   /** Nodes that lack the record. A renewal brings it there. */
   readonly missingAt: readonly NodeId[];
+  /** Nodes at which the record has no attempt left. A renewal cures that. */
+  readonly exhaustedAt: readonly NodeId[];
+  /** The nodes for which a renewal is due. It is empty while a present node is silent. */
+  readonly renewalFor: readonly NodeId[];
+  /** Participants that the set lacks: the set file is out of date. Recovery works, and no change does. */
+  readonly unknownNodes: readonly NodeId[];
+  /**
+   * So many nodes have the record ACTIVE that no enrolment can withdraw or displace it.
+   * @internal
+   */
+  readonly isInEffect: boolean;
   /** For each node that has some, the attempts that this device did not make. Somebody may be guessing. */
   readonly foreignAttempts: ReadonlyMap<NodeId, number>;
   readonly nodes: NodeOutcomes;
@@ -59,6 +70,10 @@ export interface SettlementReport {
   readonly retired: readonly NodeId[];
   readonly leftovers: readonly LeftoverRecord[];
   readonly missingAt: readonly NodeId[];
+  /** Whether to renew now, without asking the user. The account does that by itself. */
+  readonly isRenewalDue: boolean;
+  /** @internal */
+  readonly isInEffect: boolean;
   readonly foreignAttempts: ReadonlyMap<NodeId, number>;
   readonly nodes: NodeOutcomes;
 }
@@ -69,7 +84,7 @@ export interface CheckResult {
   readonly settlement: SettlementReport;
 }
 
-/** Every node has stored the new record, and its secret recovers it. */
+/** Every node has stored the new record, or enough of them with `allowPartial`. Its secret recovers it. */
 export interface EnrollResult {
   readonly record: RecordSummary;
   /** Whether every node has put it into effect, and has destroyed what it replaces. If not, the next recovery goes on with that. */

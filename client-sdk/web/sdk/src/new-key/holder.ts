@@ -13,6 +13,8 @@ export interface HolderState {
   readonly nodes: readonly NodeId[];
   /** Those of them that did not answer. */
   readonly missing: readonly NodeId[];
+  /** How many of them a new record can do without. */
+  readonly spare: number;
   readonly canGiveBack: boolean;
   /** How many records it may have. */
   readonly records: number;
@@ -60,7 +62,7 @@ export class FileHolder implements Holder {
   }
 
   look(): Promise<HolderState> {
-    return Promise.resolve({ nodes: [], missing: [], canGiveBack: true, records: 1, isLocked: false });
+    return Promise.resolve({ nodes: [], missing: [], spare: 0, canGiveBack: true, records: 1, isLocked: false });
   }
 
   async giveBack(): Promise<KeptRoot> {

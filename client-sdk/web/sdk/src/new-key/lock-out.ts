@@ -35,10 +35,16 @@ export async function lockOut({
   return { ...atVault, nodes: new Map([...all, ...all.filter(([, result]) => result === "failed")]) };
 }
 
-async function endAtNodes(client: CustodianClient, options: CallOptions): Promise<[NodeId, LoginsEnded][]> {
+/** @internal */
+export async function endAtNodes(
+  client: CustodianClient,
+  options: CallOptions,
+  only?: readonly NodeId[],
+): Promise<[NodeId, LoginsEnded][]> {
   const operation = client.begin(options);
-  await Promise.all(client.custodians.nodes.map(({ id }) => operation.call(id, Custody.method.endLogins, {}, options.signal)));
-  return [...operation.outcomes].map(([node, outcome]) => [node, resultOf(outcome)]);
+  const nodes = client.custodians.nodes.map(({ id }) => id).filter((node) => only?.includes(node) ?? true);
+  await Promise.all(nodes.map((node) => operation.call(node, Custody.method.endLogins, {}, options.signal)));
+  return nodes.map((node) => [node, resultOf(operation.outcomes.get(node))]);
 }
 
 async function lockOutOfVault(options: VaultOptions, root?: Uint8Array, signal?: AbortSignal): Promise<Omit<LockOut, "nodes">> {

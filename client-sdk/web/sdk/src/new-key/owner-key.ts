@@ -3,11 +3,11 @@ import { p256 } from "@noble/curves/nist.js";
 import { toBase64Url } from "../base/base64.js";
 import { zero } from "../base/bytes.js";
 import { chosenRecord } from "../custody/account/choice.js";
-import { shortage } from "../custody/account/description.js";
-import { lacksAnswers, obstacles } from "../custody/account/destroying.js";
+import { obstacles } from "../custody/account/destroying.js";
 import type { CustodianClient } from "../custody/client.js";
 import { RecordChangedError } from "../custody/errors.js";
 import { AccountQuery } from "../custody/flows/account-query.js";
+import { requireNodes } from "../custody/flows/usual-state.js";
 import type { CallOptions } from "../custody/options.js";
 import type { Header } from "../custody/protocol/header.js";
 import { SigningKey } from "../custody/protocol/signatures.js";
@@ -40,7 +40,7 @@ export async function keepOwnerKey(vault: VaultClient, recovered: RecoverResult)
 
 /**
  * Whether {@link changeForgottenSecret} works now. If not, the user can start over with `forRestart`.
- * @throws {TooFewNodesError} Both need every node.
+ * @throws {TooFewNodesError} Both need as many nodes as a change.
  */
 export async function canChangeForgottenSecret(options: ForgottenSecretOptions): Promise<boolean> {
   const { owner } = await findOwner(options);
@@ -93,12 +93,9 @@ async function findOwner({ custodians, vault, root, progress, signal }: Forgotte
 }> {
   const operation = custodians.begin({ progress, signal });
   const [view, { ownerKey }] = await Promise.all([new AccountQuery(operation).whole(), fetchSlots(new Calls(vault), signal)]);
-  if (lacksAnswers(view)) {
-    const { participants } = view.set;
-    throw shortage(participants.length, participants.filter(({ id }) => !view.isSilent(id)).length, operation.outcomes);
-  }
+  requireNodes(operation, view);
   const header = chosenRecord(view)?.header;
-  const isAlone = header && obstacles({ view, present: header, dispensable: [] }).length === 0;
+  const isAlone = header && obstacles({ view, present: header, dispensable: [] }, operation.settings.allowPartial).length === 0;
   const key = isAlone ? await ownerIn(ownerKey, header, root) : undefined;
   return { owner: header && key && { header, key }, refusal: new RecordChangedError(operation.outcomes) };
 }

@@ -1,16 +1,15 @@
 import type { AccountView } from "../custody/account/account-view.js";
 import { chosenRecord } from "../custody/account/choice.js";
 import { absence, leftoversOf, shortage } from "../custody/account/description.js";
-import { lacksAnswers, obstacles } from "../custody/account/destroying.js";
+import { obstacles } from "../custody/account/destroying.js";
 import type { CustodianClient } from "../custody/client.js";
-import { RecordChangedError, TokenRejectedError } from "../custody/errors.js";
+import { OutdatedSetError, RecordChangedError, TokenRejectedError } from "../custody/errors.js";
 import { AccountQuery } from "../custody/flows/account-query.js";
 import type { CallOptions, RecoverOptions } from "../custody/options.js";
 import type { RecoverResult } from "../custody/recover-result.js";
 import type { LeftoverRecord, NodeOutcomes, RecordId } from "../custody/results.js";
 import { PUBLIC_SECRET } from "../custody/secrets/advice.js";
 import type { NodeId } from "../custody/set.js";
-import { RecordState } from "../generated/custodian/v1/messages_pb.js";
 import { NewKeyError } from "./errors.js";
 import type { Holder, HolderState, KeptRoot } from "./holder.js";
 import { contentTypeOf, type Mark, unfinishedMark } from "./mark.js";
@@ -71,12 +70,19 @@ export class RecordHolder implements Holder {
 
   async look(): Promise<HolderState> {
     const shown = await this.#show();
+    if (shown.view.unknown.length > 0) {
+      throw new OutdatedSetError(shown.view.unknown);
+    }
     const chosen = chosenRecord(shown.view);
     return {
       nodes: this.#participants,
       missing: this.#missingIn(shown),
+      spare: this.#spareIn(shown),
       canGiveBack: chosen !== undefined,
-      records: obstacles({ view: shown.view, present: undefined, dispensable: [] }).length,
+      records: obstacles(
+        { view: shown.view, present: undefined, dispensable: [] },
+        this.client.settings.allowPartial && chosen !== undefined,
+      ).length,
       isLocked: chosen?.attempts.isExhausted ?? false,
     };
   }
@@ -137,7 +143,7 @@ export class RecordHolder implements Holder {
     if (before.beside.length === 0) {
       return;
     }
-    this.#requireAll(before);
+    this.#requireEnough(before);
     await this.#release(this.#givenUp);
     await (before.isInEffect ? this.client.retire(this.recovered, this.#givenUp, this.#options) : this.#renew());
 
@@ -173,6 +179,10 @@ export class RecordHolder implements Holder {
 
   get #participants(): NodeId[] {
     return this.client.custodians.participants.map(({ id }) => id);
+  }
+
+  get #needed(): number {
+    return this.client.begin({}).needed();
   }
 
   async #secret(which: "present" | "former" | "new"): Promise<string> {
@@ -230,33 +240,37 @@ export class RecordHolder implements Holder {
       if (!present?.isHeld) {
         throw view.couldHideRecord || present?.couldBeHeld ? absence(view, outcomes) : new RecordChangedError(outcomes);
       }
-      const isActiveAt = (id: NodeId): boolean => present.reports.some(({ node, state }) => node === id && state === RecordState.ACTIVE);
       const beside = leftoversOf(view.beside(header), header);
       return {
         view,
         outcomes,
         beside,
         sameKey,
-        isInEffect: this.#participants.every(isActiveAt) && !beside.some(({ isNewer }) => isNewer),
+        isInEffect:
+          view.takers.filter((node) => view.active(header).includes(node)).length >= this.#needed && !beside.some(({ isNewer }) => isNewer),
       };
     });
   }
 
-  #requireAll(shown: Shown): void {
+  #spareIn({ view }: Shown): number {
+    return view.couldHideWholeRecord ? 0 : this.#participants.length - this.#needed;
+  }
+
+  #requireEnough(shown: Shown): void {
     const missing = this.#missingIn(shown);
-    if (missing.length > 0) {
+    if (missing.length > this.#spareIn(shown)) {
       throw new NewKeyError("nodesMissing", missing);
     }
   }
 
   /** @throws {TokenRejectedError} If a new login would bring them back. */
   #missingIn({ view, outcomes }: Shown): NodeId[] {
-    const missing = this.#participants.filter((node) => view.isSilent(node));
-    const error = shortage(this.#participants.length, this.#participants.length - missing.length, outcomes);
-    if (missing.length > 0 && error instanceof TokenRejectedError) {
+    const missing = this.#participants.filter((node) => !view.takers.includes(node));
+    const error = shortage(this.#needed, view.takers.length, outcomes);
+    if (view.takers.length < this.#needed && error instanceof TokenRejectedError) {
       throw error;
     }
-    return missing.length > 0 || !lacksAnswers(view) ? missing : [...view.silent];
+    return missing.length > 0 || !view.couldHideWholeRecord ? missing : [...view.silent, ...view.strays];
   }
 
   async #show(): Promise<Shown> {

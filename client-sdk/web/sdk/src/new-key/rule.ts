@@ -41,7 +41,7 @@ export type Question = "presentKey" | "ownWalk" | "giveUpOthers" | "requireForme
  * @internal
  */
 export interface NodeFindings {
-  /** Whether each node that the walk changes has answered, and after a theft has ended the logins. */
+  /** Whether the nodes that the walk needs have answered, and after a theft have ended the logins. */
   readonly isEveryNodeReady: boolean;
   /** Whether the present key can be had now. */
   readonly canGetKey: boolean;

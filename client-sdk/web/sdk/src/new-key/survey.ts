@@ -35,7 +35,11 @@ export async function lookAtNodes(
   // A service that is gone must not keep anybody from leaving it.
   const needed = holder === "custodians" ? [present, next] : [next];
   const missing = new Set(
-    needed.flatMap(({ nodes, missing }) => [...missing, ...nodes.filter((id) => lockOut?.nodes.get(id) === "failed")]),
+    needed.flatMap((state) => {
+      const absent = new Set([...state.missing, ...state.nodes.filter((id) => lockOut?.nodes.get(id) === "failed")]);
+      // A holder that the user leaves must delete the key at every node.
+      return absent.size > (state === next ? state.spare : 0) ? [...absent] : [];
+    }),
   );
   // With a login at the vault, the thief could still put a root of their own in the place of the new one.
   if (vault && lockOut?.vault === "failed") {

@@ -39,10 +39,13 @@ export class Player {
     }
   }
 
-  async newDevice(retired: number[] = []): Promise<void> {
+  async newDevice({ retired = [], gone = [], dropped = [], threshold = 3, minThreshold = threshold }: Partial<Step> = {}): Promise<void> {
     const { servers = ["custodians", "service", "vault"], maxAttempts } = this.scenario;
-    const nodes = realm.set.nodes.map((node, at) => ({ ...node, retired: retired.includes(at + 1) }));
-    const all = { custodians: { ...realm.set, nodes }, service: realm.service, vault: realm.vault };
+    const nodes = realm.set.nodes
+      .map((node, at) => ({ ...node, retired: retired.includes(at + 1) }))
+      .map((node, at) => (gone.includes(at + 1) ? { ...node, retired: true, address: `https://${node.node_id}.invalid` } : node))
+      .filter((_, at) => !dropped.includes(at + 1));
+    const all = { custodians: { ...realm.set, nodes, threshold, min_threshold: minThreshold }, service: realm.service, vault: realm.vault };
     const [files, { user }] = [Object.fromEntries(servers.map((name) => [name, all[name]])), this];
     const options = { ...PATIENT, trust: "browser", stretching: CHEAP, maxAttempts, fetch: this.line.fetch } as const;
     this.account = await CustodianAccount.fromFiles(files, (server) => user.token(server), options);
@@ -56,9 +59,20 @@ export class Player {
         this.user = new User();
         return this.newDevice();
       case "newDevice":
-        return this.newDevice(step.retired);
+        return this.newDevice(step);
       case "silence":
-        return void this.line.cut(step.vault ? [VAULT] : step.nodes.map((number: number) => `node-${number}`), step.call);
+        return void this.line.cut(step.vault ? [VAULT] : namesOf(step.nodes), step.call);
+      case "cannotEvaluate":
+        return void this.line.lie(namesOf(step.nodes), "Describe", ({ records }) =>
+          records.forEach((record: object) => Object.assign(record, { unavailable: true, retryAfterMs: 30_000n })),
+        );
+      case "keptAt": {
+        const { record, missingAt } = await this.unlocked.servers.custodians!.describe();
+        return [record!.participants, missingAt]
+          .map((nodes) => nodes.join("").replaceAll("node-", ""))
+          .filter(Boolean)
+          .join(" without ");
+      }
       case "mend":
         return this.line.mend();
       case "loseVault":
@@ -66,8 +80,8 @@ export class Player {
       case "askForReset":
         return void (await VaultClient.reset(this.user.vaultOptions()));
       case "look": {
-        const { status, level, startsToChoose } = await account.look();
-        return [status, level, ...startsToChoose.map(({ number }) => `choose ${number}`)].filter(Boolean).join(" ");
+        const { status, level, loss, startsToChoose } = await account.look();
+        return [status, level, loss, ...startsToChoose.map(({ number }) => `choose ${number}`)].filter(Boolean).join(" ");
       }
       case "attemptsLeft":
         return (await account.look()).description?.attemptsLeft;
@@ -134,6 +148,8 @@ export class Player {
     return { app: randomBytes(32), short: randomBytes(16), saved: this.#saved }[name] ?? bytesOf(saved.replaceAll("\n", "\r\n"));
   }
 }
+
+const namesOf = (numbers: number[]) => numbers.map((number) => `node-${number}`);
 
 function nameOf(thrown: any): string {
   const reasons: Record<string, string> = {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { attentionOf, type Findings } from "../../src/account/attention.js";
-import { stateWithoutCustodians } from "../../src/account/state.js";
+import { stateWithoutCustodians, withLoss } from "../../src/account/state.js";
 import { VaultError } from "../../src/vault/errors.js";
 
 test.each<[string, object | undefined, string]>([
@@ -29,14 +29,21 @@ test.each<[object | undefined, number, boolean]>([
   expect(stateWithoutCustodians(service as any, undefined, 0, start)).toEqual({ status: "new", mayUseService });
 });
 
+test.each<[object, number, string, object]>([
+  [{ status: "new" }, 2, "RecordLostError", { status: "locked", level: "own", loss: "certain" }],
+  [{ status: "locked", level: "service" }, 2, "RecordLostError", { status: "locked", level: "service" }],
+  [{ status: "locked", level: "own" }, 3, "RecordNotFoundError", { status: "locked", level: "own", loss: "possible" }],
+  [{ status: "locked", level: "own" }, 2, "RecordNotFoundError", { status: "locked", level: "own" }],
+  [{ status: "new" }, 5, "RecordNotFoundError", { status: "new" }],
+])("State_BesideGoneNodes_SaysWhetherTheKeyIsLost: %j %i %s", (state, gone, name, expected) => {
+  expect(withLoss(state as any, { gone: Array(gone), minThreshold: 3 }, { absence: { name } } as any)).toEqual(expected);
+});
+
 const RECORD = { threshold: 2, participants: ["a", "b", "c"] };
 const SHEET = { state: "idle", holdsKey: true, canBeHeld: true };
 
 function custody(found: object): object {
-  return {
-    set: { participants: [{ id: "a" }, { id: "b" }, { id: "c" }] },
-    found: { record: RECORD, leftovers: [], missingAt: [], ...found },
-  };
+  return { record: RECORD, leftovers: [], renewalFor: [], unknownNodes: [], ...found };
 }
 
 function listFor(changes: object): string[] {
@@ -59,7 +66,8 @@ test.each<[string, object, string[]]>([
   ["a backup is restored", { vault: { hasFormerKeys: true, isFromBeforeNewKey: true, isPaused: true } }, ["beforeNewKey finishWalk"]],
   ["sharing is paused", { vault: { isPaused: true } }, ["sharingPaused checkShares"]],
   ["one node shows another record", { custody: custody({ leftovers: [{ record: RECORD, nodes: ["a"] }] }) }, []],
-  ["a node lacks the key", { custody: custody({ missingAt: ["c"] }) }, ["renewalDue renew"]],
+  ["a node lacks the key", { custody: custody({ renewalFor: ["c"] }) }, ["renewalDue renew"]],
+  ["the account is renewing", { isRenewing: true, custody: custody({ leftovers: [{ record: RECORD, nodes: ["a", "b"] }] }) }, []],
   ["a node has lied", { faulty: ["b"] }, ["faultyNodes tellOperator"]],
   ["a sheet of another key is open", { sheets: [{ state: "open", holdsKey: false, evaluatedByToken: new Date() }] }, ["claim stopSheet"]],
   [

@@ -7,7 +7,7 @@ import { RecordState } from "../../src/generated/custodian/v1/messages_pb.js";
 
 const ownerOf = (name: string) => new SigningKey(sha256(bytesOf(name)));
 
-export function headerOf(name: string, { generation, threshold, participants }: any): Header {
+export function headerOf(name: string, { generation, threshold, participants, created = 0 }: any): Header {
   const word = new Uint8Array(32);
   const { publicKey } = ownerOf(name);
   return makeHeader({
@@ -15,6 +15,7 @@ export function headerOf(name: string, { generation, threshold, participants }: 
     ...{
       recordId: bytesOf(name.padEnd(16)),
       generation: BigInt(generation),
+      createdUnixMs: BigInt(created),
       threshold,
       ownerPublicKey: publicKey,
       confirmPublicKey: publicKey,
@@ -27,5 +28,15 @@ export function headerOf(name: string, { generation, threshold, participants }: 
 /** @param replaced The name of the record whose owner signed for this one. */
 export function reportOf(node: string, header: Header, state: keyof typeof RecordState, replaced?: string): Report {
   const replaceSignature = replaced ? ownerOf(replaced).sign({ purpose: "replace", node, header }) : new Uint8Array();
-  return { node, header, state: RecordState[state], replaceSignature, attemptsLeft: 10, delayMs: 0, attempts: [], unlistedAttempts: 0 };
+  return {
+    node,
+    header,
+    state: RecordState[state],
+    replaceSignature,
+    attemptsLeft: 10,
+    delayMs: 0,
+    isUnavailable: false,
+    attempts: [],
+    unlistedAttempts: 0,
+  };
 }

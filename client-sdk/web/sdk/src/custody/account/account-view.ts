@@ -19,16 +19,32 @@ export class ShownRecord {
   constructor(
     readonly header: Header,
     readonly reports: readonly Report[],
-    /** How many of its participants gave no usable answer. */
+    private readonly set: CustodianSet,
+    /** How many of its participants gave no usable answer. Unknown ones count, and gone ones do not. */
     readonly silent: number,
   ) {}
 
+  get gone(): NodeId[] {
+    return nodesOf(this.header).filter((node) => this.set.standingOf(node) === "gone");
+  }
+
+  /** Its participants that the set lacks. */
+  get unknown(): NodeId[] {
+    return nodesOf(this.header).filter((node) => this.set.standingOf(node) === "unknown");
+  }
+
+  /** Liars gain nothing by inventing participants. */
   get isHeld(): boolean {
-    return this.reports.length >= this.header.threshold;
+    return this.reports.length >= Math.max(this.header.threshold, this.unknown.length > 0 ? this.set.threshold : 0);
   }
 
   get couldBeHeld(): boolean {
     return this.reports.length + this.silent >= this.header.threshold;
+  }
+
+  /** Calling a node gone may be a mistake. So this counts for all that a client destroys unasked. */
+  get couldBeHeldWithGone(): boolean {
+    return this.reports.length + this.silent + this.gone.length >= this.header.threshold;
   }
 
   get isActiveSomewhere(): boolean {
@@ -41,7 +57,7 @@ export class ShownRecord {
 
   /** How many nodes take an attempt now. */
   get free(): number {
-    return this.reports.filter(({ attemptsLeft, delayMs }) => attemptsLeft > 0 && delayMs === 0).length;
+    return this.reports.filter(({ attemptsLeft, delayMs, isUnavailable }) => attemptsLeft > 0 && delayMs === 0 && !isUnavailable).length;
   }
 
   /** A recovery needs t nodes. So the t-th best node counts, and one liar cannot announce a lockout. */
@@ -50,7 +66,11 @@ export class ShownRecord {
     const last = this.header.threshold - 1;
     return {
       attemptsLeft: open.map(({ attemptsLeft }) => attemptsLeft).sort((a, b) => b - a)[last] ?? 0,
-      delayMs: open.map(({ delayMs }) => delayMs).sort((a, b) => a - b)[last] ?? 0,
+      delayMs:
+        open
+          .filter(({ isUnavailable }) => !isUnavailable)
+          .map(({ delayMs }) => delayMs)
+          .sort((a, b) => a - b)[last] ?? 0,
       isExhausted: open.length + this.silent < this.header.threshold,
     };
   }
@@ -60,21 +80,43 @@ export class ShownRecord {
 export class AccountView {
   /** Every record that some node shows, the newest first. */
   readonly records: readonly ShownRecord[];
+  readonly nodes: readonly NodeView[];
+  /**
+   * The nodes that show a record with an unknown participant, which fewer than `min_threshold` nodes show. One liar could invent it, so the
+   * view leaves it out. It could also be real, so no change touches these nodes.
+   */
+  readonly strays: readonly NodeId[];
 
   constructor(
     readonly set: CustodianSet,
-    readonly nodes: readonly NodeView[],
+    private readonly answers: readonly NodeView[],
   ) {
     const reports = new Map<string, [Report, ...Report[]]>();
-    for (const report of nodes.flatMap(({ live }) => live)) {
+    for (const report of answers.flatMap(({ live }) => live)) {
       reports.set(toHex(report.header.hash), [report, ...(reports.get(toHex(report.header.hash)) ?? [])]);
     }
-    this.records = [...reports]
+    const silentIn = (header: Header): number =>
+      nodesOf(header).filter((node) => this.isSilent(node) && set.standingOf(node) !== "gone").length;
+    const all = [...reports]
       .sort(
         ([oneHash, [one]], [otherHash, [other]]) =>
           Number(other.header.generation - one.header.generation) || (oneHash < otherHash ? -1 : 1),
       )
-      .map(([, same]) => new ShownRecord(same[0].header, same, nodesOf(same[0].header).filter((node) => this.isSilent(node)).length));
+      .map(([, same]) => new ShownRecord(same[0].header, same, set, silentIn(same[0].header)));
+    this.records = all.filter((record) => record.unknown.length === 0 || record.reports.length >= set.minThreshold);
+    const leftOut = all.flatMap((record) => (this.records.includes(record) ? [] : record.reports));
+    this.nodes = answers.map((view) => ({ ...view, live: view.live.filter((report) => !leftOut.includes(report)) }));
+    this.strays = [...new Set(leftOut.map(({ node }) => node))];
+  }
+
+  /** The participants of these records that the set lacks. */
+  get unknown(): NodeId[] {
+    return [...new Set(this.records.flatMap((record) => record.unknown))].sort();
+  }
+
+  /** The present nodes that a new record can go to. */
+  get takers(): NodeId[] {
+    return this.set.participants.map(({ id }) => id).filter((node) => !this.isSilent(node) && !this.strays.includes(node));
   }
 
   /** The nodes of the set that gave no usable answer, retired ones included. */
@@ -82,9 +124,14 @@ export class AccountView {
     return this.set.nodes.map(({ id }) => id).filter((node) => this.isSilent(node));
   }
 
+  /** Whether enough nodes could hold a record that is not in the view. */
+  get couldHideWholeRecord(): boolean {
+    return this.silent.length + this.strays.length >= this.set.minThreshold;
+  }
+
   /** Whether the silent nodes could complete a record, or hold one that nobody has shown. It could be the newest. */
   get couldHideRecord(): boolean {
-    return this.silent.length >= this.set.minThreshold || this.records.some((record) => !record.isHeld && record.couldBeHeld);
+    return this.couldHideWholeRecord || this.records.some((record) => !record.isHeld && record.couldBeHeld);
   }
 
   /** The generation of a new record. A liar cannot use up the account's generations. */
@@ -95,7 +142,7 @@ export class AccountView {
   }
 
   isSilent(node: NodeId): boolean {
-    return !this.nodes.some((view) => view.node === node);
+    return !this.answers.some((view) => view.node === node);
   }
 
   /** Whether so many nodes show a record that liars alone cannot have made it up. */
@@ -111,15 +158,31 @@ export class AccountView {
     return this.records.find((record) => isSameRecord(record.header, header));
   }
 
+  /** The present nodes that have answered, and lack this record. */
+  lacking(header: Header): NodeId[] {
+    const shows = (node: NodeId): boolean => this.liveAt(node).some((report) => isSameRecord(report.header, header));
+    return this.set.participants.map(({ id }) => id).filter((node) => !this.isSilent(node) && !shows(node));
+  }
+
+  /** The nodes at which this record has no attempt left. */
+  exhausted(header: Header): NodeId[] {
+    return (this.find(header)?.reports ?? []).flatMap(({ node, attemptsLeft }) => (attemptsLeft === 0 ? node : [])).sort();
+  }
+
+  /** The nodes that show this record as ACTIVE. */
+  active(header: Header): NodeId[] {
+    return (this.find(header)?.reports ?? []).flatMap(({ node, state }) => (state === RecordState.ACTIVE ? node : []));
+  }
+
   /** The view after these calls have succeeded. */
   after(done: readonly Destruction[]): AccountView {
-    const isGone = (shown: Report): boolean =>
+    const isDestroyed = (shown: Report): boolean =>
       done.some(
         ({ call, report }) => report === shown || (call === "delete" && report.state === RecordState.ACTIVE && report.node === shown.node),
       );
     return new AccountView(
       this.set,
-      this.nodes.map((view) => ({ ...view, live: view.live.filter((report) => !isGone(report)) })),
+      this.answers.map((view) => ({ ...view, live: view.live.filter((report) => !isDestroyed(report)) })),
     );
   }
 

@@ -1,21 +1,31 @@
 /** Turns a view of the account into what apps see. */
 import { isTokenTrouble } from "../../transport/outcome.js";
-import { type CustodyError, RecordNotFoundError, TokenRejectedError, TooFewNodesError } from "../errors.js";
-import { type Header, isSameRecord, nodesOf } from "../protocol/header.js";
+import { type CustodyError, RecordLostError, RecordNotFoundError, TokenRejectedError, TooFewNodesError } from "../errors.js";
+import { type Header, nodesOf } from "../protocol/header.js";
 import type { AccountDescription, LeftoverRecord, NodeOutcomes, RecordSummary } from "../results.js";
 import type { NodeId } from "../set.js";
 import type { AccountView, ShownRecord } from "./account-view.js";
 import { chosenRecord } from "./choice.js";
+import { quorumOf } from "./destroying.js";
+import { renewalOf } from "./renewal.js";
 
-/** @param ownAttempts The digests of this device's attempts. */
-export function describe(view: AccountView, ownAttempts: ReadonlySet<string>, nodes: NodeOutcomes): AccountDescription {
+/**
+ * @param ownAttempts The digests of this device's attempts.
+ * @param now In Unix ms.
+ */
+export function describe(view: AccountView, ownAttempts: ReadonlySet<string>, nodes: NodeOutcomes, now: number): AccountDescription {
   const chosen = chosenRecord(view);
+  const renewal = chosen && renewalOf(view, chosen.header, [], now);
   return {
     record: chosen && summaryOf(chosen.header),
     absence: chosen ? undefined : absence(view, nodes),
     ...(chosen?.attempts ?? { attemptsLeft: 0, delayMs: 0, isExhausted: false }),
     leftovers: leftoversOf(view.beside(chosen?.header), chosen?.header),
-    missingAt: chosen ? missingAt(view, chosen.header) : [],
+    missingAt: chosen ? view.lacking(chosen.header) : [],
+    exhaustedAt: chosen ? view.exhausted(chosen.header) : [],
+    renewalFor: renewal?.when === "now" || renewal?.when === "onRequest" ? renewal.nodes : [],
+    unknownNodes: view.unknown,
+    isInEffect: chosen !== undefined && view.active(chosen.header).length >= quorumOf(chosen.header),
     foreignAttempts: foreignAttempts(view, ownAttempts),
     nodes,
   };
@@ -36,12 +46,6 @@ export function leftoversOf(records: readonly ShownRecord[], present: Header | u
   }));
 }
 
-/** The nodes that take new records, have answered, and lack this one. */
-export function missingAt(view: AccountView, header: Header): NodeId[] {
-  const lacks = (node: NodeId): boolean => !view.isSilent(node) && !view.liveAt(node).some((report) => isSameRecord(report.header, header));
-  return view.set.participants.map(({ id }) => id).filter(lacks);
-}
-
 export function foreignAttempts(view: AccountView, own: ReadonlySet<string>): Map<NodeId, number> {
   const counts = view.nodes.map(({ node, live }): [NodeId, number] => [
     node,
@@ -52,18 +56,26 @@ export function foreignAttempts(view: AccountView, own: ReadonlySet<string>): Ma
 
 /** Says why there is no record to use. Only enough answers show that nobody has enrolled. */
 export function absence(view: AccountView, nodes: NodeOutcomes): CustodyError {
-  const nearest = view.records.find((record) => !record.isHeld && record.couldBeHeld);
-  return view.couldHideRecord
-    ? shortage(
-        nearest?.header.threshold ?? view.set.nodes.length - view.set.minThreshold + 1,
-        nearest?.reports.length ?? view.nodes.length,
-        nodes,
-      )
-    : new RecordNotFoundError(nodes);
+  if (view.couldHideRecord) {
+    const nearest = view.records.find((record) => !record.isHeld && record.couldBeHeld);
+    const needed = nearest?.header.threshold ?? view.set.nodes.length - view.set.minThreshold + 1;
+    return shortage(needed, nearest?.reports.length ?? view.nodes.length - view.strays.length, nodes);
+  }
+  const lost = view.records.find((record) => !record.couldBeHeld && record.couldBeHeldWithGone);
+  return lost ? new RecordLostError(lost.gone, nodes) : new RecordNotFoundError(nodes);
+}
+
+/** Says how many nodes an enrolment, a change or a deletion lacks. */
+export function shortageForChange(view: AccountView, needed: number, nodes: NodeOutcomes): CustodyError {
+  return view.takers.length < needed
+    ? shortage(needed, view.takers.length, nodes)
+    : shortage(view.set.nodes.length - view.set.minThreshold + 1, view.nodes.length - view.strays.length, nodes);
 }
 
 /** Too few nodes gave what was needed. If good tokens would have been enough, the error says that. */
-export function shortage(needed: number, answered: number, nodes: NodeOutcomes): CustodyError {
+export function shortage(needed: number, answered: number, nodes: NodeOutcomes, costAttempt = false): CustodyError {
   const tokenless = [...nodes.values()].filter(isTokenTrouble).length;
-  return tokenless > 0 && answered + tokenless >= needed ? new TokenRejectedError(nodes) : new TooFewNodesError(needed, answered, nodes);
+  return tokenless > 0 && answered + tokenless >= needed
+    ? new TokenRejectedError(nodes)
+    : new TooFewNodesError(needed, answered, nodes, costAttempt);
 }

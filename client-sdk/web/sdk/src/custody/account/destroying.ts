@@ -1,6 +1,6 @@
 /**
  * When this client destroys a record. It follows the rules of protocol.md, section 14, and is stricter: it changes only an account in a
- * usual state, and retires a record only when every participant has the present one in effect.
+ * usual state, and a recovery retires a record only when every participant has the present one in effect.
  */
 import { RecordState } from "../../generated/custodian/v1/messages_pb.js";
 import { type Header, nodesOf } from "../protocol/header.js";
@@ -17,14 +17,34 @@ export interface Situation {
   readonly dispensable: readonly RecordId[];
 }
 
-/** Whether an enrolment, a change or a deletion lacks answers. A retired node may be silent, since it may be gone for good. */
-export function lacksAnswers(view: AccountView): boolean {
-  return view.set.participants.some(({ id }) => view.isSilent(id)) || view.silent.length >= view.set.minThreshold;
+/** Any two groups of this size share t of the n nodes. It is at least t + 1, unless t is n. */
+export function quorumOf({ participants, threshold }: { participants: readonly unknown[]; threshold: number }): number {
+  return Math.ceil((participants.length + threshold) / 2);
 }
 
-/** The records that forbid an enrolment, a change or a deletion. */
-export function obstacles({ view, present, dispensable }: Situation): ShownRecord[] {
-  return view.beside(present).filter((record) => !dispensable.includes(record.header.id) && (record.couldBeHeld || !record.isOnlyPending));
+/**
+ * Whether too few present nodes have answered. A retired node may be silent, since it may be gone for good.
+ * @param needed Default: all of them, as for a deletion.
+ */
+export function lacksAnswers(view: AccountView, needed = view.set.participants.length): boolean {
+  return view.set.participants.filter(({ id }) => !view.isSilent(id)).length < needed || view.couldHideWholeRecord;
+}
+
+/** Why no new record can go to so many nodes now. */
+export function hindranceToChange(view: AccountView, needed: number): "outdatedSet" | "tooFewNodes" | undefined {
+  if (view.unknown.length > 0) {
+    return "outdatedSet";
+  }
+  return lacksAnswers(view, needed) || view.takers.length < needed ? "tooFewNodes" : undefined;
+}
+
+/**
+ * The records that forbid an enrolment, a change or a deletion.
+ * @param allowPartial A node that has missed a change keeps a former record, which opens nothing. That record is then no obstacle.
+ */
+export function obstacles({ view, present, dispensable }: Situation, allowPartial = false): ShownRecord[] {
+  const isInTheWay = (record: ShownRecord): boolean => record.couldBeHeld || (!record.isOnlyPending && !allowPartial);
+  return view.beside(present).filter((record) => !dispensable.includes(record.header.id) && isInTheWay(record));
 }
 
 /**
@@ -33,39 +53,51 @@ export function obstacles({ view, present, dispensable }: Situation): ShownRecor
  */
 export function afterRecovery(situation: Situation & { present: Header }, active: readonly NodeId[]): Destruction[] {
   const { view, present, dispensable } = situation;
-  const kept = view.beside(present).filter((record) => record.couldBeHeld && !dispensable.includes(record.header.id));
+  const mayBeNeeded = (record: ShownRecord): boolean => record.couldBeHeldWithGone && !dispensable.includes(record.header.id);
+  const kept = view.beside(present).filter((record) => mayBeNeeded(record) || record.unknown.length > 0);
   // A record between a kept one and the present one stays too: its signature links them.
   const isLink = ({ header }: ShownRecord): boolean =>
     kept.some((older) => view.isCredible(older) && older.header.generation < header.generation);
   const going = view.beside(present).filter((record) => record.header.id !== present.id && !kept.includes(record) && !isLink(record));
-  return retire(going, nodesOf(present), active);
+  return nodesOf(present).every((node) => active.includes(node)) ? retire(going, active) : [];
 }
 
-/** On request: the records that the caller gives up. */
-export function onRequest(view: AccountView, present: Header, givenUp: readonly RecordId[], active: readonly NodeId[]): Destruction[] {
+/**
+ * On request: the records that the caller gives up.
+ * @param needed At how many nodes the present record must be ACTIVE.
+ */
+export function onRequest(
+  view: AccountView,
+  present: Header,
+  givenUp: readonly RecordId[],
+  active: readonly NodeId[],
+  needed = present.participants.length,
+): Destruction[] {
   const going = view.beside(present).filter(({ header }) => header.id !== present.id && givenUp.includes(header.id));
-  return retire(going, nodesOf(present), active);
+  return active.length >= needed ? retire(going, active) : [];
 }
 
 /**
  * After the Activates of a new record, when there was no obstacle: all former records, also at nodes that have left the set.
  * @param kept The replaced record, if the caller keeps it.
+ * @param needed At how many nodes the new record must be ACTIVE.
  */
 export function afterChange(
   view: AccountView,
   kept: Header | undefined,
   active: readonly NodeId[],
   isOwned: (header: Header) => boolean,
+  needed = view.set.participants.length,
 ): Destruction[] {
-  const participants = view.set.participants.map(({ id }) => id);
-  if (!participants.every((node) => active.includes(node))) {
+  if (active.length < needed) {
     return [];
   }
   const formerNodes = view.nodes.filter(
-    ({ node, live }) => !participants.includes(node) && !live.some(({ header }) => header.id === kept?.id),
+    ({ node, live }) =>
+      view.set.standingOf(node) === "retired" && !view.strays.includes(node) && !live.some(({ header }) => header.id === kept?.id),
   );
   const going = view.records.filter(({ header }) => header.id !== kept?.id);
-  return [...retire(going, participants, active), ...formerNodes.flatMap(({ live }) => deleteAll(live, isOwned))];
+  return [...retire(going, active), ...formerNodes.flatMap(({ live }) => deleteAll(live, isOwned))];
 }
 
 /**
@@ -85,10 +117,10 @@ export function forDeletion(view: AccountView, isOwned: (header: Header) => bool
   return view.nodes.flatMap(({ live }) => deleteAll(live, isOwned));
 }
 
-function retire(records: readonly ShownRecord[], participants: readonly NodeId[], active: readonly NodeId[]): Destruction[] {
-  const reports = participants.every((node) => active.includes(node)) ? records.flatMap((record) => record.reports) : [];
-  return reports
-    .filter(({ node, state }) => participants.includes(node) && state !== RecordState.PENDING)
+function retire(records: readonly ShownRecord[], active: readonly NodeId[]): Destruction[] {
+  return records
+    .flatMap((record) => record.reports)
+    .filter(({ node, state }) => active.includes(node) && state !== RecordState.PENDING)
     .map((report) => ({ call: "retire", report }));
 }
 

@@ -14,6 +14,8 @@ export interface Report {
   readonly state: RecordState;
   readonly attemptsLeft: number;
   readonly delayMs: number;
+  /** The node cannot evaluate it now. Its delay is then only a guess. */
+  readonly isUnavailable: boolean;
   readonly replaceSignature: Uint8Array;
   /** The digests of the attempts since the last Confirm, in hexadecimal. */
   readonly attempts: readonly string[];
@@ -43,13 +45,6 @@ export function readDescription(answer: DescribeResponse, node: NodeId, set: Cus
     for (const state of [RecordState.PENDING, RecordState.ACTIVE]) {
       demand(live.filter((report) => report.state === state).length <= 1, "records", "at most one PENDING and one ACTIVE record");
     }
-    const stranger = live.flatMap(({ header }) => nodesOf(header)).find((name) => !set.nodes.some(({ id }) => id === name));
-    if (stranger) {
-      return {
-        condition: "outdatedSet",
-        explanation: `it shows a record with ${stranger}, which the set lacks; the set may be out of date`,
-      };
-    }
     const claims = [...answer.records, ...live.map(({ header }) => header)];
     return { node, live, highestGeneration: claims.reduce((highest, { generation }) => (generation > highest ? generation : highest), 0n) };
   } catch (thrown) {
@@ -58,6 +53,18 @@ export function readDescription(answer: DescribeResponse, node: NodeId, set: Cus
     }
     throw thrown;
   }
+}
+
+/** What the user should hear about a node whose answer is used. */
+export function troubleIn({ live }: NodeView, set: CustodianSet): NodeOutcome | undefined {
+  const stranger = live.flatMap(({ header }) => nodesOf(header)).find((name) => set.standingOf(name) === "unknown");
+  if (stranger) {
+    return { condition: "outdatedSet", explanation: `it shows a record with ${stranger}, which the set lacks; the set may be out of date` };
+  }
+  const refusal = { reason: "HSM_UNAVAILABLE", isLoginEnded: false };
+  return live.some(({ isUnavailable }) => isUnavailable)
+    ? { condition: "refused", explanation: "it cannot evaluate now", refusal }
+    : undefined;
 }
 
 export function isTombstone({ state, header, recordId }: RecordStatus): boolean {
@@ -82,6 +89,7 @@ function readReport(status: RecordStatus, node: NodeId, set: CustodianSet, accou
     state,
     attemptsLeft: attemptsRemaining,
     delayMs: Math.min(Number(retryAfterMs), LONGEST_DELAY_MS),
+    isUnavailable: status.unavailable,
     replaceSignature: status.replaceSignature,
     attempts: attempts.map((digest) => toHex(digest)),
     unlistedAttempts: status.restored ? 0 : attemptsUsed - attempts.length,

@@ -3,7 +3,7 @@ import { within } from "../../base/time.js";
 import { Custody } from "../../generated/custodian/v1/custody_pb.js";
 import { AccountView } from "../account/account-view.js";
 import { isDecided } from "../account/choice.js";
-import { type NodeView, readDescription } from "../account/node-view.js";
+import { type NodeView, readDescription, troubleIn } from "../account/node-view.js";
 import type { NodeId } from "../set.js";
 import type { Operation } from "./operation.js";
 
@@ -45,6 +45,10 @@ export class AccountQuery {
     if (read && "condition" in read) {
       operation.note(node, read);
       return undefined;
+    }
+    const trouble = read && troubleIn(read, operation.set);
+    if (trouble) {
+      operation.note(node, trouble);
     }
     return read;
   }

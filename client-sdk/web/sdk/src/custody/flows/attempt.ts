@@ -58,8 +58,9 @@ export class Attempt {
    * @param claimKey It signs each request, if the login opens a recovery sheet.
    */
   static async send(operation: Operation, header: Header, stretched: Uint8Array, claimKey?: SigningKey): Promise<Attempt> {
+    const asked = header.participants.filter(({ nodeId }) => operation.set.nodes.some(({ id }) => id === nodeId));
     const questions = await Promise.all(
-      header.participants.map(async ({ nodeId: node, index }) => {
+      asked.map(async ({ nodeId: node, index }) => {
         const blinding = await Blinding.make({ accountId: header.accountId, recordId: header.recordId, node, stretched });
         return { node, index, attemptId: randomBytes(16), blinding };
       }),
@@ -75,6 +76,11 @@ export class Attempt {
   /** How many answers have passed all checks. */
   get goodAnswers(): number {
     return this.#good.length;
+  }
+
+  /** Whether a node has answered, and so has charged the attempt. */
+  get isCharged(): boolean {
+    return this.#answers.results.some((answer) => answer !== undefined);
   }
 
   /** With 2t - 1 good answers, t of them are honest. So a right secret would have matched. */

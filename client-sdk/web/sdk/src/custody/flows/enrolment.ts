@@ -5,7 +5,7 @@ import type { AccountView } from "../account/account-view.js";
 import { summaryOf } from "../account/description.js";
 import { afterChange } from "../account/destroying.js";
 import { type CustodyError, EnrollmentRefusedError, TokenRejectedError } from "../errors.js";
-import { type Header, nodesOf } from "../protocol/header.js";
+import type { Header } from "../protocol/header.js";
 import type { EnrollResult } from "../results.js";
 import type { TypedSecret } from "../secrets/typed-secret.js";
 import type { NodeId } from "../set.js";
@@ -22,8 +22,9 @@ export interface Replaced {
   readonly isKept: boolean;
 }
 
-/** Puts a new record into effect at all participants, or at none (protocol.md, section 14, "Enrol"). */
+/** Puts a new record into effect at enough participants, or at none (protocol.md, section 14, "Enrol"). */
 export class Enrolment {
+  /** The nodes that have prepared. */
   readonly #nodes: readonly NodeId[];
 
   /** @param view An account in a usual state. */
@@ -34,7 +35,7 @@ export class Enrolment {
     private readonly deposits: ReadonlyMap<NodeId, Deposit>,
     private readonly replaced: Replaced | undefined,
   ) {
-    this.#nodes = operation.set.participants.map(({ id }) => id);
+    this.#nodes = view.takers.filter((node) => deposits.has(node));
   }
 
   static async run(
@@ -47,33 +48,37 @@ export class Enrolment {
     const record = await NewRecord.make(operation, view.nextGeneration, payload, { former: replaced?.record.header });
     try {
       // A crash here leaves nothing.
-      const deposits = await prepare(operation, record, secret, nodesOf(record.header));
+      const deposits = await prepare(operation, record, secret, view.takers, operation.needed());
       const enrolment = new Enrolment(operation, view, record, deposits, replaced);
       // A crash here leaves a PENDING record. If t nodes have it, its secret recovers it. Else the next enrolment displaces it.
-      await enrolment.#deposit();
+      const stored = await enrolment.#deposit();
       // From here on the client only goes forward. After a crash, the next recovery with the new secret does the rest.
-      return await enrolment.#putIntoEffect();
+      return await enrolment.#putIntoEffect(stored);
     } finally {
       record.dispose();
     }
   }
 
   /** Nodes with another PENDING record come last, because that enrolment may be about to take effect. */
-  async #deposit(): Promise<void> {
+  async #deposit(): Promise<NodeId[]> {
+    const needed = this.operation.needed();
     const occupied = this.#nodes.filter((node) => this.#pendingAt(node));
     const free = this.#nodes.filter((node) => !occupied.includes(node));
-    if (!(await this.#depositAt(free))) {
+    const stored = await this.#depositAt(free);
+    if (stored.length + occupied.length < needed) {
       throw await this.#undo(free);
     }
-    if (!(await this.#depositAt(occupied))) {
+    stored.push(...(await this.#depositAt(occupied)));
+    if (stored.length < needed) {
       // The other record is PENDING at fewer than t nodes, or its key is given up. If the free nodes are fewer than t too, the new record
       // stays there. Otherwise the displaced enrolment could take effect at them alone, and nobody could recover or replace it.
       throw await this.#undo(free.length < this.operation.set.threshold ? occupied : this.#nodes);
     }
+    return this.#nodes.filter((node) => stored.includes(node));
   }
 
-  async #depositAt(nodes: readonly NodeId[]): Promise<boolean> {
-    const stored = await this.operation.run("depositing", nodes, async (node) => {
+  async #depositAt(nodes: readonly NodeId[]): Promise<NodeId[]> {
+    return this.operation.run("depositing", nodes, async (node) => {
       const answer = await this.operation.call(node, Custody.method.deposit, {
         ...this.deposits.get(node),
         replacesPending: this.#pendingAt(node)?.recordId,
@@ -81,7 +86,6 @@ export class Enrolment {
       });
       return answer?.state === RecordState.PENDING || answer?.state === RecordState.ACTIVE;
     });
-    return stored.length === nodes.length;
   }
 
   /**
@@ -113,19 +117,19 @@ export class Enrolment {
       : new EnrollmentRefusedError(waits.length > 0 ? Math.max(...waits) : undefined, outcomes);
   }
 
-  async #putIntoEffect(): Promise<EnrollResult> {
+  async #putIntoEffect(stored: readonly NodeId[]): Promise<EnrollResult> {
     const { operation, view, replaced } = this;
     const { header, keys } = this.record;
-    const active = await operation.run("activating", this.#nodes, (node) => activate(operation, node, header, keys.owner));
-    const displaced = [...operation.outcomes.values()].filter(({ refusal }) =>
-      ["RECORD_DESTROYED", "RECORD_NOT_FOUND"].includes(refusal?.reason ?? ""),
+    const active = await operation.run("activating", stored, (node) => activate(operation, node, header, keys.owner));
+    const displaced = stored.filter((node) =>
+      ["RECORD_DESTROYED", "RECORD_NOT_FOUND"].includes(operation.outcomes.get(node)?.refusal?.reason ?? ""),
     );
-    if (this.#nodes.length - displaced.length < header.threshold) {
+    if (stored.length - displaced.length < header.threshold) {
       throw new EnrollmentRefusedError(undefined, operation.outcomes);
     }
 
     const kept = replaced?.isKept ? replaced.record.header : undefined;
-    const calls = afterChange(view, kept, active, (former) => replaced?.record.ownerOf(former) !== undefined);
+    const calls = afterChange(view, kept, active, (former) => replaced?.record.ownerOf(former) !== undefined, operation.needed());
     const done = await destroy(operation, calls, ({ call, report }) =>
       call === "retire" ? keys.owner : replaced?.record.ownerOf(report.header),
     );
@@ -136,7 +140,7 @@ export class Enrolment {
     const unasked = view.silent.filter((node) => replaced?.record.header.participants.some(({ nodeId }) => nodeId === node));
     return {
       record: summaryOf(header),
-      isComplete: active.length === this.#nodes.length && old.length === 0,
+      isComplete: active.length === header.participants.length && old.length === 0,
       active,
       stillHoldingOld: [...new Set([...old.map(({ node }) => node), ...unasked])].sort(),
       nodes: operation.outcomes,

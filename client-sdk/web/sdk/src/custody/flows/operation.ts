@@ -2,6 +2,7 @@ import type { DescMessage, DescMethodUnary, MessageInitShape, MessageShape } fro
 import { ANSWERED, type NodeOutcome, UNANSWERED } from "../../transport/outcome.js";
 import { Server } from "../../transport/server.js";
 import { checkToken, noToken, type User } from "../../transport/token.js";
+import { quorumOf } from "../account/destroying.js";
 import type { AttemptStore } from "../attempt-store.js";
 import type { CallOptions, CustodianClientOptions } from "../options.js";
 import { accountIdOf, type StretchingCost } from "../protocol/header.js";
@@ -17,6 +18,8 @@ export interface Settings extends CustodianClientOptions {
   readonly patienceMs: number;
   /** `token` signs with a sheet's claim key. Its tokens name no user. */
   readonly isBySheet?: true;
+  /** A new record must reach every present node, in spite of `allowPartial`. */
+  readonly needsEveryNode?: true;
 }
 
 /** Makes the calls of one operation of one user, and notes how each node fared. */
@@ -48,6 +51,11 @@ export class Operation {
 
   get accountId(): Uint8Array {
     return accountIdOf(this.set.id, this.user);
+  }
+
+  /** How many of a record's participants must take it. Default: those of a new record. */
+  needed(record: Parameters<typeof quorumOf>[0] = this.set): number {
+    return this.settings.allowPartial && !this.settings.needsEveryNode ? quorumOf(record) : record.participants.length;
   }
 
   /** Asks the app for tokens until one names the user. It calls no node. */

@@ -12,12 +12,13 @@ import type { Operation } from "./operation.js";
 /** The fields that every Deposit has. */
 export type Deposit = Pick<DepositRequest, "sealedKey" | "maskedShare" | "header" | "envelope" | "depositSignature">;
 
-/** Sends Prepare to these nodes, and makes the Deposit for each. It throws unless all of them answer. No node stores anything. */
+/** Sends Prepare to these nodes, and makes the Deposit for each. It throws unless enough of them answer. No node stores anything. */
 export async function prepare(
   operation: Operation,
   record: NewRecord,
   secret: TypedSecret,
   nodes: readonly NodeId[],
+  needed = nodes.length,
 ): Promise<Map<NodeId, Deposit>> {
   const { header, envelope, keys } = record;
   const { accountId, recordId } = header;
@@ -40,8 +41,8 @@ export async function prepare(
     return deposits.has(node);
   });
   operation.signal?.throwIfAborted();
-  if (deposits.size < nodes.length) {
-    throw shortage(nodes.length, deposits.size, operation.outcomes);
+  if (deposits.size < needed) {
+    throw shortage(needed, deposits.size, operation.outcomes);
   }
   return deposits;
 }

@@ -104,7 +104,7 @@ export class Recovery {
       void attempt.dispose();
       return attempt.goodAnswers >= header.threshold
         ? { record, end: "wrong", isCertain: attempt.isConclusive }
-        : { record, end: "notTried", error: shortage(header.threshold, attempt.goodAnswers, operation.outcomes) };
+        : { record, end: "notTried", error: shortage(header.threshold, attempt.goodAnswers, operation.outcomes, attempt.isCharged) };
     }
 
     const payload = await openEnvelope(match.keys.envelopeKey, header, match.envelope);

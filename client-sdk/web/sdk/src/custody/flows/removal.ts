@@ -1,4 +1,3 @@
-import { RecordState } from "../../generated/custodian/v1/messages_pb.js";
 import { leftoversOf } from "../account/description.js";
 import { forDeletion, onRequest, outOfReach } from "../account/destroying.js";
 import { RecordChangedError, SeveralKeysError } from "../errors.js";
@@ -13,7 +12,7 @@ import { usualState } from "./usual-state.js";
 
 /** Deletes the user's records at all nodes. */
 export async function deleteAll(operation: Operation, present: OpenedRecord, givenUp?: readonly RecordId[]): Promise<RemovalResult> {
-  const view = await usualState(operation, present, givenUp);
+  const view = await usualState(operation, present, givenUp, true);
   if (!present.isOf(operation.accountId)) {
     throw new RecordChangedError(operation.outcomes);
   }
@@ -24,27 +23,27 @@ export async function deleteAll(operation: Operation, present: OpenedRecord, giv
   }
   const done = await destroy(operation, forDeletion(view, isOwned), ({ report }) => present.ownerOf(report.header));
   const holding = view.after(done).nodes.filter(({ live }) => live.length > 0);
-  return resultOf(operation, [...holding.map(({ node }) => node), ...view.silent]);
+  return resultOf(operation, [...holding.map(({ node }) => node), ...view.silent, ...view.unknown]);
 }
 
 /** Retires records beside the present one. */
 export async function retire(operation: Operation, present: OpenedRecord, records: readonly RecordId[]): Promise<RemovalResult> {
   const view = await new AccountQuery(operation).whole();
   operation.signal?.throwIfAborted();
-  const reports = view.find(present.header)?.reports ?? [];
-  const active = reports.filter(({ state }) => state === RecordState.ACTIVE).map(({ node }) => node);
+  const active = view.active(present.header);
   if (active.length === 0 && !view.couldHideRecord) {
     throw new RecordChangedError(operation.outcomes);
   }
-  const done = await destroy(operation, onRequest(view, present.header, records, active), () => present.owner);
+  const calls = onRequest(view, present.header, records, active, operation.needed(present.header));
+  const done = await destroy(operation, calls, () => present.owner);
   const holding = view.after(done).nodes.filter(({ live }) => live.some(({ header }) => records.includes(header.id)));
   return resultOf(operation, [...holding.map(({ node }) => node), ...view.silent]);
 }
 
-/** A retired node that is silent may be gone for good. So it is named, and does not keep the result incomplete for ever. */
+/** No repeat reaches an unknown node, and a silent retired one may be gone for good. So these are named, and the result is complete. */
 function resultOf({ set, outcomes }: Operation, remaining: NodeId[]): RemovalResult {
   const isGone = (node: NodeId): boolean =>
-    set.nodes.some(({ id, retired }) => id === node && retired) &&
-    ["unreachable", "timedOut"].includes(outcomes.get(node)?.condition ?? "");
+    set.standingOf(node) === "unknown" ||
+    (set.standingOf(node) === "retired" && ["unreachable", "timedOut"].includes(outcomes.get(node)?.condition ?? ""));
   return { isComplete: remaining.every(isGone), remaining: remaining.sort(), nodes: outcomes };
 }

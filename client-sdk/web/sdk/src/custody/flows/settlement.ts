@@ -2,8 +2,9 @@
 import { RecordState } from "../../generated/custodian/v1/messages_pb.js";
 import { faulty } from "../../transport/outcome.js";
 import type { AccountView } from "../account/account-view.js";
-import { foreignAttempts, leftoversOf, missingAt } from "../account/description.js";
-import { afterRecovery } from "../account/destroying.js";
+import { foreignAttempts, leftoversOf } from "../account/description.js";
+import { afterRecovery, quorumOf } from "../account/destroying.js";
+import { renewalOf } from "../account/renewal.js";
 import type { Header } from "../protocol/header.js";
 import type { RecordId, SettlementReport } from "../results.js";
 import { type AccountQuery, ownAttempts } from "./account-query.js";
@@ -36,13 +37,15 @@ export async function settle(
   await attempt.dispose();
   match.keys.dispose();
 
-  const nodes = operation.outcomes;
+  const [nodes, left] = [operation.outcomes, view.after(retired)];
   return {
     confirmed: [...states.keys()].sort(),
     faulty: [...nodes].filter(([, { condition }]) => condition === "faulty").map(([node]) => node),
     retired: nodesIn(retired),
-    leftovers: leftoversOf(view.after(retired).beside(present), present),
-    missingAt: missingAt(view, present),
+    leftovers: leftoversOf(left.beside(present), present),
+    missingAt: view.lacking(present),
+    isRenewalDue: sameKey !== undefined && renewalOf(left, present, sameKey, Date.now()).when === "now",
+    isInEffect: active.length >= quorumOf(present),
     foreignAttempts: foreignAttempts(view, await ownAttempts(operation)),
     nodes,
   };

@@ -2,9 +2,9 @@ import { Custody } from "../../generated/custodian/v1/custody_pb.js";
 import { RecordState } from "../../generated/custodian/v1/messages_pb.js";
 import type { AccountView } from "../account/account-view.js";
 import { chosenRecord } from "../account/choice.js";
-import { leftoversOf, shortage, summaryOf } from "../account/description.js";
-import { lacksAnswers, obstacles } from "../account/destroying.js";
-import { AlreadyEnrolledError, EnrollmentRefusedError, RecordChangedError, SeveralKeysError } from "../errors.js";
+import { leftoversOf, shortageForChange, summaryOf } from "../account/description.js";
+import { hindranceToChange, lacksAnswers, obstacles } from "../account/destroying.js";
+import { AlreadyEnrolledError, EnrollmentRefusedError, OutdatedSetError, RecordChangedError, SeveralKeysError } from "../errors.js";
 import type { Header } from "../protocol/header.js";
 import type { SigningKey } from "../protocol/signatures.js";
 import type { RecordId } from "../results.js";
@@ -13,22 +13,29 @@ import { AccountQuery } from "./account-query.js";
 import type { OpenedRecord } from "./opened-record.js";
 import type { Operation } from "./operation.js";
 
-/** Asks all nodes anew, and throws unless the account is in a state that this client changes. */
-export async function usualState(operation: Operation, present?: OpenedRecord, givenUp: readonly RecordId[] = []): Promise<AccountView> {
+/**
+ * Asks all nodes again, and throws unless the account is in a state that this client changes.
+ * @param isDeletion A deletion needs every present node. It goes on whatever nodes a header names.
+ */
+export async function usualState(
+  operation: Operation,
+  present?: OpenedRecord,
+  givenUp: readonly RecordId[] = [],
+  isDeletion = false,
+): Promise<AccountView> {
   const view = await new AccountQuery(operation).whole();
   operation.signal?.throwIfAborted();
   const chosen = chosenRecord(view);
   if (chosen && !present) {
     throw new AlreadyEnrolledError(summaryOf(chosen.header), operation.outcomes);
   }
-  if (lacksAnswers(view)) {
-    const { participants, nodes, minThreshold } = view.set;
-    const answered = participants.filter(({ id }) => !view.isSilent(id)).length;
-    throw answered < participants.length
-      ? shortage(participants.length, answered, operation.outcomes)
-      : shortage(nodes.length - minThreshold + 1, view.nodes.length, operation.outcomes);
+  if (!isDeletion) {
+    requireNodes(operation, view);
+  } else if (lacksAnswers(view)) {
+    throw shortageForChange(view, view.set.participants.length, operation.outcomes);
   }
-  const inTheWay = obstacles({ view, present: present?.header, dispensable: [...(present?.sameKey ?? []), ...givenUp] });
+  const situation = { view, present: present?.header, dispensable: [...(present?.sameKey ?? []), ...givenUp] };
+  const inTheWay = obstacles(situation, operation.settings.allowPartial);
   if (inTheWay.length > 0) {
     throw present && !view.find(present.header)
       ? new RecordChangedError(operation.outcomes)
@@ -37,7 +44,17 @@ export async function usualState(operation: Operation, present?: OpenedRecord, g
   return view;
 }
 
-/** The same for a change. The present record must be held, and PENDING nowhere: a Deposit would displace it there. */
+/** Throws unless a new record can go to enough nodes. */
+export function requireNodes(operation: Operation, view: AccountView): void {
+  const hindrance = hindranceToChange(view, operation.needed());
+  if (hindrance) {
+    throw hindrance === "outdatedSet"
+      ? new OutdatedSetError(view.unknown)
+      : shortageForChange(view, operation.needed(), operation.outcomes);
+  }
+}
+
+/** The usual state for a change. The present record must be held, and PENDING nowhere: a Deposit would displace it there. */
 export async function stateForChange(operation: Operation, present: OpenedRecord, givenUp?: readonly RecordId[]): Promise<AccountView> {
   let view = await usualState(operation, present, givenUp);
   // A record that is in effect at too few nodes opens nothing, and keeps every enrolment out.

@@ -1,0 +1,51 @@
+/** When a record needs a renewal, and whether a client makes it unasked (protocol.md, section 14, "Renew"). */
+import { type Header, nodesOf } from "../protocol/header.js";
+import type { RecordId } from "../results.js";
+import type { NodeId } from "../set.js";
+import type { AccountView } from "./account-view.js";
+import { hindranceToChange } from "./destroying.js";
+
+/** A liar must not cause a renewal, and its mails, at each unlock. */
+const AGE_FOR_ONE_WORD_MS = 30 * 24 * 3600 * 1000;
+
+export interface Renewal {
+  /** `later`: it is due, and cannot be made now. `onRequest`: it would destroy a record that gone nodes could complete. */
+  readonly when: "never" | "later" | "onRequest" | "now";
+  /** The nodes that are the reason. */
+  readonly nodes: readonly NodeId[];
+}
+
+/**
+ * @param sameKey The other records that provably hold the same key.
+ * @param now In Unix ms.
+ */
+export function renewalOf(view: AccountView, present: Header, sameKey: readonly RecordId[], now: number): Renewal {
+  const { set } = view;
+  const participants = nodesOf(present);
+  const left = participants.filter((node) => set.standingOf(node) !== "present");
+  const joined = set.participants.map(({ id }) => id).filter((node) => !participants.includes(node));
+  const twins = view.beside(present).filter(({ header }) => sameKey.includes(header.id));
+  const words = new Set([
+    ...view.lacking(present),
+    ...view.exhausted(present),
+    ...twins.flatMap(({ reports }) => reports.map(({ node }) => node)),
+  ]);
+  const nodes = [...new Set([...left, ...joined, ...words])].sort();
+
+  // The device that made the record may have had a wrong clock.
+  const isOld = Math.abs(now - Number(present.createdUnixMs)) > AGE_FOR_ONE_WORD_MS;
+  const hasSetChanged = left.length + joined.length > 0;
+  if (!hasSetChanged && words.size < (isOld ? 1 : 2)) {
+    return { when: "never", nodes: [] };
+  }
+  // Without every present node, the new record could have fewer shares than the present one.
+  if (hindranceToChange(view, set.participants.length)) {
+    return { when: "later", nodes };
+  }
+  const others = view.beside(present).filter((record) => !twins.includes(record));
+  if (others.some((record) => record.couldBeHeld)) {
+    return { when: "later", nodes };
+  }
+  // The remains of an interrupted renewal are PENDING. They must not stop the next one.
+  return { when: others.some((record) => record.couldBeHeldWithGone && !record.isOnlyPending) ? "onRequest" : "now", nodes };
+}
