@@ -11,8 +11,9 @@ import { SHORTEST_ROOT } from "../vault/formats/root.js";
 import { Context, vaultCode } from "./context.js";
 import { AccountError, ofService } from "./errors.js";
 import { type AccountLogin, type FilesOptions, partsOf, type PublishedFiles } from "./files.js";
+import { LevelFinder } from "./level-finder.js";
 import type { AccountOptions, KeyOptions } from "./options.js";
-import { type AccountState, certain, type KeptStart, type Starts, stateWithoutCustodians, withLoss } from "./state.js";
+import type { AccountState, Starts } from "./state.js";
 import type { UnlockedAccount } from "./unlocked-account.js";
 
 /** A first screen does not wait for this code. */
@@ -38,11 +39,10 @@ const unlockedCode = async (): Promise<typeof UnlockedAccount> => (await import(
  */
 export class CustodianAccount {
   readonly #context: Context;
+  readonly #finder: LevelFinder;
   /** The recovery that began while the user typed. */
   #prepared: { readonly start: number; readonly recovery: RecoverySession } | undefined;
   #readAhead: ReadAhead | undefined;
-  /** Whether the custodians had no key when they were last asked. */
-  #hasNoRecord = false;
 
   /** For an app that makes the clients itself. Pass the custodians' client for the first key, and none of `forRestart`. */
   constructor(
@@ -50,6 +50,7 @@ export class CustodianAccount {
     options: AccountOptions = {},
   ) {
     this.#context = new Context(servers, options);
+    this.#finder = new LevelFinder(this.#context);
   }
 
   /**
@@ -64,9 +65,9 @@ export class CustodianAccount {
   /** Says whether the user is new or locked, and at which level. It costs no attempt, and throws nothing. */
   async look(): Promise<AccountState> {
     const [state, startsToChoose] = await Promise.all([
-      this.#find().catch((error: unknown) => ({ status: "unknown" as const, error: error as Error, start: 0 })),
+      this.#finder.find().catch((error: unknown) => ({ status: "unknown" as const, error: error as Error, start: 0 })),
       // A failure here must not keep anybody from their first key.
-      this.#startsToChoose().catch(() => []),
+      this.#finder.startsToChoose().catch(() => []),
     ]);
     return { ...state, startsToChoose };
   }
@@ -115,7 +116,7 @@ export class CustodianAccount {
         throw new AccountError("shortKey");
       }
       // Another device may have been faster.
-      const { status, level, start } = await this.#find();
+      const { status, level, start } = await this.#finder.find();
       // Custodians would add nothing to a key that the service knows.
       const isKeyOfVault = level === "own" && key !== undefined && madeFor(root) !== "service" && (await context.fitsVault(root));
       if (status !== "new" && !isKeyOfVault) {
@@ -134,7 +135,7 @@ export class CustodianAccount {
    * @throws {AccountError} `notNew`, `notAtService`, `serviceFails`
    */
   async createWithService(): Promise<UnlockedAccount> {
-    if (!(await this.#requireNew()).mayUseService) {
+    if (!(await this.#finder.requireNew()).mayUseService) {
       throw new AccountError("notAtService");
     }
     // This device may remember the level of a vault that was deleted elsewhere. After a crash, it must find the new record.
@@ -159,7 +160,7 @@ export class CustodianAccount {
       if (madeFor(key) !== "own" || !this.servers.vault) {
         throw new RangeError('file should have a key of makeRoot("own"), and the account a vault');
       }
-      await this.#requireNew();
+      await this.#finder.requireNew();
       const source = { key, level: "own", isFromHolder: true, mayBeginVault: true } as const;
       return await (await unlockedCode()).byKey(this.#context, source, { beginsVault: true });
     } finally {
@@ -188,7 +189,7 @@ export class CustodianAccount {
       const isExact = vault && !equalBytes(given, mended) && (await (await vaultCode()).opensVault(given, vault));
       const root = isExact ? given : mended;
       const made = madeFor(root) ?? "custodians";
-      level ??= made === "custodians" && (await this.#lacksRecord()) ? "own" : made;
+      level ??= made === "custodians" && (await this.#finder.lacksRecord()) ? "own" : made;
       const source = { key: root, level, isFromHolder: level === "own" && !isCopy, mayBeginVault: false };
       return await (await unlockedCode()).byKey(this.#context, source, { readAhead: this.#readAhead, checksKey: true });
     } finally {
@@ -221,7 +222,7 @@ export class CustodianAccount {
    */
   async unlockWithService(): Promise<UnlockedAccount> {
     // Another device may have moved up since the last look.
-    if ((await this.#find()).level !== "service" && !(await this.isMoveBrokenOff())) {
+    if ((await this.#finder.find()).level !== "service" && !(await this.isMoveBrokenOff())) {
       throw new AccountError("notAtService");
     }
     return this.#recoverAtService(false);
@@ -231,7 +232,7 @@ export class CustodianAccount {
   async isMoveBrokenOff(): Promise<boolean> {
     const context = this.#context;
     return (
-      (await this.#mayAskService()) &&
+      (await this.#finder.mayAskService()) &&
       (await (await vaultCode()).VaultClient.describe(context.vault)).isRootChanging &&
       (await context.describeService()).record !== undefined
     );
@@ -240,54 +241,6 @@ export class CustodianAccount {
   /** False if the user has a vault that this key does not open. */
   async fitsVault(key: Uint8Array): Promise<boolean> {
     return this.#context.fitsVault(key);
-  }
-
-  /** It asks the custodians first. Somebody who has a key there must never be led to the service. */
-  async #find(): Promise<Omit<AccountState, "startsToChoose">> {
-    const [context, { custodians, vault }] = [this.#context, this.servers];
-    const start = await context.start();
-    const description = custodians && certain(await context.custodians(start).describe());
-    this.#hasNoRecord = !description?.record;
-    if (description?.record) {
-      return { status: "locked", level: "custodians", description, start };
-    }
-    const asksService = start === 0 && (await this.#mayAskService());
-    const [atService, atVault] = await Promise.all([
-      asksService ? context.describeService() : undefined,
-      vault && vaultCode().then(({ VaultClient }) => VaultClient.describe(vault)),
-    ]);
-    const state = stateWithoutCustodians(atService, atVault, Date.now(), start);
-    return { ...(description ? withLoss(state, custodians.custodians, description) : state), start };
-  }
-
-  async #requireNew(): Promise<Pick<AccountState, "mayUseService">> {
-    const state = await this.#find();
-    if (state.status !== "new") {
-      throw new AccountError("notNew");
-    }
-    return state;
-  }
-
-  /** It asks again only if the last look found no record. So a passkey or a file never waits for custodians that are down. */
-  async #lacksRecord(): Promise<boolean> {
-    const context = this.#context;
-    if (!this.servers.custodians || !this.#hasNoRecord) {
-      return !this.servers.custodians;
-    }
-    return (await context.custodians(await context.start()).describe()).absence?.name === "RecordNotFoundError";
-  }
-
-  /** False if this device has seen the user at a higher level. The service could pretend that they never left. */
-  async #mayAskService(): Promise<boolean> {
-    const { level = "service" } = await this.#context.notes.read();
-    return this.servers.service !== undefined && level === "service";
-  }
-
-  /** A new device does not know the user's number, and neither does a browser that has cleared its storage, as Safari does. */
-  async #startsToChoose(): Promise<KeptStart[]> {
-    const { restart = this.#context.chosenStart, level = "custodians" } = await this.#context.notes.read();
-    const found = restart === undefined && level === "custodians" ? await this.servers.custodians?.describeRestarts() : undefined;
-    return [...(found ?? [])].flatMap(([number, { record }]) => (record ? { number, created: record.created } : []));
   }
 
   /** The secret may open several records. The user needs the key that opens their vault. */
@@ -302,7 +255,7 @@ export class CustodianAccount {
     const recovery = this.#prepared?.start === start ? this.#prepared.recovery : context.custodians(start);
     const recovered = await recovery.recover(secret, { ...context.reporting, ...this.#choosing });
     this.#prepared = undefined;
-    this.#hasNoRecord = false;
+    this.#finder.hasNoRecord = false;
     return Unlocked.byRecovery(context, start, recovered, secret, { beginsVault, readAhead: this.#readAhead });
   }
 

@@ -1,0 +1,63 @@
+import { type Context, vaultCode } from "./context.js";
+import { AccountError } from "./errors.js";
+import { type AccountState, certain, type KeptStart, stateWithoutCustodians, withLoss } from "./state.js";
+
+/**
+ * Asks the servers who keeps a user's key (keys.md, section 4). It costs no attempt.
+ * @internal
+ */
+export class LevelFinder {
+  /** Whether the custodians had no key when they were last asked. */
+  hasNoRecord = false;
+
+  constructor(private readonly context: Context) {}
+
+  /** It asks the custodians first. Somebody who has a key there must never be led to the service. */
+  async find(): Promise<Omit<AccountState, "startsToChoose">> {
+    const { context } = this;
+    const { custodians, vault } = context.servers;
+    const start = await context.start();
+    const description = custodians && certain(await context.custodians(start).describe());
+    this.hasNoRecord = !description?.record;
+    if (description?.record) {
+      return { status: "locked", level: "custodians", description, start };
+    }
+    const asksService = start === 0 && (await this.mayAskService());
+    const [atService, atVault] = await Promise.all([
+      asksService ? context.describeService() : undefined,
+      vault && vaultCode().then(({ VaultClient }) => VaultClient.describe(vault)),
+    ]);
+    const state = stateWithoutCustodians(atService, atVault, Date.now(), start);
+    return { ...(description ? withLoss(state, custodians.custodians, description) : state), start };
+  }
+
+  async requireNew(): Promise<Pick<AccountState, "mayUseService">> {
+    const state = await this.find();
+    if (state.status !== "new") {
+      throw new AccountError("notNew");
+    }
+    return state;
+  }
+
+  /** It asks again only if the last look found no record. So a passkey or a file never waits for custodians that are down. */
+  async lacksRecord(): Promise<boolean> {
+    const { context } = this;
+    if (!this.context.servers.custodians || !this.hasNoRecord) {
+      return !this.context.servers.custodians;
+    }
+    return (await context.custodians(await context.start()).describe()).absence?.name === "RecordNotFoundError";
+  }
+
+  /** False if this device has seen the user at a higher level. The service could pretend that they never left. */
+  async mayAskService(): Promise<boolean> {
+    const { level = "service" } = await this.context.notes.read();
+    return this.context.servers.service !== undefined && level === "service";
+  }
+
+  /** A new device does not know the user's number, and neither does a browser that has cleared its storage, as Safari does. */
+  async startsToChoose(): Promise<KeptStart[]> {
+    const { restart = this.context.chosenStart, level = "custodians" } = await this.context.notes.read();
+    const found = restart === undefined && level === "custodians" ? await this.context.servers.custodians?.describeRestarts() : undefined;
+    return [...(found ?? [])].flatMap(([number, { record }]) => (record ? { number, created: record.created } : []));
+  }
+}
