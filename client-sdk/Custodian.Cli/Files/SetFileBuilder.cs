@@ -1,16 +1,11 @@
+using System.Security.Cryptography;
+using Custodian.Protocol.Sets;
+
 namespace Custodian.Cli.Files;
 
 /// <summary>The JSON of a set file that is joined from cards, with or without a present set. Touches no file.</summary>
 internal static class SetFileBuilder
 {
-    /// <summary>The warning for <see cref="HasTooManyNewNodes"/>.</summary>
-    internal const string TooManyNewNodes =
-        "too many nodes are new at once: somebody with the login of a user could enrol another key at these nodes alone, and apps could "
-        + "take it for the user's";
-
-    /// <summary>The hint of that warning.</summary>
-    internal const string AddFewerNodes = "add fewer nodes, and let all users run custody renew before you add more";
-
     /// <summary>Joins them, and checks every rule that does not need the files.</summary>
     /// <param name="present">The present set file; null for a new set.</param>
     /// <param name="cards">A card replaces the entry of the same node in the present set.</param>
@@ -21,7 +16,8 @@ internal static class SetFileBuilder
         JsonObject set = present?.DeepClone().AsObject() ?? [];
         List<JsonObject> nodes = [.. (set["nodes"]?.AsArray() ?? []).Select(node => node!.DeepClone().AsObject())];
         AddCards(nodes, cards);
-        Retire(nodes, options.Retired);
+        Retire(nodes, options.Retired.Except(options.Gone));
+        CallGone(nodes, options.Gone);
         int count = nodes.Count(node => !IsRetired(node));
         if (count < 2 && !options.AllowOneNode)
         {
@@ -47,18 +43,6 @@ internal static class SetFileBuilder
         set.Remove("nodes");
         set["nodes"] = new JsonArray([.. nodes]);
         return set;
-    }
-
-    /// <summary>
-    /// Whether a key that is at the new nodes alone could win over that of a user who has not renewed: "Open cases" in protocol.md.
-    /// </summary>
-    internal static bool HasTooManyNewNodes(CustodianSet former, CustodianSet set)
-    {
-        int added = set.Participants.Count(node => former.Nodes.All(known => known.Id != node.Id));
-
-        // A record at fewer nodes than the threshold counts no more than any other such record.
-        bool isUserCredible = former.Participants.Length >= set.Threshold;
-        return added >= (isUserCredible ? set.Threshold : set.MinThreshold);
     }
 
     /// <summary>Says how many nodes a recovery needs, and how many may be lost.</summary>
@@ -129,13 +113,45 @@ internal static class SetFileBuilder
         }
     }
 
-    private static void Retire(List<JsonObject> nodes, ImmutableArray<string> retired)
+    private static void Retire(List<JsonObject> nodes, IEnumerable<string> retired)
     {
         foreach (string name in retired)
         {
             JsonObject node = nodes.Find(node => (string?)node["node_id"] == name)
                 ?? throw CommandFailedException.Usage($"there is no node {name} to retire", "--retire names a node_id of the set");
+            if (new NodeDraft { Retired = IsRetired(node), Address = new Uri((string)node["address"]!) }.IsGone)
+            {
+                throw CommandFailedException.Usage(
+                    $"{name} is gone, so it cannot retire without its card",
+                    "if it still runs, add its card"
+                );
+            }
+
             node["retired"] = true;
+        }
+    }
+
+    /// <summary>Writes the entries that <see cref="NodeDraft.IsGone"/> recognises. Not every node_id is a host name, but its hash is.</summary>
+    private static void CallGone(List<JsonObject> nodes, ImmutableArray<string> gone)
+    {
+        foreach (string name in gone)
+        {
+            JsonObject? node = nodes.Find(node => (string?)node["node_id"] == name);
+            if (node is null)
+            {
+                node = new JsonObject
+                {
+                    ["node_id"] = name,
+                    ["region"] = "unknown",
+                    ["operator"] = "unknown",
+                };
+                nodes.Add(node);
+            }
+
+            node["address"] = $"https://gone-{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(name)))[..16]}.invalid:443";
+            node["retired"] = true;
+            node.Remove("spki_sha256");
+            node.Remove("ca_file");
         }
     }
 

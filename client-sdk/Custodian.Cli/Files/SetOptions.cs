@@ -12,6 +12,9 @@ internal sealed record SetOptions
     /// <summary>Nodes that get no new records from now on.</summary>
     internal ImmutableArray<string> Retired { get; init; } = [];
 
+    /// <summary>Nodes that have closed for good, also those that the set does not list yet. A retired node may be among them.</summary>
+    internal ImmutableArray<string> Gone { get; init; } = [];
+
     /// <summary>Two nodes may have one region.</summary>
     internal bool AllowSharedRegions { get; init; }
 

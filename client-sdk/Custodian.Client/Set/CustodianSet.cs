@@ -189,7 +189,8 @@ public sealed class CustodianSet
     /// <summary>
     /// Whether a person must type the fingerprint again before a new version of a set is used: fewer than threshold nodes are left with the
     /// same address, pins and root certificates, or the set's name, a threshold or the issuer of the tokens is another one. False nodes
-    /// could then guess the secret of a new enrolment, or refuse to give the key back.
+    /// could then guess the secret of a new enrolment, or refuse to give the key back. The same holds if <see cref="MinThreshold"/> nodes
+    /// have become gone: if they still run, they can open a sheet that its owner has stopped.
     /// </summary>
     /// <param name="confirmed">The set whose fingerprint was typed last. Versions that were taken since do not count.</param>
     /// <param name="confirmedLogin">Its login; null if it had none.</param>

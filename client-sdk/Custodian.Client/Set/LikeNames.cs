@@ -21,14 +21,14 @@ internal static class LikeNames
         return [.. mistakes.Select(fault => fault.ToMistake())];
     }
 
-    /// <summary>Every operator and region that the set writes in another way than before.</summary>
+    /// <summary>Every operator and region that the set writes in another way than before. Gone nodes do not count.</summary>
     internal static ImmutableArray<SetMistake> FindVariants(ImmutableArray<NodeDraft> nodes) =>
         [.. FindVariants(nodes, "operator", n => n.Operator), .. FindVariants(nodes, "region", n => n.Region)];
 
     private static IEnumerable<SetMistake> FindVariants(ImmutableArray<NodeDraft> nodes, string field, Func<NodeDraft, string?> name)
     {
         Dictionary<string, string> spellings = [];
-        foreach ((int i, NodeDraft node) in nodes.Index())
+        foreach ((int i, NodeDraft node) in nodes.Index().Where(listed => !listed.Item.IsGone))
         {
             if (name(node) is { } given && !spellings.TryAdd(Fold(given), given) && spellings[Fold(given)] is var first && first != given)
             {

@@ -28,6 +28,8 @@ internal static class SetChange
         || set.Participants.Count(node => IsAmong(confirmed.Participants, node)) < set.Threshold
         // Retired nodes get no new shares, but they are asked about a user and get tokens for that.
         || set.Nodes.Count(node => !IsAmong(confirmed.Nodes, node)) >= set.Threshold
+        // No Stop goes to a gone node. If that many still ran, a sheet could open there while its owner sees it as stopped.
+        || confirmed.Nodes.Count(node => set.IsGone(node.Id)) >= set.MinThreshold
         || (login is not null && set.Nodes.Any(node => GetsOtherTokens(node, login.Nodes[node.Id], confirmedLogin!)));
 
     /// <summary>Whether a node would get tokens that are for another node, or that allow more than custody.</summary>

@@ -36,6 +36,19 @@ public sealed class KitTests : IDisposable
         await AssertLeadsBackAsync(Page);
     }
 
+    [Fact]
+    public async Task Kit_SetWithAGoneNode_CarriesItsName()
+    {
+        _home.WriteLogin("https://login.example");
+        await _home.RunAsync(["set", "make", "--from", _home.SetFile, "--gone", "node-2", "--out", _home.SetFile, "--force"]);
+        Assert.Single(CustodianSet.Load(_home.SetFile).Gone);
+
+        await MakePageAsync();
+
+        await AssertLeadsBackAsync(Page);
+        Assert.DoesNotContain("operator-2", await File.ReadAllTextAsync(Page), StringComparison.Ordinal);
+    }
+
     /// <summary>The message on the new device says how to go on.</summary>
     [Fact]
     public async Task Kit_CustodiansHaveChangedSinceItWasPrinted_StillLeadsToThem()

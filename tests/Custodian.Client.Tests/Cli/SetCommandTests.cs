@@ -117,6 +117,80 @@ public sealed class SetCommandTests : IDisposable
         Assert.Equal(warns, _console.Messages.Contains("warning: too many nodes are new at once", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData(5, 5, 2, false, false)]
+    [InlineData(5, 7, 2, false, false)]
+    [InlineData(5, 7, 3, true, false)]
+    [InlineData(5, 8, 3, true, true)]
+    [InlineData(3, 4, 1, false, false)]
+    [InlineData(3, 5, 1, false, true)]
+    public async Task Make_NodesAreCalledGone_WarnsIfTooManyAreGoneOrNew(int before, int after, int gone, bool manyGone, bool manyNew)
+    {
+        string[] cards = Cards(after);
+        await _console.RunAsync(["set", "make", "--out", Out, .. cards[..before]]);
+
+        await ChangeSetAsync([.. Enumerable.Range(1, gone).SelectMany(i => new[] { "--gone", $"node-{i}" }), .. cards[before..]]);
+
+        Assert.Equal(gone, CustodianSet.Load(Out).Gone.Length);
+        Assert.Equal((manyGone, manyNew), (Warned("nodes are gone at once"), Warned("too many nodes are new at once")));
+    }
+
+    [Fact]
+    public async Task Make_GoneByMistake_OnlyTheCardBringsTheNodeBack()
+    {
+        string[] cards = Cards(5);
+        await _console.RunAsync(["set", "make", "--out", Out, .. cards]);
+        string first = await File.ReadAllTextAsync(Out);
+        await ChangeSetAsync("--gone", "node-2");
+
+        Assert.Equal(ExitCode.Usage, await _console.RunAsync("set", "make", "--from", Out, "--retire", "node-2"));
+        await ChangeSetAsync("--retire", "node-2", cards[1]);
+        Assert.Equal("node-2.example", Assert.Single(CustodianSet.Load(Out).Nodes, node => node.Retired).Address.Host);
+        await ChangeSetAsync(cards[1]);
+
+        Assert.Equal(first, await File.ReadAllTextAsync(Out));
+    }
+
+    /// <summary>Not all of these names are host names, or fit before another label.</summary>
+    [Fact]
+    public async Task Make_OddNamesAreGone_EachGetsAHostOfItsOwn()
+    {
+        string[] names = ["0", "a..b", "a.-b", "a-b", "a.b", "xn--a", "1.2.3.4", new string('z', 63)];
+        await _console.RunAsync(["set", "make", "--out", Out, .. Cards(3)]);
+
+        await ChangeSetAsync([.. names.SelectMany(name => new[] { "--gone", name })]);
+
+        var set = CustodianSet.Load(Out);
+        Assert.Equal(names, set.Gone.Select(node => node.Id.Value));
+        Assert.All(set.Gone, node => Assert.Matches(@"^gone-[0-9a-f]{16}\.invalid$", node.Address.Host));
+        Assert.Equal(ExitCode.Usage, await _console.RunAsync("set", "make", "--from", Out, "--gone", "Node 0"));
+    }
+
+    /// <summary>The operator of a gone node sends no card any more.</summary>
+    [Fact]
+    public async Task Make_GoneNodeWritesANameInAnotherWay_DoesNotCount()
+    {
+        string[] cards = Cards(4);
+        await _console.RunAsync(["set", "make", "--out", Out, .. cards[..3]]);
+        Change(cards[3], card => card["node"]!["region"] = "Region 1");
+
+        await ChangeSetAsync("--gone", "node-1", cards[3]);
+
+        Assert.Empty(CustodianSet.Load(Out).NameVariants);
+    }
+
+    [Fact]
+    public async Task Make_SuccessorRunsAnotherNode_Warns()
+    {
+        string[] cards = Cards(5);
+        await _console.RunAsync(["set", "make", "--out", Out, .. cards]);
+        Change(cards[0], card => card["node"]!["operator"] = "operator-2");
+
+        await ChangeSetAsync(cards[0]);
+
+        Assert.True(Warned("node-1 passes from operator-1 to operator-2, who runs another node of the set"));
+    }
+
     [Fact]
     public async Task Make_AnotherThreshold_KeepsRecordsOfTheFormerOneReadable()
     {
@@ -187,6 +261,35 @@ public sealed class SetCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task Fingerprint_GoneNode_NeedsNoLogKeysButItsEntryInTheLogin()
+    {
+        await _console.RunAsync(["set", "make", "--out", Out, "--gone", "node-3", .. Cards(3)]);
+        _folder.Write("log-keys.json", PublishedFiles.NewKeys("node-1", "node-2"));
+        _folder.Write(
+            "login.json",
+            """
+            { "issuer": "https://login.example", "client_id": "custodian", "scope": "custody",
+              "nodes": [{ "node_id": "node-1", "audience": "one" }, { "node_id": "node-2", "audience": "two" }] }
+            """
+        );
+
+        Assert.Equal(ExitCode.Done, await _console.RunAsync("set", "fingerprint", Out));
+
+        Assert.True(Warned("login.json has no entry for the gone node node-3"));
+        Assert.False(Warned("has no keys"));
+    }
+
+    [Fact]
+    public async Task Check_GoneNode_IsNotAsked()
+    {
+        await using CustodyAtNodes custody = await CustodyAtNodes.StartAsync();
+        await custody.Set[1].StopAsync();
+        await _console.RunAsync("set", "make", "--from", custody.Folder["set.json"], "--gone", "node-2", "--out", Out);
+
+        Assert.Equal(ExitCode.Done, await _console.RunAsync("set", "check", Out));
+    }
+
+    [Fact]
     public async Task Check_NodesAsDescribed_SaysSo()
     {
         await using CustodyAtNodes custody = await CustodyAtNodes.StartAsync();
@@ -230,6 +333,14 @@ public sealed class SetCommandTests : IDisposable
         change(json);
         File.WriteAllText(file, json.ToJsonString());
     }
+
+    private bool Warned(string text) => _console.Messages.Contains(text, StringComparison.Ordinal);
+
+    private async Task ChangeSetAsync(params string[] change) =>
+        Assert.True(
+            await _console.RunAsync(["set", "make", "--from", Out, "--out", Out, "--force", .. change]) == ExitCode.Done,
+            _console.Messages
+        );
 
     private string[] Cards(int nodes) =>
         [

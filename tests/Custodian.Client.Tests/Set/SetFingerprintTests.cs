@@ -137,6 +137,39 @@ public sealed class SetFingerprintTests
         Assert.False(CustodianSet.NeedsFingerprint(Parse(Retire(0, 2)), null, Parse(Retire(1, 2)), null));
     }
 
+    /// <summary>A web server could call retired nodes gone. The owner's Stop would then miss enough nodes to open an old sheet.</summary>
+    [Fact]
+    public void NeedsFingerprint_ThresholdNodesBecomeGone_IsTrueAndWithOneLessFalse()
+    {
+        static CustodianSet WithThreeFormerNodes(int gone) =>
+            Parse(
+                SampleSet.Json(j =>
+                {
+                    for (int i = 0; i < 3; i++)
+                    {
+                        j["nodes"]!
+                            .AsArray()
+                            .Add(
+                                (JsonNode)
+                                    new JsonObject
+                                    {
+                                        ["node_id"] = $"former-{i}",
+                                        ["region"] = "far",
+                                        ["operator"] = $"Former {i}",
+                                        ["address"] = $"https://former-{i}.{(i < gone ? "invalid" : "example")}:443",
+                                        ["retired"] = true,
+                                    }
+                            );
+                    }
+                })
+            );
+
+        Assert.False(CustodianSet.NeedsFingerprint(WithThreeFormerNodes(0), null, WithThreeFormerNodes(2), null));
+        Assert.True(CustodianSet.NeedsFingerprint(WithThreeFormerNodes(0), null, WithThreeFormerNodes(3), null));
+        Assert.False(CustodianSet.NeedsFingerprint(WithThreeFormerNodes(2), null, WithThreeFormerNodes(3), null));
+        Assert.True(CustodianSet.NeedsFingerprint(WithThreeFormerNodes(3), null, WithThreeFormerNodes(0), null));
+    }
+
     /// <summary>A new node would get a token that is valid at a real node. With it, the new node could make attempts there.</summary>
     [Fact]
     public void NeedsFingerprint_ANodeWouldGetTokensForAnother_IsTrue()

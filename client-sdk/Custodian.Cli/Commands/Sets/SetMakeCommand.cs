@@ -8,7 +8,8 @@ internal sealed class SetMakeCommand
 {
     private const string Details = """
         Each operator sends the card of their node, which custodian card prints. With --from, the cards join the nodes of a set that is in
-        use, and a card of one of its nodes replaces the node's entry. Never take a node out of a set in use: retire it.
+        use, and a card of one of its nodes replaces the node's entry. Never take a node out of a set in use: retire it while it
+        runs, and call it gone when it has closed. See docs/operators/custodians-leave.md.
         """;
 
     /// <summary>People read the file, and compare pins in it.</summary>
@@ -33,6 +34,13 @@ internal sealed class SetMakeCommand
     private readonly Option<string[]> _retire = new("--retire")
     {
         Description = "a node that gets no new keys from now on; it still gives back those that it has",
+        HelpName = "NODE_ID",
+        DefaultValueFactory = _ => [],
+    };
+
+    private readonly Option<string[]> _gone = new("--gone")
+    {
+        Description = "a node that has closed for good; nobody asks it any more, and its name stays in the file",
         HelpName = "NODE_ID",
         DefaultValueFactory = _ => [],
     };
@@ -69,6 +77,7 @@ internal sealed class SetMakeCommand
             make._force,
             make._from,
             make._retire,
+            make._gone,
             make._setId,
             make._threshold,
             make._sharedRegions,
@@ -108,6 +117,7 @@ internal sealed class SetMakeCommand
                 SetId = parsed.GetValue(_setId),
                 Threshold = parsed.GetValue(_threshold),
                 Retired = [.. parsed.GetValue(_retire)!],
+                Gone = [.. parsed.GetValue(_gone)!],
                 AllowSharedRegions = parsed.GetValue(_sharedRegions),
                 AllowDominantOperator = parsed.GetValue(_dominantOperator),
             }
@@ -116,9 +126,9 @@ internal sealed class SetMakeCommand
         bool force = parsed.GetValue(_force);
         string text = json.ToJsonString(s_readable) + "\n";
         reporter.Step(SetFileBuilder.Promise(set, _threshold.Name));
-        if (former is not null && SetFileBuilder.HasTooManyNewNodes(former, set))
+        foreach (Warning warning in former is null ? [] : SetWarnings.Of(former, set))
         {
-            reporter.Warn(SetFileBuilder.TooManyNewNodes, SetFileBuilder.AddFewerNodes);
+            reporter.Warn(warning.Message, warning.Hint);
         }
 
         if (path is not null)

@@ -23,6 +23,7 @@ beforeAll(async () => {
   // JavaScript moves a name that is a number to the front, and leaves out the usual port.
   description = writeCards(folder);
   writeCard(join(folder, "node-3.json"), "3", "acme", { address: "https://Zürich.example:443/", spki_sha256: [`${"A".repeat(43)}=`] });
+  description.set.gone = ["xn--a..b"];
   writeCard(join(folder, "service.json"), "keys", "acme-service");
   Object.assign(description.app, {
     name: 'Åcme 🔑 "<&>\\\u2028\u00a0+',
@@ -44,6 +45,8 @@ test("MakeDeployment_AnySettings_GivesTheBytesOfMakeSite", async () => {
   await program("site", "out/current/site/public/settings.json", "again");
 
   expect(read("out/current/site/nginx.conf")).toContain("https://xn--zrich-kva.example https://keys.example:8443");
+  expect(read("out/current/site/public/settings.json")).toContain(".invalid");
+  expect(read("out/current/site/nginx.conf")).not.toContain(".invalid");
   expect(read("out/current/site/SHA256SUMS")).toBe(read("again/SHA256SUMS"));
   await run("sha256sum", ["--check", "--strict", "SHA256SUMS"], { cwd: join(folder, "out/current/site") });
   expect((await run("find", ["out", "!", "-perm", "-o=r", "-o", "-type", "d", "!", "-perm", "-o=x"], { cwd: folder })).stdout).toBe("");

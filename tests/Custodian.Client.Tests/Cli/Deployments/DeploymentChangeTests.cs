@@ -68,7 +68,12 @@ public sealed class DeploymentChangeTests : IDisposable
         _desk.Set("set.retired", null);
         await _desk.MustMakeAsync();
         Assert.Equal(3, _desk.MadeSet().Nodes.Length);
-        Assert.Contains("warning: the retired node node-3 has left the set", _desk.Messages, StringComparison.Ordinal);
+        Assert.Equal("node-3", Assert.Single(_desk.MadeSet().Gone).Id.Value);
+        Assert.Contains(
+            "warning: the retired node node-3 is not in the description, so it is gone",
+            _desk.Messages,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]

@@ -92,7 +92,8 @@ internal sealed record AppDescription(
     /// <summary>One operator runs a service, and can open its vaults anyway.</summary>
     private static SetDescription ReadService(Section service, Func<string, string> read)
     {
-        var set = SetDescription.Read(service.Only("nodes", "set_id", "threshold", "retired", "allow_shared_regions"), service, read);
+        service.Only("nodes", "set_id", "threshold", "retired", "gone", "allow_shared_regions");
+        var set = SetDescription.Read(service, service, read);
         return set with { Options = set.Options with { AllowDominantOperator = true, AllowOneNode = true } };
     }
 

@@ -123,7 +123,8 @@ internal sealed record Deployment(
 
     private void RequireDistinctNames()
     {
-        if (Description.Vault?.Place.Id.Value is { } vault && Sets.Any(set => set.Cards.Any(card => card.Node.NodeId == vault)))
+        IEnumerable<CustodianNode> nodes = Sets.SelectMany(made => made.Set.Nodes.Concat(made.Set.Gone));
+        if (Description.Vault?.Place.Id.Value is { } vault && nodes.Any(node => node.Id.Value == vault))
         {
             throw Description.Vault.Entry.Wrong("vault_id", "another name than those of the nodes: the vault would get a node's tokens");
         }

@@ -24,7 +24,7 @@ internal sealed record Description(
         }
 
         Section set = root.Part("set") ?? new Section(file, "set.", []);
-        set.Only("set_id", "threshold", "retired", "allow_shared_regions", "allow_dominant_operator", "from");
+        set.Only("set_id", "threshold", "retired", "gone", "allow_shared_regions", "allow_dominant_operator", "from");
         string? vault = root.Text("vault", "the file of the vault's card") is { } card ? root.PathOf(card) : null;
         return new Description(
             root,

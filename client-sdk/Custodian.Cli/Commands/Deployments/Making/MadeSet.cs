@@ -1,7 +1,7 @@
 namespace Custodian.Cli.Commands.Deployments.Making;
 
 /// <summary>A set of a deployment, joined from its cards and from the set that people use now. Touches no file.</summary>
-/// <param name="Cards">A card for each node of the set, also for retired nodes.</param>
+/// <param name="Cards">A card for each present or retired node.</param>
 internal sealed record MadeSet(CustodianSet Set, JsonObject Json, ImmutableArray<Card> Cards)
 {
     /// <summary>The content of each <c>ca_file</c>, by its name.</summary>
@@ -13,23 +13,20 @@ internal sealed record MadeSet(CustodianSet Set, JsonObject Json, ImmutableArray
     /// <exception cref="CommandFailedException">The cards make no good set, or one that would cost people their keys.</exception>
     internal static MadeSet Of(SetDescription wanted, FormerSet? former, List<Warning> warnings)
     {
-        ImmutableArray<Card> cards = former is null ? wanted.Cards : Continue(wanted, former, warnings);
-        if (wanted.Options.Retired.Except(cards.Select(card => card.Node.NodeId)).FirstOrDefault() is { } unknown)
+        SetDescription whole = former is null ? wanted : Continue(wanted, former, warnings);
+        IEnumerable<string> listed = whole.Cards.Select(card => card.Node.NodeId).Concat(whole.Options.Gone);
+        if (whole.Options.Retired.Except(listed).FirstOrDefault() is { } unknown)
         {
             throw wanted.Settings.Wrong("retired", $"a list of nodes of the set, and {unknown} is none");
         }
 
-        MadeSet made = Join(wanted, former, cards);
-        if (former is not null && SetFileBuilder.HasTooManyNewNodes(former.Set, made.Set))
-        {
-            warnings.Add(new Warning(SetFileBuilder.TooManyNewNodes, SetFileBuilder.AddFewerNodes));
-        }
-
+        MadeSet made = Join(whole, former);
+        warnings.AddRange(former is null ? [] : SetWarnings.Of(former.Set, made.Set));
         return made;
     }
 
-    /// <summary>The cards, and those of the former nodes that stay without one. A node leaves in two steps: it retires, and then goes.</summary>
-    private static ImmutableArray<Card> Continue(SetDescription wanted, FormerSet former, List<Warning> warnings)
+    /// <summary>Adds the former nodes that have no card in the description. No name ever leaves a set, because old records have it.</summary>
+    private static SetDescription Continue(SetDescription wanted, FormerSet former, List<Warning> warnings)
     {
         if (wanted.Options.SetId is { } id && id != former.Set.Id.Value)
         {
@@ -40,48 +37,44 @@ internal sealed record MadeSet(CustodianSet Set, JsonObject Json, ImmutableArray
             );
         }
 
-        List<Card> cards = [.. wanted.Cards];
-        string retired = $"{wanted.Settings.Prefix}retired";
-        foreach (
-            (CustodianNode node, Card card) in former
-                .Set.Nodes.Zip(former.Cards)
-                .Where(n => wanted.Cards.All(c => c.Node.NodeId != n.First.Id.Value))
-        )
+        Card[] kept = [.. former.Cards.ExceptBy(wanted.Cards.Select(card => card.Node.NodeId), card => card.Node.NodeId)];
+        string[] unnamed = [.. kept.Select(card => card.Node.NodeId).Except(wanted.Options.Retired).Except(wanted.Options.Gone)];
+        (string retired, string gone) = ($"{wanted.Settings.Prefix}retired", $"{wanted.Settings.Prefix}gone");
+        foreach (CustodianNode node in former.Set.Nodes.Where(node => unnamed.Contains(node.Id.Value)))
         {
-            if (wanted.Options.Retired.Contains(node.Id.Value))
-            {
-                cards.Add(card);
-            }
-            else if (node.Retired && !former.IsAdopted)
-            {
-                warnings.Add(
-                    new Warning(
-                        $"the retired node {node.Id} has left the set, so clients cannot read records that still name it",
-                        $"if custodian status shows records there, put its card into nodes and its name into {retired}, and run this again"
-                    )
-                );
-            }
-            else
+            if (!node.Retired || former.IsAdopted)
             {
                 throw wanted.Owner.Wrong(
                     "nodes",
                     $"a list with the card of {node.Id}, which keeps parts of people's keys",
-                    $"to take the node out, first name it in {retired}; {ChangeRules.StartAgain}"
+                    $"if the node leaves, name it in {retired}, or in {gone} if it has closed; {ChangeRules.StartAgain}"
                 );
             }
+
+            warnings.Add(
+                new Warning(
+                    $"the retired node {node.Id} is not in the description, so it is gone now, and no client asks it",
+                    $"if it still runs, put its card into nodes and its name into {retired}, and run this again"
+                )
+            );
         }
 
-        return [.. cards];
+        return wanted with
+        {
+            Cards = [.. wanted.Cards, .. kept],
+            Options = wanted.Options with { Gone = [.. wanted.Options.Gone, .. unnamed] },
+        };
     }
 
-    private static MadeSet Join(SetDescription wanted, FormerSet? former, ImmutableArray<Card> cards)
+    private static MadeSet Join(SetDescription wanted, FormerSet? former)
     {
         // The description alone says which nodes there are, and what is allowed.
         JsonObject? present = former is null ? null : new Section("", "", former.Json).Copy("set_id", "threshold", "min_threshold");
         string where = $"{wanted.Owner.File}: {wanted.Owner.Prefix}nodes cannot form a set";
         try
         {
-            JsonObject json = SetFileBuilder.Join(present, [.. cards.Select(card => card.Node)], wanted.Options);
+            JsonObject json = SetFileBuilder.Join(present, [.. wanted.Cards.Select(card => card.Node)], wanted.Options);
+            ImmutableArray<Card> cards = [.. wanted.Cards.Where(card => !wanted.Options.Gone.Contains(card.Node.NodeId))];
             var authorities = AuthoritiesOf(cards).ToDictionary();
             var set = CustodianSet.ParseEmbedded(json.ToJsonString(), name => authorities[name]);
             SetFileBuilder.RequireOneSpelling(set);

@@ -1,7 +1,7 @@
 namespace Custodian.Cli.Commands.Deployments.Making;
 
 /// <summary>A set as <c>deployment.json</c> describes it: that of the custodians, or that of the app's own service.</summary>
-/// <param name="Settings">The object with <c>set_id</c> and <c>retired</c>, for messages.</param>
+/// <param name="Settings">The object with <c>set_id</c>, <c>retired</c> and <c>gone</c>, for messages.</param>
 /// <param name="Owner">The object with <c>nodes</c>, for messages.</param>
 internal sealed record SetDescription(Section Settings, Section Owner, ImmutableArray<Card> Cards, SetOptions Options)
 {
@@ -13,6 +13,7 @@ internal sealed record SetDescription(Section Settings, Section Owner, Immutable
             SetId = settings.Text("set_id", "the name of a set that all its nodes serve"),
             Threshold = settings.Number("threshold", 1, Limits.MaxParticipants),
             Retired = settings.Texts("retired", "a node_id"),
+            Gone = settings.Texts("gone", "a node_id", name => NodeId.TryParse(name, out _)),
             AllowSharedRegions = settings.Flag("allow_shared_regions"),
             AllowDominantOperator = settings.Flag("allow_dominant_operator"),
         };
