@@ -131,7 +131,7 @@ internal static class SetFileBuilder
         }
     }
 
-    /// <summary>Writes the entries that <see cref="NodeDraft.IsGone"/> recognises. Not every node_id is a host name, but its hash is.</summary>
+    /// <summary>Writes entries for <see cref="NodeDraft.IsGone"/>. Not every node_id is a host name, but its hash is.</summary>
     private static void CallGone(List<JsonObject> nodes, ImmutableArray<string> gone)
     {
         foreach (string name in gone)

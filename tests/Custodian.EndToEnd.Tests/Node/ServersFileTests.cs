@@ -29,7 +29,7 @@ public sealed class ServersFileTests : IAsyncLifetime, IDisposable
         );
         Expect.Says("'custody deployment make' makes it", Expect.ExitCode(2, await vault.RunAsync("serve")));
 
-        // The description has no app, so the test adds its origin.
+        // The description has a gone node, which nobody may wait for. It has no app, so the test adds its origin.
         JsonNode made = JsonNode.Parse(await MakeAsync(issuer.Name, cards))!;
         made["origins"] = new JsonArray(Origin);
         string file = made.ToJsonString();
@@ -95,7 +95,7 @@ public sealed class ServersFileTests : IAsyncLifetime, IDisposable
             new
             {
                 login = new { issuer, client_id = "custodian" },
-                set = new { allow_dominant_operator = true },
+                set = new { allow_dominant_operator = true, gone = new JsonArray("node-0.example") },
                 nodes = files[..^1],
                 vault = files[^1],
             }

@@ -25,7 +25,7 @@ internal sealed record MadeSet(CustodianSet Set, JsonObject Json, ImmutableArray
         return made;
     }
 
-    /// <summary>Adds the former nodes that have no card in the description. No name ever leaves a set, because old records have it.</summary>
+    /// <summary>Adds the former nodes that have no card in the description. No name leaves a set: old records have it.</summary>
     private static SetDescription Continue(SetDescription wanted, FormerSet former, List<Warning> warnings)
     {
         if (wanted.Options.SetId is { } id && id != former.Set.Id.Value)
