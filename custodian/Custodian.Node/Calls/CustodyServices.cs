@@ -33,6 +33,7 @@ internal static class CustodyServices
         services.AddSingleton<DepositFlow>();
         services.AddSingleton<EvaluateFlow>();
         services.AddSingleton<RecordFlow>();
+        services.AddSingleton<Outage>();
         services.AddSingleton<DescribeFlow>();
         services.AddSingleton<ILogSigner, CheckpointSigner>();
         services.AddWitnessedLog();

@@ -5,7 +5,7 @@ using Google.Protobuf;
 namespace Custodian.Node.Calls;
 
 /// <summary>Describe (protocol.md section 11) and Sheets (sheets.md section 5): they return records and tombstones.</summary>
-internal sealed class DescribeFlow(NodeProfile profile, NodeStore store)
+internal sealed class DescribeFlow(NodeProfile profile, NodeStore store, Outage outage)
 {
     /// <summary>The status of a record that is a sheet.</summary>
     internal static SheetStatus SheetStatusOf(StoredRecord sheet, long nowMs)
@@ -81,13 +81,16 @@ internal sealed class DescribeFlow(NodeProfile profile, NodeStore store)
 
     private RecordStatus StatusOf(StoredRecord record, long nowMs)
     {
+        bool isUnavailable = outage.Affects(record);
+        long waitMs = (long)Math.Ceiling(profile.Attempts.WaitFor(record, nowMs).TotalMilliseconds);
         var status = new RecordStatus
         {
             Header = UnsafeByteOperations.UnsafeWrap(record.Header.Bytes),
             State = record.State,
             AttemptsUsed = record.AttemptsUsed,
             AttemptsRemaining = record.AttemptsRemaining,
-            RetryAfterMs = (long)Math.Ceiling(profile.Attempts.WaitFor(record, nowMs).TotalMilliseconds),
+            RetryAfterMs = isUnavailable ? Math.Max(waitMs, Outage.RetryAfterMs) : waitMs,
+            Unavailable = isUnavailable,
             DepositSignature = UnsafeByteOperations.UnsafeWrap(record.DepositSignature),
             Attempts = { record.Charges.Where(c => !c.IsOfRestore).Select(c => UnsafeByteOperations.UnsafeWrap(c.BlindedDigest)) },
             Restored = record.Charges.Any(c => c.IsOfRestore),

@@ -21,6 +21,7 @@ internal static class StatusCommand
         EvaluationMode Evaluation,
         long Accounts,
         IReadOnlyDictionary<string, long> Records,
+        IReadOnlyList<DepartureReport>? Departures,
         long AuditEntries,
         int SchemaVersion,
         long DatabaseBytes,
@@ -47,6 +48,7 @@ internal static class StatusCommand
             Shows whether the node answers and is ready, what it holds, and whether its HSM works. Also shows when its certificate ends, whether its
             issuers have keys, whether other nodes witness the audit log, and since when a restored database lacks attempts.
             Names accounts that the node refused because their rows were edited. Only 'custodian verify' checks all accounts.
+            For each retired or gone node, counts the records and sheets here that still name it.
             With replicas, lists the live ones and their leader, and asks only the one at 'listen'.
             Exit status 4: the node does not answer or is not ready.
             """,
@@ -102,6 +104,7 @@ internal static class StatusCommand
             runtime.Evaluation,
             store.Accounts,
             store.Records.ToDictionary(r => r.Key.ToString().ToUpperInvariant(), r => r.Value),
+            await DepartureReport.ReadAllAsync(runtime.Store, configuration.Departures, cancellation),
             store.AuditEntries,
             store.SchemaVersion,
             store.DatabaseBytes,
@@ -161,6 +164,11 @@ internal static class StatusCommand
         text.WriteLine(
             $"records   {string.Join(", ", status.Records.Select(r => $"{r.Value} {r.Key}"))}, of {Quantity.Of(status.Accounts, "account")}"
         );
+        foreach (DepartureReport departure in status.Departures ?? [])
+        {
+            departure.Write(text);
+        }
+
         text.WriteLine($"audit     {status.AuditEntries} entries");
         text.WriteLine($"witnessed {status.Witnesses.Text}");
         if (status.Witnesses.Forked is { Count: > 0 } forked)

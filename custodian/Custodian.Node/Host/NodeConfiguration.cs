@@ -36,6 +36,9 @@ internal sealed record NodeConfiguration : ServerSettings
     /// <summary>How much of the HSM one account may take.</summary>
     internal required HsmLimits HsmLimits { get; init; }
 
+    /// <summary>The retired and gone nodes of its sets, as far as the deployment's file and the witnesses' set files tell.</summary>
+    internal Departures[] Departures => Store.Departures.Of(Sets, Witnesses.Sets);
+
     internal override string Name => NodeId.Value;
 
     internal override string ProgramName => "custodian";

@@ -175,6 +175,11 @@ internal sealed class NodeRuntime(NodeConfiguration configuration, Readiness rea
             Configuration.Deadlines.CallWait
         );
         services.AddLoop<WarningLoop>();
+        foreach (Departures set in Configuration.Departures)
+        {
+            services.AddSingleton<IHostedService>(provider => ActivatorUtilities.CreateInstance<ReminderLoop>(provider, set));
+        }
+
         services.AddLoop(provider => new HealthLoop(
             Hsm.ProbeAsync,
             Readiness,

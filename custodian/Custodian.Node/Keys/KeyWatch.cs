@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using Custodian.Node.Calls;
 using Custodian.Server.Replicas;
 
 namespace Custodian.Node.Keys;
@@ -50,6 +51,9 @@ internal sealed class KeyWatch : BackgroundLoop
         _resealer = new Resealer(hsm, store, pace, metrics, logger);
     }
 
+    /// <summary>Gets the token's keys after each check; null if the check could not tell.</summary>
+    internal Action<KeyInventory?> Found { get; init; } = _ => { };
+
     /// <summary>The watch of a serving node.</summary>
     internal static KeyWatch Of(NodeRuntime runtime, IServiceProvider services) =>
         new(
@@ -59,7 +63,10 @@ internal sealed class KeyWatch : BackgroundLoop
             new ResealPace(runtime.Configuration.Hsm.ResealRate) { SecondPassDelay = runtime.Configuration.CallTime },
             new KeyMetrics(services.GetRequiredService<IMeterFactory>()),
             services.GetRequiredService<ILogger<KeyWatch>>()
-        );
+        )
+        {
+            Found = services.GetRequiredService<Outage>().NoteKeys,
+        };
 
     public override async ValueTask DisposeAsync()
     {
@@ -98,6 +105,7 @@ internal sealed class KeyWatch : BackgroundLoop
             _list = await _store.ReadKeyListAsync(stop);
             if (_list is not null && _authorised.Except(_list.Authorised).Any())
             {
+                Found(null);
                 await RefuseNewKeysAsync(KeyStatus.ShrunkenList);
                 return;
             }
@@ -105,6 +113,7 @@ internal sealed class KeyWatch : BackgroundLoop
             _authorised = _list?.Authorised ?? _authorised;
             KeyStatus status = await KeyStatus.CompareAsync(_list, secrets, _hsm).WaitAsync(stop);
             _failures = 0;
+            Found(status.Keys);
             LogWarnings(status);
             if (status.Refusal is { } refusal)
             {
@@ -120,6 +129,8 @@ internal sealed class KeyWatch : BackgroundLoop
         }
         catch (HsmException failure)
         {
+            Found(null);
+
             // HealthLoop reports an HSM that is away. Here only a failure that lasts for a minute is logged.
             if (failure.IsOfBadKeys || ++_failures == ChecksBeforeWarning)
             {

@@ -68,6 +68,11 @@ internal sealed class KeyNotices(NodeStore store, AccountName name)
         }
 
         Array.ForEach(kinds, kind => notices.Tell(kind));
+        if (name.Set.StartOverOf is not null)
+        {
+            new ReminderNotes(sql, store).WriteMain(name.Id, isEmptied ? null : name.Main.Id);
+        }
+
         if (isStored)
         {
             notices.KeepAddresses();

@@ -224,6 +224,11 @@ internal sealed class NodeStore : ServerStore
     internal Task ChangeKeyListAsync(Func<KeyList?, KeyList> change, CancellationToken cancellation) =>
         Database.WriteApartAsync(sql => KeyListRow.Write(sql, _secrets, change(KeyListRow.Read(sql, _secrets))), cancellation);
 
+    /// <summary>Reads the ACTIVE records and the sheets of a page of accounts, from this key on.</summary>
+    /// <exception cref="StorageException">The database cannot be read.</exception>
+    internal Task<ActivePage> ReadActiveAsync(long from, CancellationToken waiting) =>
+        Database.ScanAsync(sql => ActivePage.Read(sql, _secrets, from), waiting);
+
     /// <summary>Counts what the database holds.</summary>
     /// <exception cref="StorageException">The database cannot be read.</exception>
     internal Task<StoreStatus> ReadStatusAsync(CancellationToken waiting) =>

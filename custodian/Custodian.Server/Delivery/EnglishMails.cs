@@ -26,6 +26,8 @@ internal sealed class EnglishMails : MailLanguage
 
     internal override string IfNot => "If that was not you:";
 
+    internal override string ToDo => "What to do:";
+
     internal override string Footer =>
         "Several servers protect your data, and each writes to you on its own. So this mail may arrive several times.\n"
         + "Our mails have no link, and never ask for your secret or your key. Open the app as you always do.";
@@ -55,8 +57,9 @@ internal sealed class EnglishMails : MailLanguage
             ),
             NoticeKind.KeyReplaced => new(
                 "Your secret or your key was changed",
-                "Somebody has stored your key again. That happens with a new secret, with a new key, and when the protection is renewed.",
-                Nothing,
+                "Somebody has stored your key again. That happens with a new secret, with a new key, and when the protection is renewed. "
+                    + "The app can renew it by itself when you unlock it, for example after a custodian has left.",
+                $"{Nothing} That also holds if you have only unlocked the app at that time.",
                 SecureLogin,
                 $"{ReplaceKey} {SpareWay}",
                 "If you cannot get in, tell the app's support today."
@@ -64,7 +67,8 @@ internal sealed class EnglishMails : MailLanguage
             NoticeKind.KeyDeleted => new(
                 "A custodian has deleted its part of your key",
                 "A custodian keeps a part of your key, so that you can get it back on a new device. This one has deleted its part.",
-                "If you have deleted your data, or have changed who keeps your key, there is nothing to do.",
+                "If you have deleted your data, or have changed who keeps your key, there is nothing to do. "
+                    + "That also holds if you have unlocked the app at that time, and this custodian is leaving.",
                 KeepOpen,
                 SecureLogin,
                 AskSupport
@@ -75,6 +79,20 @@ internal sealed class EnglishMails : MailLanguage
                 "Keep the number of the fresh start with your new secret. You need both on a new device.",
                 SecureLogin,
                 "Unlock the app with your usual secret. Pick no fresh start that you did not make yourself."
+            ),
+            NoticeKind.KeyRenewalDue => new(
+                "Please unlock your app once, to keep your key safe",
+                "A custodian that keeps a part of your key is leaving, or has left. If too many leave, your secret no longer brings your key back.",
+                IfYou: null,
+                "Open the app, sign in, and type your secret. The app then stores your key with the present custodians.",
+                "If you have done that in the last days, or no longer use this key, there is nothing to do."
+            ),
+            NoticeKind.SheetRenewalDue => new(
+                "Please print a new recovery sheet",
+                "A custodian that one of your recovery sheets relies on is leaving, or has left. If too many leave, the sheet stops working.",
+                IfYou: null,
+                "Unlock the app. Under “Protection” and “Recovery sheets”, print a new sheet in place of this one.",
+                "Put the new page where the old one is, or give it to the same person. Then delete the old sheet in the app."
             ),
             NoticeKind.VaultReset => new(
                 "Somebody has asked to reset your vault",

@@ -32,6 +32,8 @@ internal sealed class GermanMails : MailLanguage
 
     internal override string IfNot => "Wenn Sie das nicht waren:";
 
+    internal override string ToDo => "Das ist zu tun:";
+
     internal override string Footer =>
         "Mehrere Server schützen Ihre Daten, und jeder schreibt Ihnen selbst. Diese E-Mail kann daher mehrmals ankommen.\n"
         + "Unsere E-Mails enthalten keinen Link und fragen nie nach Ihrem Geheimnis oder Schlüssel. Öffnen Sie die App wie gewohnt.";
@@ -61,8 +63,9 @@ internal sealed class GermanMails : MailLanguage
             ),
             NoticeKind.KeyReplaced => new(
                 "Ihr Geheimnis oder Ihr Schlüssel wurde geändert",
-                "Jemand hat Ihren Schlüssel neu hinterlegt. Das geschieht bei einem neuen Geheimnis, bei einem neuen Schlüssel und beim Erneuern des Schutzes.",
-                Nothing,
+                "Jemand hat Ihren Schlüssel neu hinterlegt. Das geschieht bei einem neuen Geheimnis, bei einem neuen Schlüssel und beim Erneuern des Schutzes. "
+                    + "Die App kann ihn beim Entsperren von selbst erneuern, etwa nachdem ein Verwahrer aufgehört hat.",
+                $"{Nothing} Das gilt auch, wenn Sie die App zu dieser Zeit nur entsperrt haben.",
                 SecureLogin,
                 $"{ReplaceKey} {SpareWay}",
                 "Wenn Sie nicht hineinkommen, wenden Sie sich noch heute an den Support der App."
@@ -70,7 +73,8 @@ internal sealed class GermanMails : MailLanguage
             NoticeKind.KeyDeleted => new(
                 "Ein Verwahrer hat seinen Teil Ihres Schlüssels gelöscht",
                 "Ein Verwahrer hütet einen Teil Ihres Schlüssels, damit Sie ihn auf einem neuen Gerät zurückbekommen. Dieser hat seinen Teil gelöscht.",
-                "Wenn Sie Ihre Daten gelöscht haben oder Ihren Schlüssel jetzt anders verwahren lassen, müssen Sie nichts tun.",
+                "Wenn Sie Ihre Daten gelöscht haben oder Ihren Schlüssel jetzt anders verwahren lassen, müssen Sie nichts tun. "
+                    + "Das gilt auch, wenn Sie die App zu dieser Zeit entsperrt haben und dieser Verwahrer aufhört.",
                 KeepOpen,
                 SecureLogin,
                 AskSupport
@@ -81,6 +85,20 @@ internal sealed class GermanMails : MailLanguage
                 "Bewahren Sie die Nummer des Neubeginns mit dem neuen Geheimnis auf. Auf einem neuen Gerät brauchen Sie beides.",
                 SecureLogin,
                 "Entsperren Sie die App mit Ihrem gewohnten Geheimnis. Wählen Sie keinen Neubeginn, der nicht von Ihnen stammt."
+            ),
+            NoticeKind.KeyRenewalDue => new(
+                "Bitte entsperren Sie einmal Ihre App, damit Ihr Schlüssel sicher bleibt",
+                "Ein Verwahrer, der einen Teil Ihres Schlüssels hütet, hört auf oder hat aufgehört. Hören zu viele auf, bringt Ihr Geheimnis den Schlüssel nicht mehr zurück.",
+                IfYou: null,
+                "Öffnen Sie die App, melden Sie sich an und geben Sie Ihr Geheimnis ein. Die App hinterlegt Ihren Schlüssel dann bei den jetzigen Verwahrern.",
+                "Haben Sie das in den letzten Tagen getan oder nutzen Sie diesen Schlüssel nicht mehr, müssen Sie nichts tun."
+            ),
+            NoticeKind.SheetRenewalDue => new(
+                "Bitte drucken Sie ein neues Wiederherstellungsblatt",
+                "Ein Verwahrer, den eines Ihrer Wiederherstellungsblätter braucht, hört auf oder hat aufgehört. Hören zu viele auf, gilt das Blatt nicht mehr.",
+                IfYou: null,
+                "Entsperren Sie die App. Drucken Sie unter „Schutz“ bei „Wiederherstellungsblätter“ ein neues Blatt als Ersatz für dieses.",
+                "Legen Sie das neue Blatt an den Platz des alten oder geben Sie es derselben Person. Löschen Sie dann das alte Blatt in der App."
             ),
             NoticeKind.VaultReset => new(
                 "Jemand will Ihren Tresor zurücksetzen",

@@ -9,6 +9,9 @@ internal abstract class MailLanguage
 
     internal abstract string IfNot { get; }
 
+    /// <summary>The heading of a reminder's steps.</summary>
+    internal abstract string ToDo { get; }
+
     internal abstract string Footer { get; }
 
     /// <summary>The lines that name the app, the server and the time.</summary>

@@ -7,14 +7,11 @@ internal sealed record MailText(string Subject, string Body)
     {
         MailLanguage language = facts.Language == "de" ? new GermanMails() : new EnglishMails();
         MailWording wording = language.Wording(facts.Kind, facts.Until ?? facts.Last);
-        string[] paragraphs =
-        [
-            wording.Happened,
-            language.Details(facts),
-            $"{language.IfNot}\n{string.Join('\n', wording.IfNot.Select((step, i) => $"{i + 1}. {step}"))}",
-            $"{language.IfYou}\n{wording.IfYou}",
-            language.Footer,
-        ];
+        string steps = string.Join('\n', wording.IfNot.Select((step, i) => $"{i + 1}. {step}"));
+        string advice = wording.IfYou is null
+            ? $"{language.ToDo}\n{steps}"
+            : $"{language.IfNot}\n{steps}\n\n{language.IfYou}\n{wording.IfYou}";
+        string[] paragraphs = [wording.Happened, language.Details(facts), advice, language.Footer];
         return new(wording.Subject, string.Join("\n\n", paragraphs) + "\n");
     }
 

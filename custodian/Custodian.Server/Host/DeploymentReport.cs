@@ -4,7 +4,7 @@ namespace Custodian.Server.Host;
 
 /// <summary>What <c>status</c> and <c>doctor</c> show of <c>servers.json</c>: all that an operator agrees to by taking the file.</summary>
 /// <param name="Sha256">Null if the file is missing or has a mistake. The lists are empty then.</param>
-/// <param name="Witnesses">The other nodes that the file names for this server.</param>
+/// <param name="Witnesses">The other nodes that the file names for this server, without gone ones.</param>
 internal sealed record DeploymentReport(
     string File,
     string? Sha256,
@@ -32,7 +32,7 @@ internal sealed record DeploymentReport(
                     .. content
                         .SetsOf(settings.Name)
                         .SelectMany(set => set.Nodes)
-                        .Where(n => n.Id!.Value.Value != settings.Name)
+                        .Where(n => n.Id!.Value.Value != settings.Name && !n.IsGone)
                         .Select(Describe)
                         .Distinct(),
                 ],

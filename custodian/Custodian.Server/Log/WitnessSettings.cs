@@ -31,8 +31,12 @@ internal sealed record WitnessSettings
 
     /// <summary>
     /// The retired nodes of the set files. They serve old records, so they need witnesses for their own log. They do not witness others.
+    /// Gone nodes are not among them.
     /// </summary>
     internal ImmutableArray<NodeId> Retired { get; init; } = [];
+
+    /// <summary>The sets of the set files, and this server's sets in the deployment's file. They include gone nodes.</summary>
+    internal ImmutableArray<SetDraft> Sets { get; init; } = [];
 
     /// <summary>Servers whose logs this node witnesses, but which do not witness this node's log, such as vaults.</summary>
     internal ImmutableArray<NodeId> Logs { get; init; } = [];
@@ -75,12 +79,12 @@ internal sealed record WitnessSettings
     internal static WitnessSettings Read(SettingsReader settings, NodeId? witness, string? vault, DeploymentFile? deployment = null)
     {
         string[] files = [.. settings.Values(SetFiles)];
-        NodeDraft[] named = [.. files.SelectMany(file => ReadNodes(settings, file)).Where(node => node.Id != witness)];
+        SetDraft[] ofFiles = [.. files.Select(file => ReadSet(settings, file)).OfType<SetDraft>()];
+        SetDraft[] deployed = [.. deployment?.SetsOf(vault ?? witness!.Value.Value) ?? []];
+        NodeDraft[] named = settings.ReadsFile(SetFiles) ? [.. ofFiles.SelectMany(set => set.Nodes).Where(node => node.Id != witness)] : [];
         NodeDraft[] added =
         [
-            .. (deployment?.SetsOf(vault ?? witness!.Value.Value) ?? [])
-                .SelectMany(set => set.Nodes)
-                .Where(node => node.Id != witness && named.All(own => own.Id != node.Id)),
+            .. deployed.SelectMany(set => set.Nodes).Where(node => node.Id != witness && named.All(own => own.Id != node.Id)),
         ];
         NodeDraft[] nodes = [.. named, .. added];
         if (nodes.Any(node => node.Id!.Value.Value == vault))
@@ -89,7 +93,10 @@ internal sealed record WitnessSettings
         }
 
         ImmutableArray<NodeDraft> peers = [.. nodes.Where(node => !node.Retired).DistinctBy(node => node.Id)];
-        ImmutableArray<NodeId> retired = [.. nodes.Select(node => node.Id!.Value).Except(peers.Select(peer => peer.Id!.Value))];
+        ImmutableArray<NodeId> retired =
+        [
+            .. nodes.Where(node => !node.IsGone).Select(node => node.Id!.Value).Except(peers.Select(peer => peer.Id!.Value)),
+        ];
 
         // A command that does not read the set files cannot know the peers.
         bool knowsAll = !settings.LacksDeployment && (files.Length == 0 || (settings.ReadsFile(SetFiles) && named.Length > 0));
@@ -122,6 +129,7 @@ internal sealed record WitnessSettings
         {
             Peers = peers,
             Retired = retired,
+            Sets = [.. ofFiles, .. deployed],
             Logs = [.. logs, .. addedLogs],
             DeployedKeys = added
                 .Select(node => node.Id!.Value)
@@ -199,11 +207,12 @@ internal sealed record WitnessSettings
         return logs.ToImmutable();
     }
 
-    private static ImmutableArray<NodeDraft> ReadNodes(SettingsReader settings, string item)
+    /// <summary>Null if the file cannot be used. That is a mistake only for a command that needs the witnesses.</summary>
+    private static SetDraft? ReadSet(SettingsReader settings, string item)
     {
-        if (settings.OptionalFile(item) is not { } path || !settings.ReadsFile(item))
+        if (settings.OptionalFile(item) is not { } path)
         {
-            return [];
+            return null;
         }
 
         List<SetFault> faults = [];
@@ -215,7 +224,7 @@ internal sealed record WitnessSettings
                 SetRules.Check(set, faults);
                 if (faults.Count == 0)
                 {
-                    return set.Nodes;
+                    return set;
                 }
             }
         }
@@ -224,8 +233,12 @@ internal sealed record WitnessSettings
             faults.Add(new SetFault("", unreadable.Message));
         }
 
-        settings.Mistake(item, $"{path} is no usable set file: {string.Join("; ", faults)}");
-        return [];
+        if (settings.ReadsFile(item))
+        {
+            settings.Mistake(item, $"{path} is no usable set file: {string.Join("; ", faults)}");
+        }
+
+        return null;
     }
 
     private static PublicWitness? ReadPublic(SettingsReader settings, string item)

@@ -26,6 +26,8 @@ internal enum NoticeKind
     VaultPassAdded = 21,
     VaultPassUsed = 22,
     AddressesTested = 23,
+    KeyRenewalDue = 24,
+    SheetRenewalDue = 25,
 }
 
 /// <summary>The names of the kinds outside the server.</summary>
@@ -43,6 +45,7 @@ internal static class NoticeKinds
                 NoticeKind.KeyReplaced => "key.replaced",
                 NoticeKind.KeyDeleted => "key.deleted",
                 NoticeKind.KeyStartedOver => "key.started_over",
+                NoticeKind.KeyRenewalDue => "key.renewal_due",
                 NoticeKind.VaultReset => "vault.reset",
                 NoticeKind.VaultPasskeyAdded => "vault.passkey_added",
                 NoticeKind.VaultKeysChanged => "vault.keys_changed",
@@ -58,6 +61,7 @@ internal static class NoticeKinds
                 NoticeKind.SheetEvaluated => "sheet.evaluated",
                 NoticeKind.SheetStopped => "sheet.stopped",
                 NoticeKind.SheetResumed => "sheet.resumed",
+                NoticeKind.SheetRenewalDue => "sheet.renewal_due",
                 NoticeKind.VaultPassAdded => "vault.pass_added",
                 NoticeKind.VaultPassUsed => "vault.pass_used",
                 _ => throw new ArgumentOutOfRangeException(nameof(kind)),

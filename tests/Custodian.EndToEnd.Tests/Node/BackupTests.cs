@@ -29,6 +29,7 @@ public sealed class BackupTests(SingleNode one)
             SoloRecord there = record.Through(restored);
             SoloRecord.Attempt attempt = there.NewAttempt();
             Assert.Equal(1U, (await there.StatusAsync()).AttemptsRemaining);
+            Assert.True((await there.StatusAsync()).Unavailable);
             Assert.Equal("STORAGE_UNAVAILABLE", (await WireRefusal.OfAsync(there.EvaluateAsync(attempt))).Reason);
 
             string words = await AwaitedWordsAsync(twin);

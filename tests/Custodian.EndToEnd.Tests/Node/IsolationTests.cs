@@ -140,6 +140,26 @@ public sealed class IsolationTests
         await load.AssertChargedAsAnsweredAsync();
     }
 
+    [Fact]
+    public async Task Describe_TokenAwayAndBackWithoutAnyEvaluate_IsUnavailableOnlyMeanwhile()
+    {
+        await using Realm realm = await StartAsync();
+        using SoloUser user = await SoloUser.EnrolAsync(realm, realm.Nodes[0]);
+        string tokens = Path.Combine(realm.Nodes[0].Folder, "tokens");
+        RecordStatus before = await user.Record.StatusAsync();
+        RecordStatus status = before;
+        Assert.Equal((false, 0), (status.Unavailable, status.RetryAfterMs));
+
+        Directory.Move(tokens, tokens + ".away");
+        await Eventually.HoldsAsync(async () => (status = await user.Record.StatusAsync()).Unavailable);
+        Assert.Equal((30_000, before.AttemptsRemaining), (status.RetryAfterMs, status.AttemptsRemaining));
+        Directory.Move(tokens + ".away", tokens);
+        await Eventually.HoldsAsync(async () => !(status = await user.Record.StatusAsync()).Unavailable);
+
+        Assert.Equal(before, status);
+        await user.AssertRecoversAsync();
+    }
+
     /// <summary>The seal key works all the time. The canary notices the fault because it tests everything that a call needs.</summary>
     [ProgramFact("cc")]
     [Trait("Effort", "Long")]

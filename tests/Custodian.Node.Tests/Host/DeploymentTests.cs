@@ -75,6 +75,30 @@ public sealed class DeploymentTests : IDisposable
     }
 
     [Fact]
+    public void Load_SetWithTwentyGoneNodesWithoutKeys_WitnessesAndDialsNoneOfThem()
+    {
+        JsonArray nodes = _file["sets"]![0]!["nodes"]!.AsArray();
+        foreach (string name in Enumerable.Range(1, 20).Select(n => $"gone-{n}").Append("leaving"))
+        {
+            string address = name == "leaving" ? "https://leaving:8443" : $"https://{name}.invalid:443";
+            nodes.Add(
+                JsonNode.Parse($$"""{"node_id":"{{name}}","region":"eu","operator":"Acme","address":"{{address}}","retired":true}""")
+            );
+        }
+
+        Write();
+
+        LoadedConfiguration<NodeConfiguration> loaded = Load(filesOf: null);
+        NodeConfiguration node = loaded.Configuration!;
+        Assert.Empty(loaded.Warnings);
+        Assert.Equal("node-2 node-3", string.Join(' ', node.Witnesses.Peers.Select(peer => peer.Id)));
+        Assert.Equal($"node-2 node-3 leaving {Vault}", string.Join(' ', node.Witnesses.Witnessed));
+        Assert.Equal(3, DeploymentReport.Of(node)!.Witnesses.Count);
+        Assert.Equal((21, 20), (Assert.Single(node.Departures).Nodes.Count, node.Departures[0].Gone.Count));
+        Assert.Equal("node-1 node-2 node-3 leaving", string.Join(' ', LoadAtVault(Vault).Configuration!.Item2.Witnessed));
+    }
+
+    [Fact]
     public void Load_OwnEntryForTheSameIssuer_WinsFieldByField()
     {
         IssuerSettings issuer = Assert.Single(_settings.Load(Named, $"issuers:0:issuer={Issuer}", "issuers:0:client_ids:0=own").Issuers);

@@ -81,6 +81,16 @@ public sealed partial class MailTextTests
         Assert.Contains(opens, body, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("en", "What to do:\n1. ", "If that was")]
+    [InlineData("de", "Das ist zu tun:\n1. ", "Wenn Sie das")]
+    public void Of_AReminder_SaysWhatToDoAndSuspectsNobody(string language, string steps, string suspicion) =>
+        Assert.All(Facts(language).Where(facts => facts.Kind is NoticeKind.KeyRenewalDue or NoticeKind.SheetRenewalDue), facts =>
+        {
+            Assert.Contains(steps, MailText.Of(facts).Body, StringComparison.Ordinal);
+            Assert.DoesNotContain(suspicion, MailText.Of(facts).Body, StringComparison.Ordinal);
+        });
+
     private static IEnumerable<MailFacts> Facts(string language) =>
         from kind in Enum.GetValues<NoticeKind>()
         where kind != NoticeKind.KeyRecovered

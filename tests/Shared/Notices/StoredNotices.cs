@@ -10,6 +10,9 @@ internal sealed record StoredMail(string? Address, string Type, long Events, lon
 /// <summary>Reads the notices that a server has stored, as its delivery would.</summary>
 internal static class StoredNotices
 {
+    /// <summary>A node also keeps notes in that table.</summary>
+    private const string Webhooks = "notice_webhooks WHERE place NOT LIKE 'note/%'";
+
     /// <summary>The rows of an account's mails, in the order in which they were made.</summary>
     internal static Task<List<StoredMail>> MailsAsync(this ServerStore store, byte[] account) =>
         store.Database.ReadAsync(
@@ -46,12 +49,12 @@ internal static class StoredNotices
     {
         List<JsonNode> bodies = await store.Database.ReadAsync(
             sql =>
-                sql.ReadAll("SELECT place, name, body FROM notice_webhooks ORDER BY id", row =>
+                sql.ReadAll($"SELECT place, name, body FROM {Webhooks} ORDER BY id", row =>
                     JsonNode.Parse(store.OpenWebhook(row.Text(0), row.Text(1), row.Blob(2)))!
                 ),
             CancellationToken.None
         );
-        await store.RunAsync("DELETE FROM notice_webhooks");
+        await store.RunAsync($"DELETE FROM {Webhooks}");
         return bodies;
     }
 
@@ -59,7 +62,7 @@ internal static class StoredNotices
         [.. (await store.TakeWebhooksAsync()).Select(body => (string)body["type"]!)];
 
     internal static Task ForgetNoticesAsync(this ServerStore store) =>
-        Task.WhenAll(store.RunAsync("DELETE FROM notice_mails"), store.RunAsync("DELETE FROM notice_webhooks"));
+        Task.WhenAll(store.RunAsync("DELETE FROM notice_mails"), store.RunAsync($"DELETE FROM {Webhooks}"));
 
     /// <summary>The rows in all three tables.</summary>
     internal static Task<long> CountNoticeRowsAsync(this ServerStore store) =>

@@ -1,0 +1,73 @@
+namespace Custodian.Node.Commands;
+
+/// <summary>What <c>status</c> shows of a retired or gone node: the records and sheets at this node that still name it.</summary>
+internal sealed record DepartureReport(string Set, string Node, string State, DepartureReport.Counts Records, DepartureReport.Counts Sheets)
+{
+    private const string Retired = "retired";
+
+    /// <summary>Reads the header of every ACTIVE record. Returns null, and reads nothing, if no node is retired or gone.</summary>
+    internal static async Task<DepartureReport[]?> ReadAllAsync(NodeStore store, Departures[] sets, CancellationToken cancellation)
+    {
+        Dictionary<(SetId, NodeId), DepartureReport> reports = sets.SelectMany(set => set.Nodes, (set, node) => (set, node))
+            .ToDictionary(
+                one => (one.set.Set, one.node),
+                one => new DepartureReport(
+                    one.set.Set.Value,
+                    one.node.Value,
+                    one.set.Gone.Contains(one.node) ? "gone" : Retired,
+                    new(),
+                    new()
+                )
+            );
+        if (reports.Count == 0)
+        {
+            return null;
+        }
+
+        for (long? next = RowKeys.Lowest; next is { } from; )
+        {
+            (List<ActiveHeader> headers, next) = await store.ReadActiveAsync(from, cancellation);
+            headers.ForEach(active => Array.ForEach(sets, set => Count(set, active.Header)));
+        }
+
+        return [.. reports.Values.OrderBy(one => one.Set, StringComparer.Ordinal).ThenBy(one => one.Node, StringComparer.Ordinal)];
+
+        void Count(Departures set, Header header)
+        {
+            foreach (DepartureReport report in set.NamedBy(header).Select(node => reports[(set.Set, node)]))
+            {
+                (header.Sheet is null ? report.Records : report.Sheets).Add(set.MarginOf(header));
+            }
+        }
+    }
+
+    /// <summary>A gone node stays in its set for ever. So this leaves it out once nothing names it.</summary>
+    internal void Write(TextWriter text)
+    {
+        if (State == Retired || Records.Naming + Sheets.Naming > 0)
+        {
+            text.WriteLine($"{State, -10}{Node} of {Set}: named by {Records.Describe("record")}");
+            text.WriteLine($"          and by {Sheets.Describe("sheet")}");
+        }
+    }
+
+    /// <summary>The numbers of docs/operators/monitoring.md, "Retired and gone nodes".</summary>
+    internal sealed class Counts
+    {
+        public long Naming { get; private set; }
+
+        public long AtThreshold { get; private set; }
+
+        public long BelowThreshold { get; private set; }
+
+        internal void Add(int margin)
+        {
+            Naming++;
+            AtThreshold += margin == 0 ? 1 : 0;
+            BelowThreshold += margin < 0 ? 1 : 0;
+        }
+
+        internal string Describe(string noun) =>
+            $"{Quantity.Of(Naming, noun)} ({AtThreshold} can lose no further node, {BelowThreshold} have too few nodes)";
+    }
+}
