@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Custodian.EndToEnd.Tests.Failover;
 using Custodian.EndToEnd.Tests.Failover.Servers;
 using Custodian.Protocol.Wire;
@@ -68,6 +69,43 @@ public sealed class DeliveryTests(ITestOutputHelper output)
         await node.StartAsync();
 
         await mail.UntilAsync(all => all.DistinctBy(one => one.Subject).Count() == 2);
+    }
+
+    /// <summary>The record needs two of three nodes. One of them retires, and one is among twenty that are gone.</summary>
+    [Fact]
+    [Trait("Effort", "All")]
+    public async Task Node_WhoseSetHasRetiredAndGoneNodes_MailsTheOwnerOnceAndCountsTheRecord()
+    {
+        const string Stored = "all reminders to renew are stored";
+        await using Realm realm = await Realm.CreateAsync(3, threshold: 2);
+        await using var mail = new MailServer(realm);
+        NodeProcess node = realm.Nodes[0];
+        node.Reconfigure(settings => Apply(settings, mail.Settings));
+        await Task.WhenAll([mail.StartAsync(), .. realm.Nodes.Select(one => one.StartAsync())]);
+        await realm.EnrolAsync("anna", "a secret of hers", realm.NewKey());
+        using RawCaller anna = realm.CallerFor(node, "anna");
+        await SetAddressesAsync(realm, anna, "anna@example.com");
+        Expect.Success(await node.StopAsync());
+
+        await ShrinkSetAsync(realm, node);
+        await node.StartAsync();
+        await mail.UntilAsync(all => all.Any(one => one.Subject.StartsWith("Please unlock", StringComparison.Ordinal)));
+        await node.LoggedAsync(Stored);
+        Expect.Success(await node.StopAsync());
+        await node.StartAsync();
+        await node.LoggedAsync(Stored);
+
+        JsonNode status = JsonNode.Parse(Expect.Success(await node.StatusAsync("--json")).Output)!;
+        Assert.Empty(status["warnings"]!.AsArray());
+        Assert.Equal(21, status["departures"]!.AsArray().Count);
+        Assert.Equal(2, status["departures"]!.AsArray().Count(one => (int)one!["records"]!["at_threshold"]! == 1));
+        Assert.DoesNotContain("gone-", (await node.RunAsync("doctor", "--json")).Output + node.Logs, StringComparison.Ordinal);
+
+        // A second reminder would wait for its day in this table.
+        using Microsoft.Data.Sqlite.SqliteConnection database = Database.Open(node.DatabaseFile);
+        using Microsoft.Data.Sqlite.SqliteCommand waiting = database.CreateCommand();
+        waiting.CommandText = "SELECT count(*) FROM notice_mails WHERE events > 0 AND due_ms > last_ms";
+        Assert.Equal(0L, await waiting.ExecuteScalarAsync());
     }
 
     /// <summary>The sender waits longer than the test does. So a call that waited for it would never end.</summary>
@@ -161,6 +199,39 @@ public sealed class DeliveryTests(ITestOutputHelper output)
         await GuessAsync(realm, ben, "ben@example.com");
         await Task.WhenAll(mail.UntilAsync(all => Different(all) == 4), webhook.UntilAsync("key.attempts", 2));
         await region.Database.Primary.UntilAsync<int>("SELECT 1 WHERE NOT EXISTS (SELECT 1 FROM custodian.notice_mails WHERE events > 0)");
+    }
+
+    /// <summary>Gives the first node a servers.json in which it is the only present one.</summary>
+    private static async Task ShrinkSetAsync(Realm realm, NodeProcess node)
+    {
+        IEnumerable<(string Id, string Address)> entries = Enumerable
+            .Range(1, 19)
+            .Select(n => $"gone-{n}")
+            .Append(realm.Nodes[2].NodeId)
+            .Select(id => (id, $"https://{id}.invalid:443"))
+            .Concat(realm.Nodes.Take(2).Select(one => (one.NodeId, one.Address)));
+        var nodes = entries.Select(one => new
+        {
+            node_id = one.Id,
+            region = "eu",
+            @operator = one.Id,
+            address = one.Address,
+            retired = one.Id != node.NodeId,
+        });
+        string file = realm.NewFile("servers.json");
+        await File.WriteAllTextAsync(
+            file,
+            $$"""
+            {
+              "issuers": [{ "issuer": "{{realm.Issuer.Name}}", "client_ids": ["app"] }],
+              "sets": [{
+                "set_id": "{{realm.SetId}}", "threshold": 1, "allow_dominant_operator": true, "nodes": {{JsonSerializer.Serialize(nodes)}}
+              }],
+              "log_keys": {{Expect.Success(await node.RunAsync("log", "keys", "--json")).Output}}
+            }
+            """
+        );
+        node.Reconfigure(settings => settings["deployment"] = file);
     }
 
     private static int Different(ReceivedMail[] mails) => mails.DistinctBy(mail => (mail.To, mail.Subject)).Count();

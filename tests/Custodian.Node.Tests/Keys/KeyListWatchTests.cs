@@ -92,9 +92,11 @@ public sealed class KeyListWatchTests : SealedNodeTests
         uint version = await _node.RotateSealAsync(mayReseal: false);
         await using KeyWatch watch = _node.Watch(interval: TimeSpan.FromMilliseconds(50));
         await Eventually.HoldsAsync(async () => (await _node.UseAsync()).FirstUseMs.ContainsKey((KeyPurpose.Seal, version)));
+        Assert.Contains(version, _node.FoundKeys!.Of(KeyPurpose.Seal));
 
         _node.Tamper(older);
         await Eventually.HoldsAsync(() => _node.Log.Lines.Any(l => l.Contains("has lost keys", StringComparison.Ordinal)));
+        Assert.Null(_node.FoundKeys);
 
         await _node.AddAsync();
         Assert.Equal(1, (await _node.UseAsync()).Under(KeyPurpose.Seal, version));

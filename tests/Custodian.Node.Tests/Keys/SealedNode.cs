@@ -152,6 +152,9 @@ internal sealed class SealedNode : IAsyncDisposable
     /// <summary>The same HSM with cues of its own, for another replica. This node closes it.</summary>
     internal CuedHsm AnotherHsm() => new(Hsm);
 
+    /// <summary>What a watch has last told Describe of the token.</summary>
+    internal KeyInventory? FoundKeys { get; private set; }
+
     /// <summary>The watch of any replica of this node.</summary>
     internal KeyWatch WatchOf(IHsm hsm, NodeStore store, Presence presence, int rate, TimeSpan? interval, TimeSpan? leftoverDelay = null) =>
         new KeyWatch(
@@ -167,7 +170,10 @@ internal sealed class SealedNode : IAsyncDisposable
             new KeyMetrics(Meters),
             new LoggerFactory([Log]).CreateLogger("keys"),
             interval
-        ).Started();
+        )
+        {
+            Found = keys => FoundKeys = keys,
+        }.Started();
 
     /// <summary>Waits until a <see cref="Watch"/> has checked the keys so often that it would warn again.</summary>
     internal Task CheckedAgainAsync()
