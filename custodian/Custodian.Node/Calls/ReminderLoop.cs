@@ -84,13 +84,13 @@ internal sealed partial class ReminderLoop(
         }
 
         long nowMs = store.NowMs();
-        foreach ((Header header, AccountId? sheetOwner) in page.Headers.Where(active => departures.NamedBy(active.Header).Any()))
+        foreach (ActiveHeader header in page.Headers.Where(active => departures.NamedBy(active).Any()))
         {
-            if ((header.SetId.StartOverOf is null ? sheetOwner ?? header.AccountId : notes.ReadMain(header.AccountId)) is { } main)
+            if ((header.Set.StartOverOf is null ? header.SheetOwner ?? header.Account : notes.ReadMain(header.Account)) is { } main)
             {
                 NoticeWriter
-                    .For(sql, store, () => KeyNotices.AccountOf(store, header.SetId, main), nowMs)
-                    ?.Tell(sheetOwner is null ? NoticeKind.KeyRenewalDue : NoticeKind.SheetRenewalDue);
+                    .For(sql, store, () => KeyNotices.AccountOf(store, header.Set, main), nowMs)
+                    ?.Tell(header.SheetOwner is null ? NoticeKind.KeyRenewalDue : NoticeKind.SheetRenewalDue);
             }
         }
 

@@ -27,16 +27,16 @@ internal sealed record DepartureReport(string Set, string Node, string State, De
         for (long? next = RowKeys.Lowest; next is { } from; )
         {
             (List<ActiveHeader> headers, next) = await store.ReadActiveAsync(from, cancellation);
-            headers.ForEach(active => Array.ForEach(sets, set => Count(set, active.Header)));
+            headers.ForEach(active => Array.ForEach(sets, set => Count(set, active)));
         }
 
         return [.. reports.Values.OrderBy(one => one.Set, StringComparer.Ordinal).ThenBy(one => one.Node, StringComparer.Ordinal)];
 
-        void Count(Departures set, Header header)
+        void Count(Departures set, ActiveHeader header)
         {
             foreach (DepartureReport report in set.NamedBy(header).Select(node => reports[(set.Set, node)]))
             {
-                (header.Sheet is null ? report.Records : report.Sheets).Add(set.MarginOf(header));
+                (header.SheetOwner is null ? report.Records : report.Sheets).Add(set.MarginOf(header));
             }
         }
     }

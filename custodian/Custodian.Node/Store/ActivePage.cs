@@ -2,12 +2,12 @@ using System.Security.Cryptography;
 
 namespace Custodian.Node.Store;
 
-/// <summary>The header of an ACTIVE record or of a sheet.</summary>
+/// <summary>Whose an ACTIVE record or a sheet is, and which nodes it needs.</summary>
 /// <param name="SheetOwner">See <see cref="StoredSheet.Owner"/>. Null for a record.</param>
-internal sealed record ActiveHeader(Header Header, AccountId? SheetOwner);
+internal sealed record ActiveHeader(SetId Set, AccountId Account, int Threshold, NodeId[] Nodes, AccountId? SheetOwner);
 
 /// <summary>The ACTIVE records and the sheets of some accounts, from one query.</summary>
-/// <remarks>A body authenticates itself, but this checks no row's MAC. So use it to count and to remind, never to decide on a key.</remarks>
+/// <remarks>A body authenticates itself, but this checks no row's MAC. So use it only to count and to remind.</remarks>
 /// <param name="Next">The key from which to read the next page; null after the last page.</param>
 internal sealed record ActivePage(List<ActiveHeader> Headers, long? Next)
 {
@@ -32,10 +32,9 @@ internal sealed record ActivePage(List<ActiveHeader> Headers, long? Next)
     {
         try
         {
-            RecordBody? body = found.IsNull(4)
+            return found.IsNull(4)
                 ? null
-                : RecordBody.Decode(BodyCipher.Open(secrets, found.Blob(1), found.Blob(2), found.Blob(3), found.Blob(4)));
-            return body is null ? null : new ActiveHeader(body.Header, body.SheetOwner);
+                : RecordBody.Skim(BodyCipher.Open(secrets, found.Blob(1), found.Blob(2), found.Blob(3), found.Blob(4)));
         }
         catch (Exception broken) when (broken is CryptographicException or ArgumentException or FormatException or InvalidCastException)
         {

@@ -18,13 +18,11 @@ internal sealed record Departures(SetId Set, FrozenSet<NodeId> Nodes, FrozenSet<
         ];
 
     /// <summary>The retired and gone nodes that a header names. A header of another set names none.</summary>
-    internal IEnumerable<NodeId> NamedBy(Header header) =>
-        (header.SetId.StartOverOf ?? header.SetId.SheetOf ?? header.SetId) == Set
-            ? header.Participants.Select(participant => participant.Node).Where(Nodes.Contains)
-            : [];
+    internal IEnumerable<NodeId> NamedBy(ActiveHeader header) =>
+        (header.Set.StartOverOf ?? header.Set.SheetOf ?? header.Set) == Set ? header.Nodes.Where(Nodes.Contains) : [];
 
     /// <summary>How many further nodes a record can lose. Negative if too few are left.</summary>
-    internal int MarginOf(Header header) => header.Participants.Count(participant => !Gone.Contains(participant.Node)) - header.Threshold;
+    internal int MarginOf(ActiveHeader header) => header.Nodes.Count(node => !Gone.Contains(node)) - header.Threshold;
 
     private static FrozenSet<NodeId> IdsOf(IEnumerable<NodeDraft> nodes) => nodes.Select(node => node.Id!.Value).ToFrozenSet();
 }

@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
+using Custodian.Protocol.Wire;
 
 namespace Custodian.Node.Store;
 
@@ -58,6 +59,22 @@ internal sealed record RecordBody(
             : AccountId.TryRead(replacement.Span, out AccountId owner)
                 ? new RecordBody(parsed, digest, signature, null, bytes) { SheetOwner = owner }
             : throw new FormatException("a stored sheet without its owner");
+    }
+
+    /// <summary>Reads only the names and numbers of an authentic body. It skips the slow check of the header's points.</summary>
+    internal static ActiveHeader Skim(ReadOnlyMemory<byte> bytes)
+    {
+        RecordHeader header = RecordHeader.Parser.ParseFrom(Take(ref bytes).Span);
+        (_, _, ReadOnlyMemory<byte> replacement) = (Take(ref bytes), Take(ref bytes), Take(ref bytes));
+        return new ActiveHeader(
+            SetId.Parse(header.SetId),
+            AccountId.TryRead(header.AccountId.Span, out AccountId account)
+                ? account
+                : throw new FormatException("a header without an account"),
+            (int)header.Threshold,
+            [.. header.Participants.Select(participant => NodeId.Parse(participant.NodeId))],
+            AccountId.TryRead(replacement.Span, out AccountId owner) ? (AccountId?)owner : null
+        );
     }
 
     private static Replacement? DecodeReplacement(ReadOnlyMemory<byte> bytes) =>

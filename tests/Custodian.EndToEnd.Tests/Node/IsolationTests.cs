@@ -1,3 +1,5 @@
+using Custodian.Protocol.Wire;
+
 namespace Custodian.EndToEnd.Tests.Node;
 
 /// <summary>
