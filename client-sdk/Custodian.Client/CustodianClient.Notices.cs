@@ -1,5 +1,7 @@
 using Custodian.Client.Notices;
 using Custodian.Client.Operations;
+using Custodian.Client.Transport;
+using Wire = Custodian.Protocol.Wire;
 
 namespace Custodian.Client;
 
@@ -37,20 +39,38 @@ public sealed partial class CustodianClient
 
     /// <summary>Asks all nodes at once, so that one that hangs delays no other.</summary>
     internal Task<ServerNotices[]> AskNoticesAsync(Func<NoticeServer, Task<ServerNotices>> flow, CancellationToken cancellation) =>
-        CallAsync(progress: null, told =>
+        CallAsync<ServerNotices[]>(progress: null, async told =>
         {
             Operation operation = new(_core, told);
-            return Task.WhenAll(
-                Custodians.Participants.Select(node =>
-                    flow(
-                        new NoticeServer(
-                            new ServerNotices(node.Id.Value, _core.Options.IsOfService ? ServerRole.Service : ServerRole.Custodian),
-                            () => operation.GetNoticesAsync(node.Id, cancellation),
-                            (addresses, language) => operation.SetAddressesAsync(node.Id, addresses, language, cancellation),
-                            () => operation.SendTestMailAsync(node.Id, cancellation)
-                        )
-                    )
-                )
-            );
+            return [.. (await Task.WhenAll(Custodians.Nodes.Select(AskAsync)).ConfigureAwait(false)).OfType<ServerNotices>()];
+
+            async Task<ServerNotices?> AskAsync(CustodianNode node)
+            {
+                Task<Reply<Wire.NoticeState>> shown = operation.GetNoticesAsync(node.Id, cancellation);
+                NoticeServer server = new(
+                    new ServerNotices(node.Id.Value, _core.Options.IsOfService ? ServerRole.Service : ServerRole.Custodian),
+                    () => shown,
+                    (addresses, language) => operation.SetAddressesAsync(node.Id, addresses, language, cancellation),
+                    () => operation.SendTestMailAsync(node.Id, cancellation)
+                );
+                bool hasLeft = node.Retired && !await HoldsSomethingAsync(operation, node.Id, server, cancellation).ConfigureAwait(false);
+                return hasLeft ? null : await flow(server).ConfigureAwait(false);
+            }
         });
+
+    /// <summary>Whether a node answers, and has a record or a sheet of the user's. Only while it has one has an address no end.</summary>
+    private static async Task<bool> HoldsSomethingAsync(Operation calls, NodeId node, NoticeServer server, CancellationToken cancellation)
+    {
+        ServerNotices shown = await NoticeFlow.ReadAsync(server).ConfigureAwait(false);
+        if (shown.Problem != NoticeProblem.None || shown.Addresses.Any(kept => kept.Ends is null))
+        {
+            return shown.Problem == NoticeProblem.None;
+        }
+
+        Reply<Wire.DescribeResponse> key = await calls.DescribeAsync(node, cancellation).ConfigureAwait(false);
+        Reply<Wire.SheetsResponse> sheets = await calls.Under(calls.Set.OwnId).SheetsAsync(node, cancellation).ConfigureAwait(false);
+        return (key.IsAnswer && HasRecord(key.Value)) || (sheets.IsAnswer && sheets.Value.Accounts.Any(HasRecord));
+
+        static bool HasRecord(Wire.DescribeResponse account) => account.Records.Any(record => !record.Header.IsEmpty);
+    }
 }

@@ -27,7 +27,7 @@ public sealed partial class CustodianClient
     /// <returns>The draft, for the caller to finish and to dispose.</returns>
     /// <exception cref="ArgumentException">The key is too short or not declared random, or the wait is out of range.</exception>
     /// <exception cref="KeyTooLargeException">The key is too large.</exception>
-    /// <exception cref="TooFewNodesException">A node does not answer. A new sheet needs all of them.</exception>
+    /// <exception cref="TooFewNodesException">A present node does not answer. A new sheet needs all of them.</exception>
     /// <exception cref="TokenRejectedException">A node does not take the login.</exception>
     /// <exception cref="SheetRefusedException">A node is too old, or the user has nine sheets.</exception>
     /// <exception cref="NotSupportedException">The set's name has more than 55 characters.</exception>
@@ -95,7 +95,8 @@ public sealed partial class CustodianClient
 
     /// <summary>
     /// Deletes what an interrupted making or deletion has left: sheets that keep this key, are <see cref="SheetSummary.CannotBeHeld"/>, and
-    /// were made more than 15 minutes ago. That frees their numbers. It makes no call if there are none.
+    /// were made more than 15 minutes ago. That frees their numbers. It leaves a sheet that names an unknown node, or that its gone nodes
+    /// could still save. It makes no call if there are none.
     /// </summary>
     /// <param name="seen">The sheets, fresh from <see cref="SheetsAsync"/>.</param>
     /// <param name="key">The key. Copied before this returns.</param>

@@ -97,6 +97,7 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
                     ForeignAttempts = attempts.SelectMany(counts => counts?.Values ?? []).Append(0).Max(),
                     Faulty = settled?.Faulty ?? [],
                     Sheets = sheets?.Sheets ?? [],
+                    WithoutAddress = (await Notices.ToConfirmAsync(cancellation).ConfigureAwait(false))?.Nodes,
                     Vault = _vault is { } open
                         ? new(open.ResetTime, open.IsPaused, open.IsRootChanging, open.HasFormerKeys, open.IsFromBeforeNewKey)
                         : default,

@@ -26,7 +26,7 @@ public sealed partial class UserServers
     public Task<TidiedSheets> TidySheetsAsync(SecretBytes root, CancellationToken cancellation = default) =>
         SheetsOf(root).TidyAsync(cancellation);
 
-    /// <summary>Begins a recovery sheet: chooses its number, and draws its code. It needs every node, and stores nothing yet.</summary>
+    /// <summary>Begins a recovery sheet: chooses its number, and draws its code. It needs every present node, and stores nothing.</summary>
     /// <param name="root">The vault's root. The sheet keeps it with the very line ends that open the vault.</param>
     /// <param name="options">Kind and wait. A root that <see cref="VaultRoots.MadeFor"/> knows counts as random.</param>
     /// <param name="addresses">The addresses for notices to set with the sheet. Default null: they stay as they are.</param>

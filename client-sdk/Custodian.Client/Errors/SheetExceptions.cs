@@ -22,7 +22,8 @@ public sealed class MistypedSheetCodeException : CustodyException
 }
 
 /// <summary>
-/// These custodians know no sheet with this code. It is for other custodians, was never finished, or was deleted long ago.
+/// These custodians know no sheet with this code. It is for other custodians, was never finished, or was deleted long ago. Or all
+/// of its custodians are gone.
 /// </summary>
 public sealed class UnknownSheetException : CustodyException
 {
@@ -35,6 +36,13 @@ public sealed class SheetDeletedException : CustodyException
 {
     internal SheetDeletedException(IReadOnlyDictionary<NodeId, NodeOutcome> nodes)
         : base("the recovery sheet was deleted", nodes) { }
+}
+
+/// <summary>So many custodians of the recovery sheet are gone that the others cannot open it. Another try does not help.</summary>
+public sealed class SheetWornOutException : CustodyException
+{
+    internal SheetWornOutException(IReadOnlyDictionary<NodeId, NodeOutcome> nodes)
+        : base("the recovery sheet no longer works, because too many of its custodians have closed", nodes) { }
 }
 
 /// <summary>The recovery sheet is stopped. It works again only if its owner resumes it.</summary>

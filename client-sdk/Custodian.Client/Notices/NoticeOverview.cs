@@ -9,7 +9,10 @@ public sealed class NoticeOverview
         Failed = [.. Servers.Where(server => server.Problem is not (NoticeProblem.None or NoticeProblem.TooOld))];
     }
 
-    /// <summary>The custodians, the service's nodes and the vault, in this order. Retired nodes are not asked.</summary>
+    /// <summary>
+    /// The custodians, the service's nodes and the vault, in this order. A retired node is here only if it answers, and holds something of
+    /// the user's.
+    /// </summary>
     public IReadOnlyList<ServerNotices> Servers { get; }
 
     /// <summary>The servers with a problem other than <see cref="NoticeProblem.TooOld"/>. A change is complete if there are none.</summary>

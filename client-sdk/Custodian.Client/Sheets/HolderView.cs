@@ -12,6 +12,9 @@ internal sealed record HolderView(
     AccountId? Login
 )
 {
+    internal static NodeOutcome UnknownNode { get; } =
+        new(NodeCondition.OutdatedSet, "is not in this client's set, which may be out of date");
+
     private IEnumerable<ShownSheet> Shown => Set.Nodes.SelectMany(node => Answers.GetValueOrDefault(node.Id, []));
 
     /// <summary>The sheet; null if no header has its threshold of nodes.</summary>
@@ -23,12 +26,22 @@ internal sealed record HolderView(
     /// <summary>Says why <see cref="Find"/> gives no sheet.</summary>
     internal CustodyException ExplainAbsence()
     {
-        int deleted = Answers.Values.Count(shown => shown.Any(s => s.Header is null));
-        int possible = Shown.Count(s => s.Header is not null) + Set.Nodes.Length - Answers.Count;
-        ShownSheet[]? nearest = ShownSheet.ByHeader(Shown).MaxBy(same => same.Length);
-        return deleted >= Set.MinThreshold ? new SheetDeletedException(Outcomes)
-            : possible < Set.MinThreshold ? new UnknownSheetException(Outcomes)
-            : ExplainShortage(nearest?[0].Header!.Threshold ?? Set.MinThreshold, nearest?.Length ?? 0, Outcomes);
+        if (Answers.Values.Count(shown => shown.Any(s => s.Header is null)) >= Set.MinThreshold)
+        {
+            return new SheetDeletedException(Outcomes);
+        }
+
+        // A liar may show a false header while the nodes with the true one are silent. The holder must not throw that page away.
+        bool silentCouldHoldIt = Set.Nodes.Length - Answers.Count >= Set.MinThreshold;
+        ShownSheet[][] sheets = [.. ShownSheet.ByHeader(Shown)];
+        if (silentCouldHoldIt || sheets.Any(same => MarginOf(same) >= 0))
+        {
+            ShownSheet[]? nearest = sheets.MaxBy(same => same.Length);
+            var outcomes = Outcomes.SetItems(Shown.SelectMany(s => s.UnknownIn(Set)).Select(n => KeyValuePair.Create(n, UnknownNode)));
+            return ExplainShortage(nearest?[0].Header!.Threshold ?? Set.MinThreshold, nearest?.Length ?? 0, outcomes);
+        }
+
+        return Shown.Any(s => s.Participants.Any(Set.IsGone)) ? new SheetWornOutException(Outcomes) : new UnknownSheetException(Outcomes);
     }
 
     /// <summary>Says why too few nodes would answer an Evaluate.</summary>
@@ -59,12 +72,16 @@ internal sealed record HolderView(
             Answers = Answers.SetItem(node, [.. Answers[node].Select(s => s.Header is null ? s : s with { Status = status })]),
         };
 
+    private NodeId[] SilentIn(ShownSheet sheet) => [.. sheet.Participants.Where(node => !Answers.ContainsKey(node) && !Set.IsGone(node))];
+
+    private int MarginOf(ShownSheet[] same) => same.Length + SilentIn(same[0]).Length - same[0].Header!.Threshold;
+
     private SheetStanding Judge(Header header, ShownSheet[] held)
     {
         int t = header.Threshold;
         DateTimeOffset[] closes = [.. held.Where(s => s.State == SheetState.Open).Select(s => s.Until).OrderDescending()];
         DateTimeOffset[] opens = [.. held.Where(s => s.State == SheetState.Waiting).Select(s => s.Until).Order()];
-        NodeId[] silent = [.. header.Participants.Select(p => p.Node).Where(node => !Answers.ContainsKey(node))];
+        NodeId[] silent = SilentIn(held[0]);
         SheetState state =
             closes.Length >= t ? SheetState.Open
             : closes.Length + opens.Length >= t ? SheetState.Waiting
@@ -78,6 +95,8 @@ internal sealed record HolderView(
             Closes = state == SheetState.Open ? closes[t - 1] : null,
             IsOwn = Login == header.AccountId,
             Unclaimed = [.. Set.Nodes.Select(node => node.Id).Intersect(idle.Concat(silent))],
+            Silent = [.. silent],
+            Margin = MarginOf(held),
             AtNodes = held.ToImmutableDictionary(s => s.Node, s => s.State),
             Nodes = Outcomes,
         };

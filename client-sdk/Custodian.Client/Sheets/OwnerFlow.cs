@@ -30,12 +30,12 @@ internal sealed class OwnerFlow(Operation operation)
     }
 
     internal Task<SheetChange> StopAsync(SheetSummary sheet, CancellationToken cancellation) =>
-        ChangeAsync(sheet, async (calls, node) =>
+        ChangeAsync(sheet, sheet.Header?.Threshold - 1, async (calls, node) =>
             Expect(await calls.StopAsync(node, sheet.Record, cancellation).ConfigureAwait(false), isStopped: true)
         );
 
     internal Task<SheetChange> ResumeAsync(SheetSummary sheet, CancellationToken cancellation) =>
-        ChangeAsync(sheet, async (calls, node) =>
+        ChangeAsync(sheet, sheet.Margin, async (calls, node) =>
             Expect(await calls.ResumeAsync(node, sheet.Record, cancellation).ConfigureAwait(false), isStopped: false)
         );
 
@@ -67,25 +67,26 @@ internal sealed class OwnerFlow(Operation operation)
     }
 
     internal Task<SheetChange> DeleteAsync(Header header, SigningKey owner, IEnumerable<NodeId> nodes, CancellationToken cancellation) =>
-        ChangeAsync(header.SetId, header.RecordId, header.AccountId, nodes, async (calls, node) =>
+        ChangeAsync(header.SetId, header.RecordId, header.AccountId, nodes, header.Threshold - 1, async (calls, node) =>
             (await calls.DeleteAsync(node, header, Wire.RecordState.Active, owner, cancellation).ConfigureAwait(false)).Outcome
         );
 
-    private static IEnumerable<NodeId> NodesOf(SheetSummary sheet) => sheet.AtNodes.Keys.Concat(sheet.Silent);
+    private static IEnumerable<NodeId> NodesOf(SheetSummary sheet) => sheet.AtNodes.Keys.Concat(sheet.Silent).Concat(sheet.UnknownNodes);
 
     private static NodeOutcome Expect(Reply<Wire.SheetStatus> reply, bool isStopped) =>
         !reply.IsAnswer || (SheetAnswerCheck.HasKnownState(reply.Value) && (reply.Value.State == Wire.SheetState.Stopped) == isStopped)
             ? reply.Outcome
             : NodeOutcome.Faulty($"it did not {(isStopped ? "stop" : "resume")} the sheet");
 
-    private Task<SheetChange> ChangeAsync(SheetSummary sheet, Func<Operation, NodeId, Task<NodeOutcome>> change) =>
-        ChangeAsync(sheet.Set, sheet.Record, sheet.Header?.AccountId, NodesOf(sheet), change);
+    private Task<SheetChange> ChangeAsync(SheetSummary sheet, int? mayBeMissing, Func<Operation, NodeId, Task<NodeOutcome>> change) =>
+        ChangeAsync(sheet.Set, sheet.Record, sheet.Header?.AccountId, NodesOf(sheet), Math.Max(0, mayBeMissing ?? 0), change);
 
     private async Task<SheetChange> ChangeAsync(
         SetId name,
         RecordId record,
         AccountId? account,
         IEnumerable<NodeId> nodes,
+        int mayBeMissing,
         Func<Operation, NodeId, Task<NodeOutcome>> change
     )
     {
@@ -94,19 +95,20 @@ internal sealed class OwnerFlow(Operation operation)
                 nodes.Select(async node => KeyValuePair.Create(node, await ChangeAtAsync(node).ConfigureAwait(false)))
             )
             .ConfigureAwait(false);
-        return new SheetChange(name.SheetNumber, record, outcomes.ToImmutableDictionary());
+        return new SheetChange(name.SheetNumber, record, outcomes.ToImmutableDictionary()) { MayBeMissing = mayBeMissing };
 
         async Task<NodeOutcome> ChangeAtAsync(NodeId node)
         {
             if (!operation.Set.TryGetNode(node, out _))
             {
-                return NodeOutcome.NotAsked("is not in this client's set");
+                return HolderView.UnknownNode;
             }
 
             // Under another login, every node would say that it lacks the sheet. That must not pass for a sheet that is stopped.
             NodeOutcome outcome = await change(calls, node).ConfigureAwait(false);
-            bool isGone = outcome.IsUnknownCall || outcome.Refusal?.Reason is RefusalReason.RecordNotFound or RefusalReason.RecordDestroyed;
-            return !isGone ? outcome
+            bool lacksIt =
+                outcome.IsUnknownCall || outcome.Refusal?.Reason is RefusalReason.RecordNotFound or RefusalReason.RecordDestroyed;
+            return !lacksIt ? outcome
                 : calls.LoginAccount == account ? NodeOutcome.Answered
                 : new NodeOutcome(NodeCondition.NoToken, "no token: the sheet belongs to another login");
         }

@@ -30,11 +30,9 @@ internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, No
     private IEnumerable<ShownSheet> Shown => Accounts.SelectMany(account => account.Shown);
 
     /// <summary>
-    /// Whether a sheet is the rest of a making or a deletion that was interrupted, and no device can still be at it. If it names an unknown
-    /// node, this device's set file may be the older one, and the sheet may work.
+    /// Whether a sheet is the rest of a making or a deletion that was interrupted, and no device can still be at it.
     /// </summary>
-    internal static bool IsUnfinished(SheetSummary sheet, DateTimeOffset now) =>
-        sheet is { CannotBeHeld: true, UnknownNodes.IsEmpty: true } && now - sheet.Created > s_timeToFinish;
+    internal static bool IsUnfinished(SheetSummary sheet, DateTimeOffset now) => sheet.IsRemnant && now - sheet.Created > s_timeToFinish;
 
     /// <summary>The generation of a new sheet under this name.</summary>
     internal ulong NextGeneration(SetId name) =>
@@ -54,24 +52,30 @@ internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, No
         IEnumerable<SheetSummary> deleted = tombstones
             .Where(same => same.Any(s => s.WasEvaluated) && !live.Any(sheet => Identity(sheet[0]) == same.Key))
             .Select(same => Summarise([], [.. same], holdsKey(same.First())));
-        return
-        [
-            .. live.Select(same => Summarise(same, [.. tombstones[Identity(same[0])]], holdsKey(same[0])))
-                .Concat(deleted)
-                .OrderBy(sheet => sheet.Number)
-                .ThenByDescending(sheet => sheet.AtNodes.Count),
-        ];
+        SheetSummary[] sheets = [.. live.Select(same => Summarise(same, [.. tombstones[Identity(same[0])]], holdsKey(same[0])))];
+        foreach (SheetSummary worn in sheets.Where(sheet => sheet is { HoldsKey: true, ShouldBeReplaced: true }))
+        {
+            var sound = sheets.Where(s => s is { HoldsKey: true, State: SheetState.Idle, ShouldBeReplaced: false, UnknownNodes: [] });
+            worn.Successor = sound.Where(s => s.Kind == worn.Kind && s.Created > worn.Created).MaxBy(s => s.Created)?.Number;
+        }
+
+        return [.. sheets.Concat(deleted).OrderBy(sheet => sheet.Number).ThenByDescending(sheet => sheet.AtNodes.Count)];
     }
 
     /// <summary>
-    /// Whether so many nodes say that a sheet is stopped or gone that the vault should drop its pass. False for another set's.
+    /// Whether so many nodes say that a sheet is stopped or deleted that the vault should drop its pass. False for another set's.
     /// </summary>
     internal bool VoidsPass(SetId sheetSet, RecordId record)
     {
         ShownSheet[] traces = [.. Shown.Where(s => s.Set == sheetSet && s.Record == record)];
-        if (sheetSet.SheetOf != set.Id || traces.Length == 0)
+        if (sheetSet.SheetOf != set.Id || traces.DistinctBy(s => s.Node).Count() < set.MinThreshold)
         {
-            // A sheet of which no node has heard may be at nodes that only a newer set file names.
+            // These few may lie, while the sheet works at nodes that only a newer set file names.
+            return false;
+        }
+
+        if (traces.Any(s => !s.UnknownIn(set).IsEmpty))
+        {
             return false;
         }
 
@@ -79,7 +83,9 @@ internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, No
         int working =
             traces.Count(s => s.State is not (SheetState.Stopped or SheetState.Deleted))
             + Accounts.Count(a => a.Set == sheetSet && a.Refusal is not null && (a.RefusedRecord ?? record) == record);
-        int unheard = Silent.Length + traces.Max(s => UnknownIn(s.Header).Length);
+
+        // A node may have been called gone by mistake.
+        int unheard = Silent.Length + traces.Max(s => s.Participants.Count(set.IsGone));
         int threshold = traces.Min(s => s.Header?.Threshold) ?? set.MinThreshold;
         return answers.Count - working >= set.Threshold && working + unheard < threshold;
     }
@@ -95,8 +101,6 @@ internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, No
         : live.All(s => s.State == SheetState.Stopped) && !isAnySilent ? SheetState.Stopped
         : SheetState.Idle;
 
-    private ImmutableArray<NodeId> UnknownIn(Header? header) => [.. (header?.Participants ?? []).Select(p => p.Node).Except(Nodes)];
-
     private SheetSummary Summarise(ShownSheet[] live, ShownSheet[] tombstones, bool? holdsKey)
     {
         ShownSheet[] all = [.. live, .. tombstones];
@@ -104,8 +108,11 @@ internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, No
         NodeId[] inSet = [.. Nodes.Where(node => header?.TryGetIndex(node, out _) == true)];
         ImmutableArray<NodeId> silent = [.. inSet.Where(node => !answers.ContainsKey(node))];
         ImmutableArray<NodeId> missing = [.. inSet.Except(silent).Except(live.Select(s => s.Node))];
-        SheetState state = StateOf(live, !silent.IsEmpty);
-        int remaining = inSet.Except(missing).Count(node => set.Participants.Any(p => p.Id == node));
+        ImmutableArray<NodeId> unknown = all[0].UnknownIn(set);
+        SheetState state = StateOf(live, isAnySilent: !silent.IsEmpty || !unknown.IsEmpty);
+        int? margin = live.Length + silent.Length + unknown.Length - header?.Threshold;
+        int gone = all[0].Participants.Count(set.IsGone);
+        bool hasLeaver = gone > 0 || set.Nodes.Any(node => node.Retired && inSet.Contains(node.Id));
         int working = live.Count(s => s.State != SheetState.Stopped);
         return new SheetSummary(all[0])
         {
@@ -118,8 +125,11 @@ internal sealed class OwnerView(CustodianSet set, IReadOnlyDictionary<NodeId, No
             AtNodes = live.ToImmutableDictionary(s => s.Node, s => s.State),
             MissingAt = missing,
             Silent = silent,
-            UnknownNodes = UnknownIn(header),
-            ShouldBeReplaced = remaining < header?.Participants.Length && remaining <= header.Threshold + 1,
+            UnknownNodes = unknown,
+            Margin = margin,
+            IsRemnant = margin + gone < 0 && unknown.IsEmpty,
+            // An unknown participant is no reason. A device with an old set file would replace a good sheet with a worse one.
+            ShouldBeReplaced = hasLeaver || (!missing.IsEmpty && margin <= 1),
             HoldsKey = holdsKey,
             DeservesPass = holdsKey == true && working >= header?.Threshold && working >= set.Threshold,
         };

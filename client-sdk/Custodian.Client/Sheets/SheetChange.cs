@@ -21,10 +21,18 @@ public sealed class SheetChange
     /// <summary>Whether every node has made the change, or does not have the sheet.</summary>
     public bool IsComplete => Missing.IsEmpty;
 
+    /// <summary>
+    /// Whether enough nodes have made the change. A stopped or deleted sheet then opens only if a custodian cheats. A resumed one works.
+    /// </summary>
+    public bool IsInEffect => Missing.Length <= MayBeMissing;
+
     /// <summary>The time until a sheet can be resumed again, if a node refused because it takes that once a day. Otherwise null.</summary>
     public TimeSpan? RetryAfter =>
         Nodes.Values.Max(node => node.Refusal is { Reason: RefusalReason.Delayed } late ? late.RetryAfter : null);
 
     /// <summary>How each node fared that was asked.</summary>
     public IReadOnlyDictionary<NodeId, NodeOutcome> Nodes { get; }
+
+    /// <summary>How many nodes may miss the change, and leave it in effect.</summary>
+    internal int MayBeMissing { get; init; }
 }

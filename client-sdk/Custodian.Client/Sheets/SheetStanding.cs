@@ -39,6 +39,12 @@ public sealed class SheetStanding
     /// </summary>
     public ImmutableArray<NodeId> Unclaimed { get; internal init; } = [];
 
+    /// <summary>Its nodes that gave no usable answer, or that the set file does not name. Gone ones are left out.</summary>
+    public ImmutableArray<NodeId> Silent { get; internal init; } = [];
+
+    /// <summary>How many more custodians it can lose. The <see cref="Silent"/> ones count as having it.</summary>
+    public int Margin { get; internal init; }
+
     /// <summary>Its state at each node that has it.</summary>
     public IReadOnlyDictionary<NodeId, SheetState> AtNodes { get; internal init; } = ImmutableDictionary<NodeId, SheetState>.Empty;
 

@@ -19,7 +19,7 @@ public sealed class SheetSummary
     /// <summary>The sheet's record. No other sheet has it.</summary>
     public RecordId Record => _shown.Record;
 
-    /// <summary>Open or waiting if one node says so. Stopped only if all its nodes say so, or answer without it.</summary>
+    /// <summary>Open or waiting if one node says so. Stopped only if all its nodes say so, answer without it, or are gone.</summary>
     public SheetState State { get; internal init; }
 
     /// <summary>Who it is for; null if it is deleted.</summary>
@@ -54,25 +54,39 @@ public sealed class SheetSummary
     /// <summary>Its nodes that answered without it.</summary>
     public ImmutableArray<NodeId> MissingAt { get; internal init; } = [];
 
-    /// <summary>Its nodes that gave no usable answer. Nodes that have left the set are not listed.</summary>
+    /// <summary>Its nodes that gave no usable answer. Gone and unknown nodes are not listed.</summary>
     public ImmutableArray<NodeId> Silent { get; internal init; } = [];
 
-    /// <summary>Its nodes that the set file does not name. They have left the set, or the set file is older than the sheet.</summary>
+    /// <summary>Its nodes that the set file does not name. The file may be older than the sheet.</summary>
     public ImmutableArray<NodeId> UnknownNodes { get; internal init; } = [];
 
     /// <summary>Whether only some nodes have stopped it, or some lack it. Stop, resume or delete it again.</summary>
     public bool NodesDisagree => !MissingAt.IsEmpty || AtNodes.Values.DistinctBy(state => state == SheetState.Stopped).Count() > 1;
 
-    /// <summary>
-    /// Whether too few nodes of the set have it, even if the silent ones do. The page does not work, unless a newer set file names its
-    /// <see cref="UnknownNodes"/>.
-    /// </summary>
-    public bool CannotBeHeld => Header is not null && AtNodes.Count + Silent.Length < Header.Threshold;
+    /// <summary>Its nodes that may still give their share: those that do not show it stopped, and silent and unknown ones.</summary>
+    public ImmutableArray<NodeId> NotStoppedAt =>
+        [.. AtNodes.Where(at => at.Value != SheetState.Stopped).Select(at => at.Key).Concat(Silent).Concat(UnknownNodes).Order()];
+
+    /// <summary>Whether so many nodes have stopped it that it opens only if one of them cheats.</summary>
+    public bool IsStoppedInEffect => AtNodes.Values.Contains(SheetState.Stopped) && NotStoppedAt.Length < Header?.Threshold;
+
+    /// <summary>How many more custodians it can lose. Silent and unknown ones count as having it. Null if it is deleted.</summary>
+    public int? Margin { get; internal init; }
+
+    /// <summary>Whether its <see cref="Margin"/> is below 0. The page does not work.</summary>
+    public bool CannotBeHeld => Margin < 0;
 
     /// <summary>
-    /// Whether it has lost a node, and has at most one to spare. Ask the owner to make a new sheet, and to delete this one.
+    /// Whether one of its nodes is retired or gone, or one lacks it and its <see cref="Margin"/> is at most 1. Offer the owner a new sheet
+    /// of its <see cref="Kind"/> and <see cref="Wait"/>.
     /// </summary>
     public bool ShouldBeReplaced { get; internal init; }
+
+    /// <summary>
+    /// If it should be replaced: the number of the newest later sheet of its key and kind that is in order. That sheet may be for somebody
+    /// else, so delete this one only when the owner says so. Otherwise null.
+    /// </summary>
+    public int? Successor { get; internal set; }
 
     /// <summary>
     /// Whether it keeps the key that the caller gave; null if the caller gave none. A sheet of another key may be the only way to that
@@ -91,6 +105,9 @@ public sealed class SheetSummary
 
     /// <summary>Whether it holds the key, and so many nodes show it and not as stopped that the vault should have its pass.</summary>
     internal bool DeservesPass { get; init; }
+
+    /// <summary>Whether nobody can open it, even if its gone nodes come back. False if it names an unknown node.</summary>
+    internal bool IsRemnant { get; init; }
 
     /// <summary>Whether it keeps this key. Asks no node.</summary>
     internal bool Holds(ReadOnlySpan<byte> key) => SheetKeys.IsKeptIn(key, _shown);

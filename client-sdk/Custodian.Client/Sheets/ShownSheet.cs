@@ -19,6 +19,12 @@ internal sealed record ShownSheet(NodeId Node, SetId Set, RecordId Record, Heade
 
     internal bool WasEvaluated => Status.TokenEvaluatedUnixMs > 0 || Status.LoginEvaluatedUnixMs > 0;
 
+    /// <summary>None for a tombstone.</summary>
+    internal IEnumerable<NodeId> Participants => (Header?.Participants ?? []).Select(participant => participant.Node);
+
+    /// <summary>The participants that the set file does not name. It may be older than the sheet, so they may hold it.</summary>
+    internal ImmutableArray<NodeId> UnknownIn(CustodianSet set) => [.. Participants.Except(set.Listed.Select(node => node.Id))];
+
     /// <summary>Groups the live ones by their header, in the order in which they come.</summary>
     internal static IEnumerable<ShownSheet[]> ByHeader(IEnumerable<ShownSheet> shown) =>
         shown.Where(s => s.Header is not null).GroupBy(s => ByteString.CopyFrom(s.Header!.Hash.Span), (_, same) => same.ToArray());

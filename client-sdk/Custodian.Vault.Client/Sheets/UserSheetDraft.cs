@@ -26,7 +26,9 @@ public sealed class UserSheetDraft : IAsyncDisposable
         (_servers, _draft, _root, _addresses, Notices) = (servers, draft, root, addresses, notices);
         NotTelling =
         [
-            .. notices.Servers.Where(node => node.Role == ServerRole.Custodian && !WillTell(node)).Select(node => NodeId.Parse(node.Name)),
+            .. Counting(servers, notices.Servers)
+                .Where(node => node.Role == ServerRole.Custodian && !WillTell(node))
+                .Select(node => NodeId.Parse(node.Name)),
         ];
     }
 
@@ -110,7 +112,7 @@ public sealed class UserSheetDraft : IAsyncDisposable
         NoticeOverview notices = await servers.NoticesAsync(cancellation).ConfigureAwait(false);
         if (
             addresses is not null
-            && Counting(notices.Servers).FirstOrDefault(at => at.SendsMail && addresses.ApplyTo(at.Present) is null) is { } full
+            && Counting(servers, notices.Servers).FirstOrDefault(at => at.SendsMail && addresses.ApplyTo(at.Present) is null) is { } full
         )
         {
             throw new ArgumentException($"{full.Name} would get more than two addresses; remove one", nameof(addresses));
@@ -135,9 +137,12 @@ public sealed class UserSheetDraft : IAsyncDisposable
         return spellings.All.Any(spelling => VaultRoots.MadeFor(spelling) is not null);
     }
 
-    /// <summary>A service's nodes have no sheets.</summary>
-    private static IEnumerable<ServerNotices> Counting(IEnumerable<ServerNotices> servers) =>
-        servers.Where(server => server.Role != ServerRole.Service);
+    /// <summary>A service's nodes have no sheets, and retired nodes get no new one.</summary>
+    private static IEnumerable<ServerNotices> Counting(UserServers user, IEnumerable<ServerNotices> servers) =>
+        servers.Where(server =>
+            server.Role == ServerRole.Vault
+            || (server.Role == ServerRole.Custodian && user.Custodians!.Custodians.Participants.Any(node => node.Id.Value == server.Name))
+        );
 
     private bool WillTell(ServerNotices node) =>
         node.HasWebhook || (node.SendsMail && (_addresses?.ApplyTo(node.Present) ?? node.Present).Any());
@@ -150,9 +155,9 @@ public sealed class UserSheetDraft : IAsyncDisposable
         if (_addresses is not null)
         {
             NoticeOverview changed = await _servers.ChangeAddressesAsync(_addresses, cancellation).ConfigureAwait(false);
-            if (Counting(changed.Failed).ToArray() is [_, ..] failed)
+            if (Counting(_servers, changed.Failed).ToArray() is [_, ..] failed)
             {
-                int needed = Counting(changed.Servers).Count();
+                int needed = Counting(_servers, changed.Servers).Count();
                 throw new TooFewNodesException(
                     needed,
                     needed - failed.Length,

@@ -40,9 +40,7 @@ internal sealed class UserSheetsFlow(CustodianClient custodians, VaultOptions? v
             .ConfigureAwait(false);
         SheetOverview seen = await ListAsync(cancellation).ConfigureAwait(false);
         PassPlan plan = vault is null ? new([], []) : PassRule.Decide(passes, seen);
-        SheetSummary? remnant = seen.Sheets.FirstOrDefault(sheet =>
-            sheet is { CannotBeHeld: true, UnknownNodes.IsEmpty: true, HoldsKey: true }
-        );
+        SheetSummary? remnant = seen.Sheets.FirstOrDefault(sheet => sheet is { IsRemnant: true, HoldsKey: true });
         if (error is not null || (plan.IsEmpty && remnant is null))
         {
             return new TidiedSheets(seen) { VaultError = error };

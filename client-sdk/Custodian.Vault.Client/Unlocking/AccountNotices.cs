@@ -1,4 +1,5 @@
 using Custodian.Client;
+using Custodian.Vault.Unlocking;
 
 namespace Custodian.Vault;
 
@@ -9,7 +10,7 @@ namespace Custodian.Vault;
 public sealed class AccountNotices
 {
     private readonly UnlockedAccount _account;
-    private bool _hasSheets;
+    private SheetSummary[] _sheets = [];
 
     internal AccountNotices(UnlockedAccount account) => _account = account;
 
@@ -25,17 +26,45 @@ public sealed class AccountNotices
     public Task<NoticeOverview> SendTestMailAsync(CancellationToken cancellation = default) =>
         AskAsync(servers => servers.SendTestMailAsync(cancellation), cancellation);
 
-    private async Task<NoticeOverview> AskAsync(Func<UserServers, Task<NoticeOverview>> ask, CancellationToken cancellation)
+    /// <summary>
+    /// A new custodian has no address. Show the user the question. Then add its addresses with <see cref="ChangeAsync"/>, or call
+    /// <see cref="DeclineAsync"/>. Null if there is nothing to ask.
+    /// </summary>
+    public async Task<AddressQuestion?> ToConfirmAsync(CancellationToken cancellation = default)
+    {
+        UserServers servers = await ServersAsync(cancellation).ConfigureAwait(false);
+        string[] declined = _account.Device.Notes.Read().DeclinedNodes ?? [];
+        IEnumerable<NodeId> present = (servers.Custodians?.Custodians.Participants ?? []).Select(node => node.Id);
+        NodeId[] keeping = [.. present.Where(node => WillKeep(node) && !declined.Contains(node.Value))];
+        return keeping is [] ? null : AddressQuestion.Of((await servers.NoticesAsync(cancellation).ConfigureAwait(false)).Servers, keeping);
+
+        // The successor of a worn sheet goes to every present node.
+        bool WillKeep(NodeId node) =>
+            _account.Level == RootHolder.Custodians || _sheets.Any(sheet => sheet.ShouldBeReplaced || sheet.AtNodes.ContainsKey(node));
+    }
+
+    /// <summary>This device does not ask again for the custodians that <see cref="ToConfirmAsync"/> names now.</summary>
+    public async Task DeclineAsync(CancellationToken cancellation = default)
+    {
+        IReadOnlyList<NodeId> nodes = (await ToConfirmAsync(cancellation).ConfigureAwait(false))?.Nodes ?? [];
+        _account.Device.Notes.Change(notes => notes with { DeclinedNodes = [.. notes.DeclinedNodes ?? [], .. nodes.Select(n => n.Value)] });
+    }
+
+    private async Task<NoticeOverview> AskAsync(Func<UserServers, Task<NoticeOverview>> ask, CancellationToken cancellation) =>
+        await ask(await ServersAsync(cancellation).ConfigureAwait(false)).ConfigureAwait(false);
+
+    private async Task<UserServers> ServersAsync(CancellationToken cancellation)
     {
         RootHolder level = _account.Level;
         if (level != RootHolder.Custodians && _account.Servers.Custodians is { } custodians)
         {
             // If no custodian answers, their last word counts.
             SheetOverview seen = await custodians.SheetsAsync(default, cancellation).ConfigureAwait(false);
-            _hasSheets = seen.Silent.Length < seen.Nodes.Count ? seen.Sheets.Any(sheet => sheet.State != SheetState.Deleted) : _hasSheets;
+            _sheets = seen.Silent.Length < seen.Nodes.Count ? [.. seen.Sheets.Where(sheet => sheet.State != SheetState.Deleted)] : _sheets;
         }
 
-        return await ask(_account.Device.ServersAt(0, level == RootHolder.Custodians || _hasSheets, level == RootHolder.Service))
-            .ConfigureAwait(false);
+        // A retired node may hold the record of a fresh start.
+        Device device = _account.Device;
+        return device.ServersAt(device.Start, level == RootHolder.Custodians || _sheets.Length > 0, level == RootHolder.Service);
     }
 }

@@ -44,6 +44,9 @@ public enum AttentionKind
     /// <summary>The sheet has lost custodians.</summary>
     SheetWorn,
 
+    /// <summary>These nodes have no address for warnings, although other servers have one.</summary>
+    AddressesMissing,
+
     /// <summary>Nobody can read the user's shares until the next change of the vault.</summary>
     SharingPaused,
 
@@ -63,7 +66,7 @@ public enum NextStep
     /// <summary>Call <see cref="AccountSheets.StopAsync"/>.</summary>
     StopSheet,
 
-    /// <summary>Print a new sheet, and delete this one.</summary>
+    /// <summary>Print a new sheet of this kind and wait. Delete this one when the user has handed the new one over.</summary>
     ReplaceSheet,
 
     /// <summary>Call <see cref="UnlockedAccount.UndoResetAsync"/>.</summary>
@@ -101,6 +104,9 @@ public enum NextStep
 
     /// <summary>Call <see cref="UnlockedAccount.AttentionAsync"/> again later.</summary>
     AskAgain,
+
+    /// <summary>Show <see cref="AccountNotices.ToConfirmAsync"/>.</summary>
+    ConfirmAddresses,
 }
 
 /// <summary>One entry of <see cref="UnlockedAccount.AttentionAsync"/>. Its kind says which of the other values it has.</summary>

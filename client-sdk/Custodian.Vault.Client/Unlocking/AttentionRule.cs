@@ -29,6 +29,8 @@ internal sealed record AccountFindings(RootHolder Level, bool HasSecret, bool Is
 
     internal IReadOnlyList<SheetSummary> Sheets { get; init; } = [];
 
+    internal IReadOnlyList<NodeId>? WithoutAddress { get; init; }
+
     internal VaultFindings Vault { get; init; }
 
     internal Exception? VaultError { get; init; }
@@ -51,6 +53,7 @@ internal static class AttentionRule
             walk,
             found.Custody is var (kept, participants) ? OfCustody(found, kept, participants, isWalking: walk is not null) : null,
             .. found.Sheets.SelectMany(OfSheet),
+            found.WithoutAddress is { } nodes ? new(AddressesMissing, NextStep.ConfirmAddresses, Nodes: nodes) : null,
             found.ForeignAttempts > 0 ? new(UnknownAttempts, NextStep.CheckHistory, Count: found.ForeignAttempts) : null,
             found.Faulty.Count > 0 ? new(FaultyNodes, NextStep.TellOperator, Nodes: found.Faulty) : null,
             error is not null ? new(VaultClosed, StepForVault(error, found.MayBeginVault), Error: error) : null,

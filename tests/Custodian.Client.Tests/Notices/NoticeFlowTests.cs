@@ -176,15 +176,33 @@ public sealed class NoticeFlowTests : IAsyncLifetime
         Assert.Equal(NodeCondition.NoToken, Assert.Single(changed.Failed).Outcome.Condition);
     }
 
-    [Fact]
-    public async Task Change_ARetiredNode_IsNotAsked()
+    [Theory]
+    [InlineData("nothing", 2)]
+    [InlineData("a key", 3)]
+    [InlineData("a sheet", 3)]
+    [InlineData("a sheet, and is silent", 2)]
+    public async Task Change_ARetiredNode_GetsItOnlyIfItAnswersAndHoldsSomething(string held, int servers)
     {
+        if (held == "a key")
+        {
+            (await _client.EnrollAsync(ScriptedSet.Key, "four words make sense")).Dispose();
+        }
+        else if (held != "nothing")
+        {
+            await Sheets.SheetSteps.MakeAsync(_client);
+        }
+
+        if (held == "a sheet, and is silent")
+        {
+            Node(2).Script.Refuse(RefusedCall.Because(RefusalReason.StorageUnavailable), "GetNotices");
+        }
+
         await using CustodianClient client = NewClient(
             CustodianSet.Create(_nodes.Set.Id, 2, _nodes.Set.Nodes.Select(node => node with { Retired = node.Id == Node(2).Id }))
         );
 
-        Assert.Equal([Anna, Anna], Texts(await client.ChangeAddressesAsync(Add(Anna))));
-        Assert.Empty(Node(2).Script.Calls);
+        Assert.Equal(Enumerable.Repeat(Anna, servers), Texts(await client.ChangeAddressesAsync(Add(Anna))));
+        Assert.Equal(servers - 2, Node(2).Script.Count("SetAddresses"));
     }
 
     [Fact]

@@ -34,6 +34,27 @@ public sealed class NoticeScenarioTests
             Assert.Equal(List(row["next"]), change.ApplyTo(List(row["present"])!));
         });
 
+    [Fact]
+    public void AddressQuestion_EachScenario_NamesCustodiansAndAgreedAddresses() => Assert.All(Rows("questions"), row =>
+        {
+            static KeptAddress Kept(char letter) => new(NoticeAddress.Parse($"{letter}@example.com"), "en", char.IsUpper(letter), null);
+            IEnumerable<ServerNotices> servers = ((string)row["shown"]!)
+                .Split(' ')
+                .Select(
+                    (word, at) =>
+                        new ServerNotices($"{"abcdev"[at]}", at < 5 ? ServerRole.Custodian : ServerRole.Vault)
+                        {
+                            SendsMail = word != "-",
+                            Addresses = [.. word.Where(char.IsLetter).Select(Kept)],
+                        }
+                );
+
+            var question = AddressQuestion.Of([.. servers], ((string)row["keeping"]!).Select(node => NodeId.Parse($"{node}")));
+
+            Assert.Equal((string?)row["expect"]?["nodes"], question is null ? null : string.Concat(question.Nodes));
+            Assert.Equal((string?)row["expect"]?["addresses"] ?? "", string.Concat(question?.Addresses.Select(one => one.Value[0]) ?? []));
+        });
+
     [Theory]
     [InlineData("anna.example.com", "with one @")]
     [InlineData("anna.müller@example.com", "before the @")]

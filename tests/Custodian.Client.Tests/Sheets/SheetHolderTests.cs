@@ -118,8 +118,8 @@ public sealed class SheetHolderTests
 
         CustodianClient owner = set.NewClient(custodians: smaller);
         SheetSummary sheet = await owner.OnlySheetAsync();
-        Assert.True(sheet is { ShouldBeReplaced: true, CannotBeHeld: false, NodesDisagree: false });
-        Assert.True((await owner.StopSheetAsync(sheet)).IsComplete);
+        Assert.True(sheet is { ShouldBeReplaced: false, CannotBeHeld: false, NodesDisagree: false, UnknownNodes.Length: 1 });
+        Assert.True(await owner.StopSheetAsync(sheet) is { IsInEffect: true, Missing.Length: 1 });
         Assert.Equal(["Sheets", "Prepare", "Deposit"], set[0].Script.Calls);
     }
 

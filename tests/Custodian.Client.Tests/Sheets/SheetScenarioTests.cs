@@ -96,6 +96,7 @@ public sealed class SheetScenarioTests
                 ["absent"] = view.ExplainAbsence() switch
                 {
                     SheetDeletedException => "deleted",
+                    SheetWornOutException => "worn_out",
                     UnknownSheetException => "unknown",
                     TooFewNodesException => "too_few_nodes",
                     var other => other.Message,
@@ -110,6 +111,7 @@ public sealed class SheetScenarioTests
         }
 
         (standing["claims"], standing["evaluates"]) = (string.Concat(sheet.ToClaim), sheet.CanOpen ? string.Concat(sheet.Willing) : "");
+        standing["margin"] = sheet.Margin;
         return standing;
     }
 
@@ -132,6 +134,9 @@ public sealed class SheetScenarioTests
                 ["disagree"] = sheet.NodesDisagree,
                 ["cannot_be_held"] = sheet.CannotBeHeld,
                 ["should_be_replaced"] = sheet.ShouldBeReplaced,
+                ["margin"] = sheet.Margin,
+                ["stopped_in_effect"] = sheet.IsStoppedInEffect,
+                ["successor"] = sheet.Successor,
                 ["holds_key"] = sheet.HoldsKey,
                 ["deserves_pass"] = sheet.DeservesPass,
                 ["unfinished"] = sheet.HoldsKey == true && OwnerView.IsUnfinished(sheet, UnixTime.FromMs((long)File["now"]!)),
@@ -198,14 +203,15 @@ public sealed class SheetScenarioTests
     private static CustodianSet SetOf(JsonNode scenario)
     {
         JsonNode set = scenario["set"] ?? File["usual_set"]!;
-        IEnumerable<CustodianNode> nodes = ((string)set["nodes"]!).Select(node => new CustodianNode
+        string gone = (string?)set["gone"] ?? "";
+        IEnumerable<CustodianNode> nodes = $"{set["nodes"]}{gone}".Select(node => new CustodianNode
         {
             Id = NodeId.Parse($"{node}"),
             Region = $"region-{node}",
             Operator = $"operator-{node}",
-            Address = new Uri($"https://{node}.test"),
+            Address = new Uri($"https://{node}.{(gone.Contains(node, StringComparison.Ordinal) ? "invalid" : "test")}"),
             Pins = [Convert.ToBase64String(Draws.Bytes($"pin of {node}", 32))],
-            Retired = ((string)set["retired"]!).Contains(node, StringComparison.Ordinal),
+            Retired = $"{set["retired"]}{gone}".Contains(node, StringComparison.Ordinal),
         });
         return CustodianSet.Create(
             ScriptedSet.Id,

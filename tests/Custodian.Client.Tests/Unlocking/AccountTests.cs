@@ -42,6 +42,27 @@ public sealed class AccountTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Notices_CustodiansLackTheAddress_AreNamedOnceEach()
+    {
+        NoticeAddress[] anna = [NoticeAddress.Parse("anna@example.com")];
+        void Clear(int node) => _custodians.Nodes[node].Scripted.Notices.Set(TestTokens.Read(TestTokens.For("any", "anna"))!, [], "en");
+        await using UnlockedAccount created = await _account.CreateAsync(Secret);
+        Assert.Null(await created.Notices.ToConfirmAsync());
+        await created.Notices.ChangeAsync(new() { Add = anna });
+        Clear(4);
+
+        Attention entry = Assert.Single(await created.AttentionAsync());
+        Assert.Equal((AttentionKind.AddressesMissing, NextStep.ConfirmAddresses), (entry.Kind, entry.Next));
+        await created.Notices.DeclineAsync();
+        Assert.Empty(await created.AttentionAsync());
+        Clear(3);
+        AddressQuestion question = (await created.Notices.ToConfirmAsync())!;
+        Assert.Equal((anna[0], _custodians.Nodes[3].Id), (Assert.Single(question.Addresses), Assert.Single(question.Nodes)));
+        await created.Notices.ChangeAsync(new() { Add = question.Addresses });
+        Assert.Null(await created.Notices.ToConfirmAsync());
+    }
+
+    [Fact]
     public async Task Dispose_WhileAStepRunsInTheBackground_KeepsTheKeyUntilItHasEnded()
     {
         await (await _account.CreateAsync(Secret)).DisposeAsync();

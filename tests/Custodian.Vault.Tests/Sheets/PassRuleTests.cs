@@ -15,7 +15,8 @@ public sealed class PassRuleTests
     {
         JsonNode file = JsonNode.Parse(Repository.Read("tests/Custodian.Client.Tests/vectors/sheet-passes-v1.json"))!;
         await using TestCustodians nodes = await TestCustodians.StartAsync((int)file["nodes"]!, (int)file["threshold"]!);
-        await using CustodianClient client = nodes.NewClient();
+        await using CustodianClient client = nodes.NewClient("anna");
+        CustodianClientOptions options = TestCustodians.OptionsFor("anna");
         Assert.Equal((int)file["min_threshold"]!, nodes.Set.MinThreshold);
         byte[] key = RandomNumberGenerator.GetBytes(32);
         await using SheetDraft draft = await client.BeginSheetAsync(key, new SheetOptions { Kind = SheetKind.Drawer, KeyIsRandom = true });
@@ -39,13 +40,23 @@ public sealed class PassRuleTests
                 node.Scripted.Script.Sheets = answer => Show(answer, shown);
             }
 
-            SheetOverview seen = await client.SheetsAsync((bool)scenario["holds_key"]! ? key : new byte[32]);
+            var listed = nodes.Set.Nodes.Zip((string)scenario["shown"]!, InSetFile).OfType<CustodianNode>();
+            await using CustodianClient device = new(CustodianSet.Create(nodes.Set.Id, nodes.Set.Threshold, listed), options);
+            SheetOverview seen = await device.SheetsAsync((bool)scenario["holds_key"]! ? key : new byte[32]);
             PassPlan plan = PassRule.Decide(Listed(own, (string)scenario["pass"]!), seen);
 
             (string name, JsonNode expect) = ((string)scenario["name"]!, scenario["expect"]!);
             Assert.Equal((name, (bool)expect["add"]!, (bool)expect["remove"]!), (name, !plan.Add.IsEmpty, !plan.Remove.IsEmpty));
         }
     }
+
+    private static CustodianNode? InSetFile(CustodianNode node, char shown) =>
+        shown switch
+        {
+            'g' => node with { Retired = true, Address = new Uri($"https://{node.Id}.invalid") },
+            'u' => null,
+            _ => node,
+        };
 
     private static void Show(Wire.SheetsResponse answer, char shown)
     {

@@ -35,6 +35,8 @@ const KINDS = [
   "renewalDue",
   /** The `sheet` has lost custodians. */
   "sheetWorn",
+  /** These `nodes` have no address for warnings, although other servers have one. */
+  "addressesMissing",
   /** Nobody can read the user's shares until the next change of the vault. */
   "sharingPaused",
   /** Servers did not answer, so the list may lack entries. */
@@ -49,6 +51,8 @@ export type NextStep =
   | "changeForgottenSecret"
   | "stopSheet"
   | "replaceSheet"
+  /** Show `notices.toConfirm()`. */
+  | "confirmAddresses"
   | "undoReset"
   | "openVault"
   | "believeVault"
@@ -90,6 +94,7 @@ export interface Findings {
   readonly foreignAttempts: readonly number[];
   readonly faulty: readonly NodeId[];
   readonly sheets: readonly OwnSheet[];
+  readonly withoutAddress?: readonly NodeId[];
   readonly vault: Pick<VaultClient, "resetTime" | "isPaused" | "isRootChanging" | "hasFormerKeys" | "isFromBeforeNewKey"> | undefined;
   readonly vaultError: Error | undefined;
   /** Why the open vault could not be read just now. */
@@ -109,6 +114,7 @@ export function attentionOf(found: Findings): Attention[] {
     walk,
     ofCustody(found, walk !== undefined),
     ...found.sheets.flatMap(ofSheet),
+    found.withoutAddress && { kind: "addressesMissing", next: "confirmAddresses", nodes: found.withoutAddress },
     count > 0 && { kind: "unknownAttempts", next: "checkHistory", count },
     faulty.length > 0 && { kind: "faultyNodes", next: "tellOperator", nodes: faulty },
     vaultError && { kind: "vaultClosed", next: stepForVault(vaultError, mayBeginVault), error: vaultError },

@@ -2,11 +2,13 @@
 import { listSheets } from "../sheets/listing.js";
 import type { Findings } from "./attention.js";
 import type { HeldKey } from "./held-key.js";
+import { AccountNotices } from "./notices.js";
 
 /** @internal */
 export async function findingsOf(held: HeldKey): Promise<Findings> {
   const { recovered, level, hasSecret, vault } = held;
   const { custodians } = held.context.servers;
+  const question = new AccountNotices(held).toConfirm().catch(() => undefined);
   const settled = await recovered?.settlement;
   const [found, list, isTheftUnfinished, refreshError] = await Promise.all([
     custodians && level !== "service" ? held.custodians.describe() : undefined,
@@ -26,6 +28,7 @@ export async function findingsOf(held: HeldKey): Promise<Findings> {
     foreignAttempts: attempts.flatMap((report) => [...(report?.foreignAttempts.values() ?? [])]),
     faulty: settled?.faulty ?? [],
     sheets: list?.sheets ?? [],
+    withoutAddress: (await question)?.nodes,
     vault,
     vaultError: held.vaultError,
     refreshError,

@@ -10,6 +10,8 @@ export interface AccountNotes {
   readonly restart?: number;
   /** Names the keys that the user has reported as stolen: the vault's invitation, or the record's id. */
   readonly stolen?: string;
+  /** The custodians to which the user has declined to give their addresses. */
+  readonly declinedNodes?: readonly string[];
 }
 
 /** Keeps one user's notes on this device. */

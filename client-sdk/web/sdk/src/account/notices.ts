@@ -1,7 +1,9 @@
 import type { UserServers } from "../new-key/options.js";
 import { changeAddresses, readNotices, sendTestMail } from "../notices/flows.js";
-import type { AddressChange, NoticeOverview } from "../notices/results.js";
+import type { AddressChange, AddressQuestion, NoticeOverview } from "../notices/results.js";
+import { questionOf } from "../notices/rule.js";
 import { listSheets } from "../sheets/listing.js";
+import type { OwnSheet } from "../sheets/results.js";
 import type { HeldKey } from "./held-key.js";
 
 /**
@@ -10,7 +12,7 @@ import type { HeldKey } from "./held-key.js";
  */
 export class AccountNotices {
   readonly #held: HeldKey;
-  #hasSheets = false;
+  #sheets: readonly OwnSheet[] = [];
 
   /** @internal */
   constructor(held: HeldKey) {
@@ -34,11 +36,35 @@ export class AccountNotices {
     return sendTestMail(await this.#servers());
   }
 
+  /**
+   * A new custodian has no address. Show the user the question, and confirm it with `change({ add: addresses })`, or call {@link decline}.
+   * Undefined if there is nothing to ask.
+   */
+  async toConfirm(): Promise<AddressQuestion | undefined> {
+    const [servers, { context, level }] = [await this.#servers(), this.#held];
+    const { declinedNodes = [] } = await context.notes.read();
+    // The successor of a worn sheet goes to every present node.
+    const willKeep = (node: string): boolean =>
+      level === "custodians" || this.#sheets.some(({ nodes, shouldBeReplaced }) => shouldBeReplaced || nodes.includes(node));
+    const present = servers.custodians?.custodians.participants.map(({ id }) => id) ?? [];
+    const keeping = present.filter((node) => willKeep(node) && !declinedNodes.includes(node));
+    return keeping.length > 0 ? questionOf((await readNotices(servers)).servers, keeping) : undefined;
+  }
+
+  /** This device does not ask again for the custodians that {@link toConfirm} names now. */
+  async decline(): Promise<void> {
+    const [{ nodes = [] } = {}, { context }] = [await this.toConfirm(), this.#held];
+    const { declinedNodes = [] } = await context.notes.read();
+    return context.note({ declinedNodes: [...declinedNodes, ...nodes] });
+  }
+
   async #servers(isForSheet = false): Promise<UserServers> {
     const { context, level } = this.#held;
     const { custodians, service, vault } = context.servers;
     const keepsSomething = level === "custodians" || isForSheet || (await this.#keepSheets());
-    return { custodians: keepsSomething ? custodians : undefined, service: level === "service" ? service : undefined, vault };
+    // A retired node may hold the record of a fresh start.
+    const asked = custodians && keepsSomething ? context.custodians(await context.start()) : undefined;
+    return { custodians: asked, service: level === "service" ? service : undefined, vault };
   }
 
   /** If no custodian answers, their last word counts. */
@@ -46,8 +72,8 @@ export class AccountNotices {
     const { custodians } = this.#held.context.servers;
     const list = custodians && (await listSheets(custodians));
     if (list && list.silent.length < custodians.custodians.nodes.length) {
-      this.#hasSheets = list.sheets.some(({ state }) => state !== "deleted");
+      this.#sheets = list.sheets.filter(({ state }) => state !== "deleted");
     }
-    return this.#hasSheets;
+    return this.#sheets.length > 0;
   }
 }

@@ -1,4 +1,4 @@
-import { deleteSheet } from "../sheets/deletion.js";
+import { deleteSheet, removePasses } from "../sheets/deletion.js";
 import { beginSheet, type SheetDraft } from "../sheets/draft.js";
 import { listSheets } from "../sheets/listing.js";
 import type { NewSheetOptions, OwnerOptions } from "../sheets/options.js";
@@ -35,7 +35,10 @@ export class AccountSheets {
 
   /** Ends a claim, and refuses further ones. If the result is not complete, call this again. */
   async stop(sheet: SheetName): Promise<SheetChange> {
-    return this.#thenTidy(stopSheet(this.#owner.custodians, sheet));
+    const { custodians, vault } = this.#owner;
+    // The user wants the sheet closed. So its pass goes, also if tidying would keep it.
+    const removePass = (): Promise<void> => removePasses(vault?.passes, custodians.custodians.id, [sheet]).catch(() => undefined);
+    return this.#thenTidy(stopSheet(custodians, sheet).finally(removePass));
   }
 
   /** Lets a stopped sheet be claimed again. */

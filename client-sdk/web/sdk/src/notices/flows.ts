@@ -38,17 +38,28 @@ export async function sendTestMail(servers: UserServers): Promise<NoticeOverview
 type Step = (server: NoticeServer, state: NoticeState) => Promise<ServerNotices>;
 
 async function atEach(user: UserServers, step?: Step): Promise<NoticeOverview> {
-  const servers = await Promise.all(noticeServersOf(user).map((server) => atOne(server, step)));
+  const servers = (await Promise.all(noticeServersOf(user).map((server) => atOne(server, step)))).filter((one) => one !== undefined);
   user.signal?.throwIfAborted();
   return { servers, failed: servers.filter(({ problem }) => problem !== undefined && problem !== "tooOld") };
 }
 
-async function atOne(server: NoticeServer, step: Step | undefined): Promise<ServerNotices> {
+async function atOne(server: NoticeServer, step: Step | undefined): Promise<ServerNotices | undefined> {
   const before = checked(await server.get());
+  if (await hasLeft(server, before)) {
+    return undefined;
+  }
   if ("failure" in before) {
     return resultOf(server, undefined, before.failure);
   }
   return step && before.answer.mail ? step(server, before.answer) : resultOf(server, before.answer);
+}
+
+/** Whether this is a retired node that is silent, or holds nothing of the user's. Only while it holds something has an address no end. */
+async function hasLeft({ holdsSomething }: NoticeServer, shown: Reply<NoticeState>): Promise<boolean> {
+  if (!holdsSomething) {
+    return false;
+  }
+  return "failure" in shown || !(shown.answer.addresses.some(({ endsUnixMs }) => endsUnixMs === 0n) || (await holdsSomething()));
 }
 
 async function testAt(server: NoticeServer, state: NoticeState): Promise<ServerNotices> {

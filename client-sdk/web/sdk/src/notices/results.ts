@@ -55,8 +55,16 @@ export interface ServerNotices {
 }
 
 export interface NoticeOverview {
-  /** The custodians, the service's nodes, and the vault. Retired nodes are left out. */
+  /** The custodians, the service's nodes, and the vault. A retired node is here only if it answers, and holds something of the user's. */
   readonly servers: readonly ServerNotices[];
   /** Those with a problem other than `tooOld`. */
   readonly failed: readonly ServerNotices[];
+}
+
+/** A question for the user: shall these custodians get these addresses? */
+export interface AddressQuestion {
+  /** Those that the other servers agree on. If there are none, let the user type one. */
+  readonly addresses: readonly string[];
+  /** The custodians that send mail, and have no address. */
+  readonly nodes: readonly string[];
 }

@@ -3,7 +3,7 @@ import { FieldError } from "../base/json.js";
 import type { NoticeState } from "../generated/custodian/v1/notices_pb.js";
 import { isTransient, type NodeOutcome } from "../transport/outcome.js";
 import { isAddress, isLanguage, parseAddress } from "./address.js";
-import type { AddressChange, NoticeProblem, ServerNotices } from "./results.js";
+import type { AddressChange, AddressQuestion, NoticeProblem, ServerNotices } from "./results.js";
 
 const MOST_PRESENT = 2;
 const MOST_TOLD = 4;
@@ -48,6 +48,20 @@ export function willTell({ sendsMail, hasWebhook, addresses }: ServerNotices, ch
   const next = nextAddresses(present, change);
   const isTaken = next && new Set([...known, ...next]).size <= MOST_TOLD;
   return hasWebhook || (sendsMail && (isTaken ? next : present).length > 0);
+}
+
+/**
+ * The user will often confirm without reading. So an address needs two servers, and most of those that have any.
+ * @param keeping The custodians that should have an address.
+ */
+export function questionOf(servers: readonly ServerNotices[], keeping: readonly string[]): AddressQuestion | undefined {
+  const presentAt = ({ addresses }: ServerNotices): string[] => addresses.flatMap(({ address, isRemoved }) => (isRemoved ? [] : address));
+  const lacking = servers.filter((server) => server.role === "custodian" && server.sendsMail && presentAt(server).length === 0);
+  const nodes = lacking.map(({ name }) => name).filter((name) => keeping.includes(name));
+  const lists = servers.map(presentAt).filter((list) => list.length > 0);
+  const needed = Math.max(2, Math.floor(lists.length / 2) + 1);
+  const agreed = [...new Set(lists.flat())].filter((address) => lists.filter((list) => list.includes(address)).length >= needed);
+  return nodes.length > 0 && lists.length > 0 ? { addresses: agreed.slice(0, MOST_PRESENT), nodes } : undefined;
 }
 
 export function presentIn({ addresses }: NoticeState): string[] {

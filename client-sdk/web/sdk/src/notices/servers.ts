@@ -1,5 +1,9 @@
 /** Nodes and vault have the same calls for notices. This file hides how each is reached. */
+import { isTombstone } from "../custody/account/node-view.js";
 import type { CustodianClient } from "../custody/client.js";
+import type { Operation } from "../custody/flows/operation.js";
+import { ownNameOf } from "../custody/protocol/set-names.js";
+import type { NodeId } from "../custody/set.js";
 import { Custody } from "../generated/custodian/v1/custody_pb.js";
 import type { NoticeState } from "../generated/custodian/v1/notices_pb.js";
 import { Vault } from "../generated/custodian/vault/v1/vault_pb.js";
@@ -17,6 +21,8 @@ export interface NoticeServer {
   get(): Promise<Reply<NoticeState>>;
   set(request: { addresses: string[]; language: string }): Promise<Reply<NoticeState>>;
   sendTestMail(): Promise<Reply<NoticeState>>;
+  /** Only a retired node has it. Whether that node shows a record or a sheet of the user's. */
+  readonly holdsSomething?: () => Promise<boolean>;
 }
 
 export function noticeServersOf({ custodians, service, vault, signal }: UserServers): NoticeServer[] {
@@ -29,7 +35,7 @@ export function noticeServersOf({ custodians, service, vault, signal }: UserServ
 
 function nodesOf(client: CustodianClient, role: ServerRole, signal: AbortSignal | undefined): NoticeServer[] {
   const operation = client.begin({ signal });
-  return client.custodians.participants.map(({ id }) => {
+  return client.custodians.nodes.map(({ id, retired }) => {
     const reply = (answer: NoticeState | undefined): Reply<NoticeState> =>
       answer ? { answer } : { failure: operation.outcomes.get(id) ?? UNANSWERED };
     return {
@@ -38,8 +44,18 @@ function nodesOf(client: CustodianClient, role: ServerRole, signal: AbortSignal 
       get: () => operation.call(id, Custody.method.getNotices, {}, signal).then(reply),
       set: (request) => operation.call(id, Custody.method.setAddresses, request, signal).then(reply),
       sendTestMail: () => operation.call(id, Custody.method.sendTestMail, {}, signal).then(reply),
+      holdsSomething: retired ? () => holdsSomething(operation, id) : undefined,
     };
   });
+}
+
+async function holdsSomething(operation: Operation, node: NodeId): Promise<boolean> {
+  const { set, signal } = operation;
+  const [described, sheets] = await Promise.all([
+    operation.in(set.id).call(node, Custody.method.describe, {}, signal),
+    operation.in(ownNameOf(set.id)).call(node, Custody.method.sheets, {}, signal),
+  ]);
+  return [described, ...(sheets?.accounts ?? [])].some((account) => account?.records.some((record) => !isTombstone(record)));
 }
 
 function vaultOf(options: VaultOptions, signal: AbortSignal | undefined): NoticeServer {

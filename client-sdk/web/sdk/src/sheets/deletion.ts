@@ -61,8 +61,8 @@ export async function deleteAtNodes(owner: OwnerOptions): Promise<{ deletion: Sh
 }
 
 /**
- * A silent node may hold a part of any sheet, so it counts as missing. A retired one may be gone for good, and counts only while other nodes
- * show one of its sheets. A crash leaves sheets that the next listing shows.
+ * A silent node may hold a part of any sheet, so it counts as missing. A retired or unknown one counts only while other nodes show one of
+ * its sheets. A crash leaves sheets that the next listing shows.
  * @internal
  */
 export async function deleteShown(
@@ -73,15 +73,21 @@ export async function deleteShown(
   const outcomes = new Map(listing.outcomes);
   const missing = silentIn(listing).filter((node) => listing.set.participants.some(({ id }) => id === node));
   const left: ShownSheet[] = [];
+  let isInEffect = silentIn(listing).length < listing.set.minThreshold;
   await Promise.all(
     sheets.map(async (sheet) => {
       const change = await deleteAt(listing.operation.in(sheet.header.setId), sheet.header, nodesIn(sheet.reports), key);
       [...change.nodes].filter(([node]) => change.missing.includes(node)).forEach(([node, outcome]) => outcomes.set(node, outcome));
-      missing.push(...change.missing, ...sheet.silent);
-      left.push(...(change.isComplete && sheet.silent.length === 0 ? [] : [sheet]));
+      const keeping = [...change.missing, ...sheet.silent, ...sheet.unknown];
+      missing.push(...keeping);
+      left.push(...(keeping.length > 0 ? [sheet] : []));
+      isInEffect &&= keeping.length < sheet.header.threshold;
     }),
   );
-  return { change: changeOf(missing, outcomes), left: left.sort((one, other) => one.number - other.number) };
+  return {
+    change: changeOf(missing, outcomes, isInEffect || missing.length === 0),
+    left: left.sort((one, other) => one.number - other.number),
+  };
 }
 
 /**

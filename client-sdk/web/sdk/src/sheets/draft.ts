@@ -35,7 +35,7 @@ const SHORTEST_KEY = 32;
  * await draft.finish(lastGroup);
  * draft.dispose();
  * ```
- * @throws {SheetError | TooFewNodesError | TokenRejectedError | VaultError} It needs every node.
+ * @throws {SheetError | TooFewNodesError | TokenRejectedError | VaultError} It needs every present node.
  */
 export async function beginSheet(options: NewSheetOptions): Promise<SheetDraft> {
   const { custodians, vault, signal } = options;
@@ -50,7 +50,8 @@ export async function beginSheet(options: NewSheetOptions): Promise<SheetDraft> 
     await vault?.passes.requireRoot(key);
     const [listing, notices] = await Promise.all([askForSheets(custodians, options), readNotices(serversOf(options, { signal }))]);
     const code = SheetCode.draw(numberFor(listing, waitMs));
-    const notTelling = notices.servers.filter((server) => server.role === "custodian" && !willTell(server, change)).map(({ name }) => name);
+    const keeping = notices.servers.filter(({ role, name }) => role === "custodian" && listing.set.standingOf(name) === "present");
+    const notTelling = keeping.filter((server) => !willTell(server, change)).map(({ name }) => name);
     return new SheetDraft({ ...options, key }, { code, waitMs, notices, notTelling });
   } catch (thrown) {
     zero(key);
@@ -167,9 +168,10 @@ export class SheetDraft {
 
   /** A server that has no room for an address stays so at the next try. {@link notTelling} has warned of that. */
   async #setAddresses(options: CallOptions): Promise<void> {
-    const { addresses } = this.#options;
+    const { addresses, custodians } = this.#options;
     const { failed = [] } = addresses ? await changeAddresses(serversOf(this.#options, options), addresses) : {};
-    const missing = failed.filter(({ problem }) => problem !== "twoAddresses" && problem !== "fourAddresses");
+    const needed = failed.filter(({ name }) => custodians.custodians.standingOf(name) !== "retired");
+    const missing = needed.filter(({ problem }) => problem !== "twoAddresses" && problem !== "fourAddresses");
     if (missing.length > 0) {
       const outcomes = new Map(missing.map(({ name, outcome }) => [name, outcome]));
       throw new SheetError("notStored", outcomes, { missing: [...outcomes.keys()] });

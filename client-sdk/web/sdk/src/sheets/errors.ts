@@ -14,6 +14,7 @@ const PROBLEMS = {
   otherKey: "the sheet holds another key, so this key cannot delete it; it can be stopped",
   unknown: "the nodes have no sheet with this code",
   deleted: "the sheet was deleted",
+  wornOut: "the sheet no longer works, because too many of its custodians have closed",
   stopped: "the owner has stopped the sheet",
   notClaimed: "the sheet's wait has not begun; claim it",
   waiting: "the sheet's wait is not over",

@@ -1,8 +1,8 @@
 /** A sheet as its holder sees it (sheets.md, section 7, "The holder"). Pure. It takes a threshold's word. */
 import type { NodeId } from "../custody/set.js";
-import { type SheetReport, termsOf } from "./node-sheets.js";
+import { termsOf } from "./node-sheets.js";
 import type { SheetState } from "./results.js";
-import { type Answers, inState, nodesIn, type ShownSheet, shownIn, silentIn } from "./shown-sheets.js";
+import { type Answers, inState, marginOf, nodesIn, notStopped, type ShownSheet, shownIn, silentIn } from "./shown-sheets.js";
 
 export interface Standing {
   readonly state: SheetState;
@@ -18,13 +18,18 @@ export function heldSheet(answers: Answers): ShownSheet | undefined {
 }
 
 /** Why {@link heldSheet} finds none. */
-export function absenceOf(answers: Answers): "deleted" | "unknown" | "tooFewNodes" {
+export function absenceOf(answers: Answers): "deleted" | "wornOut" | "unknown" | "tooFewNodes" {
   const { set, nodes } = answers;
   if (nodes.filter(({ accounts }) => accounts.some(({ tombstones }) => tombstones.length > 0)).length >= set.minThreshold) {
     return "deleted";
   }
-  const showing = nodes.filter(({ accounts }) => accounts.some(({ live }) => live));
-  return showing.length + silentIn(answers).length < set.minThreshold ? "unknown" : "tooFewNodes";
+  const shown = shownIn(answers);
+  // A liar may show a false header while the nodes with the true one are silent. The holder must not throw that page away.
+  const silentCouldHoldIt = silentIn(answers).length >= set.minThreshold;
+  if (silentCouldHoldIt || shown.some((sheet) => marginOf(sheet) >= 0)) {
+    return "tooFewNodes";
+  }
+  return shown.some(({ gone }) => gone.length > 0) ? "wornOut" : "unknown";
 }
 
 export function standingOf(sheet: ShownSheet): Standing {
@@ -40,7 +45,7 @@ export function standingOf(sheet: ShownSheet): Standing {
   if (closing.length + opening.length >= threshold) {
     return { state: "waiting", untilMs: opening[threshold - closing.length - 1] };
   }
-  return { state: unstopped(sheet).length + sheet.silent.length + sheet.gone.length < threshold ? "stopped" : "idle" };
+  return { state: notStopped(sheet).length < threshold ? "stopped" : "idle" };
 }
 
 /** The nodes that get a Claim. */
@@ -55,9 +60,5 @@ export function opensByLogin({ header }: ShownSheet, isOwn: boolean): boolean {
 
 /** The nodes that would answer an Evaluate. */
 export function wouldAnswer(sheet: ShownSheet, isOwn: boolean): NodeId[] {
-  return nodesIn(opensByLogin(sheet, isOwn) ? unstopped(sheet) : inState(sheet, "open"));
-}
-
-function unstopped(sheet: ShownSheet): SheetReport[] {
-  return inState(sheet, "idle", "waiting", "open");
+  return nodesIn(opensByLogin(sheet, isOwn) ? inState(sheet, "idle", "waiting", "open") : inState(sheet, "open"));
 }

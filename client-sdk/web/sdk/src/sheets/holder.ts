@@ -13,7 +13,7 @@ import { sheetNameOf } from "../custody/protocol/set-names.js";
 import type { CustodianSet, NodeId } from "../custody/set.js";
 import { Custody } from "../generated/custodian/v1/custody_pb.js";
 import type { SecretPayload } from "../generated/custodian/v1/messages_pb.js";
-import { faulty } from "../transport/outcome.js";
+import { faulty, type NodeOutcome } from "../transport/outcome.js";
 import type { SheetCode } from "./code.js";
 import { SheetError } from "./errors.js";
 import { absenceOf, heldSheet, opensByLogin, standingOf, toClaim, wouldAnswer } from "./holder-view.js";
@@ -23,7 +23,9 @@ import { dateOf, type NodeSheets, readHeld, readStatus, type SheetHeader, termsO
 import { OpenedSheet } from "./opened-sheet.js";
 import type { SheetHolderOptions } from "./options.js";
 import type { HeldSheet } from "./results.js";
-import { type Answers, inState, type ShownSheet } from "./shown-sheets.js";
+import { type Answers, inState, marginOf, type ShownSheet, shownIn } from "./shown-sheets.js";
+
+const UNKNOWN_NODE: NodeOutcome = { condition: "outdatedSet", explanation: "the set lacks this node; the set may be out of date" };
 
 /** What one Describe at all nodes has found. */
 interface Found {
@@ -42,8 +44,8 @@ interface Found {
  * const opened = await holder.open();       // after `until`, with the same code on any device
  * ```
  *
- * Each method throws a {@link SheetError} with `unknown` or `deleted`, or a `TooFewNodesError`. Without a login, a `TokenRejectedError`
- * means that the device's clock is wrong: see `clockAheadMs` in its nodes' refusals.
+ * Each method throws a {@link SheetError} with `unknown`, `deleted` or `wornOut`, or a `TooFewNodesError`. Without a login, a
+ * `TokenRejectedError` means that the device's clock is wrong: see `clockAheadMs` in its nodes' refusals.
  */
 export class SheetHolder {
   readonly #set: CustodianSet;
@@ -159,7 +161,9 @@ export class SheetHolder {
       const absence = absenceOf(answers());
       const showing = answers().nodes.filter(({ accounts }) => accounts.some(({ live }) => live)).length;
       const needed = Math.max(this.#set.minThreshold, showing + 1);
-      throw absence === "tooFewNodes" ? shortage(needed, showing, operation.outcomes) : new SheetError(absence, operation.outcomes);
+      const strangers = shownIn(answers()).flatMap(({ unknown }) => unknown.map((node) => [node, UNKNOWN_NODE] as const));
+      const outcomes = new Map([...operation.outcomes, ...strangers]);
+      throw absence === "tooFewNodes" ? shortage(needed, showing, outcomes) : new SheetError(absence, outcomes);
     }
     // A sheet has no attempts, so the app's store of them stays as it is.
     const login = this.#login?.begin({ progress, signal }).in(this.#set.id, { attemptStore: new MemoryAttemptStore() });
@@ -225,9 +229,10 @@ async function claimAt(node: NodeId, { operation, sheet }: Found): Promise<Parti
 }
 
 /** The owner may have stopped or deleted the sheet between Describe and Evaluate. */
-function endOf({ participants, threshold }: SheetHeader, { outcomes }: Operation): SheetError | undefined {
+function endOf({ participants, threshold }: SheetHeader, { outcomes, set }: Operation): SheetError | undefined {
+  const reachable = participants.filter(({ nodeId }) => set.standingOf(nodeId) !== "gone");
   const isEndedBy = (reason: string): boolean =>
-    participants.filter(({ nodeId }) => outcomes.get(nodeId)?.refusal?.reason !== reason).length < threshold;
+    reachable.filter(({ nodeId }) => outcomes.get(nodeId)?.refusal?.reason !== reason).length < threshold;
   const problem = isEndedBy("RECORD_DESTROYED") ? "deleted" : isEndedBy("WRONG_STATE") ? "stopped" : undefined;
   return problem && new SheetError(problem, outcomes);
 }
@@ -246,7 +251,8 @@ function heldOf({ operation, sheet, own }: Found): HeldSheet {
     isOwn: own !== undefined,
     canOpen: wouldAnswer(sheet, own !== undefined).length >= sheet.header.threshold,
     unclaimed: toClaim(sheet),
-    silent: [...sheet.silent, ...sheet.gone].sort(),
+    silent: [...sheet.silent, ...sheet.unknown].sort(),
+    margin: marginOf(sheet),
     nodes: operation.outcomes,
   };
 }

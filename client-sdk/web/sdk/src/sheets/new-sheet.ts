@@ -20,7 +20,7 @@ import { recoveryKeyOf } from "./recovery-key.js";
 import type { SheetKind } from "./results.js";
 import { type ShownSheet, silentIn } from "./shown-sheets.js";
 
-/** Throws unless every node that takes new records has answered, and knows sheets. A retired node may be gone for good. */
+/** Throws unless every node that takes new records has answered, and knows sheets. A retired node gets no new sheet. */
 export function requireAllNodes(listing: Listing): void {
   const ids = listing.set.participants.map(({ id }) => id);
   const silent = silentIn(listing).filter((node) => ids.includes(node));
@@ -75,7 +75,7 @@ export class NewSheet {
     await this.#deposit(operationFor(listing, number), lacking);
     const idle = { number, header, state: "idle", claimedMs: 0, untilMs: 0, byTokenMs: 0, byLoginMs: 0 } as const;
     const reports: SheetReport[] = [...shown, ...lacking.map((node) => ({ ...idle, node }))];
-    return { number, header, reports, lacking: [], silent: [], gone: [] };
+    return { number, header, reports, lacking: [], silent: [], unknown: [], gone: [] };
   }
 
   dispose(): void {

@@ -3,7 +3,7 @@ import { equalBytes, toHex } from "../base/bytes.js";
 import { dateOf, type SheetReport, termsOf, type Tombstone } from "./node-sheets.js";
 import { holdsKey } from "./recovery-key.js";
 import type { OwnSheet, SheetState } from "./results.js";
-import { type Answers, inState, nodesIn, type ShownSheet, shownIn } from "./shown-sheets.js";
+import { type Answers, inState, marginOf, nodesIn, notStopped, type ShownSheet, shownIn } from "./shown-sheets.js";
 
 const NUMBERS = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
@@ -21,7 +21,8 @@ export function ownSheets(answers: Answers, key?: Uint8Array): OwnSheet[] {
         key,
       ),
     );
-  return [...shown.map((sheet) => ownSheet(sheet, answers, key)), ...deleted].sort(
+  const live = shown.map((sheet) => ownSheet(sheet, answers, key));
+  return [...live.map((sheet) => ({ ...sheet, successor: successorOf(sheet, live) })), ...deleted].sort(
     (one, other) => one.number - other.number || other.nodes.length - one.nodes.length || one.id.localeCompare(other.id),
   );
 }
@@ -43,14 +44,15 @@ export function ownSheet(sheet: ShownSheet, answers: Answers, key?: Uint8Array):
     holdsKey: key && holdsKey(header, key),
     stoppedAt: nodesIn(stopped),
     disagreeing: [...nodesIn(unstopped), ...lacking].sort(),
-    canBeHeld: canBeHeld(sheet),
+    notStoppedAt: notStopped(sheet),
+    isStoppedInEffect: stopped.length > 0 && notStopped(sheet).length < header.threshold,
+    margin: marginOf(sheet),
+    canBeHeld: marginOf(sheet) >= 0,
     shouldBeReplaced: shouldBeReplaced(sheet, answers),
+    successor: undefined,
+    unknownNodes: sheet.unknown,
     nodes: nodesIn(reports),
   };
-}
-
-export function canBeHeld({ header, reports, silent }: ShownSheet): boolean {
-  return reports.length + silent.length >= header.threshold;
 }
 
 /** The lowest number at which no node shows a live record. */
@@ -61,13 +63,22 @@ export function freeNumber({ nodes }: Answers): number | undefined {
 
 function stateOf(sheet: ShownSheet): SheetState {
   const claimed = (["open", "waiting"] as const).find((state) => inState(sheet, state).length > 0);
-  return claimed ?? (inState(sheet, "idle").length + sheet.silent.length === 0 ? "stopped" : "idle");
+  return claimed ?? (notStopped(sheet).length === 0 ? "stopped" : "idle");
 }
 
-/** A retired node counts as one that has left. */
-function shouldBeReplaced({ header, lacking }: ShownSheet, { set }: Answers): boolean {
-  const staying = header.participants.filter(({ nodeId }) => set.participants.some(({ id }) => id === nodeId) && !lacking.includes(nodeId));
-  return staying.length < header.participants.length && staying.length <= header.threshold + 1;
+/** An unknown participant is no reason. A device with an old set file would replace a good sheet with a worse one. */
+function shouldBeReplaced(sheet: ShownSheet, { set }: Answers): boolean {
+  const hasLeaver = sheet.header.participants.some(({ nodeId }) => ["retired", "gone"].includes(set.standingOf(nodeId)));
+  return hasLeaver || (sheet.lacking.length > 0 && marginOf(sheet) <= 1);
+}
+
+function successorOf(worn: OwnSheet, all: readonly OwnSheet[]): number | undefined {
+  const sound = all.filter((one) => one.holdsKey && one.state === "idle" && !one.shouldBeReplaced && one.unknownNodes.length === 0);
+  const madeAt = ({ created }: OwnSheet): number => created?.getTime() ?? 0;
+  const [newest] = sound
+    .filter((one) => one.kind === worn.kind && madeAt(one) > madeAt(worn))
+    .sort((one, other) => madeAt(other) - madeAt(one));
+  return worn.holdsKey && worn.shouldBeReplaced ? newest?.number : undefined;
 }
 
 function deletedSheet(first: Tombstone, tombstones: readonly Tombstone[], key: Uint8Array | undefined): OwnSheet {
@@ -80,7 +91,8 @@ function deletedSheet(first: Tombstone, tombstones: readonly Tombstone[], key: U
       holdsKey: key && holdsKey(first, key),
     },
     ...{ kind: undefined, waitMs: undefined, created: undefined, claimed: undefined, until: undefined },
-    ...{ stoppedAt: [], disagreeing: [], canBeHeld: false, shouldBeReplaced: false, nodes: [] },
+    ...{ stoppedAt: [], notStoppedAt: [], isStoppedInEffect: false, disagreeing: [], unknownNodes: [], nodes: [] },
+    ...{ margin: undefined, canBeHeld: false, shouldBeReplaced: false, successor: undefined },
   };
 }
 

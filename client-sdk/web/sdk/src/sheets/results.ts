@@ -29,12 +29,25 @@ export interface OwnSheet {
   readonly holdsKey: boolean | undefined;
   /** The nodes that show it stopped. While a node is silent, the state is still `idle`. */
   readonly stoppedAt: readonly NodeId[];
+  /** Its nodes that may still give their share: those that show it otherwise, and silent and unknown ones. */
+  readonly notStoppedAt: readonly NodeId[];
+  /** Whether so many nodes have stopped it that it opens only if one of them cheats. */
+  readonly isStoppedInEffect: boolean;
   /** Nodes that lack it, or that have not stopped it although others have. Another stop, resume or deletion mends that. */
   readonly disagreeing: readonly NodeId[];
-  /** False if too few nodes have it. Its page does not work. */
+  /** How many more custodians it can lose. Silent and unknown ones count as having it. Undefined if it is deleted. */
+  readonly margin: number | undefined;
+  /** False if its margin is below 0. Its page does not work. */
   readonly canBeHeld: boolean;
-  /** It has lost a node, and has at most one to spare. Ask the user to make a new one. */
+  /** One of its nodes is retired or gone. Or one lacks it, and its margin is at most 1. Offer a new sheet of its kind and wait. */
   readonly shouldBeReplaced: boolean;
+  /**
+   * If it should be replaced: the number of the newest later sheet of its key and kind that is in order. That sheet may be for somebody
+   * else, so delete this one only when the user says so.
+   */
+  readonly successor: number | undefined;
+  /** Its nodes that the set file does not name. The file may be older than the sheet. */
+  readonly unknownNodes: readonly NodeId[];
   /** The nodes that show it. */
   readonly nodes: readonly NodeId[];
 }
@@ -66,6 +79,8 @@ export interface SheetChange {
   readonly isComplete: boolean;
   /** Nodes that may not have done it. */
   readonly missing: readonly NodeId[];
+  /** Whether enough nodes have done it. A stopped or deleted sheet then opens only if a custodian cheats, and a resumed one works. */
+  readonly isInEffect: boolean;
   /** The wait that a node named. It resumes a sheet only once a day. */
   readonly retryAfterMs: number | undefined;
   readonly nodes: NodeOutcomes;
@@ -92,7 +107,9 @@ export interface HeldSheet {
   readonly canOpen: boolean;
   /** Nodes at which no wait runs. Another claim starts it there. */
   readonly unclaimed: readonly NodeId[];
-  /** The sheet's nodes that gave no usable answer. */
+  /** The sheet's nodes that gave no usable answer, or that the set file does not name. Gone ones are left out. */
   readonly silent: readonly NodeId[];
+  /** How many more custodians it can lose. The silent ones count as having it. */
+  readonly margin: number;
   readonly nodes: NodeOutcomes;
 }

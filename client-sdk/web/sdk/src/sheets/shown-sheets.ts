@@ -19,7 +19,9 @@ export interface ShownSheet {
   readonly lacking: readonly NodeId[];
   /** Participants in the set file that gave no usable answer. */
   readonly silent: readonly NodeId[];
-  /** Participants that the set file does not name. */
+  /** Participants that the set file does not name. It may be older than the sheet, so they may hold it. */
+  readonly unknown: readonly NodeId[];
+  /** Participants that have closed for good. They hold nothing that anybody can reach. */
   readonly gone: readonly NodeId[];
 }
 
@@ -27,9 +29,14 @@ export function silentIn({ set, nodes }: Answers): NodeId[] {
   return set.nodes.map(({ id }) => id).filter((id) => !nodes.some(({ node }) => node === id));
 }
 
-/** These participants have left the set, or the set file is older than the sheet. */
-export function unknownIn(header: SheetHeader, set: CustodianSet): NodeId[] {
-  return nodesOf(header).filter((id) => !set.nodes.some((node) => node.id === id));
+/** How many more participants the sheet can lose. Below 0, it no longer works. */
+export function marginOf({ header, reports, silent, unknown }: ShownSheet): number {
+  return reports.length + silent.length + unknown.length - header.threshold;
+}
+
+/** The participants that may still give their share. */
+export function notStopped(sheet: ShownSheet): NodeId[] {
+  return [...nodesIn(inState(sheet, "idle", "waiting", "open")), ...sheet.silent, ...sheet.unknown].sort();
 }
 
 /** A liar can show another header under a real record_id. So the header's bytes tell sheets apart. */
@@ -41,8 +48,9 @@ export function shownIn(answers: Answers): ShownSheet[] {
     const reports = all.filter((report) => hashOf(report) === hash);
     const others = nodesOf(header).filter((id) => !reports.some(({ node }) => node === id));
     const silent = others.filter((id) => silentNodes.includes(id));
-    const gone = unknownIn(header, answers.set);
-    return { number, header, reports, silent, gone, lacking: others.filter((id) => !silent.includes(id) && !gone.includes(id)) };
+    const lacking = others.filter((id) => answers.nodes.some(({ node }) => node === id));
+    const standing = (wanted: "unknown" | "gone"): NodeId[] => others.filter((id) => answers.set.standingOf(id) === wanted);
+    return { number, header, reports, silent, lacking, unknown: standing("unknown"), gone: standing("gone") };
   });
 }
 

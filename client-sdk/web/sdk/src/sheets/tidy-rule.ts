@@ -4,9 +4,8 @@ import { toHex } from "../base/bytes.js";
 import { sheetNameOf, sheetNumberOf } from "../custody/protocol/set-names.js";
 import type { SheetPass } from "../vault/slots/passes.js";
 import type { SheetHeader } from "./node-sheets.js";
-import { canBeHeld } from "./owner-view.js";
 import { holdsKey } from "./recovery-key.js";
-import { type Answers, inState, type ShownSheet, shownIn, silentIn, unknownIn } from "./shown-sheets.js";
+import { type Answers, inState, marginOf, type ShownSheet, shownIn, silentIn } from "./shown-sheets.js";
 
 /** Another device may still be making a younger sheet. */
 const UNFINISHED_AFTER_MS = 15 * 60 * 1000;
@@ -32,7 +31,7 @@ export function deservesPass(sheet: ShownSheet, { set }: Answers, key: Uint8Arra
   return showing >= Math.max(sheet.header.threshold, set.threshold) && holdsKey(sheet.header, key);
 }
 
-/** Whether the pass belongs to a sheet of this set that is stopped or gone. */
+/** Whether the pass belongs to a sheet of this set that is stopped or deleted. */
 export function isVoid(pass: Pick<SheetPass, "set" | "record">, answers: Answers): boolean {
   const { set, nodes } = answers;
   const [number = 0, id] = [sheetNumberOf(pass.set), toHex(fromBase64Url(pass.record))];
@@ -40,27 +39,31 @@ export function isVoid(pass: Pick<SheetPass, "set" | "record">, answers: Answers
     return false;
   }
   const accounts = nodes.flatMap((node) => node.accounts.filter((account) => account.number === number));
-  const reports = accounts.flatMap(({ live }) => (live?.header.id === id ? live : []));
-  const hasTombstone = accounts.some(({ tombstones }) => tombstones.some(({ recordId }) => toHex(recordId) === id));
-  if (reports.length === 0 && !hasTombstone) {
-    // A sheet of which no node has heard may be at nodes that only a newer set file names.
+  const knowing = accounts.filter(({ live, tombstones }) => live?.header.id === id || tombstones.some((one) => toHex(one.recordId) === id));
+  if (knowing.length < set.minThreshold) {
+    // These few may lie, while the sheet works at nodes that only a newer set file names.
+    return false;
+  }
+  const shown = shownIn(answers).filter((sheet) => sheet.number === number && sheet.header.id === id);
+  if (shown.some(({ unknown }) => unknown.length > 0)) {
     return false;
   }
   // A later version may have made a header that this one refuses. A node need not give the record_id beside it.
   const refused = accounts.filter(({ unread }) => unread === id || unread === "");
-  const working = reports.filter(({ state }) => state !== "stopped").length + refused.length;
-  const unheard = silentIn(answers).length + Math.max(0, ...reports.map(({ header }) => unknownIn(header, set).length));
-  const threshold = reports.length > 0 ? Math.min(...reports.map(({ header }) => header.threshold)) : set.minThreshold;
+  const working = shown.flatMap((sheet) => inState(sheet, "idle", "waiting", "open")).length + refused.length;
+  // A node may have been called gone by mistake.
+  const unheard = silentIn(answers).length + Math.max(0, ...shown.map(({ gone }) => gone.length));
+  const threshold = shown.length > 0 ? Math.min(...shown.map(({ header }) => header.threshold)) : set.minThreshold;
   const isVouchedFor = nodes.length - working >= set.threshold;
   return isVouchedFor && working + unheard < threshold;
 }
 
 /**
- * What is left of sheets that hold this key, and that nobody can open. If a sheet names an unknown node, this device's set file may be the
- * older one, and the sheet may work.
+ * What is left of sheets that hold this key, and that nobody can open, even if their gone nodes come back. If a sheet names an unknown
+ * node, this device's set file may be the older one, and the sheet may work.
  */
 export function unfinishedSheets(answers: Answers, key: Uint8Array, nowMs: number): ShownSheet[] {
   return shownIn(answers)
-    .filter((sheet) => !canBeHeld(sheet) && sheet.gone.length === 0)
+    .filter((sheet) => marginOf(sheet) + sheet.gone.length < 0 && sheet.unknown.length === 0)
     .filter(({ header }) => nowMs - Number(header.createdUnixMs) > UNFINISHED_AFTER_MS && holdsKey(header, key));
 }

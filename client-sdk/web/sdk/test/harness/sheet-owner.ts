@@ -24,6 +24,13 @@ export const SHORT = { waitMs: 1000 };
 
 export type PrintedSheet = OwnSheet & { code: string };
 
+/** A later set file: the last two of the five nodes have left. A gone one gets an address under `.invalid`. */
+export function setWithLeavers(how: "retired" | "gone" | "unknown"): object {
+  const [staying, leaving] = [realm.set.nodes.slice(0, 3), how === "unknown" ? [] : realm.set.nodes.slice(3)];
+  const left = leaving.map((node) => ({ ...node, retired: true, ...(how === "gone" && { address: `https://${node.node_id}.invalid` }) }));
+  return { ...realm.set, nodes: [...staying, ...left] };
+}
+
 export class SheetOwner {
   readonly user = new User();
   readonly line = new Line();

@@ -1,11 +1,11 @@
 /** The scenarios are those of the C# SDK. */
 import { expect, test } from "vitest";
 import { FieldError, mainAccountOf, parseAddress } from "../../src/custody/index.js";
-import { checkChange, nextAddresses } from "../../src/notices/rule.js";
+import { checkChange, nextAddresses, questionOf } from "../../src/notices/rule.js";
 import { Draws } from "../harness/draws.js";
 import { readJson } from "../harness/repository.js";
 
-const { addresses, accounts, changes } = readJson("tests/Custodian.Client.Tests/vectors/notices-v1.json");
+const { addresses, accounts, changes, questions } = readJson("tests/Custodian.Client.Tests/vectors/notices-v1.json");
 
 function formOf(typed: string): string | null {
   try {
@@ -38,4 +38,15 @@ test("MainAccountOf_EachScenario_GivesTheIdOfTheWebhook", () => {
 
 test.each<any>(changes)("NextAddresses_Scenario_AreAsInCSharp: $name", ({ present, add, remove, removeOthers, next }) => {
   expect(nextAddresses(present, checkChange({ add, remove, removeOthers })) ?? null).toEqual(next);
+});
+
+test.each<any>(questions)("Question_SharedScenario_NamesCustodiansAndAgreedAddresses: $name", ({ shown, keeping, expect: expected }) => {
+  const servers = shown.split(" ").map((word: string, at: number) => ({
+    ...{ name: "abcdev"[at], role: at < 5 ? "custodian" : "vault", sendsMail: word !== "-" },
+    addresses: [...word.replace(/[.-]/, "")].map((letter) => ({ address: letter.toLowerCase(), isRemoved: letter < "a" })),
+  }));
+
+  const question = questionOf(servers, [...keeping]);
+
+  expect(question ? { addresses: question.addresses.join(""), nodes: question.nodes.join("") } : null).toEqual(expected);
 });

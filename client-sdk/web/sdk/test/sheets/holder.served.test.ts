@@ -108,7 +108,9 @@ test("Holder_AfterTwoNodesHaveLeftTheSetFile_OpensWithTheRest", async () => {
 
   expect(await holder.check()).toMatchObject({ canOpen: true, silent: ["node-4", "node-5"] });
   expect((await holder.open()).key).toEqual(owner.key);
-  expect((await tidySheets({ ...owner, custodians })).sheets).toMatchObject([{ canBeHeld: true, shouldBeReplaced: true }]);
+  expect((await tidySheets({ ...owner, custodians })).sheets).toMatchObject([
+    { canBeHeld: true, shouldBeReplaced: false, unknownNodes: ALL.slice(3) },
+  ]);
   expect([...asked].sort()).toEqual(ALL.slice(0, 3));
 });
 

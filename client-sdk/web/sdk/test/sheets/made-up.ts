@@ -20,9 +20,10 @@ export const OWNER = { issuer: "https://login.example", subject: "anna" };
 export const keyOf = (name: string) => sha256(bytesOf(`key ${name}`));
 export const claimKeyOf = (code: string) => new SigningKey(sha256(bytesOf(`code ${code}`))).publicKey;
 
-export function setOf({ nodes, threshold, min_threshold, retired }: any): CustodianSet {
+export function setOf({ nodes, threshold, min_threshold, retired, gone = "" }: any): CustodianSet {
   const all = [...nodes].map((id) => ({ id, region: id, operator: id, address: `https://${id}.example`, retired: retired.includes(id) }));
-  return new CustodianSet("set", threshold, min_threshold, all);
+  const closed = [...gone].map((id) => ({ id, region: id, operator: id, address: `https://${id}.invalid`, retired: true }));
+  return new CustodianSet("set", threshold, min_threshold, all, closed);
 }
 
 export function headerOf({ number, record, threshold, participants, kind, key, code, memory_kib, created }: any): SheetHeader {

@@ -5,7 +5,7 @@ import { SheetsResponseSchema } from "../../src/generated/custodian/v1/messages_
 import { absenceOf, heldSheet, standingOf, toClaim, wouldAnswer } from "../../src/sheets/holder-view.js";
 import { readSheets, type SheetHeader } from "../../src/sheets/node-sheets.js";
 import { freeNumber, ownSheets } from "../../src/sheets/owner-view.js";
-import { nodesIn, shownIn } from "../../src/sheets/shown-sheets.js";
+import { marginOf, nodesIn, shownIn } from "../../src/sheets/shown-sheets.js";
 import { deservesPass, isVoid, missingPasses, passOf, unfinishedSheets } from "../../src/sheets/tidy-rule.js";
 import { Draws } from "../harness/draws.js";
 import { readJson } from "../harness/repository.js";
@@ -34,6 +34,7 @@ test.each<any>(rules.owner)("Owner_SharedScenario_SeesItsSheets: $name", ({ set 
       },
       ...{ missing: live?.lacking.join("") ?? "", silent: live?.silent.join("") ?? "", disagree: sheet.disagreeing.length > 0 },
       ...{ cannot_be_held: !!live && !sheet.canBeHeld, should_be_replaced: sheet.shouldBeReplaced },
+      ...{ margin: sheet.margin ?? null, stopped_in_effect: sheet.isStoppedInEffect, successor: sheet.successor ?? null },
       ...{ deserves_pass: !!live && deservesPass(live, answers, KEY), unfinished: unfinished.includes(sheet.nodes.join()) },
     };
   });
@@ -52,12 +53,12 @@ test.each<any>(rules.holder)("Holder_SharedScenario_SeesItsState: $name", ({ set
   const sheet = heldSheet(answers);
 
   if (!sheet) {
-    expect({ absent: absenceOf(answers).replace("tooFewNodes", "too_few_nodes") }).toEqual(expected);
+    expect({ absent: absenceOf(answers).replace(/[A-Z]/g, (capital) => `_${capital.toLowerCase()}`) }).toEqual(expected);
     return;
   }
   const [{ state, untilMs }, willing] = [standingOf(sheet), wouldAnswer(sheet, login === "owner")];
   const evaluates = willing.length >= sheet.header.threshold ? willing.join("") : "";
-  expect({ state, until: untilMs, claims: toClaim(sheet).join(""), evaluates }).toEqual(expected);
+  expect({ state, until: untilMs, claims: toClaim(sheet).join(""), evaluates, margin: marginOf(sheet) }).toEqual(expected);
 });
 
 test.each<any>(passes.scenarios)("Passes_SharedScenario_AreAddedAndRemovedSo: $name", ({ shown, holds_key, pass, expect: expected }) => {
@@ -72,8 +73,9 @@ test.each<any>(passes.scenarios)("Passes_SharedScenario_AreAddedAndRemovedSo: $n
     ".": [],
     "?": null,
   };
-  const atNodes = Object.fromEntries([...nodes].map((node, at) => [node, reports[shown[at]]]));
-  const answers = ownerAnswers(setOf({ ...passes, nodes, retired: "" }), atNodes, { S });
+  const asked = [...nodes].flatMap((node, at) => ("gu".includes(shown[at]) ? [] : [[node, reports[shown[at]]]]));
+  const set = setOf({ ...passes, nodes: asked.map(([node]) => node), retired: "", gone: [...nodes].filter((_, at) => shown[at] === "g") });
+  const answers = ownerAnswers(set, Object.fromEntries(asked), { S });
   const own = passOf(S);
   const held = { own: [own], other_key: [{ ...own, key: "other" }], other_set: [{ ...own, set: "other.sheet-1" }] }[pass as string] ?? [];
 
