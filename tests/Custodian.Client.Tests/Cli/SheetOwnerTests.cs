@@ -46,13 +46,38 @@ public sealed class SheetOwnerTests : DeviceWithSheetsTests
         await MakeAsync();
         Nodes[3].Script.Refuse(RefusedCall.Because(RefusalReason.InvalidRequest), "Stop");
 
-        AssertSays(ExitCode.TooFewNodes, $"is not stopped at {Nodes[3].Id}\n", await Device.ScriptAsync("", "sheet", "stop", "1"));
+        var partly = await Device.ScriptAsync("", "sheet", "stop", "1");
+        AssertSays(ExitCode.TooFewNodes, $"is stopped, unless a custodian cheats: it is not stopped at {Nodes[3].Id}\n", partly);
         AssertSays(ExitCode.Done, "stopped only at", await Device.ScriptAsync("", "sheet", "list"));
         Nodes.Heal();
 
         AssertSays(ExitCode.Done, "is stopped at all custodians", await Device.ScriptAsync("", "sheet", "stop", "1"));
         AssertSays(ExitCode.NoRecord, "you have no recovery sheet 2", await Device.ScriptAsync("", "sheet", "stop", "2"));
         AssertSays(ExitCode.Usage, "NUMBER must be 1 to 9", await Device.ScriptAsync("", "sheet", "stop", "10"));
+    }
+
+    [Fact]
+    [Trait("Effort", "All")]
+    public async Task MakeLike_ARetiredCustodianIsDead_KeepsKindAndWaitAndTheFormerSheetUntilItIsDeleted()
+    {
+        await BeginAsync();
+        string page = await MakeAsync("--trusted", "--wait", "14d");
+        AssertSays(ExitCode.Done, "it can lose 2 more custodians", await HolderAsync(page, "check"));
+        string file = Device.Custodians.Folder["set.json"];
+        var set = System.Text.Json.Nodes.JsonNode.Parse(await File.ReadAllTextAsync(file))!;
+        set["nodes"]![4]!["retired"] = true;
+        await File.WriteAllTextAsync(file, set.ToJsonString());
+        await Device.DoAsync("", "setup", file, "--fingerprint", CustodianSet.Fingerprint(CustodianSet.Load(file), null));
+        Nodes[4].Script.Refuse(RefusedCall.Because(RefusalReason.InvalidRequest), "Sheets", "Delete", "GetNotices");
+        AssertSays(ExitCode.Done, "custody sheet make sheet.html --like 1", await Device.ScriptAsync("", "sheet", "list"));
+
+        var made = Json(await Device.ScriptAsync("", "sheet", "make", PageFile, "--force", "--like", "1", "--json"));
+
+        Assert.Equal((2, "trusted", 14 * 86_400), ((int)made["number"]!, (string?)made["kind"], (int)made["wait_seconds"]!));
+        AssertSays(ExitCode.Done, "sheet 2 is newer", await Device.ScriptAsync("", "sheet", "list"));
+        AssertSays(ExitCode.Done, "it works", await HolderAsync(page, "check"));
+        AssertSays(ExitCode.Done, $"but {Nodes[4].Id}, which is enough", await Device.ScriptAsync("", "sheet", "delete", "1", "--yes"));
+        AssertSays(ExitCode.NoRecord, "this sheet was deleted", await HolderAsync(page, "check"));
     }
 
     [Fact]

@@ -112,7 +112,7 @@ internal static class SheetChangeCommand
     }
 
     /// <summary>Custodians that disagree can show several sheets under one number.</summary>
-    private static async Task<SheetSummary[]> FindAsync(KeyCommandContext call, int number, CancellationToken cancellation)
+    internal static async Task<SheetSummary[]> FindAsync(KeyCommandContext call, int number, CancellationToken cancellation)
     {
         using IDisposable wait = call.Reporter.Wait("your custodians");
         SheetOverview overview = await call.Client.SheetsAsync(default, cancellation);
@@ -164,15 +164,24 @@ internal static class SheetChangeCommand
             Array.ForEach(sheets, sheet => SheetWarnings.OfOpening(call.Reporter, sheet));
         }
 
-        if (changes.FirstOrDefault(change => !change.AtNodes.IsComplete)?.AtNodes is { } failed)
+        // A custodian that has left may never answer. Only a stop goes on asking it.
+        IEnumerable<NodeId> present = call.Client.Custodians.Participants.Select(node => node.Id);
+        SheetChange[] partial = [.. changes.Select(change => change.AtNodes).Where(change => !change.IsComplete)];
+        if (
+            partial.FirstOrDefault(change => done == Stopped || !change.IsInEffect || change.Missing.Intersect(present).Any()) is { } failed
+        )
         {
             throw SheetFailures.Incomplete(failed, done);
         }
 
+        string rest = partial is []
+            ? ""
+            : $" but {NodeReport.Join(partial.SelectMany(change => change.Missing).Distinct())}, which is enough";
+
         SheetTidying.WarnOfVault(call.Reporter, changes.Select(change => change.VaultError).FirstOrDefault(error => error is not null));
         call.Reporter.Result(
             new JsonObject { ["number"] = number, [done] = true },
-            $"recovery sheet {number} is {done} at all custodians\n"
+            $"recovery sheet {number} is {done} at all custodians{rest}\n"
         );
     }
 }

@@ -28,7 +28,8 @@ internal static class SheetHolderCommand
                     SheetStanding sheet = await CheckAsync(call, cancellation);
                     reporter.Result(
                         new JsonObject(Members(sheet)),
-                        $"recovery sheet {sheet.Number}, {SheetReport.Kind(sheet.Kind)}, made on {Wording.Time(sheet.Created)}\n{State(sheet)}\n"
+                        $"recovery sheet {sheet.Number}, {SheetReport.Kind(sheet.Kind)}, made on {Wording.Time(sheet.Created)}\n"
+                            + $"{State(sheet)}\n{Margin(sheet)}\n"
                     );
                 },
                 cancellation
@@ -116,6 +117,10 @@ internal static class SheetHolderCommand
             _ => $"it works; it opens {Wording.Duration(sheet.Wait)} after custody sheet claim FOLDER",
         };
 
+    private static string Margin(SheetStanding sheet) =>
+        SheetReport.Margin(sheet.Margin)
+        + (sheet.Silent.IsEmpty ? "" : $"; that includes {NodeReport.Join(sheet.Silent)}, which did not answer");
+
     private static KeyValuePair<string, JsonNode?>[] Members(SheetStanding sheet) =>
         [
             new("number", sheet.Number),
@@ -127,6 +132,8 @@ internal static class SheetHolderCommand
             new("closes", SheetReport.Iso(sheet.Closes)),
             new("own", sheet.IsOwn),
             new("can_open", sheet.CanOpen),
+            new("margin", sheet.Margin),
+            new("silent", RecordReport.Names(sheet.Silent)),
             new("unclaimed_at", RecordReport.Names(sheet.Unclaimed)),
         ];
 }

@@ -13,7 +13,7 @@ internal static class SheetMakeCommand
         for somebody you trust always waits. You can have nine sheets.
 
         Print the page, and type the last group of its code from the paper. Only then is the sheet stored, and the file is removed. A script
-        is asked nothing: it must print and delete the file itself. All custodians must answer.
+        is asked nothing: it must print and delete the file itself. All present custodians must answer.
 
         If this device has no file with your key, custody asks for your secret.
         """;
@@ -23,7 +23,14 @@ internal static class SheetMakeCommand
         Argument<string> output = FileArgument.Argument<string>("FILE", "where the page is written, such as sheet.html");
         Option<bool> trusted = new("--trusted") { Description = "the sheet is for somebody you trust, and not for your own drawer" };
         Option<bool> force = new("--force") { Description = "replace a file that is there" };
-        DocumentedCommand command = new("make", "make a sheet to print", Details) { output, trusted, force };
+        Option<string> like = new("--like")
+        {
+            Description = "the successor of this sheet, with its kind and wait; that sheet works until you delete it",
+            HelpName = "NUMBER",
+        };
+        DocumentedCommand command = new("make", "make a sheet to print", Details) { output, trusted, like, force };
+        command.RefuseIf(result => result.GetValue(like) is not (null or [>= '1' and <= '9']), "--like must be 1 to 9");
+        command.RefuseIf(result => result.GetValue(like) is not null && result.GetValue(trusted), "use only one of --like, --trusted");
         SheetMaking making = new(command);
         KeyCommandRunner.Attach(
             command,
@@ -38,8 +45,15 @@ internal static class SheetMakeCommand
                 using PrivateFile file = PrivateFile.Claim(path, call.Parsed.GetValue(force));
                 KitContent content = await ContentAsync(call, making.Owner, cancellation);
                 var today = DateOnly.FromDateTime(environment.Time.GetLocalNow().DateTime);
-                SheetKind kind = call.Parsed.GetValue(trusted) ? SheetKind.Trusted : SheetKind.Drawer;
-                await making.RunAsync(call, kind, file, sheet => SheetPage.Html(sheet, content, today), cancellation);
+                SheetSummary? former = call.Parsed.GetValue(like) is [char digit]
+                    ? (await SheetChangeCommand.FindAsync(call, digit - '0', cancellation))[0]
+                    : null;
+                SheetKind kind = former?.Kind ?? (call.Parsed.GetValue(trusted) ? SheetKind.Trusted : SheetKind.Drawer);
+                await making.RunAsync(call, kind, former?.Wait, file, sheet => SheetPage.Html(sheet, content, today), cancellation);
+                if (former is not null)
+                {
+                    call.Reporter.Step($"once the new page has replaced the former one, run custody sheet delete {former.Number}");
+                }
             }
         );
         return command;

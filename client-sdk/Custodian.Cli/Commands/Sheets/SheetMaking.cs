@@ -76,10 +76,12 @@ internal sealed class SheetMaking
     /// <summary>Makes the sheet, and reports it. Afterwards the file is there only if a script has made a sheet.</summary>
     /// <param name="file">The place of the page.</param>
     /// <param name="page">Gives the page's HTML.</param>
+    /// <param name="wait">The wait, unless <c>--wait</c> names one; null for the usual one.</param>
     /// <remarks>A crash after the file is written leaves a page whose code may not work. <c>custody sheet list</c> shows whether it does.</remarks>
     internal async Task RunAsync(
         KeyCommandContext call,
         SheetKind kind,
+        TimeSpan? wait,
         PrivateFile file,
         Func<PrintedSheet, string> page,
         CancellationToken cancellation
@@ -87,7 +89,7 @@ internal sealed class SheetMaking
     {
         await using VaultOfKey? vault = Owner.FindVault(call);
         using SecretBytes key = await Owner.RequireKeyAsync(call, cancellation);
-        await using UserSheetDraft draft = await BeginAsync(call, SheetOwner.Servers(call, vault), key, kind, cancellation);
+        await using UserSheetDraft draft = await BeginAsync(call, SheetOwner.Servers(call, vault), key, kind, wait, cancellation);
         key.Dispose();
         SheetDialogue dialogue = new(call, draft);
         await dialogue.WarnOfSilenceAsync(cancellation);
@@ -115,13 +117,14 @@ internal sealed class SheetMaking
         UserServers servers,
         SecretBytes key,
         SheetKind kind,
+        TimeSpan? usualWait,
         CancellationToken cancellation
     )
     {
         SheetOptions options = new()
         {
             Kind = kind,
-            Wait = call.Parsed.GetValue(_wait),
+            Wait = call.Parsed.GetValue(_wait) ?? usualWait,
             KeyIsRandom = call.Parsed.GetValue(_randomKey),
         };
         RequireRandom(key, options.KeyIsRandom);

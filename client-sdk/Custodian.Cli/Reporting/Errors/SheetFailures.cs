@@ -14,9 +14,15 @@ internal static class SheetFailures
                 ExitCode.NoRecord,
                 "no_sheet",
                 "these custodians know no sheet with this code",
-                "check that the address is the one on the sheet; the sheet may also be unfinished, or deleted long ago"
+                "check that the address is the one on the sheet; the sheet may also be unfinished or deleted long ago, or its custodians have closed"
             ),
             SheetDeletedException => (ExitCode.NoRecord, "sheet_deleted", "this sheet was deleted", $"{AskOwner} for a new one"),
+            SheetWornOutException => (
+                ExitCode.NoRecord,
+                "sheet_worn_out",
+                "this sheet no longer works: too many of its custodians have closed",
+                "look for a newer sheet; keep this one, and ask the makers of the app whether a custodian can come back"
+            ),
             SheetStoppedException => (ExitCode.Conflict, "sheet_stopped", "the owner has stopped this sheet", $"{AskOwner} to resume it"),
             SheetNotClaimedException or SheetWaitingException => (
                 ExitCode.Locked,
@@ -70,14 +76,20 @@ internal static class SheetFailures
     /// <param name="done">The sheet's state after the change, such as "stopped".</param>
     internal static CommandFailedException Incomplete(SheetChange change, string done)
     {
-        string message = $"recovery sheet {change.Number} is not {done} at {NodeReport.Join(change.Missing)}";
+        string effect = change.IsInEffect && done == "stopped" ? " is stopped, unless a custodian cheats: it" : "";
+        string message = $"recovery sheet {change.Number}{effect} is not {done} at {NodeReport.Join(change.Missing)}";
         CommandFailedException failure = change.RetryAfter is { } wait
             ? new(ExitCode.Locked, "resume_delayed", message, $"a sheet can be resumed once a day; try again in {Wording.Duration(wait)}")
             : Unanswered(message, change.Nodes);
         return new(failure.ExitCode, failure.Code, message, failure.Hint)
         {
             Nodes = failure.Nodes,
-            Details = [new("missing", RecordReport.Names(change.Missing)), Failures.RetryAfter(change.RetryAfter)],
+            Details =
+            [
+                new("missing", RecordReport.Names(change.Missing)),
+                new("in_effect", change.IsInEffect),
+                Failures.RetryAfter(change.RetryAfter),
+            ],
         };
     }
 }

@@ -16,6 +16,9 @@ internal static class SheetReport
 
     internal static string Kind(SheetKind kind) => kind == SheetKind.Drawer ? "for the drawer" : "for a trusted person";
 
+    internal static string Margin(int margin) =>
+        margin == 0 ? "it cannot lose another custodian" : $"it can lose {margin} more {(margin == 1 ? "custodian" : "custodians")}";
+
     internal static string? Iso(DateTimeOffset? time) => time is { } known ? Wording.Iso(known) : null;
 
     internal static string Text(SheetSummary sheet) =>
@@ -39,8 +42,10 @@ internal static class SheetReport
             ["opened_by_holder"] = Iso(sheet.OpenedByHolder),
             ["opened_by_login"] = Iso(sheet.OpenedByLogin),
             ["holds_key"] = sheet.HoldsKey,
-            ["usable"] = sheet.State != SheetState.Deleted && !sheet.CannotBeHeld,
+            ["usable"] = sheet.Margin >= sheet.UnknownNodes.Length,
+            ["margin"] = sheet.Margin,
             ["should_be_replaced"] = sheet.ShouldBeReplaced,
+            ["successor"] = sheet.Successor,
             ["nodes_disagree"] = sheet.NodesDisagree,
             ["missing_at"] = RecordReport.Names(sheet.MissingAt),
         };
@@ -51,8 +56,9 @@ internal static class SheetReport
             { State: SheetState.Waiting, Opens: { } opens } => $"CLAIMED: it opens on {Wording.Time(opens)} at the earliest",
             { State: SheetState.Open, Closes: { } closes } => $"OPEN until {Wording.Time(closes)}",
             { State: SheetState.Stopped } => "stopped",
-            { CannotBeHeld: true, UnknownNodes.IsEmpty: false } => "cannot be checked: this device knows too few of its custodians",
+            { IsStoppedInEffect: true } => $"stopped, unless a custodian cheats: not stopped at {NodeReport.Join(sheet.NotStoppedAt)}",
             { CannotBeHeld: true } => "does not work: too few custodians have it",
+            _ when sheet.Margin < sheet.UnknownNodes.Length => "cannot be checked: this device knows too few of its custodians",
             _ => "ready",
         };
 
@@ -71,7 +77,13 @@ internal static class SheetReport
             sheet.UnknownNodes.IsEmpty
                 ? null
                 : $"your list of custodians lacks {NodeReport.Join(sheet.UnknownNodes)}: before you delete the sheet, get the newest list with custody setup",
-            sheet.ShouldBeReplaced ? "few custodians are left for it: make a new sheet, and delete this one" : null,
+            sheet is { Margin: >= 0 and int margin, UnknownNodes.IsEmpty: true } ? Margin(margin) : null,
+            sheet.Successor is { } newer
+                ? $"sheet {newer} is newer: once that page has replaced this one, run custody sheet delete {sheet.Number}"
+                : null,
+            sheet is { ShouldBeReplaced: true, Successor: null }
+                ? $"it is losing custodians: print its successor with custody sheet make sheet.html --like {sheet.Number}"
+                : null,
         ];
         return string.Concat(remarks.OfType<string>().Select(remark => $"   {remark}\n"));
     }
