@@ -188,3 +188,24 @@ test("Theft_TheThiefHasPutHisAddressInPlaceOfTheOwners_TheOwnerSeesAndMendsThat"
   expect(all.map(({ present }) => present)).toEqual(Array(6).fill([ANNA]));
   expect(all.filter(({ asked }) => asked.flat().includes(THIEF))).toEqual([nodes[0]]);
 });
+
+test("Unlock_CustodiansLackTheAddress_AsksWithItFilledInAndNotAgainAfterANo", async () => {
+  const { tab, nodes, all } = await setUp();
+  const person = new Person();
+  await person.settleIn();
+  all.filter((server) => server !== nodes[4]).forEach((server) => server.store([ANNA]));
+  await tab.enter(person);
+  await tab.sees(`They have no email address of yours: Elm. Shall they write to ${ANNA}?`);
+  await tab.inspect("email-new-custodian");
+
+  await tab.press("Yes, warn me there");
+  await tab.seesNoMore("Some custodians cannot warn you");
+  expect(nodes[4]!.present).toEqual([ANNA]);
+
+  nodes[3]!.store([]);
+  await tab.page.reload();
+  await tab.unlock();
+  await tab.press("Do not ask again");
+  await tab.seesNoMore("Some custodians cannot warn you");
+  expect(nodes[3]!.present).toEqual([]);
+});

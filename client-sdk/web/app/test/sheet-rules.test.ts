@@ -12,6 +12,8 @@ function shown(changes: object) {
     nodes: ["A", "B", "C"],
     disagreeing: [],
     stoppedAt: [],
+    notStoppedAt: [],
+    unknownNodes: [],
     canBeHeld: true,
     shouldBeReplaced: false,
   };
@@ -35,6 +37,7 @@ test.each([
   ["one has missed the Stop", { stoppedAt: ["A", "B"], disagreeing: ["C"] }, ["Alder", "Birch"], [], true],
   ["one lacks it", { nodes: ["A", "C"], disagreeing: ["B"] }, [], ["Birch"], true],
   ["one has left the set", { shouldBeReplaced: true }, [], [], true],
+  ["one is unknown", { unknownNodes: ["X"] }, [], [], true],
 ])("SheetNews_%s_NamesTheOperators", (_, changes, onlyStoppedAt, lackingAt, isInNeed) => {
   expect(shown(changes)).toMatchObject({ onlyStoppedAt, lackingAt });
   expect(needsCare(shown(changes))).toBe(isInNeed);

@@ -13,6 +13,7 @@ import { claimAndOpen, holderOf, openVaultBy, printSheet as printWithSdk, SHORT 
 import { realm } from "../../sdk/test/harness/user.js";
 import { useApp } from "./harness/app.js";
 import { longTest } from "./harness/long.js";
+import { giveCode } from "./harness/sheet-holder.js";
 import { printSheet, typeLastGroup } from "./harness/sheets.js";
 import type { Tab } from "./harness/tab.js";
 import { typeSecret } from "./harness/theft.js";
@@ -39,6 +40,15 @@ async function settle() {
     states: async () => (await listSheets(await person.custody())).sheets.map(({ number, state }) => `${number} ${state}`),
     passes: async () => (await vault.passes.list()).length,
   };
+}
+
+/** Changes the app's set file. */
+function leave(leavers: Record<number, "retired" | "gone">, newcomers: string[] = []): void {
+  const nodes = app.settings.custodians.nodes.map((node: any, at: number) =>
+    leavers[at] ? { ...node, retired: true, ...(leavers[at] === "gone" && { address: `https://${node.node_id}.invalid` }) } : node,
+  );
+  const added = newcomers.map((id) => ({ node_id: id, region: id, operator: id, address: `https://${id}.localhost` }));
+  app.settings = { ...app.settings, custodians: { ...app.settings.custodians, nodes: [...nodes, ...added] } };
 }
 
 /** Prints the screen on both papers, and gives what a camera reads from its QR code. */
@@ -191,9 +201,10 @@ test("Claim_BeforeUnlocking_ShowsAfterOneCallAndIsStoppedEverywhereAndThenDelete
   await profile.route(`${ELM}/**`, (route) => route.abort());
   await tab.press("Stop it");
   await tab.sees("Still missing: Elm University");
+  await tab.sees("Sheet 1 is stopped, unless a custodian cheats");
   await tab.inspect("sheet-claim-partly");
   await profile.unrouteAll();
-  await tab.sees("Sheet 1 is stopped");
+  await tab.sees("Nobody can use it now");
   expect(await states()).toEqual(["1 stopped"]);
 
   await tab.unlock();
@@ -283,6 +294,51 @@ longTest("List_OfAnotherKeyAndPartlyStopped_ShowsThatAndMendsOnlyWhenAsked", asy
   await tab.press("Resume");
   await eventually(passes).toBe(1);
   expect(await states()).toEqual(["1 idle", "2 idle"]);
+});
+
+test("WornSheet_WhileARetiredCustodianIsDead_GetsASuccessorAndStaysUntilThatIsHandedOver", async () => {
+  const { person, print, passes } = await settle();
+  await print({ kind: "trusted", waitMs: 14 * 86_400_000 });
+  leave({ 4: "retired" });
+  const tab = await app.newDevice();
+  await tab.page.context().route(`${ELM}/**`, (route) => route.abort());
+  await tab.enter(person, "#/protection/sheets");
+  await tab.sees("It can lose 2 more custodians");
+  await tab.inspect("sheet-worn");
+
+  await tab.press("Print a successor: Sheet 1");
+  await tab.trySecret(SECRET, "Continue");
+  await tab.press("Continue without warnings");
+  const code = (await tab.page.locator(".sheet-code").textContent())!;
+  await typeLastGroup(tab, code);
+  await tab.sees("Sheet 1 stays as it is");
+  await tab.inspect("sheet-successor");
+  expect([await holderOf({ code }).check(), await passes()]).toMatchObject([{ kind: "trusted", waitMs: 14 * 86_400_000, margin: 1 }, 2]);
+
+  await tab.press("Done");
+  await tab.press("The new one is handed over: Sheet 1");
+  await tab.inspect("sheet-handed-over");
+  await tab.press("Delete");
+  await tab.sees("Sheet 1 is deleted");
+  expect(await passes()).toBe(1);
+});
+
+test("Holder_AsCustodiansClose_SeesTheMarginAndThenThatTheSheetNoLongerWorks", async () => {
+  const { code } = await (await settle()).print();
+  leave({ 3: "gone", 4: "gone" });
+  const tab = await app.newDevice();
+  await tab.visit();
+  await tab.press("I have a recovery sheet");
+  await giveCode(tab, code);
+  await tab.sees("The sheet cannot lose another of the custodians");
+  await tab.inspect("sheet-holder-margin");
+
+  leave({ 2: "gone" }, ["new-1", "new-2"]);
+  await tab.page.context().route("https://new-*.localhost/**", (route) => route.abort());
+  await tab.page.reload();
+  await giveCode(tab, code);
+  await tab.sees("Too many of the custodians that guarded it have closed");
+  await tab.inspect("sheet-holder-worn-out");
 });
 
 longTest("Reset_WithASheet_NamesItFirst", async () => {

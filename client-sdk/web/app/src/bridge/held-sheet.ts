@@ -5,7 +5,7 @@ import type { Level } from "../settings/levels.js";
 export type SheetStage =
   | Standing
   /** The sheet opens nothing. With `noPass`, its key is back and the vault does not let it in. */
-  | { readonly name: "deleted" | "damaged" | "noPass" }
+  | { readonly name: "deleted" | "wornOut" | "damaged" | "noPass" }
   /** The key is back, and opens the vault of the person who is signed in. */
   | { readonly name: "own"; readonly level: Level }
   /** The key is back, and the app has no vault. */
@@ -27,6 +27,8 @@ export interface Standing {
   readonly unclaimed: readonly string[];
   /** The operators that do not answer. */
   readonly silent: readonly string[];
+  /** How many more custodians it can lose, with the silent ones. */
+  readonly margin: number;
 }
 
 /** Why a code leads nowhere. The person may have mistyped it, so it stays in its field. */

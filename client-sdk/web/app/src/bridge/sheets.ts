@@ -14,15 +14,18 @@ export interface Sheet extends Omit<OwnSheet, "nodes" | "disagreeing" | "stopped
 export interface Stop {
   /** The app goes on asking these. */
   readonly missing: readonly string[];
+  readonly isInEffect: boolean;
   readonly isLoginEnded: boolean;
 }
 
 export interface SheetNews {
   readonly sheets: readonly Sheet[];
   readonly silent: readonly string[];
+  /** False if a custodian is silent that a new sheet needs. It needs no retired one. */
+  readonly canMake: boolean;
   /** The custodians take the login no longer. */
   readonly isLoginEnded: boolean;
-  /** False if a custodian is too old for sheets. */
+  /** False if a present custodian is too old for sheets. */
   readonly isSupported: boolean;
   readonly shortestWaitMs: number;
 }
@@ -45,9 +48,9 @@ export function liveSheets(news: SheetNews | undefined): Sheet[] {
   return news?.sheets.filter(({ state }) => state !== "deleted") ?? [];
 }
 
-/** Whether the custodians disagree about the sheet, or too few of them keep it. */
-export function needsCare({ lackingAt, onlyStoppedAt, canBeHeld, shouldBeReplaced }: Sheet): boolean {
-  return lackingAt.length + onlyStoppedAt.length > 0 || !canBeHeld || shouldBeReplaced;
+/** Whether the custodians disagree about the sheet, or it may have lost some of them. */
+export function needsCare({ lackingAt, onlyStoppedAt, unknownNodes, canBeHeld, shouldBeReplaced }: Sheet): boolean {
+  return lackingAt.length + onlyStoppedAt.length + unknownNodes.length > 0 || !canBeHeld || shouldBeReplaced;
 }
 
 /** The waits that a person can choose, from the shortest on. Only custodians for trials take less than a day. */

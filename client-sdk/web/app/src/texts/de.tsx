@@ -376,6 +376,7 @@ export const outside: Outside = {
     open: "Seine Wartezeit ist vorbei. Es öffnet Ihren Tresor jetzt.",
     used: (time) => `Es wurde am ${time} geöffnet.`,
     stop: "Stoppen",
+    inEffect: (number) => `Blatt ${number} ist gestoppt, sofern kein Verwahrer betrügt`,
     partly: (number) => `Blatt ${number} ist noch nicht überall gestoppt`,
     missing: (names) => `Es fehlt noch: ${names}. Lassen Sie diese Seite offen. Sie versucht es weiter.`,
     stopped: (number) => `Blatt ${number} ist gestoppt`,

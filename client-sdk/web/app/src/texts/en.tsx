@@ -391,6 +391,7 @@ export const outside = {
     open: "Its waiting time is over, so it opens your vault now.",
     used: (time: string) => `It was opened on ${time}.`,
     stop: "Stop it",
+    inEffect: (number: number) => `Sheet ${number} is stopped, unless a custodian cheats`,
     partly: (number: number) => `Sheet ${number} is not stopped everywhere yet`,
     missing: (names: string) => `Still missing: ${names}. Keep this page open. It goes on trying.`,
     stopped: (number: number) => `Sheet ${number} is stopped`,

@@ -1,5 +1,6 @@
-import { type AddressChange, FieldError, type NoticeOverview, parseAddress } from "@custodian/client/custody";
+import { type AddressChange, type AddressQuestion, FieldError, type NoticeOverview, parseAddress } from "@custodian/client/custody";
 import type { HeldKey } from "../account/session.js";
+import { operatorsOf } from "../sheets/news.js";
 import { type EmailView, emailViewOf, type TestMailView, testMailViewOf } from "./email-view.js";
 
 /** The addresses to which the servers send warnings. It needs no vault. */
@@ -18,6 +19,16 @@ export class EmailAlerts {
   async sendTestMail(): Promise<TestMailView> {
     const overview = await this.key.unlocked.notices.sendTestMail();
     return testMailViewOf(overview, this.#viewOf(overview));
+  }
+
+  /** Its `nodes` name their operators. */
+  async toConfirm(): Promise<AddressQuestion | undefined> {
+    const question = await this.key.unlocked.notices.toConfirm();
+    return question && { ...question, nodes: operatorsOf(question.nodes, this.key.account.servers.custodians?.nodes ?? []) };
+  }
+
+  async decline(): Promise<void> {
+    return this.key.unlocked.notices.decline();
   }
 
   /** The addresses that a new recovery sheet gives to the custodians. One that only some servers have may be a thief's. */

@@ -191,7 +191,8 @@ export class HeldSheet {
       throw thrown;
     }
     const { problem } = thrown;
-    return problem === "deleted" || problem === "damaged" ? { name: problem } : this.#standingOf(await holder.check());
+    const isFinal = problem === "deleted" || problem === "wornOut" || problem === "damaged";
+    return isFinal ? { name: problem } : this.#standingOf(await holder.check());
   }
 
   async #read(opened: OpenedSheet): Promise<SheetStage> {
@@ -211,9 +212,20 @@ export class HeldSheet {
     return { name: "reading" };
   }
 
-  #standingOf({ state, kind, waitMs, created, until, isOwn, canOpen, unclaimed, silent }: Found): Standing {
+  #standingOf({ state, kind, waitMs, created, until, isOwn, canOpen, unclaimed, silent, margin }: Found): Standing {
     const nodes = this.#servers.custodians?.nodes ?? [];
     const operators = (ids: readonly string[]): string[] => nodes.filter(({ id }) => ids.includes(id)).map(({ operator }) => operator);
-    return { name: state, kind, waitMs, created, until, isOwn, canOpen, unclaimed: operators(unclaimed), silent: operators(silent) };
+    return {
+      name: state,
+      kind,
+      waitMs,
+      created,
+      until,
+      isOwn,
+      canOpen,
+      margin,
+      unclaimed: operators(unclaimed),
+      silent: operators(silent),
+    };
   }
 }

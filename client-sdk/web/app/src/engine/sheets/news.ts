@@ -11,14 +11,16 @@ export function newsOf(list: SheetList, stops: ReadonlyMap<string, SheetChange>,
       const stop = stops.get(sheet.id);
       return {
         ...sheet,
+        notStoppedAt: named(sheet.notStoppedAt),
         lackingAt: named(disagreeing.filter((id) => !nodes.includes(id))),
         onlyStoppedAt: sheet.state === "stopped" ? [] : named(stoppedAt),
-        stop: stop && { missing: named(stop.missing), isLoginEnded: isLoginEnded(stop.nodes) },
+        stop: stop && { missing: named(stop.missing), isInEffect: stop.isInEffect, isLoginEnded: isLoginEnded(stop.nodes) },
       };
     }),
     silent: named(list.silent),
+    canMake: !hasPresent(list.silent, custodians),
     isLoginEnded: isLoginEnded(list.nodes),
-    isSupported: list.tooOld.length === 0,
+    isSupported: !hasPresent(list.tooOld, custodians),
     shortestWaitMs: list.shortestWaitMs,
   };
 }
@@ -36,6 +38,10 @@ export function sheetsLeftOf(
 
 export function operatorsOf(ids: readonly string[], custodians: readonly CustodianNode[]): string[] {
   return [...new Set(ids.map((id) => custodians.find((node) => node.id === id)?.operator ?? id))];
+}
+
+export function hasPresent(ids: readonly string[], custodians: readonly CustodianNode[]): boolean {
+  return custodians.some(({ id, retired }) => !retired && ids.includes(id));
 }
 
 export function isLoginEnded(outcomes: ReadonlyMap<string, NodeOutcome>): boolean {

@@ -2,7 +2,7 @@ import type { AccountSheets } from "@custodian/client/account";
 import type { SheetChange, SheetName } from "@custodian/client/sheets";
 import { ProblemError } from "../../bridge/problem.js";
 import type { Session } from "../account/session.js";
-import { isLoginEnded, operatorsOf } from "./news.js";
+import { hasPresent, isLoginEnded, operatorsOf } from "./news.js";
 import type { SheetWatch } from "./watch.js";
 
 export interface Outcome {
@@ -51,11 +51,13 @@ export class Sheets {
     const { account, key } = this.session;
     return account.busy(async () => {
       this.watch.endStop(id);
-      const { missing, retryAfterMs, nodes } = await work(key.unlocked.sheets).finally(() => this.watch.look());
+      const { missing, isInEffect, retryAfterMs, nodes } = await work(key.unlocked.sheets).finally(() => this.watch.look());
       if (isLoginEnded(nodes)) {
         throw ProblemError.of("login.ended");
       }
-      return { missing: operatorsOf(missing, account.servers.custodians?.nodes ?? []), retryAfterMs };
+      // A custodian that has left may never answer.
+      const custodians = account.servers.custodians?.nodes ?? [];
+      return { missing: isInEffect && !hasPresent(missing, custodians) ? [] : operatorsOf(missing, custodians), retryAfterMs };
     });
   }
 }

@@ -19,7 +19,7 @@ export function useSteps(): ReturnType<typeof stepsOf> {
   const { data: mail } = useAddresses();
   const news = useTopic("sheets");
   const hasSheet = liveSheets(news).some(({ holdsKey, state }) => holdsKey && state !== "stopped");
-  const canMakeSheet = own?.canHaveSheet && news?.isSupported && news.silent.length === 0;
+  const canMakeSheet = own?.canHaveSheet && news?.isSupported && news.canMake;
   return stepsOf({
     ...own,
     sheet: hasSheet || (canMakeSheet ? false : undefined),

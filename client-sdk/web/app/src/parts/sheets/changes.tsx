@@ -39,6 +39,7 @@ export function SheetDialog({ change, sheet, onClose }: SheetChange & { onClose:
       onSubmit={submit}
       onClose={onClose}
     >
+      {change === "delete" && sheet.successor && <p>{t.handOverFirst(sheet.successor)}</p>}
       <p>{t[`${change}Effect`]}</p>
       {unfinished && (
         <Notice tone="warning" title={t.notEverywhere}>

@@ -33,7 +33,7 @@ function Claim({ sheet, stopped }: { sheet: Sheet; stopped: ((sheet: Sheet) => R
   if (stop) {
     return (
       <>
-        <Notice tone="warning" title={t.partly(number)}>
+        <Notice tone="warning" title={stop.isInEffect ? t.inEffect(number) : t.partly(number)}>
           {t.missing(list(stop.missing))}
         </Notice>
         {stop.isLoginEnded && <ProblemNotice problem={{ kind: "login.ended", detail: "" }} />}

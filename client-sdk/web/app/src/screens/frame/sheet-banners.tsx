@@ -11,6 +11,7 @@ import { SheetClaims } from "../../parts/sheets/claims.js";
 import { forgetPage, unfinishedPage } from "../../parts/sheets/unfinished.js";
 import { Button, LinkButton } from "../../ui/button.js";
 import { Notice } from "../../ui/notice.js";
+import { AddressBanner } from "./address-banner.js";
 
 export function SheetBanners(): ReactNode {
   const [place, task] = useRoute();
@@ -30,6 +31,7 @@ export function SheetBanners(): ReactNode {
       {!isAt("stolen") && opened.map((sheet) => <Opened key={sheet.id} sheet={sheet} onKnown={retry} />)}
       <UnfinishedPage />
       <NeedsCare isShown={!isAt("sheets", "new-sheet", "stolen", "move", "delete")} />
+      <AddressBanner />
       {toDelete && <SheetDialog change="delete" sheet={toDelete} onClose={() => setToDelete(undefined)} />}
     </>
   );

@@ -58,7 +58,7 @@ export function BareKey(): ReactNode {
   );
 }
 
-export function OpensNothing({ reason }: { reason: "deleted" | "damaged" | "noPass" }): ReactNode {
+export function OpensNothing({ reason }: { reason: "deleted" | "wornOut" | "damaged" | "noPass" }): ReactNode {
   const t = useTexts().sheetFails;
   const { help } = useSite().settings;
   const [title, lead] = t.reasons[reason];

@@ -12,7 +12,7 @@ export function SheetHolder({ children }: { children: ReactNode }): ReactNode {
   const sheet = useTopic("heldSheet");
   const linked = useSyncExternalStore(linkedCode.subscribe, linkedCode.get);
   const [wasOfUse, setWasOfUse] = useState(false);
-  const isOfUse = sheet !== undefined && !["deleted", "damaged", "noPass"].includes(sheet.name);
+  const isOfUse = sheet !== undefined && !["deleted", "wornOut", "damaged", "noPass"].includes(sheet.name);
   if (sheet && isOfUse !== wasOfUse) {
     setWasOfUse(isOfUse);
   }
@@ -30,6 +30,7 @@ export function SheetHolder({ children }: { children: ReactNode }): ReactNode {
     case "stopped":
       return <Stopped sheet={sheet} />;
     case "deleted":
+    case "wornOut":
     case "damaged":
     case "noPass":
       return <OpensNothing reason={sheet.name} />;

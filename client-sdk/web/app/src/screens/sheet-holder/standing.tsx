@@ -1,5 +1,5 @@
 /** The screens of a sheet whose key is not back yet. */
-import { BellRing, CalendarCheck, CircleCheck, DoorOpen, Eye, Hourglass, MonitorOff, OctagonPause, ScrollText } from "lucide-react";
+import { BellRing, CalendarCheck, CircleCheck, DoorOpen, Eye, Hourglass, MonitorOff, OctagonPause, ScrollText, Users } from "lucide-react";
 import { type ReactNode, useEffect, useState } from "react";
 import type { Standing } from "../../bridge/held-sheet.js";
 import { type Problem, problemOf } from "../../bridge/problem.js";
@@ -18,9 +18,9 @@ import { SignInFirst } from "./sign-in-first.js";
 /** The shortest and the longest pause between two looks at a waiting sheet. */
 const PAUSE_MS = { least: 3000, most: 60_000 };
 
-export function Idle({ sheet: { kind, waitMs, created } }: { sheet: Standing }): ReactNode {
+export function Idle({ sheet: { kind, waitMs, created, margin, silent } }: { sheet: Standing }): ReactNode {
   const t = useTexts().sheetIdle;
-  const { date, duration } = useFormats();
+  const { date, duration, list } = useFormats();
   const { name, vault } = useSite().settings;
   return (
     <Gate icon={CircleCheck} tone="good" title={t.title} lead={`${t.what(name, !!vault)} ${created ? t.made[kind](date(created)) : ""}`}>
@@ -29,6 +29,7 @@ export function Idle({ sheet: { kind, waitMs, created } }: { sheet: Standing }):
           [Hourglass, t.wait(duration(waitMs))],
           [BellRing, t.told],
           [Eye, vault ? t.read : t.key],
+          [Users, `${t.margin(margin)} ${silent.length > 0 ? t.silent(list(silent)) : ""}`],
         ]}
       />
       <Step label={t.start} work={() => engine().heldSheet.claim()} />
@@ -80,13 +81,13 @@ export function Waiting({ sheet: { kind, until, unclaimed, silent } }: { sheet: 
   );
 }
 
-export function Ready({ sheet: { name, until, isOwn } }: { sheet: Standing }): ReactNode {
-  const t = useTexts().sheetReady;
+export function Ready({ sheet: { name, until, isOwn, margin } }: { sheet: Standing }): ReactNode {
+  const { sheetReady: t, sheetIdle } = useTexts();
   const { dateAndTime } = useFormats();
   const { vault } = useSite().settings;
   return (
     <Gate icon={DoorOpen} tone="good" title={isOwn ? t.own : t.title} lead={isOwn ? t.ownLead : vault ? t.read : t.key}>
-      {name === "open" && until && <p>{t.until(dateAndTime(until))}</p>}
+      <p>{name === "open" && until ? t.until(dateAndTime(until)) : sheetIdle.margin(margin)}</p>
       <Step label={t.open} work={() => engine().heldSheet.open()} />
       <p className="muted small centred">{isOwn ? t.ownTold : t.told}</p>
       {vault && <SignInFirst why={t.signIn} />}

@@ -14,7 +14,8 @@ export const sheetCode: typeof english.sheetCode = {
   },
   unknown: "Hier ist kein Blatt mit diesem Code bekannt",
   unknownAdvice: (host) =>
-    `Prüfen Sie, ob auf dem Blatt die Adresse ${host} steht. Wenn ja, wurde es nie fertiggestellt oder vor langer Zeit gelöscht. Suchen Sie ein neueres.`,
+    `Prüfen Sie, ob auf dem Blatt die Adresse ${host} steht. Wenn ja, wurde es nie fertiggestellt oder vor langer Zeit gelöscht, ` +
+    "oder es hat alle seine Verwahrer verloren. Suchen Sie ein neueres.",
   locked: "Diese Seite ist gesperrt",
   lockedAdvice: "Sie hat den Code vergessen. Geben Sie ihn noch einmal ein, um weiterzumachen.",
   isItYours: "Haben Sie das Blatt selbst erstellt?",
@@ -38,6 +39,11 @@ export const sheetIdle: typeof english.sheetIdle = {
   told: "Der Besitzer wird benachrichtigt, wenn Sie sie starten, und kann sie stoppen.",
   read: "Stoppt sie niemand, können Sie danach alles lesen und herunterladen.",
   key: "Stoppt sie niemand, können Sie danach den Schlüssel herunterladen.",
+  margin: (count) =>
+    count > 0
+      ? `Das Blatt kann noch ${count === 1 ? "einen" : count} der Verwahrer verlieren, die es hüten.`
+      : "Das Blatt darf keinen weiteren der Verwahrer verlieren, die es hüten. Bitten Sie den Besitzer um ein neues, wenn Sie können.",
+  silent: (names) => `Mitgezählt sind die, die gerade nicht antworten: ${names}.`,
   start: "Wartezeit starten und Besitzer benachrichtigen",
   nothingYet: "Noch ist nichts gestartet. Wollten Sie das Blatt nur testen, schließen Sie diese Seite.",
   own: "Melden Sie sich an, und geben Sie den Code noch einmal ein. Dann müssen Sie nicht warten. Haben Sie Ihre Anmeldung verloren, warten Sie wie alle anderen.",
@@ -89,6 +95,10 @@ export const sheetFails: typeof english.sheetFails = {
     deleted: [
       "Dieses Blatt gilt nicht mehr",
       "Es wurde gelöscht. Das geschieht auch, wenn der Besitzer einen neuen Schlüssel bekommt. Suchen Sie ein neueres Blatt, oder bitten Sie den Besitzer um eines.",
+    ],
+    wornOut: [
+      "Dieses Blatt gilt nicht mehr",
+      "Zu viele seiner Verwahrer haben geschlossen. Suchen Sie ein neueres. Sonst behalten Sie dieses, und fragen Sie den Support.",
     ],
     damaged: [
       "Dieses Blatt lässt sich nicht öffnen",

@@ -15,7 +15,8 @@ export const sheetCode = {
   },
   unknown: "No sheet with this code is known here",
   unknownAdvice: (host: string) =>
-    `Check that the address on the sheet is ${host}. If it is, the sheet was never finished, or was deleted long ago. Look for a newer one.`,
+    `Check that the address on the sheet is ${host}. If it is, the sheet was never finished, ` +
+    "was deleted long ago, or has lost all its custodians. Look for a newer one.",
   locked: "This page is locked",
   lockedAdvice: "It has forgotten the code. Type it again to go on where you were.",
   isItYours: "Did you make this sheet yourself?",
@@ -37,6 +38,11 @@ export const sheetIdle = {
   told: "The owner is told when you start it, and can stop it.",
   read: "If nobody stops it, you can then read and download everything.",
   key: "If nobody stops it, you can then download the key.",
+  margin: (count: number): string =>
+    count > 0
+      ? `The sheet can lose ${count} more of the custodians that guard it.`
+      : "The sheet cannot lose another of the custodians that guard it. If you can, ask the owner for a new one.",
+  silent: (names: string) => `That counts those that do not answer now: ${names}.`,
   start: "Start the wait and tell the owner",
   nothingYet: "Nothing has started yet. To only test the sheet, close this page.",
   own: "Sign in, and give the code again. Then you need not wait. If you have lost your sign-in, wait as anybody does.",
@@ -86,6 +92,10 @@ export const sheetFails = {
     deleted: [
       "This sheet no longer works",
       "It was deleted. That also happens when the owner gets a new key. Look for a newer sheet, or ask the owner for one.",
+    ],
+    wornOut: [
+      "This sheet no longer works",
+      "Too many of the custodians that guarded it have closed. Look for a newer sheet. If there is none, keep this one, and ask support.",
     ],
     damaged: [
       "This sheet cannot be opened",

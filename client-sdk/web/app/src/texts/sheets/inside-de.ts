@@ -13,10 +13,12 @@ export const sheets: typeof English.sheets = {
     "Drucken Sie eines für Ihre Schublade, falls Sie nicht mehr hineinkommen. Drucken Sie ein weiteres für Ihre Familie, falls Ihnen etwas zustößt.",
   tooOld: "Ihre Verwahrer bieten noch keine Wiederherstellungsblätter an.",
   silent: (names) => `Keine Antwort kam von ${names}`,
-  incomplete: "Diese Liste kann daher unvollständig sein. Für ein neues Blatt werden alle Verwahrer gebraucht.",
+  incomplete: "Diese Liste kann daher unvollständig sein.",
+  needsAll: "Für ein neues Blatt werden alle Verwahrer gebraucht.",
   retry: "Erneut versuchen",
   states: { idle: "Bereit", waiting: "Wartezeit läuft", open: "Offen", stopped: "Gestoppt", deleted: "Gelöscht" },
   partly: "Teilweise gestoppt",
+  inEffect: "Gestoppt, sofern kein Verwahrer betrügt",
   broken: "Unbrauchbar",
   wait: (time) => `Wartezeit: ${time}`,
   opens: (time) => `Jemand hat seine Wartezeit gestartet. Es öffnet sich am ${time}.`,
@@ -28,9 +30,14 @@ export const sheets: typeof English.sheets = {
   onlyStoppedAt: (names) =>
     `Nur diese Verwahrer zeigen es als gestoppt: ${names}. Stoppen Sie es bei allen, oder geben Sie es wieder frei.`,
   lackingAt: (names) => `Es fehlt bei: ${names}.`,
-  replace:
-    "Es sollte ersetzt werden, weil nur noch wenige seiner Verwahrer übrig sind. Erstellen Sie ein neues Blatt, und löschen Sie dann dieses.",
-  tooFew: "Zu wenige Verwahrer haben es. Erstellen Sie ein neues Blatt, und löschen Sie dieses.",
+  margin: (count) =>
+    count > 0 ? `Es kann noch ${count === 1 ? "einen" : count} Verwahrer verlieren.` : "Es darf keinen weiteren Verwahrer verlieren.",
+  unknownNodes: (names) => `Diese App kennt einige seiner Verwahrer nicht: ${names}. Fragen Sie den Support, ob es noch gilt.`,
+  replace: "Es sollte ersetzt werden, weil es Verwahrer verliert.",
+  tooFew: "Es gilt nicht mehr, weil zu wenige Verwahrer es haben.",
+  printSuccessor: "Nachfolger drucken",
+  handOverFirst: (number) => `Blatt ${number} ist neuer. Behalten Sie dieses, bis die neue Seite an seiner Stelle liegt.`,
+  handedOver: "Das neue ist übergeben",
   stop: "Stoppen",
   stopAll: "Überall stoppen",
   resume: "Wieder freigeben",
@@ -64,6 +71,15 @@ export const sheetBanners: typeof English.sheetBanners = {
   unsureAdvice: (number) =>
     `Blatt ${number} wurde nicht fertiggestellt. Steht es in Ihrer Liste, löschen Sie es dort. Erstellen Sie dann ein neues.`,
   understood: "Verstanden",
+};
+
+export const addressBanner: typeof English.addressBanner = {
+  title: "Einige Verwahrer können Sie nicht warnen",
+  lacking: (names) => `Diese Verwahrer haben keine E-Mail-Adresse von Ihnen: ${names}.`,
+  question: (addresses) => `Sollen sie an ${addresses} schreiben? Stimmen Sie nur Adressen zu, die Sie kennen.`,
+  confirm: "Ja, dort warnen",
+  see: "Meine Adressen ansehen",
+  decline: "Nicht mehr fragen",
 };
 
 export const sheetsThatGo: typeof English.sheetsThatGo = {
@@ -119,6 +135,7 @@ export const newSheet: typeof English.newSheet = {
     drawer: "Bewahren Sie es sicher auf, getrennt von Ihrem Telefon und Ihren Passwörtern.",
     trusted: "Geben Sie es Ihrer Vertrauensperson. Sie braucht kein Konto.",
   },
+  formerStays: (number) => `Blatt ${number} bleibt, wie es ist. Liegt diese Seite an seiner Stelle, bestätigen Sie das in Ihrer Liste.`,
   stopAdvice: "Verwendet es jemand gegen Ihren Willen, melden Sie sich hier an, und drücken Sie „Stoppen“.",
   newKey: "Es gilt weiter, wenn Sie Ihr Geheimnis ändern. Nach einem neuen Schlüssel brauchen Sie ein neues Blatt.",
   toList: "Fertig",

@@ -9,10 +9,12 @@ export const sheets = {
   noneWhy: "Print one for your drawer, in case you forget how to get in. Print another for your family, in case something happens to you.",
   tooOld: "Your custodians do not offer recovery sheets yet.",
   silent: (names: string) => `No answer came from ${names}`,
-  incomplete: "So this list may be incomplete. A new sheet needs all custodians.",
+  incomplete: "So this list may be incomplete.",
+  needsAll: "A new sheet needs all custodians.",
   retry: "Try again",
   states: { idle: "Ready", waiting: "In use", open: "Open", stopped: "Stopped", deleted: "Deleted" },
   partly: "Partly stopped",
+  inEffect: "Stopped, unless a custodian cheats",
   broken: "Does not work",
   wait: (time: string) => `Waiting time: ${time}`,
   opens: (time: string) => `Somebody has started its waiting time. It opens on ${time}.`,
@@ -22,8 +24,14 @@ export const sheets = {
   otherKey: "This sheet is for another key. It may be the only way to a former vault. Only that key can delete it.",
   onlyStoppedAt: (names: string) => `Only these custodians show it as stopped: ${names}. Stop it at all of them, or resume it.`,
   lackingAt: (names: string) => `It is missing at: ${names}.`,
-  replace: "It should be replaced, because few of its custodians are left. Make a new sheet, and then delete this one.",
-  tooFew: "Too few custodians keep it. Make a new sheet, and delete this one.",
+  margin: (count: number): string =>
+    count > 0 ? `It can lose ${count} more ${count === 1 ? "custodian" : "custodians"}.` : "It cannot lose another custodian.",
+  unknownNodes: (names: string) => `This app does not know some of its custodians: ${names}. Ask support whether it still works.`,
+  replace: "It should be replaced, because it is losing custodians.",
+  tooFew: "It no longer works, because too few custodians keep it.",
+  printSuccessor: "Print a successor",
+  handOverFirst: (number: number) => `Sheet ${number} is newer. Keep this one until the new page has taken its place.`,
+  handedOver: "The new one is handed over",
   stop: "Stop",
   stopAll: "Stop everywhere",
   resume: "Resume",
@@ -55,6 +63,15 @@ export const sheetBanners = {
   unsure: "The page that you began may not work",
   unsureAdvice: (number: number) => `Sheet ${number} was not finished. If your list shows it, delete it there. Then make a new one.`,
   understood: "Understood",
+};
+
+export const addressBanner = {
+  title: "Some custodians cannot warn you",
+  lacking: (names: string) => `They have no email address of yours: ${names}.`,
+  question: (addresses: string) => `Shall they write to ${addresses}? Agree only to addresses that you know.`,
+  confirm: "Yes, warn me there",
+  see: "See my addresses",
+  decline: "Do not ask again",
 };
 
 export const sheetsThatGo = {
@@ -110,6 +127,7 @@ export const newSheet = {
     drawer: "Keep it in a safe place, apart from your phone and your passwords.",
     trusted: "Give it to the person you trust. They need no account.",
   },
+  formerStays: (number: number) => `Sheet ${number} stays as it is. Once this page has taken its place, say so in your list of sheets.`,
   stopAdvice: "If somebody uses it without your consent, sign in here and press “Stop it”.",
   newKey: "It goes on working if you change your secret. After a new key, you need a new sheet.",
   toList: "Done",

@@ -66,7 +66,7 @@ export function Choices({ onChosen, children }: { onChosen: (choice: Choice) => 
             </span>
           </div>
           {children}
-          <Button type="submit" look="primary" isDisabled={read.silent.length > 0}>
+          <Button type="submit" look="primary" isDisabled={!read.canMake}>
             {t.next}
           </Button>
         </Form>

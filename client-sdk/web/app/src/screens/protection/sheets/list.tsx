@@ -4,6 +4,7 @@ import { isClaimed, type Sheet, type SheetNews } from "../../../bridge/sheets.js
 import { engine, useTopic } from "../../../page/engine.js";
 import { useFormats } from "../../../page/formats.js";
 import { useTexts } from "../../../page/language.js";
+import { go } from "../../../page/route.js";
 import { useAction, useOnce } from "../../../page/work.js";
 import { type SheetChange, SheetDialog } from "../../../parts/sheets/changes.js";
 import { Button, LinkButton } from "../../../ui/button.js";
@@ -47,7 +48,7 @@ export function SheetList(): ReactNode {
                 <div className="actions">{make}</div>
               </div>
             ) : (
-              read.silent.length === 0 && (
+              read.canMake && (
                 <Empty icon={FileText} title={t.none} actions={make}>
                   {read.isSupported ? t.noneWhy : t.tooOld}
                 </Empty>
@@ -62,7 +63,7 @@ export function SheetList(): ReactNode {
 }
 
 /** Says which custodians have not answered, and asks them again. */
-export function Unanswered({ news: { silent, isLoginEnded } }: { news: SheetNews }): ReactNode {
+export function Unanswered({ news: { silent, canMake, isLoginEnded } }: { news: SheetNews }): ReactNode {
   const t = useTexts().sheets;
   const { list } = useFormats();
   const { run, isRunning } = useAction();
@@ -78,7 +79,7 @@ export function Unanswered({ news: { silent, isLoginEnded } }: { news: SheetNews
   return (
     silent.length > 0 && (
       <Notice tone="warning" title={t.silent(list(silent))} actions={button}>
-        {t.incomplete}
+        {t.incomplete} {!canMake && t.needsAll}
       </Notice>
     )
   );
@@ -89,11 +90,12 @@ function SheetRow({ sheet, onAsk }: { sheet: Sheet; onAsk: (change: SheetChange[
   const { date } = useFormats();
   const waitName = useWaitName();
   const { run, isRunning, problem } = useAction();
-  const { number, state, kind, created, waitMs, holdsKey } = sheet;
+  const { number, state, kind, created, waitMs, holdsKey, shouldBeReplaced, successor } = sheet;
   const name = sheetNames.name(number);
   const isSplit = sheet.onlyStoppedAt.length > 0;
+  const split = sheet.isStoppedInEffect ? t.inEffect : t.partly;
   const [label, tone]: [string, Tone | undefined] =
-    state !== "idle" || (sheet.canBeHeld && !isSplit) ? [t.states[state], TONES[state]] : [isSplit ? t.partly : t.broken, "warning"];
+    state !== "idle" || (sheet.canBeHeld && !isSplit) ? [t.states[state], TONES[state]] : [isSplit ? split : t.broken, "warning"];
   const button = (text: string, onPress: () => void, isPending = false): ReactNode => (
     <Button aria-label={`${text}: ${name}`} isPending={isPending} onPress={onPress}>
       {text}
@@ -110,6 +112,8 @@ function SheetRow({ sheet, onAsk }: { sheet: Sheet; onAsk: (change: SheetChange[
       <Remarks sheet={sheet} />
       {state !== "deleted" && (
         <div className="actions">
+          {successor && button(t.handedOver, () => onAsk("delete"))}
+          {holdsKey && shouldBeReplaced && button(t.printSuccessor, () => go(`/protection/new-sheet/${number}`))}
           {state !== "stopped" && button(isSplit ? t.stopAll : t.stop, () => run(() => engine().sheetWatch.stop(sheet)), isRunning)}
           {(state === "stopped" || isSplit) && button(t.resume, () => onAsk("resume"))}
           {holdsKey && button(t.delete, () => onAsk("delete"))}
@@ -125,6 +129,7 @@ function Remarks({ sheet }: { sheet: Sheet }): ReactNode {
   const t = useTexts().sheets;
   const { dateAndTime, list } = useFormats();
   const { state, until, evaluatedByToken, evaluatedByLogin, holdsKey, onlyStoppedAt, lackingAt, canBeHeld, shouldBeReplaced } = sheet;
+  const { notStoppedAt, unknownNodes, margin = 0, successor } = sheet;
   const isLive = state !== "deleted";
   const remarks = [
     isClaimed(sheet) && until && (state === "waiting" ? t.opens : t.closes)(dateAndTime(until)),
@@ -132,8 +137,10 @@ function Remarks({ sheet }: { sheet: Sheet }): ReactNode {
     evaluatedByLogin && t.openedByLogin(dateAndTime(evaluatedByLogin)),
     isLive && holdsKey === false && t.otherKey,
     isLive && onlyStoppedAt.length > 0 && t.onlyStoppedAt(list(onlyStoppedAt)),
+    sheet.isStoppedInEffect && notStoppedAt.length > 0 && t.missing(list(notStoppedAt)),
     isLive && lackingAt.length > 0 && t.lackingAt(list(lackingAt)),
-    isLive && holdsKey && (canBeHeld ? shouldBeReplaced && t.replace : t.tooFew),
+    unknownNodes.length > 0 ? t.unknownNodes(list(unknownNodes)) : isLive && (canBeHeld ? t.margin(margin) : t.tooFew),
+    holdsKey && shouldBeReplaced && (successor ? t.handOverFirst(successor) : t.replace),
   ];
   return remarks.map(
     (remark) =>

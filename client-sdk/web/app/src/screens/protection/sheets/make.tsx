@@ -1,10 +1,12 @@
 /** Making a recovery sheet: the choices, the page to print, and the check of the paper. The code lives only in this screen's state. */
 import { Archive, CircleStop, KeyRound } from "lucide-react";
 import { type ReactNode, useEffect, useState } from "react";
+import { liveSheets } from "../../../bridge/sheets.js";
 import type { Draft, Obstacle } from "../../../engine/sheets/making.js";
 import { engine, useTopic } from "../../../page/engine.js";
 import { useLanguage, useTexts } from "../../../page/language.js";
 import { appAddress } from "../../../page/login.js";
+import { useRoute } from "../../../page/route.js";
 import { useAction } from "../../../page/work.js";
 import { forgetPage, noteEnded, noteMaking, unfinishedPage } from "../../../parts/sheets/unfinished.js";
 import { Confirm } from "../../../parts/tasks/confirm.js";
@@ -22,11 +24,19 @@ type Phase =
   | { readonly name: "warning" | "printing" | "checking"; readonly draft: Draft }
   | { readonly name: "done"; readonly kind: Draft["kind"] };
 
+/** With the number of a worn sheet in its address, it makes that sheet's successor. */
 export function MakeSheet(): ReactNode {
+  const [, , worn] = useRoute();
+  const news = useTopic("sheets");
+  const { number, kind, waitMs } = liveSheets(news).find((sheet) => String(sheet.number) === worn) ?? {};
+  return worn && !news ? <Waiting /> : <Steps former={kind && waitMs && number ? { number, kind, waitMs } : undefined} />;
+}
+
+function Steps({ former }: { former: (Choice & { number: number }) | undefined }): ReactNode {
   const t = useTexts().newSheet;
   const language = useLanguage();
   const { run, isRunning, problem } = useAction();
-  const [phase, setPhase] = useState<Phase>({ name: "choosing" });
+  const [phase, setPhase] = useState<Phase>(former ? { name: "confirming", choice: former } : { name: "choosing" });
   // An open tab alone must not be enough to get the key. At the service's level, the login gives it anyway.
   const [isConfirmed, setIsConfirmed] = useState(useTopic("level") === "service");
   useEffect(() => {
@@ -92,14 +102,14 @@ export function MakeSheet(): ReactNode {
     case "checking":
       return <CheckPaper onFinish={(typed) => finish(phase.draft, typed)} onBack={() => setPhase({ ...phase, name: "printing" })} />;
     case "done":
-      return <Done kind={phase.kind} />;
+      return <Done kind={phase.kind} former={former?.number} />;
   }
 }
 
-function Done({ kind }: Pick<Draft, "kind">): ReactNode {
+function Done({ kind, former }: Pick<Draft, "kind"> & { former: number | undefined }): ReactNode {
   const t = useTexts().newSheet;
   return (
-    <Task title={t.done}>
+    <Task title={t.done} lead={former ? t.formerStays(former) : undefined}>
       <Points
         points={[
           [Archive, t.keep[kind]],
