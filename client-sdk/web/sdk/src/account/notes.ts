@@ -12,6 +12,8 @@ export interface AccountNotes {
   readonly stolen?: string;
   /** The custodians to which the user has declined to give their addresses. */
   readonly declinedNodes?: readonly string[];
+  /** The custodians that were down after a theft, and may still take the thief's login. */
+  readonly loginsToEnd?: readonly string[];
 }
 
 /** Keeps one user's notes on this device. */
