@@ -39,8 +39,8 @@ export function SheetDialog({ change, sheet, onClose }: SheetChange & { onClose:
       onSubmit={submit}
       onClose={onClose}
     >
-      {change === "delete" && sheet.successor && <p>{t.handOverFirst(sheet.successor)}</p>}
       <p>{t[`${change}Effect`]}</p>
+      {change === "delete" && sheet.successor && <p>{t.handOverFirst(sheet.successor)}</p>}
       {unfinished && (
         <Notice tone="warning" title={t.notEverywhere}>
           {unfinished.retryAfterMs ? t.onceADay(duration(unfinished.retryAfterMs)) : t.missing(list(unfinished.missing))}
