@@ -2,6 +2,7 @@
 import { listSheets } from "../sheets/listing.js";
 import type { Findings } from "./attention.js";
 import type { HeldKey } from "./held-key.js";
+import { AccountNotices } from "./notices.js";
 import type { Renewals } from "./renewal.js";
 
 /** @internal */
@@ -9,6 +10,7 @@ export async function findingsOf(held: HeldKey, renewals: Renewals): Promise<Fin
   const wasPlanned = renewals.isPlanned;
   const { recovered, beforeRenewal, level, hasSecret, vault } = held;
   const { custodians } = held.context.servers;
+  const question = new AccountNotices(held).toConfirm().catch(() => undefined);
   const settled = await recovered?.settlement;
   const [found, list, isTheftUnfinished, refreshError] = await Promise.all([
     custodians && level !== "service" ? held.custodians.describe() : undefined,
@@ -29,6 +31,7 @@ export async function findingsOf(held: HeldKey, renewals: Renewals): Promise<Fin
     faulty: [...new Set([beforeRenewal, settled].flatMap((report) => report?.faulty ?? []))],
     isRenewing: (await Promise.all([wasPlanned, renewals.isPlanned])).includes(true),
     sheets: list?.sheets ?? [],
+    withoutAddress: (await question)?.nodes,
     vault,
     vaultError: held.vaultError,
     refreshError,
