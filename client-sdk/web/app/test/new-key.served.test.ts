@@ -72,6 +72,18 @@ test("Theft_WithTwoCustodiansDown_LocksTheThiefsTabOutBeforeAnySecretAndEndsLate
   expect(await tab.control("Finish now").count()).toBe(0);
 });
 
+longTest("Theft_WithOneCustodianDown_EndsAndSaysThatItIsToldLater", async () => {
+  const owner = await Owner.at("custodians");
+  const tab = await (await app.newDevice()).enter(owner.person, "#/protection/stolen");
+  await tab.page.context().route(`${realm.set.nodes[4]!.address}/**`, (route) => route.abort());
+
+  await typeSecret(tab, SECRET);
+  await beginAgain(tab);
+
+  await tab.sees("The app signs the thief out there later");
+  await tab.inspect("stolen-done-one-down");
+});
+
 test("ForgottenSecret_WithAPasskey_GetsANewOneThatUnlocksAFreshProfileAndEndsTheFormerOne", async () => {
   const { tab, person, root } = await withPasskey(await app.newDevice());
   await untilOwnerKeyIsKept(person, root);

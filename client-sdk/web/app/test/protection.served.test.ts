@@ -26,7 +26,8 @@ longTest("Protection_RenewalSecretAndSpareKey_KeepTheSameKey", async () => {
   await (await person.custody({}, { ...realm.set, nodes: realm.set.nodes.slice(0, -1) })).enroll(root, SECRET);
   await VaultClient.open(root, await person.vaultOptions());
   const tab = await (await app.newDevice()).enter(person, "#/protection");
-  await tab.sees("Has no part");
+  await tab.sees("Keeps a part");
+  expect((await (await person.custody()).describe()).missingAt).toEqual([]);
   await tab.inspect("protection");
   await tab.visit("#/protection/renew");
   await tab.trySecret(SECRET, "Renew the key");

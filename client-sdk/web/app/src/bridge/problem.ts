@@ -12,6 +12,7 @@ export type ProblemKind =
   | "offline"
   | "clockWrong"
   | "custody.tooFewForChange"
+  | "custody.costAttempt"
   | "serviceFails"
   | "serviceLocked"
   | "cannotUndo"
@@ -57,6 +58,8 @@ const CUSTODY = {
   LockedError: "locked",
   TooFewNodesError: "tooFew",
   RecordNotFoundError: "noKey",
+  RecordLostError: "lost",
+  OutdatedSetError: "outdatedSet",
   AlreadyEnrolledError: "hasKey",
   EnrollmentRefusedError: "notStored",
   SeveralKeysError: "severalKeys",
@@ -128,6 +131,8 @@ function kindByName(error: Error): ProblemKind {
       return OBSTACLES[(error as Error & { obstacle: NewKeyObstacle }).obstacle];
     case "PasskeyError":
       return `passkey.${(error as Error & { failure: PasskeyFailure }).failure}`;
+    case "TooFewNodesError":
+      return (error as Error & { costAttempt: boolean }).costAttempt ? "custody.costAttempt" : "custody.tooFew";
     case "UnsupportedSecretError":
       return `secret.${(error as Error & { problem: SecretProblem }).problem}`;
     case "TokenRejectedError":

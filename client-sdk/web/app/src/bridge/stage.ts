@@ -9,8 +9,8 @@ export type Stage =
   /** The custodians keep fresh starts, and this browser does not know which key the person uses. */
   | { readonly name: "choosingStart"; readonly starts: readonly KeptStart[] }
   | New
-  /** The person has a vault, and nobody else keeps its key. */
-  | { readonly name: "keyless" }
+  /** The person has a vault, and nobody else keeps its key. After a loss, that is because their custodians have closed. */
+  | { readonly name: "keyless"; readonly loss: AccountState["loss"] }
   /** The service keeps the key, and the custodians keep none. */
   | { readonly name: "service" }
   | Locked
@@ -50,7 +50,10 @@ export function stageOf(state: AccountState, now: number): Stage {
   if (state.status === "new") {
     return { name: "new", mayUseService: state.mayUseService ?? false };
   }
-  return state.level === "custodians" ? lockedStage(state, now) : { name: state.level === "service" ? "service" : "keyless" };
+  if (state.level === "custodians") {
+    return lockedStage(state, now);
+  }
+  return state.level === "service" ? { name: "service" } : { name: "keyless", loss: state.loss };
 }
 
 /** For a person whose custodians keep their key. */

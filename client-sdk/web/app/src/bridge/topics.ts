@@ -18,6 +18,8 @@ export interface Topics {
   readonly revision: number;
   /** It rises when the page has asked for news. Readings of shares change no vault, so only this tells of them. */
   readonly refreshes?: number;
+  /** It rises when a tab of this browser may have changed what the custodians keep. */
+  readonly keyChanges: number;
   /** How many operations are running that the user should not break off. */
   readonly busy: number;
   /** The person's own recovery sheets. Undefined until the custodians have answered. */
@@ -67,4 +69,4 @@ export interface TransferList {
 
 export type Publish = <Name extends keyof Topics>(name: Name, value: Topics[Name]) => void;
 
-export const AT_FIRST: Topics = { stage: { name: "looking" }, level: "custodians", step: undefined, revision: 0, busy: 0 };
+export const AT_FIRST: Topics = { stage: { name: "looking" }, level: "custodians", step: undefined, revision: 0, keyChanges: 0, busy: 0 };

@@ -103,7 +103,7 @@ function SignedIn({ refusal }: Pick<AppProps, "refusal">): ReactNode {
       case "locked":
         return <Unlock stage={stage} />;
       case "keyless":
-        return <Keyless />;
+        return <Keyless loss={stage.loss} />;
       case "endangered":
         return <Endangered />;
       case "troubled":

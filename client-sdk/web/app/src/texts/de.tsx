@@ -204,6 +204,7 @@ export const outside: Outside = {
     secret: "Ihr Geheimnis",
     all: (most: number) => `Sie haben ${most} ${most === 1 ? "Versuch" : "Versuche"}.`,
     left: (left: number, most: number) => `Noch ${left} von ${most} Versuchen. Das richtige Geheimnis bringt alle zurück.`,
+    notCounted: "Das hat keinen Versuch gekostet.",
     last: "Das ist Ihr letzter Versuch",
     lastAdvice: "Ist er falsch, gilt dieses Geheimnis nie wieder. Lassen Sie sich Zeit und prüfen Sie Ihre Eingabe.",
     wait: "Bitte warten Sie vor dem nächsten Versuch",
@@ -234,6 +235,8 @@ export const outside: Outside = {
     open: "Tresor öffnen",
     title: "Tresor entsperren",
     stays: "Ihre Schlüsseldatei öffnet ihn. Die Datei bleibt auf diesem Gerät.",
+    hadSecret:
+      "Haben Sie früher mit einem Geheimnis entsperrt? Dann haben Ihre Verwahrer vielleicht geschlossen. Wählen Sie „Ich komme nicht hinein“.",
     instead: "Stattdessen die Schlüsseldatei verwenden",
     back: "Zurück",
     cantGetIn: "Ich komme nicht hinein",
@@ -258,6 +261,14 @@ export const outside: Outside = {
       ],
       remains: ["Reste eines früheren Schlüssels sind im Weg", "Sie öffnen nichts mehr. Sie können daneben neu beginnen."],
       fileLost: ["So kommen Sie hinein", "Suchen Sie eine Datei, deren Name mit „vault-key“ beginnt. Nichts hier löscht Ihre Daten."],
+      lost: [
+        "Zu viele Ihrer Verwahrer haben geschlossen",
+        "Mit Passkey, Schlüsseldatei oder Wiederherstellungsblatt können Sie noch hineinkommen. Ihr Geheimnis bringt den Schlüssel nicht mehr zurück.",
+      ],
+      maybeLost: [
+        "Kein Verwahrer hat Ihren Schlüssel",
+        "Mit Passkey, Schlüsseldatei oder Wiederherstellungsblatt können Sie noch hineinkommen. Falls Sie ein Geheimnis hatten, haben Ihre Verwahrer vielleicht geschlossen. Dann bringt es den Schlüssel nicht zurück.",
+      ],
       keyless: [
         "Die Verwahrer haben keinen Schlüssel für Ihren Tresor",
         "Sie haben einen Tresor, und nichts darin ist verloren. Aber er braucht seinen Schlüssel.",
@@ -272,6 +283,7 @@ export const outside: Outside = {
       stolen: ["Mein Gerät wurde gestohlen", "Den Dieb abmelden, auch wenn Sie nicht hineinkommen"],
       lostBoth: ["Ich habe weder Geheimnis noch Datei", "Ohne die alten Daten neu anfangen"],
     },
+    nothing: ["Ich habe nichts davon", "Ohne die alten Daten neu anfangen"],
     look: "Sehen Sie im Passwortmanager nach und suchen Sie eine Notiz. Es können vier Wörter mit Leerzeichen sein.",
     type: "Drücken Sie auf das Auge, um Ihre Eingabe zu sehen. Großbuchstaben und Leerzeichen zählen.",
     notPassword: "Es ist nicht das Passwort Ihrer Anmeldung. Haben Sie das Geheimnis geändert, nehmen Sie das neueste.",
@@ -306,10 +318,11 @@ export const outside: Outside = {
   lostBoth: {
     title: "Neu anfangen",
     lead: "Ohne Geheimnis oder Schlüsseldatei kann niemand öffnen, was Sie gespeichert haben. Auch wir nicht.",
+    afterLoss: "Ohne Passkey, Schlüsseldatei oder Wiederherstellungsblatt kann niemand öffnen, was Sie gespeichert haben. Auch wir nicht.",
     why: "In 30 Tagen können Sie einen neuen, leeren Tresor bekommen. Die Frist schützt Sie vor jemandem, der Ihre Anmeldung gestohlen hat.",
     reset: "Neuen Tresor beantragen",
     due: (date: string) => `Sie können am ${date} neu anfangen`,
-    until: "Kommen Sie dann hierher zurück. Finden Sie vorher Ihr Geheimnis, entsperren Sie wie gewohnt und brechen Sie dies ab.",
+    until: "Kommen Sie dann wieder hierher. Finden Sie bis dahin einen Weg hinein, entsperren Sie und brechen Sie dies ab.",
     begin: "Neu anfangen",
   },
   freshStart: {
@@ -493,11 +506,26 @@ export const outside: Outside = {
       "Zu wenige Verwahrer antworten",
       "Nichts ist verloren. Prüfen Sie Ihre Verbindung und versuchen Sie es in einigen Minuten.",
     ],
-    "custody.tooFewForChange": ["Zu wenige Verwahrer antworten", "Dafür werden alle gebraucht. Versuchen Sie es später."],
+    "custody.tooFewForChange": [
+      "Zu wenige Verwahrer antworten",
+      "Dafür werden mehr gebraucht als zum Entsperren. Versuchen Sie es später.",
+    ],
+    "custody.costAttempt": [
+      "Zu wenige Verwahrer haben bis zum Ende geantwortet",
+      "Das hat einen Versuch gekostet, auch wenn Ihr Geheimnis stimmte. Weitere Versuche könnten es jetzt sperren. Kommen Sie in einigen Stunden wieder, oder fragen Sie den Support.",
+    ],
+    "custody.lost": [
+      "Zu viele Ihrer Verwahrer haben geschlossen",
+      "Ihr Geheimnis bringt den Schlüssel nicht mehr zurück. Mit Passkey, Schlüsseldatei oder Wiederherstellungsblatt können Sie ein neues wählen.",
+    ],
+    "custody.outdatedSet": [
+      "Die Liste der Verwahrer in dieser App ist veraltet",
+      "Laden Sie die Seite neu. Bleibt das so, sagen Sie es dem Support. Bis dahin können Sie entsperren, aber weder Geheimnis noch Schlüssel ändern.",
+    ],
     "custody.noKey": ["Die Verwahrer haben keinen Schlüssel für Sie", "Prüfen Sie, ob Sie mit dem richtigen Konto angemeldet sind."],
     "custody.hasKey": ["Sie haben schon einen Schlüssel", "Entsperren Sie mit dem Geheimnis, das Sie dafür gewählt haben."],
     "custody.notStored": [
-      "Nicht jeder Verwahrer hat den Schlüssel angenommen",
+      "Zu wenige Verwahrer haben den Schlüssel angenommen",
       "Nichts ist verloren. Versuchen Sie es in einigen Minuten.",
     ],
     "custody.severalKeys": [
@@ -639,15 +667,22 @@ export const inside: Inside = {
     file: "fehlt.txt",
     understood: "Verstanden",
   },
-  passkeyBanners: {
+  secretBanner: {
     due: "Wissen Sie Ihr Geheimnis noch?",
     dueWhy: "Sie brauchen es, wenn Ihr Passkey weg ist. Geben Sie es ab und zu ein, damit Sie es behalten.",
     practise: "Jetzt eingeben",
     later: "In einer Woche fragen",
     lost: "Ihr Geheimnis gilt nicht mehr",
     lostWhy:
-      "Falls Sie noch keinen Neubeginn hatten, kommen Sie nur mit Ihrem Passkey hinein. Waren die Fehlversuche nicht Ihre, ändern Sie auch das Passwort Ihrer Anmeldung.",
+      "Falls Sie noch keinen Neubeginn hatten, kommen Sie nur mit Passkey, Schlüsseldatei oder Wiederherstellungsblatt hinein. Waren die Fehlversuche nicht Ihre, ändern Sie auch das Passwort Ihrer Anmeldung.",
     choose: "Neues Geheimnis wählen",
+    closedWhy:
+      "Wählen Sie ein neues, bevor Sie sperren. Verwahrer haben geschlossen, und zu wenige der anderen haben Ihren Schlüssel. Ihre Ablage bleibt.",
+    renew: "Geben Sie einmal Ihr Geheimnis ein",
+    renewWhy:
+      "Einige Ihrer Verwahrer haben gewechselt oder brauchen einen frischen Teil Ihres Schlüssels. Die App kann ihn nur mit Ihrem Geheimnis erneuern.",
+  },
+  passkeyBanners: {
     second: (name: ReactNode) => <>{name} auch hier einrichten</>,
     secondWhy: "Verwenden Sie den Passkey noch einmal, auf demselben Weg wie vorhin.",
     setUp: "Passkey verwenden",
@@ -1043,6 +1078,7 @@ export const inside: Inside = {
     unknownOther: "einem früheren Kontakt",
     sentences: {
       "key.enrolled": "Ihr Schlüssel wurde unter einem Geheimnis verwahrt",
+      "key.storedAgain": "Ihr Schlüssel wurde neu verwahrt, zur Erneuerung oder für ein neues Geheimnis",
       "key.attempt": "Ein Geheimnis wurde erfolglos versucht",
       "key.recovered": "Mit Ihrem Geheimnis entsperrt",
       "service.enrolled": "Ihr Schlüssel wurde beim Dienst hinterlegt",
@@ -1110,7 +1146,7 @@ export const inside: Inside = {
     delete: "Tresor löschen",
     deleteWhy: "Ihre Ablage und Ihren Schlüssel endgültig vernichten.",
     renew: "Schlüssel erneuern",
-    renewWhy: "Jeder Verwahrer erhält einen frischen Teil. Ihr Geheimnis und Ihre Ablage bleiben, wie sie sind.",
+    renewWhy: "Die heutigen Verwahrer erhalten frische Teile. Ihr Geheimnis und Ihre Ablage bleiben, wie sie sind.",
     renewed: "Ihr Schlüssel ist erneuert",
   },
   whoHolds: {
@@ -1129,13 +1165,20 @@ export const inside: Inside = {
     health: {
       keeps: "Hütet einen Teil",
       lacks: "Hat keinen Teil",
+      exhausted: "Keine Versuche mehr",
       silent: "Antwortet nicht",
+      outOfOrder: "Gestört",
       faulty: "Antwortet falsch",
+      leaving: "Hört auf",
+      leavingSilent: "Hört auf, keine Antwort",
+      gone: "Hat geschlossen",
+      unknown: "Der App unbekannt",
     },
-    lacking: "Nicht jeder Verwahrer hat einen Teil Ihres Schlüssels",
-    renewIt: "Erneuern Sie ihn, damit Sie ihn auch zurückbekommen, wenn einige ausfallen.",
+    lacking: "Ihr Schlüssel sollte erneuert werden",
+    renewIt: "Erneuern Sie ihn, damit Sie ihn auch zurückbekommen, wenn weitere Verwahrer ausfallen.",
     renew: "Schlüssel erneuern",
-    enough: "Zum Entsperren antworten genug Verwahrer. Um Geheimnis oder Schlüssel zu ändern, braucht es alle.",
+    enough:
+      "Zum Entsperren antworten genug Verwahrer. Ein neues Geheimnis braucht die meisten. Ein neues Wiederherstellungsblatt und das Löschen brauchen alle, die nicht aufhören.",
     tooFew: "Zum Entsperren antworten gerade zu wenige Verwahrer. Bleibt das so, exportieren Sie Ihre Ablage, bevor Sie sperren.",
     again: "Erneut prüfen",
     other: "Eine frühere Änderung wurde nicht abgeschlossen",
@@ -1265,6 +1308,8 @@ export const inside: Inside = {
     done: "Der gestohlene Schlüssel gilt nicht mehr",
     left: "Was der Dieb gelesen hat, lässt sich nicht zurückholen. Ein paar Schritte bleiben für Sie zu tun.",
     repeat: "Bis dahin kann der Dieb auch Ihren neuen Schlüssel holen. Wiederholen Sie all dies also nach dieser Zeit.",
+    toldLater:
+      "Ein Verwahrer war nicht erreichbar. Die App meldet den Dieb dort später ab. Entsperren Sie dazu in ein bis zwei Tagen wieder in diesem Browser.",
     changes: "Sehen Sie unter „Verlauf“ nach, ob der Dieb Einträge geändert oder hinzugefügt hat.",
     contacts: "Bestätigen Sie jeden Kontakt neu, denn der Dieb könnte sie verändert haben. Bis dahin können Sie nichts mit ihnen teilen.",
     devices: {

@@ -223,6 +223,7 @@ export const outside = {
     secret: "Your secret",
     all: (most: number) => `You have ${most} ${most === 1 ? "attempt" : "attempts"}.`,
     left: (left: number, most: number) => `${left} of ${most} attempts left. The right secret brings them all back.`,
+    notCounted: "This try cost no attempt.",
     last: "This is your last attempt",
     lastAdvice: "If it is wrong, this secret never works again. Take your time, and check what you type.",
     wait: "Please wait before the next attempt",
@@ -252,6 +253,7 @@ export const outside = {
     open: "Open my vault",
     title: "Unlock your vault",
     stays: "Your key file opens it. The file stays on this device.",
+    hadSecret: "Did you unlock with a secret before? Then your custodians may have closed. Press “I can't get in”.",
     instead: "Use my key file instead",
     back: "Back",
     cantGetIn: "I can't get in",
@@ -275,6 +277,14 @@ export const outside = {
       ],
       remains: ["Remains of an earlier key are in the way", "They open nothing any more. You can make a fresh start beside them."],
       fileLost: ["Let's get you in", "Look for a file whose name begins with “vault-key”. Nothing here deletes your data."],
+      lost: [
+        "Too many of your custodians have closed",
+        "A passkey, a key file or a recovery sheet can still get you in. Your secret cannot bring your key back any more.",
+      ],
+      maybeLost: [
+        "No custodian has your key",
+        "A passkey, a key file or a recovery sheet can still get you in. If you had a secret, your custodians may have closed. Then it cannot bring your key back.",
+      ],
       keyless: ["The custodians keep no key for your vault", "You have a vault, and nothing in it is lost. But it needs its key."],
     } satisfies Record<string, Pair>,
     ways: {
@@ -286,6 +296,7 @@ export const outside = {
       stolen: ["My device was stolen", "Sign the thief out, also if you cannot get in"],
       lostBoth: ["I have neither secret nor key file", "Begin again, with nothing in it"],
     } satisfies Record<string, Pair>,
+    nothing: typed<Pair>(["I have none of these", "Begin again, with nothing in it"]),
     look: "Look in your password manager, and for a note. It may be four words with spaces between them.",
     type: "Press the eye to see what you type. Capital letters and spaces count.",
     notPassword: "It is not the password with which you sign in. If you have changed your secret, use the newest one.",
@@ -320,10 +331,11 @@ export const outside = {
   lostBoth: {
     title: "Begin again",
     lead: "Without your secret or your key file, nobody can open what you stored. Not even we can.",
+    afterLoss: "Without a passkey, a key file or a recovery sheet, nobody can open what you stored. Not even we can.",
     why: "You can get a new, empty vault in 30 days. The wait protects you from somebody who has stolen your sign-in.",
     reset: "Ask for a new vault",
     due: (date: string) => `You can begin again on ${date}`,
-    until: "Come back here then. If you find your secret meanwhile, unlock as usual, and cancel this.",
+    until: "Come back here then. If you find a way in meanwhile, unlock, and cancel this.",
     begin: "Begin again",
   },
   freshStart: {
@@ -483,10 +495,22 @@ export const outside = {
     "custody.wrongSecret": ["That is not your secret", "Check what you typed. If you have changed it, use the new one."],
     "custody.locked": ["You cannot try right now", "There were too many wrong secrets. This try was not counted."],
     "custody.tooFew": ["Too few custodians answer", "Nothing is lost. Check your connection, and try again in a few minutes."],
-    "custody.tooFewForChange": ["Too few custodians answer", "This needs all of them. Try again later."],
+    "custody.tooFewForChange": ["Too few custodians answer", "This needs more of them than unlocking does. Try again later."],
+    "custody.costAttempt": [
+      "Too few custodians finished this try",
+      "It cost an attempt, even if your secret was right. More tries now could block your secret. Come back in a few hours, or ask support.",
+    ],
+    "custody.lost": [
+      "Too many of your custodians have closed",
+      "Your secret cannot bring your key back any more. A passkey, a key file or a recovery sheet lets you choose a new one.",
+    ],
+    "custody.outdatedSet": [
+      "This app's list of custodians is out of date",
+      "Reload the page. If this stays, tell support. Until then you can unlock, but not change your secret or your key.",
+    ],
     "custody.noKey": ["The custodians keep no key for you", "Check that you are signed in with the right account."],
     "custody.hasKey": ["You already have a key", "Unlock with the secret that you chose for it."],
-    "custody.notStored": ["Not every custodian took the key", "Nothing is lost. Try again in a few minutes."],
+    "custody.notStored": ["Too few custodians took the key", "Nothing is lost. Try again in a few minutes."],
     "custody.severalKeys": ["An earlier change did not finish", "Lock, and unlock with the newest secret that you chose. Then try again."],
     "custody.changed": ["Your key was changed on another device", "Lock, unlock with your present secret, and try again."],
     "custody.unreadable": ["Your secret is right, but this app is too old", "Reload the page. If that does not help, tell support."],
@@ -581,15 +605,20 @@ export const inside = {
     file: "missing.txt",
     understood: "Understood",
   },
-  passkeyBanners: {
+  secretBanner: {
     due: "Do you still know your secret?",
     dueWhy: "You will need it when your passkey is gone. Type it now and then, so that you remember it.",
     practise: "Type it now",
     later: "Ask me in a week",
     lost: "Your secret no longer works",
     lostWhy:
-      "Unless you have made a fresh start before, only your passkey gets you in. If you made no wrong attempts, also change the password of your sign-in.",
+      "Unless you have made a fresh start before, only a passkey, a key file or a recovery sheet gets you in. If you made no wrong attempts, also change the password of your sign-in.",
     choose: "Choose a new secret",
+    closedWhy: "Choose a new one before you lock. Custodians have closed, and too few of the others have your key. Your items stay.",
+    renew: "Type your secret once",
+    renewWhy: "Some of your custodians have changed, or need a fresh part of your key. The app can renew it only with your secret.",
+  },
+  passkeyBanners: {
     second: (name: ReactNode) => <>Make {name} work here too</>,
     secondWhy: "Use the passkey once more, in the same way as before.",
     setUp: "Use the passkey",
@@ -977,6 +1006,7 @@ export const inside = {
     unknownOther: "a former contact",
     sentences: typed<Record<EntryKind | "newVersion", Sentence>>({
       "key.enrolled": "Your key was stored under a secret",
+      "key.storedAgain": "Your key was stored again, for a renewal or a new secret",
       "key.attempt": "A secret was tried without success",
       "key.recovered": "Unlocked with your secret",
       "service.enrolled": "Your key was stored with the service",
@@ -1044,7 +1074,7 @@ export const inside = {
     delete: "Delete my vault",
     deleteWhy: "Destroy your items and your key for good.",
     renew: "Renew the key",
-    renewWhy: "Every custodian gets a fresh part. Your secret and your items stay as they are.",
+    renewWhy: "Today's custodians get fresh parts. Your secret and your items stay as they are.",
     renewed: "Your key is renewed",
   },
   whoHolds: {
@@ -1060,11 +1090,23 @@ export const inside = {
     how: (needed: number, all: number) =>
       `Your key is split among ${all} custodians. Any ${needed} of them give it back, together with your sign-in and your secret. ` +
       `If ${needed} of them conspired, they could guess at your secret without limit. So it must be hard to guess. You also trust whoever runs this website, because you type the secret here.`,
-    health: { keeps: "Keeps a part", lacks: "Has no part", silent: "Does not answer", faulty: "Answers wrongly" },
-    lacking: "Not every custodian has a part of your key",
-    renewIt: "Renew it, so that you can get it back even if some of them fail.",
+    health: {
+      keeps: "Keeps a part",
+      lacks: "Has no part",
+      exhausted: "No attempts left",
+      silent: "Does not answer",
+      outOfOrder: "Out of order",
+      faulty: "Answers wrongly",
+      leaving: "Is leaving",
+      leavingSilent: "Leaving, no answer",
+      gone: "Has closed",
+      unknown: "Not on the app's list",
+    },
+    lacking: "Your key needs a renewal",
+    renewIt: "Renew it, so that you can get it back even if more custodians fail.",
     renew: "Renew the key",
-    enough: "Enough custodians answer to unlock. A change of your secret or your key needs all of them.",
+    enough:
+      "Enough custodians answer to unlock. A new secret needs most of them. A new recovery sheet and a deletion need all that are not leaving.",
     tooFew: "Too few custodians answer to unlock right now. If this lasts, export your items before you lock.",
     again: "Check again",
     other: "An earlier change did not finish",
@@ -1192,6 +1234,7 @@ export const inside = {
     done: "The stolen key no longer works",
     left: "This cannot take back what the thief has read. A few steps are left for you to do.",
     repeat: "Until then, the thief can get your new key too. So do all of this once more after that time.",
+    toldLater: "A custodian was away. The app signs the thief out there later, so unlock again in this browser in a day or two.",
     changes: "Look under Activity whether the thief has changed or added items.",
     contacts: "Confirm each contact again, because the thief may have changed them. Until then you cannot share with them.",
     devices: typed<Record<Level, string>>({

@@ -16,14 +16,22 @@ const FOR_SUPPORT: readonly ProblemKind[] = [
   "login.misconfigured",
   "custody.severalKeys",
   "custody.unreadable",
+  "custody.outdatedSet",
   "vault.refused",
   "vault.suspended",
   "vault.untrustworthy",
   "vault.lacksChanges",
 ];
 
+interface ProblemNoticeProps {
+  readonly problem: Problem | undefined;
+  /** One more sentence, which only this screen can say. */
+  readonly note?: string | false;
+  readonly onRetry?: () => void;
+}
+
 /** Says what went wrong, and what to do next. It draws nothing without a problem. */
-export function ProblemNotice({ problem: given, onRetry }: { problem: Problem | undefined; onRetry?: () => void }): ReactNode {
+export function ProblemNotice({ problem: given, note, onRetry }: ProblemNoticeProps): ReactNode {
   const t = useTexts().problemNotice;
   const words = useTexts().problems;
   const { help } = useSite().settings;
@@ -35,7 +43,7 @@ export function ProblemNotice({ problem: given, onRetry }: { problem: Problem | 
   const needsSupport = problem.isServersFault ?? FOR_SUPPORT.includes(problem.kind);
   const actions = [
     problem.kind === "login.ended" && <SignInAgain key="login" />,
-    problem.kind === "newVersion" && (
+    (problem.kind === "newVersion" || problem.kind === "custody.outdatedSet") && (
       <Button key="reload" onPress={() => location.reload()}>
         {t.reload}
       </Button>
@@ -54,7 +62,7 @@ export function ProblemNotice({ problem: given, onRetry }: { problem: Problem | 
   return (
     <Notice tone="danger" title={title} actions={actions.length > 0 && actions}>
       <p>
-        {problem.isServersFault ? t.serversFault : nextStep} {problem.mayHaveChanged && t.mayHaveChanged}
+        {problem.isServersFault ? t.serversFault : nextStep} {problem.mayHaveChanged && t.mayHaveChanged} {note}
       </p>
       {needsSupport && (
         <details>

@@ -29,7 +29,7 @@ const ENGLISH = {
   stop: "Stop",
   start: "Start",
   running: (count: number, all: number): string => `Running: ${count} of ${all}.`,
-  enough: "That is enough to get a key back. A new secret needs all five.",
+  enough: "That is enough to get a key back. A new secret needs four, and a recovery sheet all five.",
   tooFew: "A key comes back only when three run. Nothing is lost.",
   warn: "Get a warning",
   warnHow:
@@ -82,7 +82,7 @@ const GERMAN: Words = {
   stop: "Stoppen",
   start: "Starten",
   running: (count, all) => `In Betrieb: ${count} von ${all}.`,
-  enough: "Das genügt, um einen Schlüssel zurückzuholen. Ein neues Geheimnis braucht alle fünf.",
+  enough: "Das genügt, um einen Schlüssel zurückzuholen. Ein neues Geheimnis braucht vier, ein Wiederherstellungsblatt alle fünf.",
   tooFew: "Ein Schlüssel kommt erst zurück, wenn drei laufen. Nichts ist verloren.",
   warn: "Eine Warnung bekommen",
   warnHow:

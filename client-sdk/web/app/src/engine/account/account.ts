@@ -25,7 +25,11 @@ export class Account {
   /** Tells the page how far the custodians are. */
   readonly reporting: CallOptions = { progress: ({ stage, done, total }) => this.publish("step", { name: stage, done, total }) };
 
+  /** It rises when a tab may have changed what the custodians keep. */
+  keyChanges = 0;
+
   readonly #person: string;
+  readonly #otherTabs = new BroadcastChannel("key");
   #busy = 0;
 
   constructor(
@@ -37,6 +41,7 @@ export class Account {
     const { login, custodians, service, vault, logKeys } = this.servers;
     this.#person = JSON.stringify([user.issuer, user.subject]);
     this.device = deviceOf(this.#person);
+    this.#otherTabs.onmessage = () => publish("keyChanges", ++this.keyChanges);
 
     // The page begins and finishes logins. The worker only reads the present one.
     // Another tab may sign in somebody else. This person's secret and key must never go to that account.
@@ -63,7 +68,8 @@ export class Account {
       { custodians: this.firstCustody, service: this.service, vault: this.vaultOptions, ...this.reporting },
       {
         notes: this.device,
-        inTurn: (change) => this.inTurn(change),
+        // A renewal in the background counts as busy. Somebody whom an email has called may close the tab right after unlocking.
+        inTurn: (change) => this.changeKey(change),
         onOpeningVault: () => publish("step", { name: "opening", done: 0, total: 1 }),
       },
     );
@@ -94,6 +100,14 @@ export class Account {
       } finally {
         this.publish("step", undefined);
       }
+    });
+  }
+
+  /** The same for work that may change what the custodians keep. Afterwards all tabs look again, also after a failure. */
+  async changeKey<T>(work: () => Promise<T>): Promise<T> {
+    return this.inTurn(work).finally(() => {
+      this.publish("keyChanges", ++this.keyChanges);
+      this.#otherTabs.postMessage(undefined);
     });
   }
 }

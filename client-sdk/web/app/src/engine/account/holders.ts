@@ -1,7 +1,9 @@
-/** Who keeps a person's key, and how each of them is. */
+/** Who keeps a person's key, and how each of them is. Pure. */
 import type { AccountDescription, CustodianSet, NodeCondition, RecordSummary } from "@custodian/client/custody";
 
-export type Health = "keeps" | "lacks" | "silent" | "faulty";
+/** `leaving` and `leavingSilent`: a retired custodian. `unknown`: the app's list lacks it. */
+export type Health =
+  "keeps" | "lacks" | "exhausted" | "silent" | "outOfOrder" | "faulty" | "leaving" | "leavingSilent" | "gone" | "unknown";
 
 export interface Holder {
   readonly id: string;
@@ -9,6 +11,9 @@ export interface Holder {
   readonly region: string;
   readonly health: Health;
 }
+
+/** Only the first thing to do. `enough`: some custodians are down, and unlocking works. */
+export type Advice = "tooFew" | "otherKey" | "renew" | "enough";
 
 export interface Holders {
   /** How many custodians got a part. */
@@ -18,17 +23,18 @@ export interface Holders {
   readonly custodians: readonly Holder[];
   /** Whether they also keep a key from a change that did not finish. */
   readonly hasOtherKey: boolean;
+  readonly advice: Advice | undefined;
 }
 
 const HEALTH: Record<NodeCondition, Health> = {
   answered: "keeps",
+  outdatedSet: "keeps",
   unanswered: "silent",
   refused: "silent",
   unreachable: "silent",
   timedOut: "silent",
   noToken: "silent",
   faulty: "faulty",
-  outdatedSet: "faulty",
 };
 
 /** @param known The record that this tab recovered. It stands in if too few custodians answer. */
@@ -36,18 +42,58 @@ export function holdersOf(set: CustodianSet, found: AccountDescription, known: R
   if (found.absence && found.absence.name !== "TooFewNodesError") {
     throw found.absence;
   }
-  const { threshold, participants } = found.record ??
-    known ?? { threshold: set.threshold, participants: set.participants.map(({ id }) => id) };
-  return {
-    parts: participants.length,
-    threshold,
-    custodians: set.nodes
-      .filter(({ id, retired }) => !retired || participants.includes(id))
-      .map(({ id, operator, region }) => ({ id, operator, region, health: healthOf(found, id) })),
-    hasOtherKey: found.record !== undefined && found.leftovers.some(({ record, nodes }) => nodes.length >= record.threshold),
-  };
+  const present = set.participants.map(({ id }) => id);
+  const { threshold, participants } = found.record ?? known ?? { threshold: set.threshold, participants: present };
+  const unknown = participants.filter((id) => set.standingOf(id) === "unknown").map((id) => ({ id, operator: id, region: "" }));
+  const custodians = [...set.nodes, ...set.gone, ...unknown]
+    .filter(({ id }) => present.includes(id) || participants.includes(id))
+    .map(({ id, operator, region }) => ({ id, operator, region, health: healthOf(set, found, id) }));
+  return { parts: participants.length, threshold, custodians, hasOtherKey: hasOtherKey(found), advice: adviceOf(set, found, custodians) };
 }
 
-function healthOf({ missingAt, nodes }: AccountDescription, id: string): Health {
-  return missingAt.includes(id) ? "lacks" : HEALTH[nodes.get(id)?.condition ?? "unanswered"];
+function healthOf(set: CustodianSet, { missingAt, exhaustedAt, nodes }: AccountDescription, id: string): Health {
+  const standing = set.standingOf(id);
+  if (standing === "gone" || standing === "unknown") {
+    return standing;
+  }
+  if (missingAt.includes(id)) {
+    return "lacks";
+  }
+  if (exhaustedAt.includes(id)) {
+    return "exhausted";
+  }
+  const { condition = "unanswered", refusal } = nodes.get(id) ?? {};
+  const health = refusal?.reason === "HSM_UNAVAILABLE" ? "outOfOrder" : HEALTH[condition];
+  if (standing === "present" || health === "faulty") {
+    return health;
+  }
+  return health === "keeps" ? "leaving" : "leavingSilent";
+}
+
+function hasOtherKey(found: AccountDescription): boolean {
+  return found.record !== undefined && found.leftovers.some(({ record, nodes }) => nodes.length >= record.threshold);
+}
+
+function adviceOf(set: CustodianSet, found: AccountDescription, custodians: readonly Holder[]): Advice | undefined {
+  const { record, isExhausted, unknownNodes } = found;
+  const count = (...wanted: Health[]): number => custodians.filter(({ health }) => wanted.includes(health)).length;
+  // A banner gives the next step.
+  if (isExhausted || unknownNodes.length > 0) {
+    return undefined;
+  }
+  if (!record || count("keeps", "leaving") < record.threshold) {
+    return "tooFew";
+  }
+  const down = count("silent", "outOfOrder", "faulty");
+  if (hasOtherKey(found)) {
+    // Unlocking finishes a change only when all answer.
+    return down === 0 ? "otherKey" : "enough";
+  }
+  const needsRenewal = count("lacks", "exhausted", "leaving", "leavingSilent", "gone") > 0;
+  // A change needs (n + t) / 2 of the n present custodians.
+  const mayBeDown = (set.participants.length - set.threshold) / 2;
+  if (needsRenewal && down <= mayBeDown) {
+    return "renew";
+  }
+  return down > 0 ? "enough" : undefined;
 }

@@ -6,7 +6,8 @@ import type { Account } from "./account.js";
 
 /** The key that is back. It lives only in the worker. */
 export class HeldKey {
-  #attention: Promise<Attention[]> | undefined;
+  /** The questions that are on their way, by the number of changes before them. */
+  readonly #asking = new Map<number, Promise<Attention[]>>();
 
   constructor(
     readonly account: Account,
@@ -32,14 +33,17 @@ export class HeldKey {
     return custodians;
   }
 
-  /** The banners that ask at the same time share one answer. */
+  /** The banners that ask at the same time share one answer, unless the key has changed in between. */
   async attention(): Promise<Attention[]> {
-    return (this.#attention ??= this.unlocked.attention().finally(() => (this.#attention = undefined)));
+    const { keyChanges } = this.account;
+    const answer = this.#asking.get(keyChanges) ?? this.unlocked.attention().finally(() => this.#asking.delete(keyChanges));
+    this.#asking.set(keyChanges, answer);
+    return answer;
   }
 
   /** Runs work with the custodians. It may change who holds the key. */
   async change<T>(work: (unlocked: UnlockedAccount) => Promise<T>): Promise<T> {
-    return this.account.inTurn(() => work(this.unlocked)).finally(() => this.account.publish("level", this.level));
+    return this.account.changeKey(() => work(this.unlocked)).finally(() => this.account.publish("level", this.level));
   }
 }
 

@@ -10,6 +10,7 @@ const OF_SERVICE = ["enrolled", "attempt", "recovered"] as const;
 
 export type EntryKind =
   | `key.${Exclude<HistoryEventKind, (typeof UNTOLD)[number]>}`
+  | "key.storedAgain"
   | `vault.${Exclude<VaultEvent, "keyringChanged">}`
   | "vault.readByMe"
   | "vault.passkey"
@@ -36,16 +37,18 @@ export interface Entry {
 /**
  * The newest first.
  * @param domains The business of each grant that answers a request.
+ * @param retired The custodians that are leaving.
  */
 export function entriesOf(
   key: readonly HistoryEvent[],
   vault: readonly VaultHistoryEvent[],
   domains: ReadonlyMap<string, string>,
   isOfService = false,
+  retired: readonly string[] = [],
 ): Entry[] {
   const firstOwn = key.reduce((first, { time, isFromThisDevice }) => (isFromThisDevice ? Math.min(first, Number(time)) : first), Infinity);
   return [
-    ...key.flatMap((event) => ofKey(event, deviceOf(event, firstOwn), isOfService)),
+    ...key.flatMap((event, at) => ofKey(event, kindOf(event, key.slice(at + 1), retired), deviceOf(event, firstOwn), isOfService)),
     ...withoutWrapping(vault).flatMap((event) => ofVault(event, domains)),
   ].sort((a, b) => b.time.getTime() - a.time.getTime());
 }
@@ -68,11 +71,32 @@ function deviceOf({ time, isFromThisDevice }: HistoryEvent, firstOwn: number): E
   return Number(time) > firstOwn ? "otherDevice" : "unknownDevice";
 }
 
-function ofKey({ time, kind, nodes }: HistoryEvent, device: Entry["device"], isOfService: boolean): Entry[] {
-  const holder = isOfService && OF_SERVICE.some((own) => own === kind) ? "service" : "key";
-  return UNTOLD.some((untold) => untold === kind)
-    ? []
-    : [{ time, kind: `${holder}.${kind}` as EntryKind, device, custodians: nodes.length }];
+/**
+ * A renewal must not look like an attack. It stores the key again, and deletes the former parts at retired custodians. If it fails, it
+ * deletes the parts that it has just stored.
+ * @param older The newest first.
+ */
+function kindOf(
+  { kind, nodes }: HistoryEvent,
+  older: readonly HistoryEvent[],
+  retired: readonly string[],
+): HistoryEventKind | "storedAgain" {
+  if (kind === "deleted") {
+    const isJustStored = (node: string): boolean => older.find((event) => event.nodes.includes(node))?.kind === "stored";
+    return nodes.every((node) => retired.includes(node) || isJustStored(node)) ? "removed" : kind;
+  }
+  const isAgain = kind === "enrolled" && older.find((event) => event.kind !== "stored")?.kind === "recovered";
+  return isAgain ? "storedAgain" : kind;
+}
+
+function ofKey(
+  { time, nodes, kind: logged }: HistoryEvent,
+  kind: ReturnType<typeof kindOf>,
+  device: Entry["device"],
+  isOfService: boolean,
+): Entry[] {
+  const name = isOfService && OF_SERVICE.some((own) => own === logged) ? `service.${logged}` : `key.${kind}`;
+  return UNTOLD.some((untold) => untold === kind) ? [] : [{ time, kind: name as EntryKind, device, custodians: nodes.length }];
 }
 
 function ofVault(

@@ -125,7 +125,7 @@ export class Entrance {
       );
       this.#secret = this.#key?.unlocked.isEndangered ? secret : undefined;
     } catch (thrown) {
-      await this.prepare();
+      await (problemOf(thrown).kind === "custody.lost" ? this.look() : this.prepare());
       throw thrown;
     }
   }

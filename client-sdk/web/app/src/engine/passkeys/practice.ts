@@ -5,10 +5,13 @@ import type { Session } from "../account/session.js";
 import { Passkeys } from "./passkeys.js";
 import { isPracticeDue } from "./rules.js";
 
-/** `lost`: no secret would bring the key back. */
-export type SecretStanding = "fine" | "due" | "lost";
+/**
+ * `due`: the person should practise it. `renewalDue`: a renewal needs it. `lost`: no secret would bring the key back. `closed`: the same,
+ * because custodians have closed. `outdatedSet`: it works, and the app cannot change or renew the key.
+ */
+export type SecretStanding = "fine" | "due" | "renewalDue" | "lost" | "closed" | "outdatedSet";
 
-/** Keeps the secret alive for a person who unlocks with a passkey. Each `now` is the page's time. */
+/** Keeps the secret alive, above all for a person who does not type it. Each `now` is the page's time. */
 export class Practice {
   constructor(private readonly session: Session) {}
 
@@ -19,16 +22,23 @@ export class Practice {
     if (record) {
       await account.device.note({ secretTyped: now });
     }
-    const slots = isFromHolder || !hasSecret ? [] : await vault.slots.list();
-    if (slots.length === 0) {
+    if (!hasSecret) {
       return "fine";
     }
     const kinds = (await key.attention()).map(({ kind }) => kind);
     if (kinds.includes("keyNotKept")) {
-      return "lost";
+      return this.#whyNotKept();
     }
+    if (kinds.includes("outdatedSet")) {
+      return "outdatedSet";
+    }
+    // An interrupted renewal leaves two records. The secret finishes it.
+    if (kinds.includes("renewalDue") || (kinds.includes("leftover") && !isFromHolder)) {
+      return "renewalDue";
+    }
+    const slots = isFromHolder || kinds.includes("unchecked") ? [] : await vault.slots.list();
     const since = Math.min(...slots.map(({ added }) => added.getTime()));
-    return !kinds.includes("unchecked") && (await this.#isDue(since, now)) ? "due" : "fine";
+    return slots.length > 0 && (await this.#isDue(since, now)) ? "due" : "fine";
   }
 
   async putOff(now: number): Promise<void> {
@@ -59,6 +69,15 @@ export class Practice {
     await this.session.key.change<unknown>((unlocked) =>
       number === undefined ? unlocked.changeForgottenSecret(secret) : unlocked.freshStart(secret, number),
     );
+  }
+
+  async #whyNotKept(): Promise<SecretStanding> {
+    const { custody, level, unlocked } = this.session.key;
+    if (custody.custodians.gone.length > 0 && !(await custody.describe()).record) {
+      return "closed";
+    }
+    // This person has chosen a key file over the custodians.
+    return level === "own" && unlocked.isFromHolder ? "fine" : "lost";
   }
 
   /** The custodians' logs know when the secret was typed on other devices, or before this browser lost its notes. */

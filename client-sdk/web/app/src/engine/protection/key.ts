@@ -10,9 +10,10 @@ import type { HeldKey } from "../account/session.js";
 export class Key {
   constructor(private readonly key: HeldKey) {}
 
-  /** It costs no attempt. */
+  /** It costs no attempt. It waits for a renewal in the background, which would look like an unfinished change. */
   async holders(): Promise<Holders> {
     const { custody, unlocked } = this.key;
+    await unlocked.idle();
     return holdersOf(custody.custodians, await custody.describe(), unlocked.record);
   }
 
@@ -56,7 +57,7 @@ export class Key {
     return this.key.change((unlocked) => unlocked.changeSecret(next));
   }
 
-  /** Brings the key to the custodians that lack it. */
+  /** Brings the key to the present custodians. */
   async renew(secret: string): Promise<void> {
     return this.key.change((unlocked) => withHints(secret, unlocked.renew(secret)));
   }

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import { engine } from "../../page/engine.js";
-import { useAction, useOnce } from "../../page/work.js";
+import { engine, useTopic } from "../../page/engine.js";
+import { useAction, useReading } from "../../page/work.js";
 import { Loaded, OldLoginNotice } from "../../ui/problem-notice.js";
 import { EarlierStarts } from "./earlier-starts.js";
 import { SecretForm } from "./secret-form.js";
@@ -13,7 +13,7 @@ interface AskSecretProps {
 
 /** Asks a person who has unlocked for their secret again. It shows the attempts before they type, and anew after each failure. */
 export function AskSecret({ label, onSecret }: AskSecretProps): ReactNode {
-  const attempts = useOnce(() => engine().key.attempts());
+  const attempts = useReading(() => engine().key.attempts(), "", useTopic("keyChanges"));
   const action = useAction();
 
   async function submit(secret: string): Promise<void> {

@@ -32,7 +32,8 @@ export function SecretForm({ attempts, label, isDangerous, action, onSubmit, onT
   const mistake = useMistake(action.problem);
   // The same wrong secret again would only cost another attempt.
   const isWrong = action.problem?.kind === "custody.wrongSecret";
-  const canTry = waitMs === 0 && !isWrong;
+  // So would the right one, while too few custodians can finish a try.
+  const canTry = waitMs === 0 && !isWrong && action.problem?.kind !== "custody.costAttempt";
   const id = useId();
   // The person can still look at the wrong secret. Typing replaces it, because adding to it would cost another attempt.
   useEffect(() => {
@@ -72,7 +73,7 @@ export function SecretForm({ attempts, label, isDangerous, action, onSubmit, onT
           {t.lastAdvice}
         </Notice>
       )}
-      {!mistake && <ProblemNotice problem={action.problem} />}
+      {!mistake && <ProblemNotice problem={action.problem} note={action.problem?.kind === "custody.tooFew" && t.notCounted} />}
       {action.isRunning && <CustodyProgress />}
       <Button type="submit" look={isDangerous ? "danger" : "primary"} isPending={action.isRunning} isDisabled={!canTry}>
         {label}

@@ -26,10 +26,11 @@ interface UnlockWithPasskeyProps {
 export function UnlockWithPasskey({ offer, onAsking, onOtherWay }: UnlockWithPasskeyProps): ReactNode {
   const t = useTexts().passkeyUnlock;
   const { run, isRunning, problem } = useAction();
-  const { name: stage } = useTopic("stage");
+  const standing = useTopic("stage");
+  const stage = standing.name;
   const isBusy = useTopic("busy") > 0;
   const isUnknown = stage === "looking" || stage === "unknown";
-  const isKeyFile = stage === "keyless" || (isUnknown && offer.hasKeyFile);
+  const isKeyFile = (stage === "keyless" && !standing.loss) || (isUnknown && offer.hasKeyFile);
 
   async function unlock(): Promise<void> {
     const touching = touchPasskey(offer.inputs);

@@ -35,20 +35,24 @@ export function WithService(): ReactNode {
 }
 
 /** The person has a vault, and nobody else keeps its key. Or they have chosen the key file over the secret, and can go back. */
-export function Keyless({ onBack }: { onBack?: () => void }): ReactNode {
+export function Keyless({ loss, onBack }: { loss?: "certain" | "possible" | undefined; onBack?: () => void }): ReactNode {
   const t = useTexts().waysIn;
   const { levels, custodians } = useSite().settings;
   const [needsHelp, setNeedsHelp] = useState(false);
+  if (loss === "certain") {
+    return <CantGetIn reason="lost" />;
+  }
   if (custodians && !levels.includes("own")) {
-    return <CantGetIn reason="keyless" />;
+    return <CantGetIn reason={loss ? "maybeLost" : "keyless"} />;
   }
   if (needsHelp) {
-    return <CantGetIn reason="fileLost" onBack={() => setNeedsHelp(false)} />;
+    return <CantGetIn reason={loss ? "maybeLost" : "fileLost"} onBack={() => setNeedsHelp(false)} />;
   }
   return (
     <Gate icon={FileKey} title={t.title} lead={t.stays}>
       <RequestWaits />
       <KeyFileChoice onFile={(file) => engine().waysIn.openWithFile(file)} />
+      {loss && <p className="muted">{t.hadSecret}</p>}
       <Button look="quiet" onPress={onBack ?? (() => setNeedsHelp(true))}>
         {onBack ? t.back : t.cantGetIn}
       </Button>

@@ -13,6 +13,7 @@ import { Frame } from "./frame.js";
 import { LevelLine } from "./level-line.js";
 import { PasskeyBanners } from "./passkey-banners.js";
 import { placeOf, PLACES } from "./places.js";
+import { SecretBanner } from "./secret-banner.js";
 import { SheetBanners } from "./sheet-banners.js";
 import { UnfinishedBanner } from "./unfinished-banner.js";
 
@@ -29,6 +30,8 @@ export function Inside(): ReactNode {
       <LevelLine href={isRequest(fragment) ? undefined : "#/protection"} />
       <Banners />
       <UnfinishedBanner />
+      {/* A task may ask for the secret, so the banner looks again after each one. */}
+      {(place !== "protection" || !second) && <SecretBanner />}
       <PasskeyBanners />
     </>
   );

@@ -63,6 +63,7 @@ function Afterwards({ lockOut, sheetsLeft, ...news }: WalkNews): ReactNode {
     <Task title={t.done} lead={t.left}>
       {!isLockedOut && <LockOutNotice lockOut={lockOut} isTheft={false} />}
       {!isLockedOut && level === "service" && <p>{t.repeat}</p>}
+      {level === "custodians" && [...(lockOut?.nodes.values() ?? [])].includes("failed") && <p>{t.toldLater}</p>}
       <LeftWithCustodians />
       <Points
         points={[

@@ -11,7 +11,7 @@ import { AskSecret } from "../../parts/secret/ask-secret.js";
 import { ChangeSecret } from "../../parts/secret/change-secret.js";
 import { leaveTask, Task } from "../../parts/tasks/task.js";
 import type { Level } from "../../settings/levels.js";
-import { Button } from "../../ui/button.js";
+import { Button, LinkButton } from "../../ui/button.js";
 import { Row, Rows, Screen, Section } from "../../ui/screen.js";
 import { toast } from "../../ui/toast.js";
 import { LeaveCustodians, Move } from "../new-key/move.js";
@@ -37,7 +37,7 @@ const LACKING: Record<Level, readonly string[]> = {
 };
 
 export function Protection(): ReactNode {
-  const { protection: t, lockOut, importAll } = useTexts();
+  const { protection: t, lockOut, importAll, practice } = useTexts();
   const [, route = ""] = useRoute();
   const withoutCustodians = useSite().settings.custodians ? [] : ["sheets", "new-sheet"];
   const task = [...LACKING[useTopic("level")], ...withoutCustodians].includes(route) ? "" : route;
@@ -67,6 +67,9 @@ export function Protection(): ReactNode {
       return (
         <Task key={task} title={t.renew} lead={t.renewWhy}>
           <AskSecret label={t.renew} onSecret={renew} />
+          <LinkButton look="quiet" href="#/protection/forgot">
+            {practice.forgot}
+          </LinkButton>
         </Task>
       );
     case "export":

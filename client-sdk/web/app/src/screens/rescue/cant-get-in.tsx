@@ -26,7 +26,7 @@ import { OtherKeys } from "./other-keys.js";
 import { StolenWhileLocked } from "./stolen-while-locked.js";
 import { WithKeyFile } from "./with-key-file.js";
 
-type Reason = "asked" | "exhausted" | "keyless" | "fileLost" | "remains";
+type Reason = "asked" | "exhausted" | "keyless" | "fileLost" | "remains" | "lost" | "maybeLost";
 type Way = keyof typeof ICONS;
 
 const ICONS = {
@@ -46,6 +46,9 @@ export function CantGetIn({ reason, onBack }: { reason: Reason; onBack?: () => v
   const [way, setWay] = useState<Exclude<Way, "moving" | "sheet">>();
   const { data: isMoving, problem } = useOnce(() => engine().waysIn.isMoveBrokenOff());
   const opening = useAction();
+  // This person may well know their secret.
+  const isLoss = reason === "lost" || reason === "maybeLost";
+  const words = isLoss ? { ...t.ways, lostBoth: t.nothing } : t.ways;
   const back = (
     <Button look="quiet" onPress={way ? () => setWay(undefined) : onBack}>
       {t.back}
@@ -81,7 +84,7 @@ export function CantGetIn({ reason, onBack }: { reason: Reason; onBack?: () => v
     case "stolen":
       return <StolenWhileLocked back={back} />;
     case "lostBoth":
-      return <LostBoth back={back} />;
+      return <LostBoth isLoss={isLoss} back={back} />;
     case undefined: {
       const isOffered = {
         unsure: reason === "asked",
@@ -100,8 +103,8 @@ export function CantGetIn({ reason, onBack }: { reason: Reason; onBack?: () => v
             isLoading={isMoving === undefined && !problem}
             options={ways.map((name) => ({
               icon: ICONS[name],
-              title: t.ways[name][0],
-              detail: t.ways[name][1],
+              title: words[name][0],
+              detail: words[name][1],
               onPress: () => take(name),
             }))}
           />

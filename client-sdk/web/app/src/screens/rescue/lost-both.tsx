@@ -11,7 +11,8 @@ import { Gate } from "../../ui/gate.js";
 import { Notice } from "../../ui/notice.js";
 import { Loaded, ProblemNotice } from "../../ui/problem-notice.js";
 
-export function LostBoth({ back }: { back: ReactNode }): ReactNode {
+/** @param isLoss The custodians have closed, so the secret would not help. */
+export function LostBoth({ isLoss, back }: { isLoss: boolean; back: ReactNode }): ReactNode {
   const t = useTexts().lostBoth;
   const { dateAndTime } = useFormats();
   // The buttons wait for the list of sheets, because one of those may make all this needless.
@@ -23,7 +24,7 @@ export function LostBoth({ back }: { back: ReactNode }): ReactNode {
     </Button>
   );
   return (
-    <Gate icon={SearchX} title={t.title} lead={t.lead}>
+    <Gate icon={SearchX} title={t.title} lead={isLoss ? t.afterLoss : t.lead}>
       <ExistingSheets />
       <ProblemNotice problem={problem} />
       <Loaded query={vault}>
