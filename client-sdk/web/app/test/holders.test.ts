@@ -81,7 +81,7 @@ test.each([
     .split(", ")
     .map((event, at) => ({ time: new Date(at), kind: event.split(" ")[0], nodes: [...event.split(" ")[1]!] }));
 
-  const entries = entriesOf(events.toReversed() as never, [], new Map(), false, ["r"]);
+  const entries = entriesOf(events.toReversed() as never, [], new Map());
 
   expect(entries.map(({ kind }) => kind.replace("key.", "")).toReversed()).toEqual(shown.split(" "));
 });

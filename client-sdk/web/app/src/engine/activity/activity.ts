@@ -36,9 +36,8 @@ export class Activity {
     const { nodes, participants } = holder?.custodians ?? { nodes: [], participants: [] };
     const operatorsThatAre = (...conditions: (NodeCondition | undefined)[]): string[] =>
       nodes.filter(({ id }) => conditions.includes(ofKey?.nodes.get(id)?.condition)).map(({ operator }) => operator);
-    const retired = nodes.filter((node) => node.retired).map(({ id }) => id);
     return {
-      entries: entriesOf(ofKey?.events ?? [], events, new Map(domains), key.level === "service", retired),
+      entries: entriesOf(ofKey?.events ?? [], events, new Map(domains), key.level === "service"),
       custodians: ofKey && {
         all: participants.length,
         signed: participants.filter(({ id }) => ofKey.signedBy.includes(id)).length,

@@ -8,6 +8,9 @@ const UNTOLD = ["stored", "removed", "resealed"] as const;
 /** These have no secret in them if the service keeps the key. */
 const OF_SERVICE = ["enrolled", "attempt", "recovered"] as const;
 
+/** The steps of one renewal lie within this time, also by the clocks of different custodians. */
+const RENEWAL_MS = 5 * 60_000;
+
 export type EntryKind =
   | `key.${Exclude<HistoryEventKind, (typeof UNTOLD)[number]>}`
   | "key.storedAgain"
@@ -37,18 +40,16 @@ export interface Entry {
 /**
  * The newest first.
  * @param domains The business of each grant that answers a request.
- * @param retired The custodians that are leaving.
  */
 export function entriesOf(
   key: readonly HistoryEvent[],
   vault: readonly VaultHistoryEvent[],
   domains: ReadonlyMap<string, string>,
   isOfService = false,
-  retired: readonly string[] = [],
 ): Entry[] {
   const firstOwn = key.reduce((first, { time, isFromThisDevice }) => (isFromThisDevice ? Math.min(first, Number(time)) : first), Infinity);
   return [
-    ...key.flatMap((event, at) => ofKey(event, kindOf(event, key.slice(at + 1), retired), deviceOf(event, firstOwn), isOfService)),
+    ...key.flatMap((event) => ofKey(event, kindOf(event, key), deviceOf(event, firstOwn), isOfService)),
     ...withoutWrapping(vault).flatMap((event) => ofVault(event, domains)),
   ].sort((a, b) => b.time.getTime() - a.time.getTime());
 }
@@ -74,18 +75,18 @@ function deviceOf({ time, isFromThisDevice }: HistoryEvent, firstOwn: number): E
 /**
  * A renewal must not look like an attack. It stores the key again, and deletes the former parts at retired custodians. If it fails, it
  * deletes the parts that it has just stored.
- * @param older The newest first.
+ * @param all The newest first.
  */
-function kindOf(
-  { kind, nodes }: HistoryEvent,
-  older: readonly HistoryEvent[],
-  retired: readonly string[],
-): HistoryEventKind | "storedAgain" {
+function kindOf(event: HistoryEvent, all: readonly HistoryEvent[]): HistoryEventKind | "storedAgain" {
+  const { kind, nodes, time } = event;
+  const older = all.slice(all.indexOf(event) + 1);
   if (kind === "deleted") {
-    const isJustStored = (node: string): boolean => older.find((event) => event.nodes.includes(node))?.kind === "stored";
-    return nodes.every((node) => retired.includes(node) || isJustStored(node)) ? "removed" : kind;
+    const renewals = all.filter((other) => other.kind === "enrolled" && Math.abs(Number(other.time) - Number(time)) < RENEWAL_MS);
+    const isLeftOut = (node: string): boolean => renewals.some((renewal) => !renewal.nodes.includes(node));
+    const isJustStored = (node: string): boolean => older.find((other) => other.nodes.includes(node))?.kind === "stored";
+    return nodes.every((node) => isLeftOut(node) || isJustStored(node)) ? "removed" : kind;
   }
-  const isAgain = kind === "enrolled" && older.find((event) => event.kind !== "stored")?.kind === "recovered";
+  const isAgain = kind === "enrolled" && older.find((other) => other.kind !== "stored")?.kind === "recovered";
   return isAgain ? "storedAgain" : kind;
 }
 
