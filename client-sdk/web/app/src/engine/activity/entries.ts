@@ -8,8 +8,12 @@ const UNTOLD = ["stored", "removed", "resealed"] as const;
 /** These have no secret in them if the service keeps the key. */
 const OF_SERVICE = ["enrolled", "attempt", "recovered"] as const;
 
+/** The steps of one renewal lie within this time, also by the clocks of different custodians. */
+const RENEWAL_MS = 5 * 60_000;
+
 export type EntryKind =
   | `key.${Exclude<HistoryEventKind, (typeof UNTOLD)[number]>}`
+  | "key.storedAgain"
   | `vault.${Exclude<VaultEvent, "keyringChanged">}`
   | "vault.readByMe"
   | "vault.passkey"
@@ -45,7 +49,7 @@ export function entriesOf(
 ): Entry[] {
   const firstOwn = key.reduce((first, { time, isFromThisDevice }) => (isFromThisDevice ? Math.min(first, Number(time)) : first), Infinity);
   return [
-    ...key.flatMap((event) => ofKey(event, deviceOf(event, firstOwn), isOfService)),
+    ...key.flatMap((event) => ofKey(event, kindOf(event, key), deviceOf(event, firstOwn), isOfService)),
     ...withoutWrapping(vault).flatMap((event) => ofVault(event, domains)),
   ].sort((a, b) => b.time.getTime() - a.time.getTime());
 }
@@ -68,11 +72,32 @@ function deviceOf({ time, isFromThisDevice }: HistoryEvent, firstOwn: number): E
   return Number(time) > firstOwn ? "otherDevice" : "unknownDevice";
 }
 
-function ofKey({ time, kind, nodes }: HistoryEvent, device: Entry["device"], isOfService: boolean): Entry[] {
-  const holder = isOfService && OF_SERVICE.some((own) => own === kind) ? "service" : "key";
-  return UNTOLD.some((untold) => untold === kind)
-    ? []
-    : [{ time, kind: `${holder}.${kind}` as EntryKind, device, custodians: nodes.length }];
+/**
+ * A renewal must not look like an attack. It stores the key again, and deletes the former parts at retired custodians. If it fails, it
+ * deletes the parts that it has just stored.
+ * @param all The newest first.
+ */
+function kindOf(event: HistoryEvent, all: readonly HistoryEvent[]): HistoryEventKind | "storedAgain" {
+  const { kind, nodes, time } = event;
+  const older = all.slice(all.indexOf(event) + 1);
+  if (kind === "deleted") {
+    const renewals = all.filter((other) => other.kind === "enrolled" && Math.abs(Number(other.time) - Number(time)) < RENEWAL_MS);
+    const isLeftOut = (node: string): boolean => renewals.some((renewal) => !renewal.nodes.includes(node));
+    const isJustStored = (node: string): boolean => older.find((other) => other.nodes.includes(node))?.kind === "stored";
+    return nodes.every((node) => isLeftOut(node) || isJustStored(node)) ? "removed" : kind;
+  }
+  const isAgain = kind === "enrolled" && older.find((other) => other.kind !== "stored")?.kind === "recovered";
+  return isAgain ? "storedAgain" : kind;
+}
+
+function ofKey(
+  { time, nodes, kind: logged }: HistoryEvent,
+  kind: ReturnType<typeof kindOf>,
+  device: Entry["device"],
+  isOfService: boolean,
+): Entry[] {
+  const name = isOfService && OF_SERVICE.some((own) => own === logged) ? `service.${logged}` : `key.${kind}`;
+  return UNTOLD.some((untold) => untold === kind) ? [] : [{ time, kind: name as EntryKind, device, custodians: nodes.length }];
 }
 
 function ofVault(
