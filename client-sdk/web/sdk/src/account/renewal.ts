@@ -51,11 +51,12 @@ export class Renewals {
 }
 
 async function isDue(held: HeldKey, recovered: RecoverResult): Promise<boolean> {
-  const { vault } = held;
-  if (!(await recovered.settlement).isRenewalDue || vault?.isRootChanging || vault?.hasFormerKeys || vault?.isFromBeforeNewKey) {
+  const { vault, vaultError } = held;
+  // A closed vault would miss the new owner key, and could hide a walk.
+  if (vaultError || vault?.isRootChanging || vault?.hasFormerKeys || vault?.isFromBeforeNewKey) {
     return false;
   }
-  return !(await held.isTheftUnfinished());
+  return (await recovered.settlement).isRenewalDue && !(await held.isTheftUnfinished());
 }
 
 async function renew(held: HeldKey, recovered: RecoverResult, secret: string): Promise<void> {
@@ -64,6 +65,10 @@ async function renew(held: HeldKey, recovered: RecoverResult, secret: string): P
   held.beforeRenewal = await recovered.settlement;
   // The former owner key must not arrive in the vault after the new one.
   await held.ownerKeyStored;
-  await held.custodians.with({ needsEveryNode: true }).renew(recovered, secret, quietly);
-  await confirm(held, secret, quietly);
+  await held.custodians.with({ allowPartial: true, needsEveryNode: true }).renew(recovered, secret, quietly);
+  // If the next recovery fails, a change must ask for the secret: the former recovery is of a destroyed record.
+  await confirm(held, secret, quietly).catch(() => {
+    recovered.dispose();
+    held.recovered = held.recovered === recovered ? undefined : held.recovered;
+  });
 }

@@ -145,7 +145,7 @@ export class RecordHolder implements Holder {
     }
     this.#requireEnough(before);
     await this.#release(this.#givenUp);
-    await (before.isInEffect ? this.client.retire(this.recovered, this.#givenUp, this.#options) : this.#renew());
+    await (before.canRetire ? this.client.retire(this.recovered, this.#givenUp, this.#options) : this.#renew());
 
     // Whoever can recover another record can replace the new one.
     const after = await this.#besidePresent();
@@ -182,7 +182,7 @@ export class RecordHolder implements Holder {
   }
 
   get #needed(): number {
-    return this.client.begin({}).needed();
+    return this.client.begin({}).needed;
   }
 
   async #secret(which: "present" | "former" | "new"): Promise<string> {
@@ -215,7 +215,7 @@ export class RecordHolder implements Holder {
     return recovered;
   }
 
-  /** A further record reaches the nodes that a broken Deposit left out, and takes the place of newer ones. */
+  /** A further record reaches retired nodes and those that a Deposit left out, and takes the place of newer ones. */
   async #renew(): Promise<void> {
     const secret = this.#presentSecret ?? (await this.#secret("present"));
     const { record } = await this.client.renew(this.recovered, secret, { ...this.#options, giveUp: this.#givenUp });
@@ -233,7 +233,7 @@ export class RecordHolder implements Holder {
     }
   }
 
-  async #besidePresent(): Promise<Shown & { beside: LeftoverRecord[]; sameKey: readonly RecordId[]; isInEffect: boolean }> {
+  async #besidePresent(): Promise<Shown & { beside: LeftoverRecord[]; sameKey: readonly RecordId[]; canRetire: boolean }> {
     return this.recovered.use(async ({ header, sameKey }) => {
       const { view, outcomes } = await this.#show();
       const present = view.find(header);
@@ -241,14 +241,11 @@ export class RecordHolder implements Holder {
         throw view.couldHideRecord || present?.couldBeHeld ? absence(view, outcomes) : new RecordChangedError(outcomes);
       }
       const beside = leftoversOf(view.beside(header), header);
-      return {
-        view,
-        outcomes,
-        beside,
-        sameKey,
-        isInEffect:
-          view.takers.filter((node) => view.active(header).includes(node)).length >= this.#needed && !beside.some(({ isNewer }) => isNewer),
-      };
+      const active = view.takers.filter((node) => view.active(header).includes(node));
+      // A Retire reaches only older records, at nodes that have the present one in effect.
+      const canRetire =
+        active.length >= this.#needed && beside.every(({ isNewer, nodes }) => !isNewer && nodes.every((node) => active.includes(node)));
+      return { view, outcomes, beside, sameKey, canRetire };
     });
   }
 

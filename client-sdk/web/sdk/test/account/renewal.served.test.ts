@@ -68,6 +68,26 @@ test("Unlock_WhenTheSecretChangesBeforeTheAppsLockIsFree_DoesNotRenewWithTheForm
   expect((await account.unlock(NEW_SECRET)).record?.generation).toBe(2n);
 });
 
+test("ReplaceKey_BesideRetiredCustodians_LeavesTheStolenKeyAtNone", async () => {
+  const { player, key } = await dueForRenewal();
+  player.unlocked = await player.account.unlockWithKey(key);
+
+  expect(await player.take({ do: "replaceKey", goal: "theft", secret: SECRET, newSecret: NEW_SECRET })).toEqual({});
+
+  expect((await player.unlocked.servers.custodians!.describe()).leftovers).toEqual([]);
+});
+
+test("ChangeSecret_AfterARenewalWhoseRecoveryFailed_AsksForTheSecret", async () => {
+  const { player } = await dueForRenewal();
+  const activating = reaching(player, "Activate");
+  const unlocked = await player.account.unlock(SECRET);
+  const release = await activating;
+  player.line.cut(NODES, "Evaluate");
+  release();
+
+  await expect(unlocked.changeSecret(NEW_SECRET)).rejects.toMatchObject({ problem: "needsSecret" });
+});
+
 test("Unlock_AfterAWalkThatMissedACustodian_EndsTheLoginsThereOnce", async () => {
   const player = new Player();
   await player.newDevice();

@@ -3,13 +3,13 @@ import { type Header, nodesOf } from "../protocol/header.js";
 import type { RecordId } from "../results.js";
 import type { NodeId } from "../set.js";
 import type { AccountView } from "./account-view.js";
-import { hindranceToChange } from "./destroying.js";
+import { hindranceToChange, lacksAnswers, quorumOf } from "./destroying.js";
 
 /** A liar must not cause a renewal, and its mails, at each unlock. */
 const AGE_FOR_ONE_WORD_MS = 30 * 24 * 3600 * 1000;
 
 export interface Renewal {
-  /** `later`: it is due, and cannot be made now. `onRequest`: it would destroy a record that gone nodes could complete. */
+  /** `later`: it is due, and cannot be made now. `onRequest`: it has a price, so the user must ask for it. */
   readonly when: "never" | "later" | "onRequest" | "now";
   /** The nodes that are the reason. */
   readonly nodes: readonly NodeId[];
@@ -30,16 +30,17 @@ export function renewalOf(view: AccountView, present: Header, sameKey: readonly 
     ...view.exhausted(present),
     ...twins.flatMap(({ reports }) => reports.map(({ node }) => node)),
   ]);
-  const nodes = [...new Set([...left, ...joined, ...words])].sort();
+  const weaker = present.threshold < set.threshold ? participants : [];
+  const nodes = [...new Set([...left, ...joined, ...weaker, ...words])].sort();
 
   // The device that made the record may have had a wrong clock.
   const isOld = Math.abs(now - Number(present.createdUnixMs)) > AGE_FOR_ONE_WORD_MS;
-  const hasSetChanged = left.length + joined.length > 0;
+  const hasSetChanged = left.length + joined.length + weaker.length > 0;
   if (!hasSetChanged && words.size < (isOld ? 1 : 2)) {
     return { when: "never", nodes: [] };
   }
   // Without every present node, the new record could have fewer shares than the present one.
-  if (hindranceToChange(view, set.participants.length)) {
+  if (lacksAnswers(view) || hindranceToChange(view, quorumOf(set))) {
     return { when: "later", nodes };
   }
   const others = view.beside(present).filter((record) => !twins.includes(record));
@@ -47,5 +48,9 @@ export function renewalOf(view: AccountView, present: Header, sameKey: readonly 
     return { when: "later", nodes };
   }
   // The remains of an interrupted renewal are PENDING. They must not stop the next one.
-  return { when: others.some((record) => record.couldBeHeldWithGone && !record.isOnlyPending) ? "onRequest" : "now", nodes };
+  const destroysWhatGoneNodesComplete = others.some((record) => record.couldBeHeldWithGone && !record.isOnlyPending);
+  const leavesNodeOut = view.takers.length < set.participants.length;
+  // If no node has left, the set file is probably older than the record.
+  const lowersThreshold = set.threshold < present.threshold && left.length === 0;
+  return { when: destroysWhatGoneNodesComplete || leavesNodeOut || lowersThreshold ? "onRequest" : "now", nodes };
 }

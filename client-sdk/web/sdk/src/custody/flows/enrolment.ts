@@ -48,7 +48,7 @@ export class Enrolment {
     const record = await NewRecord.make(operation, view.nextGeneration, payload, { former: replaced?.record.header });
     try {
       // A crash here leaves nothing.
-      const deposits = await prepare(operation, record, secret, view.takers, operation.needed());
+      const deposits = await prepare(operation, record, secret, view.takers, operation.needed);
       const enrolment = new Enrolment(operation, view, record, deposits, replaced);
       // A crash here leaves a PENDING record. If t nodes have it, its secret recovers it. Else the next enrolment displaces it.
       const stored = await enrolment.#deposit();
@@ -61,7 +61,7 @@ export class Enrolment {
 
   /** Nodes with another PENDING record come last, because that enrolment may be about to take effect. */
   async #deposit(): Promise<NodeId[]> {
-    const needed = this.operation.needed();
+    const needed = this.operation.needed;
     const occupied = this.#nodes.filter((node) => this.#pendingAt(node));
     const free = this.#nodes.filter((node) => !occupied.includes(node));
     const stored = await this.#depositAt(free);
@@ -129,7 +129,13 @@ export class Enrolment {
     }
 
     const kept = replaced?.isKept ? replaced.record.header : undefined;
-    const calls = afterChange(view, kept, active, (former) => replaced?.record.ownerOf(former) !== undefined, operation.needed());
+    const calls = afterChange(
+      view,
+      kept,
+      active,
+      (former) => replaced?.record.ownerOf(former) !== undefined,
+      operation.neededActive(header),
+    );
     const done = await destroy(operation, calls, ({ call, report }) =>
       call === "retire" ? keys.owner : replaced?.record.ownerOf(report.header),
     );

@@ -46,7 +46,9 @@ export function payloadFor(key: Uint8Array, { contentType, label }: EnrollOption
 
 /** Adds what a later recovery needs to finish this change: the owners of the records that nodes may still hold, and which have this key. */
 export function withFormerRecords(payload: SecretPayload, former: OpenedRecord, view: AccountView): SecretPayload {
-  const isShown = (test: (header: Header) => boolean): boolean => view.silent.length > 0 || view.records.some(({ header }) => test(header));
+  // A node that was called gone by mistake may come back.
+  const isUnsure = view.silent.length + view.strays.length + view.set.gone.length > 0;
+  const isShown = (test: (header: Header) => boolean): boolean => isUnsure || view.records.some(({ header }) => test(header));
   const formerOwners = former.owners
     .filter(({ key }) => isShown((header) => key.owns(header)))
     .slice(0, MOST_FORMER)

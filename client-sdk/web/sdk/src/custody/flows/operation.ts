@@ -53,9 +53,14 @@ export class Operation {
     return accountIdOf(this.set.id, this.user);
   }
 
-  /** How many of a record's participants must take it. Default: those of a new record. */
-  needed(record: Parameters<typeof quorumOf>[0] = this.set): number {
-    return this.settings.allowPartial && !this.settings.needsEveryNode ? quorumOf(record) : record.participants.length;
+  /** How many nodes must store a new record. */
+  get needed(): number {
+    return this.settings.needsEveryNode ? this.set.participants.length : this.neededActive(this.set);
+  }
+
+  /** At how many nodes a record must be ACTIVE before those that it replaces may go. */
+  neededActive(record: Parameters<typeof quorumOf>[0]): number {
+    return this.settings.allowPartial ? quorumOf(record) : record.participants.length;
   }
 
   /** Asks the app for tokens until one names the user. It calls no node. */

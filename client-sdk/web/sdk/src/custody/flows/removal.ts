@@ -34,7 +34,7 @@ export async function retire(operation: Operation, present: OpenedRecord, record
   if (active.length === 0 && !view.couldHideRecord) {
     throw new RecordChangedError(operation.outcomes);
   }
-  const calls = onRequest(view, present.header, records, active, operation.needed(present.header));
+  const calls = onRequest(view, present.header, records, active, operation.neededActive(present.header));
   const done = await destroy(operation, calls, () => present.owner);
   const holding = view.after(done).nodes.filter(({ live }) => live.some(({ header }) => records.includes(header.id)));
   return resultOf(operation, [...holding.map(({ node }) => node), ...view.silent]);

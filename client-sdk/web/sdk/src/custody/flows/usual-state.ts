@@ -46,11 +46,9 @@ export async function usualState(
 
 /** Throws unless a new record can go to enough nodes. */
 export function requireNodes(operation: Operation, view: AccountView): void {
-  const hindrance = hindranceToChange(view, operation.needed());
+  const hindrance = hindranceToChange(view, operation.needed);
   if (hindrance) {
-    throw hindrance === "outdatedSet"
-      ? new OutdatedSetError(view.unknown)
-      : shortageForChange(view, operation.needed(), operation.outcomes);
+    throw hindrance === "outdatedSet" ? new OutdatedSetError(view.unknown) : shortageForChange(view, operation.needed, operation.outcomes);
   }
 }
 
