@@ -29,7 +29,7 @@ internal sealed class ClientFlows(ClientCore core)
     {
         using SecretBytes owned = ownerKey;
         Operation operation = new(core, progress);
-        AccountView view = await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false);
+        AccountView view = (await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false)).WithStrays();
         Header header = OwnedHeader(operation, view, ownerKey, RecordChoice.Shown(view.Nodes));
         using OwnerKeyRing owners = OwnerKeyRing.Of(header, ownerKey, []);
         return await new Removal(operation, view, owners).RunAsync(cancellation).ConfigureAwait(false);
@@ -223,7 +223,11 @@ internal sealed class ClientFlows(ClientCore core)
         await recovered.Settlement.WaitAsync(cancellation).ConfigureAwait(false);
         using OwnerKeyRing owners = recovered.Owners();
         Operation operation = new(core, progress);
-        Removal removal = new(operation, await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false), owners);
+        Removal removal = new(
+            operation,
+            (await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false)).WithStrays(),
+            owners
+        );
         if (!recovered.IsOlderRecord || !removal.LeavesARecord)
         {
             return await removal.RunAsync(cancellation).ConfigureAwait(false);

@@ -13,25 +13,43 @@ public sealed partial class CustodianClient
     internal CustodianClient ForAccount(int start, bool allowWeakSecret)
     {
         CustodianClientOptions options = Options.Checked();
-        options.AllowWeakSecret = allowWeakSecret;
+        (options.AllowWeakSecret, options.IsOfAccount) = (allowWeakSecret, true);
         return new(start == 0 ? new ClientCore(_core, Custodians, options) : StartOverCore(start, options));
     }
 
+    /// <summary>Renews a record if the rule allows that unasked. It asks the nodes again before it decides.</summary>
+    /// <exception cref="CustodyException">It cannot be made now, and the record stays.</exception>
+    internal async Task RenewUnaskedAsync(RecoverResult recovered, ReadOnlyMemory<char> secret)
+    {
+        CustodianClientOptions options = Options.Checked();
+        options.IsUnasked = true;
+        using CustodianClient unasked = new(new ClientCore(_core, Custodians, options));
+        (await unasked.RenewAsync(recovered, secret.Span).ConfigureAwait(false)).Dispose();
+    }
+
     /// <summary>Has each node refuse the user's logins that are older than this client's. Throws nothing for nodes that fail.</summary>
-    internal Task<KeyValuePair<NodeId, NodeOutcome>[]> EndLoginsAsync(CancellationToken cancellation) => CallAsync(progress: null, told =>
+    internal Task<KeyValuePair<NodeId, NodeOutcome>[]> EndLoginsAsync(IEnumerable<CustodianNode> nodes, CancellationToken cancellation) =>
+        CallAsync(progress: null, told =>
         {
             Operation operation = new(_core, told);
             return Task.WhenAll(
-                Custodians.Nodes.Select(async node =>
+                nodes.Select(async node =>
                     KeyValuePair.Create(node.Id, (await operation.EndLoginsAsync(node.Id, cancellation).ConfigureAwait(false)).Outcome)
                 )
             );
         });
 
     /// <summary>Why a new record could not be stored now; null if enough nodes have answered.</summary>
-    internal CustodyException? FindShortage(IReadOnlyDictionary<NodeId, NodeOutcome> nodes)
+    /// <param name="nodes">How each node has fared.</param>
+    /// <param name="isDeletion">Whether the record is to be deleted instead. An account needs every present node for that.</param>
+    internal CustodyException? FindShortage(IReadOnlyDictionary<NodeId, NodeOutcome> nodes, bool isDeletion = false)
     {
-        int needed = Majority.ToActivate(Custodians.Participants.Length, Custodians.Threshold, _core.Options.AllowPartialEnrolment);
+        if (Options.IsOfAccount)
+        {
+            return ChangeRule.Shortage(Custodians, nodes, isDeletion ? Custodians.Participants.Length : Options.NodesNeeded(Custodians));
+        }
+
+        int needed = Options.NodesNeeded(Custodians);
         int ready = Custodians.Participants.Count(node => nodes[node.Id].Condition == NodeCondition.Answered);
         return ready >= needed ? null
             : nodes.Values.Count(Absence.IsTokenTrouble) >= needed - ready

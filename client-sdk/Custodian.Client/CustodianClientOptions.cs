@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Custodian.Client.Accounts;
 using Custodian.Client.Stretching;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -135,6 +136,12 @@ public sealed class CustodianClientOptions
     /// <summary>Whether the client belongs to a <see cref="ServiceCustody"/>, and so may enrol under the public secret.</summary>
     internal bool IsOfService { get; set; }
 
+    /// <summary>Whether the client belongs to an account, which makes a record with ceil((n+t)/2) nodes.</summary>
+    internal bool IsOfAccount { get; set; }
+
+    /// <summary>Whether the client makes only a renewal that the rule allows unasked, and at every present node.</summary>
+    internal bool IsUnasked { get; set; }
+
     /// <summary>Stretches a secret. Tests exchange it, for a device with little memory.</summary>
     internal Func<SecretBytes, StretchParameters, CancellationToken, SecretBytes> Stretch { get; set; } = UserSecret.Stretch;
 
@@ -156,6 +163,15 @@ public sealed class CustodianClientOptions
     /// </summary>
     internal int MaxAttemptsFor(Header? replaced) =>
         replaced is not null && MaxAttempts == DefaultMaxAttempts ? Math.Min(MaxAttempts, replaced.MaxAttempts) : MaxAttempts;
+
+    /// <summary>How many present nodes must store a new record.</summary>
+    internal int NodesNeeded(CustodianSet set) =>
+        this switch
+        {
+            { IsUnasked: true } => set.Participants.Length,
+            { IsOfAccount: true, AllowPartialEnrolment: false } => Majority.ToRetire(set.Participants.Length, set.Threshold),
+            _ => Majority.ToActivate(set.Participants.Length, set.Threshold, AllowPartialEnrolment),
+        };
 
     /// <summary>A copy for a few calls at once, which asks the app once for the token of each node.</summary>
     internal CustodianClientOptions WithTokensAskedOnce()

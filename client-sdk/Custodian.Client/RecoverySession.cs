@@ -68,7 +68,8 @@ public sealed class RecoverySession : IDisposable
     /// <exception cref="WrongSecretException">The secret is wrong, or a node is faulty.</exception>
     /// <exception cref="LockedException">No attempt can be made now.</exception>
     /// <exception cref="RecordNotFoundException">The record was deleted meanwhile.</exception>
-    /// <exception cref="TooFewNodesException">Too few nodes answered.</exception>
+    /// <exception cref="RecordLostException">Too many of its nodes are gone.</exception>
+    /// <exception cref="TooFewNodesException">Too few nodes answered. See <see cref="TooFewNodesException.CostAttempt"/>.</exception>
     /// <exception cref="TokenRejectedException">Too few nodes took the tokens.</exception>
     /// <exception cref="TooLittleMemoryException">This device cannot try the secret at a record.</exception>
     /// <exception cref="DamagedRecordException">The secret is right, and no record that it opens can be read.</exception>

@@ -33,7 +33,7 @@ public sealed partial class CustodianAccount
 
             // Custodians would add nothing to a key that the service knows.
             bool isKeyOfVault =
-                state.Level == RootHolder.Own
+                state is { Level: RootHolder.Own, Loss: not KeyLoss.Certain }
                 && VaultRoots.MadeFor(root.Span) != RootHolder.Service
                 && await _device.FitsVaultAsync(root, cancellation).ConfigureAwait(false);
             AccountException.ThrowIf(state.Status != AccountStatus.New && !isKeyOfVault, AccountProblem.NotNew);
@@ -75,7 +75,8 @@ public sealed partial class CustodianAccount
 
     /// <summary>
     /// Gets the key back from the custodians. Once it is back, nothing throws it away: if the vault does not open,
-    /// <see cref="UnlockedAccount.AttentionAsync"/> says so.
+    /// <see cref="UnlockedAccount.AttentionAsync"/> says so. If custodians have changed, the account then moves the key to the present
+    /// ones in the background. <see cref="UnlockedAccount.DisposeAsync"/> waits for that.
     /// </summary>
     /// <inheritdoc cref="RecoverySession.RecoverAsync(ReadOnlySpan{char}, CancellationToken)" path="/exception"/>
     public Task<UnlockedAccount> UnlockAsync(ReadOnlySpan<char> secret, CancellationToken cancellation = default) =>
@@ -128,6 +129,10 @@ public sealed partial class CustodianAccount
         _device.RememberStart(start);
         UnlockedAccount account = new(_device, recovery.Result.PrivateKey, RootHolder.Custodians, isFromHolder: true);
         account.Keep(recovery);
+        account.RenewLater(secret);
+
+        // A record that is only PENDING answers a recovery, and its enrolment can still withdraw it.
+        beginsVault = beginsVault && (await recovery.Result.Settlement.ConfigureAwait(false)).IsInEffect;
         return await account.BeginAsync(beginsVault, cancellation).ConfigureAwait(false);
     }
 

@@ -106,13 +106,20 @@ public sealed partial class CustodianAccount : IAsyncDisposable
             return new(AccountStatus.Locked, RootHolder.Service);
         }
 
+        // Nobody whose key is lost is new.
+        if (kept?.Absence is RecordLostException)
+        {
+            return new(AccountStatus.Locked, RootHolder.Own, start) { Loss = KeyLoss.Certain };
+        }
+
         // A vault that a reset has set aside is in nobody's way.
         if (
             await _device.DescribeVaultAsync(cancellation).ConfigureAwait(false) is { Keyrings.Count: > 0 } vault
             && (vault.ResetMs == 0 || Moment.Of(vault.ResetMs) > _device.Vault.TimeProvider.GetUtcNow())
         )
         {
-            return new(AccountStatus.Locked, RootHolder.Own, start);
+            bool mayAllBeGone = _device.Servers.Custodians?.Custodians is { } set && set.Gone.Length >= set.MinThreshold;
+            return new(AccountStatus.Locked, RootHolder.Own, start) { Loss = mayAllBeGone ? KeyLoss.Possible : null };
         }
 
         return new(AccountStatus.New, null, start) { MayUseService = start == 0 && service?.Record is null };

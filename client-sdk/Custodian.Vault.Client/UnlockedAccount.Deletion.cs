@@ -88,7 +88,9 @@ public sealed partial class UnlockedAccount
             // A thief of the login can lock the record. Then nobody can open or delete it.
             if (await Device.DescribeServiceAsync(cancellation).ConfigureAwait(false) is { Record: not null, IsExhausted: false })
             {
-                await CompletelyAsync(Device.Service.DeleteAsync(null, cancellation)).AtServiceAsync().ConfigureAwait(false);
+                await CompletelyAsync(Device.Service.Client, Device.Service.DeleteAsync(null, cancellation))
+                    .AtServiceAsync()
+                    .ConfigureAwait(false);
             }
 
             return;
@@ -97,7 +99,8 @@ public sealed partial class UnlockedAccount
         _isBeingDeleted = true;
         try
         {
-            await CompletelyAsync(Custodians.DeleteAsync(Recovered.OwnerKey, Device.Progress, cancellation)).ConfigureAwait(false);
+            await CompletelyAsync(Custodians, Custodians.DeleteAsync(Recovered.OwnerKey, Device.Progress, cancellation))
+                .ConfigureAwait(false);
         }
         catch (RecordNotFoundException none) when (HasEveryAnswer(none.Nodes))
         {
@@ -106,11 +109,13 @@ public sealed partial class UnlockedAccount
     }
 
     private bool HasEveryAnswer(IReadOnlyDictionary<NodeId, NodeOutcome> nodes) =>
-        Custodians.Custodians.Participants.All(node => nodes[node.Id].Condition == NodeCondition.Answered);
+        Custodians.Custodians.Participants.All(node => nodes[node.Id].HasAnswered);
 
-    private static async Task<DeleteResult> CompletelyAsync(Task<DeleteResult> deletion)
+    private static async Task<DeleteResult> CompletelyAsync(CustodianClient client, Task<DeleteResult> deletion)
     {
         DeleteResult done = await deletion.ConfigureAwait(false);
-        return done.IsComplete ? done : throw new TooFewNodesException(done.Nodes.Count, done.Empty.Length, done.Nodes);
+        return done.IsCompleteAt(client.Custodians)
+            ? done
+            : throw new TooFewNodesException(done.Nodes.Count, done.Empty.Length, done.Nodes);
     }
 }

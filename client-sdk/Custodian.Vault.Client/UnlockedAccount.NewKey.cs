@@ -25,18 +25,23 @@ public sealed partial class UnlockedAccount
                     NoteTheft();
                 }
 
-                NewKeyOptions walk = options.For(Level, Key, (at, steps) =>
-                {
-                    // From these steps on, the next start of this device needs the new number and the new level.
-                    if (steps[at] == NewKeyStep.Recover && start is { } number)
+                NewKeyOptions walk = options.For(
+                    Level,
+                    Key,
+                    lockOut => Device.NoteLoginsToEnd(lockOut.Nodes),
+                    (at, steps) =>
                     {
-                        Device.RememberStart(number);
+                        // From these steps on, the next start of this device needs the new number and the new level.
+                        if (steps[at] == NewKeyStep.Recover && start is { } number)
+                        {
+                            Device.RememberStart(number);
+                        }
+                        else if (steps[at] == NewKeyStep.DestroyFormer || options.Goal == NewKeyGoal.Undo)
+                        {
+                            Device.Notes.Change(notes => notes with { Level = level });
+                        }
                     }
-                    else if (steps[at] == NewKeyStep.DestroyFormer || options.Goal == NewKeyGoal.Undo)
-                    {
-                        Device.Notes.Change(notes => notes with { Level = level });
-                    }
-                });
+                );
                 NewKeyResult done = await Device.ServersAt(start ?? _start).ReplaceKeyAsync(walk, cancellation).ConfigureAwait(false);
                 DropKeys();
                 (Key, Level, _start, VaultError) = (done.Key, level, start ?? _start, null);

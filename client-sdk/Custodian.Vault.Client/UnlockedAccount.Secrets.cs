@@ -9,10 +9,19 @@ public sealed partial class UnlockedAccount
     private RecoverResult Recovered =>
         _recovered ?? throw new AccountException(HasSecret ? AccountProblem.NeedsSecret : AccountProblem.NoSecret);
 
-    /// <summary>Has the user show that they know the secret. A wrong one costs an attempt.</summary>
+    /// <summary>Has the user show that they know the secret. A wrong one costs an attempt. A renewal that is due follows.</summary>
     /// <exception cref="AccountException"><see cref="AccountProblem.OtherKey"/>: the secret opens another key by now.</exception>
     public Task ConfirmAsync(ReadOnlySpan<char> secret, CancellationToken cancellation = default) =>
-        WithSecretAsync(secret, typed => RecoverAgainAsync(typed, cancellation), cancellation);
+        WithSecretAsync(
+            secret,
+            async typed =>
+            {
+                await RecoverAgainAsync(typed, cancellation).ConfigureAwait(false);
+                RenewLater(typed);
+                return true;
+            },
+            cancellation
+        );
 
     /// <summary>Changes the secret. After a crash, the former secret or the new one unlocks, and the new one finishes the change.</summary>
     /// <returns>Whether the change is known to be finished. If not, the user keeps both secrets until the new one has unlocked.</returns>
@@ -50,7 +59,7 @@ public sealed partial class UnlockedAccount
             cancellation
         );
 
-    /// <summary>Brings the key to all present custodians, with all attempts. Whenever this breaks off, the same secret unlocks.</summary>
+    /// <summary>Brings the key to the present custodians, with all attempts. Whenever this breaks off, the same secret unlocks.</summary>
     public Task RenewAsync(ReadOnlySpan<char> secret, CancellationToken cancellation = default) =>
         WithSecretAsync(
             secret,
@@ -72,7 +81,7 @@ public sealed partial class UnlockedAccount
             cancellation
         );
 
-    /// <summary>Whether <see cref="ChangeForgottenSecretAsync"/> works now. It needs every custodian.</summary>
+    /// <summary>Whether <see cref="ChangeForgottenSecretAsync"/> works now.</summary>
     public Task<bool> CanChangeForgottenSecretAsync(CancellationToken cancellation = default) =>
         Turns.TakeAsync(
             () => HasSecret && Device.HasVault ? Servers.CanChangeForgottenSecretAsync(Key, cancellation) : Task.FromResult(false),
@@ -138,10 +147,17 @@ public sealed partial class UnlockedAccount
         TypedSecret.UseAsync(secret, typed => Turns.TakeAsync(() => step(typed), cancellation));
 
     /// <summary>Recovers the key that this device has. Another device may have put another key under this secret.</summary>
-    private async Task<SettlementReport> RecoverAgainAsync(TypedSecret secret, CancellationToken cancellation)
+    private Task<SettlementReport> RecoverAgainAsync(TypedSecret secret, CancellationToken cancellation) =>
+        RecoverAgainAsync(secret, Device.Progress, cancellation);
+
+    private async Task<SettlementReport> RecoverAgainAsync(
+        TypedSecret secret,
+        IProgress<CustodyProgress>? progress,
+        CancellationToken cancellation
+    )
     {
         Recovery recovery = await Recovery
-            .RunAsync(Custodians, secret, key => Task.FromResult(key.FixedTimeEquals(Key)), Device.Progress, cancellation)
+            .RunAsync(Custodians, secret, key => Task.FromResult(key.FixedTimeEquals(Key)), progress, cancellation)
             .ConfigureAwait(false);
         SettlementReport settled = await recovery.Result.Settlement.ConfigureAwait(false);
         if (!recovery.Result.PrivateKey.FixedTimeEquals(Key))

@@ -68,7 +68,7 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
 
     private CustodianClient Custodians => Device.Custodians(_start);
 
-    /// <summary>Waits for the steps in the background: the settlement, the owner key, the passes, and the service's records.</summary>
+    /// <summary>Waits for the steps in the background: settlement, renewal, owner key, passes, and the service's records.</summary>
     public Task IdleAsync(CancellationToken cancellation = default) => Turns.TakeAsync(() => Task.CompletedTask, cancellation);
 
     /// <summary>All that the user must know, the most urgent entry first. It waits for slow servers, and costs no attempt.</summary>
@@ -88,14 +88,14 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
 
                 // A recovery gives the attempts back, so only it remembers those before it.
                 IReadOnlyDictionary<NodeId, int>?[] attempts = HasSecret
-                    ? [_recovered?.ForeignAttempts, settled?.ForeignAttempts, kept?.ForeignAttempts]
+                    ? [_beforeRenewal?.ForeignAttempts, _recovered?.ForeignAttempts, settled?.ForeignAttempts, kept?.ForeignAttempts]
                     : [];
                 AccountFindings found = new(Level, HasSecret, IsEndangered, MayBeginVault)
                 {
                     IsTheftUnfinished = await FindTheftAsync(cancellation).ConfigureAwait(false),
-                    Custody = kept is null ? null : (kept, [.. Custodians.Custodians.Participants.Select(node => node.Id)]),
+                    Custody = kept,
                     ForeignAttempts = attempts.SelectMany(counts => counts?.Values ?? []).Append(0).Max(),
-                    Faulty = settled?.Faulty ?? [],
+                    Faulty = [.. (settled?.Faulty ?? []).Union(_beforeRenewal?.Faulty ?? [])],
                     Sheets = sheets?.Sheets ?? [],
                     Vault = _vault is { } open
                         ? new(open.ResetTime, open.IsPaused, open.IsRootChanging, open.HasFormerKeys, open.IsFromBeforeNewKey)
@@ -158,6 +158,7 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
     /// <summary>The first turn. A new user waits for the owner key: they may forget their secret before they type it again.</summary>
     internal async Task<UnlockedAccount> BeginAsync(bool beginsVault, CancellationToken cancellation)
     {
+        Turns.Later(Device.EndLoginsLateAsync);
         await Turns.TakeAsync(() => TryOpenAsync(beginsVault, cancellation), CancellationToken.None).ConfigureAwait(false);
         await (beginsVault ? IdleAsync(CancellationToken.None) : Task.CompletedTask).ConfigureAwait(false);
         return this;
@@ -224,6 +225,7 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
             {
                 AccountDescription now = (await Custodians.DescribeAsync(null, cancellation).ConfigureAwait(false)).WithRecord();
                 MayBeginVault = now.Record!.Id == Record?.Id && !now.IsExhausted;
+                return MayBeginVault && now.IsInEffect;
             }
 
             return MayBeginVault;
@@ -245,6 +247,6 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
         Key.Dispose();
         _recovered?.Dispose();
         _vault?.Dispose();
-        (_recovered, _vault, VaultError) = (null, null, new ObjectDisposedException(nameof(UnlockedAccount)));
+        (_recovered, _beforeRenewal, _vault, VaultError) = (null, null, null, new ObjectDisposedException(nameof(UnlockedAccount)));
     }
 }

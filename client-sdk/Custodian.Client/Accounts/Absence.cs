@@ -7,19 +7,24 @@ internal static class Absence
 {
     internal static CustodyException Explain(CustodianSet set, AccountView view)
     {
-        int silent = set.Nodes.Count(n => view.IsSilent(n.Id));
+        int silent = set.Nodes.Count(n => view.IsSilent(n.Id) || view.IsStray(n.Id));
         int tokenless = view.Outcomes.Values.Count(IsTokenTrouble);
         HeldRecord? nearest = RecordChoice.Shown(view.Nodes).Where(view.CouldBeHeld).MaxBy(r => r.Reports.Length);
         int needed = nearest?.Header.Threshold ?? set.MinThreshold;
         if (nearest is null && silent < set.MinThreshold)
         {
+            if (RecordChoice.Shown(view.Nodes).FirstOrDefault(view.CouldBeHeldWithGone) is { } lost)
+            {
+                return new RecordLostException([.. view.GoneIn(lost.Header)], view.Outcomes);
+            }
+
             var remains = view.Nodes.Where(n => n.Live.Any(s => s.State == WireState.Active)).Select(n => n.Node);
             return new RecordNotFoundException([.. remains], view.Outcomes);
         }
 
         return silent - tokenless < needed && tokenless > 0
             ? new TokenRejectedException("too few nodes take the access tokens", view.Outcomes)
-            : new TooFewNodesException(needed, nearest?.Reports.Length ?? view.Nodes.Length, view.Outcomes);
+            : new TooFewNodesException(needed, nearest?.Reports.Length ?? view.Nodes.Length - view.Strays.Length, view.Outcomes);
     }
 
     /// <summary>Whether a node was lost to its token rather than to an outage.</summary>

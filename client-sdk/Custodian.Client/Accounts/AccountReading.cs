@@ -18,12 +18,19 @@ internal static class AccountReading
             AtNodes = view.Nodes.ToImmutableDictionary(n => n.Node, n => n.Live.Select(AtNode).ToImmutableArray()),
             Nodes = view.Outcomes,
             MissingAt = view.Choice.Chosen is { } held ? view.Lacking(operation.Set, held.Header) : [],
+            ExhaustedAt = view.Choice.Chosen is { } used ? view.ExhaustedAt(used.Header) : [],
+            UnknownNodes = view.Unknown,
             ForeignAttempts = view.Choice.Chosen is { } record ? record.ForeignAttempts : ReadOnlyDictionary<NodeId, int>.Empty,
         };
 
     /// <summary>When a secret can be tried at each record that is held.</summary>
     internal static ImmutableArray<RecordAttempts> Attempts(AccountView view) =>
-        [.. view.ToTry.Select(r => new RecordAttempts(RecordSummary.Of(r.Header), r.AttemptsLeft, r.Wait, view.IsExhausted(r)))];
+        [
+            .. view.ToTry.Select(r => new RecordAttempts(RecordSummary.Of(r.Header), r.AttemptsLeft, r.Wait, view.IsExhausted(r))
+            {
+                IsUnavailable = r.IsUnavailable,
+            }),
+        ];
 
     /// <summary>The record to use.</summary>
     /// <exception cref="CustodyException">There is none, or the tokens name different users.</exception>
@@ -48,5 +55,8 @@ internal static class AccountReading
     }
 
     private static RecordAtNode AtNode(ReportedRecord report) =>
-        new(RecordSummary.Of(report.Header), (RecordState)(int)report.State, report.AttemptsRemaining, report.Wait);
+        new(RecordSummary.Of(report.Header), (RecordState)(int)report.State, report.AttemptsRemaining, report.Wait)
+        {
+            IsUnavailable = report.IsUnavailable,
+        };
 }

@@ -11,14 +11,26 @@ internal sealed record AccountView
 {
     internal required ImmutableArray<NodeView> Nodes { get; init; }
 
+    /// <summary>The nodes that the set calls gone. Nobody asks them, and they are not silent.</summary>
+    internal ImmutableArray<NodeId> Gone { get; init; } = [];
+
+    /// <summary>
+    /// The whole answers of the nodes that show a record with an unknown participant, if fewer than <see cref="MinThreshold"/> show it. One
+    /// liar could invent that record, so <see cref="Nodes"/> leaves it out. It could also be real, so no change touches these nodes.
+    /// </summary>
+    internal ImmutableArray<NodeView> Strays { get; init; } = [];
+
+    /// <summary>The participants of the records in <see cref="Nodes"/> that the set lacks.</summary>
+    internal ImmutableArray<NodeId> Unknown => [.. RecordChoice.Shown(Nodes).SelectMany(r => UnknownIn(r.Header)).Distinct().Order()];
+
+    /// <summary>Whether enough nodes could hold a record that is not in the view.</summary>
+    internal bool CouldHideWholeRecord => Outcomes.Keys.Count(node => IsSilent(node) || IsStray(node)) >= MinThreshold;
+
     internal required RecordChoice Choice { get; init; }
 
     internal required GenerationChoice Generation { get; init; }
 
     private static NodeOutcome AnotherHeader => NodeOutcome.Faulty("it shows another header than the others for the same record");
-
-    /// <summary>Of nodes that are too few to tell that the set file is too old: they may have made the record up.</summary>
-    private static NodeOutcome ForeignNodes => NodeOutcome.Faulty("it shows a header that names a node outside the set");
 
     private static NodeOutcome FarAbove => NodeOutcome.Faulty("it claims a generation far above the others'");
 
@@ -49,14 +61,25 @@ internal sealed record AccountView
     internal static AccountView Of(CustodianSet set, IReadOnlyDictionary<NodeId, NodeView> views, OutcomeTable outcomes)
     {
         var fared = set.Nodes.ToImmutableDictionary(n => n.Id, n => outcomes[n.Id]);
-        ImmutableArray<NodeView> answered =
+        ImmutableArray<NodeView> whole =
         [
             .. views.Values.Where(v => fared[v.Node].Condition == NodeCondition.Answered).OrderBy(v => v.Node),
         ];
-        RecordChoice choice = RecordChoice.Choose(answered, set.Threshold);
+        HeldRecord[] foreign = [.. RecordChoice.Shown(whole).Where(r => Lacked(r.Header).Any())];
+        HeldRecord[] leftOut = [.. foreign.Where(r => r.Reports.Length < set.MinThreshold)];
+        ImmutableArray<NodeView> answered = [.. whole.Select(v => v with { Live = v.Live.RemoveAll(IsLeftOut) })];
+        foreach (ReportedRecord report in foreign.SelectMany(r => r.Reports))
+        {
+            fared = fared.SetItem(report.Node, NodeOutcome.OutdatedSet(Lacked(report.Header).First()));
+        }
+
+        // Liars gain nothing by inventing participants.
+        RecordChoice choice = RecordChoice.Choose(answered, set.Threshold, r => r.IsCredible(set.Threshold) || !foreign.Any(r.IsSameAs));
         return new AccountView
         {
             Nodes = answered,
+            Gone = [.. set.Gone.Select(n => n.Id)],
+            Strays = [.. whole.Where(v => v.Live.Any(IsLeftOut))],
             Choice = choice,
             ToTry = [.. choice.All.OrderByDescending(r => r.IsCredible(set.Threshold))],
             Generation = GenerationChoice.Choose([.. answered.Select(v => (v.Node, v.HighestClaim))], set.Threshold),
@@ -64,6 +87,11 @@ internal sealed record AccountView
             MinThreshold = set.MinThreshold,
             Outcomes = fared,
         };
+
+        IEnumerable<NodeId> Lacked(Header header) =>
+            header.Participants.Select(p => p.Node).Where(node => !set.TryGetNode(node, out _) && !set.IsGone(node));
+
+        bool IsLeftOut(ReportedRecord report) => leftOut.Any(r => r.Header.IsSameAs(report.Header));
     }
 
     /// <summary>
@@ -72,16 +100,27 @@ internal sealed record AccountView
     /// </summary>
     internal AccountView Judged()
     {
-        NodeId[] outdated = [.. Outcomes.Where(o => o.Value.Condition == NodeCondition.OutdatedSet).Select(o => o.Key)];
-        var outcomes = Outcomes
-            .SetItems(RecordChoice.Contradicting(Nodes).Select(n => KeyValuePair.Create(n, AnotherHeader)))
-            .SetItems((outdated.Length < Threshold ? outdated : []).Select(n => KeyValuePair.Create(n, ForeignNodes)));
+        var outcomes = Outcomes.SetItems(RecordChoice.Contradicting(Nodes).Select(n => KeyValuePair.Create(n, AnotherHeader)));
         bool allSpoke = Nodes.Length == Outcomes.Count;
         return this with
         {
             Outcomes = allSpoke ? outcomes.SetItems(Generation.Faulty.Select(n => KeyValuePair.Create(n, FarAbove))) : outcomes,
         };
     }
+
+    /// <summary>The same with the records that it leaves out. A deletion that the user asks for must reach them.</summary>
+    internal AccountView WithStrays() => this with { Nodes = [.. Nodes.Select(v => Strays.FirstOrDefault(s => s.Node == v.Node) ?? v)] };
+
+    internal bool IsStray(NodeId node) => Strays.Any(v => v.Node == node);
+
+    /// <summary>A record's participants that the set lacks. They count as silent.</summary>
+    internal IEnumerable<NodeId> UnknownIn(Header record) => record.Participants.Select(p => p.Node).Except(Outcomes.Keys).Except(Gone);
+
+    internal IEnumerable<NodeId> GoneIn(Header record) => record.Participants.Select(p => p.Node).Intersect(Gone);
+
+    /// <summary>The nodes at which a record has no attempt left.</summary>
+    internal ImmutableArray<NodeId> ExhaustedAt(Header record) =>
+        [.. Nodes.Where(v => v.Live.Any(s => s.Header.IsSameAs(record) && s.AttemptsRemaining == 0)).Select(v => v.Node)];
 
     /// <summary>The same record with the reports of this view; null if too few nodes show it here.</summary>
     internal HeldRecord? Find(HeldRecord record) => ToTry.FirstOrDefault(r => r.IsSameAs(record));
@@ -130,7 +169,7 @@ internal sealed record AccountView
     /// <summary>
     /// Whether silent nodes, retired ones included, could hold a record that nobody has shown at enough nodes. It could be the newest.
     /// </summary>
-    internal bool CouldHideARecord() => Outcomes.Keys.Count(IsSilent) >= MinThreshold || RecordChoice.Shown(Nodes).Any(IsInDoubt);
+    internal bool CouldHideARecord() => CouldHideWholeRecord || RecordChoice.Shown(Nodes).Any(IsInDoubt);
 
     /// <summary>How many of a record's participants gave no usable answer.</summary>
     internal int Silent(Header header) => header.Participants.Count(p => IsSilent(p.Node));
@@ -138,14 +177,17 @@ internal sealed record AccountView
     /// <summary>Whether a record would be held if every silent participant had it.</summary>
     internal bool CouldBeHeld(HeldRecord record) => MayHold(record) >= record.Header.Threshold;
 
+    /// <summary>The same if its gone participants came back. Calling a node gone may be a mistake.</summary>
+    internal bool CouldBeHeldWithGone(HeldRecord record) => MayHold(record) + GoneIn(record.Header).Count() >= record.Header.Threshold;
+
     /// <summary>
     /// How many participants show the record or are silent. A node counts once, also if it shows the record and was then found faulty.
     /// </summary>
     private int MayHold(HeldRecord record) =>
         record.Header.Participants.Count(p => IsSilent(p.Node) || record.Reports.Any(s => s.Node == p.Node));
 
-    /// <summary>Whether a node gave no usable answer.</summary>
-    internal bool IsSilent(NodeId node) => Outcomes.GetValueOrDefault(node)?.Condition is not NodeCondition.Answered;
+    /// <summary>Whether a node gave no usable answer, and may hold something.</summary>
+    internal bool IsSilent(NodeId node) => !Gone.Contains(node) && Outcomes.GetValueOrDefault(node)?.HasAnswered != true;
 
-    private bool IsInDoubt(HeldRecord record) => record.Reports.Length < record.Header.Threshold && CouldBeHeld(record);
+    private bool IsInDoubt(HeldRecord record) => Find(record) is null && CouldBeHeld(record);
 }

@@ -64,12 +64,6 @@ internal static class DescribeAnswerCheck
             return NodeOutcome.Faulty(why);
         }
 
-        NodeId[] unknown = [.. header.Participants.Select(p => p.Node).Where(p => !set.TryGetNode(p, out _))];
-        if (unknown.Length > 0)
-        {
-            return NodeOutcome.OutdatedSet(unknown[0]);
-        }
-
         live.Add(ToReportedRecord(status, header, node));
         return null;
     }
@@ -81,7 +75,10 @@ internal static class DescribeAnswerCheck
             Header = header,
             State = status.State,
             AttemptsRemaining = (int)status.AttemptsRemaining,
-            Wait = TimeSpan.FromMilliseconds(Math.Min(status.RetryAfterMs, (long)LongestWait.TotalMilliseconds)),
+            IsUnavailable = status.Unavailable,
+            Wait = status.Unavailable
+                ? TimeSpan.Zero
+                : TimeSpan.FromMilliseconds(Math.Min(status.RetryAfterMs, (long)LongestWait.TotalMilliseconds)),
             ReplaceSignature = status.ReplaceSignature.Memory,
             Attempts = [.. status.Attempts.Select(a => a.Memory)],
             IsRestored = status.Restored,

@@ -18,13 +18,16 @@ internal sealed record HeldRecord(Header Header, ImmutableArray<ReportedRecord> 
     /// <summary>Whether those are enough to try a secret at it.</summary>
     internal bool CanBeTried => Free >= Header.Threshold;
 
+    /// <summary>Whether it has attempts left, and too few nodes can evaluate one. That is no delay.</summary>
+    internal bool IsUnavailable => AttemptsLeft > 0 && Reports.Count(s => s.IsAble) < Header.Threshold;
+
     /// <summary>How long until t participants have an attempt free; null when too few of those seen have one left at all.</summary>
     internal TimeSpan? Wait
     {
         get
         {
-            TimeSpan[] waits = [.. Reports.Where(s => s.AttemptsRemaining > 0).Select(s => s.Wait).Order()];
-            return waits.Length >= Header.Threshold ? waits[Header.Threshold - 1] : null;
+            TimeSpan[] waits = [.. Reports.Where(s => s.IsAble).Select(s => s.Wait).Order()];
+            return AttemptsLeft > 0 ? waits.ElementAtOrDefault(Header.Threshold - 1) : null;
         }
     }
 

@@ -17,9 +17,10 @@ internal sealed record RecordChoice(HeldRecord? Chosen, ImmutableArray<HeldRecor
     /// <param name="views">What the nodes show.</param>
     /// <param name="threshold">The set's threshold. If it was raised, fewer liars can make up a record with the former one. Such a record
     /// must not win over the real one.</param>
-    internal static RecordChoice Choose(IReadOnlyCollection<NodeView> views, int threshold)
+    /// <param name="counts">Tells whether a held record counts; null if all do.</param>
+    internal static RecordChoice Choose(IReadOnlyCollection<NodeView> views, int threshold, Func<HeldRecord, bool>? counts = null)
     {
-        ImmutableArray<HeldRecord> held = Held(views);
+        ImmutableArray<HeldRecord> held = [.. Held(views).Where(r => counts?.Invoke(r) != false)];
         ImmutableArray<HeldRecord> credible = [.. held.Where(r => r.IsCredible(threshold))];
         ImmutableArray<HeldRecord> eligible = credible.Any(r => r.IsActiveSomewhere) ? credible : held;
         ReplacementChain replacements = new(eligible);

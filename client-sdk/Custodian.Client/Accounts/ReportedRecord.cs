@@ -33,6 +33,9 @@ internal sealed record ReportedRecord
     /// <summary>How long the next attempt has to wait; zero for none.</summary>
     internal TimeSpan Wait { get; init; }
 
+    /// <summary>Whether the node cannot evaluate it now.</summary>
+    internal bool IsUnavailable { get; init; }
+
     /// <summary>Empty when the record replaced none at this node.</summary>
     internal ReadOnlyMemory<byte> ReplaceSignature { get; init; }
 
@@ -68,7 +71,10 @@ internal sealed record ReportedRecord
     }
 
     /// <summary>Whether an attempt made now would be evaluated.</summary>
-    internal bool IsFree => AttemptsRemaining > 0 && Wait == TimeSpan.Zero;
+    internal bool IsFree => IsAble && Wait == TimeSpan.Zero;
+
+    /// <summary>Whether an attempt would be evaluated after the delay.</summary>
+    internal bool IsAble => AttemptsRemaining > 0 && !IsUnavailable;
 }
 
 /// <summary>One node's view of the account, checked as far as one answer allows.</summary>

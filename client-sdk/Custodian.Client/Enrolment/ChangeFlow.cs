@@ -39,6 +39,12 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
     {
         using AccountQuery query = AccountQuery.Start(operation);
         Situation now = Read(await query.JudgeAsync(cancellation).ConfigureAwait(false), recovered.Tries);
+        CustodianClientOptions options = operation.Core.Options;
+        if (options.IsUnasked && RenewalRule.Decide(operation.Set, now, options.TimeProvider.GetUtcNow()).When != RenewalTime.Now)
+        {
+            throw new EnrollmentRefusedException(options.NodesNeeded(operation.Set), stored: 0, retryAfter: null, now.View.Outcomes);
+        }
+
         if (RetirementRule.Decide(now) is not { IsRefused: true } verdict)
         {
             return (now, KeyProof.None);

@@ -50,10 +50,21 @@ internal sealed class EnrolmentFlow
     /// <summary>Whether so many nodes answered, and can take the record, that the enrolment can go on.</summary>
     internal bool HasEnoughNodes => _nodes.Count(IsUsable) >= Needed;
 
-    private int Needed => Majority.ToActivate(_nodes.Length, _operation.Set.Threshold, _options.AllowPartialEnrolment);
+    private int Needed => _options.NodesNeeded(_operation.Set);
 
-    /// <exception cref="CustodyException"><see cref="HasEnoughNodes"/> is false.</exception>
-    internal void ThrowIfTooFewNodes() => ThrowIfTooFew(_nodes.Count(IsUsable));
+    /// <exception cref="CustodyException"><see cref="HasEnoughNodes"/> is false, or the set file is out of date.</exception>
+    internal void ThrowIfTooFewNodes()
+    {
+        if (
+            ChangeRule.Hindrance(_operation.Set, _view, Needed) is { } hindrance
+            && (_options.IsOfAccount || hindrance is OutdatedSetException)
+        )
+        {
+            throw hindrance;
+        }
+
+        ThrowIfTooFew(_nodes.Count(IsUsable));
+    }
 
     /// <summary>Makes and stores the record, and puts it into effect.</summary>
     /// <exception cref="CustodyException">It failed. The former record is still there.</exception>

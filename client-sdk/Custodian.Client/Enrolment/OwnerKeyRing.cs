@@ -60,7 +60,8 @@ internal sealed class OwnerKeyRing : IDisposable
     /// </summary>
     internal ImmutableArray<FormerOwnerKey> ToCarry(AccountView view, CustodianSet set)
     {
-        bool allSpoke = set.Nodes.All(n => !view.IsSilent(n.Id));
+        // A node that is called gone may come back with a former record.
+        bool allSpoke = set.Gone.IsEmpty && set.Nodes.All(n => !view.IsSilent(n.Id) && !view.IsStray(n.Id));
         return
         [
             .. _keys

@@ -35,7 +35,7 @@ public enum NodeCondition
 
     /// <summary>
     /// It shows a record that also names a node unknown to this client: the set file is older than the record. Load the app's newest set
-    /// file. If that names the same nodes, this node lies.
+    /// file. If that names the same nodes, this node lies. A recovery uses its answer, and no change touches it.
     /// </summary>
     OutdatedSet,
 }

@@ -12,6 +12,16 @@ public sealed record NodeOutcome(NodeCondition Condition, string Explanation, No
     /// <summary>The operation ended before the node answered.</summary>
     public static NodeOutcome Unanswered { get; } = new(NodeCondition.Unanswered, "had not answered when the operation ended");
 
+    internal static NodeOutcome Gone { get; } = NotAsked("is gone, and was not asked");
+
+    internal static NodeOutcome Unknown { get; } = NotAsked("is not in this device's set file, and was not asked");
+
+    internal static NodeOutcome Unavailable { get; } =
+        new(NodeCondition.Refused, "cannot evaluate a secret now", new(RefusalReason.HsmUnavailable, null, null, null, null));
+
+    /// <summary>Whether its answer is used.</summary>
+    internal bool HasAnswered => Condition is NodeCondition.Answered or NodeCondition.OutdatedSet;
+
     /// <summary>Whether the server is older than the call.</summary>
     internal bool IsUnknownCall { get; init; }
 
@@ -23,10 +33,7 @@ public sealed record NodeOutcome(NodeCondition Condition, string Explanation, No
     internal static NodeOutcome Faulty(string why) => new(NodeCondition.Faulty, $"faulty: {why}");
 
     internal static NodeOutcome OutdatedSet(NodeId unknown) =>
-        new(
-            NodeCondition.OutdatedSet,
-            $"not readable with this device's set file, which is too old: its record names {unknown}, and the file does not"
-        );
+        new(NodeCondition.OutdatedSet, $"its record names {unknown}, which this device's set file lacks: the file may be too old");
 
     internal static NodeOutcome Refused(NodeRefusal refusal) => new(NodeCondition.Refused, $"refused: {refusal}", refusal);
 }

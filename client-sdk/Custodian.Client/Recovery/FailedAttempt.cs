@@ -12,6 +12,9 @@ internal sealed record FailedAttempt
     /// <summary>How many answers were good.</summary>
     internal required int Good { get; init; }
 
+    /// <summary>Whether a node has answered, and so has charged the attempt.</summary>
+    internal required bool IsCharged { get; init; }
+
     /// <summary>How many participants may hold the record, of those that have answered anything.</summary>
     internal required int Holders { get; init; }
 
@@ -58,6 +61,7 @@ internal sealed record FailedAttempt
         new(attempt.Record)
         {
             Good = attempt.Good,
+            IsCharged = attempt.Answers.Any(a => a.Sequence is not null),
             Holders = attempt.Header.Participants.Count(p => MayHold(attempt, now, p.Node)),
             Outcomes = attempt.Header.Participants.ToImmutableDictionary(p => p.Node, p => attempt.Outcomes[p.Node]),
             Remaining = attempt.Header.Participants.ToImmutableDictionary(p => p.Node, p => RemainingAt(attempt, p.Node)),
@@ -83,6 +87,7 @@ internal sealed record FailedAttempt
 
     /// <summary>Whether no attempt is left at a node, by its newest answer.</summary>
     private bool IsExhaustedAt(NodeId node) =>
-        Outcomes[node].Refusal?.Reason == RefusalReason.AttemptsExhausted
+        Outcomes[node] == NodeOutcome.Gone
+        || Outcomes[node].Refusal?.Reason == RefusalReason.AttemptsExhausted
         || (Outcomes[node].Condition != NodeCondition.Answered && Record.Reports.Any(s => s.Node == node && s.AttemptsRemaining == 0));
 }

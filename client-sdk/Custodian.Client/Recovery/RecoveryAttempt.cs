@@ -56,8 +56,17 @@ internal sealed class RecoveryAttempt : IDisposable
     internal RecordKeys? Keys => _keys;
 
     /// <summary>Sends the attempts. The stretched secret may be disposed when this returns.</summary>
-    internal static RecoveryAttempt Start(Operation operation, HeldRecord record, SecretBytes stretched) =>
-        new(operation, record, stretched, record.Header.Participants);
+    internal static RecoveryAttempt Start(Operation operation, HeldRecord record, SecretBytes stretched)
+    {
+        ILookup<bool, HeaderParticipant> byAsked = record.Header.Participants.ToLookup(p => operation.Set.TryGetNode(p.Node, out _));
+        RecoveryAttempt attempt = new(operation, record, stretched, [.. byAsked[true]]);
+        foreach (NodeId node in byAsked[false].Select(p => p.Node))
+        {
+            attempt.Outcomes.Set(node, operation.Set.IsGone(node) ? NodeOutcome.Gone : NodeOutcome.Unknown);
+        }
+
+        return attempt;
+    }
 
     /// <summary>The same at these participants alone.</summary>
     internal static RecoveryAttempt StartAt(Operation operation, HeldRecord record, SecretBytes stretched, ImmutableArray<NodeId> nodes) =>

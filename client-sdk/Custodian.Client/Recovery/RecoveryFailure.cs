@@ -82,8 +82,8 @@ internal sealed class RecoveryFailure(
     private Obstacle Blocked(HeldRecord record) =>
         new(
             record,
-            record.Wait is null && !seen.IsExhausted(record)
-                ? new TooFewNodesException(record.Header.Threshold, record.Reports.Count(s => s.AttemptsRemaining > 0), seen.Outcomes)
+            record.IsUnavailable || (record.Wait is null && !seen.IsExhausted(record))
+                ? new TooFewNodesException(record.Header.Threshold, record.Reports.Count(s => s.IsAble), OutcomesOf(record))
                 : Locked(record.Wait, record.AttemptsLeft, seen.Outcomes)
         );
 
@@ -97,7 +97,7 @@ internal sealed class RecoveryFailure(
             failed.Delay is not null || failed.IsExhausted ? Locked(failed.Delay, failed.AttemptsLeft, outcomes)
                 : failed.Outcomes.Values.Count(Absence.IsTokenTrouble) >= threshold - failed.Good
                     ? new TokenRejectedException("too few nodes take the access tokens", outcomes)
-                : new TooFewNodesException(threshold, failed.Good, outcomes)
+                : new TooFewNodesException(threshold, failed.Good, outcomes, failed.IsCharged)
         );
     }
 
@@ -113,6 +113,11 @@ internal sealed class RecoveryFailure(
         };
 
     private ImmutableDictionary<NodeId, NodeOutcome> OutcomesOf(FailedAttempt failed) => seen.Outcomes.SetItems(failed.Outcomes);
+
+    private ImmutableDictionary<NodeId, NodeOutcome> OutcomesOf(HeldRecord untried) =>
+        seen.Outcomes.SetItems(
+            untried.Reports.Where(s => s.IsUnavailable).Select(s => KeyValuePair.Create(s.Node, NodeOutcome.Unavailable))
+        );
 
     /// <summary>Why the secret could not be tried at a record, or not at enough nodes.</summary>
     private sealed record Obstacle(HeldRecord Record, CustodyException Why)

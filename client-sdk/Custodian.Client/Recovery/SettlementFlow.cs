@@ -49,7 +49,11 @@ internal sealed class SettlementFlow
     {
         SettlementFlow settlement = new(operation, attempt, foreign);
         settlement._progress = isAwaited
-            ? new StageProgress(operation.Progress, CustodyStage.Confirming, attempt.Header.Participants.Length)
+            ? new StageProgress(
+                operation.Progress,
+                CustodyStage.Confirming,
+                attempt.Header.Participants.Count(p => operation.Set.TryGetNode(p.Node, out _))
+            )
             : null;
         return settlement.RunAsync(async () =>
         {
@@ -175,8 +179,13 @@ internal sealed class SettlementFlow
             from report in record.Reports
             where report.State != WireState.Pending && !done.Any(c => c.Destroys(report))
             select report.Node;
+        Renewal renewal = RenewalRule.Decide(_operation.Set, now.After(done), _operation.Core.Options.TimeProvider.GetUtcNow());
+        bool lacksSlowNodes = view.Outcomes.ContainsValue(NodeOutcome.Unanswered);
         return Report() with
         {
+            IsInEffect = now.IsInEffect,
+            IsRenewalDue = renewal.When == RenewalTime.Now,
+            MayRenewalBeDue = renewal.When == RenewalTime.Now || (renewal.When == RenewalTime.Later && lacksSlowNodes),
             Retired = [.. done.Select(c => c.Node).Distinct().Order()],
             StillHoldingOld = [.. holdingOld.Distinct().Order()],
             Leftovers = Leftovers.After(now, done),
@@ -197,7 +206,7 @@ internal sealed class SettlementFlow
     }
 
     private static bool IsGone(NodeOutcome outcome) =>
-        outcome.Refusal?.Reason is RefusalReason.RecordDestroyed or RefusalReason.RecordNotFound;
+        outcome == NodeOutcome.Gone || outcome.Refusal?.Reason is RefusalReason.RecordDestroyed or RefusalReason.RecordNotFound;
 
     private SettlementReport Report()
     {

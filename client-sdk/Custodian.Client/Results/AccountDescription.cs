@@ -7,8 +7,8 @@ public sealed record AccountDescription
     public RecordSummary? Record { get; init; }
 
     /// <summary>
-    /// Why there is no record, as a recovery would say it: <see cref="RecordNotFoundException"/>, <see cref="TooFewNodesException"/> or
-    /// <see cref="TokenRejectedException"/>. Null when there is one.
+    /// Why there is no record, as a recovery would say it: <see cref="RecordNotFoundException"/>, <see cref="RecordLostException"/>,
+    /// <see cref="TooFewNodesException"/> or <see cref="TokenRejectedException"/>. Null when there is one.
     /// </summary>
     public CustodyException? Absence { get; init; }
 
@@ -45,9 +45,21 @@ public sealed record AccountDescription
     /// <summary>Nodes that answered and lack the record: see <see cref="RecoverResult.MissingAt"/>. Empty without a record.</summary>
     public ImmutableArray<NodeId> MissingAt { get; init; } = [];
 
+    /// <summary>Nodes at which the record has no attempt left. A renewal cures that.</summary>
+    public ImmutableArray<NodeId> ExhaustedAt { get; init; } = [];
+
+    /// <summary>The nodes for which a renewal is due. It is empty while a present node is silent.</summary>
+    public ImmutableArray<NodeId> RenewalFor { get; init; } = [];
+
+    /// <summary>Participants that the set lacks: the set file is out of date. A recovery works, and no change does.</summary>
+    public ImmutableArray<NodeId> UnknownNodes { get; init; } = [];
+
     /// <summary>
     /// Attempts at the record, since the last recovery, that this client did not make; only nodes with some. Someone else was guessing, or
     /// it was the user on another device.
     /// </summary>
     public required IReadOnlyDictionary<NodeId, int> ForeignAttempts { get; init; }
+
+    /// <summary>Whether ceil((n+t)/2) nodes show the record as ACTIVE.</summary>
+    internal bool IsInEffect { get; init; }
 }

@@ -14,4 +14,11 @@ public sealed record DeleteResult
 
     /// <summary>Whether no node holds one any more.</summary>
     public bool IsComplete => Remaining.IsEmpty;
+
+    /// <summary>Whether only retired nodes are left that cannot be reached. They may have closed for good.</summary>
+    internal bool IsCompleteAt(CustodianSet set) =>
+        Remaining.All(node =>
+            set.Participants.All(present => present.Id != node)
+            && Nodes[node].Condition is NodeCondition.Unreachable or NodeCondition.TimedOut
+        );
 }

@@ -59,7 +59,11 @@ public sealed record RecordSummary(
 /// <param name="Delay">How long the next attempt has to wait; zero for not at all, null if too few of the nodes that answered have one
 /// left.</param>
 /// <param name="IsExhausted">Whether too few nodes can have an attempt left, even if those that did not answer have one.</param>
-public sealed record RecordAttempts(RecordSummary Record, int AttemptsLeft, TimeSpan? Delay, bool IsExhausted);
+public sealed record RecordAttempts(RecordSummary Record, int AttemptsLeft, TimeSpan? Delay, bool IsExhausted)
+{
+    /// <summary>Whether attempts are left, and too few nodes can evaluate one now. A recovery then spends none.</summary>
+    public bool IsUnavailable { get; init; }
+}
 
 /// <summary>The live states of a record (protocol.md section 11).</summary>
 public enum RecordState
@@ -79,4 +83,8 @@ public enum RecordState
 /// <param name="State">Its state at that node.</param>
 /// <param name="AttemptsLeft">How many attempts are left at that node.</param>
 /// <param name="Delay">How long the next attempt has to wait at that node; zero for not at all.</param>
-public sealed record RecordAtNode(RecordSummary Record, RecordState State, int AttemptsLeft, TimeSpan Delay);
+public sealed record RecordAtNode(RecordSummary Record, RecordState State, int AttemptsLeft, TimeSpan Delay)
+{
+    /// <summary>Whether that node cannot evaluate a secret now, as when its HSM is away.</summary>
+    public bool IsUnavailable { get; init; }
+}

@@ -39,4 +39,15 @@ public sealed record SettlementReport
 
     /// <summary>How each node of the record fared in the end.</summary>
     public required IReadOnlyDictionary<NodeId, NodeOutcome> Nodes { get; init; }
+
+    /// <summary>
+    /// Whether to call <see cref="CustodianClient.RenewAsync"/> now, without asking the user (protocol.md section 14, "Renew").
+    /// </summary>
+    public bool IsRenewalDue { get; init; }
+
+    /// <summary>The same, or nodes that were slow to show their records may be all that puts it off.</summary>
+    internal bool MayRenewalBeDue { get; init; }
+
+    /// <summary>Whether ceil((n+t)/2) Confirms have answered ACTIVE.</summary>
+    internal bool IsInEffect { get; init; }
 }

@@ -7,13 +7,23 @@ namespace Custodian.Client.Retirement;
 internal static class Leftovers
 {
     /// <summary>The account without a secret, with the records beside the chosen one.</summary>
-    internal static AccountDescription Describe(Operation operation, AccountView view) =>
-        AccountReading.Describe(operation, view) with
+    internal static AccountDescription Describe(Operation operation, AccountView view)
+    {
+        AccountDescription account = AccountReading.Describe(operation, view);
+        if (view.Choice.Chosen is not { } chosen)
         {
-            Leftovers = view.Choice.Chosen is { } chosen
-                ? After(new Situation(Goal.Recovery, view, chosen.Header).ActiveAsShown(), [])
-                : [],
+            return account;
+        }
+
+        Situation now = new Situation(Goal.Recovery, view, chosen.Header).ActiveAsShown();
+        Renewal renewal = RenewalRule.Decide(operation.Set, now, operation.Core.Options.TimeProvider.GetUtcNow());
+        return account with
+        {
+            Leftovers = After(now, []),
+            RenewalFor = renewal.When is RenewalTime.Now or RenewalTime.OnRequest ? renewal.Nodes : [],
+            IsInEffect = now.IsInEffect,
         };
+    }
 
     /// <summary>The records that the rule keeps, newest first.</summary>
     internal static ImmutableArray<LeftoverRecord> Kept(Situation now) => List(now, RetirementRule.Decide(now).Kept, []);

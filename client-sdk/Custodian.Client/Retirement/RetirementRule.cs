@@ -21,8 +21,7 @@ internal static class RetirementRule
 
         ImmutableArray<HeldRecord> kept = [.. now.Others.Where(r => MayHoldAnOnlyCopy(now, r))];
         bool isRefused = now.Goal is Goal.Change or Goal.ChangeKeepingFormer && !kept.IsEmpty;
-        bool isEarly = now.Active.Length < Majority.ToRetire(now.Size.Nodes, now.Size.Threshold);
-        return new Verdict(kept, isRefused, isRefused || isEarly ? [] : [.. Calls(now, kept)]);
+        return new Verdict(kept, isRefused, isRefused || !now.IsInEffect ? [] : [.. Calls(now)]);
     }
 
     /// <summary>
@@ -35,14 +34,20 @@ internal static class RetirementRule
     internal static ImmutableArray<NodeId> Remaining(HeldRecord record, ImmutableArray<DestructiveCall> calls) =>
         [.. record.Reports.Where(s => !calls.Any(c => c.Destroys(s))).Select(s => s.Node)];
 
-    private static bool MayHoldAnOnlyCopy(Situation now, HeldRecord record) =>
-        now.View.CouldBeHeld(record) && !now.IsKnownAs(TryResult.SameKey, record.Header) && !now.GivenUp.Contains(record.Header.RecordId);
+    private static bool MayHoldAnOnlyCopy(Situation now, HeldRecord record) => now.View.CouldBeHeld(record) && !IsDispensable(now, record);
 
-    private static IEnumerable<DestructiveCall> Calls(Situation now, ImmutableArray<HeldRecord> kept) =>
+    private static bool IsDispensable(Situation now, HeldRecord record) =>
+        now.IsKnownAs(TryResult.SameKey, record.Header) || now.GivenUp.Contains(record.Header.RecordId);
+
+    /// <summary>The records that no recovery retires. The set file may be out of date, or may call a node gone by mistake.</summary>
+    private static IEnumerable<HeldRecord> Spared(Situation now) =>
+        now.Others.Where(r => now.View.UnknownIn(r.Header).Any() || (now.View.CouldBeHeldWithGone(r) && !IsDispensable(now, r)));
+
+    private static IEnumerable<DestructiveCall> Calls(Situation now) =>
         now.Goal switch
         {
             Goal.Recovery when now.Present.Participants.Any(p => MayLackPresentRecord(now, p.Node)) => [],
-            Goal.Recovery => Retires(now, h => h.RecordId != now.Present.RecordId && !kept.Any(r => Needs(now, r, h))),
+            Goal.Recovery => Retires(now, h => h.RecordId != now.Present.RecordId && !Spared(now).Any(r => Needs(now, r, h))),
             Goal.Removal => Retires(now, h => h.RecordId != now.Present.RecordId && now.GivenUp.Contains(h.RecordId)),
             _ => Retires(now, h => !IsFormerToKeep(now, h)).Concat(LeftOut(now).SelectMany(node => DeletesOfChange(now, node))),
         };
@@ -74,7 +79,8 @@ internal static class RetirementRule
         select new DestructiveCall(node.Node, report.Header);
 
     /// <summary>The nodes that cannot have the new record. Anywhere else, a Delete of the ACTIVE record could take it along.</summary>
-    private static IEnumerable<NodeId> LeftOut(Situation now) => now.View.Outcomes.Keys.Except(now.Active).Except(now.Stored).Order();
+    private static IEnumerable<NodeId> LeftOut(Situation now) =>
+        now.View.Outcomes.Keys.Except(now.Active).Except(now.Stored).Where(node => !now.View.IsStray(node)).Order();
 
     private static bool IsFormerToKeep(Situation now, Header record) =>
         now.Goal == Goal.ChangeKeepingFormer && record.RecordId == now.Present.RecordId;
@@ -93,7 +99,7 @@ internal static class RetirementRule
 
     /// <summary>For a node that did not show its records. Not if the silent nodes are enough to hold a record that nobody has seen.</summary>
     private static IEnumerable<DestructiveCall> BlindDelete(Situation now, NodeId node) =>
-        now.Present.TryGetIndex(node, out _) && now.View.Outcomes.Keys.Count(now.View.IsSilent) < now.View.MinThreshold
+        now.Present.TryGetIndex(node, out _) && !now.View.CouldHideWholeRecord
             ? [new DestructiveCall(node, now.Present, WireState.Active)]
             : [];
 }

@@ -77,6 +77,16 @@ internal sealed record Situation(Goal Goal, AccountView View, Header Present)
     /// <summary>The same after the user has named the key to keep: every other record is given up.</summary>
     internal Situation NamingTheKey() => this with { GivenUp = [.. Others.Select(r => r.Header.RecordId)] };
 
+    /// <summary>Whether so many nodes have the record that is to stay ACTIVE that no enrolment can withdraw or displace it.</summary>
+    internal bool IsInEffect => Active.Length >= Majority.ToRetire(Size.Nodes, Size.Threshold);
+
+    /// <summary>The same without the records that these calls have destroyed.</summary>
+    internal Situation After(ImmutableArray<DestructiveCall> done) =>
+        this with
+        {
+            View = View with { Nodes = [.. View.Nodes.Select(v => v with { Live = v.Live.RemoveAll(s => done.Any(c => c.Destroys(s))) })] },
+        };
+
     /// <summary>The same without any Confirm: the present record is in effect where the nodes show it so.</summary>
     internal Situation ActiveAsShown() =>
         this with

@@ -11,7 +11,7 @@ internal static class FormerKeyFlow
         SavedKeys saved = new(ask, servers.Vault, offersEach: true);
         using RecordHolder holder = new(kind, servers, ask, saved);
         HolderState state = await holder.LookAsync(lockOut: null, cancellation).ConfigureAwait(false);
-        if (state.Shortage is { } shortage)
+        if (state.ShortageToLeave is { } shortage)
         {
             throw shortage is TokenRejectedException ? shortage : new NewKeyException(NewKeyObstacle.NodesMissing, shortage);
         }

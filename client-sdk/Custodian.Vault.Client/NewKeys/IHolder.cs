@@ -8,7 +8,11 @@ namespace Custodian.Vault.NewKeys;
 /// <param name="Records">How many records it may have.</param>
 /// <param name="IsLocked">Whether its record has no attempts left.</param>
 /// <param name="Shortage">Why it cannot store a root now; null if it can.</param>
-internal sealed record HolderState(bool CanGiveBack, int Records, bool IsLocked, CustodyException? Shortage);
+internal sealed record HolderState(bool CanGiveBack, int Records, bool IsLocked, CustodyException? Shortage)
+{
+    /// <summary>Why it cannot destroy all its roots now; null if it can.</summary>
+    internal CustodyException? ShortageToLeave { get; init; }
+}
 
 /// <summary>A root that has just come from its holder. The holder disposes it.</summary>
 /// <param name="Root">The root.</param>

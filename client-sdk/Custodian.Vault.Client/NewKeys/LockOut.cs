@@ -38,7 +38,7 @@ public sealed class LockOut
     /// <summary>Why <see cref="Vault"/> is <see cref="LoginsEnded.Failed"/>; else null.</summary>
     internal VaultException? VaultError { get; init; }
 
-    private static LoginsEnded ResultOf(NodeOutcome outcome) =>
+    internal static LoginsEnded ResultOf(NodeOutcome outcome) =>
         outcome.Condition == NodeCondition.Answered ? LoginsEnded.Ended
         : outcome.IsUnknownCall ? LoginsEnded.Unsupported
         : LoginsEnded.Failed;

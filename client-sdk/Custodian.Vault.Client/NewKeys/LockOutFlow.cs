@@ -12,7 +12,9 @@ internal static class LockOutFlow
     internal static async Task<LockOut> RunAsync(UserServers servers, SecretBytes? root, CancellationToken cancellation)
     {
         CustodianClient?[] clients = [servers.Custodians, servers.Service?.Client];
-        var atNodes = Task.WhenAll(clients.OfType<CustodianClient>().Select(client => client.EndLoginsAsync(cancellation)));
+        var atNodes = Task.WhenAll(
+            clients.OfType<CustodianClient>().Select(client => client.EndLoginsAsync(client.Custodians.Nodes, cancellation))
+        );
         var atVault = AtVaultAsync(servers.Vault, root, cancellation);
         await Task.WhenAll(atNodes, atVault).ConfigureAwait(false);
 

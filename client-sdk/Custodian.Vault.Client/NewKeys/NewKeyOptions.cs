@@ -96,7 +96,12 @@ public sealed class NewKeyOptions
     public Action<int, ImmutableArray<NewKeyStep>>? OnStep { get; init; }
 
     /// <summary>A copy for an account, which knows the present key, and hears of each step first.</summary>
-    internal NewKeyOptions For(RootHolder holder, SecretBytes root, Action<int, ImmutableArray<NewKeyStep>> onStep) =>
+    internal NewKeyOptions For(
+        RootHolder holder,
+        SecretBytes root,
+        Action<LockOut> onLockOut,
+        Action<int, ImmutableArray<NewKeyStep>> onStep
+    ) =>
         new()
         {
             Goal = Goal,
@@ -108,7 +113,7 @@ public sealed class NewKeyOptions
             MayExtendNewKey = MayExtendNewKey,
             Enroll = Enroll,
             UseNewKey = UseNewKey,
-            OnLockOut = OnLockOut,
+            OnLockOut = onLockOut + OnLockOut,
             OnStep = onStep + OnStep,
         };
 }

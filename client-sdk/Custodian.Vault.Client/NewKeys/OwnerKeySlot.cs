@@ -1,4 +1,5 @@
 using Custodian.Client;
+using Custodian.Vault.Unlocking;
 
 namespace Custodian.Vault.NewKeys;
 
@@ -66,10 +67,16 @@ internal static class OwnerKeySlot
         CustodianSet set = servers.Custodians!.Custodians;
         AccountDescription account = await servers.Custodians.DescribeAsync(servers.Progress, cancellation).ConfigureAwait(false);
         int answered = set.Participants.Count(node => account.Nodes[node.Id].Condition == NodeCondition.Answered);
-        if (answered < set.Participants.Length)
+        CustodianClientOptions options = servers.Custodians.Options;
+        int needed = options.IsOfAccount ? options.NodesNeeded(set) : set.Participants.Length;
+        if (account.Outdated is { } outdated)
         {
-            throw account.Absence as TokenRejectedException
-                ?? (CustodyException)new TooFewNodesException(set.Participants.Length, answered, account.Nodes);
+            throw outdated;
+        }
+
+        if (answered < needed)
+        {
+            throw account.Absence as TokenRejectedException ?? (CustodyException)new TooFewNodesException(needed, answered, account.Nodes);
         }
 
         using VaultSession? session = (await ShownKeyrings.OpenAsync(servers.Vault!, root, cancellation).ConfigureAwait(false)).Session;

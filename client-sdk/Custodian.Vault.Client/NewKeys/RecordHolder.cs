@@ -47,8 +47,11 @@ internal sealed class RecordHolder(RootHolder kind, UserServers servers, NewKeyQ
             CanGiveBack: account.Record is not null,
             Records(account).Count(),
             IsLocked: account.IsExhausted,
-            account.Absence is null or RecordNotFoundException ? _client.FindShortage(nodes) : account.Absence
-        );
+            account.Doubt ?? account.Outdated ?? _client.FindShortage(nodes)
+        )
+        {
+            ShortageToLeave = account.Doubt ?? account.Outdated ?? _client.FindShortage(nodes, isDeletion: true),
+        };
     }
 
     public async Task<KeptRoot> GiveBackAsync(Func<SecretBytes, Task<bool>> fits, CancellationToken cancellation)
@@ -153,7 +156,7 @@ internal sealed class RecordHolder(RootHolder kind, UserServers servers, NewKeyQ
         }
 
         DeleteResult deleted = await _client.DeleteAsync(Present.OwnerKey, servers.Progress, cancellation).ConfigureAwait(false);
-        if (!deleted.IsComplete)
+        if (!deleted.IsCompleteAt(_client.Custodians))
         {
             throw new NewKeyException(NewKeyObstacle.FormerKeyStays) { Nodes = deleted.Nodes };
         }

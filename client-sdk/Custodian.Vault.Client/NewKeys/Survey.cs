@@ -1,4 +1,5 @@
 using Custodian.Client;
+using Custodian.Vault.Unlocking;
 
 namespace Custodian.Vault.NewKeys;
 
@@ -22,7 +23,8 @@ internal sealed class Survey(UserServers servers, NewKeyOptions options, IHolder
         HolderState next = from == to ? present : await to.LookAsync(lockOut, cancellation).ConfigureAwait(false);
 
         // A service that is gone must not keep anybody from leaving it.
-        CustodyException? shortage = next.Shortage ?? (options.Holder == RootHolder.Custodians ? present.Shortage : null);
+        CustodyException? shortage = next.Shortage
+            ?? (options.Holder == RootHolder.Custodians && from != to ? present.ShortageToLeave : null);
         bool keepKey = from != to && NewHolder == RootHolder.Custodians && next.Records > 0;
         if (NewHolder == RootHolder.Service && options.Goal != NewKeyGoal.Finish && shortage is null)
         {
@@ -101,7 +103,7 @@ internal sealed class Survey(UserServers servers, NewKeyOptions options, IHolder
             : [];
         return (
             all.Any(account => account.Record is not null),
-            all.Select(account => account.Absence).FirstOrDefault(absence => absence is not (null or RecordNotFoundException))
+            all.Select(account => account.Doubt).FirstOrDefault(doubt => doubt is not null)
         );
     }
 }

@@ -16,6 +16,16 @@ public enum AccountStatus
     Locked,
 }
 
+/// <summary>So many custodians have closed that no secret gives the key back. Offer a key file and a sheet.</summary>
+public enum KeyLoss
+{
+    /// <summary>No custodian shows a key, and all of the user's custodians may have closed.</summary>
+    Possible,
+
+    /// <summary>Some custodians show the key, and too many of the others are gone.</summary>
+    Certain,
+}
+
 /// <summary>The result of <see cref="CustodianAccount.LookAsync"/>.</summary>
 /// <param name="Status">Whether the user is new.</param>
 /// <param name="Level">If locked: who keeps the key. So the user needs their secret, only their login, or their key file.</param>
@@ -27,6 +37,9 @@ public sealed record AccountState(AccountStatus Status, RootHolder? Level = null
 
     /// <summary>If new: false after a fresh start, and if the service keeps a locked key.</summary>
     public bool MayUseService { get; init; }
+
+    /// <summary>With <see cref="RootHolder.Own"/>: whether custodians have lost the key; null if they have not.</summary>
+    public KeyLoss? Loss { get; init; }
 
     /// <summary>If unknown: the failure.</summary>
     public Exception? Error { get; init; }

@@ -38,7 +38,10 @@ public enum AttentionKind
     /// <summary>These nodes gave false answers.</summary>
     FaultyNodes,
 
-    /// <summary>These nodes lack the key, or have retired.</summary>
+    /// <summary>The key is with these nodes, which the app's set lacks. No change works until the app has the present set.</summary>
+    OutdatedSet,
+
+    /// <summary>These nodes lack the key, or have left. The account could not renew by itself: ask for the secret once.</summary>
     RenewalDue,
 
     /// <summary>The sheet has lost custodians.</summary>
@@ -98,6 +101,9 @@ public enum NextStep
 
     /// <summary>Only the operator can help.</summary>
     TellOperator,
+
+    /// <summary>Get the newest version of the app, or of its set file.</summary>
+    UpdateApp,
 
     /// <summary>Call <see cref="UnlockedAccount.AttentionAsync"/> again later.</summary>
     AskAgain,

@@ -14,14 +14,14 @@ internal readonly record struct VaultFindings(
 
 /// <summary>All that <see cref="AttentionRule"/> knows.</summary>
 /// <remarks>
-/// <c>Custody</c> is what the custodians show now, with the nodes that have not retired; null if they were not asked. <c>RefreshError</c>
-/// says why the open vault could not be read just now.
+/// <c>Custody</c> is what the custodians show now; null if they were not asked. <c>RefreshError</c> says why the open vault could not be
+/// read just now.
 /// </remarks>
 internal sealed record AccountFindings(RootHolder Level, bool HasSecret, bool IsEndangered = false, bool MayBeginVault = false)
 {
     internal bool IsTheftUnfinished { get; init; }
 
-    internal (AccountDescription Kept, NodeId[] Participants)? Custody { get; init; }
+    internal AccountDescription? Custody { get; init; }
 
     internal int ForeignAttempts { get; init; }
 
@@ -49,7 +49,7 @@ internal static class AttentionRule
         Attention?[] all =
         [
             walk,
-            found.Custody is var (kept, participants) ? OfCustody(found, kept, participants, isWalking: walk is not null) : null,
+            found.Custody is { } kept ? OfCustody(found, kept, isWalking: walk is not null) : null,
             .. found.Sheets.SelectMany(OfSheet),
             found.ForeignAttempts > 0 ? new(UnknownAttempts, NextStep.CheckHistory, Count: found.ForeignAttempts) : null,
             found.Faulty.Count > 0 ? new(FaultyNodes, NextStep.TellOperator, Nodes: found.Faulty) : null,
@@ -59,7 +59,7 @@ internal static class AttentionRule
             found.Vault.IsPaused && walk is null
                 ? new(SharingPaused, NextStep.CheckShares)
                 : null,
-            isVaultSilent || found.CouldHideClaim || found.Custody?.Kept.Doubt is not null ? new(Unchecked, NextStep.AskAgain) : null,
+            isVaultSilent || found.CouldHideClaim || found.Custody?.Doubt is not null ? new(Unchecked, NextStep.AskAgain) : null,
         ];
         return [.. all.OfType<Attention>().OrderBy(entry => entry.Kind)];
     }
@@ -74,19 +74,19 @@ internal static class AttentionRule
         };
 
     /// <summary>Only the first thing to do. A renewal needs a record that stands alone, and a walk ends with one.</summary>
-    private static Attention? OfCustody(AccountFindings found, AccountDescription kept, NodeId[] participants, bool isWalking)
+    private static Attention? OfCustody(AccountFindings found, AccountDescription kept, bool isWalking)
     {
         bool isLost = kept.Record is null || kept.IsExhausted;
-        NodeId[] gaps = [.. kept.MissingAt.Union(kept.Record?.Participants.Except(participants) ?? [])];
         return found switch
         {
+            _ when !kept.UnknownNodes.IsEmpty => new(OutdatedSet, NextStep.UpdateApp, Nodes: kept.UnknownNodes),
             { IsEndangered: true } when isLost => new(KeyNotKept, NextStep.Renew),
             _ when kept.Doubt is not null => null,
             { HasSecret: true } when isLost => new(KeyNotKept, NextStep.ChangeForgottenSecret),
             _ when isLost || isWalking => null,
             { Level: RootHolder.Own } => new(FormerKey, NextStep.DestroyFormerKey),
             _ when kept.Leftovers.Any(other => other.IsHeld) => new(Leftover, NextStep.Confirm),
-            _ when gaps.Length > 0 => new(RenewalDue, NextStep.Renew, Nodes: gaps),
+            _ when !kept.RenewalFor.IsEmpty => new(RenewalDue, NextStep.Renew, Nodes: kept.RenewalFor),
             _ => null,
         };
     }

@@ -64,6 +64,26 @@ internal sealed class Device : IAsyncDisposable
 
     internal void RememberStart(int start) => Notes.Change(notes => notes with { Start = ChosenStart = start });
 
+    internal void NoteLoginsToEnd(IReadOnlyDictionary<NodeId, LoginsEnded> nodes) =>
+        Notes.Change(notes =>
+            notes with
+            {
+                LoginsToEnd = [.. nodes.Where(at => at.Value == LoginsEnded.Failed).Select(at => at.Key.Value)],
+            }
+        );
+
+    /// <summary>Locks a thief out of the custodians that were down during the walk.</summary>
+    internal async Task EndLoginsLateAsync()
+    {
+        if (HasCustodians && Notes.Read().LoginsToEnd is [_, ..] names)
+        {
+            CustodianClient client = Custodians(Start);
+            var nodes = client.Custodians.Nodes.Where(node => names.Contains(node.Id.Value));
+            var outcomes = await client.EndLoginsAsync(nodes, CancellationToken.None).ConfigureAwait(false);
+            NoteLoginsToEnd(outcomes.ToDictionary(at => at.Key, at => LockOut.ResultOf(at.Value)));
+        }
+    }
+
     internal async Task EnrolAsync(int start, SecretBytes key, TypedSecret secret, CancellationToken cancellation)
     {
         (await Custodians(start).EnrollAsync(key.Span, secret.Span, null, Progress, cancellation).ConfigureAwait(false)).Dispose();
@@ -101,12 +121,18 @@ internal sealed class Device : IAsyncDisposable
         return kept.Doubt is { } doubt ? throw AccountException.OfService(doubt) : kept;
     }
 
-    /// <summary>Renews the service's record if a node lacks it, and disposes the recovery. No user looks after these nodes.</summary>
+    /// <summary>Renews the service's record if that is due, and disposes the recovery. No user looks after these nodes.</summary>
     internal async Task RenewAtServiceAsync(RecoverResult recovered)
     {
         using RecoverResult owned = recovered;
-        await owned.Settlement.ConfigureAwait(false);
-        (owned.MissingAt.IsEmpty ? null : await Service.Client.RenewAsync(owned, NewSecret.Public).ConfigureAwait(false))?.Dispose();
+        if ((await owned.Settlement.ConfigureAwait(false)).MayRenewalBeDue)
+        {
+            await Service.Client.RenewUnaskedAsync(owned, NewSecret.Public.AsMemory()).ConfigureAwait(false);
+        }
+        else if (!owned.MissingAt.IsEmpty)
+        {
+            (await Service.Client.RenewAsync(owned, NewSecret.Public).ConfigureAwait(false)).Dispose();
+        }
     }
 
     /// <summary>The vault's own word; null if the app has no vault.</summary>

@@ -7,7 +7,8 @@ namespace Custodian.Vault.Unlocking;
 /// <param name="Level">The level at which the vault was last open. Without it, a service could pretend that the user never left it.</param>
 /// <param name="Start">The number of the fresh start that the user uses, or 0.</param>
 /// <param name="Stolen">Names the keys that the user has reported as stolen: the vault's invitation, or the record's id.</param>
-internal sealed record Notes(RootHolder? Level = null, int? Start = null, string? Stolen = null);
+/// <param name="LoginsToEnd">The nodes that were down after a theft, and may still take the thief's login.</param>
+internal sealed record Notes(RootHolder? Level = null, int? Start = null, string? Stolen = null, string[]? LoginsToEnd = null);
 
 [JsonSerializable(typeof(Notes))]
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, UseStringEnumConverter = true)]

@@ -13,7 +13,12 @@ internal sealed class TypedSecret : IDisposable
 
     internal static Task<T> UseAsync<T>(ReadOnlySpan<char> text, Func<TypedSecret, Task<T>> use) => new TypedSecret(text).UseUpAsync(use);
 
+    /// <summary>Copies the text now, for a step that runs later and once.</summary>
+    internal static Func<Task> UseLater<T>(ReadOnlySpan<char> text, Func<TypedSecret, Task<T>> use) => new TypedSecret(text).Deferred(use);
+
     public void Dispose() => Array.Clear(_text);
+
+    private Func<Task> Deferred<T>(Func<TypedSecret, Task<T>> use) => () => UseUpAsync(use);
 
     private async Task<T> UseUpAsync<T>(Func<TypedSecret, Task<T>> use)
     {

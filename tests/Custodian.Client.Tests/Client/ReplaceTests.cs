@@ -27,17 +27,21 @@ public sealed class ReplaceTests
     }
 
     [Fact]
-    public async Task Recover_DeviceHasTheSetFileOfBeforeANodeJoined_SaysThatTheFileIsTooOld()
+    public async Task Recover_DeviceHasTheSetFileOfBeforeANodeJoined_GivesTheKeyAndRefusesAChange()
     {
         await using ScriptedSet set = await ScriptedSet.StartAsync(nodes: 4);
-        set.ExpectedWarnings.Add("set file, which is too old");
+
         using EnrollResult enrolled = await set.NewClient().EnrollAsync(ScriptedSet.Key, "secret");
         var before = CustodianSet.Create(ScriptedSet.Id, 3, set.Custodians().Nodes.Take(3));
 
-        var failed = await Assert.ThrowsAsync<TooFewNodesException>(() => set.NewClient(custodians: before).RecoverAsync("secret"));
+        CustodianClient outdated = set.NewClient(custodians: before);
+        await set.AssertRecoversAsync("secret", outdated);
+        TooFewNodesException failed = await Assert.ThrowsAsync<OutdatedSetException>(() => outdated.ChangeSecretAsync("secret", "another"));
 
         Assert.All(failed.Nodes.Values, n => Assert.Equal(NodeCondition.OutdatedSet, n.Condition));
         Assert.Contains("node-4", failed.Message, StringComparison.Ordinal);
+        Assert.All((await outdated.DeleteAsync("secret")).Nodes.Values, n => Assert.Equal(NodeOutcome.Answered, n));
+        Assert.Empty(set.At(0).Records);
     }
 
     [Fact]

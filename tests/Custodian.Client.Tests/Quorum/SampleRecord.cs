@@ -27,7 +27,9 @@ internal sealed class SampleRecord
         int threshold = 3,
         int maxAttempts = 10,
         StretchParameters? kdf = null,
-        AccountId? account = null
+        AccountId? account = null,
+        IEnumerable<NodeId>? participants = null,
+        long createdUnixMs = 0
     )
     {
         RecordId id = RecordId.Draw();
@@ -39,9 +41,14 @@ internal sealed class SampleRecord
                 AccountId = account ?? Account,
                 RecordId = id,
                 Generation = generation,
-                CreatedUnixMs = 0,
+                CreatedUnixMs = createdUnixMs,
                 Threshold = threshold,
-                Participants = [.. Enumerable.Range(1, nodes).Select(i => new HeaderParticipant(Node(i), (byte)i))],
+                Participants =
+                [
+                    .. (participants ?? Enumerable.Range(1, nodes).Select(Node)).Select(
+                        (node, at) => new HeaderParticipant(node, (byte)(at + 1))
+                    ),
+                ],
                 Kdf = kdf ?? StretchingCost.Default.WithSalt(new byte[16]),
                 Commitment = keys.Commitment.ToArray(),
                 OwnerPublicKey = keys.Owner.PublicKey.ToArray(),

@@ -12,6 +12,7 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
 
     private readonly Stack<IAsyncDisposable> _made = [];
     private readonly HashSet<(int Node, string? Call)> _silenced = [];
+    private readonly HashSet<int> _unavailable = [];
     private CustodianAccount _account = null!;
     private UnlockedAccount _unlocked = null!;
     private UnlockedAccount _kept = null!;
@@ -36,17 +37,33 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
         }
     }
 
-    internal void NewDevice(int[] retired)
+    internal void NewDevice(JsonNode? step = null)
     {
         string[] names = scenario["servers"]?.Deserialize<string[]>() ?? ["custodians", "service", "vault"];
         CustodianClientOptions options = TestCustodians.OptionsFor(_user);
         options.MaxAttempts = (int?)scenario["maxAttempts"] ?? options.MaxAttempts;
-        var nodes = custodians.Set.Nodes.Select((node, at) => node with { Retired = retired.Contains(at + 1) });
+        var nodes = custodians
+            .Set.Nodes.Select(
+                (node, at) =>
+                    Names(step, "gone", at)
+                        ? node with
+                        {
+                            Retired = true,
+                            Address = new($"https://{node.Id}.invalid"),
+                        }
+                        : node with
+                        {
+                            Retired = Names(step, "retired", at),
+                        }
+            )
+            .Where((_, at) => !Names(step, "dropped", at));
+        int threshold = (int?)step?["threshold"] ?? custodians.Set.Threshold;
+        var set = CustodianSet.Create(custodians.Set.Id, threshold, nodes, new() { MinThreshold = (int?)step?["minThreshold"] });
         _account = Own(
             new CustodianAccount(
                 new UserServers
                 {
-                    Custodians = Own(new CustodianClient(CustodianSet.Create(custodians.Set.Id, custodians.Set.Threshold, nodes), options)),
+                    Custodians = Own(new CustodianClient(set, options)),
                     Service = names.Contains("service") ? Own(new ServiceCustody(service.Set, options)) : null,
                     Vault = names.Contains("vault") ? vault.OptionsFor(_user) : null,
                 }
@@ -61,6 +78,8 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
             await last.DisposeAsync();
         }
     }
+
+    private static bool Names(JsonNode? step, string list, int at) => step?[list]?.Deserialize<int[]>()!.Contains(at + 1) == true;
 
     private static string Name(object? value) => JsonNamingPolicy.CamelCase.ConvertName($"{value}");
 
@@ -103,6 +122,7 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
                 _unlocked.Vault.PutAsync(new MemoryStream(s_content), new VaultCard("Date of birth", "text/plain"))
             ),
             "read" => await ReadAsync(),
+            "keptAt" => Describe(await _unlocked.Servers.Custodians!.DescribeAsync()),
             "attention" => (await _unlocked.AttentionAsync()).Select(entry => $"{Name(entry.Kind)} {Name(entry.Next)}").ToArray(),
             "confirm" => await NothingAsync(_unlocked.ConfirmAsync(secret)),
             "changeSecret" => await _unlocked.ChangeSecretAsync(secret),
@@ -131,10 +151,10 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
         {
             case "newUser":
                 _user += "+";
-                NewDevice([]);
+                NewDevice();
                 break;
             case "newDevice":
-                NewDevice(step["retired"]?.Deserialize<int[]>() ?? []);
+                NewDevice(step);
                 break;
             case "chooseStart":
                 _account.ChooseStart((int)step["number"]!);
@@ -153,7 +173,12 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
                 _silenced.UnionWith((step["nodes"]?.Deserialize<int[]>() ?? []).Select(node => (node, (string?)step["call"])));
                 ScriptNodes();
                 break;
+            case "cannotEvaluate":
+                _unavailable.UnionWith(step["nodes"]!.Deserialize<int[]>()!);
+                ScriptNodes();
+                break;
             case "mend":
+                _unavailable.Clear();
                 vault.Script.IsOverloaded = false;
                 _silenced.Clear();
                 ScriptNodes();
@@ -171,6 +196,14 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
         foreach ((int at, TestNode node) in custodians.Nodes.Index())
         {
             string?[] calls = [.. _silenced.Where(cut => cut.Node == at + 1).Select(cut => cut.Call)];
+            bool isUnavailable = _unavailable.Contains(at + 1);
+            node.Scripted.Script.Describe = answer =>
+            {
+                foreach (var record in answer.Records.Where(_ => isUnavailable))
+                {
+                    (record.Unavailable, record.RetryAfterMs) = (true, 30_000);
+                }
+            };
             node.Scripted.Script.Before = (call, _) =>
                 calls.Contains(null) || calls.Contains(call)
                     ? throw new Grpc.Core.RpcException(new(Grpc.Core.StatusCode.Unavailable, "silent"))
@@ -181,7 +214,17 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
     private static string Describe(AccountState state) =>
         string.Join(
             ' ',
-            [$"{Name(state.Status)} {Name(state.Level)}".Trim(), .. state.StartsToChoose.Select(start => $"choose {start.Number}")]
+            [
+                $"{Name(state.Status)} {Name(state.Level)} {Name(state.Loss)}".Trim(),
+                .. state.StartsToChoose.Select(start => $"choose {start.Number}"),
+            ]
+        );
+
+    private static string Describe(AccountDescription kept) =>
+        $"{string.Concat(kept.Record!.Participants)}{(kept.MissingAt.IsEmpty ? "" : " without ")}{string.Concat(kept.MissingAt)}".Replace(
+            "node-",
+            "",
+            StringComparison.Ordinal
         );
 
     private T Own<T>(T made)

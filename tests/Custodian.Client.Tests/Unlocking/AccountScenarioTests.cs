@@ -29,7 +29,7 @@ public sealed class AccountScenarioTests
         await using TestCustodians service = await TestCustodians.StartServiceAsync();
         await using TestVault vault = await TestVault.StartAsync();
         await using AccountPlayer player = new(scenario, custodians, service, vault);
-        player.NewDevice([]);
+        player.NewDevice();
         foreach ((int at, JsonNode? step) in scenario["steps"]!.AsArray().Index())
         {
             var given = await player.TakeAsync(step!);

@@ -191,6 +191,47 @@ public sealed class AccountTests : IAsyncLifetime
         Assert.Equal(5, (await created.Notices.ReadAsync()).Servers.Count(server => server.Role == ServerRole.Custodian));
     }
 
+    [Fact]
+    public async Task Dispose_RightAfterAnUnlockThatRenews_LetsTheRenewalEndAndGivesTheAppItsOwnerKey()
+    {
+        await (await _account.CreateAsync(Secret)).DisposeAsync();
+        List<RecordId> owned = [];
+        CustodianClientOptions options = TestCustodians.OptionsFor("anna");
+        options.KeepOwnerKey = made =>
+        {
+            owned.Add(made.Record);
+            return ValueTask.CompletedTask;
+        };
+        var nodes = _custodians.Set.Nodes.Select((node, at) => node with { Retired = at == 4 });
+        await using CustodianClient client = new(CustodianSet.Create(_custodians.Set.Id, 3, nodes), options);
+        await using CustodianAccount later = new(new UserServers { Custodians = client });
+
+        await (await later.UnlockAsync(Secret)).DisposeAsync();
+
+        AccountDescription kept = await client.DescribeAsync();
+        Assert.Equal((4, Assert.Single(owned)), (kept.Record!.Participants.Length, kept.Record.Id));
+        Assert.Empty(kept.OtherRecords);
+    }
+
+    [Fact]
+    public async Task Unlock_CustodianWasDownAfterATheft_EndsTheLoginsThereOnce()
+    {
+        await using UnlockedAccount created = await _account.CreateAsync(Secret);
+        NodeScript down = _custodians.Nodes[4].Scripted.Script;
+        down.Before = (_, _) => throw new Grpc.Core.RpcException(new(Grpc.Core.StatusCode.Unavailable, "silent"));
+        await created.ReplaceKeyAsync(Theft(Another));
+        await created.IdleAsync();
+        down.Before = (_, _) => Task.CompletedTask;
+        int[] before = EndLogins();
+
+        await (await _account.UnlockAsync(Another)).DisposeAsync();
+        await (await _account.UnlockAsync(Another)).DisposeAsync();
+
+        Assert.Equal([0, 0, 0, 0, 1], EndLogins().Zip(before, (now, then) => now - then));
+
+        int[] EndLogins() => [.. _custodians.Nodes.Select(node => node.Scripted.Script.Count("EndLogins"))];
+    }
+
     private static NewKeyOptions Theft(string next, string present = Secret) =>
         new()
         {

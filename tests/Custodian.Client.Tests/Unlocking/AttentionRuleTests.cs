@@ -24,7 +24,7 @@ public sealed class AttentionRuleTests
     [Fact]
     public void List_VaultInTheMiddleOfAWalk_NamesOneStepAndHidesWhatTheWalkEnds()
     {
-        AccountFindings found = s_calm with { Custody = (s_kept with { MissingAt = [s_nodes[0]] }, s_nodes) };
+        AccountFindings found = s_calm with { Custody = s_kept with { RenewalFor = [s_nodes[0]] } };
 
         AssertList(found with { Vault = new(IsPaused: true) }, "RenewalDue Renew", "SharingPaused CheckShares");
         AssertList(found with { Vault = new(IsPaused: true, IsRootChanging: true) }, "UnfinishedWalk ReplaceKey");
@@ -38,9 +38,9 @@ public sealed class AttentionRuleTests
         AccountFindings own = new(RootHolder.Own, HasSecret: false);
         AccountDescription none = s_kept with { Record = null, Absence = new RecordNotFoundException([], CustodyException.NoNodes) };
 
-        AssertList(own with { Custody = (s_kept, s_nodes) }, "FormerKey DestroyFormerKey");
-        AssertList(own with { Custody = (none, s_nodes) });
-        AssertList(own with { Custody = (none, s_nodes), HasSecret = true }, "KeyNotKept ChangeForgottenSecret");
+        AssertList(own with { Custody = s_kept }, "FormerKey DestroyFormerKey");
+        AssertList(own with { Custody = none });
+        AssertList(own with { Custody = none, HasSecret = true }, "KeyNotKept ChangeForgottenSecret");
     }
 
     [Fact]
