@@ -100,7 +100,7 @@ internal sealed record AccountView
     /// </summary>
     internal AccountView Judged()
     {
-        var outcomes = Outcomes.SetItems(RecordChoice.Contradicting(Nodes).Select(n => KeyValuePair.Create(n, AnotherHeader)));
+        var outcomes = Outcomes.SetItems(RecordChoice.Contradicting(WithStrays().Nodes).Select(n => KeyValuePair.Create(n, AnotherHeader)));
         bool allSpoke = Nodes.Length == Outcomes.Count;
         return this with
         {

@@ -183,7 +183,12 @@ public sealed class FailuresTests
     {
         var nodes = Nodes((One, NodeOutcome.Refused(new NodeRefusal(reason, null, null, null, null))), (Two, NodeOutcome.Answered));
 
-        Assert.Contains("uses up an attempt", Failures.Of(new TooFewNodesException(2, 1, nodes)).Hint, StringComparison.Ordinal);
+        Assert.Contains(
+            "uses up an attempt",
+            Failures.Of(new TooFewNodesException(2, 1, nodes, costAttempt: true)).Hint,
+            StringComparison.Ordinal
+        );
+        Assert.Contains("out of order", Failures.Of(new TooFewNodesException(2, 1, nodes)).Hint, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -100,7 +100,10 @@ public sealed class LiarTests
     public async Task Recover_OneNodeLiesInDescribe_NamesIt(string lie)
     {
         await using ScriptedSet set = await ScriptedSet.EnrolledAsync();
-        set.ExpectedWarnings.AddRange(["node-2 is faulty", "node-2 is not readable with this device's set file"]);
+        set.ExpectedWarnings.Add("node-2 is faulty");
+
+        // An honest node shows the same to a device with an old set file.
+        NodeCondition named = lie == "forged record: foreign nodes" ? NodeCondition.OutdatedSet : NodeCondition.Faulty;
         set[Liar].Script.Describe = answer => DescribeLies[lie](answer, answer.Records[0]);
 
         CustodianClient client = set.NewClient();
@@ -109,7 +112,8 @@ public sealed class LiarTests
 
         Assert.Equal(5, (await recovered.Settlement).Confirmed.Length);
         Assert.True(recovered.PrivateKey.FixedTimeEquals(ScriptedSet.Key));
-        Assert.Equal([set[Liar].Id], described.Nodes.Where(n => n.Value.Condition == NodeCondition.Faulty).Select(n => n.Key));
+        Assert.Equal([set[Liar].Id], described.Nodes.Where(n => n.Value.Condition == named).Select(n => n.Key));
+        Assert.Empty(described.UnknownNodes);
         Assert.Equal((1UL, 10), (described.Record!.Generation, described.AttemptsLeft));
 
         // The client tries no secret at a forged record, also not at the node that shows it.

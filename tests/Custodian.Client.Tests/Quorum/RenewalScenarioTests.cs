@@ -100,7 +100,7 @@ public sealed class RenewalScenarioTests
             ["node_id"] = Node(letter).Value,
             ["region"] = $"region-{letter}",
             ["operator"] = $"operator-{letter}",
-            ["address"] = $"https://{letter}.{(gone.Contains(letter, StringComparison.Ordinal) ? "invalid" : "example")}",
+            ["address"] = $"https://{letter}.{(gone.Contains(letter, StringComparison.Ordinal) ? "invalid" : "example")}:443",
             ["retired"] = !present.Contains(letter, StringComparison.Ordinal),
         });
         JsonObject file = new()

@@ -13,6 +13,7 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
     private readonly Stack<IAsyncDisposable> _made = [];
     private readonly HashSet<(int Node, string? Call)> _silenced = [];
     private readonly HashSet<int> _unavailable = [];
+    private CustodianClient _client = null!;
     private CustodianAccount _account = null!;
     private UnlockedAccount _unlocked = null!;
     private UnlockedAccount _kept = null!;
@@ -63,7 +64,7 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
             new CustodianAccount(
                 new UserServers
                 {
-                    Custodians = Own(new CustodianClient(set, options)),
+                    Custodians = _client = Own(new CustodianClient(set, options)),
                     Service = names.Contains("service") ? Own(new ServiceCustody(service.Set, options)) : null,
                     Vault = names.Contains("vault") ? vault.OptionsFor(_user) : null,
                 }
@@ -122,6 +123,7 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
                 _unlocked.Vault.PutAsync(new MemoryStream(s_content), new VaultCard("Date of birth", "text/plain"))
             ),
             "read" => await ReadAsync(),
+            "silence" => await SilenceAsync(step),
             "keptAt" => Describe(await _unlocked.Servers.Custodians!.DescribeAsync()),
             "attention" => (await _unlocked.AttentionAsync()).Select(entry => $"{Name(entry.Kind)} {Name(entry.Next)}").ToArray(),
             "confirm" => await NothingAsync(_unlocked.ConfirmAsync(secret)),
@@ -142,6 +144,13 @@ internal sealed class AccountPlayer(JsonNode scenario, TestCustodians custodians
             "askForReset" => await NothingAsync(VaultClient.ResetAsync(vault.OptionsFor(_user))),
             _ => Arrange(step),
         };
+    }
+
+    /// <summary>A client rests for 3 s from a node whose calls have all failed. One good call prevents that.</summary>
+    private async Task<object?> SilenceAsync(JsonNode step)
+    {
+        await _client.DescribeAsync();
+        return Arrange(step);
     }
 
     /// <summary>The steps that ask no server.</summary>

@@ -10,7 +10,9 @@ internal static class CheckCommand
     private const string Details = """
         Tests your secret as custody recover does, but writes no key. The right secret gives all attempts back. A wrong one costs an
         attempt. If a change of the secret was interrupted, this command finishes it, as soon as all custodians answer. If the older version
-        may hold another key, it asks you first. If you have a vault, it also compares the vault's root with the key that your custodians keep.
+        may hold another key, it asks you first. If your custodians have changed, it offers to renew the key.
+
+        If you have a vault, it also compares the vault's root with the key that your custodians keep.
         """;
 
     internal static Command Build(CommandEnvironment environment)
@@ -29,22 +31,31 @@ internal static class CheckCommand
         using SecretText secret = await call.Secrets.AskAsync("secret", cancellation);
         using RecoverySession session = await call.Client.PrepareRecoveryAsync(call.Progress, cancellation);
         using RecoverResult recovered = await session.RecoverAsync(secret.Span, cancellation);
-        secret.Dispose();
+        bool mayRenew = RenewalOffer.MayCome(call, session);
+        (mayRenew ? null : secret)?.Dispose();
         sheets.Tell();
         call.Note(recovered);
         await SheetTidying.AfterAsync(call, sheets, recovered, cancellation);
         await OwnerKeyInVault.KeepAsync(call, recovered.PrivateKey, recovered.Record.Id, recovered.OwnerKey, cancellation);
         using SecretBytes? ownerKey = LeftoverRemoval.OwnerKeyFor(call, recovered);
-        recovered.Dispose();
+        (mayRenew ? null : recovered)?.Dispose();
         await SettlementWait.AwaitAllAndWarnAsync(call, recovered, ForeignAttempts.Advice, cancellation);
         SettlementReport settlement = await recovered.Settlement;
         sheets.Tell();
-        Report(call, recovered, settlement, await session.FindLackingAsync(recovered, cancellation));
+        Report(call, recovered, settlement, await session.FindLackingAsync(recovered, cancellation), session.Account);
         await RecentEventsNotice.TellAsync(call, begun, cancellation);
-        return await LeftoverRemoval.OfferAsync(call, ownerKey, recovered, settlement, cancellation);
+        bool isRenewed =
+            mayRenew && settlement.IsRenewalDue && await RenewalOffer.OfferAsync(call, recovered, secret, ownerKeyPath: null, cancellation);
+        return isRenewed || await LeftoverRemoval.OfferAsync(call, ownerKey, recovered, settlement, cancellation);
     }
 
-    private static void Report(KeyCommandContext call, RecoverResult check, SettlementReport settlement, ImmutableArray<NodeId> missing)
+    private static void Report(
+        KeyCommandContext call,
+        RecoverResult check,
+        SettlementReport settlement,
+        ImmutableArray<NodeId> missing,
+        AccountDescription account
+    )
     {
         RecoveryReport.WarnOfOtherRecords(call.Reporter, check, settlement);
         if (!check.OtherKeys.IsEmpty)
@@ -54,9 +65,13 @@ internal static class CheckCommand
 
         RecoveryReport.Settled(call.Reporter, settlement, check.Record.Threshold);
         RecoveryReport.WarnOfMissing(call.Reporter, call.Set, missing, check.IsOlderRecord, settlement.IsHeld);
+        RenewalWarnings.Warn(call.Reporter, call.Set, account, check);
         JsonObject members = RecoveryReport.ToJson(check.Record, settlement.ForeignAttempts, check.IsOlderRecord, settlement);
         members["missing_at"] = RecordReport.Names(missing);
         members["leftovers"] = LeftoverReport.ToJson(settlement.Leftovers);
-        call.Reporter.Result(members, $"the secret is right; {Wording.Count(check.Record.MaxAttempts, "attempt")} left\n");
+        call.Reporter.Result(
+            members,
+            $"the secret is right; {Wording.Count(check.Record.MaxAttempts, "attempt")} left{RenewalWarnings.ButNoneAt(account)}\n"
+        );
     }
 }

@@ -56,9 +56,15 @@ internal static class RecoverCommand
         call.RefuseLocked(session);
         call.Reporter.Step(
             InterruptedChange.Text(session.Account.Attempts, call.Environment.Time.GetUtcNow())
-                ?? $"your key is there: {Wording.Count(session.AttemptsLeft, "attempt")} left"
+                ?? $"your key is there: {Wording.Count(session.AttemptsLeft, "attempt")} left{RenewalWarnings.ButNoneAt(session.Account)}"
         );
-        using RecoverResult recovered = await AskAndRecoverAsync(call, session, cancellation);
+        call.Progress.Pause();
+        using SecretText secret = await call.Secrets.AskAsync("secret", cancellation);
+        using RecoverResult recovered = await session.RecoverAsync(secret.Span, cancellation);
+
+        // The report of a renewal must not follow the key on standard output.
+        bool mayRenew = output.Path is not null && RenewalOffer.MayCome(call, session);
+        (mayRenew ? null : secret)?.Dispose();
         try
         {
             WriteKey(call, output, recovered);
@@ -89,15 +95,20 @@ internal static class RecoverCommand
         using SecretBytes? ownerKey = LeftoverRemoval.OwnerKeyFor(call, recovered);
 
         // Nodes that do not answer may keep this process for seconds more, and a core image of it would hold the key.
-        recovered.Dispose();
+        (mayRenew ? null : recovered)?.Dispose();
 
         // An interruption from here on ends the waiting, and not the command: the person has the key.
         call.Reporter.Step("the key is written; waiting for slow custodians");
         SettlementReport? settlement = await SettlementWait.AwaitAndWarnAsync(call, recovered, cancellation);
         sheets.Tell();
+        RenewalWarnings.Warn(call.Reporter, call.Set, session.Account, recovered);
         Report(call, recovered, settlement, output.Path, others, ownerKeyPath);
         await RecentEventsNotice.TellAsync(call, begun, cancellation);
-        await LeftoverRemoval.OfferAsync(call, ownerKey, recovered, settlement, cancellation);
+        bool isDue = mayRenew && settlement?.IsRenewalDue == true;
+        if (!isDue || !await RenewalOffer.OfferAsync(call, recovered, secret, ownerKeyPath, cancellation))
+        {
+            await LeftoverRemoval.OfferAsync(call, ownerKey, recovered, settlement, cancellation);
+        }
     }
 
     private static void WriteKey(KeyCommandContext call, KeyOutput output, RecoverResult recovered)
@@ -120,17 +131,6 @@ internal static class RecoverCommand
                 "the key is still kept; make room or name another file, and recover again"
             );
         }
-    }
-
-    private static async Task<RecoverResult> AskAndRecoverAsync(
-        KeyCommandContext call,
-        RecoverySession session,
-        CancellationToken cancellation
-    )
-    {
-        call.Progress.Pause();
-        using SecretText secret = await call.Secrets.AskAsync("secret", cancellation);
-        return await session.RecoverAsync(secret.Span, cancellation);
     }
 
     private static void Report(

@@ -10,8 +10,9 @@ internal static class StatusCommand
         here: the exit status is 0.
 
         With --check, the exit status is 10 if you should do something: somebody has claimed a recovery sheet, attempts came from another
-        device, a custodian lacks your key, so few custodians can be reached that not one more may fail, they keep another version of your
-        key too, or the key once opened your vault and may no longer do so. Let your system run this every day: custody status --check --quiet
+        device, a custodian lacks your key or has left, so few custodians can be reached that not one more may fail, they keep another
+        version of your key too, or the key once opened your vault and may no longer do so. Let your system run this every day:
+        custody status --check --quiet
         """;
 
     internal static Command Build(CommandEnvironment environment)
@@ -37,16 +38,14 @@ internal static class StatusCommand
 
         ForeignAttempts.Warn(call.Reporter, account.ForeignAttempts, account.Record!.Threshold);
         AccountReport.WarnOfMissing(call.Reporter, account.MissingAt, call.Set.Participants.Length);
+        bool needsRenewal = RenewalWarnings.Warn(call.Reporter, call.Set, account) || !account.MissingAt.IsEmpty;
         bool areFew = AccountReport.WarnIfFew(call.Reporter, account);
         bool isVaultAtRisk = call.WarnOfVaults(account.Record.Id);
         bool hasLeftover = LeftoverReport.Warn(call.Reporter, account.Leftovers);
         Report(call, account, overview);
         await RecentEventsNotice.TellAsync(call, begun: null, cancellation);
         hasLeftover = hasLeftover && !await OfferRemovalAsync(call, account, cancellation);
-        if (
-            isCheck
-            && (isClaimed || areFew || isVaultAtRisk || hasLeftover || account.ForeignAttempts.Count > 0 || !account.MissingAt.IsEmpty)
-        )
+        if (isCheck && (isClaimed || areFew || isVaultAtRisk || hasLeftover || account.ForeignAttempts.Count > 0 || needsRenewal))
         {
             call.Reporter.ExitStatus = ExitCode.NeedsYou;
         }

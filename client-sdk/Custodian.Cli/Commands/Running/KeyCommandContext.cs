@@ -144,6 +144,11 @@ internal sealed class KeyCommandContext : IAsyncDisposable
             throw AttemptFailures.NoAttemptAnswers(NodeReport.Lines(session.Nodes));
         }
 
+        if (session.Account is { Attempts.IsEmpty: false } account && account.Attempts.All(a => a.IsUnavailable))
+        {
+            throw AttemptFailures.Unavailable(account);
+        }
+
         if (delay != TimeSpan.Zero)
         {
             DateTimeOffset? until = Environment.Time.GetUtcNow() + delay;

@@ -67,6 +67,19 @@ internal static class AttemptFailures
             Nodes = nodes,
         };
 
+    /// <summary>Too few nodes can evaluate a secret now.</summary>
+    internal static CommandFailedException Unavailable(AccountDescription account) =>
+        new(
+            ExitCode.TooFewNodes,
+            "too_few_nodes",
+            "too few custodians can check a secret now; these cannot: "
+                + NodeReport.Join(account.AtNodes.Where(node => node.Value.Any(at => at.IsUnavailable)).Select(node => node.Key)),
+            $"no attempt was spent; {Failures.OutOfOrder}"
+        )
+        {
+            Nodes = NodeReport.Lines(account.Nodes),
+        };
+
     private static CommandFailedException OfNewerRecord(LockedException locked) =>
         new(ExitCode.Locked, "locked", $"nothing was changed: {NewerRecord.Text(locked)}", NewerRecord.HintForChange)
         {

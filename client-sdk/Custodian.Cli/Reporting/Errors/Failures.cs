@@ -5,10 +5,12 @@ namespace Custodian.Cli.Reporting.Errors;
 /// <summary>The texts for people and the codes for scripts, for each kind of failure. The reader may just have lost a phone.</summary>
 internal static class Failures
 {
-    /// <summary>Such a custodian still describes the record, so the secret goes to the others, and they count it.</summary>
-    private const string OutOfOrder =
-        "a custodian is out of order; the key is still kept. Tell the app or company, and wait until they have repaired it: each try with "
-        + "your secret uses up an attempt at the other custodians, and only a recovery gives those back";
+    internal const string OutOfOrder =
+        "a custodian is out of order; the key is still kept. Tell the app or company, and wait until they have repaired it";
+
+    private const string Charged =
+        "the key is still kept. Wait, and tell the app or company if custody status shows no cause: each such try uses up an attempt, also "
+        + "with the right secret, and only a recovery gives those back";
 
     private const string NewTokens = "log in again with custody login, or name new token files with --tokens, one for each custodian";
 
@@ -117,10 +119,24 @@ internal static class Failures
     {
         (int exit, string code, string message, string? hint) = error switch
         {
+            OutdatedSetException outdated => (
+                ExitCode.TooFewNodes,
+                "too_few_nodes",
+                $"nothing was changed: your key is also with {NodeReport.Join(outdated.UnknownNodes)}, which this device does not know",
+                RenewalWarnings.OutdatedSet
+            ),
+            RecordLostException lost => (
+                ExitCode.TooFewNodes,
+                "key_lost",
+                $"no secret gives your key back, because too many of its custodians have closed: {NodeReport.Join(lost.Gone)}",
+                "look for the key's file or a device that has the key, and at your recovery kit. Or try a recovery sheet with custody "
+                    + "sheet claim. With the key, custody start-over FILE gives it to your present custodians"
+            ),
             TooFewNodesException few => (
                 ExitCode.TooFewNodes,
                 "too_few_nodes",
-                $"{few.Needed} custodians are needed and {few.Answered} did what was asked",
+                $"{few.Needed} custodians are needed and {few.Answered} did what was asked"
+                    + (few.CostAttempt ? "; this cost an attempt" : ""),
                 HintFor(error)
             ),
             AlreadyEnrolledException { IsPending: true, IsTransient: true } => (
@@ -247,8 +263,8 @@ internal static class Failures
         );
 
     private static string HintFor(CustodyException error) =>
-        error.Nodes.Values.Any(n => n.Condition == NodeCondition.OutdatedSet)
-            ? "this device's list of custodians is older than your key's last change: run custody setup again, or get the set file again"
+        error is TooFewNodesException { CostAttempt: true } ? Charged
+        : error.Nodes.Values.Any(n => n.Condition == NodeCondition.OutdatedSet) ? RenewalWarnings.OutdatedSet
         : error.Nodes.Values.Any(n => n.Condition == NodeCondition.Untrusted) ? Untrusted
         : error.Nodes.Values.Any(n => n.Refusal?.Reason is RefusalReason.StorageUnavailable or RefusalReason.HsmUnavailable) ? OutOfOrder
         : error.IsTransient ? "check your connection, and try again in a few minutes; the key is still kept"

@@ -12,7 +12,12 @@ internal static class StartedOver
 
     /// <summary>Whether a failure may come from looking for the key in the wrong place.</summary>
     internal static bool MayExplain(Exception error) =>
-        error is WrongSecretException or LockedException or RecordNotFoundException or CommandFailedException { ExitCode: ExitCode.Locked };
+        error
+            is WrongSecretException
+                or LockedException
+                or RecordNotFoundException
+                or RecordLostException
+                or CommandFailedException { ExitCode: ExitCode.Locked };
 
     /// <summary>The same failure, with a hint if the user started over.</summary>
     /// <param name="client">The client of the set itself.</param>

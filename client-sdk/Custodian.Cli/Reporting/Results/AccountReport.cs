@@ -15,10 +15,19 @@ internal static class AccountReport
             $"a key is enrolled in {Place(set.Id)} since {RecordReport.Created(record)}: any {record.Threshold} of {record.Participants.Length} custodians give it back"
         );
         string? interrupted = InterruptedChange.Text(account.Attempts, now);
-        text.AppendLine(interrupted ?? Attempts(account, now));
+        text.AppendLine(interrupted ?? Attempts(account, now) + (account.Delay is null ? "" : RenewalWarnings.ButNoneAt(account)));
         foreach (CustodianNode node in set.Nodes)
         {
-            text.AppendLine(CultureInfo.InvariantCulture, $"  {node.Id} ({node.Region}): {AtNode(account, node.Id)}");
+            string retired = node.Retired ? ", retired" : "";
+            text.AppendLine(CultureInfo.InvariantCulture, $"  {node.Id} ({node.Region}{retired}): {AtNode(account, node.Id)}");
+        }
+
+        foreach (NodeId node in record.Participants.Except(account.Nodes.Keys))
+        {
+            text.AppendLine(
+                CultureInfo.InvariantCulture,
+                $"  {node}: {(account.UnknownNodes.Contains(node) ? "not in this device's set file" : "gone")}"
+            );
         }
 
         if (interrupted is not null)
@@ -42,6 +51,9 @@ internal static class AccountReport
         members["exhausted"] = account.Attempts[0].IsExhausted;
         members["foreign_attempts"] = ForeignAttempts.ToJson(account.ForeignAttempts);
         members["missing_at"] = RecordReport.Names(account.MissingAt);
+        members["exhausted_at"] = RecordReport.Names(account.ExhaustedAt);
+        members["renewal_for"] = RecordReport.Names(account.RenewalFor);
+        members["unknown_nodes"] = RecordReport.Names(account.UnknownNodes);
         members["other_records"] = new JsonArray([.. account.Attempts.Skip(1).Select(OtherToJson)]);
         members["nodes"] = NodesToJson(account);
         return members;
@@ -65,7 +77,7 @@ internal static class AccountReport
     internal static bool WarnIfFew(Reporter reporter, AccountDescription account)
     {
         RecordSummary record = account.Record!;
-        int healthy = account.AtNodes.Values.Count(records => records.Any(at => at.Record.Id == record.Id));
+        int healthy = account.AtNodes.Values.Count(records => records.Any(at => at.Record.Id == record.Id && !at.IsUnavailable));
         if (healthy > record.Threshold || healthy == record.Participants.Length)
         {
             return false;
@@ -95,6 +107,8 @@ internal static class AccountReport
             null => account.Attempts[0].IsExhausted
                 ? "no attempt is left: it is locked until a device that has the key sets a new secret with the owner key"
                 : "no attempt is left at the custodians that answer: it can be tried when more do",
+            _ when account.Attempts[0].IsUnavailable =>
+                $"too few custodians can check a secret now; {Wording.Count(account.AttemptsLeft, "attempt")} left",
             { } wait when wait > TimeSpan.Zero =>
                 $"{Wording.Count(account.AttemptsLeft, "attempt")} left, the next {Wording.When(wait, now)}",
             _ => $"{account.AttemptsLeft} of {Wording.Count(account.Record!.MaxAttempts, "attempt")} left",
@@ -103,14 +117,23 @@ internal static class AccountReport
     private static string AtNode(AccountDescription account, NodeId node)
     {
         NodeOutcome outcome = account.Nodes[node];
-        if (outcome.Condition != NodeCondition.Answered || !account.AtNodes.TryGetValue(node, out ImmutableArray<RecordAtNode> records))
+        if (
+            outcome.Condition is not (NodeCondition.Answered or NodeCondition.OutdatedSet)
+            || !account.AtNodes.TryGetValue(node, out ImmutableArray<RecordAtNode> records)
+        )
         {
             return outcome.Explanation;
         }
 
-        return records.IsEmpty
-            ? "holds nothing"
-            : string.Join("; ", records.Select(r => $"{NodeReport.Name(r.State)}, {Wording.Count(r.AttemptsLeft, "attempt")} left"));
+        string[] parts =
+        [
+            .. records.Select(r =>
+                $"{NodeReport.Name(r.State)}, {Wording.Count(r.AttemptsLeft, "attempt")} left"
+                + (r.IsUnavailable ? ", cannot check a secret now" : "")
+            ),
+            .. outcome.Condition == NodeCondition.OutdatedSet ? [outcome.Explanation] : Array.Empty<string>(),
+        ];
+        return parts.Length == 0 ? "holds nothing" : string.Join("; ", parts);
     }
 
     private static JsonObject NodesToJson(AccountDescription account)
@@ -128,6 +151,7 @@ internal static class AccountReport
                             ["state"] = NodeReport.Name(r.State),
                             ["attempts_left"] = r.AttemptsLeft,
                             ["retry_after_seconds"] = Seconds(r.Delay),
+                            ["unavailable"] = r.IsUnavailable,
                         }
                 ),
             ]);

@@ -90,6 +90,7 @@ internal static class RecoveryReport
         {
             members["confirmed"] = RecordReport.Names(settlement.Confirmed);
             members["faulty"] = RecordReport.Names(settlement.Faulty);
+            members["renewal_due"] = settlement.IsRenewalDue;
             members["held"] = settlement.IsHeld;
             members["retired"] = RecordReport.Names(settlement.Retired);
             members["still_holding_old"] = RecordReport.Names(settlement.StillHoldingOld);

@@ -49,6 +49,7 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
         RecoverResult recovered = await session.RecoverAsync(secret.Span, cancellation);
         try
         {
+            RenewalWarnings.Warn(call.Reporter, call.Set, session.Account, recovered);
             return await TakeAsync(call, recovered, cancellation);
         }
         catch
@@ -127,7 +128,7 @@ internal sealed class RootCustody(ClientOptions custodians, Caller caller, Vault
         CommandEnvironment environment = caller.Environment;
         bool? isKept = await DescribeAsync(cancellation) switch
         {
-            { Absence: RecordNotFoundException } => false,
+            { Absence: RecordNotFoundException or RecordLostException } => false,
             { Record: { } record } account when !IsFinal(account, record) => false,
             { Record: { } record } when StateFolder.Of(environment) is { } folder => new KeptKey(folder, record.Id).Opens(root.Bytes),
 
