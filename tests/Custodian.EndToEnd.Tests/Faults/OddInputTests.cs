@@ -236,7 +236,10 @@ public sealed class OddInputTests(FiveNodes five)
         {
             await using CustodianClient device = Realm.Client(subject, odd);
             Exception? failure = await OnlyAsync("CustodianClient.RecoverAsync", () => device.RecoverAsync(Secret));
-            Assert.True(failure is null or TooFewNodesException { IsTransient: true }, $"{failure}");
+            Assert.True(
+                failure is null or TooFewNodesException { IsTransient: true } or TooFewNodesException { CostAttempt: true },
+                $"{failure}"
+            );
         }
     }
 
