@@ -97,15 +97,7 @@ public sealed partial class UnlockedAccount
         }
 
         _isBeingDeleted = true;
-        try
-        {
-            await CompletelyAsync(Custodians, Custodians.DeleteAsync(Recovered.OwnerKey, Device.Progress, cancellation))
-                .ConfigureAwait(false);
-        }
-        catch (RecordNotFoundException none) when (HasEveryAnswer(none.Nodes))
-        {
-            // An earlier call has deleted it, and the answers were lost.
-        }
+        await CompletelyAsync(Custodians, Custodians.DeleteRecoveredAsync(Recovered, Device.Progress, cancellation)).ConfigureAwait(false);
     }
 
     private bool HasEveryAnswer(IReadOnlyDictionary<NodeId, NodeOutcome> nodes) =>
@@ -114,7 +106,11 @@ public sealed partial class UnlockedAccount
     private static async Task<DeleteResult> CompletelyAsync(CustodianClient client, Task<DeleteResult> deletion)
     {
         DeleteResult done = await deletion.ConfigureAwait(false);
-        return done.IsCompleteAt(client.Custodians)
+
+        // No owner key reaches what these nodes keep, so no repeat would remove it. If they are few, it opens nothing.
+        NodeId[] outOfReach = [.. done.Remaining.Where(node => done.Nodes[node].Condition == NodeCondition.NotAsked)];
+        DeleteResult rest = done with { Remaining = done.Remaining.RemoveRange(outOfReach) };
+        return outOfReach.Length < client.Custodians.MinThreshold && rest.IsCompleteAt(client.Custodians)
             ? done
             : throw new TooFewNodesException(done.Nodes.Count, done.Empty.Length, done.Nodes);
     }

@@ -16,13 +16,24 @@ public sealed partial class UnlockedAccount
     {
         SettlementReport settled = await Recovered.Settlement.ConfigureAwait(false);
         bool isVaultInWalk = _vault is { IsRootChanging: true } or { HasFormerKeys: true } or { IsFromBeforeNewKey: true };
-        if (!settled.MayRenewalBeDue || isVaultInWalk || await FindTheftAsync(CancellationToken.None).ConfigureAwait(false))
+
+        // A closed vault would miss the new owner key, and could hide a walk.
+        if (
+            !settled.MayRenewalBeDue
+            || VaultError is not null
+            || isVaultInWalk
+            || await FindTheftAsync(CancellationToken.None).ConfigureAwait(false)
+        )
         {
             return false;
         }
 
         await Custodians.RenewUnaskedAsync(Recovered, secret.Memory).ConfigureAwait(false);
         _beforeRenewal = settled;
+
+        // If the next recovery fails, a change must ask for the secret: the former recovery is of a destroyed record.
+        Recovered.Dispose();
+        _recovered = null;
 
         // This recovery puts the new owner key into the vault.
         await RecoverAgainAsync(secret, progress: null, CancellationToken.None).ConfigureAwait(false);

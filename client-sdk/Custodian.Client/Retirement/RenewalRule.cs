@@ -10,7 +10,7 @@ internal enum RenewalTime
     /// <summary>It is due, and cannot be made now.</summary>
     Later,
 
-    /// <summary>It would destroy a record that gone nodes could complete.</summary>
+    /// <summary>It has a price, so the user must ask for it.</summary>
     OnRequest,
     Now,
 }
@@ -27,8 +27,11 @@ internal static class RenewalRule
     internal static Renewal Decide(CustodianSet set, Situation now, DateTimeOffset time)
     {
         (AccountView view, Header present) = (now.View, now.Present);
-        HashSet<NodeId> leftOrJoined = [.. present.Participants.Select(p => p.Node)];
-        leftOrJoined.SymmetricExceptWith(set.Participants.Select(n => n.Id));
+        NodeId[] participants = [.. present.Participants.Select(p => p.Node)];
+        NodeId[] presentNodes = [.. set.Participants.Select(n => n.Id)];
+        NodeId[] left = [.. participants.Except(presentNodes)];
+        NodeId[] weaker = present.Threshold < set.Threshold ? participants : [];
+        NodeId[] changes = [.. left, .. presentNodes.Except(participants), .. weaker];
         ILookup<bool, HeldRecord> bySameKey = now.Others.ToLookup(r => now.IsKnownAs(TryResult.SameKey, r.Header));
         (IEnumerable<HeldRecord> twins, IEnumerable<HeldRecord> others) = (bySameKey[true], bySameKey[false]);
         HashSet<NodeId> words =
@@ -37,17 +40,18 @@ internal static class RenewalRule
             .. view.ExhaustedAt(present),
             .. twins.SelectMany(r => r.Reports).Select(s => s.Node),
         ];
-        ImmutableArray<NodeId> nodes = [.. leftOrJoined.Union(words).Order()];
+        ImmutableArray<NodeId> nodes = [.. changes.Union(words).Order()];
 
         // The device that made the record may have had a wrong clock.
         bool isOld = Math.Abs((double)time.ToUnixTimeMilliseconds() - present.CreatedUnixMs) > s_ageForOneWord.TotalMilliseconds;
-        if (leftOrJoined.Count == 0 && words.Count < (isOld ? 1 : 2))
+        if (changes.Length == 0 && words.Count < (isOld ? 1 : 2))
         {
             return new(RenewalTime.Never, []);
         }
 
         // Without every present node, the new record could have fewer shares than the present one.
-        if (ChangeRule.Hindrance(set, view, set.Participants.Length) is not null)
+        int quorum = Majority.ToRetire(presentNodes.Length, set.Threshold);
+        if (!presentNodes.All(node => view.Outcomes[node].HasAnswered) || ChangeRule.Hindrance(set, view, quorum) is not null)
         {
             return new(RenewalTime.Later, nodes);
         }
@@ -59,6 +63,10 @@ internal static class RenewalRule
 
         // The remains of an interrupted renewal are PENDING. They must not stop the next one.
         bool mayComeBack = others.Any(r => view.CouldBeHeldWithGone(r) && r.Reports.Any(s => s.State != WireState.Pending));
-        return new(mayComeBack ? RenewalTime.OnRequest : RenewalTime.Now, nodes);
+        bool leavesNodeOut = ChangeRule.Hindrance(set, view, presentNodes.Length) is not null;
+
+        // If no node has left, the set file is probably older than the record.
+        bool lowersThreshold = set.Threshold < present.Threshold && left.Length == 0;
+        return new(mayComeBack || leavesNodeOut || lowersThreshold ? RenewalTime.OnRequest : RenewalTime.Now, nodes);
     }
 }
