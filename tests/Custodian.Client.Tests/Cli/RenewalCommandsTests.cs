@@ -23,7 +23,11 @@ public sealed class RenewalCommandsTests : DeviceWithVaultTests
         AssertSays(ExitCode.Done, "any 3 of 4", await Device.PersonAsync(["check"], ("secret: ", "secret"), (Question, "")));
 
         Assert.Equal(ExitCode.Done, (await StatusAsync()).Status);
-        AssertSays(ExitCode.Done, "new secret", await Device.PersonAsync(["change-secret", "--forgotten", "--key", key], NewSecret));
+        AssertSays(
+            ExitCode.Done,
+            "new secret",
+            await Device.PersonAsync(["change-secret", "--forgotten", "--key", key], [("to go on: ", "forgotten"), .. NewSecret])
+        );
     }
 
     [Fact]
