@@ -13,7 +13,8 @@ internal static class Absence
         int needed = nearest?.Header.Threshold ?? set.MinThreshold;
         if (nearest is null && silent < set.MinThreshold)
         {
-            if (RecordChoice.Shown(view.Nodes).FirstOrDefault(view.CouldBeHeldWithGone) is { } lost)
+            // A record that is only PENDING is what a sign-up has left when it was broken off.
+            if (RecordChoice.Shown(view.Nodes).FirstOrDefault(r => view.CouldBeHeldWithGone(r) && !r.IsOnlyPending) is { } lost)
             {
                 return new RecordLostException([.. view.GoneIn(lost.Header)], view.Outcomes);
             }

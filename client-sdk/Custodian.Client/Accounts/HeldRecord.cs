@@ -7,6 +7,8 @@ internal sealed record HeldRecord(Header Header, ImmutableArray<ReportedRecord> 
 {
     internal bool IsActiveSomewhere => Reports.Any(s => s.State == Wire.RecordState.Active);
 
+    internal bool IsOnlyPending => Reports.All(s => s.State == Wire.RecordState.Pending);
+
     /// <summary>
     /// The attempts left: the t-th highest count, so that fewer than t liars can neither announce a lockout nor hide one.
     /// </summary>

@@ -1,5 +1,4 @@
 using Custodian.Client.Accounts;
-using WireState = Custodian.Protocol.Wire.RecordState;
 
 namespace Custodian.Client.Retirement;
 
@@ -62,7 +61,7 @@ internal static class RenewalRule
         }
 
         // The remains of an interrupted renewal are PENDING. They must not stop the next one.
-        bool mayComeBack = others.Any(r => view.CouldBeHeldWithGone(r) && r.Reports.Any(s => s.State != WireState.Pending));
+        bool mayComeBack = others.Any(r => view.CouldBeHeldWithGone(r) && !r.IsOnlyPending);
         bool leavesNodeOut = ChangeRule.Hindrance(set, view, presentNodes.Length) is not null;
 
         // If no node has left, the set file is probably older than the record.

@@ -61,7 +61,8 @@ export function absence(view: AccountView, nodes: NodeOutcomes): CustodyError {
     const needed = nearest?.header.threshold ?? view.set.nodes.length - view.set.minThreshold + 1;
     return shortage(needed, nearest?.reports.length ?? view.nodes.length - view.strays.length, nodes);
   }
-  const lost = view.records.find((record) => !record.couldBeHeld && record.couldBeHeldWithGone);
+  // A record that is only PENDING is what a sign-up has left when it was broken off.
+  const lost = view.records.find((record) => !record.couldBeHeld && record.couldBeHeldWithGone && !record.isOnlyPending);
   return lost ? new RecordLostError(lost.gone, nodes) : new RecordNotFoundError(nodes);
 }
 
