@@ -94,6 +94,7 @@ public sealed partial class UnlockedAccount : IAsyncDisposable
                 {
                     IsTheftUnfinished = await FindTheftAsync(cancellation).ConfigureAwait(false),
                     Custody = kept,
+                    SameKey = [.. (settled?.Leftovers ?? []).Where(o => o.Reason == LeftoverReason.SameKey).Select(o => o.Record.Id)],
                     ForeignAttempts = attempts.SelectMany(counts => counts?.Values ?? []).Append(0).Max(),
                     Faulty = [.. (settled?.Faulty ?? []).Union(_beforeRenewal?.Faulty ?? [])],
                     Sheets = sheets?.Sheets ?? [],

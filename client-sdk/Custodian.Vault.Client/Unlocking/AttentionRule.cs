@@ -23,6 +23,9 @@ internal sealed record AccountFindings(RootHolder Level, bool HasSecret, bool Is
 
     internal AccountDescription? Custody { get; init; }
 
+    /// <summary>The records that the last recovery has proved to hold the same key.</summary>
+    internal IReadOnlyList<RecordId> SameKey { get; init; } = [];
+
     internal int ForeignAttempts { get; init; }
 
     internal IReadOnlyList<NodeId> Faulty { get; init; } = [];
@@ -80,6 +83,9 @@ internal static class AttentionRule
     private static Attention? OfCustody(AccountFindings found, AccountDescription kept, bool isWalking)
     {
         bool isLost = kept.Record is null || kept.IsExhausted;
+
+        // An interrupted renewal leaves a second record of this key until every node is back. The user's secret would not end that sooner.
+        IReadOnlyList<RecordId> waiting = kept.Nodes.Values.All(node => node.HasAnswered) ? [] : found.SameKey;
         return found switch
         {
             _ when !kept.UnknownNodes.IsEmpty => new(OutdatedSet, NextStep.UpdateApp, Nodes: kept.UnknownNodes),
@@ -88,7 +94,7 @@ internal static class AttentionRule
             { HasSecret: true } when isLost => new(KeyNotKept, NextStep.ChangeForgottenSecret),
             _ when isLost || isWalking => null,
             { Level: RootHolder.Own } => new(FormerKey, NextStep.DestroyFormerKey),
-            _ when kept.Leftovers.Any(other => other.IsHeld) => new(Leftover, NextStep.Confirm),
+            _ when kept.Leftovers.Any(other => other.IsHeld && !waiting.Contains(other.Record.Id)) => new(Leftover, NextStep.Confirm),
             _ when !kept.RenewalFor.IsEmpty => new(RenewalDue, NextStep.Renew, Nodes: kept.RenewalFor),
             _ => null,
         };

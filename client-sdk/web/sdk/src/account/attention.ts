@@ -1,5 +1,5 @@
 /** What the user must know about an unlocked account, and what helps. Pure. */
-import type { AccountDescription } from "../custody/results.js";
+import type { AccountDescription, RecordId } from "../custody/results.js";
 import type { NodeId } from "../custody/set.js";
 import type { RootHolder } from "../new-key/roots.js";
 import type { OwnSheet } from "../sheets/results.js";
@@ -95,6 +95,8 @@ export interface Findings {
   readonly isRenewing: boolean;
   /** What the custodians show now. Undefined if they were not asked. */
   readonly custody: AccountDescription | undefined;
+  /** The records that the last recovery has proved to hold the same key. */
+  readonly sameKey: readonly RecordId[];
   /** The counts of each node, from the last recovery and from now. One attempt goes to every node, so the highest counts. */
   readonly foreignAttempts: readonly number[];
   readonly faulty: readonly NodeId[];
@@ -142,7 +144,7 @@ function ofWalk({ vault, isTheftUnfinished }: Findings): Attention | undefined {
 }
 
 /** Only the first thing to do. A renewal needs a record that stands alone, and a walk ends with one. */
-function ofCustody({ custody, level, hasSecret, isEndangered, isRenewing }: Findings, isWalking: boolean): Attention | undefined {
+function ofCustody({ custody, level, hasSecret, isEndangered, isRenewing, sameKey }: Findings, isWalking: boolean): Attention | undefined {
   if (!custody || isRenewing) {
     return undefined;
   }
@@ -165,7 +167,9 @@ function ofCustody({ custody, level, hasSecret, isEndangered, isRenewing }: Find
   if (level === "own") {
     return { kind: "formerKey", next: "destroyFormerKey" };
   }
-  if (leftovers.some(({ nodes, record }) => nodes.length >= record.threshold)) {
+  // An interrupted renewal leaves a second record of this key until every node is back. The user's secret would not end that sooner.
+  const waiting = [...custody.nodes.values()].some(({ condition }) => condition !== "answered") ? sameKey : [];
+  if (leftovers.some(({ nodes, record }) => nodes.length >= record.threshold && !waiting.includes(record.id))) {
     return { kind: "leftover", next: "confirm" };
   }
   return renewalFor.length > 0 ? { kind: "renewalDue", next: "renew", nodes: renewalFor } : undefined;

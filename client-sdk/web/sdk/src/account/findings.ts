@@ -27,6 +27,7 @@ export async function findingsOf(held: HeldKey, renewals: Renewals): Promise<Fin
   return {
     ...{ level, hasSecret, isTheftUnfinished, isEndangered: held.isEndangered, mayBeginVault: held.mayBeginVault },
     custody: found,
+    sameKey: recovered?.sameKey ?? [],
     foreignAttempts: attempts.flatMap((report) => [...(report?.foreignAttempts.values() ?? [])]),
     faulty: [...new Set([beforeRenewal, settled].flatMap((report) => report?.faulty ?? []))],
     isRenewing: (await Promise.all([wasPlanned, renewals.isPlanned])).includes(true),

@@ -43,7 +43,7 @@ const RECORD = { threshold: 2, participants: ["a", "b", "c"] };
 const SHEET = { state: "idle", holdsKey: true, canBeHeld: true };
 
 function custody(found: object): object {
-  return { record: RECORD, leftovers: [], renewalFor: [], unknownNodes: [], ...found };
+  return { record: RECORD, leftovers: [], renewalFor: [], unknownNodes: [], nodes: new Map(), ...found };
 }
 
 function listFor(changes: object): string[] {
