@@ -6,7 +6,7 @@ namespace Custodian.Model.Tests.Exhaustive;
 internal sealed class AnswerReader(World world)
 {
     /// <summary>Updates the client's knowledge of a node after an answer; null if the answer was lost.</summary>
-    internal static Memory Heard(Stage stage, Memory memory, Reply? reply)
+    internal Memory Heard(Stage stage, Memory memory, Reply? reply)
     {
         Call call = memory.Todo[0];
         bool isAnswer = reply is { Refused: null };
@@ -25,6 +25,10 @@ internal sealed class AnswerReader(World world)
             CallKind.Evaluate => heard with { Sequence = isAnswer ? reply!.Sequence : 0 },
             CallKind.Confirm when call.Record != stage.Given => heard,
             CallKind.Activate or CallKind.Confirm => heard with { Active = isAnswer && reply!.State == RecordState.Active },
+            CallKind.Retire when isAnswer && stage.Operation == Operation.Unlock => heard with
+            {
+                View = world.Without(memory.View!.Value, call.Record!),
+            },
             CallKind.Delete when isAnswer && call.Believed == RecordState.Active => heard with { Todo = [] },
             _ => heard,
         };
@@ -45,6 +49,7 @@ internal sealed class AnswerReader(World world)
             Step.RecoveryQuery or Step.AccountQuery or Step.SecondQuery => bare with { View = m.View },
             Step.Evaluating => bare with { View = states, Sequence = m.Sequence, Charged = m.Charged },
             Step.Confirming => bare with { View = states, Active = m.Active },
+            Step.RetiringAfterRecovery when stage.Operation == Operation.Unlock => bare with { View = states },
             Step.Preparing => bare with { View = m.View, Last = m.Last },
             Step.Depositing or Step.Displacing => bare with { View = states, Last = m.Last, Prepared = m.Prepared, Took = m.Took },
             Step.Activating when m.Active => bare with

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using Custodian.Client;
 using Custodian.Client.Accounts;
 using Custodian.Client.Retirement;
 
@@ -16,6 +17,11 @@ public sealed class BrowserDecisionTests
 
     /// <summary>Each account costs the TypeScript test some signatures. So the file has a sample of the rarer kinds.</summary>
     private const int Sample = 20;
+
+    private const int All = 3;
+
+    /// <summary>A partial change at three nodes needs all of them. So this number only tests the parameter.</summary>
+    private const int Fewer = 2;
 
     private static readonly JsonSerializerOptions s_format = new()
     {
@@ -35,7 +41,7 @@ public sealed class BrowserDecisionTests
         (int[] enrolled, ModelRecord? first) = StateSearch.Begin(_world, new Promises(_world, _client), Operation.Change);
         int?[][] once = Ends(enrolled, new DeviceOperation("A", Operation.Change, first));
         int?[] both = once.First(end => Shown(end).All(node => node == "O:SUPERSEDED P:ACTIVE<O"));
-        ModelRecord newer = _world.RecordOf(_client.ViewOf(both).Choice.Chosen!.Header.RecordId);
+        ModelRecord newer = _world.RecordOf(_client.SeenInBrowser(both).Chosen()!.Header.RecordId);
         int?[][] twice = Ends([.. both.OfType<int>()], new DeviceOperation("A", Operation.Choose, newer) { NewSecret = "z" });
         int?[][] answered =
         [
@@ -65,6 +71,9 @@ public sealed class BrowserDecisionTests
     private static string Calls(IEnumerable<DestructiveCall> calls) =>
         string.Join(' ', calls.Select(c => $"{Name(c.Record)}{c.Node.Value[^1]}").Order(StringComparer.Ordinal));
 
+    private static CustodianSet WithLastNodeRetired(CustodianSet set) =>
+        CustodianSet.Create(set.Id, set.Threshold, set.Nodes.Select((node, i) => node with { Retired = i == All - 1 }));
+
     /// <summary>Every state in which the operation can end, in a fixed order.</summary>
     private int?[][] Ends(int[] start, DeviceOperation operation)
     {
@@ -91,32 +100,37 @@ public sealed class BrowserDecisionTests
 
     private object Scenario(int?[] accounts)
     {
-        AccountView view = _client.ViewOf(accounts);
+        BrowserView view = _client.SeenInBrowser(accounts);
         return new
         {
             shown = Shown(accounts),
-            tries = Names(BrowserRules.RecordsToTry(view)),
-            lacks_answers = BrowserRules.LacksAnswers(view),
-            decisions = BrowserRules.Beside(view, null).SelectMany(present => Decisions(view, present)),
+            tries = Names(view.ToTry),
+            lacks_answers = BrowserRules.LacksAnswers(view, All),
+            decisions = view.Records.SelectMany(present => Decisions(view, present)),
         };
     }
 
-    private static IEnumerable<string> Decisions(AccountView view, HeldRecord present)
+    private static IEnumerable<string> Decisions(BrowserView view, HeldRecord present)
     {
+        BrowserView retired = new(WithLastNodeRetired(view.Set), view.Nodes);
         ImmutableArray<NodeId> active = [.. view.Nodes.Select(n => n.Node)];
-        Header[] others = [.. BrowserRules.Beside(view, present.Header).Select(r => r.Header)];
+        Header[] others = [.. view.Beside(present.Header).Select(r => r.Header)];
         foreach (Header? other in others.Prepend(null))
         {
             bool IsOther(Header record) => other?.IsSameAs(record) == true;
             bool IsOwned(Header record) => IsOther(record) || present.Header.IsSameAs(record);
             string[] results =
             [
-                Names(BrowserRules.Obstacles(view, present.Header, IsOther)),
+                Names(BrowserRules.Obstacles(view, present.Header, IsOther, allowPartial: false)),
                 Calls(BrowserRules.AfterRecovery(view, present.Header, IsOther, active)),
-                Calls(BrowserRules.OnRequest(view, present.Header, IsOther, active)),
-                Calls(BrowserRules.AfterChange(view, other, active)),
+                Calls(BrowserRules.OnRequest(view, present.Header, IsOther, active, All)),
+                Calls(BrowserRules.AfterChange(view, other, active, IsOwned, All)),
                 Names(BrowserRules.OutOfReach(view, IsOwned)),
                 Calls(BrowserRules.ForDeletion(view, IsOwned)),
+                Names(BrowserRules.Obstacles(view, present.Header, IsOther, allowPartial: true)),
+                Calls(BrowserRules.OnRequest(view, present.Header, IsOther, [.. active.Skip(1)], Fewer)),
+                Calls(BrowserRules.AfterChange(view, other, [.. active.Skip(1)], IsOwned, Fewer)),
+                Calls(BrowserRules.AfterChange(retired, other, [.. retired.Takers], IsOwned, Fewer)),
             ];
             yield return $"{Name(present.Header)}{(other is null ? "" : Name(other))}: {string.Join('|', results)}";
         }

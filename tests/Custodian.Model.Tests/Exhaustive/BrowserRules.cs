@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Custodian.Client;
 using Custodian.Client.Accounts;
 using Custodian.Client.Retirement;
 using RecordState = Custodian.Protocol.Wire.RecordState;
@@ -6,84 +7,124 @@ using RecordState = Custodian.Protocol.Wire.RecordState;
 namespace Custodian.Model.Tests.Exhaustive;
 
 /// <summary>
-/// The decisions of the browser's client: choice.ts and destroying.ts of client-sdk/web/sdk/src/custody/account, for a set without retired
-/// nodes and with one threshold. <see cref="BrowserDecisionTests"/> keeps the two in step.
+/// The decisions of the browser's client: destroying.ts and renewal.ts of client-sdk/web/sdk/src/custody/account.
+/// <see cref="BrowserDecisionTests"/> and <see cref="BrowserRenewalTests"/> keep the two in step.
 /// </summary>
 internal static class BrowserRules
 {
-    internal static ImmutableArray<HeldRecord> RecordsToTry(AccountView view)
-    {
-        ReplacementChain chain = new(view.ToTry);
-        HeldRecord? chosen = view.Choice.Chosen;
-        return
-        [
-            .. NewestFirst(view.ToTry)
-                .OrderByDescending(r => chosen is not null && (chain.Replaces(r, chosen) || HasOvertaken(r, chosen)))
-                .ThenByDescending(r => r == chosen),
-        ];
-    }
+    private static readonly TimeSpan s_ageForOneWord = TimeSpan.FromDays(30);
 
-    internal static bool LacksAnswers(AccountView view) => view.Outcomes.Keys.Any(view.IsSilent);
+    internal static int QuorumOf(CustodianSet set) => (set.Participants.Length + set.Threshold + 1) / 2;
 
-    internal static IEnumerable<HeldRecord> Obstacles(AccountView view, Header? present, Func<Header, bool> isDispensable) =>
-        Beside(view, present)
-            .Where(r => !isDispensable(r.Header) && (view.CouldBeHeld(r) || r.Reports.Any(s => s.State != RecordState.Pending)));
+    internal static bool LacksAnswers(BrowserView view, int needed) =>
+        view.Present.Count(n => !view.IsSilent(n)) < needed || view.CouldHideWholeRecord;
+
+    /// <summary>Why no new record can go to so many nodes now; null if it can.</summary>
+    internal static string? HindranceToChange(BrowserView view, int needed) =>
+        view.Records.Any(view.NamesUnknownNode) ? "outdatedSet"
+        : LacksAnswers(view, needed) || view.Takers.Count() < needed ? "tooFewNodes"
+        : null;
+
+    internal static IEnumerable<HeldRecord> Obstacles(
+        BrowserView view,
+        Header? present,
+        Func<Header, bool> isDispensable,
+        bool allowPartial
+    ) => view.Beside(present).Where(r => !isDispensable(r.Header) && (view.CouldBeHeld(r) || (!BrowserView.IsOnlyPending(r) && !allowPartial)));
 
     /// <param name="view">The nodes' accounts.</param>
     /// <param name="present">The record that the secret opened.</param>
     /// <param name="isDispensable">Whether a record holds the same key.</param>
     /// <param name="active">The nodes that confirmed the present record as ACTIVE.</param>
     internal static IEnumerable<DestructiveCall> AfterRecovery(
-        AccountView view,
+        BrowserView view,
         Header present,
         Func<Header, bool> isDispensable,
         ImmutableArray<NodeId> active
     )
     {
-        HeldRecord[] kept = [.. Beside(view, present).Where(r => view.CouldBeHeld(r) && !isDispensable(r.Header))];
+        HeldRecord[] kept =
+        [
+            .. view.Beside(present).Where(r => (view.CouldBeHeldWithGone(r) && !isDispensable(r.Header)) || view.NamesUnknownNode(r)),
+        ];
         bool Stays(Header record) =>
             kept.Any(k => k.Header.IsSameAs(record) || (view.IsCredible(k) && k.Header.Generation < record.Generation));
-        return Retire(view, Beside(view, present).Where(r => !Stays(r.Header)), active);
+        return present.Participants.All(p => active.Contains(p.Node)) ? Retire(view.Beside(present).Where(r => !Stays(r.Header)), active) : [];
     }
 
     internal static IEnumerable<DestructiveCall> OnRequest(
-        AccountView view,
+        BrowserView view,
         Header present,
         Func<Header, bool> isGivenUp,
-        ImmutableArray<NodeId> active
-    ) => Retire(view, Beside(view, present).Where(r => isGivenUp(r.Header)), active);
+        ImmutableArray<NodeId> active,
+        int needed
+    ) => active.Length >= needed ? Retire(view.Beside(present).Where(r => isGivenUp(r.Header)), active) : [];
 
-    internal static IEnumerable<DestructiveCall> AfterChange(AccountView view, Header? kept, ImmutableArray<NodeId> active) =>
-        Retire(view, Beside(view, kept), active);
+    internal static IEnumerable<DestructiveCall> AfterChange(
+        BrowserView view,
+        Header? kept,
+        ImmutableArray<NodeId> active,
+        Func<Header, bool> isOwned,
+        int needed
+    )
+    {
+        IEnumerable<DestructiveCall> deletes =
+            from node in view.Nodes
+            where view.StandingOf(node.Node) == Standing.Retired && !view.Strays.Contains(node.Node)
+            where kept is null || node.Find(kept.RecordId) is null
+            from call in DeleteAll(node, isOwned)
+            select call;
+        return active.Length >= needed ? Retire(view.Beside(kept), active).Concat(deletes) : [];
+    }
 
-    internal static IEnumerable<HeldRecord> OutOfReach(AccountView view, Func<Header, bool> isOwned) =>
-        Beside(view, null)
-            .Where(r =>
-                !isOwned(r.Header)
-                && r.Reports.Any(s =>
-                    s.State == RecordState.Active && view.At(s.Node)!.Live.Any(o => o.State == RecordState.Superseded && isOwned(o.Header))
-                )
-            );
+    internal static IEnumerable<HeldRecord> OutOfReach(BrowserView view, Func<Header, bool> isOwned) =>
+        view.Records.Where(r =>
+            !isOwned(r.Header)
+            && r.Reports.Any(s =>
+                s.State == RecordState.Active && view.LiveAt(s.Node).Any(o => o.State == RecordState.Superseded && isOwned(o.Header))
+            )
+        );
 
-    internal static IEnumerable<DestructiveCall> ForDeletion(AccountView view, Func<Header, bool> isOwned) =>
-        from node in view.Nodes
-        let owned = node.Live.Where(s => isOwned(s.Header))
-        from report in owned.Any(s => s.State == RecordState.Active) ? owned.Where(s => s.State == RecordState.Active) : owned
-        select new DestructiveCall(node.Node, report.Header, report.State);
+    internal static IEnumerable<DestructiveCall> ForDeletion(BrowserView view, Func<Header, bool> isOwned) =>
+        view.Nodes.SelectMany(node => DeleteAll(node, isOwned));
 
-    /// <summary>All records that some node shows, but this one.</summary>
-    internal static IEnumerable<HeldRecord> Beside(AccountView view, Header? record) =>
-        NewestFirst(RecordChoice.Shown(view.Nodes)).Where(r => record is null || !r.Header.IsSameAs(record));
+    /// <summary>When the present record is renewed, and the nodes that are the reason.</summary>
+    internal static (Due When, NodeId[] Nodes) RenewalOf(BrowserView view, Header present, Func<Header, bool> hasSameKey, DateTimeOffset now)
+    {
+        NodeId[] participants = [.. present.Participants.Select(p => p.Node)];
+        NodeId[] changed = [.. participants.Except(view.Present), .. view.Present.Except(participants)];
+        HashSet<NodeId> words =
+        [
+            .. view.Present.Where(n => !view.IsSilent(n) && !view.LiveAt(n).Any(s => s.Header.IsSameAs(present))),
+            .. (view.Find(present)?.Reports ?? []).Where(s => s.AttemptsRemaining == 0).Select(s => s.Node),
+            .. view.Beside(present).Where(r => hasSameKey(r.Header)).SelectMany(r => r.Reports).Select(s => s.Node),
+        ];
+        bool isOld = Math.Abs(now.ToUnixTimeMilliseconds() - present.CreatedUnixMs) > s_ageForOneWord.TotalMilliseconds;
+        if (changed.Length == 0 && words.Count < (isOld ? 1 : 2))
+        {
+            return (Due.Never, []);
+        }
 
-    private static bool HasOvertaken(HeldRecord newer, HeldRecord older) =>
-        newer.Header.Generation > older.Header.Generation && newer.IsActiveSomewhere && !older.IsActiveSomewhere;
+        NodeId[] nodes = [.. changed.Union(words).Order()];
+        HeldRecord[] others = [.. view.Beside(present).Where(r => !hasSameKey(r.Header))];
+        if (HindranceToChange(view, view.Set.Participants.Length) is not null || others.Any(view.CouldBeHeld))
+        {
+            return (Due.Later, nodes);
+        }
 
-    private static IEnumerable<HeldRecord> NewestFirst(IEnumerable<HeldRecord> records) =>
-        records.OrderByDescending(r => r.Header.Generation).ThenBy(r => Convert.ToHexString(r.Header.Hash.Span), StringComparer.Ordinal);
+        return (others.Any(r => view.CouldBeHeldWithGone(r) && !BrowserView.IsOnlyPending(r)) ? Due.OnRequest : Due.Now, nodes);
+    }
 
-    private static IEnumerable<DestructiveCall> Retire(AccountView view, IEnumerable<HeldRecord> records, ImmutableArray<NodeId> active) =>
-        from record in view.Outcomes.Keys.All(active.Contains) ? records : []
+    private static IEnumerable<DestructiveCall> Retire(IEnumerable<HeldRecord> records, ImmutableArray<NodeId> active) =>
+        from record in records
         from report in record.Reports
-        where report.State != RecordState.Pending
+        where active.Contains(report.Node) && report.State != RecordState.Pending
         select new DestructiveCall(report.Node, report.Header);
+
+    private static IEnumerable<DestructiveCall> DeleteAll(NodeView node, Func<Header, bool> isOwned)
+    {
+        ReportedRecord[] owned = [.. node.Live.Where(s => isOwned(s.Header))];
+        return from report in owned.Any(s => s.State == RecordState.Active) ? owned.Where(s => s.State == RecordState.Active) : owned
+            select new DestructiveCall(node.Node, report.Header, report.State);
+    }
 }

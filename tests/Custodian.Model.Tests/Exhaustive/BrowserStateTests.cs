@@ -12,6 +12,9 @@ public sealed class BrowserStateTests(ITestOutputHelper output)
 
     private static readonly ClientRules s_browser = new() { Browsers = "ABN" };
 
+    /// <summary>The browser's client as an account uses it.</summary>
+    private static readonly ClientRules s_partial = s_browser with { IsPartial = true };
+
     /// <summary>What a browser does, with the secret of a record.</summary>
     private static readonly Operation[] s_operations = [Operation.Change, Operation.NewKey, Operation.Recover, Operation.Delete];
 
@@ -51,6 +54,35 @@ public sealed class BrowserStateTests(ITestOutputHelper output)
         foreach (Operation operation in s_operations.Concat(s_newKeys).Append(Operation.Enrol))
         {
             AssertKept(n, t, s_browser, givesNew: false, operation);
+            AssertKept(n, t, s_partial, givesNew: false, operation);
+        }
+    }
+
+    /// <summary>As for the C# client in <see cref="EveryStateTests.TwoFirstEnrolments_OneNodeMayBeLeftOut_IsCaught"/>.</summary>
+    [Fact]
+    [Trait("Effort", "Long")]
+    public void TwoFirstEnrolmentsInBrowsers_OneNodeMayBeLeftOut_IsCaught() =>
+        Assert.StartsWith(
+            "no secret recovers, and nobody can enrol",
+            StateSearch.Explore(output, 5, 3, s_partial, givesNew: false, [Operation.Enrol, Operation.Enrol]).Broken,
+            StringComparison.Ordinal
+        );
+
+    /// <summary>With up to three nodes, a partial change needs all of them. But fewer records stand in its way.</summary>
+    [Theory]
+    [InlineData(2, 2)]
+    [InlineData(3, 2)]
+    [Trait("Effort", "Long")]
+    public void TwoBrowsersThatAllowPartialChanges_EveryPairOfOperations_KeyThatNobodyGaveUpRecovers(int n, int t)
+    {
+        AssertKept(n, t, s_partial, givesNew: false, Operation.Enrol, Operation.Enrol);
+        for (int first = 0; first < s_operations.Length; first++)
+        {
+            AssertKept(n, t, s_partial, givesNew: true, Operation.Change, s_operations[first]);
+            foreach (Operation second in s_operations.Skip(first))
+            {
+                AssertKept(n, t, s_partial, givesNew: false, s_operations[first], second);
+            }
         }
     }
 
@@ -93,16 +125,16 @@ public sealed class BrowserStateTests(ITestOutputHelper output)
     [Trait("Effort", "Long")]
     public void AfterAnInterruptedChange_RecoveriesAndChangesInABrowser_LoseNoKey(int n, int t)
     {
-        ClientRules[] variants = [s_browser, s_browser with { AcceptsOneKey = true }, s_browser with { IsPartial = t + 1 < n }];
+        ClientRules[] variants = [s_browser, s_browser with { AcceptsOneKey = true }, s_partial];
         foreach (Operation change in s_newKeys.Append(Operation.Change).Append(Operation.NewKey))
         {
-            Assert.All(variants.Distinct(), rules => Assert.Null(LeftoverStateTests.FindLoss(output, n, t, rules, change)));
+            Assert.All(variants, rules => Assert.Null(LeftoverStateTests.FindLoss(output, n, t, rules, change)));
         }
     }
 
     [Fact]
     public void AfterAnInterruptedChange_BrowserAtTwoNodes_LosesNoKey() =>
-        Assert.Null(LeftoverStateTests.FindLoss(output, 2, 2, s_browser, Operation.NewKeyAndSecret));
+        Assert.All([s_browser, s_partial], rules => Assert.Null(LeftoverStateTests.FindLoss(output, 2, 2, rules, Operation.NewKeyAndSecret)));
 
     [Fact]
     public void AfterAnInterruptedChange_BrowserTakesOtherKeysForItsOwn_IsCaught() =>

@@ -11,32 +11,49 @@ namespace Custodian.Model.Tests.Exhaustive;
 /// </summary>
 internal sealed partial class ClientModel
 {
+    private readonly Dictionary<string, BrowserView> _seen = [];
+
+    /// <summary>Reads the nodes' accounts as the browser's client does.</summary>
+    internal BrowserView SeenInBrowser(IReadOnlyList<int?> shown)
+    {
+        string key = string.Join(',', shown);
+        if (!_seen.TryGetValue(key, out BrowserView? view))
+        {
+            _seen[key] = view = new(Set, [.. shown.Select((a, i) => a is { } account ? world.View(account, i) : null).OfType<NodeView>()]);
+        }
+
+        return view;
+    }
+
+    private BrowserView Seen(Memory[] at) => SeenInBrowser([.. at.Select(m => m.View)]);
+
+    /// <summary>Mirrors Operation.needed.</summary>
+    private int NeededInBrowser(Stage stage) =>
+        rules.IsPartial && stage.Operation is not (Operation.Renew or Operation.Delete) ? BrowserRules.QuorumOf(Set) : Nodes;
+
     private bool IsBrowser(string device) => rules.Browsers.Contains(device[0], StringComparison.Ordinal);
 
     private (Stage Stage, Memory[] At) NextInBrowser(Stage stage, Memory[] at) =>
         stage.Step switch
         {
-            Step.RecoveryQuery => TryNext(stage with { Order = AttemptsInBrowser(View(at)), RecoveryAttempt = -1 }, at),
+            Step.RecoveryQuery => TryNext(stage with { Order = AttemptsInBrowser(Seen(at)), RecoveryAttempt = -1 }, at),
             Step.Evaluating => EvaluatedInBrowser(stage, at),
             Step.Confirming => ConfirmedInBrowser(stage, at),
+            Step.RetiringAfterRecovery when stage.Operation == Operation.Unlock => UnlockedInBrowser(stage, at),
             Step.RetiringAfterRecovery => Settled(stage),
             Step.AccountQuery when stage.Operation == Operation.Retire => RetireInBrowser(stage, at),
             Step.AccountQuery or Step.SecondQuery => QueriedInBrowser(stage, at),
             Step.BringingForward => (stage with { Step = Step.SecondQuery }, DescribeAll()),
-            Step.Depositing when at.Where((m, i) => !IsHeld(m, i)).All(m => m.Took) => DepositInBrowser(stage, at, Step.Displacing),
-            Step.Depositing => UndoInBrowser(stage, at, isOccupied => !isOccupied),
-            Step.Displacing when at.All(m => m.Took) => Round(stage with { Step = Step.Activating }, at, (_, _) =>
-                [new Call(CallKind.Activate, stage.Mine)]
-            ),
-            Step.Displacing => UndoInBrowser(stage, at, isOccupied => isOccupied || at.Where((m, i) => !IsHeld(m, i)).Count() >= Threshold),
+            Step.Preparing => PreparedInBrowser(stage, at),
+            Step.Depositing or Step.Displacing => DepositedInBrowser(stage, at),
             Step.Activating => ActivatedInBrowser(stage, at),
             Step.ReplacedRecordCleanup or Step.Removing => (stage with { Step = Step.Succeeded }, at),
             Step.Undoing => Fail(stage, at),
             _ => throw new InvalidOperationException(),
         };
 
-    private ImmutableArray<ModelRecord> AttemptsInBrowser(AccountView view) =>
-        [.. BrowserRules.RecordsToTry(view).Take(MostAttempts).Where(r => r.CanBeTried).Select(Of)];
+    private ImmutableArray<ModelRecord> AttemptsInBrowser(BrowserView view) =>
+        [.. view.ToTry.Take(MostAttempts).Where(r => r.CanBeTried).Select(Of)];
 
     /// <summary>Mirrors recovery.ts: the first key that the app accepts ends the tries. A refused key changes no record's state.</summary>
     private (Stage Stage, Memory[] At) EvaluatedInBrowser(Stage stage, Memory[] at)
@@ -52,7 +69,7 @@ internal sealed partial class ClientModel
     private (Stage Stage, Memory[] At) ConfirmedInBrowser(Stage stage, Memory[] at)
     {
         IEnumerable<DestructiveCall> calls = BrowserRules.AfterRecovery(
-            View(at),
+            Seen(at),
             stage.Given!.Header,
             other => rules.RetiresOtherKeys || HasSameKey(stage, other),
             NodesWhere(at, m => m.Active)
@@ -60,22 +77,27 @@ internal sealed partial class ClientModel
         return Destroy(stage with { Step = Step.RetiringAfterRecovery }, at, new Verdict([], false, [.. calls]), stage.Given);
     }
 
+    private (Stage Stage, Memory[] At) UnlockedInBrowser(Stage stage, Memory[] at) =>
+        Unlocked(stage, at, BrowserRules.RenewalOf(Seen(at), stage.Given!.Header, other => HasSameKey(stage, other), Now).When);
+
     /// <summary>Mirrors removal.ts, for all other records.</summary>
     private (Stage Stage, Memory[] At) RetireInBrowser(Stage stage, Memory[] at)
     {
-        ImmutableArray<NodeId> active = NodesShowing(at, stage.Given!, RecordState.Active);
-        Verdict verdict = new([], false, [.. BrowserRules.OnRequest(View(at), stage.Given!.Header, _ => true, active)]);
+        ImmutableArray<NodeId> active = Seen(at).Showing(stage.Given!.Header, RecordState.Active);
+        Verdict verdict = new([], false, [.. BrowserRules.OnRequest(Seen(at), stage.Given.Header, _ => true, active, NeededInBrowser(stage))]);
         return Destroy(stage with { Step = Step.Removing, GivesUpKey = !verdict.Calls.IsEmpty }, at, verdict, stage.Given);
     }
 
     /// <summary>Mirrors usual-state.ts.</summary>
     private (Stage Stage, Memory[] At) QueriedInBrowser(Stage stage, Memory[] at)
     {
-        AccountView view = View(at);
+        BrowserView view = Seen(at);
         bool givesUp = stage.Operation == Operation.Choose || rules.GivesUpUnopened;
-        if (
-            BrowserRules.LacksAnswers(view) || BrowserRules.Obstacles(view, stage.Given?.Header, h => givesUp || HasSameKey(stage, h)).Any()
-        )
+        bool isHindered =
+            stage.Operation == Operation.Delete
+                ? BrowserRules.LacksAnswers(view, Nodes)
+                : BrowserRules.HindranceToChange(view, NeededInBrowser(stage)) is not null;
+        if (isHindered || BrowserRules.Obstacles(view, stage.Given?.Header, h => givesUp || HasSameKey(stage, h), rules.IsPartial).Any())
         {
             return Fail(stage, at);
         }
@@ -90,8 +112,8 @@ internal sealed partial class ClientModel
             return DeleteInBrowser(stage, at);
         }
 
-        ImmutableArray<NodeId> pending = NodesShowing(at, stage.Given, RecordState.Pending);
-        return !view.ToTry.Any(r => Of(r) == stage.Given) ? Fail(stage, at)
+        ImmutableArray<NodeId> pending = view.Showing(stage.Given.Header, RecordState.Pending);
+        return view.Find(stage.Given.Header) is not { } shown || !view.IsHeld(shown) ? Fail(stage, at)
             : pending.IsEmpty ? PlanInBrowser(stage, at)
             : stage.Step == Step.SecondQuery ? Fail(stage, at)
             : BringForward(stage, at);
@@ -99,27 +121,52 @@ internal sealed partial class ClientModel
 
     private (Stage Stage, Memory[] At) DeleteInBrowser(Stage stage, Memory[] at)
     {
-        bool IsOwned(Header header) => stage.Ring.Contains(world.RecordOf(header.RecordId));
-        Verdict verdict = new([], false, [.. BrowserRules.ForDeletion(View(at), IsOwned)]);
-        return BrowserRules.OutOfReach(View(at), IsOwned).Any()
+        bool IsOwned(Header header) => IsInRing(stage, header);
+        Verdict verdict = new([], false, [.. BrowserRules.ForDeletion(Seen(at), IsOwned)]);
+        return BrowserRules.OutOfReach(Seen(at), IsOwned).Any()
             ? Fail(stage, at)
             : Destroy(stage with { Step = Step.Removing, Deletes = true }, at, verdict, active: null);
     }
 
-    /// <summary>Mirrors new-record.ts. The rest of this file mirrors enrolment.ts.</summary>
+    /// <summary>Mirrors new-record.ts and preparation.ts. The rest of this file mirrors enrolment.ts.</summary>
     private (Stage Stage, Memory[] At) PlanInBrowser(Stage stage, Memory[] at)
     {
-        AccountView view = View(at);
+        BrowserView view = Seen(at);
         ModelRecord? sameKey = IsOfNewKey(stage.Operation) ? null : stage.Given;
         ModelRecord mine = world.Record(
             stage.Device,
-            view.Generation.Next,
-            [.. stage.Ring.Intersect(BrowserRules.Beside(view, null).Select(Of))],
+            view.NextGeneration,
+            view.Silent > 0 ? stage.Ring : [.. stage.Ring.Intersect(view.Records.Select(Of))],
             stage.NewSecret,
             key: sameKey?.Key ?? LetterOf(stage.Device),
-            recovered: sameKey
+            recovered: sameKey,
+            era
         );
-        return DepositInBrowser(stage with { Mine = mine }, at, Step.Depositing);
+        Memory[] takers = [.. at.Select((m, i) => m with { Last = view.Takers.Contains(Ids[i]) ? CallResult.Answered : CallResult.None })];
+        return Round(stage with { Step = Step.Preparing, Mine = mine }, takers, (m, _) =>
+            m.Last == CallResult.Answered && NeededInBrowser(stage) < Nodes ? [new Call(CallKind.Prepare)] : []
+        );
+    }
+
+    private (Stage Stage, Memory[] At) PreparedInBrowser(Stage stage, Memory[] at)
+    {
+        Memory[] prepared = [.. at.Select(m => m with { Prepared = m.Last == CallResult.Answered })];
+        return prepared.Count(m => m.Prepared) < NeededInBrowser(stage) ? Fail(stage, at) : DepositInBrowser(stage, prepared, Step.Depositing);
+    }
+
+    private (Stage Stage, Memory[] At) DepositedInBrowser(Stage stage, Memory[] at)
+    {
+        int occupied = at.Where((m, i) => m.Prepared && IsHeld(m, i)).Count();
+        int free = at.Count(m => m.Prepared) - occupied;
+        int missing = NeededInBrowser(stage) - at.Count(m => m.Took);
+        if (stage.Step == Step.Depositing)
+        {
+            return missing > occupied ? UndoInBrowser(stage, at, isOccupied => !isOccupied) : DepositInBrowser(stage, at, Step.Displacing);
+        }
+
+        return missing > 0
+            ? UndoInBrowser(stage, at, isOccupied => isOccupied || free >= Threshold)
+            : Round(stage with { Step = Step.Activating }, at, (m, _) => m.Took ? [new Call(CallKind.Activate, stage.Mine)] : []);
     }
 
     /// <summary>The first round goes to the nodes without a PENDING record, and the second one to the others.</summary>
@@ -129,7 +176,7 @@ internal sealed partial class ClientModel
             ModelRecord[] settled = [.. Live(m, i).Where(s => s.State != RecordState.Pending).Select(Of)];
             ModelRecord? pending = Live(m, i).Where(s => s.State == RecordState.Pending).Select(Of).FirstOrDefault();
             ModelRecord? signer = stage.Ring.FirstOrDefault(settled.Contains) ?? stage.Given;
-            return round == (pending is null ? Step.Depositing : Step.Displacing)
+            return m.Prepared && round == (pending is null ? Step.Depositing : Step.Displacing)
                 ? [new Call(CallKind.Deposit, stage.Mine, signer, pending)]
                 : [];
         });
@@ -137,25 +184,24 @@ internal sealed partial class ClientModel
     /// <summary>Deletes the new record at some nodes. The test gets whether a node showed a PENDING record.</summary>
     private (Stage Stage, Memory[] At) UndoInBrowser(Stage stage, Memory[] at, Func<bool, bool> isUndone) =>
         Round(stage with { Step = Step.Undoing }, at, (m, i) =>
-            isUndone(IsHeld(m, i)) ? [new Call(CallKind.Delete, stage.Mine, Believed: RecordState.Pending)] : []
+            m.Prepared && isUndone(IsHeld(m, i)) ? [new Call(CallKind.Delete, stage.Mine, Believed: RecordState.Pending)] : []
         );
 
     private (Stage Stage, Memory[] At) ActivatedInBrowser(Stage stage, Memory[] at)
     {
         Header? kept = stage.Operation == Operation.NewKeyBesideFormer ? stage.Given!.Header : null;
         ImmutableArray<NodeId> active = NodesWhere(at, m => m.Active);
-        Verdict verdict = new([], false, [.. BrowserRules.AfterChange(View(at), kept, active)]);
+        Verdict verdict = new([], false, [.. BrowserRules.AfterChange(Seen(at), kept, active, h => IsInRing(stage, h), NeededInBrowser(stage))]);
         Stage after = stage with
         {
             Step = Step.ReplacedRecordCleanup,
             IsInEffect = active.Length >= Threshold,
             GivesUpKey = kept is null && IsOfNewKey(stage.Operation) && !verdict.Calls.IsEmpty,
         };
-        return at.Count(m => m.Last != CallResult.Refused) < Threshold ? Fail(stage, at) : Destroy(after, at, verdict, stage.Mine);
+        return at.Count(m => m.Took && m.Last != CallResult.Refused) < Threshold ? Fail(stage, at) : Destroy(after, at, verdict, stage.Mine);
     }
 
     private bool HasSameKey(Stage stage, Header other) => stage.Given?.KeptIn.Contains(world.RecordOf(other.RecordId)) == true;
 
-    private ImmutableArray<NodeId> NodesShowing(Memory[] at, ModelRecord record, RecordState state) =>
-        [.. View(at).Nodes.Where(n => n.Live.Any(s => s.State == state && Of(s) == record)).Select(n => n.Node)];
+    private bool IsInRing(Stage stage, Header record) => stage.Ring.Contains(world.RecordOf(record.RecordId));
 }

@@ -19,9 +19,12 @@ internal sealed partial class ClientModel
                 return IsEnrolled(stage, at) ? Fail(stage, at) : Plan(stage, at);
             case Operation.Replace or Operation.NewKey or Operation.NewKeyAndSecret or Operation.NewKeyBesideFormer:
                 return IsChosen(view, stage.Given!) ? BringForward(stage, at) : Fail(stage, at);
-            case Operation.Change or Operation.Choose or Operation.Retire when !view.ToTry.Any(r => Of(r) == stage.Given):
+            case Operation.Change
+            or Operation.Renew
+            or Operation.Choose
+            or Operation.Retire when !view.ToTry.Any(r => Of(r) == stage.Given):
                 return Fail(stage, at);
-            case Operation.Change:
+            case Operation.Change or Operation.Renew:
                 return Permit(stage, at);
             case Operation.Choose:
                 return Plan(stage, at);
@@ -48,7 +51,7 @@ internal sealed partial class ClientModel
 
         bool mayProve =
             !stage.IsProving
-            && HasEnoughNodes(at, Owners(stage))
+            && HasEnoughNodes(stage, at, Owners(stage))
             && verdict.Kept.All(r => r.CanBeTried && !now.IsKnownAs(TryResult.OtherKey, r.Header));
         ImmutableArray<ModelRecord> order =
         [
@@ -57,14 +60,17 @@ internal sealed partial class ClientModel
         return mayProve ? TryNext(stage with { IsProving = true, Order = order, RecoveryAttempt = -1 }, at) : Fail(stage, at);
     }
 
-    private bool HasEnoughNodes(Memory[] at, OwnerKeyRing owners) =>
-        at.Where((m, i) => m.View is not null && !IsLockedIn(m, i, owners)).Count() >= Needed;
+    /// <summary>How many nodes must store the new record. An unasked renewal needs all.</summary>
+    private int Needed(Stage stage) => rules.ToActivate(Nodes, Threshold, rules.IsPartial && stage.Operation != Operation.Renew);
+
+    private bool HasEnoughNodes(Stage stage, Memory[] at, OwnerKeyRing owners) =>
+        at.Where((m, i) => IsPresent(i) && m.View is not null && !IsLockedIn(m, i, owners)).Count() >= Needed(stage);
 
     /// <summary>Mirrors ClientFlows.ThrowIfEnrolled and EnrolmentFlow.HasEnoughNodes.</summary>
     private bool IsEnrolled(Stage stage, Memory[] at)
     {
         using OwnerKeyRing none = OwnerKeyRing.None();
-        bool isDisplacing = HasEnoughNodes(at, none);
+        bool isDisplacing = HasEnoughNodes(stage, at, none);
         return PendingHold.Protected(View(at), isDisplacing, givesUpPending: stage.Operation == Operation.EnrolDisplacing) is not null;
     }
 
@@ -89,31 +95,32 @@ internal sealed partial class ClientModel
         [
             .. at.Select(
                 (m, i) =>
-                    IsLockedIn(m, i, owners) ? CallResult.Refused
+                    !IsPresent(i) || IsLockedIn(m, i, owners) ? CallResult.Refused
                     : m.View is null ? CallResult.Lost
                     : CallResult.Answered
             ),
         ];
-        if (results.Count(w => w == CallResult.Answered) < Needed)
+        if (results.Count(w => w == CallResult.Answered) < Needed(stage))
         {
             return Fail(stage, at);
         }
 
-        ImmutableArray<FormerOwnerKey> carried = owners.ToCarry(view, world.Set);
+        ImmutableArray<FormerOwnerKey> carried = owners.ToCarry(view, Set);
         ModelRecord mine = world.Record(
             stage.Device,
             view.Generation.Next,
             [.. carried.Select(c => world.RecordOf(c.Record))],
             stage.NewSecret,
             key: stage.Given is null || IsOfNewKey(stage.Operation) ? LetterOf(stage.Device) : stage.Given.Key,
-            recovered: stage.Operation is Operation.Change or Operation.Choose or Operation.Delete ? stage.Given : null
+            recovered: stage.Operation is Operation.Change or Operation.Renew or Operation.Choose or Operation.Delete ? stage.Given : null,
+            era
         );
         Memory[] planned =
         [
             .. at.Select((m, i) => m with { Last = results[i], Prepared = false, Took = false, Active = false, Sequence = 0 }),
         ];
         Stage preparing = stage with { Step = Step.Preparing, Mine = mine, Opened = [], IsProving = false };
-        return rules.IsPartial
+        return rules.IsPartial && stage.Operation != Operation.Renew
             ? Round(preparing, planned, (m, _) => m.Last == CallResult.Answered ? [new Call(CallKind.Prepare)] : [])
             : (preparing, planned);
     }
@@ -121,7 +128,7 @@ internal sealed partial class ClientModel
     private (Stage Stage, Memory[] At) Deposit(Stage stage, Memory[] at)
     {
         Memory[] prepared = [.. at.Select(m => m with { Prepared = m.Last == CallResult.Answered })];
-        if (prepared.Count(m => m.Prepared) < Needed)
+        if (prepared.Count(m => m.Prepared) < Needed(stage))
         {
             return Fail(stage, at);
         }
@@ -138,7 +145,7 @@ internal sealed partial class ClientModel
     private (Stage Stage, Memory[] At) Displace(Stage stage, Memory[] at)
     {
         bool[] held = [.. at.Select((m, i) => m.Prepared && IsHeld(m, i) && !rules.DisplacesAtOnce)];
-        bool isEnough = at.Count(m => m.Took) + held.Count(h => h) >= Needed;
+        bool isEnough = at.Count(m => m.Took) + held.Count(h => h) >= Needed(stage);
         Memory[] next = [.. at.Select((m, i) => held[i] && !isEnough ? m with { Prepared = false } : m)];
         return Round(stage with { Step = Step.Displacing }, next, (m, i) => held[i] && isEnough ? Deposits(stage, m, i) : []);
     }
@@ -160,7 +167,7 @@ internal sealed partial class ClientModel
     private bool IsHeld(Memory m, int i) => Live(m, i).Any(s => s.State == RecordState.Pending);
 
     private (Stage Stage, Memory[] At) Deposited(Stage stage, Memory[] at) =>
-        at.Count(m => m.Took) >= Needed
+        at.Count(m => m.Took) >= Needed(stage)
             ? Round(stage with { Step = Step.Activating }, at, (m, _) =>
                 m.Took || MayHaveStored(m) ? [new Call(CallKind.Activate, stage.Mine)] : []
             )

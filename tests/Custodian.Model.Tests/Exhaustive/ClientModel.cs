@@ -21,7 +21,10 @@ namespace Custodian.Model.Tests.Exhaustive;
 /// enrolment. It has no timeouts, because a late node behaves as a lost one. And no node lies: a false evaluation makes a try
 /// fail as lost answers do, and a failed try is no input to any decision.
 /// </remarks>
-internal sealed partial class ClientModel(World world, ClientRules rules)
+/// <param name="world">The nodes.</param>
+/// <param name="rules">The kind of client.</param>
+/// <param name="era">The number of the set that the devices have.</param>
+internal sealed partial class ClientModel(World world, ClientRules rules, int era = 0)
 {
     private const int MostAttempts = 4;
 
@@ -29,11 +32,20 @@ internal sealed partial class ClientModel(World world, ClientRules rules)
     private readonly Dictionary<string, OwnerKeyRing> _owners = [];
     private readonly AnswerReader _answers = new(world);
 
-    private int Nodes => world.Nodes;
+    /// <summary>The nodes that never answer, although the set does not call them gone.</summary>
+    internal ImmutableArray<int> Closed { get; init; } = [];
+
+    /// <summary>Every record is old by now. So one node's word is a reason for a renewal.</summary>
+    private static DateTimeOffset Now => DateTimeOffset.UnixEpoch.AddYears(1);
+
+    private CustodianSet Set => world.History.Sets[era];
+
+    private ImmutableArray<NodeId> Ids => world.History.Ids;
+
+    /// <summary>How many participants a record has.</summary>
+    private int Nodes => Set.Participants.Length;
 
     private int Threshold => world.Threshold;
-
-    private int Needed => rules.ToActivate(Nodes, Threshold, rules.IsPartial);
 
     /// <summary>The name of a device's own secret, and of its own key.</summary>
     internal static string LetterOf(string device) => $"{(char)(device[0] - 'A' + 'a')}";
@@ -43,8 +55,8 @@ internal sealed partial class ClientModel(World world, ClientRules rules)
     {
         (string device, Operation operation, ModelRecord? given) = begun;
         bool recovers = IsBrowser(device)
-            ? given is not null
-            : operation is Operation.Change or Operation.Choose or Operation.Recover or Operation.Delete;
+            ? given is not null && operation != Operation.Renew
+            : operation is Operation.Change or Operation.Choose or Operation.Recover or Operation.Unlock or Operation.Delete;
         Stage stage = new()
         {
             Device = device,
@@ -52,13 +64,14 @@ internal sealed partial class ClientModel(World world, ClientRules rules)
             Given = given,
             NewSecret = begun.NewSecret,
             Step = recovers ? Step.RecoveryQuery : Step.AccountQuery,
-            Ring = given is null ? [] : [given],
+            Ring = begun.After?.Ring ?? (given is null ? [] : [given]),
+            Opened = begun.After?.Opened ?? [],
         };
         return (stage, DescribeAll());
     }
 
     /// <summary>Updates the client's knowledge of a node after an answer; null if the answer was lost.</summary>
-    internal Memory Hear(Stage stage, Memory memory, Reply? reply) => _answers.Kept(stage, AnswerReader.Heard(stage, memory, reply));
+    internal Memory Hear(Stage stage, Memory memory, Reply? reply) => _answers.Kept(stage, _answers.Heard(stage, memory, reply));
 
     /// <summary>Decides what follows a round, until there are calls to send or the operation has ended.</summary>
     internal (Stage Stage, Memory[] At) Advance(Stage stage, Memory[] at)
@@ -77,10 +90,10 @@ internal sealed partial class ClientModel(World world, ClientRules rules)
             ? (
                 stage with
                 {
-                    Ring = [],
+                    Ring = stage.Due == Due.Now ? stage.Ring : [],
                     Order = [],
                     RecoveryAttempt = 0,
-                    Opened = [],
+                    Opened = stage.Due == Due.Now ? stage.Opened : [],
                     IsOlderRecord = false,
                     IsProving = false,
                 },
@@ -97,9 +110,9 @@ internal sealed partial class ClientModel(World world, ClientRules rules)
         {
             OutcomeTable outcomes = new();
             Dictionary<NodeId, NodeView> views = [];
-            for (int i = 0; i < shown.Count; i++)
+            foreach (int i in Enumerable.Range(0, shown.Count).Where(IsInSet))
             {
-                NodeId node = world.Set.Nodes[i].Id;
+                NodeId node = Ids[i];
                 outcomes.Set(node, shown[i] is null ? NodeOutcome.Unanswered : NodeOutcome.Answered);
                 if (shown[i] is { } account)
                 {
@@ -107,7 +120,7 @@ internal sealed partial class ClientModel(World world, ClientRules rules)
                 }
             }
 
-            _views[key] = view = AccountView.Of(world.Set, views, outcomes).Judged();
+            _views[key] = view = AccountView.Of(Set, views, outcomes).Judged();
         }
 
         return view;
@@ -123,6 +136,7 @@ internal sealed partial class ClientModel(World world, ClientRules rules)
             Step.RecoveryQuery => TryNext(stage with { Order = AttemptsOf(View(at)), RecoveryAttempt = -1 }, at),
             Step.Evaluating => Evaluated(stage, at),
             Step.Confirming => stage.IsProving ? Settled(stage) : Confirmed(stage, at),
+            Step.RetiringAfterRecovery when stage.Operation == Operation.Unlock => Unlocked(stage, at, RenewalDue(stage, at)),
             Step.RetiringAfterRecovery => Settled(stage),
             Step.AccountQuery => Queried(stage, at),
             Step.BringingForward => (stage with { Step = Step.SecondQuery }, DescribeAll()),
@@ -152,8 +166,11 @@ internal sealed partial class ClientModel(World world, ClientRules rules)
                 : Confirm(stage, at);
         }
 
-        Call evaluate = new(CallKind.Evaluate, stage.Order[attempt], Attempt: $"{stage.Device}{stage.Order[attempt]}");
-        return Round(stage with { Step = Step.Evaluating, RecoveryAttempt = attempt }, at, (_, _) => [evaluate]);
+        ModelRecord tried = stage.Order[attempt];
+        Call evaluate = new(CallKind.Evaluate, tried, Attempt: $"{stage.Device}{tried}");
+        return Round(stage with { Step = Step.Evaluating, RecoveryAttempt = attempt }, at, (m, i) =>
+            tried.Header.TryGetIndex(Ids[i], out _) ? [evaluate] : []
+        );
     }
 
     private (Stage Stage, Memory[] At) Evaluated(Stage stage, Memory[] at)
@@ -204,9 +221,15 @@ internal sealed partial class ClientModel(World world, ClientRules rules)
     {
         Situation now = SituationOf(Goal.Recovery, stage, at);
         Verdict verdict = RetirementRule.Decide(rules.RetiresOtherKeys ? now.NamingTheKey() : now);
-        Stage retiring = stage with { Step = Step.RetiringAfterRecovery, Opened = stage.Operation == Operation.Change ? stage.Opened : [] };
+        bool needsTries = stage.Operation is Operation.Change or Operation.Unlock;
+        Stage retiring = stage with { Step = Step.RetiringAfterRecovery, Opened = needsTries ? stage.Opened : [] };
         return Destroy(retiring, at, verdict, stage.Given);
     }
+
+    private Due RenewalDue(Stage stage, Memory[] at) => throw new NotSupportedException($"{stage}{at}{Now}{era}");
+
+    private (Stage Stage, Memory[] At) Unlocked(Stage stage, Memory[] at, Due due) =>
+        (stage with { Step = Step.Succeeded, Due = due == Due.OnRequest && rules.RenewsWithoutRequest ? Due.Now : due }, at);
 
     private (Stage Stage, Memory[] At) Settled(Stage stage) =>
         stage.Operation == Operation.Recover
@@ -232,13 +255,13 @@ internal sealed partial class ClientModel(World world, ClientRules rules)
         };
 
     private ImmutableArray<NodeId> NodesWhere(Memory[] at, Func<Memory, bool> holds) =>
-        [.. world.Set.Nodes.Where((_, i) => holds(at[i])).Select(n => n.Id)];
+        [.. Ids.Where((_, i) => holds(at[i]))];
 
     /// <summary>Mirrors Destruction.RunAsync at every node. <paramref name="active"/> is the record whose owner signs a Retire.</summary>
     private (Stage Stage, Memory[] At) Destroy(Stage stage, Memory[] at, Verdict verdict, ModelRecord? active) =>
         Round(stage, at, (_, i) =>
             [
-                .. from call in verdict.At(world.Set.Nodes[i].Id)
+                .. from call in verdict.At(Ids[i])
                 let record = world.RecordOf(call.Record.RecordId)
                 select call.DeletesAs is { } state
                     ? new Call(CallKind.Delete, record, Believed: state)
@@ -248,8 +271,14 @@ internal sealed partial class ClientModel(World world, ClientRules rules)
 
     private static (Stage Stage, Memory[] At) Fail(Stage stage, Memory[] at) => (stage with { Step = Step.Failed }, at);
 
-    private static (Stage Stage, Memory[] At) Round(Stage stage, Memory[] at, Func<Memory, int, ImmutableArray<Call>> calls) =>
-        (stage, [.. at.Select((m, i) => m with { Todo = calls(m, i) })]);
+    private (Stage Stage, Memory[] At) Round(Stage stage, Memory[] at, Func<Memory, int, ImmutableArray<Call>> calls) =>
+        (stage, [.. at.Select((m, i) => m with { Todo = IsAsked(i) ? calls(m, i) : [] })]);
+
+    private bool IsAsked(int node) => IsInSet(node) && !Closed.Contains(node);
+
+    private bool IsInSet(int node) => world.History.StandingOf(era, node) is Standing.Present or Standing.Retired;
+
+    private bool IsPresent(int node) => world.History.StandingOf(era, node) == Standing.Present;
 
     private bool IsChosen(AccountView view, ModelRecord record) => view.Choice.Chosen is { } chosen && Of(chosen) == record;
 
@@ -263,7 +292,7 @@ internal sealed partial class ClientModel(World world, ClientRules rules)
 
     private ModelRecord Of(HeldRecord record) => world.RecordOf(record.Header.RecordId);
 
-    private Memory[] DescribeAll() => Fill(new Memory { Todo = [new Call(CallKind.Describe)] });
+    private Memory[] DescribeAll() => [.. Ids.Select((_, i) => new Memory { Todo = IsAsked(i) ? [new Call(CallKind.Describe)] : [] })];
 
-    private Memory[] Fill(Memory memory) => [.. Enumerable.Repeat(memory, Nodes)];
+    private Memory[] Fill(Memory memory) => [.. Enumerable.Repeat(memory, world.Nodes)];
 }

@@ -21,6 +21,9 @@ internal sealed record ClientRules
     /// <summary>Whether a change gives up every record that its secret did not open.</summary>
     internal bool GivesUpUnopened { get; init; }
 
+    /// <summary>Whether an unlock also makes the renewal that only the user may ask for.</summary>
+    internal bool RenewsWithoutRequest { get; init; }
+
     /// <summary>Whether all devices choose the same new secret.</summary>
     internal bool SharesNewSecret { get; init; }
 

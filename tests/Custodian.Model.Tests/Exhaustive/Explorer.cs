@@ -5,8 +5,12 @@ namespace Custodian.Model.Tests.Exhaustive;
 /// <summary>An operation that a device runs.</summary>
 internal sealed record DeviceOperation(string Device, Operation Operation, ModelRecord? Given = null)
 {
+    /// <summary>For a renewal: the end of the unlock that found it due.</summary>
+    internal Stage? After { get; init; }
+
     /// <summary>The secret of a record that it makes. By default the device's own.</summary>
-    internal string NewSecret { get; init; } = Operation == Operation.NewKey ? Given!.Secret : ClientModel.LetterOf(Device);
+    internal string NewSecret { get; init; } =
+        Operation is Operation.NewKey or Operation.Renew ? Given!.Secret : ClientModel.LetterOf(Device);
 }
 
 /// <summary>The result of an exploration.</summary>
@@ -30,8 +34,8 @@ internal sealed record Exploration(
 /// make a PENDING record old or young at any time, so a Deposit that would displace one is tried both ways.
 /// </summary>
 /// <remarks>
-/// <para>Nodes are interchangeable. So a state consists of the devices' steps, and the multiset of the nodes' accounts with the devices'
-/// knowledge of them.</para>
+/// <para>The nodes that stay in every set are interchangeable. So a state consists of the devices' steps, the multiset of those nodes'
+/// accounts with the devices' knowledge of them, and the same for each other node.</para>
 /// <para>Calls at different nodes commute, so one order stands for all of them (Godefroid, Partial-Order Methods for the Verification of
 /// Concurrent Systems, 1996: persistent sets). If both devices have a call for the same node, the explorer tries both calls at that node.
 /// Otherwise it tries one call of each device, at different nodes. The postponed calls cannot interfere: they go to other nodes, and no
@@ -46,6 +50,7 @@ internal sealed class Explorer(World world, ClientModel client)
     private const int Bits = Interned.Bits;
     private const uint Mask = (1 << Bits) - 1;
 
+    private readonly int _alike = world.History.Staying;
     private readonly PossibleOutcomes _possible = new(world, client);
     private readonly Interned<Stage> _stages = new(s => s.Key);
     private readonly Interned<Memory> _memories = new(m => m.Key);
@@ -72,6 +77,7 @@ internal sealed class Explorer(World world, ClientModel client)
     /// </summary>
     internal Exploration Run(int[] accounts, DeviceOperation[] deviceOperations, Func<int[], Stage[], string?> broken)
     {
+        Assert.True((deviceOperations.Length + world.Nodes) * Bits <= 128, "more devices and nodes than a state has room for");
         Begin(accounts, deviceOperations);
         (int[] stages, int[] locals) = (new int[deviceOperations.Length], new int[world.Nodes]);
         Predicate<int> isEnded = stage => _stages[stage].IsEnded;
@@ -129,7 +135,7 @@ internal sealed class Explorer(World world, ClientModel client)
             for (int node = 0; node < locals.Length; node++)
             {
                 bool isTried = IsPlain
-                    ? (node == 0 || locals[node] != locals[node - 1]) && IsPending(locals[node], 1 << device)
+                    ? (node == 0 || node >= _alike || locals[node] != locals[node - 1]) && IsPending(locals[node], 1 << device)
                     : node == chosen;
                 foreach (Outcome outcome in isTried ? Outcomes(locals[node], device, stages[device]) : [])
                 {
@@ -277,10 +283,10 @@ internal sealed class Explorer(World world, ClientModel client)
         return _localNumbers[exact] = number;
     }
 
-    /// <summary>The stages come first. They are numbered from 1, because 0 marks an empty place. Sorts the locals.</summary>
-    private static UInt128 Pack(ReadOnlySpan<int> stages, Span<int> locals)
+    /// <summary>The stages come first. They are numbered from 1, because 0 marks an empty place. Sorts the nodes that are alike.</summary>
+    private UInt128 Pack(ReadOnlySpan<int> stages, Span<int> locals)
     {
-        locals.Sort();
+        locals[.._alike].Sort();
         UInt128 packed = 0;
         foreach (int stage in stages)
         {

@@ -82,6 +82,21 @@ internal enum Operation
 
     /// <summary>DeleteAsync with the owner key of a record.</summary>
     DeleteOwned,
+
+    /// <summary>An account's recovery. It then asks the rule whether a renewal is due.</summary>
+    Unlock,
+
+    /// <summary>The unasked renewal that follows an unlock.</summary>
+    Renew,
+}
+
+/// <summary>When a record is renewed.</summary>
+internal enum Due
+{
+    Never,
+    Later,
+    OnRequest,
+    Now,
 }
 
 internal enum Step
@@ -151,9 +166,12 @@ internal sealed record Stage
     /// <summary>Whether at least threshold nodes reported the new record as in effect.</summary>
     internal bool IsInEffect { get; init; }
 
+    /// <summary>What the rule on renewals said at the end of an unlock.</summary>
+    internal Due Due { get; init; }
+
     internal bool IsEnded => Step is Step.Succeeded or Step.Failed;
 
     internal string Key =>
         $"{Device} {Operation} {Step} {Given} {Mine} {string.Join(',', Ring)} {string.Join(',', Order)} {RecoveryAttempt} "
-        + $"{string.Join(',', Opened)} {IsOlderRecord} {IsProving} {IsCrashing} {Deletes} {IsInEffect} {GivesUpKey}";
+        + $"{string.Join(',', Opened)} {IsOlderRecord} {IsProving} {IsCrashing} {Deletes} {IsInEffect} {GivesUpKey} {Due}";
 }

@@ -12,64 +12,44 @@ internal sealed class ModelRecord
     private readonly Dictionary<string, byte[]> _signatures = [];
 
     /// <param name="name">See <see cref="Name"/>.</param>
-    /// <param name="generation">The generation.</param>
-    /// <param name="carried">See <see cref="Carried"/>.</param>
-    /// <param name="secret">See <see cref="Secret"/>.</param>
-    /// <param name="key">See <see cref="Key"/>.</param>
-    /// <param name="recovered">The recovered record that it was made from with the same private key; null for none.</param>
-    /// <param name="set">The set.</param>
-    /// <param name="account">The account.</param>
-    internal ModelRecord(
-        string name,
-        ulong generation,
-        ImmutableArray<ModelRecord> carried,
-        string secret,
-        string key,
-        ModelRecord? recovered,
-        CustodianSet set,
-        AccountId account
-    )
+    /// <param name="plan">The header, without its keys and its envelope.</param>
+    internal ModelRecord(string name, HeaderFields plan)
     {
-        (Name, Carried, Secret, Key) = (name, carried, secret, key);
-        KeptIn = recovered is null ? [] : [recovered, .. recovered.KeptIn];
-        RecordId id = RecordId.Draw();
-        _keys = RecordKeys.Derive(RandomNumberGenerator.GetBytes(RecordKeys.RecoveryKeySize), id);
+        Name = name;
+        _keys = RecordKeys.Derive(RandomNumberGenerator.GetBytes(RecordKeys.RecoveryKeySize), plan.RecordId);
         Envelope = RandomNumberGenerator.GetBytes(Limits.MinEnvelopeSize);
         MaskedShare = RandomNumberGenerator.GetBytes(Limits.ShareSize);
         Header = Header.Create(
-            new HeaderFields
+            plan with
             {
-                SetId = set.Id,
-                AccountId = account,
-                RecordId = id,
-                Generation = generation,
-                CreatedUnixMs = 0,
-                Threshold = set.Threshold,
-                Participants = [.. set.Nodes.Select((n, i) => new HeaderParticipant(n.Id, (byte)(i + 1)))],
-                Kdf = StretchingCost.Default.WithSalt(new byte[Limits.NewSaltSize]),
                 Commitment = _keys.Commitment.ToArray(),
                 OwnerPublicKey = _keys.Owner.PublicKey.ToArray(),
                 ConfirmPublicKey = _keys.Confirm.PublicKey.ToArray(),
-                MaxAttempts = 100,
                 EnvelopeDigest = Custodian.Protocol.Envelope.Digest(Envelope),
             }
         );
     }
 
-    /// <summary>The device, generation, secret and key, and the records whose owner keys it carries. For example, B2bo+O1oo.</summary>
+    /// <summary>
+    /// The device, generation, secret and key, a prime for each change of the set, and the records whose owner keys it carries. For
+    /// example, B2bo'+O1oo.
+    /// </summary>
     internal string Name { get; }
 
     /// <summary>The records whose owner keys its envelope carries.</summary>
-    internal ImmutableArray<ModelRecord> Carried { get; }
+    internal ImmutableArray<ModelRecord> Carried { get; init; } = [];
 
     /// <summary>The user's secret, as a letter.</summary>
-    internal string Secret { get; }
+    internal string Secret { get; init; } = "";
 
     /// <summary>The private key, as a letter.</summary>
-    internal string Key { get; }
+    internal string Key { get; init; } = "";
 
     /// <summary>The older records of which its envelope says that they hold the same private key.</summary>
-    internal ImmutableArray<ModelRecord> KeptIn { get; }
+    internal ImmutableArray<ModelRecord> KeptIn { get; init; } = [];
+
+    /// <summary>The number of the set for which it was made.</summary>
+    internal int Era { get; init; }
 
     internal Header Header { get; }
 
@@ -78,6 +58,21 @@ internal sealed class ModelRecord
     internal byte[] Envelope { get; }
 
     internal byte[] MaskedShare { get; }
+
+    /// <summary>The header of a new record for the present nodes of a set. It was made in 1970.</summary>
+    internal static HeaderFields Plan(CustodianSet set, AccountId account, ulong generation) =>
+        new()
+        {
+            SetId = set.Id,
+            AccountId = account,
+            RecordId = RecordId.Draw(),
+            Generation = generation,
+            CreatedUnixMs = 0,
+            Threshold = set.Threshold,
+            Participants = [.. set.Participants.Select((n, i) => new HeaderParticipant(n.Id, (byte)(i + 1)))],
+            Kdf = StretchingCost.Default.WithSalt(new byte[Limits.NewSaltSize]),
+            MaxAttempts = 100,
+        };
 
     /// <summary>The owner key in the form that a client keeps.</summary>
     internal SecretBytes OwnerKey() => new(_keys.OwnerPrivateKey);
@@ -96,6 +91,9 @@ internal sealed class ModelRecord
 
         return signature;
     }
+
+    internal byte[] SignReplacement(ModelRecord newer, NodeId node) =>
+        Sign(SignaturePurpose.Replace, node, newer, SignatureBody.Replace(newer.Header.Hash.Span));
 
     public override string ToString() => Name;
 

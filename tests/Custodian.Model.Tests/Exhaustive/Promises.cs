@@ -76,11 +76,12 @@ internal sealed class Promises(World world, ClientModel client)
         return isTolerant ? null : $"with {lost} nodes lost, no secret recovers";
     }
 
-    /// <summary>Runs an operation without faults.</summary>
+    /// <summary>Runs an operation without faults, except that one node may be silent throughout.</summary>
     internal (int[] Accounts, Stage Stage) RunWithoutFaults(
         int[] accounts,
         DeviceOperation deviceOperation,
-        Action<int, Call>? called = null
+        Action<int, Call>? called = null,
+        int? silent = null
     )
     {
         int[] now = [.. accounts];
@@ -92,7 +93,7 @@ internal sealed class Promises(World world, ClientModel client)
                 while (!at[i].Todo.IsEmpty)
                 {
                     called?.Invoke(i, at[i].Todo[0]);
-                    (now[i], Reply reply) = world.Apply(now[i], at[i].Todo[0], late: true);
+                    (now[i], Reply? reply) = i == silent ? (now[i], (Reply?)null) : world.Apply(now[i], at[i].Todo[0], late: true);
                     at[i] = client.Hear(stage, at[i], reply);
                 }
             }

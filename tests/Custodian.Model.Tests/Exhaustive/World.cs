@@ -8,8 +8,8 @@ namespace Custodian.Model.Tests.Exhaustive;
 
 /// <summary>
 /// A set of nodes that run the real rules of Custodian.Core. Accounts are numbered in the order in which they are first seen. The result of
-/// each call on each account is computed once, so signatures are verified a few hundred times instead of a million times. Nodes are
-/// interchangeable, so one result is valid for all of them.
+/// each call on each account is computed once, so signatures are verified a few hundred times instead of a million times. All nodes run the
+/// same rules, so one result is valid for all of them.
 /// </summary>
 internal sealed class World
 {
@@ -29,22 +29,12 @@ internal sealed class World
     private readonly Equivalence _shown;
     private readonly Equivalence _states;
 
-    internal World(int nodes, int threshold)
+    /// <param name="nodes">How many nodes each set has present.</param>
+    /// <param name="threshold">The threshold of each set.</param>
+    /// <param name="changes">How a node leaves at each change of the set. A new node takes its place.</param>
+    internal World(int nodes, int threshold, params Standing[] changes)
     {
-        Set = CustodianSet.Create(
-            s_set,
-            threshold,
-            Enumerable
-                .Range(1, nodes)
-                .Select(i => new CustodianNode
-                {
-                    Id = NodeId.Parse($"node-{i}"),
-                    Region = $"region-{i}",
-                    Operator = $"operator-{i}",
-                    Address = new Uri($"https://127.0.0.1:{i}"),
-                    Pins = [Convert.ToBase64String(new byte[32])],
-                })
-        );
+        History = new SetHistory(s_set, nodes, threshold, changes);
         _shown = new Equivalence(a =>
             $"{States(_accounts[a], r => $"<{r.Replacement?.Replaced} {r.AttemptsRemaining > 0}")} {HighestClaim(_accounts[a])}"
         );
@@ -52,11 +42,12 @@ internal sealed class World
         Empty = Number(Account.Empty);
     }
 
-    internal CustodianSet Set { get; }
+    internal SetHistory History { get; }
 
-    internal int Nodes => Set.Nodes.Length;
+    /// <summary>How many nodes there are in all sets together.</summary>
+    internal int Nodes => History.Ids.Length;
 
-    internal int Threshold => Set.Threshold;
+    internal int Threshold => History.Everyone.Threshold;
 
     /// <summary>The number of an unused account.</summary>
     internal int Empty { get; }
@@ -70,13 +61,22 @@ internal sealed class World
         ImmutableArray<ModelRecord> carried,
         string secret,
         string key,
-        ModelRecord? recovered = null
+        ModelRecord? recovered = null,
+        int era = 0
     )
     {
-        string name = $"{device}{generation}{secret}{key}" + string.Concat(carried.Select(c => $"+{c.Name.Split('+')[0]}"));
+        string name =
+            $"{device}{generation}{secret}{key}{new string('\'', era)}" + string.Concat(carried.Select(c => $"+{c.Name.Split('+')[0]}"));
         if (!_records.TryGetValue(name, out ModelRecord? record))
         {
-            _records[name] = record = new ModelRecord(name, generation, carried, secret, key, recovered, Set, _account);
+            _records[name] = record = new ModelRecord(name, ModelRecord.Plan(History.Sets[era], _account, generation))
+            {
+                Carried = carried,
+                Secret = secret,
+                Key = key,
+                KeptIn = recovered is null ? [] : [recovered, .. recovered.KeptIn],
+                Era = era,
+            };
             _recordsById[record.Id] = record;
         }
 
@@ -101,14 +101,27 @@ internal sealed class World
         return decided;
     }
 
+    /// <summary>Removes the tombstones that do not decide the next generation. Later operations name no destroyed record.</summary>
+    internal int WithoutOldTombstones(int account)
+    {
+        Account all = _accounts[account];
+        IEnumerable<Tombstone> newest = all.Tombstones.Where(t => all.Records.All(r => r.Header.Generation < t.Generation));
+        return all.Tombstones.IsEmpty ? account : Number(all with { Tombstones = [.. newest.OrderBy(t => t.Generation).TakeLast(1)] });
+    }
+
+    /// <summary>The account as a client imagines it after the node has answered a Retire.</summary>
+    internal int Without(int account, ModelRecord record) =>
+        Number(_accounts[account] with { Records = _accounts[account].Records.RemoveAll(r => r.Id == record.Id) });
+
     /// <summary>The client's view of a node that shows this account, read with the client's own code.</summary>
     internal NodeView View(int account, int node)
     {
         if (!_views.TryGetValue((account, node), out NodeView? view))
         {
-            NodeId id = Set.Nodes[node].Id;
+            NodeId id = History.Ids[node];
+            DescribeResponse answer = Describe(_accounts[account], id);
             Assert.True(
-                DescribeAnswerCheck.TryRead(Describe(_accounts[account], id), id, Set, _account, out view, out NodeOutcome? failure),
+                DescribeAnswerCheck.TryRead(answer, id, History.Everyone, _account, out view, out NodeOutcome? failure),
                 $"{failure}"
             );
             _views[(account, node)] = view;
@@ -194,7 +207,7 @@ internal sealed class World
     private (int Next, Reply Reply) Decide(int number, Call call, long now)
     {
         Account account = _accounts[number];
-        NodeId node = Set.Nodes[0].Id;
+        NodeId node = History.Ids[0];
         ModelRecord? record = call.Record;
         switch (call.Kind)
         {
@@ -244,7 +257,7 @@ internal sealed class World
             MaskedShare = record.MaskedShare,
             Envelope = record.Envelope,
             DepositSignature = record.Sign(SignaturePurpose.Deposit, node, record, body),
-            Replacement = call.Under is { } old ? new Replacement(old.Id, Replace(record, old, node)) : null,
+            Replacement = call.Under is { } old ? new Replacement(old.Id, old.SignReplacement(record, node)) : null,
             ReplacesPending = call.Displaced?.Id,
         };
         return DepositRule.FindStored(account, deposit)
@@ -254,9 +267,6 @@ internal sealed class World
                     : DepositRule.Decide(account, deposit, new byte[1], _account, node, now)
             );
     }
-
-    private static byte[] Replace(ModelRecord record, ModelRecord old, NodeId node) =>
-        old.Sign(SignaturePurpose.Replace, node, record, SignatureBody.Replace(record.Header.Hash.Span));
 
     private static Reply Told(StateAnswer answer) => new(null, answer.State);
 
@@ -332,7 +342,7 @@ internal sealed class World
                 RecordId = ByteString.CopyFrom(r.Id.ToArray()),
                 Generation = r.Header.Generation,
                 ReplaceSignature = r.Replacement is { } by
-                    ? ByteString.CopyFrom(Replace(RecordOf(r.Id), RecordOf(by.Replaced), node))
+                    ? ByteString.CopyFrom(RecordOf(by.Replaced).SignReplacement(RecordOf(r.Id), node))
                     : ByteString.Empty,
             })
         );

@@ -20,12 +20,13 @@ import { headerOf, reportOf } from "./made-up.js";
 const NODES = ["1", "2", "3"];
 const NAMES = ["O", "P", "Q"];
 const HEADERS = NAMES.map((name, at) => headerOf(name, { generation: at + 1, threshold: 2, participants: NODES }));
-const SET = new CustodianSet(
-  "set",
-  2,
-  2,
-  NODES.map((id) => ({ id, region: id, operator: id, address: "", retired: false })),
-);
+const setOf = (retired?: string) =>
+  new CustodianSet(
+    "set",
+    2,
+    2,
+    NODES.map((id) => ({ id, region: id, operator: id, address: "", retired: id === retired })),
+  );
 
 const signed = new Map<string, Report>();
 
@@ -48,13 +49,14 @@ function viewOf(shown: (string | null)[]): AccountView {
     const live = shown[at]?.split(" ").map((text) => read(node, text));
     return live ? [{ node, live, highestGeneration: 0n }] : [];
   });
-  return new AccountView(SET, views);
+  return new AccountView(setOf(), views);
 }
 
 function decide(view: AccountView, present: Header, other?: Header): string {
   const active = view.nodes.map(({ node }) => node);
   const situation = { view, present, dispensable: other ? [other.id] : [] };
   const isOwned = (header: Header) => header === present || header === other;
+  const retired = new AccountView(setOf("3"), view.nodes);
   const results = [
     names(obstacles(situation)),
     calls(afterRecovery(situation, active)),
@@ -62,6 +64,10 @@ function decide(view: AccountView, present: Header, other?: Header): string {
     calls(afterChange(view, other, active, isOwned)),
     names(outOfReach(view, isOwned)),
     calls(forDeletion(view, isOwned)),
+    names(obstacles(situation, true)),
+    calls(onRequest(view, present, situation.dispensable, active.slice(1), 2)),
+    calls(afterChange(view, other, active.slice(1), isOwned, 2)),
+    calls(afterChange(retired, other, retired.takers, isOwned)),
   ];
   return `${nameOf(present)}${nameOf(other)}: ${results.join("|")}`;
 }
