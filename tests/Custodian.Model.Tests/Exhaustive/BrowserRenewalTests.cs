@@ -43,7 +43,7 @@ public sealed class BrowserRenewalTests
             .. Answers(scenario["shown"]!.AsObject(), plans, records)
                 .Select(n => n with { Live = n.Live.RemoveAll(s => calls.Any(c => c.Destroys(s))) }),
         ];
-        (Due when, NodeId[] nodes) = BrowserRules.RenewalOf(new BrowserView(set, left), present, HasSameKey, s_now);
+        (RenewalTime when, NodeId[] nodes) = BrowserRules.RenewalOf(new BrowserView(set, left), present, HasSameKey, s_now);
         bool hasObstacle = BrowserRules.Obstacles(view, present, HasSameKey, allowPartial: true).Any();
 
         Assert.Equal((string?)expect["found"], NameOf(present));

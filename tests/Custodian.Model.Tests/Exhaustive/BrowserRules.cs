@@ -89,7 +89,7 @@ internal static class BrowserRules
         view.Nodes.SelectMany(node => DeleteAll(node, isOwned));
 
     /// <summary>When the present record is renewed, and the nodes that are the reason.</summary>
-    internal static (Due When, NodeId[] Nodes) RenewalOf(BrowserView view, Header present, Func<Header, bool> hasSameKey, DateTimeOffset now)
+    internal static (RenewalTime When, NodeId[] Nodes) RenewalOf(BrowserView view, Header present, Func<Header, bool> hasSameKey, DateTimeOffset now)
     {
         NodeId[] participants = [.. present.Participants.Select(p => p.Node)];
         NodeId[] changed = [.. participants.Except(view.Present), .. view.Present.Except(participants)];
@@ -102,17 +102,17 @@ internal static class BrowserRules
         bool isOld = Math.Abs(now.ToUnixTimeMilliseconds() - present.CreatedUnixMs) > s_ageForOneWord.TotalMilliseconds;
         if (changed.Length == 0 && words.Count < (isOld ? 1 : 2))
         {
-            return (Due.Never, []);
+            return (RenewalTime.Never, []);
         }
 
         NodeId[] nodes = [.. changed.Union(words).Order()];
         HeldRecord[] others = [.. view.Beside(present).Where(r => !hasSameKey(r.Header))];
         if (HindranceToChange(view, view.Set.Participants.Length) is not null || others.Any(view.CouldBeHeld))
         {
-            return (Due.Later, nodes);
+            return (RenewalTime.Later, nodes);
         }
 
-        return (others.Any(r => view.CouldBeHeldWithGone(r) && !BrowserView.IsOnlyPending(r)) ? Due.OnRequest : Due.Now, nodes);
+        return (others.Any(r => view.CouldBeHeldWithGone(r) && !BrowserView.IsOnlyPending(r)) ? RenewalTime.OnRequest : RenewalTime.Now, nodes);
     }
 
     private static IEnumerable<DestructiveCall> Retire(IEnumerable<HeldRecord> records, ImmutableArray<NodeId> active) =>

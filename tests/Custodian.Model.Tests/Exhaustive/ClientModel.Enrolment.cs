@@ -24,6 +24,8 @@ internal sealed partial class ClientModel
             or Operation.Choose
             or Operation.Retire when !view.ToTry.Any(r => Of(r) == stage.Given):
                 return Fail(stage, at);
+            case Operation.Renew when !MayRenew(RenewalDue(stage, at)):
+                return Fail(stage, at);
             case Operation.Change or Operation.Renew:
                 return Permit(stage, at);
             case Operation.Choose:
@@ -60,11 +62,19 @@ internal sealed partial class ClientModel
         return mayProve ? TryNext(stage with { IsProving = true, Order = order, RecoveryAttempt = -1 }, at) : Fail(stage, at);
     }
 
-    /// <summary>How many nodes must store the new record. An unasked renewal needs all.</summary>
-    private int Needed(Stage stage) => rules.ToActivate(Nodes, Threshold, rules.IsPartial && stage.Operation != Operation.Renew);
+    /// <summary>Mirrors CustodianClientOptions.NodesNeeded.</summary>
+    private int Needed(Stage stage) =>
+        stage.Operation == Operation.Renew ? Nodes
+        : rules.IsOfAccount ? Majority.ToRetire(Nodes, Threshold)
+        : rules.ToActivate(Nodes, Threshold, rules.IsPartial);
 
+    /// <summary>Mirrors EnrolmentFlow.ThrowIfTooFewNodes.</summary>
     private bool HasEnoughNodes(Stage stage, Memory[] at, OwnerKeyRing owners) =>
-        at.Where((m, i) => IsPresent(i) && m.View is not null && !IsLockedIn(m, i, owners)).Count() >= Needed(stage);
+        at.Where((_, i) => IsUsable(at, i, owners)).Count() >= Needed(stage)
+        && (rules.IsOfAccount ? ChangeRule.Hindrance(Set, View(at), Needed(stage)) is null : View(at).Unknown.IsEmpty);
+
+    private bool IsUsable(Memory[] at, int i, OwnerKeyRing owners) =>
+        IsPresent(i) && View(at).Outcomes[Ids[i]].Condition == NodeCondition.Answered && !IsLockedIn(at[i], i, owners);
 
     /// <summary>Mirrors ClientFlows.ThrowIfEnrolled and EnrolmentFlow.HasEnoughNodes.</summary>
     private bool IsEnrolled(Stage stage, Memory[] at)
@@ -91,16 +101,7 @@ internal sealed partial class ClientModel
     {
         AccountView view = View(at);
         OwnerKeyRing owners = Owners(stage);
-        CallResult[] results =
-        [
-            .. at.Select(
-                (m, i) =>
-                    !IsPresent(i) || IsLockedIn(m, i, owners) ? CallResult.Refused
-                    : m.View is null ? CallResult.Lost
-                    : CallResult.Answered
-            ),
-        ];
-        if (results.Count(w => w == CallResult.Answered) < Needed(stage))
+        if (!HasEnoughNodes(stage, at, owners))
         {
             return Fail(stage, at);
         }
@@ -117,7 +118,7 @@ internal sealed partial class ClientModel
         );
         Memory[] planned =
         [
-            .. at.Select((m, i) => m with { Last = results[i], Prepared = false, Took = false, Active = false, Sequence = 0 }),
+            .. at.Select((m, i) => m with { Last = IsUsable(at, i, owners) ? CallResult.Answered : CallResult.None, Prepared = false, Took = false, Active = false, Sequence = 0 }),
         ];
         Stage preparing = stage with { Step = Step.Preparing, Mine = mine, Opened = [], IsProving = false };
         return rules.IsPartial && stage.Operation != Operation.Renew

@@ -90,10 +90,10 @@ internal sealed partial class ClientModel(World world, ClientRules rules, int er
             ? (
                 stage with
                 {
-                    Ring = stage.Due == Due.Now ? stage.Ring : [],
+                    Ring = stage.Due == RenewalTime.Now ? stage.Ring : [],
                     Order = [],
                     RecoveryAttempt = 0,
-                    Opened = stage.Due == Due.Now ? stage.Opened : [],
+                    Opened = stage.Due == RenewalTime.Now ? stage.Opened : [],
                     IsOlderRecord = false,
                     IsProving = false,
                 },
@@ -226,10 +226,12 @@ internal sealed partial class ClientModel(World world, ClientRules rules, int er
         return Destroy(retiring, at, verdict, stage.Given);
     }
 
-    private Due RenewalDue(Stage stage, Memory[] at) => throw new NotSupportedException($"{stage}{at}{Now}{era}");
+    private RenewalTime RenewalDue(Stage stage, Memory[] at) => RenewalRule.Decide(Set, SituationOf(Goal.Recovery, stage, at), Now).When;
 
-    private (Stage Stage, Memory[] At) Unlocked(Stage stage, Memory[] at, Due due) =>
-        (stage with { Step = Step.Succeeded, Due = due == Due.OnRequest && rules.RenewsWithoutRequest ? Due.Now : due }, at);
+    private (Stage Stage, Memory[] At) Unlocked(Stage stage, Memory[] at, RenewalTime due) =>
+        (stage with { Step = Step.Succeeded, Due = MayRenew(due) ? RenewalTime.Now : due }, at);
+
+    private bool MayRenew(RenewalTime due) => due == RenewalTime.Now || (due == RenewalTime.OnRequest && rules.RenewsWithoutRequest);
 
     private (Stage Stage, Memory[] At) Settled(Stage stage) =>
         stage.Operation == Operation.Recover

@@ -30,6 +30,9 @@ internal sealed record ClientRules
     /// <summary>Whether the caller allows a partial enrolment.</summary>
     internal bool IsPartial { get; init; }
 
+    /// <summary>Whether the C# client belongs to an account. It then needs ceil((n+t)/2) nodes, and must be able to see every record.</summary>
+    internal bool IsOfAccount { get; init; }
+
     /// <summary>The letters of the devices that run the browser's client. N makes the next change in <see cref="Promises"/>.</summary>
     internal string Browsers { get; init; } = "";
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Custodian.Client.Retirement;
 
 namespace Custodian.Model.Tests.Exhaustive;
 
@@ -90,15 +91,6 @@ internal enum Operation
     Renew,
 }
 
-/// <summary>When a record is renewed.</summary>
-internal enum Due
-{
-    Never,
-    Later,
-    OnRequest,
-    Now,
-}
-
 internal enum Step
 {
     RecoveryQuery,
@@ -167,7 +159,7 @@ internal sealed record Stage
     internal bool IsInEffect { get; init; }
 
     /// <summary>What the rule on renewals said at the end of an unlock.</summary>
-    internal Due Due { get; init; }
+    internal RenewalTime Due { get; init; }
 
     internal bool IsEnded => Step is Step.Succeeded or Step.Failed;
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Custodian.Client.Retirement;
 
 namespace Custodian.Model.Tests.Exhaustive;
 
@@ -116,7 +117,7 @@ internal sealed class RenewalWalk
         foreach ((State recovered, Stage stage) in Explore(state, new DeviceOperation("A", Operation.Unlock, secret), deviceEra))
         {
             Add(recovered);
-            if (stage.Due == Due.Now && _renewed.Add($"{state.Era} {deviceEra} {HoldingsOf(recovered).Shape(stage.Ring, stage.Opened)}"))
+            if (stage.Due == RenewalTime.Now && _renewed.Add($"{state.Era} {deviceEra} {HoldingsOf(recovered).Shape(stage.Ring, stage.Opened)}"))
             {
                 Explore(recovered, RenewalAfter(stage), deviceEra).ForEach(end => Add(end.State));
             }
@@ -162,7 +163,7 @@ internal sealed class RenewalWalk
         {
             (int[] accounts, Stage unlock) = runner.RunWithoutFaults(state.Accounts, new("A", Operation.Unlock, secret), silent: silent);
             (accounts, Stage last) =
-                unlock.Due == Due.Now ? runner.RunWithoutFaults(accounts, RenewalAfter(unlock), silent: silent) : (accounts, unlock);
+                unlock.Due == RenewalTime.Now ? runner.RunWithoutFaults(accounts, RenewalAfter(unlock), silent: silent) : (accounts, unlock);
             State end = new(state.Era, accounts, state, $"an unlock without faults{condition}, whose rule says {unlock.Due}");
             if (unlock.Step != Step.Succeeded)
             {
@@ -193,7 +194,7 @@ internal sealed class RenewalWalk
         }
 
         ModelRecord[] settled = [.. unproven.Where(r => holdings.Settled(r) > 0)];
-        return unlock.Due != Due.OnRequest ? null
+        return unlock.Due != RenewalTime.OnRequest ? null
             : settled.Any(r => r.Key != present.Key) ? GoneCouldCompleteKey
             : settled.Any(r => r.Secret != present.Secret) ? GoneCouldCompleteSecret
             : GoneCouldCompleteRenewal;
