@@ -100,6 +100,10 @@ public sealed class BrowserRenewalTests
             where entry.Value is not null
             let texts = ((string)entry.Value!).Split(' ', StringSplitOptions.RemoveEmptyEntries)
             from node in NodesIn(entry.Key)
-            select new NodeView(node, [.. texts.Select(t => t.Split(':')).Select(t => Report(node, t[0], t.ElementAtOrDefault(1) ?? ""))], 0);
+            select new NodeView(
+                node,
+                [.. texts.Select(t => t.Split(':')).Select(t => Report(node, t[0], t.ElementAtOrDefault(1) ?? ""))],
+                0
+            );
     }
 }

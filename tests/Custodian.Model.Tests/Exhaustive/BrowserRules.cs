@@ -30,7 +30,9 @@ internal static class BrowserRules
         Header? present,
         Func<Header, bool> isDispensable,
         bool allowPartial
-    ) => view.Beside(present).Where(r => !isDispensable(r.Header) && (view.CouldBeHeld(r) || (!BrowserView.IsOnlyPending(r) && !allowPartial)));
+    ) =>
+        view.Beside(present)
+            .Where(r => !isDispensable(r.Header) && (view.CouldBeHeld(r) || (!BrowserView.IsOnlyPending(r) && !allowPartial)));
 
     /// <param name="view">The nodes' accounts.</param>
     /// <param name="present">The record that the secret opened.</param>
@@ -49,7 +51,9 @@ internal static class BrowserRules
         ];
         bool Stays(Header record) =>
             kept.Any(k => k.Header.IsSameAs(record) || (view.IsCredible(k) && k.Header.Generation < record.Generation));
-        return present.Participants.All(p => active.Contains(p.Node)) ? Retire(view.Beside(present).Where(r => !Stays(r.Header)), active) : [];
+        return present.Participants.All(p => active.Contains(p.Node))
+            ? Retire(view.Beside(present).Where(r => !Stays(r.Header)), active)
+            : [];
     }
 
     internal static IEnumerable<DestructiveCall> OnRequest(
@@ -89,7 +93,12 @@ internal static class BrowserRules
         view.Nodes.SelectMany(node => DeleteAll(node, isOwned));
 
     /// <summary>When the present record is renewed, and the nodes that are the reason.</summary>
-    internal static (RenewalTime When, NodeId[] Nodes) RenewalOf(BrowserView view, Header present, Func<Header, bool> hasSameKey, DateTimeOffset now)
+    internal static (RenewalTime When, NodeId[] Nodes) RenewalOf(
+        BrowserView view,
+        Header present,
+        Func<Header, bool> hasSameKey,
+        DateTimeOffset now
+    )
     {
         NodeId[] participants = [.. present.Participants.Select(p => p.Node)];
         NodeId[] changed = [.. participants.Except(view.Present), .. view.Present.Except(participants)];
@@ -112,7 +121,10 @@ internal static class BrowserRules
             return (RenewalTime.Later, nodes);
         }
 
-        return (others.Any(r => view.CouldBeHeldWithGone(r) && !BrowserView.IsOnlyPending(r)) ? RenewalTime.OnRequest : RenewalTime.Now, nodes);
+        return (
+            others.Any(r => view.CouldBeHeldWithGone(r) && !BrowserView.IsOnlyPending(r)) ? RenewalTime.OnRequest : RenewalTime.Now,
+            nodes
+        );
     }
 
     private static IEnumerable<DestructiveCall> Retire(IEnumerable<HeldRecord> records, ImmutableArray<NodeId> active) =>

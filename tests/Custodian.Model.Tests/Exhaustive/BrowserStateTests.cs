@@ -134,7 +134,9 @@ public sealed class BrowserStateTests(ITestOutputHelper output)
 
     [Fact]
     public void AfterAnInterruptedChange_BrowserAtTwoNodes_LosesNoKey() =>
-        Assert.All([s_browser, s_partial], rules => Assert.Null(LeftoverStateTests.FindLoss(output, 2, 2, rules, Operation.NewKeyAndSecret)));
+        Assert.All([s_browser, s_partial], rules =>
+            Assert.Null(LeftoverStateTests.FindLoss(output, 2, 2, rules, Operation.NewKeyAndSecret))
+        );
 
     [Fact]
     public void AfterAnInterruptedChange_BrowserTakesOtherKeysForItsOwn_IsCaught() =>

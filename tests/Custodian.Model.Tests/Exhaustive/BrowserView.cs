@@ -27,6 +27,9 @@ internal sealed class BrowserView
 
     internal CustodianSet Set { get; }
 
+    /// <summary>See <see cref="ClientRules.NeedsEveryLink"/>.</summary>
+    internal bool NeedsEveryLink { get; init; }
+
     /// <summary>The newest record comes first.</summary>
     internal ImmutableArray<HeldRecord> Records { get; }
 
@@ -91,11 +94,11 @@ internal sealed class BrowserView
     private static bool IsCompletedBy(HeldRecord record, Func<NodeId, bool> mayHold) =>
         record.Reports.Length + record.Header.Participants.Count(p => mayHold(p.Node)) >= record.Header.Threshold;
 
-    private static bool HasOvertaken(HeldRecord newer, HeldRecord older) =>
-        newer.Header.Generation > older.Header.Generation && ((newer.IsActiveSomewhere && !older.IsActiveSomewhere)
-        || (Mend && older.Reports.Any(s => s.State == RecordState.Superseded && newer.Reports.Any(n => n.Node == s.Node))));
-
-    private static bool Mend { get; } = Environment.GetEnvironmentVariable("MEND") == "1";
+    private bool HasOvertaken(HeldRecord newer, HeldRecord older)
+    {
+        bool isReplaced = !NeedsEveryLink && older.Reports.Any(s => s.State == RecordState.Superseded);
+        return newer.Header.Generation > older.Header.Generation && (isReplaced || (newer.IsActiveSomewhere && !older.IsActiveSomewhere));
+    }
 
     private ImmutableArray<HeldRecord> InOrderOfTries()
     {

@@ -19,7 +19,8 @@ internal sealed partial class ClientModel
         string key = string.Join(',', shown);
         if (!_seen.TryGetValue(key, out BrowserView? view))
         {
-            _seen[key] = view = new(Set, [.. shown.Select((a, i) => a is { } account ? world.View(account, i) : null).OfType<NodeView>()]);
+            IEnumerable<NodeView?> answers = shown.Select((a, i) => a is { } account ? world.View(account, i) : null);
+            _seen[key] = view = new BrowserView(Set, [.. answers.OfType<NodeView>()]) { NeedsEveryLink = rules.NeedsEveryLink };
         }
 
         return view;
@@ -84,7 +85,11 @@ internal sealed partial class ClientModel
     private (Stage Stage, Memory[] At) RetireInBrowser(Stage stage, Memory[] at)
     {
         ImmutableArray<NodeId> active = Seen(at).Showing(stage.Given!.Header, RecordState.Active);
-        Verdict verdict = new([], false, [.. BrowserRules.OnRequest(Seen(at), stage.Given.Header, _ => true, active, NeededInBrowser(stage))]);
+        Verdict verdict = new(
+            [],
+            false,
+            [.. BrowserRules.OnRequest(Seen(at), stage.Given.Header, _ => true, active, NeededInBrowser(stage))]
+        );
         return Destroy(stage with { Step = Step.Removing, GivesUpKey = !verdict.Calls.IsEmpty }, at, verdict, stage.Given);
     }
 
@@ -151,7 +156,9 @@ internal sealed partial class ClientModel
     private (Stage Stage, Memory[] At) PreparedInBrowser(Stage stage, Memory[] at)
     {
         Memory[] prepared = [.. at.Select(m => m with { Prepared = m.Last == CallResult.Answered })];
-        return prepared.Count(m => m.Prepared) < NeededInBrowser(stage) ? Fail(stage, at) : DepositInBrowser(stage, prepared, Step.Depositing);
+        return prepared.Count(m => m.Prepared) < NeededInBrowser(stage)
+            ? Fail(stage, at)
+            : DepositInBrowser(stage, prepared, Step.Depositing);
     }
 
     private (Stage Stage, Memory[] At) DepositedInBrowser(Stage stage, Memory[] at)
@@ -191,14 +198,20 @@ internal sealed partial class ClientModel
     {
         Header? kept = stage.Operation == Operation.NewKeyBesideFormer ? stage.Given!.Header : null;
         ImmutableArray<NodeId> active = NodesWhere(at, m => m.Active);
-        Verdict verdict = new([], false, [.. BrowserRules.AfterChange(Seen(at), kept, active, h => IsInRing(stage, h), NeededInBrowser(stage))]);
+        Verdict verdict = new(
+            [],
+            false,
+            [.. BrowserRules.AfterChange(Seen(at), kept, active, h => IsInRing(stage, h), NeededInBrowser(stage))]
+        );
         Stage after = stage with
         {
             Step = Step.ReplacedRecordCleanup,
             IsInEffect = active.Length >= Threshold,
             GivesUpKey = kept is null && IsOfNewKey(stage.Operation) && !verdict.Calls.IsEmpty,
         };
-        return at.Count(m => m.Took && m.Last != CallResult.Refused) < Threshold ? Fail(stage, at) : Destroy(after, at, verdict, stage.Mine);
+        return at.Count(m => m.Took && m.Last != CallResult.Refused) < Threshold
+            ? Fail(stage, at)
+            : Destroy(after, at, verdict, stage.Mine);
     }
 
     private bool HasSameKey(Stage stage, Header other) => stage.Given?.KeptIn.Contains(world.RecordOf(other.RecordId)) == true;

@@ -24,6 +24,10 @@ internal sealed partial class ClientModel
             or Operation.Choose
             or Operation.Retire when !view.ToTry.Any(r => Of(r) == stage.Given):
                 return Fail(stage, at);
+            case Operation.Change
+            or Operation.Renew
+            or Operation.Choose when !rules.DisplacesPresent && PendingAt(stage, at).Contains(true):
+                return stage.Step == Step.SecondQuery ? Fail(stage, at) : BringForward(stage, at);
             case Operation.Renew when !MayRenew(RenewalDue(stage, at)):
                 return Fail(stage, at);
             case Operation.Change or Operation.Renew:
@@ -87,11 +91,15 @@ internal sealed partial class ClientModel
     /// <summary>Mirrors OwnerKeyRing.ActivateAsync. If a record had to be activated, the nodes are asked again.</summary>
     private (Stage Stage, Memory[] At) BringForward(Stage stage, Memory[] at)
     {
-        bool[] pending = [.. at.Select((m, i) => Live(m, i).Any(s => s.State == RecordState.Pending && Of(s) == stage.Given))];
+        bool[] pending = PendingAt(stage, at);
         return !pending.Contains(true)
             ? Plan(stage, at)
             : Round(stage with { Step = Step.BringingForward }, at, (_, i) => pending[i] ? [new Call(CallKind.Activate, stage.Given)] : []);
     }
+
+    /// <summary>For each node, whether it shows the replaced record as PENDING. A Deposit would displace it there.</summary>
+    private bool[] PendingAt(Stage stage, Memory[] at) =>
+        [.. at.Select((m, i) => Live(m, i).Any(s => s.State == RecordState.Pending && Of(s) == stage.Given))];
 
     internal static bool IsOfNewKey(Operation operation) =>
         operation is Operation.NewKey or Operation.NewKeyAndSecret or Operation.NewKeyBesideFormer;
@@ -118,7 +126,17 @@ internal sealed partial class ClientModel
         );
         Memory[] planned =
         [
-            .. at.Select((m, i) => m with { Last = IsUsable(at, i, owners) ? CallResult.Answered : CallResult.None, Prepared = false, Took = false, Active = false, Sequence = 0 }),
+            .. at.Select(
+                (m, i) =>
+                    m with
+                    {
+                        Last = IsUsable(at, i, owners) ? CallResult.Answered : CallResult.None,
+                        Prepared = false,
+                        Took = false,
+                        Active = false,
+                        Sequence = 0,
+                    }
+            ),
         ];
         Stage preparing = stage with { Step = Step.Preparing, Mine = mine, Opened = [], IsProving = false };
         return rules.IsPartial && stage.Operation != Operation.Renew

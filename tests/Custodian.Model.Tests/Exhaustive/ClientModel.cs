@@ -140,6 +140,7 @@ internal sealed partial class ClientModel(World world, ClientRules rules, int er
             Step.RetiringAfterRecovery => Settled(stage),
             Step.AccountQuery => Queried(stage, at),
             Step.BringingForward => (stage with { Step = Step.SecondQuery }, DescribeAll()),
+            Step.SecondQuery when stage.Operation is Operation.Change or Operation.Renew or Operation.Choose => Queried(stage, at),
             Step.SecondQuery => IsChosen(View(at), stage.Given!) ? Plan(stage, at) : Fail(stage, at),
             Step.Preparing => Deposit(stage, at),
             Step.Depositing => Displace(stage, at),
@@ -256,8 +257,7 @@ internal sealed partial class ClientModel(World world, ClientRules rules, int er
             Stored = NodesWhere(at, m => m.Took || MayHaveStored(m)),
         };
 
-    private ImmutableArray<NodeId> NodesWhere(Memory[] at, Func<Memory, bool> holds) =>
-        [.. Ids.Where((_, i) => holds(at[i]))];
+    private ImmutableArray<NodeId> NodesWhere(Memory[] at, Func<Memory, bool> holds) => [.. Ids.Where((_, i) => holds(at[i]))];
 
     /// <summary>Mirrors Destruction.RunAsync at every node. <paramref name="active"/> is the record whose owner signs a Retire.</summary>
     private (Stage Stage, Memory[] At) Destroy(Stage stage, Memory[] at, Verdict verdict, ModelRecord? active) =>

@@ -24,13 +24,19 @@ internal sealed record ClientRules
     /// <summary>Whether an unlock also makes the renewal that only the user may ask for.</summary>
     internal bool RenewsWithoutRequest { get; init; }
 
+    /// <summary>Whether a C# change goes on while the record that it replaces is PENDING at some node.</summary>
+    internal bool DisplacesPresent { get; init; }
+
+    /// <summary>Whether a browser tries a SUPERSEDED record first, unless held records link it to a newer one.</summary>
+    internal bool NeedsEveryLink { get; init; }
+
     /// <summary>Whether all devices choose the same new secret.</summary>
     internal bool SharesNewSecret { get; init; }
 
     /// <summary>Whether the caller allows a partial enrolment.</summary>
     internal bool IsPartial { get; init; }
 
-    /// <summary>Whether the C# client belongs to an account. It then needs ceil((n+t)/2) nodes, and must be able to see every record.</summary>
+    /// <summary>Whether the C# client belongs to an account. It then makes a record with ceil((n+t)/2) nodes.</summary>
     internal bool IsOfAccount { get; init; }
 
     /// <summary>The letters of the devices that run the browser's client. N makes the next change in <see cref="Promises"/>.</summary>

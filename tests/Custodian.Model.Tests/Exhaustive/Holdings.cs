@@ -25,7 +25,12 @@ internal sealed class Holdings(World world, int[] accounts)
 
     /// <summary>The most shares that one record with this key has at these nodes.</summary>
     internal int Shares(string key, IEnumerable<int> nodes) =>
-        _copies.Where(c => c.Record.Key == key && nodes.Contains(c.Node)).CountBy(c => c.Record).Select(c => c.Value).DefaultIfEmpty().Max();
+        _copies
+            .Where(c => c.Record.Key == key && nodes.Contains(c.Node))
+            .CountBy(c => c.Record)
+            .Select(c => c.Value)
+            .DefaultIfEmpty()
+            .Max();
 
     internal IEnumerable<ModelRecord> At(int node) => _copies.Where(c => c.Node == node).Select(c => c.Record);
 

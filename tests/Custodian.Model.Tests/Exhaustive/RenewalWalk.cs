@@ -37,13 +37,18 @@ internal sealed class RenewalWalk
         _clients = [.. _world.History.Sets.Select((_, era) => new ClientModel(_world, rules, era))];
         _outdated =
         [
-            .. changes.Select((_, era) => new ClientModel(_world, rules, era) { Closed = [.. _world.History.Nodes(era + 1, Standing.Gone)] }),
+            .. changes.Select(
+                (_, era) => new ClientModel(_world, rules, era) { Closed = [.. _world.History.Nodes(era + 1, Standing.Gone)] }
+            ),
         ];
         _promises = [.. _world.History.Sets.Select((_, era) => new RenewalPromises(_world, era))];
     }
 
     /// <summary>Faults are tried in the states that have at most so many records.</summary>
     internal int MostRecords { get; init; } = 2;
+
+    /// <summary>The walk ends as soon as this promise is broken; null to walk on.</summary>
+    internal string? StopsAt { get; init; }
 
     /// <summary>Each broken promise, with the shortest way to it.</summary>
     internal Dictionary<string, string> Broken { get; } = [];
@@ -56,6 +61,8 @@ internal sealed class RenewalWalk
     /// <summary>From how many states a renewal has run with every fault.</summary>
     internal int Renewals => _renewed.Count;
 
+    private bool HasFoundEnough => StopsAt is not null && Broken.Keys.Any(b => b.StartsWith(StopsAt, StringComparison.Ordinal));
+
     /// <summary>Begins with every end of this operation.</summary>
     internal void Run(Operation first)
     {
@@ -66,7 +73,7 @@ internal sealed class RenewalWalk
             Add(new State(0, end, start, $"{first}"));
             return null;
         });
-        while (_waiting.TryDequeue(out State? state))
+        while (!HasFoundEnough && _waiting.TryDequeue(out State? state))
         {
             Visit(state);
         }
@@ -107,7 +114,11 @@ internal sealed class RenewalWalk
                 Unlock(state, secret, state.Era - 1);
 
                 // A further change of the secret adds a secret, so the walk would never end. Its ends are checked, and not followed.
-                _ = Explore(state, new DeviceOperation($"A{NumberOf(secret)}c", Operation.Change, secret) { NewSecret = "z" }, state.Era - 1);
+                _ = Explore(
+                    state,
+                    new DeviceOperation($"A{NumberOf(secret)}c", Operation.Change, secret) { NewSecret = "z" },
+                    state.Era - 1
+                );
             }
         }
     }
@@ -117,7 +128,10 @@ internal sealed class RenewalWalk
         foreach ((State recovered, Stage stage) in Explore(state, new DeviceOperation("A", Operation.Unlock, secret), deviceEra))
         {
             Add(recovered);
-            if (stage.Due == RenewalTime.Now && _renewed.Add($"{state.Era} {deviceEra} {HoldingsOf(recovered).Shape(stage.Ring, stage.Opened)}"))
+            if (
+                stage.Due == RenewalTime.Now
+                && _renewed.Add($"{state.Era} {deviceEra} {HoldingsOf(recovered).Shape(stage.Ring, stage.Opened)}")
+            )
             {
                 Explore(recovered, RenewalAfter(stage), deviceEra).ForEach(end => Add(end.State));
             }
@@ -125,14 +139,16 @@ internal sealed class RenewalWalk
     }
 
     /// <summary>The device's name tells the new record from those that replace other records.</summary>
-    private DeviceOperation RenewalAfter(Stage unlock) => new($"A{NumberOf(unlock.Given!)}:", Operation.Renew, unlock.Given) { After = unlock };
+    private DeviceOperation RenewalAfter(Stage unlock) =>
+        new($"A{NumberOf(unlock.Given!)}:", Operation.Renew, unlock.Given) { After = unlock };
 
     private int NumberOf(ModelRecord record) => _numbers.TryAdd(record, _numbers.Count) ? _numbers.Count - 1 : _numbers[record];
 
     /// <summary>Runs an operation with every fault, notes the promises that it breaks, and returns its ends.</summary>
     private List<(State State, Stage Stage)> Explore(State state, DeviceOperation operation, int deviceEra)
     {
-        string how = $"{operation.Operation} with the secret {operation.Given!.Secret}{(deviceEra < state.Era ? " and the former set" : "")}";
+        string how =
+            $"{operation.Operation} with the secret {operation.Given!.Secret}{(deviceEra < state.Era ? " and the former set" : "")}";
         ClientModel client = deviceEra < state.Era ? _outdated[deviceEra] : _clients[deviceEra];
         Holdings before = HoldingsOf(state);
         List<(State State, Stage Stage)> ends = [];
@@ -141,7 +157,10 @@ internal sealed class RenewalWalk
         {
             State end = new(state.Era, [.. accounts.Select(_world.WithoutOldTombstones)], state, how);
             ends.Add((end, stages[0]));
-            return promise = _promises[state.Era].Broken(before, HoldingsOf(end), stages[0], deviceEra).Except(Broken.Keys).FirstOrDefault();
+            return promise = _promises[state.Era]
+                .Broken(before, HoldingsOf(end), stages[0], deviceEra)
+                .Except(Broken.Keys)
+                .FirstOrDefault();
         });
         if (promise is null)
         {
@@ -163,7 +182,9 @@ internal sealed class RenewalWalk
         {
             (int[] accounts, Stage unlock) = runner.RunWithoutFaults(state.Accounts, new("A", Operation.Unlock, secret), silent: silent);
             (accounts, Stage last) =
-                unlock.Due == RenewalTime.Now ? runner.RunWithoutFaults(accounts, RenewalAfter(unlock), silent: silent) : (accounts, unlock);
+                unlock.Due == RenewalTime.Now
+                    ? runner.RunWithoutFaults(accounts, RenewalAfter(unlock), silent: silent)
+                    : (accounts, unlock);
             State end = new(state.Era, accounts, state, $"an unlock without faults{condition}, whose rule says {unlock.Due}");
             if (unlock.Step != Step.Succeeded)
             {
