@@ -101,7 +101,9 @@ internal static class BrowserRules
     )
     {
         NodeId[] participants = [.. present.Participants.Select(p => p.Node)];
-        NodeId[] changed = [.. participants.Except(view.Present), .. view.Present.Except(participants)];
+        NodeId[] left = [.. participants.Except(view.Present)];
+        NodeId[] weaker = present.Threshold < view.Set.Threshold ? participants : [];
+        NodeId[] changed = [.. left, .. view.Present.Except(participants), .. weaker];
         HashSet<NodeId> words =
         [
             .. view.Present.Where(n => !view.IsSilent(n) && !view.LiveAt(n).Any(s => s.Header.IsSameAs(present))),
@@ -116,15 +118,16 @@ internal static class BrowserRules
 
         NodeId[] nodes = [.. changed.Union(words).Order()];
         HeldRecord[] others = [.. view.Beside(present).Where(r => !hasSameKey(r.Header))];
-        if (HindranceToChange(view, view.Set.Participants.Length) is not null || others.Any(view.CouldBeHeld))
+        int all = view.Set.Participants.Length;
+        if (LacksAnswers(view, all) || HindranceToChange(view, QuorumOf(view.Set)) is not null || others.Any(view.CouldBeHeld))
         {
             return (RenewalTime.Later, nodes);
         }
 
-        return (
-            others.Any(r => view.CouldBeHeldWithGone(r) && !BrowserView.IsOnlyPending(r)) ? RenewalTime.OnRequest : RenewalTime.Now,
-            nodes
-        );
+        bool destroysWhatGoneNodesComplete = others.Any(r => view.CouldBeHeldWithGone(r) && !BrowserView.IsOnlyPending(r));
+        bool leavesNodeOut = view.Takers.Count() < all;
+        bool lowersThreshold = view.Set.Threshold < present.Threshold && left.Length == 0;
+        return (destroysWhatGoneNodesComplete || leavesNodeOut || lowersThreshold ? RenewalTime.OnRequest : RenewalTime.Now, nodes);
     }
 
     private static IEnumerable<DestructiveCall> Retire(IEnumerable<HeldRecord> records, ImmutableArray<NodeId> active) =>
