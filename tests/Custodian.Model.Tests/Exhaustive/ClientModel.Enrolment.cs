@@ -19,9 +19,18 @@ internal sealed partial class ClientModel
                 return IsEnrolled(stage, at) ? Fail(stage, at) : Plan(stage, at);
             case Operation.Replace or Operation.NewKey or Operation.NewKeyAndSecret or Operation.NewKeyBesideFormer:
                 return IsChosen(view, stage.Given!) ? BringForward(stage, at) : Fail(stage, at);
-            case Operation.Change or Operation.Choose or Operation.Retire when !view.ToTry.Any(r => Of(r) == stage.Given):
+            case Operation.Change
+            or Operation.Renew
+            or Operation.Choose
+            or Operation.Retire when !view.ToTry.Any(r => Of(r) == stage.Given):
                 return Fail(stage, at);
-            case Operation.Change:
+            case Operation.Change
+            or Operation.Renew
+            or Operation.Choose when !rules.DisplacesPresent && PendingAt(stage, at).Contains(true):
+                return stage.Step == Step.SecondQuery ? Fail(stage, at) : BringForward(stage, at);
+            case Operation.Renew when !MayRenew(RenewalDue(stage, at)):
+                return Fail(stage, at);
+            case Operation.Change or Operation.Renew:
                 return Permit(stage, at);
             case Operation.Choose:
                 return Plan(stage, at);
@@ -48,7 +57,7 @@ internal sealed partial class ClientModel
 
         bool mayProve =
             !stage.IsProving
-            && HasEnoughNodes(at, Owners(stage))
+            && HasEnoughNodes(stage, at, Owners(stage))
             && verdict.Kept.All(r => r.CanBeTried && !now.IsKnownAs(TryResult.OtherKey, r.Header));
         ImmutableArray<ModelRecord> order =
         [
@@ -57,25 +66,40 @@ internal sealed partial class ClientModel
         return mayProve ? TryNext(stage with { IsProving = true, Order = order, RecoveryAttempt = -1 }, at) : Fail(stage, at);
     }
 
-    private bool HasEnoughNodes(Memory[] at, OwnerKeyRing owners) =>
-        at.Where((m, i) => m.View is not null && !IsLockedIn(m, i, owners)).Count() >= Needed;
+    /// <summary>Mirrors CustodianClientOptions.NodesNeeded.</summary>
+    private int Needed(Stage stage) =>
+        stage.Operation == Operation.Renew ? Nodes
+        : rules.IsOfAccount ? Majority.ToRetire(Nodes, Threshold)
+        : rules.ToActivate(Nodes, Threshold, rules.IsPartial);
+
+    /// <summary>Mirrors EnrolmentFlow.ThrowIfTooFewNodes.</summary>
+    private bool HasEnoughNodes(Stage stage, Memory[] at, OwnerKeyRing owners) =>
+        at.Where((_, i) => IsUsable(at, i, owners)).Count() >= Needed(stage)
+        && (rules.IsOfAccount ? ChangeRule.Hindrance(Set, View(at), Needed(stage)) is null : View(at).Unknown.IsEmpty);
+
+    private bool IsUsable(Memory[] at, int i, OwnerKeyRing owners) =>
+        IsPresent(i) && View(at).Outcomes[Ids[i]].Condition == NodeCondition.Answered && !IsLockedIn(at[i], i, owners);
 
     /// <summary>Mirrors ClientFlows.ThrowIfEnrolled and EnrolmentFlow.HasEnoughNodes.</summary>
     private bool IsEnrolled(Stage stage, Memory[] at)
     {
         using OwnerKeyRing none = OwnerKeyRing.None();
-        bool isDisplacing = HasEnoughNodes(at, none);
+        bool isDisplacing = HasEnoughNodes(stage, at, none);
         return PendingHold.Protected(View(at), isDisplacing, givesUpPending: stage.Operation == Operation.EnrolDisplacing) is not null;
     }
 
     /// <summary>Mirrors OwnerKeyRing.ActivateAsync. If a record had to be activated, the nodes are asked again.</summary>
     private (Stage Stage, Memory[] At) BringForward(Stage stage, Memory[] at)
     {
-        bool[] pending = [.. at.Select((m, i) => Live(m, i).Any(s => s.State == RecordState.Pending && Of(s) == stage.Given))];
+        bool[] pending = PendingAt(stage, at);
         return !pending.Contains(true)
             ? Plan(stage, at)
             : Round(stage with { Step = Step.BringingForward }, at, (_, i) => pending[i] ? [new Call(CallKind.Activate, stage.Given)] : []);
     }
+
+    /// <summary>For each node, whether it shows the replaced record as PENDING. A Deposit would displace it there.</summary>
+    private bool[] PendingAt(Stage stage, Memory[] at) =>
+        [.. at.Select((m, i) => Live(m, i).Any(s => s.State == RecordState.Pending && Of(s) == stage.Given))];
 
     internal static bool IsOfNewKey(Operation operation) =>
         operation is Operation.NewKey or Operation.NewKeyAndSecret or Operation.NewKeyBesideFormer;
@@ -85,35 +109,37 @@ internal sealed partial class ClientModel
     {
         AccountView view = View(at);
         OwnerKeyRing owners = Owners(stage);
-        CallResult[] results =
-        [
-            .. at.Select(
-                (m, i) =>
-                    IsLockedIn(m, i, owners) ? CallResult.Refused
-                    : m.View is null ? CallResult.Lost
-                    : CallResult.Answered
-            ),
-        ];
-        if (results.Count(w => w == CallResult.Answered) < Needed)
+        if (!HasEnoughNodes(stage, at, owners))
         {
             return Fail(stage, at);
         }
 
-        ImmutableArray<FormerOwnerKey> carried = owners.ToCarry(view, world.Set);
+        ImmutableArray<FormerOwnerKey> carried = owners.ToCarry(view, Set);
         ModelRecord mine = world.Record(
             stage.Device,
             view.Generation.Next,
             [.. carried.Select(c => world.RecordOf(c.Record))],
             stage.NewSecret,
             key: stage.Given is null || IsOfNewKey(stage.Operation) ? LetterOf(stage.Device) : stage.Given.Key,
-            recovered: stage.Operation is Operation.Change or Operation.Choose or Operation.Delete ? stage.Given : null
+            recovered: stage.Operation is Operation.Change or Operation.Renew or Operation.Choose or Operation.Delete ? stage.Given : null,
+            era
         );
         Memory[] planned =
         [
-            .. at.Select((m, i) => m with { Last = results[i], Prepared = false, Took = false, Active = false, Sequence = 0 }),
+            .. at.Select(
+                (m, i) =>
+                    m with
+                    {
+                        Last = IsUsable(at, i, owners) ? CallResult.Answered : CallResult.None,
+                        Prepared = false,
+                        Took = false,
+                        Active = false,
+                        Sequence = 0,
+                    }
+            ),
         ];
         Stage preparing = stage with { Step = Step.Preparing, Mine = mine, Opened = [], IsProving = false };
-        return rules.IsPartial
+        return rules.IsPartial && stage.Operation != Operation.Renew
             ? Round(preparing, planned, (m, _) => m.Last == CallResult.Answered ? [new Call(CallKind.Prepare)] : [])
             : (preparing, planned);
     }
@@ -121,7 +147,7 @@ internal sealed partial class ClientModel
     private (Stage Stage, Memory[] At) Deposit(Stage stage, Memory[] at)
     {
         Memory[] prepared = [.. at.Select(m => m with { Prepared = m.Last == CallResult.Answered })];
-        if (prepared.Count(m => m.Prepared) < Needed)
+        if (prepared.Count(m => m.Prepared) < Needed(stage))
         {
             return Fail(stage, at);
         }
@@ -138,7 +164,7 @@ internal sealed partial class ClientModel
     private (Stage Stage, Memory[] At) Displace(Stage stage, Memory[] at)
     {
         bool[] held = [.. at.Select((m, i) => m.Prepared && IsHeld(m, i) && !rules.DisplacesAtOnce)];
-        bool isEnough = at.Count(m => m.Took) + held.Count(h => h) >= Needed;
+        bool isEnough = at.Count(m => m.Took) + held.Count(h => h) >= Needed(stage);
         Memory[] next = [.. at.Select((m, i) => held[i] && !isEnough ? m with { Prepared = false } : m)];
         return Round(stage with { Step = Step.Displacing }, next, (m, i) => held[i] && isEnough ? Deposits(stage, m, i) : []);
     }
@@ -160,7 +186,7 @@ internal sealed partial class ClientModel
     private bool IsHeld(Memory m, int i) => Live(m, i).Any(s => s.State == RecordState.Pending);
 
     private (Stage Stage, Memory[] At) Deposited(Stage stage, Memory[] at) =>
-        at.Count(m => m.Took) >= Needed
+        at.Count(m => m.Took) >= Needed(stage)
             ? Round(stage with { Step = Step.Activating }, at, (m, _) =>
                 m.Took || MayHaveStored(m) ? [new Call(CallKind.Activate, stage.Mine)] : []
             )
