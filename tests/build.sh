@@ -65,7 +65,7 @@ build_parts() {
   for part in "$@"; do
     case $part in
       Packages | *.*) ;;
-      Web) build_web; quiet_build "$root/deploy/vault.slnf" ;;
+      Web) build_web; quiet_build "$root/deploy/vault.slnf"; quiet_build "$tests/Custodian.Device" ;;
       Pkcs11) quiet_build "$tests/Custodian.$part.Tests"; quiet_build "$root/custodian/Custodian.Node" ;;
       *) quiet_build "$tests/Custodian.$part.Tests" ;;
     esac

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # tests/release.sh COMMIT: builds the programs of a released commit, unless it has done so before. Prints their folder in artifacts/. That
-# has node/ and custody/, and also vault/ and app/ if the release has them.
+# has node/ and custody/. If the release has them, it also has vault/, app/, and node_modules/ with the SDK for browsers.
 set -euo pipefail
 root=$(dirname "$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)")
 # shellcheck source=../deploy/prerequisites.sh
@@ -31,6 +31,11 @@ if [ -d "$source/client-sdk/web/app" ]; then
   install_npm_packages "$source/client-sdk/web"
   (cd "$source/client-sdk/web" && npm run --silent build --workspace sdk --workspace app) >&2
   mv "$source/client-sdk/web/app/dist" "$folder.new/app"
+  (
+    cd "$source/client-sdk/web"
+    npm ls --workspace sdk --omit dev --all --parseable | grep -o 'node_modules/.*' |
+      xargs cp --recursive --dereference --parents --target-directory "$folder.new"
+  )
 fi
 mv "$folder.new" "$folder"
 echo "$folder"

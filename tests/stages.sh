@@ -47,6 +47,8 @@ earlier[web]+=" --except Release_Filled --except Sheets_ThreeOfAnna"
 tests web-theft "the steps after a theft, broken off at each one" Walk_
 tests web-moves "moves to another holder of the key, broken off at each step" Move_ MoveTo
 tests web-large "large and many files, and the site's reproducible build" File_Of250 Transfer_TenTimes Drop_AFolderOfTwoHundred MakeSite_InAnother
+script years "twenty years in which every custodian is replaced twice, also for the clients of the fourth release" years
+earlier[web]+=" --except TwentyYears_"
 tests web-rest "passkeys, the demo, and the other stories in Chromium"
 
 tests packages "the packages for .NET, and the sample bank built on them"
@@ -69,6 +71,12 @@ web_release() {
   local old
   old=$("$here/release.sh" 469ac0ce)
   TESTS_RELEASED_CUSTODY="$old/custody/custody" run_whole web --filter Release_Filled --filter Walk_That --filter Sheets_ThreeOfAnna
+}
+
+years() {
+  local old
+  old=$("$here/release.sh" 94357aa0)
+  TESTS_RELEASE="$old" run_whole web --filter TwentyYears_
 }
 
 released_sheets() {

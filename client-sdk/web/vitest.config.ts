@@ -15,6 +15,7 @@ const SLOWER_SERVED = [
   "sdk/test/custody/{changes,lying-nodes,service}.served.test.ts",
   "sdk/test/vault/{hostile-sharing,hostile-vault,introductions,keys,large-change,put-batch,receipts}.served.test.ts",
   "demo/test/notices.served.test.ts",
+  "demo/test/years/four-years.served.test.ts",
 ];
 
 /** The files of this run. The others are left out, because a skipped test fails a run. */

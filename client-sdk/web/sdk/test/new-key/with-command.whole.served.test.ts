@@ -1,12 +1,10 @@
 /** The walk after a theft is broken off in one client, and goes on in the other. The stage web-release runs this with the released `custody`, too. */
-import { once } from "node:events";
 import { readFile, writeFile } from "node:fs/promises";
-import { createSecureServer, connect } from "node:http2";
-import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { NEW_SECRET, Owner } from "../harness/owner.js";
 import { type Person, SECRET } from "../harness/person.js";
+import { startProxy } from "../harness/proxy.js";
 import { custody, realm } from "../harness/user.js";
 import { breakAt, brokenOff, CHANGING, finish } from "../harness/walker.js";
 
@@ -33,26 +31,11 @@ async function runStolen(person: Person, detour: Detour = async (address) => add
 function dyingAt(point: string): Detour {
   const isReached = breakAt(point);
   return async (address) => {
-    const [cert, key] = await Promise.all(["tls.pem", "tls.key"].map((name) => readFile(join(realm.folder, name))));
-    const server = connect(address);
-    const proxy = createSecureServer({ cert, key }).on("stream", (near, headers) => {
-      near.on("error", () => undefined);
-      if (isReached(headers[":path"]!.split("/").at(-1)!, address)) {
-        return near.respond({ ":status": 200, "content-type": "application/grpc", "grpc-status": "13" }, { endStream: true });
-      }
-      const far = server.request(headers).on("error", () => near.destroy());
-      let trailers = {};
-      far.on("trailers", (sent) => (trailers = sent));
-      far.on("response", (answer) => {
-        const isAll = "grpc-status" in answer;
-        near.respond(answer, { endStream: isAll, waitForTrailers: !isAll });
-        far.pipe(near.on("wantTrailers", () => near.sendTrailers(trailers)));
-      });
-      near.pipe(far);
-    });
-    await once(proxy.listen(0, "127.0.0.1"), "listening");
-    onTestFinished(() => void (server.destroy(), proxy.close()));
-    return `https://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
+    const read = (name: string) => readFile(join(realm.folder, name), "utf8");
+    const tls = { key: await read("tls.key"), cert: await read("tls.pem") };
+    const proxy = await startProxy(address, tls, (method) => isReached(method, address));
+    onTestFinished(proxy.close);
+    return proxy.address;
   };
 }
 
