@@ -154,7 +154,10 @@ export class Deployment {
     const node = await this.#newMachine(name, PROGRAMS.node, address);
     await mkdir(join(node.folder, "tokens"));
     await writeFile(join(node.folder, "pin"), crypto.randomUUID(), { mode: 0o600 });
-    await this.#write(`${name}.json`, await node.command("init", "--make-token", "--set", SET, ...flagsOfCard(node, `operator of ${name}`)));
+    await this.#write(
+      `${name}.json`,
+      await node.command("init", "--make-token", "--set", SET, ...flagsOfCard(node, `operator of ${name}`)),
+    );
   }
 
   async #handOver(leaver: Server): Promise<void> {

@@ -63,7 +63,10 @@ export class Browser {
   open(published: string, { fetch } = new Closing()): CustodianAccount {
     const options = { ...PATIENT, token: loginOf(this.subject), fetch };
     const custodians = new CustodianClient(setIn(published), { ...options, stretching: CHEAP, attemptStore: this.#attemptStore });
-    return new CustodianAccount({ custodians, vault: { ...options, vault: vaultIn(published), store: this.#store } }, { notes: this.#notes });
+    return new CustodianAccount(
+      { custodians, vault: { ...options, vault: vaultIn(published), store: this.#store } },
+      { notes: this.#notes },
+    );
   }
 }
 
