@@ -88,29 +88,30 @@ public sealed partial class UnlockedAccount
             // A thief of the login can lock the record. Then nobody can open or delete it.
             if (await Device.DescribeServiceAsync(cancellation).ConfigureAwait(false) is { Record: not null, IsExhausted: false })
             {
-                await CompletelyAsync(Device.Service.DeleteAsync(null, cancellation)).AtServiceAsync().ConfigureAwait(false);
+                await CompletelyAsync(Device.Service.Client, Device.Service.DeleteAsync(null, cancellation))
+                    .AtServiceAsync()
+                    .ConfigureAwait(false);
             }
 
             return;
         }
 
         _isBeingDeleted = true;
-        try
-        {
-            await CompletelyAsync(Custodians.DeleteAsync(Recovered.OwnerKey, Device.Progress, cancellation)).ConfigureAwait(false);
-        }
-        catch (RecordNotFoundException none) when (HasEveryAnswer(none.Nodes))
-        {
-            // An earlier call has deleted it, and the answers were lost.
-        }
+        await CompletelyAsync(Custodians, Custodians.DeleteRecoveredAsync(Recovered, Device.Progress, cancellation)).ConfigureAwait(false);
     }
 
     private bool HasEveryAnswer(IReadOnlyDictionary<NodeId, NodeOutcome> nodes) =>
-        Custodians.Custodians.Participants.All(node => nodes[node.Id].Condition == NodeCondition.Answered);
+        Custodians.Custodians.Participants.All(node => nodes[node.Id].HasAnswered);
 
-    private static async Task<DeleteResult> CompletelyAsync(Task<DeleteResult> deletion)
+    private static async Task<DeleteResult> CompletelyAsync(CustodianClient client, Task<DeleteResult> deletion)
     {
         DeleteResult done = await deletion.ConfigureAwait(false);
-        return done.IsComplete ? done : throw new TooFewNodesException(done.Nodes.Count, done.Empty.Length, done.Nodes);
+
+        // No owner key reaches what these nodes keep, so no repeat would remove it. If they are few, it opens nothing.
+        NodeId[] outOfReach = [.. done.Remaining.Where(node => done.Nodes[node].Condition == NodeCondition.NotAsked)];
+        DeleteResult rest = done with { Remaining = done.Remaining.RemoveRange(outOfReach) };
+        return outOfReach.Length < client.Custodians.MinThreshold && rest.IsCompleteAt(client.Custodians)
+            ? done
+            : throw new TooFewNodesException(done.Nodes.Count, done.Empty.Length, done.Nodes);
     }
 }

@@ -7,6 +7,8 @@ internal sealed record HeldRecord(Header Header, ImmutableArray<ReportedRecord> 
 {
     internal bool IsActiveSomewhere => Reports.Any(s => s.State == Wire.RecordState.Active);
 
+    internal bool IsOnlyPending => Reports.All(s => s.State == Wire.RecordState.Pending);
+
     /// <summary>
     /// The attempts left: the t-th highest count, so that fewer than t liars can neither announce a lockout nor hide one.
     /// </summary>
@@ -18,13 +20,16 @@ internal sealed record HeldRecord(Header Header, ImmutableArray<ReportedRecord> 
     /// <summary>Whether those are enough to try a secret at it.</summary>
     internal bool CanBeTried => Free >= Header.Threshold;
 
+    /// <summary>Whether it has attempts left, and too few nodes can evaluate one. That is no delay.</summary>
+    internal bool IsUnavailable => AttemptsLeft > 0 && Reports.Count(s => s.IsAble) < Header.Threshold;
+
     /// <summary>How long until t participants have an attempt free; null when too few of those seen have one left at all.</summary>
     internal TimeSpan? Wait
     {
         get
         {
-            TimeSpan[] waits = [.. Reports.Where(s => s.AttemptsRemaining > 0).Select(s => s.Wait).Order()];
-            return waits.Length >= Header.Threshold ? waits[Header.Threshold - 1] : null;
+            TimeSpan[] waits = [.. Reports.Where(s => s.IsAble).Select(s => s.Wait).Order()];
+            return AttemptsLeft > 0 ? waits.ElementAtOrDefault(Header.Threshold - 1) : null;
         }
     }
 

@@ -1,0 +1,71 @@
+using Custodian.Client.Accounts;
+
+namespace Custodian.Client.Retirement;
+
+internal enum RenewalTime
+{
+    Never,
+
+    /// <summary>It is due, and cannot be made now.</summary>
+    Later,
+
+    /// <summary>It has a price, so the user must ask for it.</summary>
+    OnRequest,
+    Now,
+}
+
+/// <summary>When a record is renewed, and the nodes that are the reason.</summary>
+internal sealed record Renewal(RenewalTime When, ImmutableArray<NodeId> Nodes);
+
+/// <summary>When a record needs a renewal, and whether a client makes it unasked (protocol.md section 14, "Renew"). Pure.</summary>
+internal static class RenewalRule
+{
+    /// <summary>A liar must not cause a renewal, and its mails, at each unlock.</summary>
+    private static readonly TimeSpan s_ageForOneWord = TimeSpan.FromDays(30);
+
+    internal static Renewal Decide(CustodianSet set, Situation now, DateTimeOffset time)
+    {
+        (AccountView view, Header present) = (now.View, now.Present);
+        NodeId[] participants = [.. present.Participants.Select(p => p.Node)];
+        NodeId[] presentNodes = [.. set.Participants.Select(n => n.Id)];
+        NodeId[] left = [.. participants.Except(presentNodes)];
+        NodeId[] weaker = present.Threshold < set.Threshold ? participants : [];
+        NodeId[] changes = [.. left, .. presentNodes.Except(participants), .. weaker];
+        ILookup<bool, HeldRecord> bySameKey = now.Others.ToLookup(r => now.IsKnownAs(TryResult.SameKey, r.Header));
+        (IEnumerable<HeldRecord> twins, IEnumerable<HeldRecord> others) = (bySameKey[true], bySameKey[false]);
+        HashSet<NodeId> words =
+        [
+            .. view.Lacking(set, present),
+            .. view.ExhaustedAt(present),
+            .. twins.SelectMany(r => r.Reports).Select(s => s.Node),
+        ];
+        ImmutableArray<NodeId> nodes = [.. changes.Union(words).Order()];
+
+        // The device that made the record may have had a wrong clock.
+        bool isOld = Math.Abs((double)time.ToUnixTimeMilliseconds() - present.CreatedUnixMs) > s_ageForOneWord.TotalMilliseconds;
+        if (changes.Length == 0 && words.Count < (isOld ? 1 : 2))
+        {
+            return new(RenewalTime.Never, []);
+        }
+
+        // Without every present node, the new record could have fewer shares than the present one.
+        int quorum = Majority.ToRetire(presentNodes.Length, set.Threshold);
+        if (!presentNodes.All(node => view.Outcomes[node].HasAnswered) || ChangeRule.Hindrance(set, view, quorum) is not null)
+        {
+            return new(RenewalTime.Later, nodes);
+        }
+
+        if (others.Any(view.CouldBeHeld))
+        {
+            return new(RenewalTime.Later, nodes);
+        }
+
+        // The remains of an interrupted renewal are PENDING. They must not stop the next one.
+        bool mayComeBack = others.Any(r => view.CouldBeHeldWithGone(r) && !r.IsOnlyPending);
+        bool leavesNodeOut = ChangeRule.Hindrance(set, view, presentNodes.Length) is not null;
+
+        // If no node has left, the set file is probably older than the record.
+        bool lowersThreshold = set.Threshold < present.Threshold && left.Length == 0;
+        return new(mayComeBack || leavesNodeOut || lowersThreshold ? RenewalTime.OnRequest : RenewalTime.Now, nodes);
+    }
+}
