@@ -2,6 +2,7 @@ using Custodian.Client.Accounts;
 using Custodian.Client.Operations;
 using Custodian.Client.Recovery;
 using Custodian.Client.Retirement;
+using WireState = Custodian.Protocol.Wire.RecordState;
 
 namespace Custodian.Client.Enrolment;
 
@@ -38,7 +39,8 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
     private async Task<(Situation Now, KeyProof Proof)> PermitAsync(SecretBytes utf8, CancellationToken cancellation)
     {
         using AccountQuery query = AccountQuery.Start(operation);
-        Situation now = Read(await query.JudgeAsync(cancellation).ConfigureAwait(false), recovered.Tries);
+        AccountView shown = await query.JudgeAsync(cancellation).ConfigureAwait(false);
+        Situation now = Read(await InEffectAsync(shown, cancellation).ConfigureAwait(false), recovered.Tries);
         CustodianClientOptions options = operation.Core.Options;
         if (options.IsUnasked && RenewalRule.Decide(operation.Set, now, options.TimeProvider.GetUtcNow()).When != RenewalTime.Now)
         {
@@ -62,6 +64,28 @@ internal sealed class ChangeFlow(Operation operation, RecoverResult recovered, O
             : now.View;
         now = Read(view, [.. recovered.Tries, .. proof.Tries]);
         return RetirementRule.Decide(now) is { IsRefused: true } still ? throw Explain(now, still.Kept) : (now, proof);
+    }
+
+    /// <summary>
+    /// Activates the recovered record where its Confirm was lost. A Deposit would displace it there. If the change then failed, too few
+    /// nodes could be left with the record.
+    /// </summary>
+    private async Task<AccountView> InEffectAsync(AccountView view, CancellationToken cancellation)
+    {
+        if (!await owners.ActivateAsync(operation, view, cancellation).ConfigureAwait(false))
+        {
+            return view;
+        }
+
+        AccountView now = await AccountQuery.AskAllAsync(operation, cancellation).ConfigureAwait(false);
+        return now.Nodes.Any(node => node.InState(WireState.Pending)?.Header.IsSameAs(recovered.Header) == true)
+            ? throw new EnrollmentRefusedException(
+                operation.Core.Options.NodesNeeded(operation.Set),
+                stored: 0,
+                retryAfter: null,
+                now.Outcomes
+            )
+            : now;
     }
 
     private EnrolmentFlow Enrolment(Situation now) => new(operation, now.View, owners, recovered.Header, now);

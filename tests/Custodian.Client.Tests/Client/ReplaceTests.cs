@@ -224,6 +224,32 @@ public sealed class ReplaceTests
         Assert.Equal(["second"], await set.WorkingSecretsAsync("forgotten", "second"));
     }
 
+    [Fact]
+    public async Task Renew_OfARecordWhoseConfirmsWereLostAndThatFails_LeavesThatRecord()
+    {
+        await using ScriptedSet set = await ScriptedSet.EnrolledAsync("old", nodes: 3, threshold: 2);
+        set.ExpectedWarnings.Add("Attempts at record");
+        foreach (ScriptedNode node in set.Nodes)
+        {
+            node.Script.Refuse(RefusedCall.Because(RefusalReason.WrongState), "Activate");
+        }
+
+        using EnrollResult changed = await set.NewClient().ChangeSecretAsync("old", "new");
+        set.Heal();
+        set[1].Script.Refuse(RefusedCall.Because(RefusalReason.WrongState), "Confirm");
+        set[2].Script.Refuse(RefusedCall.Because(RefusalReason.WrongState), "Confirm");
+        CustodianClient client = set.NewClient();
+        using RecoverResult recovered = await client.RecoverAsync("new");
+        await recovered.Settlement;
+        set.Heal();
+        set[2].Script.Refuse(RefusedCall.Because(RefusalReason.WrongState), "Deposit");
+
+        await Assert.ThrowsAsync<EnrollmentRefusedException>(() => client.RenewAsync(recovered, "new"));
+
+        Assert.All([0, 1, 2], at => Assert.NotNull(set.At(at).In(Wire.RecordState.Superseded)));
+        await set.AssertRecoversAsync("new");
+    }
+
     /// <summary>The node has another record, with the same owner key.</summary>
     private static void ExchangeHeader(AccountAtNode account, uint maxAttempts, uint memoryKib)
     {

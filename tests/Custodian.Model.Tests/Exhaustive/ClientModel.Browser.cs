@@ -198,11 +198,8 @@ internal sealed partial class ClientModel
     {
         Header? kept = stage.Operation == Operation.NewKeyBesideFormer ? stage.Given!.Header : null;
         ImmutableArray<NodeId> active = NodesWhere(at, m => m.Active);
-        Verdict verdict = new(
-            [],
-            false,
-            [.. BrowserRules.AfterChange(Seen(at), kept, active, h => IsInRing(stage, h), NeededInBrowser(stage))]
-        );
+        int needed = stage.Operation == Operation.Renew ? BrowserRules.QuorumOf(Set) : NeededInBrowser(stage);
+        Verdict verdict = new([], false, [.. BrowserRules.AfterChange(Seen(at), kept, active, h => IsInRing(stage, h), needed)]);
         Stage after = stage with
         {
             Step = Step.ReplacedRecordCleanup,

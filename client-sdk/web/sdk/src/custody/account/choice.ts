@@ -1,4 +1,5 @@
 /** Which record counts, and in which order a secret is tried (protocol.md, section 14). */
+import { RecordState } from "../../generated/custodian/v1/messages_pb.js";
 import { isSigned } from "../protocol/signatures.js";
 import type { RecordAttempts } from "../results.js";
 import type { AccountView, ShownRecord } from "./account-view.js";
@@ -37,9 +38,13 @@ export function hasAttemptsToSpare({ attemptsLeft }: Pick<RecordAttempts, "attem
   return attemptsLeft > 1 && 2 * attemptsLeft > maxAttempts;
 }
 
-/** When two devices change one record at once, the newer result can be in effect without a signature of the other's owner. */
+/**
+ * A newer record can be in effect without a signature of the older one's owner: two devices have changed one record at once, or a record
+ * in between is no longer held.
+ */
 function hasOvertaken(newer: ShownRecord, older: ShownRecord): boolean {
-  return newer.header.generation > older.header.generation && newer.isActiveSomewhere && !older.isActiveSomewhere;
+  const isReplaced = older.reports.some(({ state }) => state === RecordState.SUPERSEDED);
+  return newer.header.generation > older.header.generation && (isReplaced || (newer.isActiveSomewhere && !older.isActiveSomewhere));
 }
 
 function olderThan(record: ShownRecord, records: readonly ShownRecord[]): ShownRecord[] {
