@@ -231,7 +231,7 @@ public sealed class ReplaceTests
         set.ExpectedWarnings.Add("Attempts at record");
         foreach (ScriptedNode node in set.Nodes)
         {
-            node.Script.Refuse(RefusedCall.Because(RefusalReason.WrongState), "Activate");
+            node.Script.Refuse(RefusedCall.Because(RefusalReason.HsmUnavailable), "Activate");
         }
 
         using EnrollResult changed = await set.NewClient().ChangeSecretAsync("old", "new");

@@ -14,7 +14,8 @@ internal static class SheetFailures
                 ExitCode.NoRecord,
                 "no_sheet",
                 "these custodians know no sheet with this code",
-                "check that the address is the one on the sheet; the sheet may also be unfinished or deleted long ago, or its custodians have closed"
+                "check that the address is the one on the sheet; the sheet may also be unfinished or deleted long ago, "
+                    + "or its custodians have closed"
             ),
             SheetDeletedException => (ExitCode.NoRecord, "sheet_deleted", "this sheet was deleted", $"{AskOwner} for a new one"),
             SheetWornOutException => (

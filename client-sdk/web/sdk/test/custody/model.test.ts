@@ -89,3 +89,9 @@ test("RecordsToTry_TwoChangesRacedAndTheNewerIsInEffect_TakesItFirst", () => {
 
   expect(names(recordsToTry(view))).toBe("QP");
 });
+
+test("RecordsToTry_TheRecordInBetweenIsRetired_TakesTheNewestFirst", () => {
+  const view = viewOf(["O:SUPERSEDED Q:ACTIVE<P", "Q:ACTIVE<P", "O:ACTIVE"]);
+
+  expect(names(recordsToTry(view))).toBe("QO");
+});
