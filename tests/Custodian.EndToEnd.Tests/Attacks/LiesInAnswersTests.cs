@@ -44,6 +44,9 @@ public sealed class LiesInAnswersTests(AttackedNodes nodes, ITestOutputHelper ou
         "Describe.records.restored BitFlipped",
         "Describe.records.restored OneTooMany",
         "Describe.records.restored Highest",
+        "Describe.records.unavailable BitFlipped",
+        "Describe.records.unavailable OneTooMany",
+        "Describe.records.unavailable Highest",
         "Describe.records.destroyed_after_unix_ms BitFlipped",
         "Describe.records.destroyed_after_unix_ms OneTooMany",
         "Describe.records.destroyed_after_unix_ms Highest",
@@ -146,7 +149,7 @@ public sealed class LiesInAnswersTests(AttackedNodes nodes, ITestOutputHelper ou
     {
         string[] fields = [.. Enum.GetValues<CustodyMethod>().SelectMany(Lie.In).Select(l => $"{l.Method}.{l.Path}").Distinct()];
 
-        Assert.Equal(35, fields.Length);
+        Assert.Equal(36, fields.Length);
         Assert.All(Believable, b => Assert.Contains(Enum.GetValues<CustodyMethod>().SelectMany(Lie.In), l => l.ToString() == b));
     }
 
