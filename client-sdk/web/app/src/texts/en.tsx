@@ -12,6 +12,8 @@ import { type LevelTexts, type Pair, type Sentence, typed } from "./shapes.js";
 import type * as arrivals from "./arrivals/inside-en.js";
 import type * as folders from "./folders/inside-en.js";
 import type * as importAll from "./import/inside-en.js";
+import type * as exportAll from "./export/inside-en.js";
+import type * as items from "./items/inside-en.js";
 import type * as preview from "./preview/inside-en.js";
 import type * as safety from "./safety/inside-en.js";
 import type * as sheetHolder from "./sheet-holder/inside-en.js";
@@ -25,6 +27,8 @@ export type Texts = Outside &
   typeof arrivals &
   typeof folders &
   typeof importAll &
+  typeof exportAll &
+  typeof items &
   typeof preview &
   typeof safety &
   typeof sheetHolder &
@@ -629,100 +633,6 @@ export const inside = {
 
   // My items
   things: { title: "My items", unnamed: "Without a name", saved: "Saved on" },
-  thingsOverview: {
-    addFiles: "Add files",
-    addFact: "Add a fact",
-    empty: "Your vault is ready",
-    emptyAdvice:
-      "Add a file, such as a photo of your passport, or a fact, such as your address. This device encrypts it before it is sent.",
-    search: "Search",
-    count: (count: string) => (count === "1" ? "1 item" : `${count} items`),
-    found: (count: string) => `${count} found`,
-    nothing: "Nothing found",
-    nothingAdvice: "The search looks at names, and not into files. Try fewer letters.",
-    showAll: "Show everything",
-    room: (used: string, limit: string) => `${used} of ${limit} used`,
-    old: (size: string) => `Old versions take ${size}`,
-  },
-  addingFiles: {
-    takePhoto: "Take a photo",
-    photo: "Photo",
-    drop: "Drop to store in your vault",
-    ok: "OK",
-    refused: "Nothing was added",
-    none: "That folder has no files.",
-    tooMany: (most: number) => `Add at most ${most} files at once, or pack them into one archive.`,
-    unreadable: "The browser cannot read all of that folder. Add its files one by one.",
-    onlyInCloud: (count: number) => (count === 1 ? "One file was not added" : `${count} files were not added`),
-    download: "First download them from iCloud in the Finder. Then add them.",
-    which: "Which files",
-  },
-  transfers: {
-    title: "Transfers",
-    count: (stored: number, total: number) => `${stored} of ${total} stored`,
-    stored: (count: number) => (count === 1 ? "The file is stored" : `${count} files are stored`),
-    more: (count: number) => `and ${count} more`,
-    stopped: "Stopped",
-    hide: "Hide the transfers",
-    show: "Show the transfers",
-    cancel: (name: string) => `Cancel ${name}`,
-    cancelAll: "Cancel all",
-    queued: "Waiting",
-    encrypting: "Encrypting",
-    uploading: "Uploading",
-    downloading: "Downloading",
-    decrypting: "Decrypting",
-    superseded: "Another version was stored meanwhile. Should this one become the newest?",
-    removed: "This upload broke off, and you have deleted the item since. Should it be stored again?",
-    storeAnyway: "Store it",
-    discard: "Discard it",
-  },
-  editDialogs: {
-    add: "Add a fact",
-    edit: "Edit",
-    rename: "Rename",
-    usual: "Usual facts",
-    what: "What is it?",
-    whatHint: "Choose one above, or type any other, such as “Tax number”.",
-    name: "Name",
-    value: "Details",
-    date: "Date",
-    save: "Save",
-    saved: "Saved",
-    cancel: "Cancel",
-    keepsOld: "This makes a new version. The former one stays until you delete it.",
-  },
-  thing: {
-    gone: "This is not in your vault",
-    goneAdvice: "It may have been deleted on another device.",
-    share: "Share",
-    download: "Download",
-    edit: "Edit",
-    rename: "Rename",
-    newVersion: "New version",
-    delete: "Delete",
-    shared: "You share this.",
-    sharedOld: "You share an earlier version of this. A new version is not shared by itself.",
-    seeShares: "See with whom",
-    deleteIt: "Delete this for good?",
-    withVersions: (count: number) => (count > 1 ? `All ${count} versions are deleted. ` : "") + "Nobody can bring it back.",
-    endsShares: "Those with whom you share it can no longer read it.",
-    deleted: "Deleted",
-  },
-  versions: {
-    title: "Earlier versions",
-    version: (number: number) => `Version ${number}`,
-    shared: "Shared",
-    show: (number: number) => `Show version ${number}`,
-    download: (number: number) => `Download version ${number}`,
-    deleteOne: (number: number) => `Delete version ${number}`,
-    deleteAll: "Delete all earlier versions",
-    forGood: "The newest version stays. Nobody can bring a deleted one back.",
-    endsShares: "Those with whom you share a deleted version can no longer read it.",
-    delete: "Delete",
-    deleted: "Deleted",
-    close: "Close",
-  },
 
   // Sharing
   shareDialog: {
@@ -1123,20 +1033,6 @@ export const inside = {
     warning: "Whoever has this file needs no secret",
     keep: "Put it on a USB stick in a safe place. Then delete it from this device. Never send it to anybody, not even to support.",
     download: "Download my key",
-  },
-  exportAll: {
-    has: "It has your items in their folders, their earlier versions, the trash, your receipts and your history. It has neither your key nor the files that others share with you.",
-    warning: "The file is not encrypted",
-    keep: "Anybody who gets it can read everything in it. Keep it in a safe place.",
-    export: "Save the zip file",
-    running: "Decrypting and packing…",
-    cancel: "Cancel",
-    done: "Your export is ready",
-    incomplete: (count: number) => (count === 1 ? "One file is missing in your export" : `${count} files are missing in your export`),
-    rest: "Everything else is in the zip file. Its file list.json lists what is missing.",
-    version: "version",
-    file: "vault",
-    parts: { folders: "Your folders", received: "The list of what others share with you", history: "Your history" },
   },
   deleteAll: {
     warning: "This cannot be undone",
