@@ -1,8 +1,9 @@
 import { deleteSheet, removePasses } from "../sheets/deletion.js";
 import { beginSheet, type SheetDraft } from "../sheets/draft.js";
+import { readSheetHistory } from "../sheets/history.js";
 import { listSheets } from "../sheets/listing.js";
 import type { NewSheetOptions, OwnerOptions } from "../sheets/options.js";
-import type { SheetChange, SheetList, SheetName } from "../sheets/results.js";
+import type { SheetChange, SheetHistory, SheetName, TidiedSheets } from "../sheets/results.js";
 import { resumeSheet, stopSheet } from "../sheets/stopping.js";
 import { tidySheets } from "../sheets/tidying.js";
 import type { HeldKey } from "./held-key.js";
@@ -18,11 +19,16 @@ export class AccountSheets {
     this.#held = held;
   }
 
-  /** It also repairs the passes, and deletes what is left of sheets that were never finished. */
-  async list(): Promise<SheetList> {
+  /** It also repairs the passes, and deletes what is left of sheets that were never finished. Show the user its `withoutPass`. */
+  async list(): Promise<TidiedSheets> {
     const listing = Promise.resolve(this.#tidying).then(() => this.#tidy());
     this.#tidying = listing.catch(() => undefined);
     return listing;
+  }
+
+  /** What has happened to the sheets, also to deleted ones. */
+  async history(): Promise<SheetHistory> {
+    return readSheetHistory(this.#owner.custodians);
   }
 
   /**
@@ -64,9 +70,10 @@ export class AccountSheets {
     return { custodians: context.custodians(0), key, vault };
   }
 
-  async #tidy(): Promise<SheetList> {
-    if (this.#held.vaultError) {
-      return listSheets(this.#owner.custodians, this.#owner);
+  async #tidy(): Promise<TidiedSheets> {
+    const { vaultError } = this.#held;
+    if (vaultError) {
+      return { ...(await listSheets(this.#owner.custodians, this.#owner)), vaultError, withoutPass: [] };
     }
     return tidySheets({ isWalking: await this.#held.isTheftUnfinished(), ...this.#owner });
   }

@@ -13,6 +13,7 @@ import { checkChange, willTell } from "../notices/rule.js";
 import { SheetCode } from "./code.js";
 import { deleteAt, removePasses } from "./deletion.js";
 import { SheetError } from "./errors.js";
+import { sheetLabelOf } from "./label.js";
 import { askForSheets, type Listing } from "./listing.js";
 import { NewSheet, requireAllNodes } from "./new-sheet.js";
 import type { NewSheetOptions } from "./options.js";
@@ -40,6 +41,7 @@ const SHORTEST_KEY = 32;
 export async function beginSheet(options: NewSheetOptions): Promise<SheetDraft> {
   const { custodians, vault, signal } = options;
   const waitMs = checkedWait(options);
+  const label = checkedLabel(options);
   const change = checkChange(options.addresses ?? {});
   const key = await keyOf(options);
   try {
@@ -52,7 +54,7 @@ export async function beginSheet(options: NewSheetOptions): Promise<SheetDraft> 
     const code = SheetCode.draw(numberFor(listing, waitMs));
     const keeping = notices.servers.filter(({ role, name }) => role === "custodian" && listing.set.standingOf(name) === "present");
     const notTelling = keeping.filter((server) => !willTell(server, change)).map(({ name }) => name);
-    return new SheetDraft({ ...options, key }, { code, waitMs, notices, notTelling });
+    return new SheetDraft({ ...options, key }, { code, waitMs, label, notices, notTelling });
   } catch (thrown) {
     zero(key);
     throw thrown;
@@ -66,6 +68,8 @@ export class SheetDraft {
   readonly number: number;
   readonly kind: SheetKind;
   readonly waitMs: number;
+  /** As the sheet will keep it. Undefined if it has none. */
+  readonly label: string | undefined;
   /** The date for the page. */
   readonly created = new Date();
   /** The addresses at each server, before this sheet changes them. */
@@ -81,12 +85,13 @@ export class SheetDraft {
    * Takes the key over.
    * @internal
    */
-  constructor(options: NewSheetOptions, found: Pick<SheetDraft, "code" | "waitMs" | "notices" | "notTelling">) {
+  constructor(options: NewSheetOptions, found: Pick<SheetDraft, "code" | "waitMs" | "label" | "notices" | "notTelling">) {
     this.#options = options;
     this.code = found.code;
     this.number = found.code.number;
     this.kind = options.kind;
     this.waitMs = found.waitMs;
+    this.label = found.label;
     this.notices = found.notices;
     this.notTelling = found.notTelling;
   }
@@ -113,7 +118,7 @@ export class SheetDraft {
       await vault?.passes.requireRoot(key);
       const listing = await askForSheets(custodians, options);
       requireAllNodes(listing);
-      this.#sheet ??= await NewSheet.make(listing, this.code, key, this.kind, this.waitMs / 1000);
+      this.#sheet ??= await NewSheet.make(listing, this.code, key, this);
       const stored = await this.#sheet.store(listing);
       // After a crash here, the next tidying adds the pass.
       await this.#addPass(this.#sheet, options);
@@ -190,6 +195,14 @@ function checkedWait({ custodians, kind, waitMs = DEFAULT_WAIT_MS[kind] }: NewSh
     throw new RangeError("the set_id should have at most 55 characters");
   }
   return waitMs;
+}
+
+function checkedLabel({ label: typed = "" }: NewSheetOptions): string | undefined {
+  const label = sheetLabelOf(typed);
+  if (label === undefined) {
+    throw new RangeError("label should have at most 48 bytes in UTF-8, and no control character");
+  }
+  return label || undefined;
 }
 
 function numberFor(listing: Listing, waitMs: number): number {

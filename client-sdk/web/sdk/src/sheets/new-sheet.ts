@@ -3,7 +3,7 @@ import { create } from "@bufbuild/protobuf";
 import { AccountView } from "../custody/account/account-view.js";
 import { shortage } from "../custody/account/description.js";
 import { TokenRejectedError } from "../custody/errors.js";
-import { NewRecord, payloadFor } from "../custody/flows/new-record.js";
+import { NewRecord, payloadFor, type SheetPlan } from "../custody/flows/new-record.js";
 import type { Operation } from "../custody/flows/operation.js";
 import { prepare } from "../custody/flows/preparation.js";
 import { CHEAPEST, isSameRecord, MOST_ATTEMPTS, nodesOf } from "../custody/protocol/header.js";
@@ -14,11 +14,18 @@ import { isTokenTrouble } from "../transport/outcome.js";
 import type { SheetCode } from "./code.js";
 import { SheetError } from "./errors.js";
 import { CodeKeys } from "./keys.js";
+import { saltWithLabel } from "./label.js";
 import type { Listing } from "./listing.js";
 import type { SheetHeader, SheetReport } from "./node-sheets.js";
 import { recoveryKeyOf } from "./recovery-key.js";
 import type { SheetKind } from "./results.js";
 import { type ShownSheet, silentIn } from "./shown-sheets.js";
+
+interface Terms {
+  readonly kind: SheetKind;
+  readonly waitMs: number;
+  readonly label: string | undefined;
+}
 
 /** Throws unless every node that takes new records has answered, and knows sheets. A retired node gets no new sheet. */
 export function requireAllNodes(listing: Listing): void {
@@ -45,7 +52,7 @@ export class NewSheet {
     private readonly keys: CodeKeys,
   ) {}
 
-  static async make(listing: Listing, code: SheetCode, key: Uint8Array, kind: SheetKind, waitS: number): Promise<NewSheet> {
+  static async make(listing: Listing, code: SheetCode, key: Uint8Array, { kind, waitMs, label }: Terms): Promise<NewSheet> {
     const operation = operationFor(listing, code.number);
     const { issuer, subject } = operation.user;
     const payload = { ...payloadFor(key, {}), issuer, subject };
@@ -55,10 +62,14 @@ export class NewSheet {
     const terms = create(SheetTermsSchema, {
       claimPublicKey: keys.claim.publicKey,
       passPublicKey: pass.publicKey,
-      waitS,
+      waitS: waitMs / 1000,
       kind: kind === "drawer" ? WireKind.DRAWER : WireKind.TRUSTED,
     });
-    const sheet = { terms, recoveryKeyFor: (recordId: Uint8Array): Uint8Array => recoveryKeyOf(key, recordId) };
+    const sheet: SheetPlan = {
+      terms,
+      recoveryKeyFor: (recordId) => recoveryKeyOf(key, recordId),
+      saltFor: (recordId) => (label ? saltWithLabel(label, key, recordId) : undefined),
+    };
     const record = await NewRecord.make(operation, nextGeneration(listing, code.number), payload, { sheet });
     return new NewSheet(record, { ...record.header, sheet: terms }, code.number, keys);
   }

@@ -29,6 +29,8 @@ export interface NewSheetOptions extends OwnerOptions {
   readonly kind: SheetKind;
   /** Whole seconds, from 1 to 90 days. Only nodes for trials take less. Default 7 days for the drawer, and else 30. */
   readonly waitMs?: number;
+  /** Such as "For Erik". It has at most 48 bytes in UTF-8. Only the key reads it, and nothing changes it. Default: none. */
+  readonly label?: string;
   /**
    * Vouches that the key has at least 32 random bytes, and follows from no passphrase. Each node could test guesses at it. A key from
    * `makeRoot` or from the command `custody` needs no such word. Default false.

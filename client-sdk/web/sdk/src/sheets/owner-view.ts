@@ -1,5 +1,6 @@
 /** The sheets as their owner sees them (sheets.md, section 7, "The owner"). Pure. One node's word is enough for a claim or an Evaluate. */
 import { equalBytes, toHex } from "../base/bytes.js";
+import { labelIn } from "./label.js";
 import { dateOf, type SheetReport, termsOf, type Tombstone } from "./node-sheets.js";
 import { holdsKey } from "./recovery-key.js";
 import type { OwnSheet, SheetState } from "./results.js";
@@ -42,6 +43,7 @@ export function ownSheet(sheet: ShownSheet, answers: Answers, key?: Uint8Array):
     until: state === "waiting" ? earliest(times) : state === "open" ? dateOf(Math.max(...times)) : undefined,
     ...evaluations([...reports, ...tombstonesIn(answers).filter((tombstone) => isOf(tombstone, { ...header, number }))]),
     holdsKey: key && holdsKey(header, key),
+    label: key && labelIn(header.kdf.salt, key, header.recordId),
     stoppedAt: nodesIn(stopped),
     disagreeing: [...nodesIn(unstopped), ...lacking].sort(),
     notStoppedAt: notStopped(sheet),

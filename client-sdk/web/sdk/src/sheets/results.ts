@@ -27,6 +27,8 @@ export interface OwnSheet {
   readonly evaluatedByLogin: Date | undefined;
   /** Undefined if no key was given. A sheet of another key may be the only way to a former vault, so never stop it unasked. */
   readonly holdsKey: boolean | undefined;
+  /** Undefined if it has none, if it is deleted, or if its key was not given. */
+  readonly label?: string | undefined;
   /** The nodes that show it stopped. While a node is silent, the state is still `idle`. */
   readonly stoppedAt: readonly NodeId[];
   /** Its nodes that may still give their share: those that show it otherwise, and silent and unknown ones. */
@@ -71,6 +73,34 @@ export interface SheetList {
 export interface TidiedSheets extends SheetList {
   /** Why the passes may not match the sheets yet. Usually a `VaultError`. The next tidying tries again. */
   readonly vaultError: Error | undefined;
+  /**
+   * The sheets that give the key, but open no vault, because the vault still lacks their pass. Tell the user: only their login can add it.
+   * It is empty if the passes could not be read; {@link vaultError} then says why.
+   */
+  readonly withoutPass: readonly RecordId[];
+}
+
+/** `openedByToken`: somebody got the key after the wait. `openedByLogin`: somebody got it at once, with the owner's login. */
+export type SheetEventKind =
+  "made" | "claimed" | "openedByToken" | "openedByLogin" | "stopped" | "resumed" | "deleted" | "destroyedByOperator";
+
+/** An event of one sheet, as one or more nodes report it. */
+export interface SheetEvent extends SheetName {
+  /** The earliest that a node reports. */
+  readonly time: Date;
+  readonly kind: SheetEventKind;
+  readonly nodes: readonly NodeId[];
+}
+
+export interface SheetHistory {
+  /** Newest first. */
+  readonly events: readonly SheetEvent[];
+  /** A node with a log that is not in order is `faulty`, and its events are left out. */
+  readonly nodes: NodeOutcomes;
+  /** The nodes that have answered, and whose signatures were checked with `logKeys` for each number that some node shows. */
+  readonly signedBy: readonly NodeId[];
+  /** Nodes that have older events than those shown here. */
+  readonly cutOff: readonly NodeId[];
 }
 
 /** The result of stopping, resuming or deleting. */

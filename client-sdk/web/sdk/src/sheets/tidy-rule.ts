@@ -2,10 +2,11 @@
 import { fromBase64Url, toBase64Url } from "../base/base64.js";
 import { toHex } from "../base/bytes.js";
 import { sheetNameOf, sheetNumberOf } from "../custody/protocol/set-names.js";
+import type { RecordId } from "../custody/results.js";
 import type { SheetPass } from "../vault/slots/passes.js";
 import type { SheetHeader } from "./node-sheets.js";
 import { holdsKey } from "./recovery-key.js";
-import { type Answers, inState, marginOf, type ShownSheet, shownIn, silentIn } from "./shown-sheets.js";
+import { type Answers, inState, marginOf, notStopped, type ShownSheet, shownIn, silentIn } from "./shown-sheets.js";
 
 /** Another device may still be making a younger sheet. */
 const UNFINISHED_AFTER_MS = 15 * 60 * 1000;
@@ -24,6 +25,16 @@ export function missingPasses(answers: Answers, key: Uint8Array, held: readonly 
     .filter((sheet) => deservesPass(sheet, answers, key))
     .map(({ header }) => passOf(header))
     .filter((pass) => !held.some((other) => isSamePass(pass, other)));
+}
+
+/** The sheets that give this key to their holder, and for which the vault has no pass. */
+export function withoutPass(answers: Answers, key: Uint8Array, held: readonly SheetPass[]): RecordId[] {
+  const unstopped = shownIn(answers).filter((sheet) => notStopped(sheet).length >= sheet.header.threshold && holdsKey(sheet.header, key));
+  // One node can show a real sheet with another pass. That is no reason to warn.
+  const isVouchedFor = (sheet: ShownSheet): boolean => sheet.reports.length >= answers.set.minThreshold;
+  return unstopped
+    .filter((sheet) => isVouchedFor(sheet) && !held.some((pass) => isSamePass(pass, passOf(sheet.header))))
+    .map(({ header }) => header.id);
 }
 
 export function deservesPass(sheet: ShownSheet, { set }: Answers, key: Uint8Array): boolean {

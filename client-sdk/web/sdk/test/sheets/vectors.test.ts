@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { toHex } from "../../src/base/bytes.js";
 import { SheetCode } from "../../src/sheets/index.js";
 import { CodeKeys } from "../../src/sheets/keys.js";
+import { labelIn, saltWithLabel, sheetLabelOf } from "../../src/sheets/label.js";
 import { recoveryKeyOf } from "../../src/sheets/recovery-key.js";
 import { readJson } from "../harness/repository.js";
 
@@ -24,4 +25,20 @@ test("Keys_OfThePublishedSheet_AreThePublishedOnes", () => {
   expect(toHex(keys.claim.publicKey)).toBe(sheet.claim_public_key);
   expect(toHex(keys.passFor(key).publicKey)).toBe(sheet.pass_public_key);
   expect(toHex(recoveryKeyOf(key, Buffer.from(sheet.record_id, "hex")))).toBe(sheet.recovery_key);
+});
+
+const labels = readJson("tests/Custodian.Client.Tests/vectors/sheet-labels-v1.json");
+const place = [Buffer.from(labels.key, "hex"), Buffer.from(labels.record_id, "hex")] as const;
+
+test("SheetLabelOf_EachTypedText_GivesThePublishedLabelOrARefusal", () => {
+  for (const { typed, label } of [...labels.typed, { typed: "a\ud800", label: null }]) {
+    expect(sheetLabelOf(typed) ?? null, typed).toBe(label);
+  }
+});
+
+test("LabelIn_EachPublishedSalt_GivesItsLabelOrNone", () => {
+  for (const { salt, label, why } of labels.salts) {
+    expect(labelIn(Buffer.from(salt, "hex"), ...place) ?? null, why).toBe(label);
+    expect(label === null || toHex(saltWithLabel(label, ...place)) === salt).toBe(true);
+  }
 });

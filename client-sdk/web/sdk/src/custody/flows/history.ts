@@ -12,7 +12,7 @@ import type { NodeId } from "../set.js";
 import { ownAttempts } from "./account-query.js";
 import type { Operation } from "./operation.js";
 
-type NodeLog = AccountLog<NodeEntry>;
+export type NodeLog = AccountLog<NodeEntry>;
 
 /** Asks every node for the user's part of its log. */
 export async function readHistory(operation: Operation): Promise<AccountHistory> {
@@ -35,7 +35,8 @@ export async function readHistory(operation: Operation): Promise<AccountHistory>
   };
 }
 
-async function readLog(operation: Operation, node: NodeId): Promise<NodeLog | undefined> {
+/** Undefined if the node gave no log that is in order. Its outcome then says why. */
+export async function readLog(operation: Operation, node: NodeId): Promise<NodeLog | undefined> {
   const ask = (before: bigint): Promise<HistoryPage | undefined> =>
     operation.call(node, Custody.method.history, { before }, operation.signal);
   const newest = await ask(0n);

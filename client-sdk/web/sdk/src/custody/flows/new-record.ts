@@ -65,6 +65,8 @@ export function withFormerRecords(payload: SecretPayload, former: OpenedRecord, 
 export interface SheetPlan {
   readonly terms: SheetTerms;
   recoveryKeyFor(recordId: Uint8Array): Uint8Array;
+  /** Undefined for a random salt. */
+  saltFor(recordId: Uint8Array): Uint8Array | undefined;
 }
 
 /** A record that no node has yet. */
@@ -105,7 +107,7 @@ export class NewRecord {
       createdUnixMs: BigInt(Date.now()),
       threshold: set.threshold,
       participants,
-      kdf: kdfFor(settings.stretching, former?.kdf),
+      kdf: kdfFor(settings.stretching, former?.kdf, sheet?.saltFor(place.recordId)),
       commitment: keys.commitment,
       ownerPublicKey: keys.owner.publicKey,
       maxAttempts: Math.min(settings.maxAttempts, former?.maxAttempts ?? Infinity),
@@ -130,8 +132,8 @@ export class NewRecord {
   }
 }
 
-function kdfFor(wanted: StretchingCost, former: StretchingCost = wanted): KdfParameters {
+function kdfFor(wanted: StretchingCost, former: StretchingCost = wanted, salt: Uint8Array = randomBytes(16)): KdfParameters {
   const { memoryKib, iterations, parallelism } =
     former.memoryKib * former.iterations > wanted.memoryKib * wanted.iterations ? former : wanted;
-  return create(KdfParametersSchema, { salt: randomBytes(16), memoryKib, iterations, parallelism });
+  return create(KdfParametersSchema, { salt, memoryKib, iterations, parallelism });
 }

@@ -6,19 +6,26 @@ import type { HistoryEvent } from "./results.js";
 /** Reports of different nodes are the same event only within this time. */
 const WINDOW_MS = 2 * 60 * 1000;
 
+/** All that decides whether two reports tell of the same event. */
+type Word = Omit<Report, "kind"> & { readonly kind: string };
+
 /** Newest first. */
 export function merge(reports: readonly Report[]): HistoryEvent[] {
-  const alike = new Map<string, Report[]>();
+  return gather(reports)
+    .flatMap(eventOf)
+    .sort((one, other) => other.time.getTime() - one.time.getTime());
+}
+
+/** The reports of each event, the earliest first. */
+export function gather<T extends Word>(reports: readonly T[]): T[][] {
+  const alike = new Map<string, T[]>();
   for (const report of reports.toSorted(byTime)) {
     const name = `${report.kind === "recovered" ? "attempt" : report.kind} ${report.record}`;
     const group = alike.get(name) ?? [];
     group.push(report);
     alike.set(name, group);
   }
-  return [...alike.values()]
-    .flatMap(join)
-    .flatMap(eventOf)
-    .sort((one, other) => other.time.getTime() - one.time.getTime());
+  return [...alike.values()].flatMap(join);
 }
 
 /**
@@ -27,7 +34,7 @@ export function merge(reports: readonly Report[]): HistoryEvent[] {
  * are the same whole second, the reports of nodes with fewer reports are joined first.
  * @param reports Of one kind and one record, in order of time.
  */
-function join(reports: readonly Report[]): Report[][] {
+function join<T extends Word>(reports: readonly T[]): T[][] {
   const counts = new Map<NodeId, number>();
   reports.forEach(({ node }) => counts.set(node, (counts.get(node) ?? 0) + 1));
   const pairs = neighbours(reports).map(([earlier, later]) => ({
@@ -50,16 +57,16 @@ function join(reports: readonly Report[]): Report[][] {
 }
 
 /** Each report with the last one before it of every other node. */
-function neighbours(reports: readonly Report[]): [Report, Report][] {
-  const last = new Map<NodeId, Report>();
+function neighbours<T extends Word>(reports: readonly T[]): [T, T][] {
+  const last = new Map<NodeId, T>();
   return reports.flatMap((later) => {
     const before = [...last.values()].filter((earlier) => mayBeOne(earlier, later));
     last.set(later.node, later);
-    return before.map((earlier): [Report, Report] => [earlier, later]);
+    return before.map((earlier): [T, T] => [earlier, later]);
   });
 }
 
-function mayBeOne(one: Report, other: Report): boolean {
+function mayBeOne(one: Word, other: Word): boolean {
   const isSameDevice = one.isOwn === undefined || other.isOwn === undefined || one.isOwn === other.isOwn;
   return one.node !== other.node && Math.abs(one.ms - other.ms) <= WINDOW_MS && isSameDevice;
 }
@@ -80,6 +87,6 @@ function eventOf(reports: readonly Report[]): HistoryEvent | [] {
   };
 }
 
-function byTime(one: Report, other: Report): number {
+function byTime(one: Word, other: Word): number {
   return one.ms - other.ms;
 }
